@@ -1,4 +1,4 @@
-import { askedBy } from '../src/chat/turns.ts';
+import { askedBy } from '../src/chat/request.ts';
 import { seatsOf } from '../src/grade/exercise.ts';
 import { type Exercise, exercise, openGrading } from '../src/grade/index.ts';
 import { Judge } from '../src/grade/judge.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { askedBy, Turns, type Wait } from '../src/chat/turns.ts';
+import { askedBy, Turns, type Wait } from '../src/chat/request.ts';
 import { loadSimulations } from '../src/content.ts';
 import type { Ask } from '../src/design/lab.ts';
 import { asked } from '../src/draw/design/asked.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { endure, hostileFiles } from '../bench/hostile.ts';
-import { askedBy } from '../src/chat/turns.ts';
+import { askedBy } from '../src/chat/request.ts';
 import { Course } from '../src/grade/course.ts';
 import { exercise, type Limits, openGrading } from '../src/grade/index.ts';
 import type { Seed } from '../src/grade/judge.ts';

@@ -6,7 +6,7 @@ import { drizzle } from 'drizzle-orm/node-postgres';
 import { expect, it } from 'vitest';
 import { loggerOn } from '../adapters/slack/calls.ts';
 import type { Log } from '../src/chat/adapter.ts';
-import { inRequest } from '../src/chat/telemetry.ts';
+import { inRequest } from '../src/chat/request.ts';
 import { readConfig } from '../src/config.ts';
 import { openLog } from '../src/ops/log.ts';
 import { startDiscordServer } from './support/discord/index.ts';

@@ -22,7 +22,7 @@ import {
   text,
 } from '../src/chat/index.ts';
 import { conversations } from '../src/chat/order.ts';
-import { asker } from '../src/chat/turns.ts';
+import { asker } from '../src/chat/request.ts';
 import { single } from '../src/cluster/index.ts';
 import { openStore } from './support/engine.ts';
 import { writeDown } from './support/left.ts';

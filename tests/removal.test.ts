@@ -78,7 +78,7 @@ it('a server that removes the bot: all there ends in silence, answers count, and
   const before = calls();
   time.now += DAY + 60_000;
   await clock.tick();
-  expect(await store.slots.ungraded(learner)).toEqual([]);
+  expect(await store.answers.ungraded(learner)).toEqual([]);
   gateway.guild(world.home, 'joined');
   await expect.poll(async () => (await store.schedules.at(place))?.next, PATIENT).toBe(NOON + 2 * DAY);
   time.now += DAY;

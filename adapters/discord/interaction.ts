@@ -6,11 +6,20 @@ import {
   MessageFlags,
 } from 'discord.js';
 import type { Left } from '../../src/chat/adapter.ts';
-import type { Block, Form, Incoming, Option, Plan, Reply, Thread } from '../../src/chat/index.ts';
-import { privately, text } from '../../src/chat/index.ts';
+import {
+  type Block,
+  type Form,
+  type Incoming,
+  type Option,
+  type Plan,
+  privately,
+  type Reply,
+  type Thread,
+  text,
+} from '../../src/chat/index.ts';
 import { latest } from '../../src/chat/latest.ts';
 import { conversationOf, inOrder } from '../../src/chat/order.ts';
-import { arrival, inRequest } from '../../src/chat/telemetry.ts';
+import { arrival, inRequest } from '../../src/chat/request.ts';
 import { isCode, why } from './api.ts';
 import { decodeCompletion, decodeInteraction, type Heard, isEphemeral } from './decode.ts';
 import { encode, encodeChoices, type Part } from './encode.ts';

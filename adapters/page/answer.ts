@@ -1,8 +1,9 @@
 /** One event's way from the bot to the screens. */
-import { fence, outlasting } from '../../src/chat/claim.ts';
+
 import { type Incoming, type Plan, privately, type Reply, text, unwritable } from '../../src/chat/index.ts';
 import { latest } from '../../src/chat/latest.ts';
 import type { InTurn } from '../../src/chat/order.ts';
+import { fence, outlasting } from '../../src/chat/request.ts';
 import type { Board } from './board.ts';
 import type { Packed } from './files.ts';
 import type { Hub } from './hub.ts';

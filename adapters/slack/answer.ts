@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Log, Posted } from '../../src/chat/adapter.ts';
-import { claim } from '../../src/chat/claim.ts';
 import { type Block, type Place, type Plan, plain, type Reply, text } from '../../src/chat/index.ts';
+import { claim } from '../../src/chat/request.ts';
 import { type Api, inWords, once, refusal } from './calls.ts';
 import type { Heard } from './decode.ts';
 import { type Encode, heading, home, type Message, messages, section, withLine } from './encode.ts';

@@ -1,8 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Logger, LogLevel, webApi } from '@slack/bolt';
 import type { Log } from '../../src/chat/adapter.ts';
-import { fence } from '../../src/chat/claim.ts';
-import { measure } from '../../src/chat/telemetry.ts';
+import { fence, measure } from '../../src/chat/request.ts';
 import type { Lanes } from './lanes.ts';
 
 /** Calls to the Web API: what may be repeated, what may not, and what its refusals mean. */

@@ -8,7 +8,7 @@ import { App } from '@slack/bolt';
 import type { Adapter, Inbox } from '../../src/chat/adapter.ts';
 import { unkept } from '../../src/chat/inbox.ts';
 import type { Form, Plan } from '../../src/chat/index.ts';
-import { arrival, inRequest } from '../../src/chat/telemetry.ts';
+import { arrival, inRequest } from '../../src/chat/request.ts';
 import { loggerOn } from './calls.ts';
 import { type Heard, originOf } from './decode.ts';
 import { section } from './encode.ts';

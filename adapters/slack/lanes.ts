@@ -1,8 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
-import { fence } from '../../src/chat/claim.ts';
 import { inOrder } from '../../src/chat/order.ts';
-import { called, measure } from '../../src/chat/telemetry.ts';
+import { called, fence, measure } from '../../src/chat/request.ts';
 import { LIMITS } from './limits.ts';
 
 /**

@@ -1,7 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Log } from '../../src/chat/adapter.ts';
-import { claim, fence } from '../../src/chat/claim.ts';
-import { called, measure } from '../../src/chat/telemetry.ts';
+import { called, claim, fence, measure } from '../../src/chat/request.ts';
 import { PictureRefused, TRIES } from './calls.ts';
 import type { Message } from './encode.ts';
 

@@ -1,23 +1,7 @@
 /** Ranks and places, which the commands' rules are made of. Both come from the platform with each event; neither is kept. */
-import { type Incoming, type Place, silence } from '../chat/index.ts';
+import type { Place } from '../chat/index.ts';
 import { scopeOf } from '../store/index.ts';
-import { type Answer, type Context, type Meanwhile, Refusal, type Rule } from './command.ts';
-
-/** Somebody who manages more would not be refused. Thrown before anything is changed. */
-export class BelowRank extends Refusal {}
-
-const UNRANKED =
-  'I could not look up what you manage here. If that is what stands in the way, please try again in a minute.';
-
-/** Only who would be refused without their rank waits for a platform that is slow to tell it. */
-export const withRank = (answer: Answer, incoming: Incoming, meanwhile: Meanwhile) =>
-  answer(incoming, meanwhile).catch(async (error) => {
-    if (!(error instanceof BelowRank && incoming.ranked)) throw error;
-    meanwhile(silence);
-    const person = await incoming.ranked();
-    if (!person) throw new Refusal(`${error.message}\n\n${UNRANKED}`);
-    return answer({ ...incoming, person }, meanwhile);
-  });
+import { BelowRank, type Context, type Rule } from './command.ts';
 
 type Asking = Pick<Context, 'person' | 'place'>;
 

@@ -1,6 +1,7 @@
 /** An attempt to show what a row of the store says is to be shown, by one process at a time. */
-import { under } from '../chat/claim.ts';
+
 import type { Peers } from '../chat/cluster.ts';
+import { under } from '../chat/request.ts';
 
 /** ms a row is left alone: longer than any post takes that still succeeds */
 const UNWATCHED = 180_000;

@@ -1,8 +1,8 @@
 /** The deliveries this process has claimed: each waits for its turn among the processes, is answered, and is struck off. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { fence, outlasting, under } from '../chat/claim.ts';
 import type { Peers } from '../chat/cluster.ts';
 import { unwritable } from '../chat/index.ts';
+import { fence, outlasting, under } from '../chat/request.ts';
 import type { Deliveries } from '../store/index.ts';
 
 /** ms between two looks at what is ahead: what takes longer than a second lets others pass, or its process has died */

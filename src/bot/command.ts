@@ -14,6 +14,7 @@ import type {
   Reply,
   Thread,
 } from '../chat/index.ts';
+import { Refusal } from '../chat/refusal.ts';
 import type { Library } from '../design/library.ts';
 import type { Draw } from '../draw/index.ts';
 import type { Grading } from '../grade/index.ts';
@@ -89,6 +90,9 @@ export interface Rule<Asked = Press> {
   /** Of a button: reads what `check` will need while the learner is looked up, which on Postgres shares that round trip. */
   prefetch?(press: Press, tools: Tools): Promise<unknown>;
 }
+
+/** Somebody who manages more would not be refused. Thrown before anything is changed. */
+export class BelowRank extends Refusal {}
 
 /** For what touches only the asker's own, or what is open to all: content, and runs and designs by their ids. */
 export const anybody: Rule<unknown> = { who: 'anybody', check() {} };
@@ -240,7 +244,7 @@ export function action(...words: readonly (string | number)[]): string {
   return id;
 }
 
-export { Refusal } from '../chat/refusal.ts';
+export { Refusal };
 
 /** tells what to show until the answer stands */
 export type Meanwhile = (notice: Notice) => void;

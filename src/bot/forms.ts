@@ -14,6 +14,7 @@ import {
   type Incoming,
   text,
 } from '../chat/index.ts';
+import type { Pressed } from './route.ts';
 
 type Submit = Extract<Incoming, { readonly kind: 'submit' }>;
 
@@ -22,8 +23,8 @@ export interface Forms {
   opened(incoming: Incoming, form: Form): void;
   /** what somebody wrote into a form that was refused, and the way back to it; nothing after anything else */
   back(incoming: Incoming): readonly Block[];
-  /** the form behind that button; undefined behind any other, for anybody else, and after a restart */
-  again(incoming: Incoming): Form | undefined;
+  /** the form behind that button; undefined for anybody else, and after a restart */
+  again(incoming: Pressed): Form | undefined;
 }
 
 /** Held for people to come back to, for an hour (ms). Nothing is written down: what somebody wrote is also told in words. */
@@ -62,8 +63,7 @@ export function createForms(cluster: Peers): Forms {
       });
       return [...words, buttons({ action, label: 'Back to the form', style: 'primary' })];
     },
-    again: (incoming) =>
-      incoming.kind === 'press' ? refused.get(key(incoming, incoming.action)) : undefined,
+    again: (incoming) => refused.get(key(incoming, incoming.action)),
   };
 }
 

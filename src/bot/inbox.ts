@@ -1,10 +1,10 @@
 /** See `chat/inbox.ts`. A delivery is answered by the process it reached (`claims.ts`), else by any (`strays.ts`). */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Inbox, Log } from '../chat/adapter.ts';
-import { OUTAGE, outlasting } from '../chat/claim.ts';
 import { unkept } from '../chat/inbox.ts';
 import { deliveryKey, type Platform, unwritable } from '../chat/index.ts';
 import { conversationOf, inOrder, waitsForNobody } from '../chat/order.ts';
+import { OUTAGE, outlasting } from '../chat/request.ts';
 import { type Cluster, single } from '../cluster/index.ts';
 import type { Store, Unanswered } from '../store/index.ts';
 import { createClaims, type Failed } from './claims.ts';

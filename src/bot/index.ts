@@ -4,12 +4,11 @@
  *
  * Read `command.ts` first, what a command is; then this; `route.ts` finds the command and asks who may, `grammar.ts` reads what was typed
  * after it, `threads.ts` hears people without one. `requests.ts` tells and cancels what takes long, `inbox.ts` keeps
- * what was acknowledged over a restart and `once.ts` its answer, `welcome.ts` greets who is new, `spaces.ts` ends things where the bot is removed.
+ * what was acknowledged over a restart and `delivery.ts` its answer, `welcome.ts` greets who is new, `spaces.ts` ends things where the bot is removed.
  * What several commands show is here too: a run in `runs.ts`, the choice of a fault in `chooser.ts`.
  */
 import { setTimeout as timer } from 'node:timers/promises';
 import type { Bot, Completion, Log } from '../chat/adapter.ts';
-import { claim, outlasting } from '../chat/claim.ts';
 import { alone } from '../chat/cluster.ts';
 import {
   type Incoming,
@@ -22,15 +21,13 @@ import {
 import type { Learner } from '../store/index.ts';
 import { zoneOf } from '../time/index.ts';
 import { setZone } from '../time/told-zone.ts';
-import { withRank } from './access.ts';
 import type { Command, Commands, Context, Meanwhile, Tools } from './command.ts';
+import { delivered } from './delivery.ts';
 import { rememberOthers } from './designs.ts';
 import { createForms } from './forms.ts';
 import { specOf } from './grammar.ts';
-import { once } from './once.ts';
-import { apology, observed } from './outcome.ts';
-import { isCancel, requests } from './requests.ts';
-import { type Found, route, withCommands } from './route.ts';
+import { requests } from './requests.ts';
+import { type Found, isOwnButton, route, withCommands, withRank } from './route.ts';
 import { createSpaces } from './spaces.ts';
 import { listeners } from './threads.ts';
 
@@ -42,7 +39,6 @@ export function createBot(
   pause: (ms: number) => Promise<unknown> = timer,
 ): Bot {
   const byName: Commands = new Map(commands.map((command) => [command.name, command]));
-  const running = new Map<string, Promise<Reply | undefined>>();
   const { cluster = alone() } = tools;
   rememberOthers(cluster);
   const underWay = requests(tools.store.deliveries, tools.now, log, cluster);
@@ -50,12 +46,12 @@ export function createBot(
   const forms = createForms(cluster);
 
   const plan = (incoming: Incoming): Plan => {
-    if (isCancel(incoming)) return { how: 'update', now: true };
+    if (isOwnButton(incoming, 'cancel')) return { how: 'update', now: true };
     // Whose thread it is, the store knows: an answer that is for one person alone says so itself.
     if (incoming.kind === 'say' && incoming.place.thread !== undefined)
       return { how: 'reply', private: false };
     try {
-      const again = forms.again(incoming);
+      const again = isOwnButton(incoming, 'form') && forms.again(incoming);
       const plan: Plan = again
         ? { how: 'form', form: again }
         : planned(route(incoming, byName), incoming, tools);
@@ -107,23 +103,14 @@ export function createBot(
     return incoming.private || incoming.place.direct ? { ...reply, private: false } : reply;
   };
 
-  const answerOnce = once(
+  const handle = delivered(
     (incoming, meanwhile) =>
-      isCancel(incoming)
+      isOwnButton(incoming, 'cancel')
         ? underWay.cancel(incoming)
         : underWay.run(incoming, meanwhile, () => withRank(answer, incoming, meanwhile)),
+    byName,
     { ...tools, plan, back: forms.back, log },
   );
-
-  /** Whatever goes wrong becomes words. What an outage has cut short is begun again, as after a restart. */
-  const guarded = (incoming: Incoming, meanwhile: Meanwhile): Promise<Reply | undefined> => {
-    const attempt = (again: boolean) => answerOnce(again ? { ends: 1, ...incoming } : incoming, meanwhile);
-    return (claim() ? outlasting(attempt) : attempt(false)).catch((error) =>
-      claim()?.tenure.lost.aborted
-        ? undefined
-        : apology(error, incoming, forms.back(incoming), { log, random: tools.random }),
-    );
-  };
 
   return {
     commands: commands.map(specOf),
@@ -134,15 +121,9 @@ export function createBot(
         log.warn({ err: error }, 'whether a thread is listened to could not be looked up');
         return false;
       }),
-    handle(incoming, meanwhile = () => {}) {
-      // The same delivery again while the first is being worked on: the first one answers.
-      const id = key(incoming);
-      if (running.has(id)) return Promise.resolve(undefined);
-      const result = observed(incoming, byName, log, () => guarded(incoming, meanwhile)).then(
-        (reply) => reply && withCommands(reply, commands, incoming.place.platform),
-      );
-      running.set(id, result);
-      return result.finally(() => running.delete(id));
+    async handle(incoming, meanwhile = () => {}) {
+      const reply = await handle(incoming, meanwhile);
+      return reply && withCommands(reply, commands, incoming.place.platform);
     },
     complete: (request) =>
       completed(request, byName, tools).catch((error) => {

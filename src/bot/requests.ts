@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import type { Log, Notice } from '../chat/adapter.ts';
-import { claim } from '../chat/claim.ts';
 import type { Lease, Peers } from '../chat/cluster.ts';
 import {
   accountOf,
@@ -12,9 +11,10 @@ import {
   reply,
   text,
 } from '../chat/index.ts';
-import { type Asker, askedBy, type Wait } from '../chat/turns.ts';
+import { type Asker, askedBy, claim, type Wait } from '../chat/request.ts';
 import { plural } from '../sim/words.ts';
 import type { Deliveries } from '../store/index.ts';
+import type { Pressed } from './route.ts';
 
 /** Who asks for what takes long is told so before that time is spent, and can end it. */
 export interface Requests {
@@ -25,13 +25,8 @@ export interface Requests {
     work: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined>;
   /** The button of a notice was pressed. What was cancelled answers for itself; else why it was not. */
-  cancel(incoming: Incoming): Promise<Reply | undefined>;
+  cancel(incoming: Pressed): Promise<Reply | undefined>;
 }
-
-const CANCEL = /^cancel:(\w+)$/;
-
-export const isCancel = (incoming: Incoming): boolean =>
-  incoming.kind === 'press' && CANCEL.test(incoming.action);
 
 export function requests(
   deliveries: Pick<Deliveries, 'done' | 'finish'>,
@@ -86,7 +81,7 @@ export function requests(
       }
     },
     async cancel(incoming) {
-      const action = incoming.kind === 'press' ? incoming.action : '';
+      const { action } = incoming;
       const owner = open.get(action)?.owner ?? (await ownerOf(action));
       // The answer may stand by now where the button stood: a private word does not take its place.
       if (owner === undefined) return privately(text('This run is over.'));

@@ -1,11 +1,31 @@
 /**
  * The ways to a command, verb or action: what somebody typed, what they pressed, and the buttons that type for them.
  */
-import { type Block, buttons, type Incoming, type Platform, plain, type Reply, text } from '../chat/index.ts';
+import {
+  type Block,
+  buttons,
+  type Incoming,
+  type Platform,
+  plain,
+  type Reply,
+  silence,
+  text,
+} from '../chat/index.ts';
 import { pressable } from '../chat/named.ts';
 import { platforms } from '../chat/platforms.ts';
 import { nearest } from '../sim/words.ts';
-import type { Action, Command, Commands, Context, Press, Rule } from './command.ts';
+import {
+  type Action,
+  type Answer,
+  BelowRank,
+  type Command,
+  type Commands,
+  type Context,
+  type Meanwhile,
+  type Press,
+  Refusal,
+  type Rule,
+} from './command.ts';
 import { parseOptions, readLine, words } from './grammar.ts';
 import { GREETING, questionIn, unknown } from './plain.ts';
 
@@ -23,6 +43,14 @@ export type Found =
       readonly press: Press;
       readonly submitted: boolean;
     };
+
+/** A button that belongs to no command: the one that cancels a long run, or that leads back to a refused form. */
+export const isOwnButton = (incoming: Incoming, name: 'cancel' | 'form'): incoming is Pressed =>
+  incoming.kind === 'press' && /^(\w+):\w+$/.exec(incoming.action)?.[1] === name;
+
+export type Pressed = Extract<Incoming, { readonly kind: 'press' }> & {
+  readonly action: `${string}:${string}`;
+};
 
 export function route(incoming: Incoming, commands: Commands): Found {
   switch (incoming.kind) {
@@ -53,6 +81,19 @@ const guarded =
     await may.check(asked, context);
     return run(asked, context);
   };
+
+const UNRANKED =
+  'I could not look up what you manage here. If that is what stands in the way, please try again in a minute.';
+
+/** Only who would be refused without their rank waits for a platform that is slow to tell it. */
+export const withRank = (answer: Answer, incoming: Incoming, meanwhile: Meanwhile) =>
+  answer(incoming, meanwhile).catch(async (error) => {
+    if (!(error instanceof BelowRank && incoming.ranked)) throw error;
+    meanwhile(silence);
+    const person = await incoming.ranked();
+    if (!person) throw new Refusal(`${error.message}\n\n${UNRANKED}`);
+    return answer({ ...incoming, person }, meanwhile);
+  });
 
 function said(line: string, commands: Commands): Found {
   const [first = ''] = words(line);

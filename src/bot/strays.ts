@@ -4,8 +4,8 @@
  * do no harm.
  */
 import type { Left, Log } from '../chat/adapter.ts';
-import { under } from '../chat/claim.ts';
 import type { Platform } from '../chat/index.ts';
+import { under } from '../chat/request.ts';
 import type { Cluster } from '../cluster/index.ts';
 import { type Deliveries, QUEUED, type Unanswered } from '../store/index.ts';
 import type { Claims, Failed } from './claims.ts';

@@ -1,8 +1,8 @@
 /** Threads in which a command hears what people write, without a command's name before it. */
 
-import { outlasting } from '../chat/claim.ts';
 import type { Block, Incoming, Place, Reply, Thread } from '../chat/index.ts';
 import { inOrder } from '../chat/order.ts';
+import { outlasting } from '../chat/request.ts';
 import type { ThreadOwner } from '../store/index.ts';
 import type { Command, Commands, Context, Tools } from './command.ts';
 

@@ -5,8 +5,8 @@
  * once), acknowledges, then asks for the `Reply` and shows it. It decides nothing else.
  *
  * Then read: `adapter.ts`, what the bot and an adapter ask of each other; `order.ts`, in which order people are
- * answered; `file.ts`, what people hand over; `platforms.ts`, what differs between them for people; `turns.ts`, whose turn
- * it is where many wait for the same thing.
+ * answered; `file.ts`, what people hand over; `platforms.ts`, what differs between them for people; `request.ts`, what
+ * goes with a request through every call.
  */
 import type { Accepts, HandedFile } from './file.ts';
 

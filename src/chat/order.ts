@@ -1,7 +1,7 @@
 /** The order in which people are answered, the same on every platform. */
-import { claim } from './claim.ts';
+
 import type { Incoming, Plan } from './index.ts';
-import { Turns } from './turns.ts';
+import { claim, Turns } from './request.ts';
 
 /**
  * Deliveries of one conversation are answered in the order of the calls, those of others side by side. A thread is one

@@ -7,8 +7,8 @@ import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { hostname } from 'node:os';
 import type { Log } from '../chat/adapter.ts';
-import { under } from '../chat/claim.ts';
 import { leaseOf, type Peers } from '../chat/cluster.ts';
+import { under } from '../chat/request.ts';
 import { link } from './link.ts';
 import { news } from './news.ts';
 

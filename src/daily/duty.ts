@@ -2,9 +2,10 @@
  * Of the processes that serve a platform, one keeps its clock: its rate limit is for all of them together, and what is
  * due is looked for once. That nothing is posted twice does not rest on this, but on the claims in the store.
  */
-import { claim, under } from '../chat/claim.ts';
+
 import type { Lease, Peers } from '../chat/cluster.ts';
 import type { Platform } from '../chat/index.ts';
+import { claim, under } from '../chat/request.ts';
 import type { Slot } from '../store/index.ts';
 import { type DailyTools, LEASE } from './post.ts';
 

@@ -3,8 +3,7 @@
 import { join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { Piscina } from 'piscina';
-import { measure, queued } from '../chat/telemetry.ts';
-import { type Asker, asker, Turns, type Wait } from '../chat/turns.ts';
+import { type Asker, asker, measure, queued, Turns, type Wait } from '../chat/request.ts';
 import { projectRoot } from '../content.ts';
 import { ParamError } from '../sim/words.ts';
 import { useFonts } from './fonts.ts';

@@ -1,5 +1,5 @@
 import { Refusal } from '../chat/refusal.ts';
-import { type Asker, asker } from '../chat/turns.ts';
+import { type Asker, asker } from '../chat/request.ts';
 import type { TimelineView } from '../draw/timeline/view.ts';
 import { ParamError } from '../sim/words.ts';
 import { Course, type Means } from './course.ts';
@@ -20,7 +20,7 @@ export interface Wish extends Code {
   readonly tell?: (progress: Progress) => void;
 }
 
-/** Both work in the turn of who asks (`chat/turns.ts`), and throw Refusal where too much is under way. */
+/** Both work in the turn of who asks (`chat/request.ts`), and throw Refusal where too much is under way. */
 export interface Grading {
   readonly limits: Limits;
   /** Cancelled after a mistake was found, it ends with that; before, it rejects with the signal's reason. */

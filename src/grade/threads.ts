@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { Piscina } from 'piscina';
-import { queued } from '../chat/telemetry.ts';
-import { type Asker, Turns } from '../chat/turns.ts';
+import { type Asker, queued, Turns } from '../chat/request.ts';
 import { projectRoot } from '../content.ts';
 import type { Hosts } from './hosts.ts';
 import { Mistake } from './program.ts';

@@ -1,4 +1,4 @@
-import { measure } from '../chat/telemetry.ts';
+import { measure } from '../chat/request.ts';
 import { cardAfter, type Memory, overtaken } from '../memory/index.ts';
 import type { Minds } from '../memory/minds.ts';
 import type { Trainer } from '../memory/training.ts';

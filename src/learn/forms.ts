@@ -9,7 +9,7 @@ import { isGenerated } from '../questions/generated.ts';
 import { LETTERS } from '../questions/kind.ts';
 import { PLAIN_NUMBER } from '../questions/kinds/number.ts';
 import { type Answer, kindOf, type Question } from '../questions/question.ts';
-import { keysOf, placesOf, shuffled } from '../questions/wording.ts';
+import { keysOf, placesOf, shuffled, tapped } from '../questions/wording.ts';
 import type { Asked } from './index.ts';
 import { lettered } from './present.ts';
 
@@ -78,20 +78,6 @@ export function readForm(question: Question, fields: Fields): Answer | string | 
   }
   const typed = [fields[kind.field(question).name] ?? ''].flat().join(' ');
   return kind.read(question, typed);
-}
-
-/** The answer of somebody who tapped these; undefined where one is gone, or the question is answered otherwise now. */
-export function tapped(question: Question, keys: readonly string[]): Answer | undefined {
-  const kind = kindOf(question);
-  const places = placesOf(question, keys);
-  if (
-    kind.tap === undefined ||
-    kind.tap === 'each' ||
-    places === undefined ||
-    (kind.tap === 'one' && places.length !== 1)
-  )
-    return undefined;
-  return kind.given(places);
 }
 
 /** The parts as a list to choose from. */

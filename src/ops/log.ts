@@ -3,7 +3,7 @@ import { writeSync } from 'node:fs';
 import pino from 'pino';
 import type { Log } from '../chat/adapter.ts';
 import { deliveryKey } from '../chat/index.ts';
-import { currentRequest } from '../chat/telemetry.ts';
+import { currentRequest } from '../chat/request.ts';
 import type { Config } from '../config.ts';
 import { redacted, secretsOf, withoutSecrets } from './redact.ts';
 

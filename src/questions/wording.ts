@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { bare } from '../chat/words.ts';
 import { stream } from '../sim/chance.ts';
-import { answerTo, type Given, kindOf, kinds, type Question } from './question.ts';
+import { type Answer, answerTo, type Given, kindOf, kinds, type Question } from './question.ts';
 
 const keys = new WeakMap<Question, readonly string[]>();
 
@@ -40,6 +40,20 @@ function placeOf(question: Question, key: string | number): number | undefined {
 export function placesOf(question: Question, keys: readonly string[]): readonly number[] | undefined {
   const places = keys.map((key) => placeOf(question, key));
   return places.every((place) => place !== undefined) ? places : undefined;
+}
+
+/** The answer of somebody who tapped these; undefined where one is gone, or the question is answered otherwise now. */
+export function tapped(question: Question, keys: readonly string[]): Answer | undefined {
+  const kind = kindOf(question);
+  const places = placesOf(question, keys);
+  if (
+    kind.tap === undefined ||
+    kind.tap === 'each' ||
+    places === undefined ||
+    (kind.tap === 'one' && places.length !== 1)
+  )
+    return undefined;
+  return kind.given(places);
 }
 
 /** An answer as it is kept: the same, with keys where it has places. */

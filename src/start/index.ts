@@ -4,8 +4,9 @@
  * Read this, then `page.ts`, `slack.ts`, `discord.ts` and `assistant.ts`, which each hand one its `parts.ts`.
  * `operations.ts` sets up log, health and metrics; `stop.ts` ends it all.
  */
+
+import { observedInbox } from '../bot/delivery.ts';
 import { createInbox } from '../bot/inbox.ts';
-import { observedInbox } from '../bot/outcome.ts';
 import { openIssuer } from '../certificate/keys.ts';
 import { publisher } from '../certificate/published.ts';
 import type { Adapter } from '../chat/adapter.ts';

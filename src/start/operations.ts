@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { collectDefaultMetrics } from 'prom-client';
 import type { Adapter, Log } from '../chat/adapter.ts';
 import type { Platform } from '../chat/index.ts';
-import { onMeasurement } from '../chat/telemetry.ts';
+import { onMeasurement } from '../chat/request.ts';
 import type { Cluster } from '../cluster/index.ts';
 import type { Config } from '../config.ts';
 import { createHealth } from '../ops/health.ts';

@@ -167,6 +167,8 @@ export interface Answers {
   activity(learner: number, limit: number): Promise<readonly Activity[]>;
   /** hours since 1970 (UTC) in which they answered, in order; also what was taken back */
   hours(learner: number): Promise<readonly number[]>;
+  /** answers to questions of the day that are not in the log yet: the learner's own date, and when */
+  ungraded(learner: number): Promise<readonly Pick<Review, 'day' | 'at'>[]>;
   /** Every answer's date once more, and the activity that follows: for dates noted before a zone was known. */
   recount(learner: number, dayOf: (at: number) => string): Promise<void>;
 }

@@ -185,8 +185,6 @@ export interface Slots {
   count(slot: number): Promise<number>;
   /** the session in which a learner's answer was graded */
   gradedIn(slot: number, learner: number, session: number): Promise<void>;
-  /** a learner's answers that are not in the log yet: their own date, and when */
-  ungraded(learner: number): Promise<readonly Pick<DailyAnswer, 'day' | 'at'>[]>;
   /** has every closed post with an answer of theirs shown anew: before they are erased, after they were hidden */
   redraw(learner: number): Promise<void>;
 }

@@ -170,7 +170,7 @@ export async function streakNow(
   { id, timezone, rhythm }: Pick<Learner, 'id' | 'timezone' | 'rhythm'>,
   now: number,
 ): Promise<Streak> {
-  const open = await store.slots.ungraded(id);
+  const open = await store.answers.ungraded(id);
   if (timezone === undefined) {
     const hours = await store.answers.hours(id);
     return streakAnywhere([...hours, ...open.map(({ at }) => Math.floor(at / HOUR))], now, rhythm?.rests);

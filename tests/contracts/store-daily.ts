@@ -81,7 +81,7 @@ export function schedulesContract(current: () => StoreSite): void {
       expect(await answer({ option: 2 }, NOON + 2)).toMatchObject({ changes: 1, at: NOON + 2 });
       expect(await answer({ option: 2 }, NOON + 3)).toMatchObject({ changes: 1, at: NOON + 2 });
       expect(await answer({ option: 1 }, NOON + DAY)).toBeUndefined();
-      expect(await store.slots.ungraded(ana.id)).toMatchObject([{ day: '2026-11-22' }]);
+      expect(await store.answers.ungraded(ana.id)).toMatchObject([{ day: '2026-11-22' }]);
       expect(await store.slots.answers(slot!.id)).toMatchObject([
         { given: { option: 2 }, name: 'Ana', hidden: false },
       ]);
@@ -92,7 +92,7 @@ export function schedulesContract(current: () => StoreSite): void {
       await store.slots.shown(slot!.id, NOON + DAY);
       expect(await answer({ option: 1 }, NOON + 4)).toBeUndefined();
       const later = await site.reopen();
-      expect(await later.slots.ungraded(ana.id)).toEqual([]);
+      expect(await later.answers.ungraded(ana.id)).toEqual([]);
       expect(await later.slots.closing('page', NOON + 9 * DAY, 9)).toEqual([]);
       await later.learners.setHidden(ana.id, true);
       expect(await later.slots.closing('page', NOON + 9 * DAY, 9)).toMatchObject([

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { anybody, command, commandWithVerbs, Refusal, verb } from '../../src/bot/command.ts';
 import { privately, reply, text } from '../../src/chat/index.ts';
-import { asker } from '../../src/chat/turns.ts';
+import { asker } from '../../src/chat/request.ts';
 import { ParamError } from '../../src/sim/words.ts';
 
 export const said: string[] = [];

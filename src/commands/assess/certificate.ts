@@ -1,7 +1,16 @@
 /** Getting a certificate and giving it up. A learner holds one at a time. */
 
-import { administers, BelowRank } from '../../bot/access.ts';
-import { type Action, action, anybody, type Context, field, Refusal, type Rule } from '../../bot/command.ts';
+import { administers } from '../../bot/access.ts';
+import {
+  type Action,
+  action,
+  anybody,
+  BelowRank,
+  type Context,
+  field,
+  Refusal,
+  type Rule,
+} from '../../bot/command.ts';
 import { baked } from '../../certificate/baking.ts';
 import {
   CRITERIA,

@@ -15,12 +15,12 @@ import { points, scored } from '../../exam/ability.ts';
 import { RULES } from '../../exam/blueprint.ts';
 import { deadline, type Result, resultOf } from '../../exam/result.ts';
 import { type Current, current, lastSitting, record, timed } from '../../exam/sitting.ts';
-import { formById, readForm, tapped } from '../../learn/forms.ts';
+import { formById, readForm } from '../../learn/forms.ts';
 import { lettered, prose } from '../../learn/present.ts';
 import { momentBlocks } from '../../learn/show.ts';
 import { LETTERS } from '../../questions/kind.ts';
 import { type Given, kindOf, type Question } from '../../questions/question.ts';
-import { CHANGED, keysOf, shuffled } from '../../questions/wording.ts';
+import { CHANGED, keysOf, shuffled, tapped } from '../../questions/wording.ts';
 import { ParamError, plural } from '../../sim/words.ts';
 import { type Sitting, scopeOf } from '../../store/index.ts';
 

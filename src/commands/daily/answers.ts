@@ -15,14 +15,13 @@ import {
   withdrawnBlocks,
 } from '../../daily/present.ts';
 import { draftBlocks } from '../../learn/draft.ts';
-import { formById, readForm, tapped } from '../../learn/forms.ts';
+import { formById, readForm } from '../../learn/forms.ts';
 import { orderBlocks, soFar } from '../../learn/ordering.ts';
 import { prose, questionBlocks, quote, resultBlocks } from '../../learn/present.ts';
 import { runOf, wholeBlocks } from '../../learn/show.ts';
 import { answerTo, type Given, kindOf, type Question } from '../../questions/question.ts';
-import { CHANGED, placed, shuffled, worded } from '../../questions/wording.ts';
-import type { Slot } from '../../store/index.ts';
-import { scopeOf } from '../../store/index.ts';
+import { CHANGED, placed, shuffled, tapped, worded } from '../../questions/wording.ts';
+import { type Slot, scopeOf } from '../../store/index.ts';
 import { ownDay } from '../../time/days.ts';
 import { numberIn, passTo, withPass } from './pass.ts';
 

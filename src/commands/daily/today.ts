@@ -1,5 +1,4 @@
-import { BelowRank } from '../../bot/access.ts';
-import { type Context, Refusal } from '../../bot/command.ts';
+import { BelowRank, type Context, Refusal } from '../../bot/command.ts';
 import { privately, type Reply, text } from '../../chat/index.ts';
 import { byHand } from '../../daily/duty.ts';
 import { deliver, prepare } from '../../daily/post.ts';

@@ -1,6 +1,6 @@
 /** Which schedule is meant, and who may change it. */
-import { BelowRank, manages } from '../../bot/access.ts';
-import { type Context, type Press, Refusal, type Rule } from '../../bot/command.ts';
+import { manages } from '../../bot/access.ts';
+import { BelowRank, type Context, type Press, Refusal, type Rule } from '../../bot/command.ts';
 import type { Place } from '../../chat/index.ts';
 import { platforms } from '../../chat/platforms.ts';
 import type { Schedule } from '../../store/index.ts';

@@ -2,7 +2,7 @@
 import { action, type Context, field, type Press, Refusal, type Tools } from '../../bot/command.ts';
 import { type Accepts, accepted, readText } from '../../chat/file.ts';
 import { type Form, privately, type Reply, reply, text } from '../../chat/index.ts';
-import { asker } from '../../chat/turns.ts';
+import { asker } from '../../chat/request.ts';
 import { type Exercise, exercise, MOST_CHARACTERS } from '../../grade/index.ts';
 import { type Code, type Language, languageOf } from '../../grade/language.ts';
 import { isPublished } from '../../grade/published.ts';

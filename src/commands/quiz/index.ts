@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { anybody, command, Refusal } from '../../bot/command.ts';
 import { privately, reply } from '../../chat/index.ts';
-import { tapped } from '../../learn/forms.ts';
 import { soFar } from '../../learn/ordering.ts';
 import { recalledBlocks, revealedBlocks } from '../../learn/present.ts';
 import { asking } from '../../learn/show.ts';
-import { CHANGED } from '../../questions/wording.ts';
+import { CHANGED, tapped } from '../../questions/wording.ts';
 import type { Grade } from '../../store/index.ts';
 import { answer, gone, more, next, onAsk, onPut, question, result, reviewed, settle } from './flow.ts';
 import { peerActions } from './peer.ts';

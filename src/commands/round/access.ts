@@ -1,6 +1,6 @@
 /** Who may do what in a round. A button names it by its first word. */
-import { BelowRank, isIn, manages } from '../../bot/access.ts';
-import { type Context, type Press, Refusal, type Rule } from '../../bot/command.ts';
+import { isIn, manages } from '../../bot/access.ts';
+import { BelowRank, type Context, type Press, Refusal, type Rule } from '../../bot/command.ts';
 import { platforms } from '../../chat/platforms.ts';
 import type { Round } from '../../store/index.ts';
 import { clock } from './question.ts';

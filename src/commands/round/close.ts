@@ -6,7 +6,7 @@
 import { attempt } from '../../bot/attempt.ts';
 import type { Gone, Tools } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
-import { type Asker, askedBy } from '../../chat/turns.ts';
+import { type Asker, askedBy } from '../../chat/request.ts';
 import type { Round } from '../../store/index.ts';
 import { markerOf, question } from './question.ts';
 import { played, result } from './result.ts';

@@ -1,8 +1,8 @@
 import { action, type Context, Refusal } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
-import { fence } from '../../chat/claim.ts';
 import { buttons, privately, type Reply, text, unwritable } from '../../chat/index.ts';
 import { platforms } from '../../chat/platforms.ts';
+import { fence } from '../../chat/request.ts';
 import { incidents } from '../../round/library.ts';
 import { KINDS, type Kind } from '../../round/puzzle.ts';
 import type { Round } from '../../store/index.ts';

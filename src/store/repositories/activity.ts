@@ -1,5 +1,5 @@
 /** Days with answers, changed only while their learner is locked. */
-import { and, desc, eq, getTableColumns, sql } from 'drizzle-orm';
+import { and, desc, eq, getTableColumns, isNull, sql } from 'drizzle-orm';
 import type { Answers } from '../index.ts';
 import { DAY } from '../ranking.ts';
 import {
@@ -74,15 +74,21 @@ const latest = db
 const hours = sql<{
   hour: number;
 }>`select distinct at / 3600000 as hour from reviews where learner = ${given('learner')} order by 1`;
+const ungraded = db
+  .select({ day: replies.day, at: replies.at })
+  .from(replies)
+  .where(and(eq(replies.learner, given('learner')), isNull(replies.session)))
+  .orderBy(replies.at);
 const redate = sql`update reviews set day = listed.day from ${listed({ id: reviews.id, day: reviews.day })} where reviews.id = listed.id`;
 
-export const days: Repository<Pick<Answers, 'activity' | 'hours' | 'recount'>> = {
+export const days: Repository<Pick<Answers, 'activity' | 'hours' | 'ungraded' | 'recount'>> = {
   *activity(learner, limit) {
     return (yield* all(latest, { learner, limit })).map(present);
   },
   *hours(learner) {
     return (yield* all(hours, { learner })).map(({ hour }) => hour);
   },
+  ungraded: (learner) => all(ungraded, { learner }),
   *recount(learner, dayOf) {
     yield* lockRows(learners.id, learner);
     const log = yield* all(

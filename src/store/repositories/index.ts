@@ -1,7 +1,6 @@
 /** The store over either engine: a repository a table or few, written as `../sql/index.ts` says. */
 import type { Deliveries, Store } from '../index.ts';
-import { groupCommit } from '../sql/group-commit.ts';
-import { begin, type Engine, type Repository, type Work } from '../sql/index.ts';
+import { begin, type Engine, groupCommit, performed, type Repository } from '../sql/index.ts';
 import { answers } from './answers.ts';
 import { attempts } from './attempts.ts';
 import { breaks } from './breaks.ts';
@@ -34,19 +33,14 @@ export function storeOver(engine: Engine): Store {
   const recording = groupCommit(engine, record);
   const inbox = deliveries();
   /** SQLite syncs on the thread that acknowledges: behind a backlog, one sync serves all. Postgres does that by itself. */
-  const keeping = groupCommit(engine, function* (group: readonly Parameters<Deliveries['keep']>[0][]) {
+  const keeping = groupCommit(engine, function* (group: readonly Parameters<Deliveries['keep']>[]) {
     yield* begin();
     const ahead = [];
-    for (const delivery of group) ahead.push(yield* inbox.keep(delivery));
+    for (const [delivery] of group) ahead.push(yield* inbox.keep(delivery));
     return ahead;
   });
   const over = <Contract>(repository: Repository<Contract>, perform = engine.perform) =>
-    Object.fromEntries(
-      Object.entries<(...given: unknown[]) => Work<unknown>>(repository).map(([name, method]) => [
-        name,
-        (...given: unknown[]) => perform(() => method(...given)),
-      ]),
-    ) as Contract;
+    performed(repository, perform);
   /** for what rewrites a log, which must hold the answers that wait for the disk */
   const afterAnswers: Engine['perform'] = (work) => recording.settled().then(() => engine.perform(work));
   return {
@@ -77,7 +71,7 @@ export function storeOver(engine: Engine): Store {
     links: over(links, afterAnswers),
     answers: {
       ...over(answers),
-      record: (answer, decide) => recording.add({ answer, decide }),
+      record: recording.add,
       recount: over(answers, afterAnswers).recount,
     },
     setRight: (now) => engine.perform(() => setRight(now)),

@@ -3,7 +3,7 @@
  * takes as many statements as one, in three round trips, and ends as if they had come one after the other.
  */
 import { getTableColumns, sql } from 'drizzle-orm';
-import { type Before, type CardState, type Decision, ECHO, type NewAnswer, type Review } from '../index.ts';
+import { type Answers, type Before, type CardState, ECHO, type NewAnswer, type Review } from '../index.ts';
 import { allFor, db, insertListed, listed, lockRows, one, together, type Work } from '../sql/index.ts';
 import { cards, learners, reviews } from '../tables/index.ts';
 import { countDays } from './activity.ts';
@@ -11,17 +11,14 @@ import { putCards, state } from './cards.ts';
 import { reviewById, told } from './reviews.ts';
 import { type Earned, earn, findBoards } from './standings.ts';
 
-interface Recording {
-  readonly answer: NewAnswer;
-  readonly decide: (before: Before) => Decision;
-}
+type Recording = Parameters<Answers['record']>;
 interface Recorded {
   readonly review: Review;
   readonly fresh: boolean;
 }
 
 export function* record(group: readonly Recording[]): Work<Recorded[]> {
-  const answers = group.map(({ answer }) => answer);
+  const answers = group.map(([answer]) => answer);
   yield* lockRows(learners.id, ...answers.map(({ learner }) => learner));
   const [head, ...rest] = independent(group);
   let [pending, boards] = yield* together([decided(head!), findBoards(answers)]);
@@ -41,7 +38,7 @@ function independent(group: readonly Recording[]): Recording[][] {
   const parts: Recording[][] = [[]];
   const taken = new Set<number | string>();
   for (const recording of group) {
-    const { learner, event, session, position } = recording.answer;
+    const [{ learner, event, session, position }] = recording;
     const needs = [learner, event, ...(session === undefined ? [] : [`${session} ${position}`])];
     if (needs.some((need) => taken.has(need))) {
       parts.push([]);
@@ -113,14 +110,14 @@ const isFresh = (one: Decided) => typeof one !== 'number';
 function* decided(part: readonly Recording[]): Work<Decided[]> {
   const rows = yield* allFor(
     situations,
-    part.map(({ answer }, turn) => ({ ...answer, turn })),
+    part.map(([answer], turn) => ({ ...answer, turn })),
   );
   const earlier: NewAnswer[] = [];
   return rows
     .sort((a, b) => a.turn - b.turn)
     .map((situation) => {
       if (situation.known !== null) return situation.known;
-      const { answer, decide } = part[situation.turn]!;
+      const [answer, decide] = part[situation.turn]!;
       const start = startOf(situation);
       const after = follows(answer, situation, earlier);
       const followed = situation.followed?.split(' ').filter((whom) => Number(whom) === after) ?? [];

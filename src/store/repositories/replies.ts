@@ -1,5 +1,5 @@
 /** Answers to posted questions, until each is graded and stands in the log. */
-import { and, count, eq, gte, isNull, notInArray, sql } from 'drizzle-orm';
+import { and, count, eq, gte, notInArray, sql } from 'drizzle-orm';
 import type { DailyAnswer, Slots } from '../index.ts';
 import {
   all,
@@ -18,7 +18,7 @@ import { learners, slots, replies as table } from '../tables/index.ts';
 
 type Replies = Pick<
   Slots,
-  'answer' | 'given' | 'answers' | 'seal' | 'missing' | 'count' | 'gradedIn' | 'ungraded' | 'redraw'
+  'answer' | 'given' | 'answers' | 'seal' | 'missing' | 'count' | 'gradedIn' | 'redraw'
 >;
 
 const toSlot = eq(table.slot, given('slot'));
@@ -43,11 +43,6 @@ const answers = db
   .where(toSlot)
   .orderBy(table.at, table.learner);
 const counted = db.select({ count: count() }).from(table).where(toSlot);
-const ungraded = db
-  .select({ day: table.day, at: table.at })
-  .from(table)
-  .where(and(eq(table.learner, given('learner')), isNull(table.session)))
-  .orderBy(table.at);
 
 export const replies: Repository<Replies> = {
   *answer(reply, now) {
@@ -89,7 +84,6 @@ export const replies: Repository<Replies> = {
     return (yield* one(counted, { slot })).count;
   },
   gradedIn: (slot, learner, session) => write(gradedIn, { slot, learner, session }),
-  ungraded: (learner) => all(ungraded, { learner }),
   redraw: (learner) =>
     write(sql`update slots set shown = null
       where shown is not null and id in (select slot from replies where learner = ${learner})`),

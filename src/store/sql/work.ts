@@ -1,6 +1,9 @@
 /** The steps of a repository's method, and what an engine does with them. */
+
+import { setImmediate as turn } from 'node:timers/promises';
 import { type SQL, sql } from 'drizzle-orm';
 import type { SQLiteColumn } from 'drizzle-orm/sqlite-core';
+import { unwritable } from '../../chat/index.ts';
 import { type Dialect, either, type Query } from './statement.ts';
 
 export interface Run {
@@ -150,4 +153,63 @@ export function* atLength(): Work<void> {
 /** Lets others be answered in the middle of long reading, outside a transaction. */
 export function* breathe(): Work<void> {
   yield ['breathe'];
+}
+
+/** A repository as its contract has it. */
+export const performed = <Contract>(repository: Repository<Contract>, perform: Engine['perform']) =>
+  Object.fromEntries(
+    Object.entries<(...given: unknown[]) => Work<unknown>>(repository).map(([name, method]) => [
+      name,
+      (...given: unknown[]) => perform(() => method(...given)),
+    ]),
+  ) as Contract;
+
+/** written in one transaction at most: about 50 ms, in which SQLite answers nothing else */
+const MOST = 200;
+
+interface Waiting<Given, Done> {
+  readonly given: Given;
+  resolve(done: Done): void;
+  reject(error: unknown): void;
+}
+
+/**
+ * A sync to the disk, or a round trip, costs more than all the rows of an answer. So what comes in one turn of the event
+ * loop, or while the last group is written, shares a transaction. One that fails takes none of the others with it.
+ *
+ * @param write from the arguments of each `add`, a result for each, in their order
+ */
+export function groupCommit<Given extends readonly unknown[], Done>(
+  engine: Engine,
+  write: (group: readonly Given[]) => Work<Done[]>,
+) {
+  let gathering: Waiting<Given, Done>[] | undefined;
+  let last = Promise.resolve();
+  const commit = async (group: readonly Waiting<Given, Done>[]): Promise<void> => {
+    try {
+      const done = await engine.perform(() => write(group.map(({ given }) => given)));
+      for (const [i, { resolve }] of group.entries()) resolve(done[i]!);
+    } catch (error) {
+      if (group.length === 1 || unwritable(error)) for (const { reject } of group) reject(error);
+      else for (const single of group) await commit([single]);
+    }
+  };
+  const nextGroup = () => {
+    const group: Waiting<Given, Done>[] = [];
+    last = last.then(async () => {
+      await turn();
+      if (gathering === group) gathering = undefined;
+      await commit(group);
+    });
+    return group;
+  };
+  return {
+    add: (...given: Given) =>
+      new Promise<Done>((resolve, reject) => {
+        if (gathering === undefined || gathering.length === MOST) gathering = nextGroup();
+        gathering.push({ given, resolve, reject });
+      }),
+    /** resolves when all that was added so far is written or has failed */
+    settled: () => last,
+  };
 }

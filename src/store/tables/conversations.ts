@@ -47,7 +47,7 @@ export const inbox = sqliteTable(
     incoming: text({ mode: 'json' }).$type<Incoming>().notNull(),
     /** how the adapter can answer; may hold a token that is good for minutes, so it is never shown or logged */
     way: text({ mode: 'json' }).$type<unknown>().notNull(),
-    /** JSON of the reply, once it is ready: see `bot/once.ts` */
+    /** JSON of the reply, once it is ready: see `bot/delivery.ts` */
     answer: text(),
     /** processes that died before it was answered */
     ends: integer().notNull().default(0),
