@@ -1,4 +1,6 @@
 /** Each learner's own memory: trained parameters where they predict better, and the retention of their plan. */
+
+import { LRUCache } from 'lru-cache';
 import type { FSRSParameters } from 'ts-fsrs';
 import type { Bank } from '../questions/bank.ts';
 import type { Learner, Replayed, Review, Store } from '../store/index.ts';
@@ -34,14 +36,13 @@ export function createMinds(
   parameters: Partial<FSRSParameters> = STEPS,
 ): Minds {
   const everybody = createMemory(parameters);
-  const ready = new Map<string, Memory>();
-  const latest = new Map<number, Memory>();
+  const ready = new LRUCache<string, Memory>({ max: READY });
+  const latest = new LRUCache<number, Memory>({ max: READY });
 
   const make = (own: Partial<FSRSParameters>, calendar: Calendar): Memory => {
     const key = JSON.stringify([own, calendar]);
     const known = ready.get(key);
     if (known !== undefined) return known;
-    if (ready.size >= READY) ready.clear();
     const memory = createMemory({ ...parameters, ...own }, calendar);
     ready.set(key, memory);
     return memory;
@@ -85,7 +86,7 @@ export function createMinds(
       ? choosePlan(situation, memoryFor)
       : planAt(situation, memoryFor(learner.retention), learner.retention);
   };
-  const todays = new Map<string, ReadonlySet<string>>();
+  const todays = new LRUCache<string, ReadonlySet<string>>({ max: READY });
 
   return {
     async of(learner, now) {
@@ -94,7 +95,6 @@ export function createMinds(
       // On the way to a date, more is to be recalled.
       const wanted = calendar.until === undefined ? undefined : held?.retention;
       const memory = make({ ...own, ...(wanted !== undefined && { request_retention: wanted }) }, calendar);
-      if (latest.size >= READY) latest.clear();
       latest.set(learner, memory);
       return memory;
     },
@@ -107,7 +107,6 @@ export function createMinds(
       const known = todays.get(key);
       if (known !== undefined) return known;
       const today = new Set((await plan(learner, now))?.today);
-      if (todays.size >= READY) todays.clear();
       todays.set(key, today);
       return today;
     },

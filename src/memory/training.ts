@@ -4,6 +4,7 @@
  * kept only where they predict that better than the published ones do.
  */
 import { setImmediate } from 'node:timers/promises';
+import { LRUCache } from 'lru-cache';
 import type { CardState, MemoryReport, Review, Store } from '../store/index.ts';
 import { createMemory, type Memory, STEPS } from './index.ts';
 
@@ -118,7 +119,7 @@ const EVERY = 25;
 const COUNTED = 10_000;
 
 export function createTrainer(store: Store, failed: (error: unknown) => void): Trainer {
-  const answers = new Map<number, number>();
+  const answers = new LRUCache<number, number>({ max: COUNTED });
   let last: Promise<unknown> = Promise.resolve();
   const trainNow: Trainer['train'] = async (learner, now) => {
     const [log, held, of] = await Promise.all([
@@ -135,7 +136,6 @@ export function createTrainer(store: Store, failed: (error: unknown) => void): T
   return {
     train: trainNow,
     consider(learner, now) {
-      if (answers.size >= COUNTED) answers.clear();
       const count = (answers.get(learner) ?? 0) + 1;
       answers.set(learner, count % EVERY);
       // One after the other: training takes a processor of its own.

@@ -1,4 +1,6 @@
 /** A person's text as words with their places in it, so that whatever is found can be shown as it was written. */
+
+import { LRUCache } from 'lru-cache';
 import { stemmer } from 'stemmer';
 import { latin, numeral } from '../numerals.ts';
 
@@ -28,7 +30,8 @@ const DENIED =
   /^(?:(?:is|are|was|were|do|does|did|has|have|had|ca|wo|would|should|could|must|need|might)n'?t|cannot|aint|musnt)$/;
 const ABBREVIATED = new Set(['g', 'e', 'vs', 'etc', 'approx', 'ca', 'dr', 'mr', 'incl', 'esp']);
 
-const stems = new Map<string, string>();
+/** A stranger's words are without end, the language's are not. */
+const stems = new LRUCache<string, string>({ max: 20_000 });
 
 /** Porter's stem, but the same for a thing and who does it; each word's once. */
 export function stemOf(plain: string): string {
@@ -36,8 +39,6 @@ export function stemOf(plain: string): string {
   if (stem === undefined) {
     // Porter makes "on" of "one".
     stem = plain.length > 3 ? stemmer(plain) : plain;
-    // A stranger's words are without end, the language's are not.
-    if (stems.size > 20_000) stems.clear();
     stems.set(plain, stem);
   }
   return stem;
