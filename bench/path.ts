@@ -4,20 +4,22 @@ import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import {
-  type APIChatInputApplicationCommandInteraction,
   ApplicationCommandOptionType,
   ApplicationCommandType,
+  ComponentType,
   InteractionType,
+  MessageFlags,
 } from 'discord.js';
-import { decodeInteraction } from '../adapters/discord/decode.ts';
+import { decodeInteraction, type Heard } from '../adapters/discord/decode.ts';
 import { encode } from '../adapters/discord/encode.ts';
 import { createBot } from '../src/bot/index.ts';
+import type { Block } from '../src/chat/index.ts';
 import { codeRoot } from '../src/content.ts';
 import { openCore } from '../src/core.ts';
 import type { Draw } from '../src/draw/index.ts';
 import type { Task } from '../src/draw/tasks.ts';
 import work from '../src/draw/worker.ts';
-import type { Store } from '../src/store/index.ts';
+import { keysOf } from '../src/questions/wording.ts';
 import type { Row } from './row.ts';
 
 const GUILD = '100000000000000001';
@@ -25,7 +27,7 @@ const CHANNEL = '100000000000000002';
 const ANA = '100000000000000003';
 
 /**
- * Through how many files a command goes between Discord's decoder and its encoder: those of which a function runs, by
+ * Through how many files a command or a tap goes between Discord's decoder and its encoder: those of which a function runs, by
  * V8's coverage, the drawing thread's included. Prints them with these functions, in the order of the project.
  */
 export async function benchPath(): Promise<Row[]> {
@@ -37,26 +39,39 @@ export async function benchPath(): Promise<Row[]> {
   });
   const drawing = watched(tools.draw);
   const bot = createBot(commands, { ...tools, draw: drawing.draw }, log);
-  await somebodyWithPoints(tools.store);
-  const measure = async (
-    name: string,
-    most: number,
-    options: Readonly<Record<string, string>> = {},
-  ): Promise<Row> => {
+  const answered = async (heard: Heard) => {
+    const { incoming } = decodeInteraction(heard)!;
+    bot.plan(incoming);
+    const reply = await bot.handle(incoming);
+    if (!reply || reply.refused) throw new Error(`no answer: ${JSON.stringify(reply)}`);
+    encode(reply.blocks, { extras: 'last' });
+    return reply.blocks;
+  };
+  const measure = async (name: string, most: number, heard: Heard, shows: Block['kind']): Promise<Row> => {
+    drawing.files.length = 0;
     const files = await called(async () => {
-      const { incoming } = decodeInteraction(interaction(name, options))!;
-      bot.plan(incoming);
-      const reply = await bot.handle(incoming);
-      if (!reply?.blocks.some(({ kind }) => kind === 'image')) throw new Error(`/${name} shows no picture`);
-      encode(reply.blocks, { extras: 'last' });
+      if (!(await answered(heard)).some(({ kind }) => kind === shows))
+        throw new Error(`${name}: no ${shows}`);
     });
-    const all = new Map([...files, ...drawing.files.splice(0)]);
-    console.log(`\n/${name}`);
+    const all = new Map([...files, ...drawing.files]);
+    console.log(`\n${name}`);
     for (const [file, functions] of [...all].sort(([a], [b]) => (a < b ? -1 : 1)))
       console.log(`  ${file}  ${functions.join(' ')}`);
-    return { name: `/${name}`, value: all.size, unit: 'files', target: `<= ${most}`, ok: all.size <= most };
+    return { name, value: all.size, unit: 'files', target: `<= ${most}`, ok: all.size <= most };
   };
-  const rows = [await measure('simulate', 60, { scenario: 'raft' }), await measure('leaderboard', 28)];
+  const [one, other] = tools.learning.bank.questions.flatMap((question) =>
+    question.kind === 'choice' && !question.run ? [question] : [],
+  );
+  const right = keysOf(one!)[one!.options.findIndex((option) => option.right)];
+  const asked = await answered(press(`quiz:drill:${one!.id}:${other!.id}`));
+  const tap = asked
+    .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+    .find(({ action }) => action.endsWith(`:${right}`))!;
+  const rows = [
+    await measure('/simulate', 60, command('simulate', { scenario: 'raft' }), 'image'),
+    await measure('an answer that earns points', 28, press(tap.action), 'text'),
+    await measure('/leaderboard', 28, command('leaderboard'), 'image'),
+  ];
   await tools.draw.close();
   await tools.store.close();
   return rows;
@@ -115,33 +130,21 @@ if (!isMainThread)
     parentPort?.postMessage(await called(async () => void (await work({ task, ...time }))));
   });
 
-async function somebodyWithPoints({ learners, answers }: Store): Promise<void> {
-  const at = Date.now();
-  const person = { platform: 'discord', space: GUILD, id: ANA, name: 'Ana' } as const;
-  const { id: learner } = await learners.of(person, at);
-  const card = { due: at, stability: 1, difficulty: 5, elapsedDays: 0, scheduledDays: 1, learningSteps: 0 };
-  await answers.record(
-    {
-      learner,
-      question: 'raft-old-term-commit',
-      topic: 'consensus',
-      level: 4,
-      event: 'bench',
-      mode: 'quiz',
-      scope: `discord:${GUILD}`,
-      day: new Date(at).toISOString().slice(0, 10),
-      at,
-      hinted: false,
-      given: null,
-      score: 1,
-    },
-    () => ({ grade: 3, points: 40, card: { ...card, reps: 1, lapses: 0, state: 2, lastReview: at } }),
-  );
-}
+let events = 0;
 
-const interaction = (name: string, options: Readonly<Record<string, string>>) =>
+const interaction = (what: object) =>
   ({
-    id: `${Date.now()}`,
+    id: `${++events}`,
+    guild_id: GUILD,
+    channel: { id: CHANNEL, type: 0 },
+    member: { user: { id: ANA, username: 'ana' }, permissions: '0' },
+    locale: 'en-GB',
+    authorizing_integration_owners: { 0: GUILD },
+    ...what,
+  }) as unknown as Heard;
+
+const command = (name: string, options: Readonly<Record<string, string>> = {}) =>
+  interaction({
     type: InteractionType.ApplicationCommand,
     data: {
       id: '1',
@@ -153,9 +156,11 @@ const interaction = (name: string, options: Readonly<Record<string, string>>) =>
         value,
       })),
     },
-    guild_id: GUILD,
-    channel: { id: CHANNEL, type: 0 },
-    member: { user: { id: ANA, username: 'ana' }, permissions: '0' },
-    locale: 'en-GB',
-    authorizing_integration_owners: { 0: GUILD },
-  }) as unknown as APIChatInputApplicationCommandInteraction;
+  });
+
+const press = (action: string) =>
+  interaction({
+    type: InteractionType.MessageComponent,
+    data: { component_type: ComponentType.Button, custom_id: action },
+    message: { id: '1', flags: MessageFlags.Ephemeral },
+  });
