@@ -1,7 +1,7 @@
 import sharp from 'sharp';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { FAMILY, useFonts, type Weight } from '../src/draw/fonts.ts';
-import { clean, fitting, shorten, textWidth } from '../src/draw/text.ts';
+import { clean, fitting, shorten, textWidth } from '../src/draw/sheet.ts';
 import { measureFonts } from './support/measure-fonts.ts';
 
 beforeAll(() => {

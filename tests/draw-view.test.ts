@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ticks } from '../src/draw/timeline/axis.ts';
+import { ticks } from '../src/draw/timeline/layout.ts';
 import { MOST_MESSAGES } from '../src/draw/timeline/messages.ts';
 import { MOST_LANES, timelineView } from '../src/draw/timeline/view.ts';
 import { faultsRun, partitionRun, raftLook, staleRead } from './support/draw-runs.ts';

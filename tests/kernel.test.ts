@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { loadSimulations } from '../src/content.ts';
 import { recipe } from '../src/sim/asked.ts';
 import { parseArrivals, parseDistribution, stream } from '../src/sim/chance.ts';
-import { GivenUp } from '../src/sim/pace.ts';
 import { int, ParamError } from '../src/sim/params.ts';
 import { become, type Protocol, save, send, sendAll, set } from '../src/sim/protocol.ts';
+import { GivenUp } from '../src/sim/recorder.ts';
 import { simulate } from '../src/sim/run.ts';
 import { type Preset, type Scenario, scenario } from '../src/sim/scenario.ts';
 

@@ -1,4 +1,4 @@
-import { historyMonitor } from '../../src/sim/histories/monitor.ts';
+import { historyMonitor } from '../../src/sim/reading.ts';
 import type { Monitor, Property, World } from '../../src/sim/scenario.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 import { Undisturbed } from '../../src/sim/undisturbed.ts';

@@ -1,4 +1,4 @@
-import { type Consistency, historyMonitor } from '../../src/sim/histories/monitor.ts';
+import { type Consistency, historyMonitor } from '../../src/sim/reading.ts';
 import type { Monitor, Property, World } from '../../src/sim/scenario.ts';
 import { Undisturbed } from '../../src/sim/undisturbed.ts';
 import type { MailedState } from './mailed.ts';

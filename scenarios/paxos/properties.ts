@@ -1,4 +1,4 @@
-import { historyMonitor } from '../../src/sim/histories/monitor.ts';
+import { historyMonitor } from '../../src/sim/reading.ts';
 import type { Fold, Property } from '../../src/sim/scenario.ts';
 import { liveness } from './liveness.ts';
 import { intersects, type P, phase2 } from './params.ts';

@@ -1,4 +1,4 @@
-import { historyMonitor } from '../../src/sim/histories/monitor.ts';
+import { historyMonitor } from '../../src/sim/reading.ts';
 import type { Property } from '../../src/sim/scenario.ts';
 import type { Value } from '../../src/sim/trace.ts';
 import { enough, type P } from './params.ts';

@@ -1,4 +1,4 @@
-import { historyMonitor } from '../../src/sim/histories/monitor.ts';
+import { historyMonitor } from '../../src/sim/reading.ts';
 import type { Finding, Monitor, PlannedFault, Property, World } from '../../src/sim/scenario.ts';
 import { agreement, type Entry, type Log, sameEntry } from './log.ts';
 import type { P } from './params.ts';

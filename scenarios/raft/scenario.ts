@@ -1,15 +1,17 @@
 import { parseDistribution } from '../../src/sim/chance.ts';
 import { client } from '../../src/sim/client.ts';
-import { NO_LIES, scenario, type World } from '../../src/sim/scenario.ts';
+import { type Monitor, NO_LIES, type Property, scenario, type World } from '../../src/sim/scenario.ts';
+import { Undisturbed } from '../../src/sim/undisturbed.ts';
 import { calculations } from './calculations.ts';
 import { generators } from './generators.ts';
 import { footer, headline, span } from './headline.ts';
 import { THE_LEADER } from './leader.ts';
+import { agreement } from './log.ts';
 import { meter, metrics } from './meter.ts';
 import { type P, params } from './params.ts';
 import { presets } from './presets.ts';
-import { properties } from './properties.ts';
 import { raft } from './protocol.ts';
+import { safety, servers } from './safety.ts';
 import { isServer, minimumTimeout, type State } from './server.ts';
 import { twins } from './twins.ts';
 
@@ -43,7 +45,7 @@ const operator = client<P>({
   },
 });
 
-const servers = (world: World): { id: string; state: State }[] =>
+const serversIn = (world: World): { id: string; state: State }[] =>
   world.actors.flatMap(({ id }) => {
     const state: unknown = world.state(id);
     return isServer(state) ? [{ id, state }] : [];
@@ -52,7 +54,7 @@ const servers = (world: World): { id: string; state: State }[] =>
 /** the leader of the highest term: an older one may not know yet */
 function leader(world: World): string | undefined {
   let best: { id: string; state: State } | undefined;
-  for (const s of servers(world))
+  for (const s of serversIn(world))
     if (s.state.role.is === 'leader' && s.state.disk.term > (best?.state.disk.term ?? -1)) best = s;
   return best?.id;
 }
@@ -63,6 +65,118 @@ function isExposed(s: State): boolean {
   const term = s.disk.log.term(held[Math.floor(held.length / 2)] ?? 0);
   return term !== undefined && term > 0 && term < s.disk.term;
 }
+
+/** Election timeouts that a calm cluster may need before the absence of a leader is called a failure. */
+const PATIENCE = 20;
+const longEnough = (p: P) => p.duration >= PATIENCE * p.electionTimeout.mean;
+
+const leads = (state: unknown): boolean => isServer(state) && state.role.is === 'leader';
+
+const leaderAgain: Property<P> = {
+  kind: 'eventually',
+  what: `Once faults have ended, a leader is elected (judged ${PATIENCE} mean election timeouts later).`,
+  judged: longEnough,
+  monitor(p) {
+    const calm = new Undisturbed(p.loss > 0 || p.duplicate > 0);
+    let lastLed = -1;
+    return {
+      changed(_node, before: unknown, after: unknown, world) {
+        if (leads(before) || leads(after)) lastLed = world.now;
+        return undefined;
+      },
+      listens: ['fault'],
+      event(event) {
+        calm.hear(event);
+        return undefined;
+      },
+      end(world) {
+        const since = calm.since(world);
+        if (since === undefined || world.now - since < PATIENCE * p.electionTimeout.mean * 1000)
+          return undefined;
+        return lastLed > since || world.actors.some((a) => leads(world.state(a.id)))
+          ? undefined
+          : `no server has led in the ${Math.round((world.now - since) / 1000)} ms since the last fault`;
+      },
+    };
+  },
+};
+
+const served: Property<P> = {
+  kind: 'eventually',
+  what: 'Once faults have ended, clients’ operations succeed again.',
+  judged: (p) => longEnough(p) && p.clients > 0,
+  monitor(p) {
+    const calm = new Undisturbed(p.loss > 0 || p.duplicate > 0);
+    let lastOk = 0;
+    return {
+      listens: ['fault', 'return'],
+      event(event) {
+        calm.hear(event);
+        if (event.kind === 'return' && event.outcome === 'ok') lastOk = event.at;
+        return undefined;
+      },
+      end(world) {
+        const since = calm.since(world);
+        const long = (PATIENCE * p.electionTimeout.mean + 4 * p.think.mean + 10 * p.latency.mean) * 1000;
+        if (since === undefined || world.now - since < long || lastOk > since) return undefined;
+        return `no operation succeeded in the ${Math.round((world.now - since) / 1000)} ms since the last fault`;
+      },
+    };
+  },
+};
+
+const sometimes = (what: string, monitor: () => Monitor): Property<P> => ({
+  kind: 'sometimes',
+  what,
+  monitor,
+});
+
+const splitVote = sometimes('A term passes in which two or more stand and nobody wins.', () => {
+  const standing = new Map<number, Set<string>>();
+  const won = new Set<number>();
+  return servers((node, before, after) => {
+    if (!after) return undefined;
+    const { term } = after.disk;
+    if (after.role.is === 'leader') won.add(term);
+    if (after.role.is === 'candidate' && !after.role.pre && before?.disk.term !== term) {
+      standing.set(term, (standing.get(term) ?? new Set()).add(node));
+      if ((standing.get(term - 1)?.size ?? 0) > 1 && !won.has(term - 1))
+        return `term ${term - 1} ended without a leader`;
+    }
+    return undefined;
+  });
+});
+
+const twoLeaders = sometimes('Two servers believe that they lead, in different terms.', () =>
+  servers((node, before, after, world) => {
+    if (after?.role.is !== 'leader' || before?.role.is === 'leader') return undefined;
+    const other = world.actors.find((a) => {
+      const state: unknown = a.id === node ? undefined : world.state(a.id);
+      return isServer(state) && state.role.is === 'leader';
+    });
+    return other && `${other.id} still believes it leads when ${node} takes term ${after.disk.term}`;
+  }),
+);
+
+const conflict = sometimes('A follower removes entries that conflict with the leader’s.', () =>
+  servers((node, before, after) => {
+    if (!before || !after || before.disk.log === after.disk.log) return undefined;
+    const kept = agreement(before.disk.log, after.disk.log);
+    return kept < before.disk.log.lastIndex && kept >= after.disk.log.base.index
+      ? `${node} removed its entries from ${kept + 1} on`
+      : undefined;
+  }),
+);
+
+/** What must always hold, what must happen in the end, and what should be seen now and then. */
+const properties = {
+  ...safety,
+  'a leader is elected': leaderAgain,
+  'operations succeed again': served,
+  'a vote is split': splitVote,
+  'two leaders, in different terms': twoLeaders,
+  'conflicting entries removed': conflict,
+} satisfies Record<string, Property<P>>;
 
 export default scenario({
   id: 'raft',
@@ -96,28 +210,28 @@ export default scenario({
     leader,
     follower: (world) => {
       const lead = leader(world);
-      return servers(world)
+      return serversIn(world)
         .map((s) => s.id)
         .filter((id) => id !== lead);
     },
     /** a leader with an entry of an older term on a majority: figure 8's moment */
-    exposed: (world) => servers(world).find((s) => isExposed(s.state))?.id,
+    exposed: (world) => serversIn(world).find((s) => isExposed(s.state))?.id,
     /** the server whose log is most like that leader's */
     partner: (world) => {
-      const exposed = servers(world).find((s) => isExposed(s.state));
+      const exposed = serversIn(world).find((s) => isExposed(s.state));
       if (!exposed) return undefined;
       const { lastTerm } = exposed.state.disk.log;
-      return servers(world)
+      return serversIn(world)
         .filter((s) => s !== exposed && s.state.disk.log.lastTerm === lastTerm)
         .map((s) => s.id);
     },
     /** a server that voted in an election under way */
     voter: (world) =>
-      servers(world).find(
+      serversIn(world).find(
         ({ state: { role, disk } }) =>
           role.is === 'follower' && role.leader === null && disk.votedFor !== null,
       )?.id,
-    candidate: (world) => servers(world).find((s) => s.state.role.is === 'candidate')?.id,
+    candidate: (world) => serversIn(world).find((s) => s.state.role.is === 'candidate')?.id,
   },
   // A client's own affairs, a heartbeat heard, a leader's count of who has what: nothing is applied, written or won.
   quiet: (before: unknown, after: unknown) =>

@@ -1,4 +1,4 @@
-import { historyMonitor } from '../../src/sim/histories/monitor.ts';
+import { historyMonitor } from '../../src/sim/reading.ts';
 import type { Fold, Property, World } from '../../src/sim/scenario.ts';
 import { Undisturbed } from '../../src/sim/undisturbed.ts';
 import { plural } from '../../src/sim/words.ts';

@@ -1,6 +1,5 @@
 import { toPixels, toSvg } from './render.ts';
-import { Draft } from './sheet.ts';
-import { textWidth } from './text.ts';
+import { Draft, textWidth } from './sheet.ts';
 
 const SIZE = 40;
 

@@ -12,7 +12,7 @@ import { designQuestion } from '../design/question.ts';
 import { puzzleFor } from '../round/index.ts';
 import { compare } from '../sim/compare.ts';
 import { generated } from '../sim/generated.ts';
-import { GivenUp, span } from '../sim/pace.ts';
+import { GivenUp, span } from '../sim/recorder.ts';
 import type { RunOptions } from '../sim/run.ts';
 import type { Recipe, Run } from '../sim/scenario.ts';
 import { summarize } from '../sim/summary.ts';
@@ -53,6 +53,7 @@ export const begun = (): Promise<Result> => simulations.then(() => ({ ok: true }
 
 export default async function work({ task, ms, latest }: Order): Promise<Result> {
   try {
+    if ('view' in task) return { ok: true, picture: plain(await pictureOf(task)) };
     await simulations;
     const watch = new Stopwatch();
     // Whoever waits long for a design gets it with the fixes found in half the time.
@@ -71,25 +72,36 @@ export default async function work({ task, ms, latest }: Order): Promise<Result>
   }
 }
 
-async function answer(task: Task, limits: RunOptions & Pick<RunDesign, 'found'>): Promise<Result> {
+/** It brings what is to be seen: nothing runs that could be given up. */
+type Handed = Extract<Task, { readonly view: unknown }>;
+
+async function pictureOf(task: Handed): Promise<Picture> {
+  switch (task.kind) {
+    case 'view':
+      return viewPicture(task.view);
+    case 'chart':
+      return toPng(await chartSvg(task.name, task.view, task.theme));
+    case 'exam':
+      return toPng(await examSvg(task.view));
+    case 'card':
+      return toPng(await cardSvg(task.view, task.theme));
+  }
+}
+
+async function answer(
+  task: Exclude<Task, Handed>,
+  limits: RunOptions & Pick<RunDesign, 'found'>,
+): Promise<Result> {
   switch (task.kind) {
     case 'check':
       await checkFonts();
       return { ok: true };
-    case 'view':
-      return { ok: true, picture: plain(await viewPicture(task.view)) };
-    case 'chart':
-      return { ok: true, picture: plain(await toPng(await chartSvg(task.name, task.view, task.theme))) };
-    case 'exam':
-      return { ok: true, picture: plain(await toPng(await examSvg(task.view))) };
     case 'puzzle':
       return { ok: true, puzzle: puzzleFor(task.wish, await simulations, limits) };
     case 'scene': {
       const { view, alt } = staged(task.scene, await simulations, limits);
       return { ok: true, picture: plain(await viewPicture(view)), alt };
     }
-    case 'card':
-      return { ok: true, picture: plain(await toPng(await cardSvg(task.view, task.theme))) };
     case 'design': {
       const { view, ...designed } = asked(task.ask, limits);
       return { ok: true, picture: plain(await toPng(await designSvg(view, task.theme))), designed };

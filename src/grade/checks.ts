@@ -1,4 +1,4 @@
-import { historyMonitor } from '../sim/histories/monitor.ts';
+import { historyMonitor } from '../sim/reading.ts';
 import type { Finding, Monitor, Property, World } from '../sim/scenario.ts';
 import { operation } from '../sim/summary.ts';
 import { Undisturbed } from '../sim/undisturbed.ts';

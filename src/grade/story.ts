@@ -1,4 +1,4 @@
-import { clean } from '../draw/text.ts';
+import { clean } from '../draw/sheet.ts';
 import { type TimelineView, timelineView, windowOf } from '../draw/timeline/view.ts';
 import type { Run } from '../sim/scenario.ts';
 import { faultSentence, instant, summarize } from '../sim/summary.ts';

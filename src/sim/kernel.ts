@@ -1,11 +1,9 @@
 import { inflict } from './inflict.ts';
 import { Links, Transport } from './network.ts';
-import { type Clockwork, Node } from './node.ts';
-import { Pace, span } from './pace.ts';
+import { type Clockwork, Node, type Pending, Queue } from './node.ts';
 import type { AnyParams, Values } from './params.ts';
 import { type Effect, type Message, type Step, unheard } from './protocol.ts';
-import { type Pending, Queue } from './queue.ts';
-import { Recorder, type Recording } from './recorder.ts';
+import { Pace, Recorder, type Recording, span } from './recorder.ts';
 import type { Actor, AnyProtocol, Choice, Network, PlannedFault, World } from './scenario.ts';
 import { follow } from './schedule.ts';
 import { thousands } from './words.ts';
@@ -47,7 +45,7 @@ export class Kernel implements World, Clockwork {
   steps = 0;
   /** timers fired, in a run by schedule */
   fired: number | undefined;
-  readonly queue = new Queue<Node>();
+  readonly queue = new Queue();
   readonly recorder: Recorder;
   readonly transport: Transport;
   readonly traffic: World['traffic'];
@@ -117,7 +115,7 @@ export class Kernel implements World, Clockwork {
     return true;
   }
 
-  happen(next: Pending<Node>): void {
+  happen(next: Pending): void {
     const node = next.node;
     if (node?.paused && next.kind !== 'fault' && next.kind !== 'drop') {
       node.backlog.push(next);
@@ -153,7 +151,7 @@ export class Kernel implements World, Clockwork {
     }
   }
 
-  #deliver(next: Pending<Node>, node: Node): void {
+  #deliver(next: Pending, node: Node): void {
     const message = next.data as Message;
     const { protocol } = node;
     const from = next.from!.self;

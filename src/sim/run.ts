@@ -3,9 +3,8 @@
 import { prepare, presetOf, type Sources, twinOf } from './asked.ts';
 import { parseDistribution } from './chance.ts';
 import { Kernel } from './kernel.ts';
-import { fitting } from './pace.ts';
 import type { AnyParams, Values } from './params.ts';
-import type { Watcher } from './recorder.ts';
+import { fitting, type Watcher } from './recorder.ts';
 import type { Fold, Meter, Monitor, Recipe, Run, Scenario, Verdict } from './scenario.ts';
 import { nearest, ParamError } from './words.ts';
 

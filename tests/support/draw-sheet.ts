@@ -1,5 +1,4 @@
-import type { Sheet } from '../../src/draw/sheet.ts';
-import { textWidth } from '../../src/draw/text.ts';
+import { type Sheet, textWidth } from '../../src/draw/sheet.ts';
 
 type Words = Sheet['words'][number];
 

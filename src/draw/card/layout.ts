@@ -1,7 +1,6 @@
 import { LEVELS } from '../../interview/rubric.ts';
 import type { Paint } from '../palette.ts';
-import { Draft, line, type Sheet } from '../sheet.ts';
-import { clean, shorten, textWidth, wrapped } from '../text.ts';
+import { clean, Draft, line, type Sheet, shorten, textWidth, wrapped } from '../sheet.ts';
 import { EDGE, layoutTitle, TITLE_END } from '../timeline/captions.ts';
 import { WIDTH } from '../timeline/frame.ts';
 import type { CardView, RowView } from './view.ts';

@@ -1,5 +1,5 @@
 import type { Design, Measured } from '../../design/index.ts';
-import { clean } from '../text.ts';
+import { clean } from '../sheet.ts';
 import { together } from '../timeline/comparison.ts';
 import type { BadgeView } from '../timeline/frame.ts';
 import type { TrackView } from '../timeline/tracks.ts';

@@ -1,9 +1,8 @@
-import { Draft, line, type Sheet } from '../sheet.ts';
-import { shorten, wrapped } from '../text.ts';
-import { AXIS, layoutAxis } from '../timeline/axis.ts';
+import { Draft, line, type Sheet, shorten, wrapped } from '../sheet.ts';
 import { EDGE, layoutBadge, widthOfBadge } from '../timeline/captions.ts';
 import { flagsHeight, layoutFlags } from '../timeline/faults.ts';
 import { type Columns, TALLEST, WIDTH } from '../timeline/frame.ts';
+import { AXIS, layoutAxis } from '../timeline/layout.ts';
 import { layoutTracks } from '../timeline/tracks.ts';
 import type { ComparedView } from './compared.ts';
 import { layoutDiagram } from './layout/diagram.ts';

@@ -1,5 +1,5 @@
 import { duration } from '../../design/words.ts';
-import { figure } from '../timeline/axis.ts';
+import { figure } from '../sheet.ts';
 import type { BadgeView } from '../timeline/frame.ts';
 import type { SeriesView, TrackView } from '../timeline/tracks.ts';
 import type { ComparedView } from './compared.ts';

@@ -8,7 +8,7 @@
  * 3. `tell.ts`: the same in words, for those who do not see it.
  */
 import type { Design, Measured } from '../../design/index.ts';
-import { clean } from '../text.ts';
+import { clean } from '../sheet.ts';
 import type { BadgeView } from '../timeline/frame.ts';
 import { arrowsOf } from './view/arrows.ts';
 import { boxesOf } from './view/boxes.ts';

@@ -1,5 +1,4 @@
-import { Draft, line, px, type Sheet } from '../sheet.ts';
-import { clean, textWidth } from '../text.ts';
+import { clean, Draft, line, px, type Sheet, textWidth } from '../sheet.ts';
 import { WIDTH } from '../timeline/frame.ts';
 
 export interface CertificateView {

@@ -1,5 +1,4 @@
-import { Draft, line, px, type Sheet } from '../sheet.ts';
-import { clean, shorten } from '../text.ts';
+import { clean, Draft, line, px, type Sheet, shorten } from '../sheet.ts';
 import { EDGE, layoutTitle, TITLE_END } from '../timeline/captions.ts';
 import { WIDTH } from '../timeline/frame.ts';
 

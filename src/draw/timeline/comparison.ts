@@ -1,17 +1,16 @@
 /** Two runs in one picture, made of the same parts as one. */
 import { chatWords } from '../../sim/asked.ts';
 import type { Run } from '../../sim/scenario.ts';
-import { Draft, line, type Sheet } from '../sheet.ts';
-import { clean } from '../text.ts';
-import { AXIS, duration, layoutAxis, layoutPlate, plateAt } from './axis.ts';
+import { clean, Draft, duration, line, type Sheet } from '../sheet.ts';
 import { layoutCaption, layoutLegend, layoutTitle, type SheetView, TITLE_END } from './captions.ts';
 import { captionsOf, contrast, firstDifference } from './contrast.ts';
 import { flagsHeight, layoutFlags } from './faults.ts';
 import { type LegendView, type Most, type Place, TALLEST, WIDTH } from './frame.ts';
 import { layoutLanes } from './lanes.ts';
-import { columnsOf, placeOf } from './layout.ts';
+import { AXIS, columnsOf, layoutAxis, layoutSpan, placeOf } from './layout.ts';
 import { layoutMessages } from './messages.ts';
 import { layoutOperations, operationsHeight } from './operations.ts';
+import { layoutPlate, plateAt } from './step.ts';
 import { layoutTracks, TRACK, type TrackView } from './tracks.ts';
 import { footerOf, frameOf, partsOf, type RunView, windowOf } from './view.ts';
 
@@ -219,7 +218,7 @@ function layoutRun(place: Place<ComparedView>, run: ComparedView, start: number)
   const { draft } = place;
   draft.lines.push({ path: line(0, start, WIDTH, start), stroke: 'grid', strokeWidth: 2 });
   layoutCaption(draft, run, start + 26);
-  layoutFlags(place, start + captionHeight(run));
+  layoutSpan(place, layoutFlags(place, start + captionHeight(run)));
   layoutLanes(place);
   layoutMessages(place);
   layoutOperations(place);

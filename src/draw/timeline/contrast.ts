@@ -1,7 +1,6 @@
 import type { Run } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { clean } from '../text.ts';
-import { duration, figure } from './axis.ts';
+import { clean, duration, figure } from '../sheet.ts';
 
 /** What sets two runs apart, computed from both: nobody wrote these words for this pair. */
 

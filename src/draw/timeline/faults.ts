@@ -2,10 +2,8 @@
 import type { EventOf } from '../../sim/trace.ts';
 import { spoken } from '../../sim/words.ts';
 import type { Paint } from '../palette.ts';
-import { line, px } from '../sheet.ts';
-import { clean, fitting, shorten, textWidth } from '../text.ts';
-import { layoutSpan, type SpanView } from './axis.ts';
-import { type Columns, type Frame, groupsOf, type Place } from './frame.ts';
+import { clean, fitting, line, px, shorten, textWidth } from '../sheet.ts';
+import { type Columns, type Frame, groupsOf, type Place, type SpanView } from './frame.ts';
 
 /** A stretch of time under a fault of the network or of a node's surroundings. Crashes and pauses are bars. */
 export interface FaultView {
@@ -195,8 +193,8 @@ export function flagsHeight(view: FlagsView, columns: Columns, size = SIZE): num
 
 const rowsOf = (flags: readonly Flag[]) => flags.reduce((most, flag) => Math.max(most, flag.row + 1), 0);
 
-/** Faults and violations by name, with what they cover of the lanes, and the measured span. */
-export function layoutFlags(place: Place<FlagsView>, start: number, size = SIZE): void {
+/** Faults and violations by name, with what they cover of the lanes. Returns the y (px) kept for the span. */
+export function layoutFlags(place: Place<FlagsView>, start: number, size = SIZE): number {
   const { view, draft, top, bottom } = place;
   const flags = flagsOf(view, place, size);
   const share = (view.to - view.from) * WHOLE;
@@ -252,7 +250,7 @@ export function layoutFlags(place: Place<FlagsView>, start: number, size = SIZE)
       draft.lines.push({ path: edges, stroke: 'fault', strokeWidth: 2 });
     }
   }
-  if (view.span) layoutSpan(place, view.span, start + rowsOf(flags) * ROW + BOX / 2);
+  return start + rowsOf(flags) * ROW + BOX / 2;
 }
 
 function flagsOf(view: FlagsView, columns: Columns, size: number): Flag[] {

@@ -53,6 +53,12 @@ export interface LegendView {
   readonly runs?: readonly [string, string];
 }
 
+export interface SpanView {
+  readonly from: number;
+  readonly to: number;
+  readonly label: string;
+}
+
 export interface BadgeView {
   readonly text: string;
   readonly tone: 'good' | 'bad' | 'warm';

@@ -2,8 +2,7 @@
 import { operation } from '../../sim/summary.ts';
 import type { EventOf, Outcome, Value } from '../../sim/trace.ts';
 import type { Paint } from '../palette.ts';
-import { cross, type Draft, px, type Rect } from '../sheet.ts';
-import { clean, fitting, shorten, textWidth } from '../text.ts';
+import { clean, cross, type Draft, fitting, px, type Rect, shorten, textWidth } from '../sheet.ts';
 import type { Frame, Place } from './frame.ts';
 import type { TrackView } from './tracks.ts';
 

@@ -1,6 +1,4 @@
-import { cross, line, px } from '../sheet.ts';
-import { textWidth } from '../text.ts';
-import { duration, layoutPlate, type Plate, plateAt } from './axis.ts';
+import { cross, type Draft, duration, line, px, textWidth } from '../sheet.ts';
 import type { Columns, Place } from './frame.ts';
 import { headOf, INKS, tips, wayOf } from './messages.ts';
 import type { StepView, TimelineView } from './view.ts';
@@ -81,3 +79,27 @@ function highlight(place: Place<TimelineView>, index: number): void {
 
 const circle = (x: number, y: number, r: number) =>
   `M${px(x - r)},${px(y)}A${r},${r},0,1,1,${px(x + r)},${px(y)}A${r},${r},0,1,1,${px(x - r)},${px(y)}Z`;
+
+/** A moment named on the axis itself, where a label would stand. */
+export interface Plate {
+  readonly text: string;
+  readonly width: number;
+  readonly middle: number;
+}
+
+export function plateAt(at: number, text: string, { x, left, right }: Columns): Plate {
+  const width = textWidth(text, 20, 600) + 20;
+  return { text, width, middle: Math.min(Math.max(x(at), left + width / 2), right - width / 2) };
+}
+
+export function layoutPlate(draft: Draft, plate: Plate, axisTop: number): void {
+  draft.plates.push({
+    x: px(plate.middle - plate.width / 2),
+    y: axisTop + 2,
+    width: px(plate.width),
+    height: 28,
+    radius: 14,
+    fill: 'step',
+  });
+  draft.tag(plate.text, plate.middle, axisTop + 16, { paint: 'background', weight: 600, align: 'center' });
+}

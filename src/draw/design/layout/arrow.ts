@@ -1,6 +1,5 @@
 import type { Paint } from '../../palette.ts';
-import { type Draft, px } from '../../sheet.ts';
-import { textWidth } from '../../text.ts';
+import { type Draft, px, textWidth } from '../../sheet.ts';
 import type { Point } from '../place/index.ts';
 import type { ArrowView } from '../view.ts';
 import { SIZE } from './size.ts';

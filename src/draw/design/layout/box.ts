@@ -1,6 +1,5 @@
 import type { Paint } from '../../palette.ts';
-import { type Draft, px } from '../../sheet.ts';
-import { shorten, textWidth } from '../../text.ts';
+import { type Draft, px, shorten, textWidth } from '../../sheet.ts';
 import type { Area } from '../place/index.ts';
 import type { BoxView } from '../view.ts';
 import { GLYPH, glyph } from './glyphs.ts';

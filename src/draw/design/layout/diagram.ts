@@ -1,5 +1,4 @@
-import type { Draft } from '../../sheet.ts';
-import { shorten, textWidth } from '../../text.ts';
+import { type Draft, shorten, textWidth } from '../../sheet.ts';
 import { EDGE } from '../../timeline/captions.ts';
 import { WIDTH } from '../../timeline/frame.ts';
 import { type Placed, type Point, placed } from '../place/index.ts';

@@ -1,6 +1,5 @@
 import type { Paint } from '../../palette.ts';
-import { type Draft, px } from '../../sheet.ts';
-import { shorten, textWidth } from '../../text.ts';
+import { type Draft, px, shorten, textWidth } from '../../sheet.ts';
 import type { Area, Point } from '../place/index.ts';
 import type { FrameView } from '../view.ts';
 import { SIZE } from './size.ts';

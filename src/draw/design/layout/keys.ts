@@ -1,6 +1,5 @@
 import { kinds } from '../../../design/kinds/index.ts';
-import { type Draft, line } from '../../sheet.ts';
-import { shorten, textWidth, wrapped } from '../../text.ts';
+import { type Draft, line, shorten, textWidth, wrapped } from '../../sheet.ts';
 import { EDGE } from '../../timeline/captions.ts';
 import { DASHES } from '../../timeline/tracks.ts';
 import type { BoardView, BoxView } from '../view.ts';

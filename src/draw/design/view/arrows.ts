@@ -1,7 +1,7 @@
 import type { Call, Design, Measured } from '../../../design/index.ts';
 import type { CallMeasured } from '../../../design/measured.ts';
 import { share } from '../../../design/words.ts';
-import { clean } from '../../text.ts';
+import { clean } from '../../sheet.ts';
 import { saysFailed } from './boxes.ts';
 import type { Plan } from './fold.ts';
 import type { ArrowView } from './shapes.ts';

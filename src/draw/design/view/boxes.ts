@@ -3,7 +3,7 @@ import { kinds } from '../../../design/kinds/index.ts';
 import type { ClientMeasured, ComponentMeasured } from '../../../design/measured.ts';
 import { count, duration, rate, share } from '../../../design/words.ts';
 import { plural } from '../../../sim/words.ts';
-import { clean } from '../../text.ts';
+import { clean } from '../../sheet.ts';
 import type { Plan, Slot } from './fold.ts';
 import { intervalOf } from './moments.ts';
 import type { BoxView, Story } from './shapes.ts';

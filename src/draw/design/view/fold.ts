@@ -1,7 +1,7 @@
 import type { Component, Design, Measured } from '../../../design/index.ts';
 import type { ComponentMeasured } from '../../../design/measured.ts';
 import { plural } from '../../../sim/words.ts';
-import { clean } from '../../text.ts';
+import { clean } from '../../sheet.ts';
 import type { FrameView, Story } from './shapes.ts';
 import { zoneName } from './troubles.ts';
 

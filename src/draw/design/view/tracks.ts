@@ -1,7 +1,7 @@
 import type { Design, Measured } from '../../../design/index.ts';
 import { spending } from '../../../design/judge/trial.ts';
 import type { ClientMeasured, ComponentMeasured } from '../../../design/measured.ts';
-import { clean } from '../../text.ts';
+import { clean } from '../../sheet.ts';
 import type { LimitView, SeriesView, TrackView } from '../../timeline/tracks.ts';
 import { UNANSWERED } from './boxes.ts';
 import { intervalOf } from './moments.ts';

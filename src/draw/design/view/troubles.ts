@@ -1,7 +1,7 @@
 import type { Trouble } from '../../../design/index.ts';
 import { share } from '../../../design/words.ts';
 import { plural } from '../../../sim/words.ts';
-import { clean } from '../../text.ts';
+import { clean } from '../../sheet.ts';
 import type { FaultView } from '../../timeline/faults.ts';
 
 /** What was broken on purpose, where the window shows it. */
