@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { inspect } from 'node:util';
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { createInbox } from '../src/bot/inbox.ts';
@@ -7,6 +9,8 @@ import quiz from '../src/commands/quiz/index.ts';
 import { plainTables } from '../src/store/move/rows.ts';
 import { openStore } from '../src/store/open.ts';
 import { Batch } from '../src/store/postgres/batch.ts';
+import { Connections } from '../src/store/postgres/connections.ts';
+import { CONNECTING } from '../src/store/postgres/settings.ts';
 import { storeContract } from './contracts/store.ts';
 import { errorsInto } from './support/log.ts';
 import { openSite, Somebody } from './support/people.ts';
@@ -87,6 +91,34 @@ it('takes so many round trips for a tap of a quiz, from its claim until it is st
   expect(await read(id, id + 1, id)).toEqual(['Ana', undefined, 'Ana']);
   expect(sent).toHaveBeenCalledOnce();
   expect(await read(id, 'no number' as never, id)).toEqual(['Ana', 'refused', 'Ana']);
+});
+
+it('gives up a connection whose statements a migration has outdated', async () => {
+  const { url, query, drop } = spare.pop() ?? (await freshDatabase());
+  const connections = new Connections(url);
+  onTestFinished(() => connections.close().then(drop));
+  const read = () => connections.read([{ name: 'a', text: 'select a from t' }]);
+  await query('create table t as select 1 as a');
+  await read();
+  await query('alter table t alter a type bigint');
+  await expect(read()).rejects.toThrow('cached plan');
+  expect(await read()).toMatchObject([{ rows: [['1']] }]);
+});
+
+it('gives up a server that says nothing after the login', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const server = createServer(async (socket) => {
+    await once(socket, 'data');
+    // AuthenticationOk, ReadyForQuery (PostgreSQL manual, "Message Formats")
+    socket.write('R\0\0\0\x08\0\0\0\0Z\0\0\0\x05I');
+    await once(socket, 'data');
+    vi.advanceTimersByTime(CONNECTING);
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const connections = new Connections(`postgres://a@127.0.0.1:${(server.address() as AddressInfo).port}/a`);
+  await expect(connections.borrow()).rejects.toMatchObject({ code: 'POSTGRES_AWAY' });
 });
 
 it('mends standings that are missing, wrong or unearned', async () => {

@@ -26,6 +26,24 @@ const SHARED = 32;
 /** Without a listener, a lost connection ends the process. */
 const toldByItsNextQuery = () => {};
 
+/**
+ * SQLSTATEs that a connection would answer for ever, and a new one does not. After a failover the old primary may live on as
+ * a standby, while the same name leads to the new one; a prepared statement outlives no migration that changes the
+ * type of one of its columns.
+ */
+const STALE = ['25006', '0A000'];
+
+/** The pool's own limit ends with the login, which a pooler answers also while it has no server. */
+async function setUp(client: pg.Client): Promise<void> {
+  const timer = cutAfter(CONNECTING, client);
+  await client
+    .on('error', toldByItsNextQuery)
+    .query(SESSION)
+    .finally(() => clearTimeout(timer));
+}
+
+const cutAfter = (ms: number, client: pg.Client) => setTimeout(() => client.connection.stream.destroy(), ms);
+
 export class Connections {
   readonly #pool: pg.Pool;
   readonly #readings: Reading[] = [];
@@ -41,7 +59,7 @@ export class Connections {
       allowExitOnIdle: true,
       keepAlive: true,
       keepAliveInitialDelayMillis: 30_000,
-      onConnect: (client) => client.on('error', toldByItsNextQuery).query(SESSION),
+      onConnect: (client) => setUp(client as pg.Client),
     }).on('error', toldByItsNextQuery);
   }
 
@@ -53,13 +71,12 @@ export class Connections {
     let useless = false;
     return {
       async send(messages, patient) {
-        const timer = patient ? undefined : setTimeout(() => client.connection.stream.destroy(), SILENCE);
+        const timer = patient ? undefined : cutAfter(SILENCE, client);
         try {
           return await new Promise((done, failed) => client.query(new Batch(messages, done, failed)));
         } catch (cause) {
           const error = new PostgresError(cause);
-          // After a failover the old primary may live on as a standby: the same name leads to the new one.
-          useless ||= error.code === AWAY || error.code === 'POSTGRES_READONLY';
+          useless ||= error.code === AWAY || STALE.includes(error.state);
           throw error;
         } finally {
           clearTimeout(timer);
