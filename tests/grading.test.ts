@@ -137,22 +137,26 @@ it('whatever plain data a node sends arrives as it was when it was sent', async 
   program.begin({ nodes: ['n1', 'n2'], others: [], recorded: true });
   for (const node of ['n1', 'n2']) program.tell(node, { ...at, kind: 'start' });
   fc.assert(
-    fc.property(
-      fc.json({ stringUnit: 'binary' }).filter((text) => !text.includes('__proto__')),
-      (text) => {
-        const value = JSON.parse(text);
-        const [sent] = program.tell('n1', {
-          ...at,
-          kind: 'client',
-          request: { id: 1, client: 'c1', op: '', key: '', value },
-        });
-        const { body } = sent as { body: unknown };
-        expect(program.tell('n2', { ...at, kind: 'message', from: 'n1', body })).toEqual([
-          { do: 'reply', id: 1, value: [value, value] },
-        ]);
-      },
-    ),
+    fc.property(fc.json({ stringUnit: 'binary' }), (text) => {
+      const value = JSON.parse(text);
+      const [sent] = program.tell('n1', {
+        ...at,
+        kind: 'client',
+        request: { id: 1, client: 'c1', op: '', key: '', value },
+      });
+      const { body } = sent as { body: unknown };
+      expect(program.tell('n2', { ...at, kind: 'message', from: 'n1', body })).toEqual([
+        { do: 'reply', id: 1, value: [value, value] },
+      ]);
+    }),
+    { examples: [['{"__proto__":{"a":1}}']] },
   );
+  const request = { id: 1, client: 'c1', op: '', key: '', value: 'é'.repeat(250_000) };
+  expect(() => program.tell('n1', { ...at, kind: 'client', request })).toThrow('at most 500 kB');
+});
+
+it('nothing of a file runs before the glue stands around it', async () => {
+  await expect(sandbox('0 <!--x + `\n}, function () { //`', 1)).rejects.toThrow('Reading the file');
 });
 
 it('a sandbox that is used again has nothing of the submission before', async () => {

@@ -2,7 +2,7 @@ import { type Action, type Event, Mistake, type Program, type RunNeeds, where } 
 import { Answer, UNREAD } from './answer.ts';
 import { CODES } from './codes.ts';
 import { BYTES, type Image, type Inlet, type Instance, type Thrown } from './instance.ts';
-import { bytesOf } from './parcel.ts';
+import { bytesOf, LARGEST } from './parcel.ts';
 import { Shell } from './shell.ts';
 import { strip } from './strip.ts';
 
@@ -38,11 +38,22 @@ class Sandboxed implements Program {
     this.#instance = shell.instance;
     shell.instance.take = (first, given) => this.#answer!.take(first, given);
     try {
+      this.#standsAlone(code, shell.places[0]!);
       this.#seats = shell.places.map((place) => this.#seat(code, place));
     } catch (error) {
       throw this.#spoil(error, 'Reading the file');
     }
     this.#ready = this.#instance.image();
+  }
+
+  /**
+   * A file that closed the function around it would run before the glue has taken its built-ins. That `strip` has read it
+   * proves nothing: `<!--` begins a comment in a script, and none in a module.
+   */
+  #standsAlone(code: string, { context }: Shell['places'][number]): void {
+    const read = context.evalCode(code, FILE, { type: 'global', compileOnly: true });
+    if (read.error) throw this.#mistake(context.dump(read.error) ?? {}, 'Reading the file');
+    read.dispose();
   }
 
   #seat(code: string, { context, outlet, make }: Shell['places'][number]): Inlet {
@@ -70,6 +81,10 @@ class Sandboxed implements Program {
     const answer = this.#answer!;
     const from = event.kind === 'message' ? answer.names.indexOf(event.from) : 0;
     const [kind, bytes] = crossing(event, from < answer.nodes);
+    if (bytes.length > LARGEST)
+      throw new Mistake(
+        `${where(node, event)}: a message has at most ${LARGEST / 1000} kB, also one that brings back what the nodes have stored.`,
+      );
     answer.open(event.now, event.random);
     let thrown: Thrown | undefined;
     try {

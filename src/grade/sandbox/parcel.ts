@@ -202,7 +202,8 @@ export class Packer {
     const dense = sparse ? 0 : words[list + OBJECT.COUNT]!;
     let at = putNumber(putNumber(start, MARK.ARRAY), length);
     for (let i = 0; i < length && this.#refusal === undefined; i++) {
-      const item = i < dense ? items + 2 * i : sparse?.get(i);
+      if (at > this.#end) return this.#overflow(at, depth + 1);
+      const item = i < dense ? items + 2 * i : sparse?.[i];
       if (item === undefined) this.#values++;
       else if (sparse) this.#end++;
       at = item === undefined ? putNumber(at, MARK.UNDEFINED) : this.#value(item, at, depth + 1);
@@ -211,17 +212,17 @@ export class Packer {
   }
 
   /** Where the items stand, by index, of a list that is frozen or has had holes: it keeps them as properties. */
-  #sparse(list: number): Map<number, number> {
+  #sparse(list: number): number[] {
     const words = this.#words;
     const shape = words[list + OBJECT.SHAPE]! >> 2;
     const all = words[shape + SHAPE.COUNT]!;
-    const items = new Map<number, number>();
+    const items: number[] = [];
     for (let i = 0; i < 2 * all; i += 2) {
       const flags = words[shape + SHAPE.FIRST + i]!;
       const atom = words[shape + SHAPE.FIRST + i + 1]!;
       if (atom >= 0 || !(flags & SHAPE.ENUMERABLE)) continue;
       if (flags & SHAPE.COMPUTED) this.#refusal = CODES.NOT_PLAIN;
-      items.set(atom & UNSIGNED, (words[list + OBJECT.VALUES]! >> 2) + i);
+      items[atom & UNSIGNED] = (words[list + OBJECT.VALUES]! >> 2) + i;
     }
     // Each counts as passed over until it is written, or lists within lists would be read without a limit.
     this.#end -= all;

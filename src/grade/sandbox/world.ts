@@ -9,6 +9,7 @@ type Copier = (value: unknown) => unknown;
 export function copier(): Copier {
   const { isArray } = Array;
   const { apply } = Reflect;
+  const { iterator } = Symbol;
   const kindOf = Object.prototype.toString;
   const copy = (value: unknown): unknown => {
     switch (typeof value) {
@@ -19,13 +20,14 @@ export function copier(): Copier {
           for (let i = 0; i < value.length; i++) list[i] = copy(value[i]);
           return list;
         }
-        const made: Record<string, unknown> = {};
+        // Without a prototype, `__proto__` is a name like any other.
+        const made: Record<string, unknown> = { __proto__: null };
         let empty = true;
         for (const name in value) {
           empty = false;
           made[name] = copy((value as Record<string, unknown>)[name]);
         }
-        if (empty) {
+        if (empty || iterator in value) {
           const kind = apply(kindOf, value, []) as string;
           if (kind !== '[object Object]')
             throw new TypeError(`a ${kind.slice(8, -1)} is no plain data; write [...it], or an object`);
