@@ -36,6 +36,8 @@ const store = await openStore(`file:${join(folder, 'q.db')}`);
 afterAll(() => store.close().then(() => rmSync(folder, { recursive: true })));
 const tools = { store, now: Date.now, random: () => 0.5 } as Tools;
 
+const HOUR = 3_600_000;
+
 type Work = (context: Context) => Reply | Promise<Reply>;
 function botThat(work: Work, may = anybody) {
   const run = (_: unknown, context: Context) => work(context);
@@ -86,6 +88,30 @@ describe('a delivery that is taken up again', () => {
     expect(await again(refuses('it is over'))).toContain('had been done by then');
   });
 
+  it('keeps its answer when a process that was taken for dead ends with another', async () => {
+    const incoming = await left();
+    await botThat(async () => {
+      await botThat(says('counted')).handle({ ...incoming, ends: 1 });
+      throw new Refusal('too late');
+    }).handle(incoming);
+    expect(await words(botThat(says('another')).handle({ ...incoming, ends: 2 }))).toBe('counted');
+  });
+
+  it('does not begin anew with a repetition after it was left', async () => {
+    const [incoming, bot] = [await left(), botThat(says('anew'))];
+    await bot.handle({ ...incoming, ends: 8 });
+    expect(await bot.handle(incoming)).toBeUndefined();
+  });
+
+  it('is marked where its process died between keeping the answer and the mark', async () => {
+    const [incoming, bot] = [await left(), botThat(says('anew'))];
+    const kept = vi.spyOn(store.deliveries, 'answer');
+    onTestFinished(() => kept.mockRestore());
+    kept.mockResolvedValueOnce(JSON.stringify({ reply: reply(text('kept')) }));
+    expect(await words(bot.handle({ ...incoming, ends: 1 }))).toBe('kept');
+    expect(await bot.handle(incoming)).toBeUndefined();
+  });
+
   it('goes where its progress was told', async () => {
     const [incoming, told] = [await left(), vi.fn()];
     await botThat(() => {
@@ -115,6 +141,49 @@ it('a kept answer is exported and erased with its person', async () => {
   expect(JSON.stringify((await store.learners.everything(id)).inbox)).toContain('for Cy');
   await store.learners.erase(id);
   expect(await store.deliveries.answer(deliveryKey(incoming))).toBeUndefined();
+});
+
+describe('what is under way when its learner goes', () => {
+  /** Keeps something of theirs at its end, as a grading does. Meanwhile they go, and somebody new comes. */
+  async function outlived(name: string, go: (learner: number) => Promise<unknown>) {
+    const thread = { ...asks(name, 'do', '').place, thread: name };
+    const going = vi.fn<typeof go>().mockImplementationOnce(go);
+    const bot = botThat(async ({ learner }) => {
+      await going(learner.id);
+      await learnerOf(`after ${name}`);
+      await store.threads.give(thread, { command: 'do', about: '', learner: learner.id, at: 0 });
+      return reply(text('graded'));
+    });
+    const form = { kind: 'submit', action: 'do:form', fields: { a: 'my code' } };
+    return [await words(bot.handle(await left(form, name))), (await store.threads.owner(thread))?.learner];
+  }
+  const learnerOf = async (name: string) => (await store.learners.of(asks(name, 'do', '').person, 0)).id;
+
+  it('is nobody’s after an erasure, and does not repeat their words', async () => {
+    expect(await outlived('Di', (id) => store.learners.erase(id))).toEqual([
+      expect.stringMatching(/^You had everything erased.*$/),
+      undefined,
+    ]);
+  });
+
+  it('counts for the one they were linked with', async () => {
+    const older = await learnerOf('Ed at work');
+    await store.links.offer(older, 'code', 1, 0);
+    const link = (id: number) => store.links.take(id, 'code', 0, () => ({ reviews: [] }), String);
+    expect(await outlived('Ed', link)).toEqual(['graded', older]);
+  });
+});
+
+it('the inbox drops what is over a day old while it runs, also of a platform that is no longer served', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const key = deliveryKey(await left());
+  let now = Date.now() + 23 * HOUR;
+  await createInbox({ store, now: () => now, log: quiet }).resume('mcp', vi.fn());
+  expect(await store.deliveries.known(key)).toBe(true);
+  now += HOUR + 1;
+  vi.advanceTimersByTime(HOUR);
+  await vi.waitFor(async () => expect(await store.deliveries.known(key)).toBe(false), 10_000);
 });
 
 it('a rank that is told late is waited for by who would be refused without it, and by nobody else', async () => {

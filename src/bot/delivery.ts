@@ -18,7 +18,7 @@ import {
 import { inOrder } from '../chat/order.ts';
 import { claim, type Handled, inRequest, measure, outlasting, queued } from '../chat/request.ts';
 import { ParamError } from '../sim/words.ts';
-import { type Answer, type Commands, Refusal, type Tools } from './command.ts';
+import { type Answer, type Commands, type Context, Refusal, type Tools } from './command.ts';
 import type { Forms } from './forms.ts';
 
 /** Processes that have died over a delivery before it is suspected of killing them, and before it is left in any case. */
@@ -26,6 +26,7 @@ const DEATHS = { suspect: 2, most: 8 };
 const STOPPED =
   'I was stopped more than once while I worked on this, so I leave it. Please ask again, perhaps for something smaller.';
 const DONE = 'I was restarted before I could answer you. What you asked for had been done by then.';
+const ERASED = 'You had everything erased while I worked on this, so I keep nothing of it.';
 /** By it an adapter finds the notice that another process has left. */
 const READY: Notice = { blocks: [text('Your answer is ready.')], progress: true };
 
@@ -85,8 +86,11 @@ function once(answer: Answer, { store: { deliveries }, now, plan, back, log }: P
     const { ends = 0 } = incoming;
     const done = claim()?.fresh !== key && (await deliveries.done(key));
     if (done && ends === 0) return undefined;
-    if (ends >= DEATHS.most) return refusal(STOPPED, back(incoming));
     const kept = ends > 0 ? await deliveries.answer(key) : undefined;
+    const left = ends >= DEATHS.most;
+    // On SQLite a process can die between the answer and its mark.
+    if (!done && (left || kept !== undefined)) await mark(key);
+    if (left) return refusal(STOPPED, back(incoming));
     if (kept !== undefined) {
       const { reply, progress } = unpacked(kept);
       if (progress) meanwhile(READY);
@@ -104,6 +108,24 @@ function once(answer: Answer, { store: { deliveries }, now, plan, back, log }: P
     await mark(key, packed({ reply: reply ?? silence, progress }, incoming, plan(incoming)));
     return reply;
   };
+}
+
+/**
+ * A grading takes minutes, in which its learner may be erased or joined with an older one: then the store refuses its
+ * result. An apology would repeat what they wrote, and the page would keep that.
+ */
+export async function outlivingLearner(
+  context: Context,
+  run: (context: Context) => Reply | Promise<Reply>,
+): Promise<Reply> {
+  try {
+    return await run(context);
+  } catch (error) {
+    if (error instanceof Refusal || error instanceof ParamError || unwritable(error)) throw error;
+    const learner = await context.store.learners.find(context.person).catch(() => context.learner);
+    if (learner?.id === context.learner.id) throw error;
+    return learner && learner.id < context.learner.id ? run({ ...context, learner }) : refusal(ERASED, []);
+  }
 }
 
 /** An answer as it is kept with its delivery, from when it is ready until it is known to be shown. */

@@ -22,7 +22,7 @@ import type { Learner } from '../store/index.ts';
 import { zoneOf } from '../time/index.ts';
 import { setZone } from '../time/told-zone.ts';
 import type { Command, Commands, Context, Meanwhile, Tools } from './command.ts';
-import { delivered } from './delivery.ts';
+import { delivered, outlivingLearner } from './delivery.ts';
 import { rememberOthers } from './designs.ts';
 import { createForms } from './forms.ts';
 import { specOf } from './grammar.ts';
@@ -97,7 +97,9 @@ export function createBot(
       contextOf(incoming, found.command, meanwhile),
       'action' in found && found.action.may.prefetch?.(found.press, tools),
     ]);
-    const reply = await ('run' in found ? found.run(context) : found.action.run(found.press, context));
+    const reply = await outlivingLearner(context, (now) =>
+      'run' in found ? found.run(now) : found.action.run(found.press, now),
+    );
     if (how === 'reply') return isPrivate(found, incoming) ? { ...reply, private: true } : reply;
     // A message that one person alone sees stays so when it changes.
     return incoming.private || incoming.place.direct ? { ...reply, private: false } : reply;

@@ -75,7 +75,7 @@ export async function takeUp(platform: Platform, answer: (left: Left) => Promise
   let starting = true;
   const search = async () => {
     const { rows, dropped } = await deliveries.unanswered(platform, now());
-    if (dropped > 0) log.warn({ platform, events: dropped }, 'events of more than a day ago stay unanswered');
+    if (dropped > 0) log.warn({ events: dropped }, 'events of more than a day ago stay unanswered');
     // Asked after the rows were read: an owner that is missing now is not one that has just come.
     const alive = rows.length > 0 ? await cluster.alive() : [];
     const forgotten = rows.filter(({ key, owner }) => owner === cluster.me().id && !claims.has(key));

@@ -26,13 +26,13 @@ export interface Deliveries {
    * @param answer stays with the delivery, if that is written down, and goes with it
    */
   finish(key: string, now: number, answer?: string): Promise<void>;
-  /** as it was given to `finish` */
+  /** as it was first given to `finish` */
   answer(key: string): Promise<string | undefined>;
   /** That process is stopped on purpose: its end is not counted against what it leaves. */
   excuse(owner: string): Promise<void>;
   /** nothing is left to do for it, if it is still that owner's; kept as `finish` keeps */
   answered(key: string, owner: string): Promise<void>;
-  /** Everybody's on that platform, in the order they came. Older than a day, they are dropped: `dropped` says how many. */
+  /** Everybody's on that platform, in the order they came. Those of any platform that are over a day old are `dropped`. */
   unanswered(
     platform: Person['platform'],
     now: number,

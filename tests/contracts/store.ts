@@ -161,9 +161,9 @@ export function storeContract(subject: StoreUnderTest): void {
           if (start === 2) await deliveries.excuse('process 2');
           expect(await deliveries.answer('page:first')).toBe('ready');
           expect(await deliveries.answer('page:answered')).toBeUndefined();
-          expect(await deliveries.unanswered('discord', NOON)).toEqual({ rows: [], dropped: 0 });
           const { rows, dropped } = await deliveries.unanswered('page', NOON);
           expect(dropped).toBe(ends === 1 ? 1 : 0);
+          expect(await deliveries.unanswered('discord', NOON)).toEqual({ rows: [], dropped: 0 });
           const owner = `process ${start + 1}`;
           const handed = rows.map((row) => deliveries.hand(row.key, row.owner, owner, 'ended'));
           expect(await Promise.all(handed)).toEqual(

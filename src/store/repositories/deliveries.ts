@@ -1,4 +1,4 @@
-import { and, eq, lt, sql } from 'drizzle-orm';
+import { and, eq, lt, or, sql } from 'drizzle-orm';
 import type { Deliveries } from '../index.ts';
 import {
   all,
@@ -32,7 +32,8 @@ const waiting = db
   .from(inbox)
   .where(eq(inbox.key, given('key')));
 const mark = db.insert(table).values(givens('key', 'at')).onConflictDoNothing();
-const setAnswer = sql`update inbox set answer = ${given('answer')} where key = ${given('key')}`;
+/** The first stays: a process that was taken for dead may end later, and finds its work done. */
+const setAnswer = sql`update inbox set answer = ${given('answer')} where key = ${given('key')} and answer is null`;
 const answerOf = db
   .select({ answer: inbox.answer })
   .from(inbox)
@@ -86,13 +87,14 @@ const hand = db
   })
   .where(owned)
   .returning();
-const here = eq(inbox.platform, given('platform'));
+/** Of every platform: nobody asks for one that is no longer served. */
+const expired = lt(inbox.at, given('before'));
 const unanswered = db
   .select({ key: inbox.key, conversation: inbox.conversation, owner: inbox.owner, at: inbox.at })
   .from(inbox)
-  .where(here)
+  .where(or(eq(inbox.platform, given('platform')), expired))
   .orderBy(sql`rowid`);
-const expire = db.delete(inbox).where(and(here, lt(inbox.at, given('before'))));
+const expire = db.delete(inbox).where(expired);
 const sweep = sql`delete from deliveries where key in (
   select key from deliveries where at < ${given('before')} order by at limit ${SWEEP_ROWS})`;
 
@@ -141,9 +143,9 @@ export function deliveries(): Repository<Deliveries> {
       yield* write(drop, { key, owner });
     },
     *unanswered(platform, now) {
-      const found = yield* all(unanswered, { platform });
+      const found = yield* all(unanswered, { platform, before: now - DAY });
       const rows = found.filter(({ at }) => at >= now - DAY);
-      if (rows.length < found.length) yield* write(expire, { platform, before: now - DAY });
+      if (rows.length < found.length) yield* write(expire, { before: now - DAY });
       return { rows, dropped: found.length - rows.length };
     },
     *hand(key, owner, to, why) {

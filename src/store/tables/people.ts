@@ -2,7 +2,8 @@ import { index, integer, primaryKey, real, sqliteTable, text } from 'drizzle-orm
 import type { MemoryReport, Rhythm } from '../index.ts';
 
 export const learners = sqliteTable('learners', {
-  id: integer().primaryKey(),
+  /** never given again: work that outlasts its learner must not end up with the next who comes */
+  id: integer().primaryKey({ autoIncrement: true }),
   name: text().notNull(),
   /** IANA zone; their days and streaks follow it. Null where nobody told it: dates are those of UTC until then */
   timezone: text(),
