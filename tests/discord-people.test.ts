@@ -110,6 +110,17 @@ describe('permissions and settings', () => {
     expect(lines.join()).not.toContain(server.token);
   });
 
+  it('a start waits out server errors, and its commands are registered in the end', async () => {
+    const server = await startDiscordServer();
+    open.push(server);
+    server.fail({ method: 'GET', path: /gateway/, status: 500, times: 3 });
+    server.fail({ method: 'PUT', path: /commands/, status: 502, times: 3 });
+    const { log, lines } = listen();
+    open.push(await startDiscord({ ...server, bot: scripted(), log, pauses: [1] }));
+    expect(lines.join()).toContain('trying again');
+    await expect.poll(() => server.commands('guild').length, { timeout: 60_000 }).toBeGreaterThan(0);
+  });
+
   it('no secret is logged', async () => {
     const { ana, server, lines } = await setUp({
       handle: () => ({ blocks: [text('x')], thread: { title: 'T', first: [] } }),

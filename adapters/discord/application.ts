@@ -39,8 +39,19 @@ export async function applicationOf(rest: REST): Promise<Application> {
   } catch (error) {
     if (error instanceof DiscordAPIError) throw error.status === 401 ? refusal(4004) : error;
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new Error(`Discord cannot be reached at ${rest.options.api} (${code ?? message}).`);
+    throw new Error(`Discord cannot be reached at ${rest.options.api} (${code ?? message}).`, {
+      cause: error,
+    });
   }
+}
+
+/**
+ * Whether what `applicationOf` threw may go by without anybody changing a setting.
+ * @param apiUrl where one was set and nothing is there, it is taken for a mistake
+ */
+export function isOutage(error: unknown, apiUrl?: string): boolean {
+  const cause = (error as Error).cause as NodeJS.ErrnoException | undefined;
+  return cause !== undefined && !(apiUrl && /^(?:ECONNREFUSED|ENOTFOUND)$/.test(cause.code ?? ''));
 }
 
 /**

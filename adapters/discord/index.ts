@@ -18,14 +18,14 @@ import { alone, type Peers } from '../../src/chat/cluster.ts';
 import { unkept } from '../../src/chat/inbox.ts';
 import { createAnswers, isInteraction } from './answer.ts';
 import { createApi, isCode, why } from './api.ts';
-import { type Application, applicationOf } from './application.ts';
+import { type Application, applicationOf, isOutage } from './application.ts';
 import { createEchoes } from './echoes.ts';
 import { filesFrom } from './files.ts';
 import { Gateway } from './gateway/index.ts';
 import type { Range } from './gateway/spread.ts';
 import { createGuilds } from './guilds.ts';
 import { CODES, LIMITS } from './limits.ts';
-import { type Lines, openLines, PAUSES_MS } from './line.ts';
+import { isUnsure, type Lines, openLines, PAUSES_MS } from './line.ts';
 import { membership, reachedBy } from './membership.ts';
 import { missed } from './missed.ts';
 import { createOutbox } from './outbox.ts';
@@ -61,7 +61,7 @@ const GRACE_MS = 5_000;
 const STARTING_MS = [100, 300];
 
 /**
- * Connects to Discord and answers there until closed.
+ * Connects to Discord and answers there until closed. An outage of Discord's is waited out, however long it lasts.
  *
  * @throws Error in one line that names the setting at fault: the token, the server, the address, the shards
  */
@@ -69,7 +69,11 @@ export async function startDiscord(options: DiscordOptions): Promise<Adapter> {
   const { log, token, cluster = alone() } = options;
   let pauses: readonly number[] = STARTING_MS;
   const lines = openLines(options, () => pauses);
-  const application = await applicationOf(lines.rest).catch((error: unknown) => {
+  const application = await patiently(
+    () => applicationOf(lines.rest),
+    (error) => isOutage(error, options.apiUrl),
+    options,
+  ).catch((error: unknown) => {
     lines.close();
     throw error;
   });
@@ -79,14 +83,16 @@ export async function startDiscord(options: DiscordOptions): Promise<Adapter> {
     application,
     (guild) => gateway.hears(guild),
   );
+  const closing = new AbortController();
   const gateway: Gateway = new Gateway({
     ...{ ...application, cluster, log, token, heard },
     range: options.shards,
     gapMs: options.identifyMs ?? LIMITS.identifyMs,
-    admitted: () => register(lines.rest, application.id, options),
+    admitted: () => register(lines.rest, application.id, options, closing.signal),
     gaveUp: guilds.prune,
   });
   const close = async () => {
+    closing.abort();
     // Alone, nobody takes the shards over, and they still tell whether the last answers have arrived.
     if (cluster.shared) await Promise.race([gateway.close(), pause(GRACE_MS, 0, { ref: false })]);
     await finish();
@@ -100,6 +106,26 @@ export async function startDiscord(options: DiscordOptions): Promise<Adapter> {
   pauses = options.pauses ?? PAUSES_MS;
   log.info({ guildId: options.guildId }, 'Discord is connected');
   return { ...outbox, resume, ready: () => gateway.ready(), close };
+}
+
+/** Tries for as long as the failure `passes`. The last pause repeats; jitter parts processes that started together. */
+async function patiently<T>(
+  work: () => Promise<T>,
+  passes: (error: unknown) => boolean,
+  { log, pauses = PAUSES_MS }: DiscordOptions,
+  signal?: AbortSignal,
+): Promise<T> {
+  for (let tries = 0; ; tries++) {
+    try {
+      return await work();
+    } catch (error) {
+      const longest = pauses[tries] ?? pauses.at(-1);
+      if (longest === undefined || !passes(error)) throw error;
+      const waitMs = Math.round((longest * (1 + Math.random())) / 2);
+      log.warn({ ...why(error), waitMs }, 'Discord is not available; trying again');
+      await pause(waitMs, undefined, { signal });
+    }
+  }
 }
 
 /** What is done with events, whichever shard brings them. */
@@ -178,10 +204,16 @@ function underWay(inbox: Inbox) {
 async function register(
   rest: REST,
   application: string,
-  { bot, guildId, log }: DiscordOptions,
+  options: DiscordOptions,
+  closed: AbortSignal,
 ): Promise<void> {
+  const { bot, guildId, log } = options;
+  const attempt = () => registerCommands(rest, application, guildId, bot.commands, log);
+  const failed = (error: unknown) => {
+    if (!closed.aborted) log.error(why(error), 'Discord commands could not be registered');
+  };
   try {
-    await registerCommands(rest, application, guildId, bot.commands, log);
+    await attempt();
   } catch (error) {
     if (
       guildId &&
@@ -192,6 +224,7 @@ async function register(
         `DISCORD_GUILD_ID ${guildId}: the bot is not in that server, or was invited without the scope applications.commands.`,
       );
     // what was registered before still works, so this is no reason not to serve
-    log.error(why(error), 'Discord commands could not be registered');
+    failed(error);
+    if (isUnsure(error)) void patiently(attempt, isUnsure, options, closed).catch(failed);
   }
 }
