@@ -7,6 +7,7 @@ const figures = () => fromTests<Record<'rate' | 'servers' | 'engines', Part>>('l
 /** The parts of `load`, each of which can be named alone. Linux only. */
 export const load: Readonly<Record<string, Part>> = {
   'load-rate': async () => (await figures()).rate(),
+  'load-starved': async () => (await fromTests<{ starved: Part }>('load/starved.ts')).starved(),
   'load-servers': async () => (await figures()).servers(),
   'load-engines': async () => [
     ...(await (await figures()).engines()),

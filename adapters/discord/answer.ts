@@ -5,6 +5,7 @@ import { reply, text } from '../../src/chat/index.ts';
 import { conversations } from '../../src/chat/order.ts';
 import { why } from './api.ts';
 import type { Application } from './application.ts';
+import { sayBusyTo } from './busy.ts';
 import { decodeMessage, type Heard, type Surroundings } from './decode.ts';
 import { interactions } from './interaction.ts';
 import { isUnsure } from './line.ts';
@@ -57,8 +58,11 @@ export function createAnswers(tools: Omit<Parts, 'inTurn'>, intent: Application[
       if (!listens) return;
       if (incoming.text === '') return intent.reads ? undefined : unread(raw);
     }
+    const plan = bot.plan(incoming);
+    const busy = inbox.busy?.(incoming, plan);
+    if (busy) return void (await busy.tell((words) => sayBusyTo(parts, raw, incoming, words)));
     const way = { message: { id, channel_id } } satisfies Way;
-    await inbox.take(incoming, bot.plan(incoming), way, () => told(way.message, incoming)).done;
+    await inbox.take(incoming, plan, way, () => told(way.message, incoming)).done;
   }
 
   const guarded =

@@ -50,12 +50,17 @@ export function createApi({ rest, answers, once }: Lines, application: string, e
      * @returns `already`: another delivery of the same event was answered; `late`: Discord has given it up
      * @throws where Discord refuses, or where no try had an answer: then nobody knows
      */
-    async acknowledge(raw: Heard, body: APIInteractionResponse): Promise<'done' | 'already' | 'late'> {
+    async acknowledge(
+      raw: Heard,
+      body: APIInteractionResponse,
+      tryMs: number = LIMITS.acknowledgeTryMs,
+    ): Promise<'done' | 'already' | 'late'> {
       const end = performance.now() + LIMITS.acknowledgeMs;
       for (let tries = 1; ; tries++) {
         try {
-          const signal = AbortSignal.timeout(LIMITS.acknowledgeTryMs);
-          await once.post(Routes.interactionCallback(raw.id, raw.token), { body, auth: false, signal });
+          await listening(tryMs, (signal) =>
+            once.post(Routes.interactionCallback(raw.id, raw.token), { body, auth: false, signal }),
+          );
           return 'done';
         } catch (error) {
           // after a try of unknown outcome this says that it arrived
@@ -169,6 +174,19 @@ export function createApi({ rest, answers, once }: Lines, application: string, e
       await rest.post(Routes.channelTyping(channel), { signal }).catch(() => undefined);
     },
   };
+}
+
+const TICK_MS = 100;
+
+/**
+ * A time-out that does not count this process's own delays. By the clock, a starved one gives up calls whose answers it has
+ * not read yet, and their repetitions, each on a new connection, keep it starved.
+ */
+function listening<T>(ms: number, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const late = new AbortController();
+  let ticks = 0;
+  const timer = setInterval(() => ++ticks * TICK_MS >= ms && late.abort(), TICK_MS).unref();
+  return call(late.signal).finally(() => clearInterval(timer));
 }
 
 export const isCode = (error: unknown, ...codes: readonly number[]): boolean =>

@@ -21,6 +21,7 @@ import { latest } from '../../src/chat/latest.ts';
 import { conversationOf, inOrder } from '../../src/chat/order.ts';
 import { arrival, inRequest } from '../../src/chat/request.ts';
 import { isCode, why } from './api.ts';
+import { sayBusy } from './busy.ts';
 import { decodeCompletion, decodeInteraction, type Heard, isEphemeral } from './decode.ts';
 import { encode, encodeChoices, type Part } from './encode.ts';
 import { encodeForm } from './form.ts';
@@ -51,7 +52,8 @@ const FORGOTTEN = [
 ] as const;
 
 /** Answers a command, a button, a select or a form, by the address that came with it. */
-export function interactions({ bot, api, outbox, log, now, inbox, inTurn, files }: Parts) {
+export function interactions(tools: Parts) {
+  const { bot, api, outbox, log, now, inbox, inTurn, files } = tools;
   /** An edit that is being repeated would else overwrite the answer to the next press. */
   const shown = inOrder();
 
@@ -70,6 +72,8 @@ export function interactions({ bot, api, outbox, log, now, inbox, inTurn, files 
     const timed = left ? undefined : arrival('discord');
     const plan = bot.plan(incoming);
     if (plan.how === 'form' && incoming.kind !== 'submit') return openForm(raw, plan.form).then(timed);
+    const busy = !left && inbox.busy?.(incoming, plan);
+    if (busy) return void (await busy.tell((words) => sayBusy(tools, raw, incoming, words).finally(timed)));
 
     const onMessage = 'message' in raw && raw.message !== undefined;
     const mode = onMessage && (plan.how === 'update' || plan.how === 'nothing') ? 'place' : 'fresh';

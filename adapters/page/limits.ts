@@ -21,6 +21,8 @@ export const VALUES = 25;
 export const EVENTS = { count: 20, per: 5000 };
 /** the same of all who come from one address, whatever names they take */
 export const EVENTS_TOGETHER = { count: 300, per: 5000 };
+/** seconds after which the browser sends again what the bot was too busy for */
+export const AGAIN = 5;
 /** names taken from one address: each is kept */
 export const NAMES = { count: 300, per: 3_600_000 };
 /** completion look-ups go with key strokes */

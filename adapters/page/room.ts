@@ -11,6 +11,7 @@ import { markup, said } from './encode.ts';
 import { pack, unpack } from './files.ts';
 import { home, type OpenHome } from './home.ts';
 import type { Hub } from './hub.ts';
+import { AGAIN } from './limits.ts';
 import type { Parts } from './options.ts';
 import { createOutbox } from './outbox.ts';
 import { seal, sealHolds, sees } from './people.ts';
@@ -52,6 +53,8 @@ export function room(parts: Parts, hub: Hub): Room {
       const plan = incoming && bot.plan(incoming);
       if (plan?.how === 'form' && event.kind !== 'write')
         return { form: await opened(parts, plan.form, event.message, scene) };
+      const busy = incoming && plan && inbox.busy?.(incoming, plan);
+      if (busy) throw new Unacceptable(429, `${busy.why} It is sent again in ${AGAIN} seconds.`, AGAIN);
       const own = event.kind === 'write' ? await written(desk, event, scene, plan) : undefined;
       if (incoming && plan && plan.how !== 'nothing') {
         const unseen = (own ?? scene.message)?.to !== undefined;

@@ -9,6 +9,7 @@ import type { Adapter, Inbox } from '../../src/chat/adapter.ts';
 import { unkept } from '../../src/chat/inbox.ts';
 import type { Form, Plan } from '../../src/chat/index.ts';
 import { arrival, inRequest } from '../../src/chat/request.ts';
+import { sayBusy } from './busy.ts';
 import { loggerOn } from './calls.ts';
 import { type Heard, originOf } from './decode.ts';
 import { section } from './encode.ts';
@@ -54,10 +55,10 @@ export async function startSlack(options: SlackOptions): Promise<Adapter> {
     : await oneWorkspace(options.botToken ?? '', options);
   const { app, http, sockets } = boltApp(options);
   const work = worker({ bot, log });
-  const busy = new Set<Promise<unknown>>();
+  const jobs = new Set<Promise<unknown>>();
   const track = async (job: Promise<unknown>) => {
-    busy.add(job);
-    await job.finally(() => busy.delete(job));
+    jobs.add(job);
+    await job.finally(() => jobs.delete(job));
   };
 
   /** Without a token, a delivery's own address is the one way to say anything. */
@@ -103,6 +104,10 @@ export async function startSlack(options: SlackOptions): Promise<Adapter> {
       !(await Promise.race([opening.catch(() => 'failed'), pause(OPENING, 'slow', { ref: false })]))
     )
       return acknowledge();
+    const busy = inbox.busy?.(heard.incoming, plan);
+    // A form that opens after all is not called refused.
+    if (busy && opening && !(await opening)) return acknowledge();
+    if (busy) return sayBusy(busy, heard, workspaces, acknowledge);
     const { kept, done } = inbox.take(heard.incoming, plan, heard.surface, () =>
       answer(heard, plan, opening),
     );
@@ -136,7 +141,7 @@ export async function startSlack(options: SlackOptions): Promise<Adapter> {
       closed = true;
       await workspaces.close?.();
       await app.stop();
-      await Promise.allSettled(busy);
+      await Promise.allSettled(jobs);
     },
   };
 }

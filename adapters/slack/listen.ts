@@ -12,10 +12,9 @@ import {
 import type { modal } from './form.ts';
 import type { Workspaces } from './workspace.ts';
 
-export interface FormResponse {
-  readonly response_action: 'update';
-  readonly view: ReturnType<typeof modal>;
-}
+export type FormResponse =
+  | { readonly response_action: 'update'; readonly view: ReturnType<typeof modal> }
+  | { readonly response_action: 'errors'; readonly errors: Record<string, string> };
 
 export type Take = (
   heard: Heard | undefined,

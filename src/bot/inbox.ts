@@ -1,4 +1,7 @@
-/** See `chat/inbox.ts`. A delivery is answered by the process it reached (`claims.ts`), else by any (`strays.ts`). */
+/**
+ * See `chat/inbox.ts`. A delivery that finds room (`admission.ts`) is answered by the process it reached (`claims.ts`), else
+ * by any (`strays.ts`).
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Inbox, Log } from '../chat/adapter.ts';
 import { unkept } from '../chat/inbox.ts';

@@ -117,6 +117,7 @@ export function createBot(
   return {
     commands: commands.map(specOf),
     plan,
+    back: forms.back,
     spaces: createSpaces(commands, tools, log),
     listens: (thread) =>
       threads.listens(thread).catch((error) => {

@@ -61,6 +61,8 @@ export interface Bot {
   handle(incoming: Incoming, meanwhile?: (notice: Notice) => void): Promise<Reply | undefined>;
   /** what could follow what was typed; never rejects */
   complete(request: Completion): Promise<readonly Option[]>;
+  /** of a form that is turned away unhandled: what was written, and the way back to it; nothing of anything else */
+  back?(incoming: Incoming): readonly Block[];
   readonly spaces?: Spaces;
 }
 

@@ -5,6 +5,8 @@
 import type { Incoming, Place, Plan, Platform } from './index.ts';
 
 export interface Inbox {
+  /** Asked before `take`; undefined where there is room. What finds none is not taken: see `bot/admission.ts`. */
+  busy?(incoming: Incoming, plan: Plan): Busy | undefined;
   /**
    * @param way the adapter's own: what any process will need to answer, and to read files handed over, as JSON
    * @param answer handles the event and shows the reply. Called after what came before it in its conversation has had
@@ -20,6 +22,17 @@ export interface Inbox {
   threads(platform: Platform): Promise<readonly Place[]>;
   /** whether that delivery was answered, or is being answered */
   knows(incoming: Pick<Incoming, 'id' | 'place'>): Promise<boolean>;
+}
+
+export interface Busy {
+  /** one sentence, for a client that keeps what was typed and sends the same delivery again */
+  readonly why: string;
+  /**
+   * Turns the delivery away for good. Rejects as `say` does.
+   * @param say shows the words to the person alone; not called for a repetition of what was taken or turned away
+   * @returns false where too many are being told already: it is not to be acknowledged then
+   */
+  tell(say: (words: string) => Promise<void>): Promise<boolean>;
 }
 
 /** Neither rejects. */

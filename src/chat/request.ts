@@ -161,6 +161,8 @@ export class Turns<T> {
 export const QUEUES = ['requests', 'pictures', 'long_runs', 'grading'] as const;
 export const CALL_ERRORS = ['refused', 'rate_limited', 'server_error', 'unreachable'] as const;
 type CallError = (typeof CALL_ERRORS)[number];
+export const BUSY_LIMITS = ['person', 'space', 'all'] as const;
+export type Limit = (typeof BUSY_LIMITS)[number];
 export type Handled = 'answered' | 'refused' | 'silent' | 'failed';
 
 /** Every text in one becomes a label: it comes from the program's own lists, never from a person or a platform. */
@@ -175,6 +177,9 @@ export type Measurement =
       readonly ms: number;
     }
   | { readonly of: 'queue'; readonly queue: (typeof QUEUES)[number]; readonly change: 1 | -1 }
+  | { readonly of: 'turned away'; readonly platform: Platform; readonly limit: Limit }
+  /** turned away, and not even that could be said */
+  | { readonly of: 'untold'; readonly platform: Platform }
   | { readonly of: 'run'; readonly kind: string; readonly outcome: 'done' | 'too_long' | 'not_done' }
   | { readonly of: 'picture'; readonly source: 'drawn' | 'cache' }
   | { readonly of: 'call'; readonly platform: Platform; readonly error?: CallError }

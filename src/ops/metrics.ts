@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { Platform } from '../chat/index.ts';
-import { CALL_ERRORS, type Measurement, QUEUES } from '../chat/request.ts';
+import { BUSY_LIMITS, CALL_ERRORS, type Measurement, QUEUES } from '../chat/request.ts';
 import type { Cluster } from '../cluster/index.ts';
 import { type Health, PATIENCE } from './health.ts';
 
@@ -28,6 +28,8 @@ function instruments(registry: Registry) {
       buckets: [0.01, 0.05, 0.25, 1, 3, 10, 60],
     }),
     requests: counter('requests_total', 'Commands, presses and messages.', 'platform', 'command', 'outcome'),
+    turnedAway: counter('turned_away_total', 'Deliveries that found no room.', 'platform', 'limit'),
+    untold: counter('turned_away_untold_total', 'Those of them to which the bot said nothing.', 'platform'),
     depth: gauge('queue_depth', 'What waits or is being worked on in this process.', 'queue'),
     jobs: gauge('jobs', 'Jobs of the queue that all processes share.', 'queue', 'state'),
     processes: gauge('processes', 'Processes alive over this database.'),
@@ -54,10 +56,13 @@ export function createMetrics(health: Pick<Health, 'report'>, cluster: Cluster):
   const all = instruments(registry);
   // A series that begins with its first failure shows no increase, and no alarm sounds.
   for (const queue of QUEUES) all.depth.labels(queue).set(0);
-  for (const platform of PLATFORMS) all.acknowledgements.zero({ platform });
+  for (const platform of PLATFORMS) {
+    all.acknowledgements.zero({ platform });
+    for (const limit of BUSY_LIMITS) all.turnedAway.labels(platform, limit).inc(0);
+  }
   for (const platform of ['discord', 'slack']) {
     for (const error of CALL_ERRORS) all.errors.labels(platform, error).inc(0);
-    for (const counter of [all.calls, all.waits, all.waited]) counter.labels(platform).inc(0);
+    for (const counter of [all.calls, all.waits, all.waited, all.untold]) counter.labels(platform).inc(0);
   }
   return {
     registry,
@@ -91,6 +96,10 @@ function count(all: ReturnType<typeof instruments>, it: Measurement) {
       return all.durations.labels(it.command).observe(it.ms / 1000);
     case 'queue':
       return all.depth.labels(it.queue).inc(it.change);
+    case 'turned away':
+      return all.turnedAway.labels(it.platform, it.limit).inc();
+    case 'untold':
+      return all.untold.labels(it.platform).inc();
     case 'run':
       return all.runs.labels(it.kind, it.outcome).inc();
     case 'picture':

@@ -5,6 +5,7 @@
  * `operations.ts` sets up log, health and metrics; `stop.ts` ends it all.
  */
 
+import { admitting } from '../bot/admission.ts';
 import { observedInbox } from '../bot/delivery.ts';
 import { createInbox } from '../bot/inbox.ts';
 import { openIssuer } from '../certificate/keys.ts';
@@ -18,6 +19,7 @@ import { restrictToOwner } from '../owner-only.ts';
 import { openAssistant } from './assistant.ts';
 import { openDiscord } from './discord.ts';
 import { collectEvenly } from './heap.ts';
+import { watchLag } from './lag.ts';
 import { compareKeys, makeKey, tryJava, warnOfZones } from './notices.ts';
 import { processLog, watch } from './operations.ts';
 import { openPage } from './page.ts';
@@ -50,7 +52,7 @@ export async function start(config: Config, assistant: boolean): Promise<void> {
     url && name ? { url, name, key } : undefined,
   );
   const { store, sims } = tools;
-  const inbox = observedInbox(createInbox({ store, now, log }, cluster));
+  const inbox = admitting(observedInbox(createInbox({ store, now, log }, cluster)), watchLag());
   const parts: Parts = { bot, cluster, inbox, log, now };
   const connected = (adapter: Adapter | undefined) => {
     if (!adapter) return;
@@ -83,7 +85,14 @@ export async function start(config: Config, assistant: boolean): Promise<void> {
     },
   });
 
-  if (assistant) await connected(await openAssistant({ commands, tools }, log));
+  const serve = () => {
+    operations.serves();
+    clock.start();
+    acknowledgeFirst();
+    if (!assistant) setTimeout(() => void tryJava(tools.grading, log), SETTLED).unref();
+  };
+
+  if (assistant) await openAssistant({ commands, tools }, log).then(connected).then(serve);
   else {
     makeKey(issuer, log);
     if (cluster.shared)
@@ -94,16 +103,12 @@ export async function start(config: Config, assistant: boolean): Promise<void> {
     const page = await openPage(config, { ...parts, store: store.page }, adapters, operations, certificates);
     await connected(page);
     log.info({ page: page.url, scenarios: sims.ids.length }, `ready at ${page.url}`);
+    // Discord may be away for hours: the others' clocks do not wait for it, and its own catches up.
     await Promise.all([
-      operations
-        .awaits('slack', openSlack(config, parts, store.installations).then(connected))
-        .then(operations.serves),
+      operations.awaits('slack', openSlack(config, parts, store.installations).then(connected)).then(serve),
       operations.awaits('discord', openDiscord(config, parts).then(connected)),
     ]);
+    if (adapters.has('discord')) void clock.tick();
     if (adapters.size > 1) log.info({ platforms: [...adapters.keys()] }, 'connected');
   }
-
-  clock.start();
-  acknowledgeFirst();
-  if (!assistant) setTimeout(() => void tryJava(tools.grading, log), SETTLED).unref();
 }

@@ -62,7 +62,7 @@ export const rate = (): Promise<Row[]> =>
     const timings = await traffic.send(MIXED, 100 * SECONDS * PACE, 100 * PACE);
     clearInterval(sampling);
     const { user, system } = process.cpuUsage(own);
-    const at = (share: number, of: keyof Timing) =>
+    const at = (share: number, of: 'acknowledged' | 'answered') =>
       timings.map((timing) => timing[of]).sort((a, b) => a - b)[Math.ceil(timings.length * share) - 1]!;
     const around = (second: number) => median(memory.slice(second - 5, second + 5));
     const [middle, end] = [around(SECONDS / 2), around(SECONDS - 5)];

@@ -64,7 +64,8 @@ const simulate: Wish = (learner, random) =>
 const drawing =
   (line: string): Wish =>
   (learner) =>
-    typed(learner, line, pictured);
+    // Who came because all others were waiting has no progress to draw.
+    typed(learner, line, (m) => pictured(m) || m.text.includes('You have not answered a question yet'));
 const reading =
   (line: string, words: RegExp): Wish =>
   (learner) =>
@@ -90,10 +91,13 @@ export const MIXED: Mix = [
 export interface Timing {
   readonly acknowledged: number;
   readonly answered: number;
+  /** told to try again, which is no answer */
+  readonly busy?: true;
 }
 
 const PEOPLE = { Discord: 200, Slack: 20 };
 const PATIENCE = 60_000;
+const BUSY = /I am busy|Too many pictures/;
 
 export class Traffic {
   /** who is there from the start; where all of them are waiting for an answer, somebody new comes */
@@ -134,12 +138,17 @@ export class Traffic {
   async #one(on: Venue['name'], due: number, wish: (learner: Learner) => Command): Promise<Timing> {
     const learner = this.#idle[on].shift() ?? this.#newcomer(on);
     const { act, answered } = wish(learner);
+    const [before] = learner.channel.shown(1);
     const since = () => performance.now() - due;
     if (!(await learner.who.does(act))) return { acknowledged: Infinity, answered: Infinity };
     const acknowledged = since();
     do {
       await pause(Math.max(10, since() / 10));
       if (since() > PATIENCE) return { acknowledged, answered: Infinity };
+      if (learner.channel.shown(1).some(({ id, text }) => id !== before?.id && BUSY.test(text))) {
+        this.#idle[on].push(learner);
+        return { acknowledged, answered: Infinity, busy: true };
+      }
     } while (!answered());
     this.#idle[on].push(learner);
     return { acknowledged, answered: since() };

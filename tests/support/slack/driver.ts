@@ -207,6 +207,10 @@ export function slackPerson(server: SlackServer, user: User, main = MAIN, world 
         checkView(world, answer.view as Json, 'modal', world.scopes);
         view.content = answer.view as Json;
         view.hash = `${Date.now()}.${id('h')}`;
+      } else if (answer.response_action === 'errors') {
+        // by the block_id of an input; the form stays open: https://docs.slack.dev/surfaces/modals#displaying_errors
+        const errors = Object.entries(answer.errors as Json).filter(([block]) => block in values);
+        throw new Error(`the form says: ${errors.map(([, words]) => words).join()}`);
       } else view.open = false;
     },
     async mention(words, thread) {
