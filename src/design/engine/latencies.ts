@@ -8,6 +8,12 @@ const CLASSES = 36 * FINE;
 const double = new Float64Array(1);
 const words = new Uint32Array(double.buffer);
 
+function classOf(us: number): number {
+  double[0] = us + 1;
+  const fine = (words[1]! >>> 13) - 1023 * FINE;
+  return fine < CLASSES ? fine : CLASSES - 1;
+}
+
 /** Times in µs, one table a row, however many they are. */
 export class Latencies {
   readonly #counts: Uint32Array;
@@ -21,9 +27,7 @@ export class Latencies {
   }
 
   add(row: number, us: number): void {
-    double[0] = us + 1;
-    const fine = (words[1]! >>> 13) - 1023 * FINE;
-    this.#counts[row * CLASSES + (fine < CLASSES ? fine : CLASSES - 1)]!++;
+    this.#counts[row * CLASSES + classOf(us)]!++;
     this.#sums[row]! += us;
     if (us > this.#most[row]!) this.#most[row] = us;
   }
@@ -36,15 +40,23 @@ export class Latencies {
 
   /** ms */
   of(row: number): Latency {
-    const counts = this.#counts.slice(row * CLASSES, (row + 1) * CLASSES);
+    // A run asks this of every part for every point of its tracks, and most classes are empty.
+    const classes: number[] = [];
+    const counts: number[] = [];
     let total = 0;
-    for (let i = 0; i < CLASSES; i++) total += counts[i]!;
+    for (let i = 0, last = classOf(this.#most[row]!); i <= last; i++) {
+      const count = this.#counts[row * CLASSES + i]!;
+      if (count === 0) continue;
+      classes.push(i);
+      counts.push(count);
+      total += count;
+    }
     const most = this.#most[row]! / 1000;
     const quantile = (share: number): number => {
       let left = share * total;
-      for (let i = 0; i < CLASSES; i++) {
+      for (let i = 0; i < classes.length; i++) {
         left -= counts[i]!;
-        if (left <= 0 && counts[i]! > 0) return Math.min(most, (edge(i) + edge(i + 1)) / 2000);
+        if (left <= 0) return Math.min(most, (edge(classes[i]!) + edge(classes[i]! + 1)) / 2000);
       }
       return 0;
     };
@@ -57,7 +69,8 @@ export class Latencies {
       max: most,
       within(ms) {
         let below = 0;
-        for (let i = 0; i < CLASSES && edge(i + 1) <= ms * 1000 + 1; i++) below += counts[i]!;
+        for (let i = 0; i < classes.length && edge(classes[i]! + 1) <= ms * 1000 + 1; i++)
+          below += counts[i]!;
         return total > 0 ? (ms >= most ? 1 : below / total) : 1;
       },
     };
