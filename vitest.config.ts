@@ -10,6 +10,7 @@ const LONG = [
   'slack',
   'mock-restart',
   'page',
+  'draw-pool',
   'slack-waiting',
   'exercises',
   'design-chat',
@@ -23,6 +24,9 @@ const LONG = [
   'together',
   'quiz-platforms',
   'store-move',
+  'daily-zones',
+  'theory',
+  'design-question',
   'told',
   'designs',
 ];

@@ -1,8 +1,11 @@
 /** `npm run test:postgres` runs the tests of commands on Postgres: each file they name becomes a database. */
 import { setImmediate as turn } from 'node:timers/promises';
+import { sql } from 'drizzle-orm';
 import { openEngine } from '../../src/store/open.ts';
 import { storeOver } from '../../src/store/repositories/index.ts';
-import { upgrade } from '../../src/store/sql/migrations.ts';
+import { all, begin, type Work, write } from '../../src/store/sql/index.ts';
+import { JOURNAL, tableNames, upgrade } from '../../src/store/sql/migrations.ts';
+import type { Dialect } from '../../src/store/sql/statement.ts';
 
 const databases = new Map<string, Promise<string>>();
 
@@ -17,10 +20,28 @@ export async function onEngine(url: string): Promise<string> {
   return databases.get(url)!;
 }
 
+/** what the migrations have made of the first empty file, as statements */
+let migrated: readonly string[] | undefined;
+
+/** Tests that die at every step open hundreds of stores, and SQLite reads its whole schema anew after each `alter table`. */
+function* prepare(dialect: Dialect): Work<void> {
+  if (dialect !== 'sqlite' || (yield* tableNames()).length > 0) return yield* upgrade(dialect);
+  if (migrated) {
+    yield* begin();
+    for (const statement of migrated) yield* write(sql.raw(statement));
+    return;
+  }
+  yield* upgrade(dialect);
+  const made = yield* all(sql<{ sql: string }>`
+    select sql from sqlite_master where name not like 'sqlite%' union all
+    select format('insert into %s (hash, created_at) values (%Q, %d)', ${JOURNAL}, hash, created_at) from ${sql.identifier(JOURNAL)}`);
+  migrated = made.map((row) => row.sql);
+}
+
 let working = 0;
 
 export async function openStore(url: string) {
-  const engine = await openEngine(await onEngine(url), upgrade);
+  const engine = await openEngine(await onEngine(url), prepare);
   return storeOver({
     ...engine,
     perform(work) {

@@ -52,7 +52,12 @@ export class Quorum {
     mkdirSync(HOME, { recursive: true });
     const child = spawn(process.execPath, [program('main')], {
       cwd: HOME,
-      env: { PATH: process.env.PATH, LOG_LEVEL: 'warn', ...this.env },
+      env: {
+        PATH: process.env.PATH,
+        LOG_LEVEL: 'warn',
+        NODE_COMPILE_CACHE: path.join(HOME, 'compiled'),
+        ...this.env,
+      },
     });
     this.#child = child;
     for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => (this.output += data));
