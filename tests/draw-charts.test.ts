@@ -105,6 +105,13 @@ describe('a chart', () => {
     expect(svg).toContain('✓ &lt;b&gt;three&lt;/b&gt;');
   });
 
+  it('keeps as much room for the word “you” as for a note', async () => {
+    const first = { rank: 1, name: 'Ana', points: 10, you: true };
+    expect(await chartSvg('ranking', { ...heads, rows: [first] })).toBe(
+      await chartSvg('ranking', { ...heads, rows: [{ ...first, note: 'you' }] }),
+    );
+  });
+
   it('is compiled when the project is built: the bot does not load the compiler', () => {
     const bundle = join(import.meta.dirname, '../dist/bundle');
     const files = readdirSync(bundle, { recursive: true, encoding: 'utf8' }).filter((f) => f.endsWith('.js'));

@@ -21,9 +21,10 @@ export const ranking: TopLevelSpec = {
   params: [
     { name: 'bars', expr: "98 + min(330, widest(view.rows, 'name', 'strong'))" },
     {
-      name: 'figures',
-      expr: "widest(view.rows, 'points', 'strong') + widest(view.rows, 'note', 'muted') + 60",
+      name: 'notes',
+      expr: "max(widest(view.rows, 'note', 'muted'), widest([{note: 'you'}], 'note', 'muted'))",
     },
+    { name: 'figures', expr: "widest(view.rows, 'points', 'strong') + notes + 60" },
     { name: 'unit', expr: "(width - figures - bars) / max(1, extent(pluck(view.rows, 'points'))[1])" },
   ],
   ...rows(52),
