@@ -111,6 +111,7 @@ describe('local time', () => {
     expect(zoneOf('EST')).toBeUndefined();
     expect(zoneOf('GMT+2')).toBeUndefined();
     expect(nearestZone('Europe/Lisbn')).toBe('Europe/Lisbon');
+    expect(nearestZone('UTC+2')).toBeUndefined();
     expect(nearestZone('lisbon')).toBe('Europe/Lisbon');
     expect(nearestZone('America/London')).toBe('Europe/London');
     expect(nearestZone('PST')).toBe('America/Los_Angeles');

@@ -213,8 +213,8 @@ export function nearestZone(typed: string): string | undefined {
   const known = ABBREVIATED[word] ?? cityZone(cityOf(word));
   if (known !== undefined) return known;
   if (word.includes('/')) return nearest(word, zones());
-  // Everything is near to two or three letters.
-  if (word.length < 4) return undefined;
+  // Everything is near to two or three letters, and `UTC+2` is near to UTC in spelling alone.
+  if (word.length < 4 || /\d/.test(word)) return undefined;
   const city = nearest(word, [...zones().map((zone) => cityOf(zone).toLowerCase()), ...cityNames()]);
   return city === undefined ? undefined : cityZone(city);
 }
