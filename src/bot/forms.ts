@@ -86,8 +86,9 @@ function written({ fields }: Submit, form: Form | undefined): Block[] {
   const short = own.filter(([, value]) => !value.includes('\n'));
   const long = own.filter(([, value]) => value.includes('\n'));
   if (own.length === 0) return [];
+  const label = (name: string) => form?.fields.find((field) => field.name === name)?.label ?? name;
   return [
-    text(['You wrote:', ...short.map(([name, value]) => `**${name}** ${value}`)].join('\n')),
+    text(['You wrote:', ...short.map(([name, value]) => `**${label(name)}** ${value}`)].join('\n')),
     ...long.map(([, value]) => code(value)),
   ];
 }

@@ -69,7 +69,11 @@ export async function showBoth({ recipe, against, took }: Compared, context: Con
         `Below, one rule is missing (\`${against.twin}\`): ${twin.what.replace(/\.$/, '')}.\n${lost(above, below)}`,
         took!,
       ]
-    : [`Above:\n${verdicts(above)}`, `Below: ${below.headline}\n${verdicts(below)}`, apart(above, below)];
+    : [
+        `Above: ${above.headline}\n${verdicts(above)}`,
+        `Below: ${below.headline}\n${verdicts(below)}`,
+        apart(above, below),
+      ];
   const cuts = [above.cut && `Note: above, ${above.cut}.`, below.cut && `Note: below, ${below.cut}.`];
   return {
     blocks: [
@@ -240,7 +244,9 @@ const apart = (above: Summary, below: Summary): string =>
   finite(above)
     .flatMap((f) => {
       const other = finite(below).find((o) => o.name === f.name);
-      return other && amount(other) !== amount(f) ? [`${named(f)} ${amount(f)}, below ${amount(other)}`] : [];
+      return other && amount(other) !== amount(f)
+        ? [`${named(f)} ${amount(f)} above, ${amount(other)} below`]
+        : [];
     })
     .slice(0, MOST_FIGURES)
     .join(' · ');
