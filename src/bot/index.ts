@@ -5,6 +5,8 @@
  * Read `command.ts` first, what a command is; then this; `route.ts` finds the command and asks who may, `grammar.ts` reads what was typed
  * after it, `threads.ts` hears people without one. `requests.ts` tells and cancels what takes long, `inbox.ts` keeps
  * what was acknowledged over a restart and `delivery.ts` its answer, `welcome.ts` greets who is new, `spaces.ts` ends things where the bot is removed.
+ * Behind the inbox, `admission.ts` bounds what waits, `claims.ts` holds what this process is at, `strays.ts` what nobody is.
+ * `forms.ts` leads back to a form that was refused.
  * What several commands show is here too: a run in `runs.ts`, the choice of a fault in `chooser.ts`.
  */
 import { setTimeout as timer } from 'node:timers/promises';

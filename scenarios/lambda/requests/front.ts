@@ -26,7 +26,7 @@ import { LANES } from './lanes.ts';
  *    Invoke   lambda → environment   a request; a new environment runs INIT first
  *    Result   environment → lambda   the handler is over, the environment is frozen and kept for a while
  *
- * This is the small picture, message by message: `lambda` decides with the pool of pool.ts, environments do the
+ * This is the small picture, message by message: `lambda` decides with a `Pool`, environments do the
  * waiting. The large one is fleet.ts, with the same pool and the same dice.
  */
 export type LambdaMessage =
