@@ -13,7 +13,8 @@ import settings from '../src/commands/settings/index.ts';
 import { openEngine } from '../src/store/open.ts';
 import { all, together } from '../src/store/sql/index.ts';
 import { tableNames, upgrade } from '../src/store/sql/migrations.ts';
-import { onEngine } from './support/engine.ts';
+import { onEngine, openStore } from './support/engine.ts';
+import { writeDown } from './support/left.ts';
 import { servePage } from './support/page-server.ts';
 import { openSite, type Site, Somebody } from './support/people.ts';
 
@@ -194,4 +195,24 @@ describe('/privacy erase', () => {
     expect(await traces(id, [ANA, 'Dee'])).toEqual([]);
     expect(await site.store.page.about(ANA)).toEqual([]);
   });
+});
+
+it.each([
+  ['page', true],
+  ['discord', false],
+  ['slack', false],
+] as const)('of what waits on %s, files are exported and tokens are not', async (platform, exported) => {
+  const store = await openStore('file::memory:');
+  const person = { platform, space: 's', id: 'a', name: 'Ana' };
+  const { id } = await store.learners.of(person, 0);
+  const way = { held: 'a file or a token' };
+  await writeDown(
+    store,
+    { kind: 'say', id: '1', text: 'hello', person, place: { platform, space: 's', channel: 'c' } },
+    way,
+  );
+  const { inbox } = await store.learners.everything(id);
+  await store.close();
+  expect(inbox).toHaveLength(1);
+  expect(JSON.stringify(inbox).includes(way.held)).toBe(exported);
 });

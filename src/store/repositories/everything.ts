@@ -40,7 +40,10 @@ export function* everything(id: number): Work<Record<string, readonly object[]>>
   held.sittings = (yield* all(
     db.select().from(sittings).where(eq(sittings.learner, id)).orderBy(sittings.id),
   )).map((row) => (row.ended === null ? { ...row, items: 'told when this exam has ended' } : row));
-  held.inbox = yield* inboxOf(id);
+  // The page's way of answering holds the files they handed over; any other may hold a token.
+  held.inbox = (yield* inboxOf(id)).map(({ way, ...row }) =>
+    row.incoming.place.platform === 'page' ? { ...row, way } : row,
+  );
   return Object.fromEntries(Object.entries(held).filter(([, rows]) => rows.length > 0));
 }
 
@@ -96,11 +99,17 @@ function hanging(id: number): Record<string, Query<object>> {
   };
 }
 
-/** What they said that is not answered yet, without the address of the answer: that may hold a token. */
+/** What they said that is not answered yet. */
 export const inboxOf = (id: number) =>
   all(
     db
-      .select({ key: inbox.key, at: inbox.at, incoming: inbox.incoming, answer: inbox.answer })
+      .select({
+        key: inbox.key,
+        at: inbox.at,
+        incoming: inbox.incoming,
+        answer: inbox.answer,
+        way: inbox.way,
+      })
       .from(inbox)
       .innerJoin(
         identities,
