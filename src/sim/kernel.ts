@@ -10,8 +10,8 @@ import { thousands } from './words.ts';
 
 /**
  * The kernel: virtual time, seeded chance, a network, disks and faults. It runs what is due in (time, sequence)
- * order and performs the effects that handlers return. Nothing here knows a protocol. Messages travel in
- * `network.ts`, faults take effect in `inflict.ts`, and `recorder.ts` writes down what happens.
+ * order and performs the effects that handlers return. Nothing here knows a protocol. What is due waits in `node.ts`,
+ * messages travel in `network.ts`, faults take effect in `inflict.ts`, and `recorder.ts` writes down what happens.
  */
 
 export interface KernelOptions extends Recording {
