@@ -205,7 +205,7 @@ it.each([
   const store = await openStore('file::memory:');
   const person = { platform, space: 's', id: 'a', name: 'Ana' };
   const { id } = await store.learners.of(person, 0);
-  const way = { held: 'a file or a token' };
+  const way = { files: 'a file or its address', token: 'a token' };
   await writeDown(
     store,
     { kind: 'say', id: '1', text: 'hello', person, place: { platform, space: 's', channel: 'c' } },
@@ -214,5 +214,6 @@ it.each([
   const { inbox } = await store.learners.everything(id);
   await store.close();
   expect(inbox).toHaveLength(1);
-  expect(JSON.stringify(inbox).includes(way.held)).toBe(exported);
+  expect(JSON.stringify(inbox).includes(way.files)).toBe(exported);
+  expect(JSON.stringify(inbox)).not.toContain(way.token);
 });

@@ -40,9 +40,11 @@ export function* everything(id: number): Work<Record<string, readonly object[]>>
   held.sittings = (yield* all(
     db.select().from(sittings).where(eq(sittings.learner, id)).orderBy(sittings.id),
   )).map((row) => (row.ended === null ? { ...row, items: 'told when this exam has ended' } : row));
-  // The page's way of answering holds the files they handed over; any other may hold a token.
+  // A way of answering may hold a token. Only the page keeps in it the files that were handed over, not their addresses.
   held.inbox = (yield* inboxOf(id)).map(({ way, ...row }) =>
-    row.incoming.place.platform === 'page' ? { ...row, way } : row,
+    row.incoming.place.platform === 'page'
+      ? { ...row, files: (way as { readonly files?: unknown } | null)?.files }
+      : row,
   );
   return Object.fromEntries(Object.entries(held).filter(([, rows]) => rows.length > 0));
 }

@@ -45,7 +45,7 @@ export const inbox = sqliteTable(
     person: text().notNull(),
     at: integer().notNull(),
     incoming: text({ mode: 'json' }).$type<Incoming>().notNull(),
-    /** how the adapter can answer; Discord's and Slack's hold a token that is good for minutes, and are never shown or logged */
+    /** how the adapter can answer; may hold a token that is good for minutes, so only the page's `files` in it are ever shown */
     way: text({ mode: 'json' }).$type<unknown>().notNull(),
     /** JSON of the reply, once it is ready: see `bot/delivery.ts` */
     answer: text(),
