@@ -150,10 +150,7 @@ const splitVote = sometimes('A term passes in which two or more stand and nobody
 const twoLeaders = sometimes('Two servers believe that they lead, in different terms.', () =>
   servers((node, before, after, world) => {
     if (after?.role.is !== 'leader' || before?.role.is === 'leader') return undefined;
-    const other = world.actors.find((a) => {
-      const state: unknown = a.id === node ? undefined : world.state(a.id);
-      return isServer(state) && state.role.is === 'leader';
-    });
+    const other = world.actors.find((a) => a.id !== node && leads(world.state(a.id)));
     return other && `${other.id} still believes it leads when ${node} takes term ${after.disk.term}`;
   }),
 );

@@ -99,8 +99,8 @@ export function createBot(
       contextOf(incoming, found.command, meanwhile),
       'action' in found && found.action.may.prefetch?.(found.press, tools),
     ]);
-    const reply = await outlivingLearner(context, (now) =>
-      'run' in found ? found.run(now) : found.action.run(found.press, now),
+    const reply = await outlivingLearner(context, (current) =>
+      'run' in found ? found.run(current) : found.action.run(found.press, current),
     );
     if (how === 'reply') return isPrivate(found, incoming) ? { ...reply, private: true } : reply;
     // A message that one person alone sees stays so when it changes.
