@@ -1,6 +1,8 @@
 /** Simulated candidates, who play a solo interview through the same reading and state machine as real ones. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { getProblemCatalog, type InterviewLevel, type Problem } from '../src/content/problems/index.ts';
+import { OPTION_LETTERS } from '../src/content/questions/index.ts';
 import { getChoiceQuestion } from '../src/features/interview/conversation/questions.ts';
 import {
   type ChoiceQuestion,
@@ -12,10 +14,8 @@ import { type ReadingModels, readCandidateMessage } from '../src/features/interv
 import { scoreInterview } from '../src/features/interview/score.ts';
 import { findRubricPoint } from '../src/features/interview/stages.ts';
 import { applyInterviewMove } from '../src/features/interview/state-machine.ts';
-import { getProblemCatalog, type InterviewLevel, type Problem } from '../src/features/problems/index.ts';
-import { OPTION_LETTERS } from '../src/features/questions/index.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../src/sim/invariants.ts';
+import { requireDefined } from '../src/lib/invariants.ts';
 
 export interface SimulatedCandidate {
   /** Answers an open question. */

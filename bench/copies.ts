@@ -1,15 +1,15 @@
 /** Measures copy detection on disguised published solutions and on independent ones. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { detectSubmissionLanguage, type SubmittedCode } from '../src/features/exercises/grader/language.ts';
-import { listExerciseIds, loadExercise } from '../src/features/exercises/grader/library.ts';
+import { detectSubmissionLanguage, type SubmittedCode } from '../src/grader/language.ts';
+import { listExerciseIds, loadExercise } from '../src/grader/library.ts';
 import {
   compareWithPublishedSolutions,
   listPublishedSolutions,
   type PublishedSolutionMatch,
-} from '../src/features/exercises/grader/published.ts';
+} from '../src/grader/published.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { JAVA_DISGUISES, TYPESCRIPT_DISGUISES } from './disguises.ts';
 import type { BenchmarkResult } from './result.ts';
 

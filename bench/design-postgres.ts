@@ -5,9 +5,9 @@
 import { mkdtempSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
-import { simulateDesign } from '../src/features/design/engine/index.ts';
-import { parseRunnableDesign } from '../src/features/design/lab.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { simulateDesign } from '../src/design/simulation/index.ts';
+import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { getServerFolder, postgresBinFolder, startPostgresServer } from '../tests/support/postgres-server.ts';
 import type { BenchmarkResult } from './result.ts';
 

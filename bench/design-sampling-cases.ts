@@ -1,4 +1,4 @@
-import type { DesignFault } from '../src/features/design/design.ts';
+import type { DesignFault } from '../src/design/model/design.ts';
 
 /** A design that stresses one part of the sampling method, at a load that a full simulation can still run. */
 export interface SamplingCase {

@@ -1,13 +1,13 @@
-import type { Design, DesignFault } from '../src/features/design/design.ts';
-import { findRootCauseBottleneck } from '../src/features/design/judge/bottleneck.ts';
+import { loadDesignLibrary } from '../src/design/examples/library.ts';
+import type { Design, DesignFault } from '../src/design/model/design.ts';
+import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
+import { findRootCauseBottleneck } from '../src/design/verdict/bottleneck.ts';
+import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
 import {
   getTotalRequestRate,
   type MultiSeedDesignTrial,
   runMultiSeedDesignTrial,
-} from '../src/features/design/judge/trial.ts';
-import { parseRunnableDesign } from '../src/features/design/lab.ts';
-import { loadDesignLibrary } from '../src/features/design/library.ts';
-import type { DesignRunMetrics } from '../src/features/design/metrics.ts';
+} from '../src/design/verdict/trial.ts';
 import { SAMPLING_CASES } from './design-sampling-cases.ts';
 import type { BenchmarkResult } from './result.ts';
 

@@ -1,10 +1,10 @@
-import type { Design, DesignCall, DesignComponent } from '../src/features/design/design.ts';
-import { DesignSimulation, simulateDesign } from '../src/features/design/engine/index.ts';
-import { compileDesignForEngine } from '../src/features/design/engine/plan.ts';
-import { withComponentSettings } from '../src/features/design/judge/changes.ts';
-import { findMaxSustainableLoad } from '../src/features/design/judge/load-test.ts';
-import { type ComponentKindId, componentKinds } from '../src/features/design/kinds/index.ts';
-import { getElementOrThrow, requireDefined } from '../src/sim/invariants.ts';
+import type { Design, DesignCall, DesignComponent } from '../src/design/model/design.ts';
+import { type ComponentKindId, componentKinds } from '../src/design/model/kinds/index.ts';
+import { DesignSimulation, simulateDesign } from '../src/design/simulation/index.ts';
+import { compileDesignForEngine } from '../src/design/simulation/plan.ts';
+import { withComponentSettings } from '../src/design/text/changes.ts';
+import { findMaxSustainableLoad } from '../src/design/verdict/load-test.ts';
+import { getElementOrThrow, requireDefined } from '../src/lib/invariants.ts';
 import type { ParamDefinition } from '../src/sim/params.ts';
 import type { BenchmarkResult } from './result.ts';
 

@@ -1,4 +1,4 @@
-import { simulateAndEvaluateDesign } from '../src/features/design/lab.ts';
+import { simulateAndEvaluateDesign } from '../src/design/verdict/lab.ts';
 import {
   createDesignTaskFaultRunConfig,
   validateAndApplyTaskTargets,

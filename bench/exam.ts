@@ -3,7 +3,12 @@
  * are drawn at random.
  */
 import { join } from 'node:path';
-import { loadDesignLibrary } from '../src/features/design/library.ts';
+import { loadQuestionBank } from '../src/content/questions/bank.ts';
+import {
+  createQuestionGeneratorRegistry,
+  isGeneratedQuestionId,
+} from '../src/content/questions/generated.ts';
+import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import {
   type AbilityEstimate,
   computeAbilityMeanAndError,
@@ -24,13 +29,8 @@ import {
   shouldEndExam,
 } from '../src/features/exam/item-selection.ts';
 import { buildExamItemPool, type ExamItem } from '../src/features/exam/items.ts';
-import { loadQuestionBank } from '../src/features/questions/bank.ts';
-import {
-  createQuestionGeneratorRegistry,
-  isGeneratedQuestionId,
-} from '../src/features/questions/generated.ts';
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { createRandomStream } from '../src/sim/random.ts';
 import type { BenchmarkResult } from './result.ts';
 

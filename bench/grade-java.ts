@@ -1,9 +1,5 @@
-import {
-  createGradingService,
-  type GradingService,
-  listExerciseIds,
-} from '../src/features/exercises/grader/index.ts';
-import { loadJavaExerciseFiles } from '../src/features/exercises/grader/java/files.ts';
+import { createGradingService, type GradingService, listExerciseIds } from '../src/grader/index.ts';
+import { loadJavaExerciseFiles } from '../src/grader/java/files.ts';
 import type { BenchmarkResult } from './result.ts';
 
 /**

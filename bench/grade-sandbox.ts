@@ -1,12 +1,8 @@
-import { getMaxSubmissionNodeCount } from '../src/features/exercises/grader/exercise.ts';
-import {
-  type CodingExercise,
-  createGradingService,
-  loadExercise,
-} from '../src/features/exercises/grader/index.ts';
-import { SubmissionJudge } from '../src/features/exercises/grader/judge.ts';
-import { createSandboxedProgram } from '../src/features/exercises/grader/sandbox/index.ts';
-import { requireDefined } from '../src/sim/invariants.ts';
+import { getMaxSubmissionNodeCount } from '../src/grader/exercise.ts';
+import { type CodingExercise, createGradingService, loadExercise } from '../src/grader/index.ts';
+import { SubmissionJudge } from '../src/grader/judge.ts';
+import { createSandboxedProgram } from '../src/grader/sandbox/index.ts';
+import { requireDefined } from '../src/lib/invariants.ts';
 import type { BenchmarkResult } from './result.ts';
 
 const createUpperBoundResult = (name: string, value: number, unit: string, max: number): BenchmarkResult => ({

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { runAsRequester } from '../src/chat/request-context.ts';
-import { createGradingService, loadExercise } from '../src/features/exercises/grader/index.ts';
-import { createNativeProgram } from '../src/features/exercises/grader/javascript/native.ts';
-import { SubmissionJudge } from '../src/features/exercises/grader/judge.ts';
+import { createGradingService, loadExercise } from '../src/grader/index.ts';
+import { createNativeProgram } from '../src/grader/javascript/native.ts';
+import { SubmissionJudge } from '../src/grader/judge.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 

@@ -3,11 +3,7 @@ import { createAppCore } from '../src/app/create-core.ts';
 import type { AppServices } from '../src/app/services.ts';
 import { createBot } from '../src/bot/index.ts';
 import type { ChatEvent } from '../src/chat/index.ts';
-import {
-  CHAT_GRADING_LIMITS,
-  createGradingService,
-  type GradingLimits,
-} from '../src/features/exercises/grader/index.ts';
+import { CHAT_GRADING_LIMITS, createGradingService, type GradingLimits } from '../src/grader/index.ts';
 import { timelineViewRenderJob } from '../src/infra/render/jobs.ts';
 
 /**

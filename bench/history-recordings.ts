@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { resolvePathFromCallerDirectory } from '../src/cli/command-line.ts';
-import { checkHistory, parseHistoryFile } from '../src/features/histories/index.ts';
+import { checkHistory, parseHistoryFile } from '../src/histories/index.ts';
 import type { HistoryOperation } from '../src/sim/history.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';

@@ -1,5 +1,5 @@
 import { openConfiguredEmbeddingModel } from '../src/cli/configured-model.ts';
-import { getProblemCatalog, INTERVIEW_LEVELS } from '../src/features/problems/index.ts';
+import { getProblemCatalog, INTERVIEW_LEVELS } from '../src/content/problems/index.ts';
 import type { EmbeddingModel } from '../src/infra/embeddings/index.ts';
 import {
   BLUFFING_CANDIDATE,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRubricPhraseMatcher } from '../src/features/questions/matching/index.ts';
-import { parseQuestion } from '../src/features/questions/parse.ts';
+import { createRubricPhraseMatcher } from '../src/content/questions/matching/index.ts';
+import { parseQuestion } from '../src/content/questions/parse.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 

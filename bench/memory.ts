@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import type { BenchmarkResult } from './result.ts';
 

@@ -1,6 +1,6 @@
 import { loadScenarios } from '../src/infra/content-loader.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { chooseRunsToCompare } from '../src/sim/compare.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
 import { simulate } from '../src/sim/run.ts';
 import { createComparisonBaseConfig } from '../src/sim/run-config.ts';
 import type { BenchmarkResult } from './result.ts';

@@ -8,7 +8,7 @@ import {
   formatBreakItMoves,
   listBreakItTasks,
   listBreakItVariants,
-} from '../src/features/exercises/grader/break-tasks.ts';
+} from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import { findShortestFaultSequence, findViolationCausedByMutant } from '../src/sim/explorer/faults.ts';
 import type { BenchmarkResult } from './result.ts';

@@ -1,6 +1,6 @@
-import { layoutDesignRun } from '../src/features/design/diagram/layout.ts';
-import { buildDesignRunView, type DesignRunView } from '../src/features/design/diagram/view.ts';
-import { simulateDesign } from '../src/features/design/engine/index.ts';
+import { layoutDesignRun } from '../src/design/diagram/layout.ts';
+import { buildDesignRunView, type DesignRunView } from '../src/design/diagram/view.ts';
+import { simulateDesign } from '../src/design/simulation/index.ts';
 import { runTimelineImageJob } from '../src/features/run-view/jobs.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import type { DiagramLayout } from '../src/infra/render/diagram-layout.ts';
@@ -9,7 +9,7 @@ import { convertSvgToPng, renderLayoutSvg } from '../src/infra/render/render.ts'
 import { layoutTimeline } from '../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../src/infra/render/timeline/view.ts';
 import { startWorkers } from '../src/infra/start-workers.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { createRunConfig } from '../src/sim/run-config.ts';
 import type { SimulationRun } from '../src/sim/scenario.ts';
 import { createShopDesign } from './design.ts';

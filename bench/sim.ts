@@ -1,7 +1,7 @@
 import { loadScenarios } from '../src/infra/content-loader.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { exploreStateSpace } from '../src/sim/explore.ts';
 import { generateRandomFaults } from '../src/sim/fuzz.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
 import { simulate } from '../src/sim/run.ts';
 import { createRunConfig } from '../src/sim/run-config.ts';
 import type { RunConfig, Scenario } from '../src/sim/scenario.ts';

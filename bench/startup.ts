@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import type { BenchmarkResult } from './result.ts';
 

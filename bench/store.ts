@@ -6,7 +6,7 @@ import type { Store } from '../src/app/store/store.ts';
 import { createFsrsMemoryModel } from '../src/features/practice/fsrs/index.ts';
 import { getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from '../src/features/practice/store/ranking.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import type { BenchmarkResult } from './result.ts';
 
 const ANSWERS = 6000;

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '../src/sim/history.ts';
-import { getElementOrThrow } from '../src/sim/invariants.ts';
 import { createRandomStream } from '../src/sim/random.ts';
 import type { OperationValue } from '../src/sim/trace.ts';
 

@@ -1,7 +1,7 @@
-import { simulateDesign } from '../src/features/design/engine/index.ts';
-import { parseRunnableDesign } from '../src/features/design/lab.ts';
-import type { DesignRunMetrics } from '../src/features/design/metrics.ts';
-import { getElementOrThrow, requireDefined } from '../src/sim/invariants.ts';
+import { simulateDesign } from '../src/design/simulation/index.ts';
+import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
+import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
+import { getElementOrThrow, requireDefined } from '../src/lib/invariants.ts';
 import { parseKeyDistribution } from '../src/sim/keys.ts';
 import {
   computeErlangB,

@@ -5,9 +5,9 @@
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { tokenizeSolution } from '../src/features/exercises/grader/fingerprint.ts';
-import { listExerciseIds } from '../src/features/exercises/grader/library.ts';
-import { getEarlierSolutionsPath } from '../src/features/exercises/grader/published.ts';
+import { tokenizeSolution } from '../src/grader/fingerprint.ts';
+import { listExerciseIds } from '../src/grader/library.ts';
+import { getEarlierSolutionsPath } from '../src/grader/published.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 
 const runGit = (...args: string[]) => execFileSync('git', args, { cwd: projectRoot, encoding: 'utf8' });

@@ -10,7 +10,7 @@ import {
   getBreakItVariantsPath,
   listBreakItTasks,
   listBreakItVariants,
-} from '../src/features/exercises/grader/break-tasks.ts';
+} from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import { simulate } from '../src/sim/run.ts';
 

@@ -5,17 +5,17 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadDesignLibrary } from '../src/features/design/library.ts';
-import { generateReferenceDesignQuestion } from '../src/features/design/question.ts';
-import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
 import {
   createQuestionGeneratorRegistry,
   DESIGN_PSEUDO_SCENARIO_ID,
   type RunBasedQuestion,
-} from '../src/features/questions/generated.ts';
-import { getQuestionKindHandler } from '../src/features/questions/question.ts';
+} from '../src/content/questions/generated.ts';
+import { getQuestionKindHandler } from '../src/content/questions/question.ts';
+import { loadDesignLibrary } from '../src/design/examples/library.ts';
+import { generateReferenceDesignQuestion } from '../src/design/examples/question.ts';
+import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../src/sim/invariants.ts';
+import { requireDefined } from '../src/lib/invariants.ts';
 import { generateRunQuestion } from '../src/sim/question-generation.ts';
 
 const SAMPLE_SIZE = 6;

@@ -2,17 +2,17 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/patterns/audit.ts';
 import {
   EARLY_DEADLINE_TOLERANCE_US,
   ForwardedRequestTracker,
   LATE_DEADLINE_TOLERANCE_US,
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
-} from '../../src/features/exercises/grader/patterns/request-tracker.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+} from '../../src/grader/patterns/request-tracker.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 
 export const BULKHEAD_DEPENDENCY_NAMES = ['catalog', 'reviews'] as const;

@@ -2,16 +2,16 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/patterns/audit.ts';
 import {
   EARLY_DEADLINE_TOLERANCE_US,
   ForwardedRequestTracker,
   LATE_DEADLINE_TOLERANCE_US,
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
-} from '../../src/features/exercises/grader/patterns/request-tracker.ts';
+} from '../../src/grader/patterns/request-tracker.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../src/lib/format.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 
 const TIMEOUT_US = 200 * US_PER_MS;

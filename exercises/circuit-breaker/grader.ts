@@ -1,16 +1,13 @@
 import lessonScenario from '../../scenarios/circuit-breaker/scenario.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
-import {
-  createOpenLoopCallers,
-  defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
+import { createOpenLoopCallers, defineCallerParams } from '../../src/grader/patterns/callers.ts';
 import {
   createDependencyChurn,
   downstreamServiceParams,
   downstreamServicePresentation,
   downstreamServiceProtocol,
-} from '../../src/features/exercises/grader/patterns/dependency.ts';
-import { createFixedLatencyNetwork } from '../../src/features/exercises/grader/patterns/request-tracker.ts';
+} from '../../src/grader/patterns/dependency.ts';
+import { createFixedLatencyNetwork } from '../../src/grader/patterns/request-tracker.ts';
 import { CIRCUIT_BREAKER_EXERCISE_RULES, CircuitBreakerRuleMonitor } from './audit.ts';
 
 const CHURN_PARAMS = {

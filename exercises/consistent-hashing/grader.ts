@@ -1,14 +1,10 @@
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createNumberedActors,
   createViolationHeadlineGetter,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import {
-  type ClientScript,
-  callAndWait,
-  createScriptedClient,
-} from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { type ClientScript, callAndWait, createScriptedClient } from '../../src/grader/script.ts';
 import { booleanParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import { parseDistribution, shuffleList } from '../../src/sim/random.ts';

@@ -1,9 +1,9 @@
 /** The checks see only the lists of servers that each router was given and the answers that it returned. */
 
-import { formatSubmissionValue } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { createClientCallMonitor } from '../../src/features/exercises/grader/script.ts';
+import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import { createClientCallMonitor } from '../../src/grader/script.ts';
+import { formatPercent } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
-import { formatPercent } from '../../src/sim/text.ts';
 
 export type Server = { readonly name: string; readonly weight: number };
 

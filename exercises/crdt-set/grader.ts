@@ -1,11 +1,11 @@
-import { answersFromLocalStateProperty } from '../../src/features/exercises/grader/causality.ts';
+import { answersFromLocalStateProperty } from '../../src/grader/causality.ts';
 import {
   type ChurnFault,
   type ChurnModel,
   createCrashChurn,
   listNetworkChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+} from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
@@ -15,8 +15,8 @@ import {
   planCrashAndRestart,
   planNetworkPartition,
   planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { callAndWait, createScriptedClient, sleep } from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { callAndWait, createScriptedClient, sleep } from '../../src/grader/script.ts';
 import { numberParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { pickRandom } from '../../src/sim/random.ts';

@@ -3,15 +3,12 @@ import {
   happenedBefore,
   hasInstantDisk,
   type RequestWithVectorClock,
-} from '../../src/features/exercises/grader/causality.ts';
-import {
-  formatSubmissionValue,
-  type NetworkAndDiskParams,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import type { ClientCallViolation } from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/causality.ts';
+import { formatSubmissionValue, type NetworkAndDiskParams } from '../../src/grader/scenario-helpers.ts';
+import type { ClientCallViolation } from '../../src/grader/script.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
 
 /**

@@ -1,15 +1,15 @@
-import type { ChurnModel } from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+import type { ChurnModel } from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createExerciseNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
   defineNetworkAndDiskParams,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { callAndWait, createScriptedClient, sleep } from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { callAndWait, createScriptedClient, sleep } from '../../src/grader/script.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { DYNAMODB_CAPACITY_LIMITS } from '../../src/sim/aws/dynamodb.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
 import { booleanParam, intParam, numberParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';

@@ -1,8 +1,8 @@
-import { formatSubmissionValue } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { createClientCallMonitor } from '../../src/features/exercises/grader/script.ts';
-import { KeyValuePutHistory } from '../../src/features/exercises/grader/write-history.ts';
+import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import { createClientCallMonitor } from '../../src/grader/script.ts';
+import { KeyValuePutHistory } from '../../src/grader/write-history.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getItemReadUnits, matchEvent } from './table.ts';
 

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { SubmittedProgramError } from '../../src/features/exercises/grader/program.ts';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
+import { SubmittedProgramError } from '../../src/grader/program.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { ThroughputAllowance } from '../../src/sim/aws/allowance.ts';
 import { DYNAMODB_CAPACITY_LIMITS } from '../../src/sim/aws/dynamodb.ts';
 import { computeDynamoDbReadUnits } from '../../src/sim/aws/units.ts';
 import { type OperationRequest, sendResponse } from '../../src/sim/client.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import {
   type HandlerResult,
   type NodeContext,

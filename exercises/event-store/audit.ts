@@ -2,10 +2,10 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
-import { findNodeOwingReply } from '../../src/features/exercises/grader/patterns/callers.ts';
-import { formatSubmissionValue } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { getOrThrow } from '../../src/sim/invariants.ts';
+} from '../../src/grader/patterns/audit.ts';
+import { findNodeOwingReply } from '../../src/grader/patterns/callers.ts';
+import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 import { type BalanceHistoryByStream, type EventLogEventData, getStreamBalances, matchEvent } from './log.ts';

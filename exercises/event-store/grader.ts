@@ -1,15 +1,12 @@
 import lessonScenario from '../../scenarios/event-sourcing/scenario.ts';
-import { type ChurnModel, createCrashChurn } from '../../src/features/exercises/grader/churn.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
+import { type ChurnModel, createCrashChurn } from '../../src/grader/churn.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
   createOpenLoopCallers,
   defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
-import {
-  createNumberedActors,
-  planCrashAndRestart,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/patterns/callers.ts';
+import { createNumberedActors, planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
 import { distributionParam, intParam } from '../../src/sim/params.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import { EVENT_STORE_EXERCISE_RULES, EventStoreRuleMonitor } from './audit.ts';

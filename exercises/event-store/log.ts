@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { type Protocol, recordSample, send, setStateLabel } from '../../src/sim/protocol.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 

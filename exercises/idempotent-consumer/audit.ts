@@ -5,11 +5,11 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/patterns/audit.ts';
+import { formatCountWithNoun, formatUsAsSeconds } from '../../src/lib/format.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { formatCountWithNoun, formatUsAsSeconds } from '../../src/sim/text.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 import { matchEvent } from './services.ts';
 

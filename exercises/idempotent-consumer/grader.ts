@@ -1,13 +1,9 @@
 import { sqsParams } from '../../scenarios/sqs/params.ts';
 import lessonScenario from '../../scenarios/sqs/scenario.ts';
-import {
-  type ChurnFault,
-  type ChurnModel,
-  createCrashChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
-import { planCrashAndRestart } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { type ChurnFault, type ChurnModel, createCrashChurn } from '../../src/grader/churn.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
+import { planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { IDEMPOTENT_CONSUMER_RULES, IdempotentConsumerRuleMonitor } from './audit.ts';
 import { paymentQueueProtocol, paymentTableProtocol } from './services.ts';
 

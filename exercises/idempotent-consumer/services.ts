@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { SqsParams } from '../../scenarios/sqs/params.ts';
 import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from '../../scenarios/sqs/queue.ts';
 import type { SqsQueueState } from '../../scenarios/sqs/queue-state.ts';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
 import {
   type Protocol,
   scheduleUncancelableTimer,

@@ -5,19 +5,19 @@ import {
   hasLowLatency,
   ISOLATED_START_PRESET,
   SPLIT_ELECTION_PRESET,
-} from '../../src/features/exercises/grader/elections.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+} from '../../src/grader/elections.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   leaderElectedProperty,
   oldLeadersStepDownProperty,
   oneLeaderPerTermProperty,
   stableLeaderProperty,
-} from '../../src/features/exercises/grader/properties.ts';
+} from '../../src/grader/properties.ts';
 import {
   createExerciseNetwork,
   defineNetworkAndDiskParams,
   planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/scenario-helpers.ts';
 import { intParam, numberParam } from '../../src/sim/params.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
 

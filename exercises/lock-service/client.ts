@@ -1,9 +1,4 @@
-import {
-  type ClientScript,
-  callAndWait,
-  createScriptedClient,
-  sleep,
-} from '../../src/features/exercises/grader/script.ts';
+import { type ClientScript, callAndWait, createScriptedClient, sleep } from '../../src/grader/script.ts';
 import { type NodeContext, setStateLabel } from '../../src/sim/protocol.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
 

@@ -4,8 +4,8 @@ import {
   createCrashChurn,
   createPartitionChurn,
   createPauseChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+} from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createExerciseNetwork,
@@ -13,8 +13,8 @@ import {
   createViolationHeadlineGetter,
   defineNetworkAndDiskParams,
   planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import type { ScriptedClientState } from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import type { ScriptedClientState } from '../../src/grader/script.ts';
 import { booleanParam } from '../../src/sim/params.ts';
 import { defineScenario, type PlannedFault } from '../../src/sim/scenario.ts';
 import { lockClientProtocol } from './client.ts';

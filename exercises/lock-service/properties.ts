@@ -2,13 +2,10 @@ import {
   formatSubmissionValue,
   isNetworkReliableAndFast,
   type NetworkAndDiskParams,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import {
-  type CompletedClientCall,
-  createClientCallMonitor,
-} from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { type CompletedClientCall, createClientCallMonitor } from '../../src/grader/script.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 
 /**
  * The length of a lease. A server may keep refusing for the grace period after it, which includes a request's

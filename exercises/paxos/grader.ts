@@ -3,9 +3,9 @@ import {
   type ChurnModel,
   createCrashChurn,
   listNetworkChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
-import { createMajorityAvailableProperty } from '../../src/features/exercises/grader/properties.ts';
+} from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
+import { createMajorityAvailableProperty } from '../../src/grader/properties.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
@@ -16,11 +16,8 @@ import {
   planCrashAndRestart,
   planNetworkPartition,
   planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import {
-  type CompletedClientCall,
-  createClientCallMonitor,
-} from '../../src/features/exercises/grader/script.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { type CompletedClientCall, createClientCallMonitor } from '../../src/grader/script.ts';
 import { createRetryingClient } from '../../src/sim/client.ts';
 import { distributionParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';

@@ -5,17 +5,14 @@ import {
   createMessageChurn,
   createOneWayCutChurn,
   createPartitionChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/churn.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
   createOpenLoopCallers,
   defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
-import {
-  defineFractionParam,
-  planCrashAndRestart,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/patterns/callers.ts';
+import { defineFractionParam, planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
 import { distributionParam, type ParamValues } from '../../src/sim/params.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import { MAX_PROJECTION_LAG_MS, PROJECTION_EXERCISE_RULES, ProjectionRuleMonitor } from './audit.ts';

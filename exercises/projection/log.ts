@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
 import {
   addTraceNote,
   broadcast,

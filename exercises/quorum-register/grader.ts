@@ -3,12 +3,9 @@ import {
   type ChurnModel,
   createCrashChurn,
   listNetworkChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
-import {
-  createMajorityAvailableProperty,
-  linearizableStoreProperty,
-} from '../../src/features/exercises/grader/properties.ts';
+} from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
+import { createMajorityAvailableProperty, linearizableStoreProperty } from '../../src/grader/properties.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
@@ -19,18 +16,18 @@ import {
   planCrashAndRestart,
   planNetworkPartition,
   planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/scenario-helpers.ts';
 import {
   callAndWait,
   createClientCallMonitor,
   createScriptedClient,
   sleep,
-} from '../../src/features/exercises/grader/script.ts';
-import { KeyValuePutHistory } from '../../src/features/exercises/grader/write-history.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
+} from '../../src/grader/script.ts';
+import { KeyValuePutHistory } from '../../src/grader/write-history.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { intParam, type ParamValues } from '../../src/sim/params.ts';
 import { type CorrectnessProperty, defineScenario, type PlannedFault } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 
 const params = {
   ...defineNetworkAndDiskParams(2500),

@@ -9,13 +9,13 @@ import {
   createMessageChurn,
   createOneWayCutChurn,
   createPartitionChurn,
-} from '../../src/features/exercises/grader/churn.ts';
+} from '../../src/grader/churn.ts';
 import {
   createLeaderOutageChurn,
   ELECTION_CHURN,
   LONG_TAIL_LATENCY,
   SERVERS,
-} from '../../src/features/exercises/grader/elections.ts';
+} from '../../src/grader/elections.ts';
 
 const ANY_MINORITY = { from: SERVERS, atMost: 2 };
 

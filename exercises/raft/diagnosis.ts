@@ -2,14 +2,10 @@
  * Works out which stage's rule a failing run breaks. A submission's messages and disk are opaque, so this relies
  * on the entries that nodes report with `node.apply` and on the faults that occurred.
  */
-import {
-  isSameCommand,
-  matchApplyEvent,
-  parseCommand,
-} from '../../src/features/exercises/grader/applied-entries.ts';
-import type { FailureDiagnoser, FailureDiagnosis } from '../../src/features/exercises/grader/diagnosis.ts';
-import type { AppliedEntry } from '../../src/features/exercises/grader/program.ts';
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { isSameCommand, matchApplyEvent, parseCommand } from '../../src/grader/applied-entries.ts';
+import type { FailureDiagnoser, FailureDiagnosis } from '../../src/grader/diagnosis.ts';
+import type { AppliedEntry } from '../../src/grader/program.ts';
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import type { PropertyVerdict } from '../../src/sim/scenario.ts';
 import { formatOperationCall } from '../../src/sim/summary.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';

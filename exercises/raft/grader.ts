@@ -1,10 +1,6 @@
-import { stateMachineSafetyProperty } from '../../src/features/exercises/grader/applied-entries.ts';
-import {
-  electionFaultTargets,
-  getElectionHeadline,
-  hasLowLatency,
-} from '../../src/features/exercises/grader/elections.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+import { stateMachineSafetyProperty } from '../../src/grader/applied-entries.ts';
+import { electionFaultTargets, getElectionHeadline, hasLowLatency } from '../../src/grader/elections.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   answersAfterFaultsProperty,
   createBoundedDiskProperty,
@@ -13,11 +9,8 @@ import {
   oldLeadersStepDownProperty,
   oneLeaderPerTermProperty,
   stableLeaderProperty,
-} from '../../src/features/exercises/grader/properties.ts';
-import {
-  CLIENT_MESSAGE_STYLES,
-  createExerciseNetwork,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/properties.ts';
+import { CLIENT_MESSAGE_STYLES, createExerciseNetwork } from '../../src/grader/scenario-helpers.ts';
 import { createRetryingClient } from '../../src/sim/client.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
 import { churn } from './churn.ts';

@@ -1,4 +1,4 @@
-import { defineNetworkAndDiskParams } from '../../src/features/exercises/grader/scenario-helpers.ts';
+import { defineNetworkAndDiskParams } from '../../src/grader/scenario-helpers.ts';
 import {
   booleanParam,
   distributionParam,

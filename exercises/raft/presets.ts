@@ -1,12 +1,5 @@
-import {
-  ISOLATED_START_PRESET,
-  SERVERS,
-  SPLIT_ELECTION_PRESET,
-} from '../../src/features/exercises/grader/elections.ts';
-import {
-  planCrashAndRestart,
-  planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+import { ISOLATED_START_PRESET, SERVERS, SPLIT_ELECTION_PRESET } from '../../src/grader/elections.ts';
+import { planCrashAndRestart, planRollingReboots } from '../../src/grader/scenario-helpers.ts';
 import type { ScenarioPreset } from '../../src/sim/scenario.ts';
 import type { params } from './params.ts';
 

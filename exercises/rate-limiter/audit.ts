@@ -2,12 +2,12 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
-import { LATE_DEADLINE_TOLERANCE_US } from '../../src/features/exercises/grader/patterns/request-tracker.ts';
-import { formatSubmissionValue } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { getOrThrow } from '../../src/sim/invariants.ts';
+} from '../../src/grader/patterns/audit.ts';
+import { LATE_DEADLINE_TOLERANCE_US } from '../../src/grader/patterns/request-tracker.ts';
+import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../src/lib/format.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 
 const CAPACITY = 5;

@@ -1,21 +1,17 @@
 import lessonScenario from '../../scenarios/rate-limiter/scenario.ts';
-import {
-  type ChurnModel,
-  createOneWayCutChurn,
-  createPartitionChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
+import { type ChurnModel, createOneWayCutChurn, createPartitionChurn } from '../../src/grader/churn.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
   createOpenLoopCallers,
   defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
-import { LATE_DEADLINE_TOLERANCE_US } from '../../src/features/exercises/grader/patterns/request-tracker.ts';
+} from '../../src/grader/patterns/callers.ts';
+import { LATE_DEADLINE_TOLERANCE_US } from '../../src/grader/patterns/request-tracker.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createNumberedActors,
   planNetworkPartition,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/scenario-helpers.ts';
 import { distributionParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';

@@ -12,10 +12,10 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
-import { findNodeOwingReply } from '../../src/features/exercises/grader/patterns/callers.ts';
-import { formatSubmissionValue } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
+} from '../../src/grader/patterns/audit.ts';
+import { findNodeOwingReply } from '../../src/grader/patterns/callers.ts';
+import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';

@@ -7,14 +7,14 @@ import {
   createMessageChurn,
   createOneWayCutChurn,
   createPartitionChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/churn.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
   createOpenLoopCallers,
   defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
-import { planCrashAndRestart } from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/patterns/callers.ts';
+import { planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
 import { distributionParam } from '../../src/sim/params.ts';
 import { SAGA_EXERCISE_RULES, SagaRuleMonitor } from './audit.ts';
 import { sagaServiceProtocol } from './service.ts';

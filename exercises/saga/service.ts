@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CORRECT_SAGA_LEDGER_RULES } from '../../scenarios/saga/ledger.ts';
 import { LAST_SAGA_STEP, type SagaCommand } from '../../scenarios/saga/plan.ts';
 import { createOrchestratedServiceProtocol } from '../../scenarios/saga/service.ts';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
 import { saveToDisk } from '../../src/sim/protocol.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 

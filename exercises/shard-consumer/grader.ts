@@ -6,17 +6,17 @@ import {
   createMessageChurn,
   createOneWayCutChurn,
   createPauseChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+} from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   createExerciseNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
   defineNetworkAndDiskParams,
   planCrashAndRestart,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { KINESIS_LIMITS } from '../../src/sim/aws/kinesis.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import { booleanParam } from '../../src/sim/params.ts';
 import { defineScenario, type MessageStyle, type PlannedFault } from '../../src/sim/scenario.ts';
 import {

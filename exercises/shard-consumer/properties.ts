@@ -1,6 +1,7 @@
 import type { LeaseTableState } from '../../scenarios/kinesis/workers/lease-table.ts';
 import type { KclLease } from '../../scenarios/kinesis/workers/messages.ts';
-import { getOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
@@ -8,7 +9,6 @@ import type {
   ViolationMessage,
 } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { LAST_RECORD_AT_MS, matchEvent, type ShardRecord, type StreamShardsById } from './services.ts';
 

@@ -4,8 +4,8 @@ import {
   DEFAULT_LEASE_TABLE_RULES,
   type LeaseTableState,
 } from '../../scenarios/kinesis/workers/lease-table.ts';
-import { SubmittedProgramError } from '../../src/features/exercises/grader/program.ts';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
+import { SubmittedProgramError } from '../../src/grader/program.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
 import { KINESIS_LIMITS } from '../../src/sim/aws/kinesis.ts';
 import { KinesisShardWriteLimiter } from '../../src/sim/aws/shard-limit.ts';
 import { type NodeContext, send, setStateLabel, US_PER_MS } from '../../src/sim/protocol.ts';

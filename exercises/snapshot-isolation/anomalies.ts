@@ -1,6 +1,7 @@
 /** The checks for snapshot isolation and serializability. */
+
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { checkTransactions, formatAnomalyTitle } from '../../src/sim/history.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import type { Level } from './client.ts';
 import {
   type Call,

@@ -1,10 +1,5 @@
-import {
-  type ClientScript,
-  callAndWait,
-  createScriptedClient,
-  sleep,
-} from '../../src/features/exercises/grader/script.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { type ClientScript, callAndWait, createScriptedClient, sleep } from '../../src/grader/script.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { type NodeContext, US_PER_MS } from '../../src/sim/protocol.ts';
 
 export const STORE_NODE_ID = 'store';

@@ -1,12 +1,12 @@
-import { type ChurnModel, createCrashChurn } from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+import { type ChurnModel, createCrashChurn } from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createExerciseNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
   planCrashAndRestart,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/scenario-helpers.ts';
 import { choiceParam, distributionParam, intParam } from '../../src/sim/params.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
 import {

@@ -1,5 +1,5 @@
 /** Reconstructs the transactions of a run from what their clients sent and received. */
-import { getElementOrThrow, getOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow, getOrThrow } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 import { MESSAGE_LATENCY_MS } from './client.ts';

@@ -1,11 +1,11 @@
 /** The checks that depend on the timing of requests. Those that depend only on their order are in anomalies.ts. */
-import { formatSubmissionValue } from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type { DistributionSampler } from '../../src/sim/protocol.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
 import { formatOperationCall } from '../../src/sim/summary.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 import { findConcurrentOverwrite, findIsolationAnomaly } from './anomalies.ts';
 import { type Level, MESSAGE_LATENCY_MS, RESPONSE_DEADLINE_MS } from './client.ts';

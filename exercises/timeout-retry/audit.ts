@@ -2,7 +2,7 @@ import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
-} from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/patterns/audit.ts';
 import {
   type DownstreamCall,
   EARLY_DEADLINE_TOLERANCE_US,
@@ -10,11 +10,11 @@ import {
   LATE_DEADLINE_TOLERANCE_US,
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
-} from '../../src/features/exercises/grader/patterns/request-tracker.ts';
+} from '../../src/grader/patterns/request-tracker.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { getBackoffRangeMs } from '../../src/sim/backoff.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 
 const TIMEOUT_US = 100 * US_PER_MS;

@@ -1,16 +1,13 @@
 import lessonScenario from '../../scenarios/timeout-retry/scenario.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
-import {
-  createOpenLoopCallers,
-  defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
+import { createOpenLoopCallers, defineCallerParams } from '../../src/grader/patterns/callers.ts';
 import {
   createDependencyChurn,
   downstreamServiceParams,
   downstreamServicePresentation,
   downstreamServiceProtocol,
-} from '../../src/features/exercises/grader/patterns/dependency.ts';
-import { createFixedLatencyNetwork } from '../../src/features/exercises/grader/patterns/request-tracker.ts';
+} from '../../src/grader/patterns/dependency.ts';
+import { createFixedLatencyNetwork } from '../../src/grader/patterns/request-tracker.ts';
 import { RETRY_EXERCISE_RULES, RetryRuleMonitor } from './audit.ts';
 
 /** A result does not say which attempt it belongs to, so results are never late or duplicated. */

@@ -6,19 +6,19 @@ import {
   createMessageChurn,
   createOneWayCutChurn,
   createPartitionChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineRuleMonitorGrader } from '../../src/features/exercises/grader/patterns/audit.ts';
+} from '../../src/grader/churn.ts';
+import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
   createOpenLoopCallers,
   defineCallerParams,
-} from '../../src/features/exercises/grader/patterns/callers.ts';
+} from '../../src/grader/patterns/callers.ts';
 import {
   defineFractionParam,
   defineNetworkAndDiskParams,
   isNetworkReliableAndFast,
   planCrashAndRestart,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
+} from '../../src/grader/scenario-helpers.ts';
 import { distributionParam } from '../../src/sim/params.ts';
 import { COMMIT_EXERCISE_RULES, CommitRuleMonitor, RESPONSE_DEADLINE_MS } from './audit.ts';
 import { PARTICIPANTS, participantProtocol } from './participant.ts';

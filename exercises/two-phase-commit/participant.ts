@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { COORDINATOR_NODE_ID } from '../../scenarios/two-phase-commit/protocol.ts';
-import { withMessageValidation } from '../../src/features/exercises/grader/service.ts';
+import { withMessageValidation } from '../../src/grader/service.ts';
 import {
   type HandlerResult,
   type Protocol,

@@ -4,14 +4,14 @@ import {
   happenedBefore,
   hasInstantDisk,
   type RequestWithVectorClock,
-} from '../../src/features/exercises/grader/causality.ts';
+} from '../../src/grader/causality.ts';
 import {
   type ChurnFault,
   type ChurnModel,
   createCrashChurn,
   listNetworkChurn,
-} from '../../src/features/exercises/grader/churn.ts';
-import { defineGrader } from '../../src/features/exercises/grader/exercise.ts';
+} from '../../src/grader/churn.ts';
+import { defineGrader } from '../../src/grader/exercise.ts';
 import {
   CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
@@ -21,9 +21,9 @@ import {
   type NetworkAndDiskParams,
   planNetworkPartition,
   planRollingReboots,
-} from '../../src/features/exercises/grader/scenario-helpers.ts';
-import { callAndWait, createScriptedClient } from '../../src/features/exercises/grader/script.ts';
-import { getOrThrow } from '../../src/sim/invariants.ts';
+} from '../../src/grader/scenario-helpers.ts';
+import { callAndWait, createScriptedClient } from '../../src/grader/script.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import { type CorrectnessProperty, defineScenario } from '../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';

@@ -1,4 +1,5 @@
 import { flushPercentileSamples } from '../../src/sim/load.ts';
+import { describeDurationDistribution } from '../../src/sim/params.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -7,7 +8,6 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { describeDurationDistribution } from '../../src/sim/text.ts';
 import { logEvent } from './facts.ts';
 import { type BulkheadParams, CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
 import { type BulkheadRules, BulkheadService } from './service.ts';

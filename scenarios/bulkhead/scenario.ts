@@ -1,3 +1,4 @@
+import { formatPercent, formatThousands } from '../../src/lib/format.ts';
 import { PERCENTILE_SERIES } from '../../src/sim/load.ts';
 import {
   defineScenario,
@@ -5,7 +6,6 @@ import {
   type PropertyMonitor,
   type SimulationRun,
 } from '../../src/sim/scenario.ts';
-import { formatPercent, formatThousands } from '../../src/sim/text.ts';
 import { bulkheadCalculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { type BulkheadParams, bulkheadParams, estimateBulkheadCallCount } from './params.ts';

@@ -1,4 +1,4 @@
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { CompletionTimeHeap, LatencyHistogram, TimeWeightedAverage } from '../../src/sim/load.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import { createRandomStream } from '../../src/sim/random.ts';

@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
+import { formatPercent } from '../../src/lib/format.ts';
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import { formatPercent } from '../../src/sim/text.ts';
 import type { EvictionState } from './eviction/protocol.ts';
 import type { CacheState } from './single-key/cache.ts';
 import type { AppState, WriterState } from './single-key/clients.ts';

@@ -1,3 +1,4 @@
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import {
   type LatestAttemptByClient,
   type OperationRejection,
@@ -7,7 +8,6 @@ import {
   sendRejection,
   sendResponse,
 } from '../../src/sim/client.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import {
   addTraceNote,
   broadcast,

@@ -1,8 +1,8 @@
 import { createRetryingClient } from '../../src/sim/client.ts';
+import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
-import { describeDurationDistribution } from '../../src/sim/text.ts';
 import { createApReplicaProtocol } from './ap-replica.ts';
 import { createCpReplicaProtocol } from './cp-replica.ts';
 import { describeNode } from './describe-node.ts';

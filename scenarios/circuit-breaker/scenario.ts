@@ -1,5 +1,5 @@
+import { formatPercent } from '../../src/lib/format.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
-import { formatPercent } from '../../src/sim/text.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { circuitBreakerCalculations } from './calculations.ts';
 import { flakyDependencyProtocol } from './dependency.ts';

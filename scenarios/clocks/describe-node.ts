@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { LwwClientState } from './client.ts';
 import type { LeaseHolderState, LeaseServerState } from './lease.ts';
 import type { ClocksParams } from './params.ts';

@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import { WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { isClocksNodeState, listNonClientNodes } from './states.ts';

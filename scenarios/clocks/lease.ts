@@ -1,3 +1,4 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -9,7 +10,6 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import { toEventData } from './facts.ts';
 import {
   applyNtpOffset,

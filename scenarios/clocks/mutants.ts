@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { Mutant } from '../../src/sim/scenario.ts';
 import { createLeaseHolderProtocol, LEASE_HOLDER_RULES } from './lease.ts';
 import type { clocksParams } from './params.ts';

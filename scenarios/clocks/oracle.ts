@@ -1,4 +1,4 @@
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type { ResolvedFault, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 import { matchEvent } from './facts.ts';
 import { LOCAL_EVENT_LABEL, RECEIVE_EVENT_LABEL, REFUSED_EVENT_LABEL, SEND_EVENT_LABEL } from './process.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
 import { findEvents, matchEvent } from './facts.ts';

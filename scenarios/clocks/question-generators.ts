@@ -1,7 +1,7 @@
-import { getElementOrThrow, getOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { getElementOrThrow, getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { findEvents, matchEvent } from './facts.ts';
 import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';

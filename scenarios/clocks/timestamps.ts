@@ -1,4 +1,4 @@
-import { getElementOrThrow, type NonEmptyArray } from '../../src/sim/invariants.ts';
+import { getElementOrThrow, type NonEmptyArray } from '../../src/lib/invariants.ts';
 import type { ClocksParams } from './params.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { NumericQuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { CrdtParams } from './params.ts';

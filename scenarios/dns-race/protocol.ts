@@ -3,7 +3,7 @@
  * plans. Clients resolve the record.
  */
 
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,

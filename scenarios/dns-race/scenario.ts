@@ -1,10 +1,10 @@
+import { formatUsAsSeconds } from '../../src/lib/format.ts';
 import {
   defineScenario,
   NON_BYZANTINE_FAULTS,
   type PropertyMonitor,
   type SimulationRun,
 } from '../../src/sim/scenario.ts';
-import { formatUsAsSeconds } from '../../src/sim/text.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { describeNode } from './describe-node.ts';
 import { dnsRaceParams } from './params.ts';

@@ -1,3 +1,4 @@
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -7,7 +8,6 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import {
   type AccountAggregate,
   applyAccountEvent,

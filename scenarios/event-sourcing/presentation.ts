@@ -1,5 +1,5 @@
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { formatCentsAsEuros } from './domain.ts';
 import { findEvents } from './facts.ts';

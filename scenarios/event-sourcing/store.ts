@@ -1,3 +1,4 @@
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -9,7 +10,6 @@ import {
   send,
   setStateLabel,
 } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import {
   type AccountAggregate,
   createInitialEventLog,

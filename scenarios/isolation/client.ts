@@ -1,6 +1,6 @@
 /** A client runs one transaction. It sends a statement on each of its turns, unless it is still waiting for a result. */
 
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,

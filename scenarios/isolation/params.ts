@@ -1,10 +1,5 @@
-import {
-  choiceParam,
-  InvalidInputError,
-  intParam,
-  type ParamDefinition,
-  type ParamValues,
-} from '../../src/sim/params.ts';
+import { InvalidInputError } from '../../src/lib/errors.ts';
+import { choiceParam, intParam, type ParamDefinition, type ParamValues } from '../../src/sim/params.ts';
 import { ISOLATION_LEVELS } from './database.ts';
 import { WORKLOADS, type Workload } from './workloads.ts';
 

@@ -1,5 +1,5 @@
+import { capitalize } from '../../src/lib/text.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
-import { capitalize } from '../../src/sim/text.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
 import type { Transcript, TranscriptEntry } from '../../src/sim/transcript.ts';
 import { ANOMALY_METRICS } from './metrics.ts';

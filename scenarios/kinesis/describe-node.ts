@@ -1,11 +1,11 @@
 /** What the live simulator shows about each node. */
 
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import {
   describeNodesByRole,
   listAssignments,
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { StreamConsumerState } from './load/consumer.ts';
 import type { ProducerFleetState } from './load/producers.ts';
 import type { KinesisStreamState } from './load/stream.ts';

@@ -1,4 +1,5 @@
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
@@ -6,7 +7,6 @@ import type {
   ViolationMessage,
 } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { LockClientLease, LockClientState } from './client.ts';
 import {
   canDeposedLeaderRenew,

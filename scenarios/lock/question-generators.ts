@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';

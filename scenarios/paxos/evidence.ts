@@ -1,10 +1,10 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import {
   type HeadlineEvidence,
   MAX_VISIBLE_LOG_ENTRIES,
   type ReplicaLogsAtMoment,
 } from '../../src/sim/evidence.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import { PAXOS_NO_OP_COMMAND, type PaxosAcceptorDurableState } from './state.ts';
 import { isPaxosRoleState } from './vote-history.ts';
 

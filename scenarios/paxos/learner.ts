@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
 import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
 import { logEvent } from './facts.ts';

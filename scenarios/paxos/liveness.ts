@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';
 import { isPaxosRoleState } from './vote-history.ts';

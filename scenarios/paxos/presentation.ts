@@ -1,6 +1,7 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { describeDurationDistribution, formatUsAsMs } from '../../src/sim/text.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import type { RetryingClientState } from '../../src/sim/client.ts';
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
 import type { CorrectnessProperty, PureMonitorReducer } from '../../src/sim/scenario.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
 import { paxosLivenessProperties } from './liveness.ts';

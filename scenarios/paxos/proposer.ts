@@ -1,4 +1,4 @@
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { addTraceNote, cancelTimer, saveToDisk, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
 import { allocateBallot, INITIAL_BALLOT_RESERVATION, persistPaxosStateBeforeEffects } from './disk.ts';
 import { logEvent } from './facts.ts';

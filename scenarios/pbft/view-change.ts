@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import { adoptCheckpointAndTrimLog, requestStateTransfer } from './checkpoint.ts';
 import { startViewChangeTimerIfNeeded } from './execute.ts';
 import { logEvent, toEventData } from './facts.ts';

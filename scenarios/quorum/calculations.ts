@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { NumericQuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import type { QuorumParams } from './params.ts';

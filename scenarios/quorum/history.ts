@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../src/sim/invariants.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 
 /**

@@ -1,6 +1,7 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { DistributionSampler } from '../../src/sim/protocol.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { describeDurationDistribution, formatUsAsMs } from '../../src/sim/text.ts';
 import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import { doQuorumsOverlap, type QuorumParams } from './params.ts';

@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { describeRetryingClient } from '../../src/sim/client.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
 import {
   describeLog,
   describeNodesByRole,

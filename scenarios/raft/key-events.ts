@@ -1,7 +1,7 @@
 /** Finds the events that a Raft headline can be about, each with the interval that the diagram marks. */
 
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { RaftParams } from './params.ts';

@@ -1,6 +1,7 @@
 /** Leader-only logic: commitment (§3.6), client requests (§6) and membership changes (§4). */
+
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { type OperationRequest, sendRejection, sendResponse } from '../../src/sim/client.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import { addTraceNote, setTimer } from '../../src/sim/protocol.ts';
 import { logEvent } from './facts.ts';
 import type { RaftCommand } from './log.ts';

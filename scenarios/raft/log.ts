@@ -3,7 +3,7 @@
  * them.
  */
 
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
 
 export interface RaftLogEntry {

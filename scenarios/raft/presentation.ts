@@ -1,12 +1,13 @@
 /** Derives a run's headline from its trace, along with the server logs that support it. */
 
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import {
   type HeadlineEvidence,
   MAX_VISIBLE_LOG_ENTRIES,
   type ReplicaLogsAtMoment,
 } from '../../src/sim/evidence.ts';
+import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { LiveSimulationState, SimulationRun } from '../../src/sim/scenario.ts';
-import { describeDurationDistribution, formatUsAsMs } from '../../src/sim/text.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
 import { findEvents, matchEvent } from './facts.ts';
 import {

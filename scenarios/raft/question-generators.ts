@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { QuestionGenerator } from '../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { RaftParams } from './params.ts';

@@ -1,7 +1,7 @@
 /** Log replication: what a leader sends, and how a follower handles it (§3.5, §3.6, §5). */
 
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { sendResponse } from '../../src/sim/client.ts';
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
 import { addTraceNote, scheduleUncancelableTimer, send, setTimer } from '../../src/sim/protocol.ts';
 import { logEvent } from './facts.ts';
 import { applyRaftCommand, type RaftCommand, type RaftLog, type RaftLogEntry } from './log.ts';

@@ -1,7 +1,7 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { InvalidInputError } from '../../src/lib/errors.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import {
   choiceParam,
-  InvalidInputError,
   intParam,
   numberParam,
   type ParamDefinition,

@@ -1,6 +1,7 @@
 /** The properties look only at the gateways' responses, never at a limiter's own state. */
+
+import { formatCountWithNoun, formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty, PlannedFault } from '../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../src/sim/text.ts';
 import { isBucket } from './algorithms.ts';
 import { type RateLimiterParams, WINDOW_US } from './params.ts';
 import { matchEvent } from './protocol.ts';

@@ -1,4 +1,5 @@
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -9,7 +10,6 @@ import {
   setTimer,
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import {
   cacheDnsAnswer,

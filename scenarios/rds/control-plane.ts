@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import {
   broadcast,
   type Protocol,

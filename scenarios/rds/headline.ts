@@ -1,6 +1,6 @@
+import { formatCountWithNoun, formatUsAsSeconds } from '../../src/lib/format.ts';
 import { RDS_LIMITS } from '../../src/sim/aws/rds.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatUsAsSeconds } from '../../src/sim/text.ts';
 import { getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import { listAuroraStorageNodes, type RdsParams } from './params.ts';

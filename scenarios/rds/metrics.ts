@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../src/sim/invariants.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { buildLostCommitEvidence } from './evidence.ts';
 import { listReadReplicas, type RdsParams } from './params.ts';

@@ -1,7 +1,7 @@
-import { getElementOrThrow, isNonEmpty } from '../../src/sim/invariants.ts';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { getElementOrThrow, isNonEmpty } from '../../src/lib/invariants.ts';
 import type { CorrectnessProperty, LiveSimulationState, PureMonitorReducer } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
 import type { AppServerState } from './app.ts';
 import type { RdsControlPlaneState } from './failover.ts';

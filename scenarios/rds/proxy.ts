@@ -1,3 +1,4 @@
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import {
   addTraceNote,
   broadcast,
@@ -8,7 +9,6 @@ import {
   setTimer,
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import { listWriterCandidates, type RdsParams } from './params.ts';
 import type { RdsMessage, RdsNodeContext, RdsNodeEffects, RdsNodeStep } from './protocol.ts';
 

@@ -1,11 +1,11 @@
 /** What the live simulator shows about each node. */
 
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import {
   describeNodesByRole,
   listAssignments,
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import type { BucketLoadState } from './load/protocol.ts';
 import type { MultipartBucketState } from './multipart/bucket.ts';
 import type { MultipartUploaderState } from './multipart/uploader.ts';

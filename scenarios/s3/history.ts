@@ -1,10 +1,10 @@
+import { requireDefined } from '../../src/lib/invariants.ts';
 import {
   type Counterexample,
   checkLinearizability,
   createSequentialSpec,
   type HistoryOperation,
 } from '../../src/sim/history.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
 import type { PropertyMonitor } from '../../src/sim/scenario.ts';
 import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 import { formatRoundedDuration, S3_EMPTY_LISTING, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from './values.ts';

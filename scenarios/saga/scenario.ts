@@ -1,5 +1,5 @@
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS, type SimulationRun } from '../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import {
   CORRECT_CHOREOGRAPHY_RULES,

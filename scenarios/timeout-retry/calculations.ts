@@ -1,4 +1,4 @@
-import { requireDefined } from '../../src/sim/invariants.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type { NumericQuestionGenerator } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import type { TimeoutRetryParams } from './params.ts';

@@ -1,3 +1,4 @@
+import { formatCountWithNoun } from '../../src/lib/format.ts';
 import { computeBackoffMs } from '../../src/sim/backoff.ts';
 import {
   addTraceNote,
@@ -10,7 +11,6 @@ import {
   setStateLabel,
 } from '../../src/sim/protocol.ts';
 import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
-import { formatCountWithNoun } from '../../src/sim/text.ts';
 import type { TimeoutRetryParams } from './params.ts';
 
 /**

@@ -1,6 +1,6 @@
+import { formatCountWithNoun, formatPercent, formatThousands } from '../../src/lib/format.ts';
 import { PERCENTILE_SERIES } from '../../src/sim/load.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatPercent, formatThousands } from '../../src/sim/text.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { timeoutRetryCalculations } from './calculations.ts';
 import {

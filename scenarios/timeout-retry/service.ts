@@ -1,5 +1,6 @@
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { computeBackoffMs, getBackoffRangeMs } from '../../src/sim/backoff.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
 import { flushPercentileSamples, LatencyHistogram } from '../../src/sim/load.ts';
 import {
   addTraceNote,
@@ -13,7 +14,6 @@ import {
   setTimer,
 } from '../../src/sim/protocol.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import {
   getAttemptNumberAtRetryingLayer,
   getMaxAttemptsPerRequest,

@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../src/sim/invariants.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import { isParticipantState } from './branches.ts';

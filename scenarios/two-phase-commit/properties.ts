@@ -1,7 +1,7 @@
-import { getOrThrow } from '../../src/sim/invariants.ts';
+import { formatUsAsMs } from '../../src/lib/format.ts';
+import { getOrThrow } from '../../src/lib/invariants.ts';
 import type { CorrectnessProperty, LiveSimulationState, ViolationMessage } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { formatUsAsMs } from '../../src/sim/text.ts';
 import { atomicCommitmentProperties, type CommitDecision } from './atomic-commitment.ts';
 import { isParticipantState, type TransactionBranchStage } from './branches.ts';
 import { isCoordinatorState } from './coordinator.ts';

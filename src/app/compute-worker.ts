@@ -1,5 +1,6 @@
 /** The entry point of the worker threads. It registers the job handlers of every feature. */
 import { flushCompileCache } from 'node:module';
+import { createQuestionJobHandlers } from '../content/questions/worker.ts';
 import {
   DesignTrialTimeoutError,
   designJobHandlers,
@@ -8,10 +9,9 @@ import {
 import { examJobHandlers } from '../features/exam/worker.ts';
 import { exerciseJobHandlers } from '../features/exercises/worker.ts';
 import { interviewJobHandlers } from '../features/interview/worker.ts';
-import { createQuestionJobHandlers } from '../features/questions/worker.ts';
-import { recordingJobHandlers } from '../features/recordings/worker.ts';
 import { createRoundJobHandlers, roundPuzzleJob } from '../features/rounds/worker.ts';
 import { chooseRunsToCompareJob, createRunJobHandlers } from '../features/run-view/worker.ts';
+import { recordingJobHandlers } from '../histories/worker.ts';
 import { loadScenarios } from '../infra/content-loader.ts';
 import { renderJobHandlers } from '../infra/render/worker.ts';
 import { createWorkerJobDispatcher } from '../infra/workers/dispatcher.ts';

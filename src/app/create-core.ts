@@ -5,16 +5,17 @@ import type { Command } from '../bot/command.ts';
 import { createBot } from '../bot/index.ts';
 import { withWelcomeMessage } from '../bot/welcome.ts';
 import type { AppLogger, Bot } from '../chat/adapter.ts';
-import { loadDesignLibrary, subscribeToDesignCacheUpdates } from '../features/design/index.ts';
-import { CHAT_GRADING_LIMITS, createGradingService } from '../features/exercises/index.ts';
-import { createStudyPlanAdvisor } from '../features/plan/index.ts';
-import { createLearningService } from '../features/practice/index.ts';
 import {
   createQuestionGeneratorRegistry,
   createWorkerQuestionGenerator,
   loadQuestionBank,
-} from '../features/questions/index.ts';
-import { loadRecordingLibrary } from '../features/recordings/index.ts';
+} from '../content/questions/index.ts';
+import { loadRecordingLibrary } from '../content/recordings/index.ts';
+import { loadDesignLibrary } from '../design/examples/library.ts';
+import { subscribeToDesignCacheUpdates } from '../features/design/index.ts';
+import { createStudyPlanAdvisor } from '../features/plan/index.ts';
+import { createLearningService } from '../features/practice/index.ts';
+import { CHAT_GRADING_LIMITS, createGradingService } from '../grader/index.ts';
 import { type AppCluster, openAppCluster } from '../infra/cluster/index.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../infra/content-loader.ts';
 import { createLanguageModelClient, type LanguageModelEndpoint } from '../infra/llm/index.ts';

@@ -1,7 +1,7 @@
 import type { PlatformAdapter } from '../chat/adapter.ts';
 import type { SlackInstallationStore } from '../chat/installations.ts';
 import type { AppConfig } from '../lib/config.ts';
-import { requireDefined } from '../sim/invariants.ts';
+import { requireDefined } from '../lib/invariants.ts';
 import type { AdapterDependencies } from './adapter-dependencies.ts';
 
 /**

@@ -3,7 +3,7 @@
 import type { AppLogger } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { CertificateKeyStore } from '../features/exam/index.ts';
-import type { GradingService } from '../features/exercises/index.ts';
+import type { GradingService } from '../grader/index.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../infra/ops/health.ts';
 import { findOutdatedTimeZones } from '../lib/time/outdated-zones.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
-import { getElementOrThrow } from '../sim/invariants.ts';
-import { findClosestMatch } from '../sim/text.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { type Command, type CommandInputSchema, UserError } from './command.ts';
 
 /**

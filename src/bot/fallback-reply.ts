@@ -1,5 +1,5 @@
 /** Replies to messages that contain no known command. */
-import { findClosestMatch } from '../sim/text.ts';
+import { findClosestMatch } from '../lib/text.ts';
 
 const GREETING_MESSAGE =
   'Hello! Use `/plan` to get a study plan or `/learn` to browse the lessons. You can also tell me when your interview is, ask for a quiz or a mock interview, or ask a question such as *Can a Raft leader return stale data?* Use `/help` to see all commands.';

@@ -18,7 +18,7 @@ import {
   runAsRequester,
 } from '../chat/request-context.ts';
 import type { IncomingChatEventRepository } from '../infra/db/index.ts';
-import { formatCountWithNoun } from '../sim/text.ts';
+import { formatCountWithNoun } from '../lib/format.ts';
 import type { ButtonPressEvent } from './route.ts';
 
 /** Warns users before a slow request starts, and lets them cancel it. */

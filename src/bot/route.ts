@@ -12,7 +12,7 @@ import {
   toPlainText,
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
-import { findClosestMatch } from '../sim/text.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { splitActionId } from './action-id.ts';
 import { parseArgumentLine, tokenizeArguments, validateCommandOptions } from './argument-parser.ts';
 import {

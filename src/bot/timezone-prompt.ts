@@ -2,6 +2,8 @@
 
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
 import type { Learner, LearnerRepository } from '../infra/db/index.ts';
+import { InvalidInputError } from '../lib/errors.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import {
   findCityTimeZones,
   getIsoWeekday,
@@ -10,8 +12,6 @@ import {
   toLocalTimeMs,
 } from '../lib/time/index.ts';
 import { formatTimeOfDay } from '../lib/time/parse-and-format.ts';
-import { getElementOrThrow } from '../sim/invariants.ts';
-import { InvalidInputError } from '../sim/text.ts';
 import { getLocalDate } from './learner-days.ts';
 import { crossFeatureActions } from './links.ts';
 

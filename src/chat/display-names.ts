@@ -1,6 +1,6 @@
 /** Makes display names distinguishable. Users can choose any name, so no permission depends on one. */
 import { createRequire } from 'node:module';
-import { truncateAtWord } from './text.ts';
+import { truncateAtWord } from '../lib/text.ts';
 
 let confusables: Readonly<Record<string, string>> | undefined;
 
@@ -113,3 +113,10 @@ export const disambiguateName = (
   { id, name }: { readonly id: number; readonly name: string },
   others: readonly NamedLearner[] = [],
 ): string => createDisambiguator(others)({ learner: id, name });
+
+/** Escapes a user's name so that Markdown treats none of it as markup or a link. */
+export const escapeDisplayName = (name: string): string =>
+  name
+    .replace(/[\\*_`~[\]|]/g, '\\$&')
+    .replaceAll('://', ': //')
+    .replace(/\{(?=time:|channel:)/g, '{ ');

@@ -1,11 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { type Command, Option } from '@commander-js/extra-typings';
-import {
-  checkHistory,
-  HISTORY_MODELS,
-  parseHistoryFile,
-  startTimeBudget,
-} from '../features/histories/index.ts';
+import { checkHistory, HISTORY_MODELS, parseHistoryFile, startTimeBudget } from '../histories/index.ts';
 import { ISOLATION_LEVELS } from '../sim/history.ts';
 import {
   createChoiceOption,

@@ -1,30 +1,30 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
+import { simulateAndBuildDesignView } from '../design/diagram/handle-request.ts';
+import { renderDesignSvg } from '../design/diagram/svg.ts';
+import { applyDesignSettingOverrides } from '../design/edit/amend.ts';
+import { loadDesignLibrary } from '../design/examples/library.ts';
+import { formatCostLine } from '../design/model/cost.ts';
+import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
+import { formatDollars } from '../design/model/format.ts';
+import type { DesignRunConfig } from '../design/model/run-config.ts';
+import { getDesignHelp } from '../design/text/help-topics.ts';
+import { summarizeDesignInterpretation } from '../design/text/interpretation.ts';
+import { formatDesignAsMermaid } from '../design/text/mermaid/write.ts';
+import { formatDesign } from '../design/text/show.ts';
+import { parseDesignFault } from '../design/verdict/faults.ts';
+import { formatDesignFix } from '../design/verdict/fixes.ts';
 import {
-  applyDesignSettingOverrides,
-  DESIGN_FAULT_OPTIONS,
   type DesignLabRequest,
   type DesignReport,
-  type DesignRunConfig,
   describeFixedTargets,
-  formatCostLine,
-  formatDesign,
-  formatDesignAsMermaid,
-  formatDesignFix,
   formatDesignIssue,
-  formatDollars,
-  formatTargetResult,
-  getDesignHelp,
-  loadDesignLibrary,
   parseAndCheckDesign,
-  parseDesignFault,
-  renderDesignSvg,
-  simulateAndBuildDesignView,
-  summarizeDesignInterpretation,
-} from '../features/design/cli.ts';
+} from '../design/verdict/lab.ts';
+import { formatTargetResult } from '../design/verdict/targets.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
+import { formatCountWithNoun } from '../lib/format.ts';
 import { formatTitledHeadline } from '../sim/summary.ts';
-import { formatCountWithNoun } from '../sim/text.ts';
 import {
   createChoiceOption,
   createIntegerOption,

@@ -1,18 +1,15 @@
 /** The files of a new exercise project. Each project has a copy of the API, so it compiles wherever it is moved. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  type CodingExercise,
-  formatBrief,
-  loadJavaExerciseFiles,
-  type SourceFile,
-} from '../features/exercises/cli.ts';
+import { loadJavaExerciseFiles } from '../grader/java/files.ts';
+import { type CodingExercise, formatBrief } from '../grader/library.ts';
+import type { SourceFile } from '../grader/source-files.ts';
 import { projectRoot } from '../infra/content-loader.ts';
 import { JAVA_API_PACKAGE, JAVA_SOURCE_FOLDER, readJavaClasses } from './solution-files.ts';
 
 export const PROJECT_LANGUAGES = ['typescript', 'java'] as const;
 
-const GRADER_FOLDER = join(projectRoot, 'src/features/exercises/grader');
+const GRADER_FOLDER = join(projectRoot, 'src/grader');
 const BUNDLE_FILE = 'submission.txt';
 
 /** Double quotes also work on Windows, so single quotes are used only where a POSIX shell would expand something. */

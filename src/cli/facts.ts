@@ -1,5 +1,5 @@
 import type { Command } from '@commander-js/extra-typings';
-import { getElementOrThrow } from '../sim/invariants.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import { type MarkdownByPath, readCourseMarkdown } from './aws/content-search.ts';
 import { downloadPackageFiles, fetchPackageVersions } from './aws/npm-packages.ts';
 import { checkAwsConstants, formatAwsClientChanges, formatAwsFactsByReviewDate } from './aws/report.ts';

@@ -1,18 +1,12 @@
 /** Formats the result of `quorum grade` as text or JSON. */
 import { basename } from 'node:path';
-import {
-  type CodingExercise,
-  excerptRunTrace,
-  formatDiagnosis,
-  formatErrorLocation,
-  formatRunTrace,
-  formatStackFrame,
-  locateSourceLine,
-  locateStackFrames,
-  type RunTraceLine,
-  type SubmissionGrade,
-  type SubmittedCode,
-} from '../features/exercises/cli.ts';
+import { formatDiagnosis } from '../grader/diagnosis.ts';
+import type { SubmissionGrade } from '../grader/index.ts';
+import type { SubmittedCode } from '../grader/language.ts';
+import type { CodingExercise } from '../grader/library.ts';
+import { excerptRunTrace, formatRunTrace, type RunTraceLine } from '../grader/run-trace.ts';
+import { formatErrorLocation, locateSourceLine } from '../grader/source-files.ts';
+import { formatStackFrame, locateStackFrames } from '../grader/stack-trace.ts';
 import { projectRoot } from '../infra/content-loader.ts';
 import { formatQuorumCommand, quoteForShell } from './exercise-project.ts';
 

@@ -1,27 +1,21 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from '@commander-js/extra-typings';
+import { getFailingRun } from '../grader/grade.ts';
+import { createGradingService, type GradingProgress } from '../grader/index.ts';
+import type { SubmittedCode } from '../grader/language.ts';
+import { type CodingExercise, formatBrief, listExerciseIds, loadExercise } from '../grader/library.ts';
+import { isPublishedSolution, PUBLISHED_SOLUTION_NOTICE } from '../grader/published.ts';
+import { assertStageExists } from '../grader/run-plan.ts';
 import {
-  assertStageExists,
-  type CodingExercise,
-  createGradingService,
-  encodeLocalGradeToken,
-  formatBrief,
   formatSelfTestTable,
   type GraderSelfTestResult,
-  type GradingProgress,
-  getFailingRun,
-  hasAllRuns,
-  isPublishedSolution,
-  listExerciseIds,
-  loadExercise,
-  PUBLISHED_SOLUTION_NOTICE,
-  type SubmittedCode,
   testCorrectSolutions,
   testIncorrectSolutions,
-} from '../features/exercises/cli.ts';
+} from '../grader/self-test.ts';
+import { encodeLocalGradeToken, hasAllRuns } from '../grader/submission-code.ts';
 import { configureFonts } from '../infra/render/fonts.ts';
-import { getElementOrThrow } from '../sim/invariants.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,
@@ -207,7 +201,7 @@ async function gradeSubmission(
 
 async function listExercises(): Promise<string> {
   const exercises = await Promise.all(listExerciseIds().map(loadExercise));
-  const { MAELSTROM_WORKLOADS } = await import('../features/exercises/maelstrom.ts');
+  const { MAELSTROM_WORKLOADS } = await import('../grader/maelstrom/index.ts');
   return [
     ...exercises.flatMap(({ id, title, stages }) => [
       `${id}: ${title}`,

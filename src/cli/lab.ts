@@ -2,22 +2,17 @@ import { accessSync, existsSync, constants as fileConstants, mkdirSync } from 'n
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
-import {
-  EXPERIMENTS,
-  type Experiment,
-  type ExperimentVariant,
-  findServer,
-  LabError,
-  type LabOptions,
-  type LabReport,
-  renderLabDiagram,
-  runExperiment,
-} from '../features/lab/cli.ts';
 import { loadScenarios } from '../infra/content-loader.ts';
-import { getOrThrow } from '../sim/invariants.ts';
+import type { Experiment, ExperimentVariant } from '../lab/experiment.ts';
+import { EXPERIMENTS } from '../lab/experiments/index.ts';
+import type { LabOptions } from '../lab/lab.ts';
+import { LabError } from '../lab/lab-error.ts';
+import { type LabReport, renderLabDiagram, runExperiment } from '../lab/report.ts';
+import { findServer } from '../lab/servers.ts';
+import { formatCountWithNoun } from '../lib/format.ts';
+import { getOrThrow } from '../lib/invariants.ts';
 import { simulate } from '../sim/run.ts';
 import { createRunConfig, formatRunShellCommand } from '../sim/run-config.ts';
-import { formatCountWithNoun } from '../sim/text.ts';
 import {
   createChoiceOption,
   createIntegerOption,

@@ -1,16 +1,18 @@
 import { type Command, Option } from '@commander-js/extra-typings';
 import {
-  BROADCAST_TOPOLOGIES,
-  createMaelstromNodeIds,
-  DEFAULT_MAELSTROM_SETTINGS,
   EFFICIENCY_CHALLENGE_SETTINGS,
   EFFICIENCY_CHALLENGES,
   hasEfficiencyChallengeSettings,
+} from '../grader/maelstrom/efficiency.ts';
+import { MAELSTROM_SERVICE_NAMES } from '../grader/maelstrom/services.ts';
+import {
+  BROADCAST_TOPOLOGIES,
+  createMaelstromNodeIds,
+  DEFAULT_MAELSTROM_SETTINGS,
   MAELSTROM_FAULT_KINDS,
-  MAELSTROM_SERVICE_NAMES,
   type MaelstromSettings,
-  type MaelstromWorkload,
-} from '../features/exercises/maelstrom.ts';
+} from '../grader/maelstrom/settings.ts';
+import type { MaelstromWorkload } from '../grader/maelstrom/workload.ts';
 import { ISOLATION_LEVELS } from '../sim/history.ts';
 import { parseDistribution } from '../sim/random.ts';
 import {

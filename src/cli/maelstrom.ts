@@ -2,17 +2,16 @@
 import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
+import { EFFICIENCY_CHALLENGES } from '../grader/maelstrom/efficiency.ts';
 import {
   checkMaelstromRun,
   createNodeProcessLauncher,
-  EFFICIENCY_CHALLENGES,
-  loadMaelstromDiagramModule,
   MAELSTROM_WORKLOADS,
   type MaelstromResult,
-  type MaelstromSettings,
   recordMaelstromRun,
-} from '../features/exercises/maelstrom.ts';
-import { formatCountWithNoun, formatThousands } from '../sim/text.ts';
+} from '../grader/maelstrom/index.ts';
+import type { MaelstromSettings } from '../grader/maelstrom/settings.ts';
+import { formatCountWithNoun, formatThousands } from '../lib/format.ts';
 import {
   EXIT_FAILURE,
   enterCallerDirectory,
@@ -108,7 +107,7 @@ async function gradeWorkload(
       options.diagram ?? options.picture ?? (format === 'text' ? `maelstrom-${name}.png` : undefined);
     const imageFile = result.verdict === 'error' ? undefined : requestedImage;
     if (imageFile) {
-      const { renderMaelstromDiagram } = await loadMaelstromDiagramModule();
+      const { renderMaelstromDiagram } = await import('../grader/maelstrom/diagram.ts');
       writeOutput(await renderMaelstromDiagram(exercise, recording, result), imageFile);
     }
     const grade = {

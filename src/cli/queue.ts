@@ -4,7 +4,7 @@ import type { OrphanedChatEvent } from '../bot/orphan-recovery.ts';
 import { formatUtcDateTime } from '../chat/index.ts';
 import { type DeadLetterJob, openPostgresQueue } from '../infra/cluster/postgres-queue.ts';
 import { isPostgresUrl, UNCLAIMED_DELIVERY_OWNER } from '../infra/db/index.ts';
-import { formatCountWithNoun } from '../sim/text.ts';
+import { formatCountWithNoun } from '../lib/format.ts';
 import { UsageError, writeOutput } from './command-line.ts';
 import { readDatabaseUrl, withConfiguredStore } from './configured-store.ts';
 

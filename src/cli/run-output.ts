@@ -1,9 +1,10 @@
 /** Formats simulation results as text and JSON. The JSON field names are a stable contract. */
+
+import { formatCountWithNoun } from '../lib/format.ts';
 import type { ModelCheckResult } from '../sim/explore.ts';
 import type { MultiSeedResult } from '../sim/multi-seed.ts';
 import type { Scenario, SimulationRun } from '../sim/scenario.ts';
 import { formatRunConfigLine, formatTitledHeadline, formatVerdict, summarizeRun } from '../sim/summary.ts';
-import { formatCountWithNoun } from '../sim/text.ts';
 
 /** Parsed values, such as distributions, are serialized as the text that they were parsed from. */
 function serializeParams(params: Readonly<Record<string, unknown>>): Record<string, unknown> {

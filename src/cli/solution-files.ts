@@ -2,14 +2,12 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import {
-  bundleSourceFiles,
-  detectSubmissionLanguage,
   listImportCandidates,
   listRelativeImports,
-  MAX_SOURCE_FILES,
   MAX_SUBMISSION_CHARACTERS,
-  type SourceFile,
-} from '../features/exercises/cli.ts';
+} from '../grader/javascript/transpile.ts';
+import { detectSubmissionLanguage } from '../grader/language.ts';
+import { bundleSourceFiles, MAX_SOURCE_FILES, type SourceFile } from '../grader/source-files.ts';
 import { describeReadError, UsageError } from './command-line.ts';
 
 /** Where a project folder may keep the file that exports the handlers, in order of preference. */

@@ -1,10 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import {
-  type CodingExercise,
-  detectSubmissionLanguage,
-  loadJavaExerciseFiles,
-  type SubmittedCode,
-} from '../features/exercises/cli.ts';
+import { loadJavaExerciseFiles } from '../grader/java/files.ts';
+import { detectSubmissionLanguage, type SubmittedCode } from '../grader/language.ts';
+import type { CodingExercise } from '../grader/library.ts';
 import { UsageError } from './command-line.ts';
 import { readSolution } from './solution-files.ts';
 

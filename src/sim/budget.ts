@@ -1,7 +1,8 @@
-import { getElementOrThrow } from './invariants.ts';
+import { InvalidInputError } from '../lib/errors.ts';
+import { formatThousands } from '../lib/format.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { Scenario } from './scenario.ts';
-import { formatThousands, InvalidInputError } from './text.ts';
 
 /** Thrown when the caller's abort callback in `RunOptions` stops a run. */
 export class RunAbortedError extends InvalidInputError {

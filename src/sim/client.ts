@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from './invariants.ts';
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
 import type { NodeDescription } from './node-description.ts';
 import {
   cancelTimer,

@@ -3,7 +3,10 @@
  * matters.
  */
 
-import { requireDefined } from './invariants.ts';
+import { InvalidInputError } from '../lib/errors.ts';
+import { formatCountWithNoun } from '../lib/format.ts';
+import { requireDefined } from '../lib/invariants.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import {
   createRunConfig,
@@ -15,7 +18,6 @@ import {
 } from './run-config.ts';
 import type { PropertyVerdict, RunConfig, Scenario, SimulationRun } from './scenario.ts';
 import { describeFaultEvent, formatVirtualTime } from './summary.ts';
-import { findClosestMatch, formatCountWithNoun, InvalidInputError } from './text.ts';
 import type { TraceEventOfKind } from './trace.ts';
 
 /** Two run configs to show together, with the first one on top. */

@@ -1,5 +1,5 @@
+import { getOrThrow } from '../lib/invariants.ts';
 import type { QueuedSimEvent, SimEventQueue } from './event-queue.ts';
-import { getOrThrow } from './invariants.ts';
 import type { MessageTransport } from './network.ts';
 import type { SimulatedNode } from './node.ts';
 import { parseDistribution } from './random.ts';

@@ -1,6 +1,7 @@
+import { InvalidInputError } from '../lib/errors.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { parseDistribution } from './random.ts';
 import type { Actor, PlannedFault, Scenario } from './scenario.ts';
-import { findClosestMatch, InvalidInputError } from './text.ts';
 
 /**
  * The text format for faults in settings and on the command line: comma-separated `name:argument:time`, with

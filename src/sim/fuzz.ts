@@ -1,4 +1,4 @@
-import { getElementOrThrow } from './invariants.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import { createRandomStream, pickRandom } from './random.ts';
 import { simulate } from './run.ts';
 import { validateAndResolveRunConfig } from './run-config.ts';

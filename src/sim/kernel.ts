@@ -1,7 +1,8 @@
+import { formatThousands } from '../lib/format.ts';
+import { getOrThrow } from '../lib/invariants.ts';
 import { formatVirtualDuration, SimulationProgressWatchdog } from './budget.ts';
 import { type QueuedSimEvent, SimEventQueue } from './event-queue.ts';
 import { injectFault } from './fault-injection.ts';
-import { getOrThrow } from './invariants.ts';
 import { MessageTransport, NetworkLinkSimulator } from './network.ts';
 import { type NodeHost, SimulatedNode } from './node.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
@@ -21,7 +22,6 @@ import type {
   PlannedFault,
 } from './scenario.ts';
 import { replayModelCheckSchedule } from './schedule.ts';
-import { formatThousands } from './text.ts';
 
 /**
  * Options for the kernel, which provides virtual time, seeded randomness, a network, disks, and faults. It

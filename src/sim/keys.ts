@@ -1,5 +1,5 @@
-import { getElementOrThrow } from './invariants.ts';
-import { InvalidInputError } from './text.ts';
+import { InvalidInputError } from '../lib/errors.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 
 /** The popularity of keys among requests. Key 0 is the most popular. */
 export interface KeyDistribution {

@@ -1,8 +1,8 @@
 /** Finds the events that a diagram numbers, so that a lesson can explain a run step by step. */
 
+import { InvalidInputError } from '../lib/errors.ts';
 import type { SimulationRun } from './scenario.ts';
 import { formatVirtualTime, TraceNarrator } from './summary.ts';
-import { InvalidInputError } from './text.ts';
 
 const MAX_MARKS = 6;
 

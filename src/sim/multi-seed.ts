@@ -1,4 +1,4 @@
-import { getElementOrThrow } from './invariants.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import type { RunConfig, Scenario } from './scenario.ts';
 import { computeMean } from './trace-queries.ts';

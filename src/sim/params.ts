@@ -1,9 +1,10 @@
+import { InvalidInputError } from '../lib/errors.ts';
+import { formatPercent } from '../lib/format.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 import type { DistributionSampler } from './protocol.ts';
 import { type ArrivalProcess, parseArrivals, parseDistribution } from './random.ts';
-import { findClosestMatch, InvalidInputError } from './text.ts';
-
-export { InvalidInputError };
 
 /**
  * A scenario parameter with its unit, range, and default. Values are parsed from text, so chat, the command
@@ -149,3 +150,31 @@ export const keyDistributionParam = (options: ParamOptions<string>): ParamDefini
 });
 
 const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+
+/**
+ * Describes a distribution in ms for a reader, such as `5–15 ms` or `10 ms on average`. A skewed distribution
+ * is described by its median, and a mixture by its main component and the shares of the others.
+ */
+export function describeDurationDistribution(distribution: string): string {
+  if (distribution.startsWith('mix:')) {
+    const components = distribution
+      .slice(4)
+      .split('+')
+      .map((part) => part.split('*'))
+      .map((fields) => ({ share: Number(fields[0]), text: getElementOrThrow(fields, 1) }))
+      .sort((a, b) => b.share - a.share);
+    const rest = components
+      .slice(1)
+      .map(({ share, text }) => `${formatPercent(share)}: ${describeDurationDistribution(text)}`)
+      .join(', ');
+    return `${describeDurationDistribution(getElementOrThrow(components, 0).text)}${rest && ` (${rest})`}`;
+  }
+  const [kind, a, b] = distribution.split(':');
+  const formatMedian = (median: number) => `typically ${Number(median.toPrecision(2))} ms`;
+  if (kind === 'uniform') return `${a}–${b} ms`;
+  if (kind === 'exp') return `${a} ms on average`;
+  if (kind === 'normal') return `${a} ± ${b} ms`;
+  if (kind === 'lognormal') return formatMedian(Math.exp(Number(a)));
+  if (kind === 'pareto') return formatMedian(Number(a) * Math.exp(Math.LN2 / Number(b)));
+  return `${a ?? kind} ms`;
+}

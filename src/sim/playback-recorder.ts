@@ -1,6 +1,6 @@
 /** Records what a trace lacks (node states and message bodies) and assembles a run's `Playback`. */
 
-import { requireDefined } from './invariants.ts';
+import { requireDefined } from '../lib/invariants.ts';
 import type { RunInspector, SimulationKernel } from './kernel.ts';
 import type { SimulatedNode } from './node.ts';
 import type { FieldValue, NodeDescription, NodeLogEntry } from './node-description.ts';

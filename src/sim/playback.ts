@@ -2,8 +2,9 @@
  * A finished run as JSON data, with everything that a viewer needs and no reference to the scenario's code.
  * `playback-recorder.ts` produces it. All times are in µs of virtual time.
  */
+
+import { getElementOrThrow } from '../lib/invariants.ts';
 import type { KeyOwnership } from './evidence.ts';
-import { getElementOrThrow } from './invariants.ts';
 import type { NodeLog, NodeLogEntry } from './node-description.ts';
 import type { PropertyVerdict, RunConfig } from './run-types.ts';
 import type { ScenarioDisplayConfig, StateStyle } from './scenario.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from './invariants.ts';
+import { InvalidInputError } from '../lib/errors.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import type { DistributionSampler } from './protocol.ts';
-import { InvalidInputError } from './text.ts';
 
 /**
  * Creates a seeded random number generator that returns values in [0, 1). Every node, link, and purpose has

@@ -1,9 +1,9 @@
 /** Records a run's trace and the violations that its monitors find. */
 
+import { formatThousands } from '../lib/format.ts';
 import { formatVirtualDuration } from './budget.ts';
 import type { ProtocolEffect } from './protocol.ts';
 import type { LiveSimulationState, PropertyMonitor, Scenario } from './scenario.ts';
-import { formatThousands } from './text.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** A monitor attached to a run. It is not called again after it reports a violation. */

@@ -3,8 +3,10 @@
  * reproduces it.
  */
 
+import { InvalidInputError } from '../lib/errors.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { assertNodeExists, FAULT_GRAMMAR, formatFaults, parseFaults } from './faults.ts';
-import { getElementOrThrow } from './invariants.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import { parseArrivals } from './random.ts';
 import type {
@@ -17,7 +19,6 @@ import type {
   ScenarioPreset,
 } from './scenario.ts';
 import { MODEL_CHECK_STEP_SPACING_US } from './schedule.ts';
-import { findClosestMatch, InvalidInputError } from './text.ts';
 
 /**
  * Parses pairs such as `nodes=5` and `loss=0.1` into a record of settings.

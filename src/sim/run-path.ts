@@ -1,4 +1,6 @@
 /** Formats the web app's address of a run. Its query uses the same settings as `/simulate` in chat. */
+import { InvalidInputError } from '../lib/errors.ts';
+import { findClosestMatch } from '../lib/text.ts';
 import { listRunSettings } from './run-config.ts';
 import type { RunConfig } from './run-types.ts';
 
@@ -31,3 +33,10 @@ const encodeQueryText = (text: string): string =>
     .replace(/%(3A|2C|40)/g, decodeURIComponent)
     .replaceAll('(', '%28')
     .replaceAll(')', '%29');
+
+export function createUnknownScenarioError(id: string, ids: readonly string[]): InvalidInputError {
+  const hint = findClosestMatch(id, ids);
+  return new InvalidInputError(
+    `Unknown scenario \`${id.slice(0, 40)}\`.${hint ? ` Did you mean ${hint}?` : ''} Available scenarios: ${ids.join(', ')}.`,
+  );
+}

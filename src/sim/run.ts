@@ -1,7 +1,7 @@
 /** Executes a run config: the kernel runs the scenario under its monitors, which produce the verdicts. */
 
+import { requireDefined } from '../lib/invariants.ts';
 import { suggestSettingToShortenRun } from './budget.ts';
-import { requireDefined } from './invariants.ts';
 import { type RunInspector, SimulationKernel } from './kernel.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import { parseDistribution } from './random.ts';
@@ -13,6 +13,7 @@ import {
   resolveConfigAliases,
   validateAndResolveRunConfig,
 } from './run-config.ts';
+import { createUnknownScenarioError } from './run-path.ts';
 import type {
   MetricsCollector,
   PropertyMonitor,
@@ -22,7 +23,6 @@ import type {
   Scenario,
   SimulationRun,
 } from './scenario.ts';
-import { createUnknownScenarioError } from './text.ts';
 
 export interface SimulationOptions extends RunFileReaderOptions {
   /**

@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from './invariants.ts';
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { CorrectnessProperty, MetricsCollector, Mutant, Scenario } from './scenario.ts';
 

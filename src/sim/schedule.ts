@@ -1,5 +1,5 @@
+import { requireDefined } from '../lib/invariants.ts';
 import type { QueuedSimEvent, SimEventQueue } from './event-queue.ts';
-import { requireDefined } from './invariants.ts';
 import type { SimulatedNode } from './node.ts';
 import type { ProtocolMessage } from './protocol.ts';
 import type { ModelCheckStep } from './scenario.ts';

@@ -1,8 +1,9 @@
+import { formatCountWithNoun } from '../lib/format.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import { type FaultOption, listInjectableFaults } from './fault-options.ts';
-import { getElementOrThrow } from './invariants.ts';
 import { findRunWarning } from './outcome.ts';
+import { describeDurationDistribution } from './params.ts';
 import type { PropertyVerdict, ScenarioDisplayConfig, SimulationRun } from './scenario.ts';
-import { describeDurationDistribution, formatCountWithNoun } from './text.ts';
 import type { OperationValue, ResolvedFault, TraceEvent, TraceEventOfKind } from './trace.ts';
 
 /** What chat shows about a run. It is plain data, so it can be sent between threads. */

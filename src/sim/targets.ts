@@ -1,4 +1,4 @@
-import { getElementOrThrow } from './invariants.ts';
+import { getElementOrThrow } from '../lib/invariants.ts';
 import type { LiveSimulationState, PlannedFault, Scenario } from './scenario.ts';
 import type { ResolvedFault } from './trace.ts';
 

@@ -3,7 +3,8 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { EXPERIMENTS, findServer } from '../../src/features/lab/cli.ts';
+import { EXPERIMENTS } from '../../src/lab/experiments/index.ts';
+import { findServer } from '../../src/lab/servers.ts';
 import { runCliAsync } from '../support/process.ts';
 
 const cases = EXPERIMENTS.flatMap(({ id, server, variants }) =>

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { POSTGRES } from '../../src/features/lab/experiments/postgres.ts';
-import { findServer } from '../../src/features/lab/servers.ts';
+import { POSTGRES } from '../../src/lab/experiments/postgres.ts';
+import { findServer } from '../../src/lab/servers.ts';
 import { QUORUM_MAIN } from '../support/process.ts';
 
 /** Lists the System V segments that no process is attached to. */

@@ -6,12 +6,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { Command } from '@commander-js/extra-typings';
 import { runCliProgram, UsageError } from '../../src/cli/command-line.ts';
-import {
-  estimateMonthlyCost,
-  HOURS_PER_MONTH,
-  toMonthlyInstanceHours,
-} from '../../src/features/design/cost.ts';
-import { formatThousands } from '../../src/sim/text.ts';
+import { estimateMonthlyCost, HOURS_PER_MONTH, toMonthlyInstanceHours } from '../../src/design/model/cost.ts';
+import { formatThousands } from '../../src/lib/format.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { measureUnitCosts, type UnitCosts } from './unit-costs.ts';

@@ -4,9 +4,9 @@
  */
 
 import { openStore } from '../../src/app/store/index.ts';
+import { createQuestionBank } from '../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../src/content/questions/parse.ts';
 import { createLearningService } from '../../src/features/practice/learning.ts';
-import { createQuestionBank } from '../../src/features/questions/bank.ts';
-import { parseQuestion } from '../../src/features/questions/parse.ts';
 import { SAMPLE_QUESTION_SOURCES } from './questions.ts';
 
 const [url = '', run = ''] = process.argv.slice(2);

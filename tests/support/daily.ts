@@ -1,12 +1,12 @@
 import type { Store } from '../../src/app/store/store.ts';
 import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, Platform, Reply } from '../../src/chat/index.ts';
+import type { QuestionBank } from '../../src/content/questions/bank.ts';
+import { createQuestionGeneratorRegistry } from '../../src/content/questions/generated.ts';
+import { createWorkerQuestionGenerator } from '../../src/content/questions/jobs.ts';
 import { createDailyScheduler, type DailyScheduler } from '../../src/features/daily/scheduler.ts';
 import type { ScheduleSettings } from '../../src/features/daily/store/schedules.ts';
 import { createLearningService, type LearningService } from '../../src/features/practice/learning.ts';
-import type { QuestionBank } from '../../src/features/questions/bank.ts';
-import { createQuestionGeneratorRegistry } from '../../src/features/questions/generated.ts';
-import { createWorkerQuestionGenerator } from '../../src/features/questions/jobs.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
 import { ALL_DAYS_OF_WEEK } from '../../src/lib/time/parse-and-format.ts';
 import type { ScenarioRegistry } from '../../src/sim/run.ts';

@@ -1,24 +1,21 @@
-import {
-  buildDesignComparisonView,
-  type DesignComparisonView,
-} from '../../src/features/design/diagram/comparison.ts';
+import { buildDesignComparisonView, type DesignComparisonView } from '../../src/design/diagram/comparison.ts';
 import {
   buildDesignRunView,
   type DesignDiagramFindings,
   type DesignRunView,
-} from '../../src/features/design/diagram/view.ts';
-import { simulateDesign } from '../../src/features/design/engine/index.ts';
-import { formatDesignDuration } from '../../src/features/design/format.ts';
+} from '../../src/design/diagram/view.ts';
 import type {
   Design,
   DesignCall,
   DesignComponent,
   DesignFault,
-  DesignRunMetrics,
   DesignTarget,
-} from '../../src/features/design/index.ts';
-import { findRootCauseBottleneck } from '../../src/features/design/judge/bottleneck.ts';
-import { evaluateDesignTargets } from '../../src/features/design/judge/targets.ts';
+} from '../../src/design/model/design.ts';
+import { formatDesignDuration } from '../../src/design/model/format.ts';
+import { simulateDesign } from '../../src/design/simulation/index.ts';
+import type { DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
+import { findRootCauseBottleneck } from '../../src/design/verdict/bottleneck.ts';
+import { evaluateDesignTargets } from '../../src/design/verdict/targets.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
 
 /** A simulated design with its measurements and diagnosis. */

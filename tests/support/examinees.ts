@@ -3,6 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import type { Platform } from '../../src/chat/index.ts';
+import { loadQuestionBank } from '../../src/content/questions/bank.ts';
+import {
+  createQuestionGeneratorRegistry,
+  type GenerateQuestionFunction,
+} from '../../src/content/questions/generated.ts';
+import { getOptionKeys } from '../../src/content/questions/option-keys.ts';
 import { openCertificateKeyStore } from '../../src/features/exam/certificate/keys.ts';
 import assess from '../../src/features/exam/commands/index.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
@@ -11,12 +17,6 @@ import exercise from '../../src/features/exercises/commands/index.ts';
 import quiz from '../../src/features/practice/commands/quiz/index.ts';
 import review from '../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../src/features/practice/learning.ts';
-import { loadQuestionBank } from '../../src/features/questions/bank.ts';
-import {
-  createQuestionGeneratorRegistry,
-  type GenerateQuestionFunction,
-} from '../../src/features/questions/generated.ts';
-import { getOptionKeys } from '../../src/features/questions/option-keys.ts';
 import { loadScenarios } from '../../src/infra/content-loader.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
 import { PIXEL_PNG } from '../contracts/echo.ts';

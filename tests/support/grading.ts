@@ -6,7 +6,7 @@ import {
   type GradingProgress,
   loadExercise,
   type SubmissionGrade,
-} from '../../src/features/exercises/grader/index.ts';
+} from '../../src/grader/index.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
 import type { TestApp } from './test-app.ts';
 

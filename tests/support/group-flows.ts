@@ -1,5 +1,5 @@
+import { createQuestionGeneratorRegistry } from '../../src/content/questions/generated.ts';
 import { createLearningService } from '../../src/features/practice/learning.ts';
-import { createQuestionGeneratorRegistry } from '../../src/features/questions/generated.ts';
 import { qualifyForCertificate } from './exam.ts';
 import { generateStubQuestion } from './examinees.ts';
 import { createGroupMember, type TestStudyGroup } from './group.ts';

@@ -11,8 +11,8 @@ import {
   type Reply,
   toPlainText,
 } from '../../src/chat/index.ts';
+import { getOptionKeys } from '../../src/content/questions/option-keys.ts';
 import { openCertificateKeyStore } from '../../src/features/exam/certificate/keys.ts';
-import { getOptionKeys } from '../../src/features/questions/option-keys.ts';
 import { loadCommands, loadScenarios } from '../../src/infra/content-loader.ts';
 import { createRecordingLog, createTestScheduler, FakePlatform } from './daily.ts';
 import { createTestApp, sampleBank, type TestApp } from './test-app.ts';

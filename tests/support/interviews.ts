@@ -1,15 +1,16 @@
 /** Reads what interview tests expect from the catalog, so that rewording a problem does not break them. */
-import { getChoiceQuestion } from '../../src/features/interview/conversation/questions.ts';
-import type { InterviewState } from '../../src/features/interview/interview.ts';
-import { listExpectedPoints } from '../../src/features/interview/stages.ts';
+
 import {
   getProblemCatalog,
   INTERVIEW_STAGE_IDS,
   type InterviewStageId,
   type Problem,
-} from '../../src/features/problems/index.ts';
-import { OPTION_LETTERS } from '../../src/features/questions/index.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
+} from '../../src/content/problems/index.ts';
+import { OPTION_LETTERS } from '../../src/content/questions/index.ts';
+import { getChoiceQuestion } from '../../src/features/interview/conversation/questions.ts';
+import type { InterviewState } from '../../src/features/interview/interview.ts';
+import { listExpectedPoints } from '../../src/features/interview/stages.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type { TestUser } from './test-app.ts';
 
 export const getProblem = (id: string): Problem =>

@@ -22,7 +22,7 @@ import {
   WORKLOADS,
   type Workload,
 } from '../../scenarios/isolation/workloads.ts';
-import { getElementOrThrow, requireDefined } from '../../src/sim/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { createRandomStream, pickRandom, shuffleList } from '../../src/sim/random.ts';
 import { simulate } from '../../src/sim/run.ts';
 import { createRunConfig } from '../../src/sim/run-config.ts';

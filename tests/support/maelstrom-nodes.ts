@@ -2,7 +2,7 @@
  * Maelstrom nodes that run in the test's process, so that a fake clock controls them. Each is correct unless
  * given the name of a bug.
  */
-import type { NodeProcessLauncher } from '../../src/features/exercises/grader/maelstrom/processes.ts';
+import type { NodeProcessLauncher } from '../../src/grader/maelstrom/processes.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: Messages can have any shape.
 type Json = any;

@@ -1,5 +1,5 @@
-import { getOptionKeys } from '../../src/features/questions/option-keys.ts';
-import { parseQuestion } from '../../src/features/questions/parse.ts';
+import { getOptionKeys } from '../../src/content/questions/option-keys.ts';
+import { parseQuestion } from '../../src/content/questions/parse.ts';
 
 /** The Markdown source of one short question of each kind. */
 export const SAMPLE_QUESTION_SOURCES = {

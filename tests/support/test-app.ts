@@ -12,12 +12,12 @@ import {
   type Reply,
   toPlainText,
 } from '../../src/chat/index.ts';
-import { loadDesignLibrary } from '../../src/features/design/library.ts';
-import { createGradingService } from '../../src/features/exercises/grader/index.ts';
+import { createQuestionBank } from '../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../src/content/questions/parse.ts';
+import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { createStudyPlanAdvisor } from '../../src/features/plan/index.ts';
 import { createLearningService, type LearningService } from '../../src/features/practice/learning.ts';
-import { createQuestionBank } from '../../src/features/questions/bank.ts';
-import { parseQuestion } from '../../src/features/questions/parse.ts';
+import { createGradingService } from '../../src/grader/index.ts';
 import type { ChartViews } from '../../src/infra/render/index.ts';
 import { createScenarioRegistry } from '../../src/sim/run.ts';
 import { openStore } from './engine.ts';

@@ -1,6 +1,6 @@
 import type { AppServices } from '../../src/app/services.ts';
-import { loadDesignLibrary } from '../../src/features/design/library.ts';
-import { createGradingService } from '../../src/features/exercises/grader/index.ts';
+import { loadDesignLibrary } from '../../src/design/examples/library.ts';
+import { createGradingService } from '../../src/grader/index.ts';
 
 /** Placeholder services for a bot that does not use designs, study plans or grading. */
 export const unusedServices = {

@@ -1,11 +1,11 @@
+import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import {
   buildDesignViewResult,
   simulateAndBuildDesignView,
-} from '../../src/features/design/diagram/handle-request.ts';
+} from '../../src/design/diagram/handle-request.ts';
 import { designJob, designViewJob } from '../../src/features/design/jobs.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
 import { scorecardRenderJob } from '../../src/features/interview/jobs.ts';
-import { questionGenerationJob } from '../../src/features/questions/jobs.ts';
 import { roundImageJob, roundPuzzleJob } from '../../src/features/rounds/jobs.ts';
 import { generateRoundPuzzle } from '../../src/features/rounds/make-puzzle.ts';
 import { buildRoundImageView } from '../../src/features/rounds/scene.ts';

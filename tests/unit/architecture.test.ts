@@ -40,14 +40,24 @@ function findCode(rule: { in: RegExp; except?: RegExp; forbidden: RegExp }): str
   });
 }
 
-/** The retry helper imports nothing from the project, so the adapters and src/chat may share it. */
-const RETRY_HELPER = 'src/lib/retry.ts';
-
 const getFeature = (file: string) => /^src\/features\/([^/]+)\//.exec(file)?.[1];
 
 describe('layers', () => {
   /** The contents of `src`, from top to bottom. Entries on one line may import each other. */
-  const LAYERS = [['main.ts'], ['app', 'cli'], ['features'], ['bot'], ['infra'], ['lib'], ['chat'], ['sim']];
+  const LAYERS = [
+    ['main.ts'],
+    ['app', 'cli'],
+    ['features', 'lab'],
+    ['bot'],
+    ['design'],
+    ['grader'],
+    ['histories'],
+    ['content'],
+    ['infra'],
+    ['chat'],
+    ['sim'],
+    ['lib'],
+  ];
   const getDepth = (file: string) =>
     LAYERS.findIndex((names) => names.some((name) => `${file}/`.startsWith(`src/${name}/`)));
 
@@ -60,8 +70,7 @@ describe('layers', () => {
   it('imports point down', () => {
     expect(
       findImports(
-        (importer, imported) =>
-          imported.startsWith('src/') && getDepth(imported) < getDepth(importer) && imported !== RETRY_HELPER,
+        (importer, imported) => imported.startsWith('src/') && getDepth(imported) < getDepth(importer),
       ),
     ).toEqual([]);
   });
@@ -73,6 +82,29 @@ describe('layers', () => {
   });
 });
 
+describe('the design layer', () => {
+  /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
+  const STAGES = ['model', 'text', 'simulation', 'verdict', 'diagram', 'edit', 'examples'];
+  const getStage = (file: string) => STAGES.findIndex((name) => file.startsWith(`src/design/${name}/`));
+
+  it('imports point one way', () => {
+    expect(
+      findImports(
+        (importer, imported) => getStage(importer) !== -1 && getStage(imported) > getStage(importer),
+      ),
+    ).toEqual([]);
+  });
+
+  it('the simulation knows the model, but not the notation', () => {
+    expect(
+      findImports(
+        (importer, imported) =>
+          importer.startsWith('src/design/simulation/') && imported.startsWith('src/design/text/'),
+      ),
+    ).toEqual([]);
+  });
+});
+
 describe('features', () => {
   const isStoreFile = (file: string) => /^src\/(app|features\/[^/]+)\/store\//.test(file);
 
@@ -81,7 +113,7 @@ describe('features', () => {
     // Job handlers load the renderer, which must stay out of the main thread.
     if (path === 'worker.ts') return importer === 'src/app/compute-worker.ts';
     // The command line needs code that the bot should not load at startup.
-    if (path === 'cli.ts' || path === 'maelstrom.ts') return importer.startsWith('src/cli/');
+    if (path === 'cli.ts') return importer.startsWith('src/cli/');
     // The browser gets the types of a feature's API, and the few pure modules that it runs itself.
     if (path === 'api.ts' || path === 'browser.ts')
       return (
@@ -107,16 +139,12 @@ describe('features', () => {
     expect(
       findImports(
         (importer, imported) =>
-          (getFeature(imported) === 'lab' &&
-            getFeature(importer) !== 'lab' &&
+          (imported.startsWith('src/lab/') &&
+            !importer.startsWith('src/lab/') &&
             importer !== 'src/cli/lab.ts') ||
           (imported === 'src/cli/lab.ts' && importer !== 'src/cli/program.ts') ||
           (imported === 'src/cli/program.ts' && importer !== 'src/main.ts'),
       ),
-    ).toEqual([]);
-    // Chat commands and workers are loaded by path, without an import.
-    expect(
-      sourceFiles.filter((file) => /^src\/features\/lab\/(commands\/|.*worker\.ts$)/.test(file)),
     ).toEqual([]);
   });
 
@@ -150,8 +178,8 @@ describe('features', () => {
   it('only the question types themselves depend on which type a question has', () => {
     expect(
       findCode({
-        in: /^src\/features\/(questions|practice|daily|interview|rounds|[\w-]+\/commands)\//,
-        except: /^src\/features\/questions\/kinds\//,
+        in: /^src\/(content\/questions|features\/(practice|daily|interview|rounds|[\w-]+\/commands))\//,
+        except: /^src\/content\/questions\/kinds\//,
         forbidden:
           /\bcase '(?:choice|multi|order)'|(?:question|given|answer)\??\.kind [!=]== '(?!gone|none|recalled)/,
       }),
@@ -159,7 +187,7 @@ describe('features', () => {
   });
 
   it('question types do not import each other', () => {
-    expect(findCode({ in: /^src\/features\/questions\/kinds\//, forbidden: /from '\.\// })).toEqual([]);
+    expect(findCode({ in: /^src\/content\/questions\/kinds\//, forbidden: /from '\.\// })).toEqual([]);
   });
 });
 
@@ -202,23 +230,18 @@ describe('platforms', () => {
   });
 
   // An adapter only translates between its platform and the shared types. It contains no business logic.
-  it('adapters import nothing from src except src/chat and the retry helper', () => {
+  it('adapters import nothing from src except src/chat and src/lib', () => {
     expect(
       findImports(
         (importer, imported) =>
-          /^adapters\/(?!web\/client)/.test(importer) &&
-          /^src\/(?!chat\/)/.test(imported) &&
-          imported !== RETRY_HELPER,
+          /^adapters\/(?!web\/client)/.test(importer) && /^src\/(?!chat\/|lib\/)/.test(imported),
       ),
     ).toEqual([]);
   });
 
   // Otherwise the adapters would depend on the rest of the application through it.
-  it('src/chat imports only itself, Node and the retry helper', () => {
-    expect(findCode({ in: /^src\/chat\//, forbidden: /from '(?!\.\/|node:|\.\.\/lib\/retry\.ts')/ })).toEqual(
-      [],
-    );
-    expect(importsByFile.get(RETRY_HELPER) ?? []).toEqual([]);
+  it('src/chat imports only itself, Node and src/lib', () => {
+    expect(findCode({ in: /^src\/chat\//, forbidden: /from '(?!\.\/|node:|\.\.\/lib\/)/ })).toEqual([]);
   });
 
   // Someone who has read one adapter can then find their way around the others.
@@ -234,7 +257,7 @@ describe('deterministic simulation', () => {
   it('simulations use no I/O, wall clock or Math.random', () => {
     expect(
       findCode({
-        in: /^(src\/sim|src\/features\/design\/(engine|kinds)|scenarios)\//,
+        in: /^(src\/sim|src\/design\/(model|simulation)|scenarios)\//,
         forbidden:
           /Date\.now|new Date\(|Math\.random|performance\.now|\bprocess\.(?:env|argv|cwd|exit|hrtime|std|on)\b|setTimeout|from 'node:/,
       }),
@@ -242,23 +265,16 @@ describe('deterministic simulation', () => {
   });
 
   // This also lets the simulator run in a browser.
-  it('the simulator imports nothing outside itself', () => {
-    expect(findCode({ in: /^src\/sim\//, forbidden: /from '(?!\.\/|\.\.\/[\w-]+\.ts')/ })).toEqual([]);
+  it('the simulator imports no packages', () => {
+    expect(findCode({ in: /^src\/sim\//, forbidden: /from '(?!\.)/ })).toEqual([]);
   });
 
-  it('the design engine imports only the design model and the simulator', () => {
+  it('a scenario imports only its own files, the simulator and src/lib', () => {
     expect(
       findCode({
-        in: /^src\/features\/design\/engine\//,
-        forbidden:
-          /from '(?!\.\/|\.\.\/[\w-]+\.ts'|\.\.\/\.\.\/(?:design|metrics)\.ts'|\.\.\/kinds\/|(?:\.\.\/)+sim\/)/,
+        in: /^scenarios\//,
+        forbidden: /from '(?!\.\/|\.\.\/[\w-]+\.ts'|(?:\.\.\/)+src\/(?:sim|lib)\/)/,
       }),
-    ).toEqual([]);
-  });
-
-  it('a scenario imports only its own files and the simulator', () => {
-    expect(
-      findCode({ in: /^scenarios\//, forbidden: /from '(?!\.\/|\.\.\/[\w-]+\.ts'|(?:\.\.\/)+src\/sim\/)/ }),
     ).toEqual([]);
   });
 });

@@ -3,15 +3,15 @@
  * the key.
  */
 import { createHash } from 'node:crypto';
-import { formatLetteredOptions } from '../../src/features/practice/present.ts';
-import { OPTION_LETTERS } from '../../src/features/questions/kind.ts';
-import { computeOptionListHash, getShuffledOptionOrder } from '../../src/features/questions/option-keys.ts';
+import { OPTION_LETTERS } from '../../src/content/questions/kind.ts';
+import { computeOptionListHash, getShuffledOptionOrder } from '../../src/content/questions/option-keys.ts';
 import {
   getQuestionKindHandler,
   type Question,
   type QuestionAnswer,
   scoreResponse,
-} from '../../src/features/questions/question.ts';
+} from '../../src/content/questions/question.ts';
+import { formatLetteredOptions } from '../../src/features/practice/present.ts';
 
 /**
  * Labels a question with a hash, because its ID could reveal the answer and a sequence number would shift.

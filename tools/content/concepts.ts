@@ -1,6 +1,6 @@
 /** Reports how well the course covers the concepts that system design interviews commonly ask about. */
-import type { Curriculum } from '../../src/features/course/curriculum.ts';
-import type { QuestionBank } from '../../src/features/questions/index.ts';
+import type { Curriculum } from '../../src/content/lessons/curriculum.ts';
+import type { QuestionBank } from '../../src/content/questions/index.ts';
 
 /** Each concept and the lessons that teach it. The list comes from public interview guides and candidate reports. */
 const CONCEPTS: Readonly<Record<string, readonly string[]>> = {

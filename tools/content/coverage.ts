@@ -1,7 +1,7 @@
 /**
  * Defines the minimum size of the question bank, so that learners can practice any topic and level for weeks.
  */
-import type { Question } from '../../src/features/questions/question.ts';
+import type { Question } from '../../src/content/questions/question.ts';
 import { hasSimulationProof } from './proofs.ts';
 
 export const QUESTION_LEVELS = [1, 2, 3, 4, 5];

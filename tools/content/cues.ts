@@ -4,8 +4,8 @@
  * 24 and 28). An option's letter is not a cue, because options are shuffled every time.
  */
 import { stemmer } from 'stemmer';
-import type { Question } from '../../src/features/questions/question.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import type { Question } from '../../src/content/questions/question.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 
 /** The visible parts of a question with options, together with its answer key. */
 export interface MultipleChoiceItem {

@@ -3,12 +3,12 @@
  */
 import { DISCORD_LIMITS } from '../../adapters/discord/limits.ts';
 import { toPlainText } from '../../src/chat/index.ts';
+import type { QuestionBank } from '../../src/content/questions/bank.ts';
+import { getShuffledOptionOrder } from '../../src/content/questions/option-keys.ts';
+import type { Question } from '../../src/content/questions/question.ts';
 import { buildAnswerForm, buildAnswerGradingForm } from '../../src/features/practice/forms.ts';
 import type { QuizItem } from '../../src/features/practice/learning.ts';
 import { buildQuestionBlocks } from '../../src/features/practice/present.ts';
-import type { QuestionBank } from '../../src/features/questions/bank.ts';
-import { getShuffledOptionOrder } from '../../src/features/questions/option-keys.ts';
-import type { Question } from '../../src/features/questions/question.ts';
 
 /** Returns one message per problem so that authors can fix them all at once. */
 export const findQuestionFormatProblems = (question: Question, bank: QuestionBank): string[] =>

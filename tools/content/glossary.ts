@@ -1,5 +1,5 @@
-import type { Curriculum } from '../../src/features/course/curriculum.ts';
-import type { Glossary, GlossaryEntry } from '../../src/features/course/glossary.ts';
+import type { Curriculum } from '../../src/content/lessons/curriculum.ts';
+import type { Glossary, GlossaryEntry } from '../../src/content/lessons/glossary.ts';
 
 const sentenceSegmenter = new Intl.Segmenter('en-US', { granularity: 'sentence' });
 

@@ -5,7 +5,7 @@
  * correct in the training data. Like a learner, it is scored all or nothing. The results are deterministic.
  */
 
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
 import { findOptionCues, type MultipleChoiceItem } from './cues.ts';
 

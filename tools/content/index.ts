@@ -18,18 +18,18 @@ import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
 import type { Command as ChatCommand } from '../../src/bot/command.ts';
 import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../../src/cli/command-line.ts';
-import { loadCurriculum } from '../../src/features/course/curriculum.ts';
-import { loadGlossary } from '../../src/features/course/glossary.ts';
-import { loadDesignLibrary } from '../../src/features/design/library.ts';
-import { loadQuestionBank, type QuestionBank } from '../../src/features/questions/bank.ts';
-import { ESTIMATION_LESSON_ID } from '../../src/features/questions/estimation.ts';
+import { loadCurriculum } from '../../src/content/lessons/curriculum.ts';
+import { loadGlossary } from '../../src/content/lessons/glossary.ts';
+import { loadQuestionBank, type QuestionBank } from '../../src/content/questions/bank.ts';
+import { ESTIMATION_LESSON_ID } from '../../src/content/questions/estimation.ts';
 import {
   createQuestionGeneratorRegistry,
   DESIGN_PSEUDO_SCENARIO_ID,
-} from '../../src/features/questions/generated.ts';
-import type { Question } from '../../src/features/questions/question.ts';
+} from '../../src/content/questions/generated.ts';
+import type { Question } from '../../src/content/questions/question.ts';
+import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { compareBlindAnswers, formatBlindReviewSheet } from './blind-review.ts';
 import { formatConceptCoverage } from './concepts.ts';
 import { findQuestionCoverageGaps } from './coverage.ts';

@@ -5,8 +5,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { QuestionBank } from '../../src/features/questions/bank.ts';
-import type { Question } from '../../src/features/questions/question.ts';
+import type { QuestionBank } from '../../src/content/questions/bank.ts';
+import type { Question } from '../../src/content/questions/question.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
 
 export const QUESTION_LEDGER_PATH = join(projectRoot, 'questions/ledger.txt');

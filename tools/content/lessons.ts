@@ -1,9 +1,9 @@
 /** Enforces the rules that `docs/contributing/lessons.md` explains to authors. */
 import type { Command } from '../../src/bot/command.ts';
-import type { Lesson } from '../../src/features/course/curriculum.ts';
+import type { Lesson } from '../../src/content/lessons/curriculum.ts';
+import type { LessonPage } from '../../src/content/lessons/pages.ts';
+import { buildQuestionDesignRunConfig } from '../../src/design/examples/proof.ts';
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
-import type { LessonPage } from '../../src/features/course/pages.ts';
-import { buildQuestionDesignRunConfig } from '../../src/features/design/index.ts';
 import { chooseRunsToCompare } from '../../src/sim/compare.ts';
 import { resolveMarks } from '../../src/sim/marks.ts';
 import type { ScenarioRegistry } from '../../src/sim/run.ts';

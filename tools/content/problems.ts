@@ -1,6 +1,7 @@
 /** Checks the rules in `problems/README.md` that the schemas cannot express. */
 import { UsageError } from '../../src/cli/command-line.ts';
-import { type Curriculum, loadCurriculum } from '../../src/features/course/curriculum.ts';
+import { ContentFileError } from '../../src/content/body.ts';
+import { type Curriculum, loadCurriculum } from '../../src/content/lessons/curriculum.ts';
 import {
   evaluateFormula,
   getProblemCatalog,
@@ -9,9 +10,8 @@ import {
   type Problem,
   type ProblemCatalog,
   type RubricPoint,
-} from '../../src/features/problems/index.ts';
-import type { QuestionBank } from '../../src/features/questions/index.ts';
-import { ContentFileError } from '../../src/lib/content/body.ts';
+} from '../../src/content/problems/index.ts';
+import type { QuestionBank } from '../../src/content/questions/index.ts';
 import type { ScenarioRegistry } from '../../src/sim/run.ts';
 import type { MultipleChoiceItem } from './cues.ts';
 import { checkGuessability } from './report.ts';

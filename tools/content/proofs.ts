@@ -2,15 +2,16 @@
  * Runs the simulation or design that a question references and compares the result with the question's
  * `shows:` claims.
  */
-import { simulateQuestionDesign } from '../../src/features/design/proof.ts';
-import type { Question } from '../../src/features/questions/question.ts';
+
+import type { Question } from '../../src/content/questions/question.ts';
 import {
   findUnmetExpectations,
   getRunObservations,
   type RunObservations,
   resolveQuestionRunConfig,
-} from '../../src/features/questions/run-expectations.ts';
-import { requireDefined } from '../../src/sim/invariants.ts';
+} from '../../src/content/questions/run-expectations.ts';
+import { simulateQuestionDesign } from '../../src/design/examples/proof.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type { ScenarioRegistry } from '../../src/sim/run.ts';
 
 export const hasSimulationProof = ({ run, design }: Question): boolean =>

@@ -1,6 +1,6 @@
 /** Formats the question counts and the guesser's results as lines of text. */
-import type { QuestionGeneratorInfo } from '../../src/features/questions/generated.ts';
-import { QUESTION_KIND_HANDLERS, type Question } from '../../src/features/questions/question.ts';
+import type { QuestionGeneratorInfo } from '../../src/content/questions/generated.ts';
+import { QUESTION_KIND_HANDLERS, type Question } from '../../src/content/questions/question.ts';
 import { QUESTION_LEVELS } from './coverage.ts';
 import type { MultipleChoiceItem } from './cues.ts';
 import {

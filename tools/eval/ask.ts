@@ -2,15 +2,15 @@
 import { join } from 'node:path';
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { openConfiguredEmbeddingModel } from '../../src/cli/configured-model.ts';
+import { getOverviewLessonId } from '../../src/content/lessons/curriculum.ts';
+import { loadQuestionBank } from '../../src/content/questions/index.ts';
 import {
   type CourseContent,
   getCurriculum,
   getGlossary,
   getLessonSearch,
 } from '../../src/features/course/course.ts';
-import { getOverviewLessonId } from '../../src/features/course/curriculum.ts';
 import { recognizeRequest } from '../../src/features/course/requests.ts';
-import { loadQuestionBank } from '../../src/features/questions/index.ts';
 import { loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
 import { formatRate, readCaseLines } from './cases.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describeReadError, UsageError } from '../../src/cli/command-line.ts';
 import { openConfiguredEmbeddingModel } from '../../src/cli/configured-model.ts';
-import { getProblemCatalog, type Problem } from '../../src/features/problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../src/content/problems/index.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
 
 export interface CaseLine {

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { summarizeDesignTrial } from '../../src/features/design/judge/summary.ts';
-import { runMultiSeedDesignTrial } from '../../src/features/design/judge/trial.ts';
-import { formatDesignIssue, parseRunnableDesign } from '../../src/features/design/lab.ts';
-import { DESIGN_FILE_EXTENSIONS, parseDesign } from '../../src/features/design/text/parse.ts';
-import { formatDesign } from '../../src/features/design/text/show.ts';
-import { InvalidInputError } from '../../src/sim/text.ts';
+import { DESIGN_FILE_EXTENSIONS, parseDesign } from '../../src/design/text/parse.ts';
+import { formatDesign } from '../../src/design/text/show.ts';
+import { formatDesignIssue, parseRunnableDesign } from '../../src/design/verdict/lab.ts';
+import { summarizeDesignTrial } from '../../src/design/verdict/summary.ts';
+import { runMultiSeedDesignTrial } from '../../src/design/verdict/trial.ts';
+import { InvalidInputError } from '../../src/lib/errors.ts';
 
 const SIMULATED_SECONDS = 20;
 const MIN_HEALTHY_SUCCESS_RATE = 0.99;

@@ -2,12 +2,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../src/cli/command-line.ts';
-import {
-  checkHistory,
-  type HistoryCheckOptions,
-  parseHistoryFile,
-} from '../../src/features/histories/index.ts';
-import { InvalidInputError } from '../../src/sim/text.ts';
+import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../src/histories/index.ts';
+import { InvalidInputError } from '../../src/lib/errors.ts';
 
 interface PublishedVerdict {
   /** The path, relative to the suite's folder. */

@@ -1,7 +1,7 @@
 /** Measures whether the interviewer answers clarifying questions with the right facts. */
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
+import { getProblemCatalog } from '../../src/content/problems/index.ts';
 import { findClarifyingQuestions } from '../../src/features/interview/reading/clarifying-questions.ts';
-import { getProblemCatalog } from '../../src/features/problems/index.ts';
 import {
   describeMatcher,
   formatRate,

@@ -1,11 +1,11 @@
 /** Measures how well the interviewer recognizes the rubric points that labeled messages make. */
 import { z } from 'zod';
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
+import { INTERVIEW_STAGE_IDS, type RubricPoint } from '../../src/content/problems/index.ts';
 import { findClarifyingQuestions } from '../../src/features/interview/reading/clarifying-questions.ts';
 import { reviewMessage } from '../../src/features/interview/reading/llm-judge.ts';
 import { matchRubricPoints } from '../../src/features/interview/reading/rubric-matcher.ts';
 import { INTERVIEW_STAGES } from '../../src/features/interview/stages.ts';
-import { INTERVIEW_STAGE_IDS, type RubricPoint } from '../../src/features/problems/index.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
 import { createLanguageModelClient, type LanguageModelEndpoint } from '../../src/infra/llm/index.ts';
 import { getLanguageModelEndpoint, readConfig } from '../../src/lib/config.ts';

@@ -10,14 +10,11 @@
  */
 import { parseArgs } from 'node:util';
 import { createContext, Script } from 'node:vm';
-import {
-  type ExerciseGraderDefinition,
-  getMaxSubmissionNodeCount,
-} from '../../src/features/exercises/grader/exercise.ts';
-import { createNativeProgram } from '../../src/features/exercises/grader/javascript/native.ts';
-import { type SeedGradingResult, SubmissionJudge } from '../../src/features/exercises/grader/judge.ts';
-import { listExerciseIds, loadExercise } from '../../src/features/exercises/grader/library.ts';
-import { SubmittedProgramError } from '../../src/features/exercises/grader/program.ts';
+import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from '../../src/grader/exercise.ts';
+import { createNativeProgram } from '../../src/grader/javascript/native.ts';
+import { type SeedGradingResult, SubmissionJudge } from '../../src/grader/judge.ts';
+import { listExerciseIds, loadExercise } from '../../src/grader/library.ts';
+import { SubmittedProgramError } from '../../src/grader/program.ts';
 import { generateMutants } from './generate.ts';
 import { readExplainedSurvivors } from './survivors.ts';
 

@@ -1,7 +1,7 @@
+import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
 import { US_PER_MS } from '../../../src/sim/protocol.ts';
 import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { formatPercent, formatThousands } from '../../../src/sim/text.ts';
 import { computeMean } from '../../../src/sim/trace-queries.ts';
 import { type EvictionParams, evictionParams } from '../params.ts';
 import { LruCache } from './policies.ts';

@@ -1,3 +1,4 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
 import { US_PER_MS } from '../../../src/sim/protocol.ts';
 import type {
   CorrectnessProperty,
@@ -5,7 +6,6 @@ import type {
   MetricsCollector,
   PropertyMonitor,
 } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/sim/text.ts';
 import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import type { SingleKeyParams } from '../params.ts';
 import type { AppState } from './clients.ts';

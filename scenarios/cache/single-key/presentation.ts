@@ -1,5 +1,5 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/sim/text.ts';
 import { getViolationHeadline } from '../../../src/sim/trace-queries.ts';
 import type { SingleKeyParams } from '../params.ts';
 import { findEvents, hasWriter, OLD_PRICE, RETRY_MS, usesLeases } from './messages.ts';

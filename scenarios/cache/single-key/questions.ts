@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../../src/lib/format.ts';
 import type { NumericQuestionGenerator, QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../../src/sim/text.ts';
 import type { SingleKeyParams } from '../params.ts';
 import { findEvents, NEW_PRICE, OLD_PRICE } from './messages.ts';
 

@@ -1,5 +1,5 @@
+import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../../src/sim/text.ts';
 import type { PlacementParams } from '../params.ts';
 import { type Assignment, CLUSTER_NODE_ID, type ClusterState } from './protocol.ts';
 

@@ -3,9 +3,9 @@
  * request misses if its key's new owner has not loaded it yet.
  */
 
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
+import { formatThousands } from '../../../src/lib/format.ts';
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { type Protocol, recordSample, setTimer, US_PER_MS } from '../../../src/sim/protocol.ts';
-import { formatThousands } from '../../../src/sim/text.ts';
 import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 import type { PlacementParams } from '../params.ts';
 import {

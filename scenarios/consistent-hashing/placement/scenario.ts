@@ -1,6 +1,6 @@
+import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { type PlacementParams, placementParams } from '../params.ts';
 import { createPlacementMetricsCollector, listMoves, placementMetrics } from './metrics.ts';
 import { CLUSTER_NODE_ID, type ClusterState, createClusterProtocol, findEvents } from './protocol.ts';

@@ -3,6 +3,7 @@
  * stops serving, and hands off what changed since. From then on, it redirects clients whose shard map is stale.
  */
 
+import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import {
   type ClientMessage,
   createRetryingClient,
@@ -25,7 +26,6 @@ import {
   US_PER_MS,
 } from '../../../src/sim/protocol.ts';
 import { pickRandomElement } from '../../../src/sim/selection.ts';
-import { formatCountWithNoun } from '../../../src/sim/text.ts';
 import type { OperationValue } from '../../../src/sim/trace.ts';
 import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 import type { ReshardingParams } from '../params.ts';

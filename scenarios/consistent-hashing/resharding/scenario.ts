@@ -1,7 +1,7 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
 import { US_PER_MS } from '../../../src/sim/protocol.ts';
 import type { MetricsCollector, QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/sim/text.ts';
 import { createHistoryConsistencyMonitor } from '../../../src/sim/trace-queries.ts';
 import { type ReshardingParams, reshardingParams } from '../params.ts';
 import {

@@ -1,10 +1,10 @@
+import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
 import type {
   MetricChartDefinition,
   ScenarioDisplayConfig,
   SimulationRun,
   StateStyle,
 } from '../../../src/sim/scenario.ts';
-import { formatPercent, formatThousands } from '../../../src/sim/text.ts';
 import { findEvents } from './facts.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';

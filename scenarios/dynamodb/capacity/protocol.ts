@@ -1,6 +1,7 @@
+import { formatThousands } from '../../../src/lib/format.ts';
+import { requireDefined } from '../../../src/lib/invariants.ts';
 import { DYNAMODB_ADMISSION_RULES } from '../../../src/sim/aws/admission.ts';
 import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../src/sim/aws/units.ts';
-import { requireDefined } from '../../../src/sim/invariants.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -10,7 +11,6 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
-import { formatThousands } from '../../../src/sim/text.ts';
 import { logEvent } from './facts.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { AWS_THROTTLING_REASON_NAMES, type ThrottlingReason } from './request-stats.ts';

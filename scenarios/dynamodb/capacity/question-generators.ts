@@ -1,5 +1,5 @@
+import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { computeMean } from '../../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { TableCapacityParams } from './params.ts';

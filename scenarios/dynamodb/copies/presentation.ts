@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../../src/lib/format.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../../src/sim/text.ts';
 import { getCompletedOperations } from '../../../src/sim/trace-queries.ts';
 
 /** This file has the timeline styles and helpers that the DynamoDB replication scenarios share. */

@@ -1,5 +1,6 @@
+import { formatUsAsMs } from '../../../src/lib/format.ts';
+import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { describeDurationDistribution, formatUsAsMs } from '../../../src/sim/text.ts';
 import { getViolationHeadline } from '../../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { RumorParams } from './params.ts';

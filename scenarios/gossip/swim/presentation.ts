@@ -1,6 +1,7 @@
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
+import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { describeDurationDistribution, formatCountWithNoun, formatUsAsMs } from '../../../src/sim/text.ts';
 import { getFaultEvents, getViolationHeadline } from '../../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { SwimParams } from './params.ts';

@@ -1,3 +1,4 @@
+import { formatUsAsMs } from '../../../src/lib/format.ts';
 import { parseDistribution } from '../../../src/sim/random.ts';
 import type {
   CorrectnessProperty,
@@ -6,7 +7,6 @@ import type {
   ViolationMessage,
 } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import { formatUsAsMs } from '../../../src/sim/text.ts';
 import type { TraceEvent } from '../../../src/sim/trace.ts';
 import type { SwimMemberState } from './membership.ts';
 import { isNewerMembershipUpdate } from './messages.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { withDurableState } from '../../../src/sim/durable.ts';
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,

@@ -1,6 +1,6 @@
 /** The leader's side of replication: appending, tracking the followers and committing. */
 
-import { requireDefined } from '../../../src/sim/invariants.ts';
+import { requireDefined } from '../../../src/lib/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,

@@ -1,5 +1,5 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/sim/text.ts';
 import { getCompletedOperations, getViolationHeadline } from '../../../src/sim/trace-queries.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
 import { findEvents } from './protocol.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { LatencyHistogram } from '../../../src/sim/load.ts';
 import {
   addTraceNote,

@@ -1,5 +1,5 @@
+import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatPercent, formatThousands } from '../../../src/sim/text.ts';
 import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
 import { formatMsOrSeconds } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';

@@ -1,5 +1,5 @@
+import { formatThousands } from '../../../src/lib/format.ts';
 import type { MetricChartDefinition, ScenarioDisplayConfig } from '../../../src/sim/scenario.ts';
-import { formatThousands } from '../../../src/sim/text.ts';
 import { estimateKinesisRecordCount } from '../params.ts';
 import {
   createChartSeriesPerShard,

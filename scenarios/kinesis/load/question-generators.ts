@@ -1,5 +1,5 @@
+import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { findEvents } from './facts.ts';
 import type { KinesisLoadParams } from './params.ts';
 

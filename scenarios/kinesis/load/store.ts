@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { KinesisShardWriteLimiter } from '../../../src/sim/aws/shard-limit.ts';
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
 import {
   createEqualRangeShards,
   createUserPartitionKey,

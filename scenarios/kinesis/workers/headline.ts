@@ -1,5 +1,5 @@
+import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../../src/sim/text.ts';
 import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
 import { formatMsOrSeconds } from '../presentation.ts';
 import type { KclParams } from './params.ts';

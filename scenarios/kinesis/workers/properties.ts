@@ -1,6 +1,6 @@
+import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { CorrectnessProperty, PureMonitorReducer } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import { formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { findShardCoverageError, hashKeyCoveragePropertyBase } from '../shards.ts';
 import type { LeaseTableState } from './lease-table.ts';
 import type { KclParams } from './params.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
+import { formatUsAsSeconds } from '../../../src/lib/format.ts';
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { KclParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { requireDefined } from '../../../src/sim/invariants.ts';
+import { requireDefined } from '../../../src/lib/invariants.ts';
 import {
   addTraceNote,
   type NodeContext,

@@ -1,6 +1,6 @@
-import { requireDefined } from '../../../src/sim/invariants.ts';
+import { formatPercent, formatUsAsSeconds } from '../../../src/lib/format.ts';
+import { requireDefined } from '../../../src/lib/invariants.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { formatPercent, formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { findEvents } from './facts.ts';
 import type { AsyncInvocationParams } from './params.ts';
 

@@ -1,5 +1,5 @@
+import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
-import { formatUsAsSeconds } from '../../../src/sim/text.ts';
 import type { EventSourceMappingParams } from './params.ts';
 import type { ShardPollerState, StreamLambdaState } from './stream.ts';
 

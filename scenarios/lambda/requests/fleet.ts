@@ -1,3 +1,4 @@
+import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
 import {
   LambdaEnvironmentPool,
   type LambdaEnvironmentPoolRules,
@@ -5,7 +6,6 @@ import {
   MAIN_LAMBDA_INDEX,
   NEIGHBOR_LAMBDA_INDEX,
 } from '../../../src/sim/aws/environments.ts';
-import { getElementOrThrow, requireDefined } from '../../../src/sim/invariants.ts';
 import { CompletionTimeHeap, flushPercentileSamples, LatencyHistogram } from '../../../src/sim/load.ts';
 import {
   addTraceNote,

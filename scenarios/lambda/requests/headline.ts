@@ -1,5 +1,6 @@
+import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
+import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { describeDurationDistribution, formatPercent, formatThousands } from '../../../src/sim/text.ts';
 import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
 import { estimateLambdaRequestCount, type LambdaFunctionParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { S3BucketKeySpace, type S3KeySpaceRules } from '../../../src/sim/aws/keyspace.ts';
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
 import { CompletionTimeHeap } from '../../../src/sim/load.ts';
 import {
   addTraceNote,

@@ -1,5 +1,5 @@
+import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../../src/sim/text.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { findEvents } from './facts.ts';
 import type { MultipartParams } from './params.ts';

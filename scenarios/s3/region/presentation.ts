@@ -1,5 +1,5 @@
+import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatCountWithNoun } from '../../../src/sim/text.ts';
 import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
 import { findWriteMissedByRead, getReturnTimeUs, S3KeyOperationRecorder } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';

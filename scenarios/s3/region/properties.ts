@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../../src/sim/invariants.ts';
+import { getOrThrow } from '../../../src/lib/invariants.ts';
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import {

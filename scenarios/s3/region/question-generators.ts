@@ -1,5 +1,5 @@
+import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
-import { formatUsAsSeconds } from '../../../src/sim/text.ts';
 import { findEvents, matchEvent } from './facts.ts';
 import type { S3RegionParams } from './params.ts';
 

@@ -1,5 +1,5 @@
+import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { describeDurationDistribution } from '../../../src/sim/text.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { s3ClientProtocol } from './client.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { highlightLostOperations } from '../../../src/sim/evidence.ts';
-import { getElementOrThrow } from '../../../src/sim/invariants.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { UnreplicatedWriteTracker } from './properties.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow, isNonEmpty } from '../../../src/sim/invariants.ts';
+import { getElementOrThrow, isNonEmpty } from '../../../src/lib/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { requireDefined } from '../../sim/invariants.ts';
+import { requireDefined } from '../../lib/invariants.ts';
 import { UsageError } from '../command-line.ts';
 import { runNpm } from '../npm.ts';
 import type { NpmPackageFiles } from './client-changes.ts';

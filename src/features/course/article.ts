@@ -1,11 +1,13 @@
 /** Presents a lesson as one article for the web app, in which each of chat's pages is a section. */
 import { UserError } from '../../bot/command.ts';
-import { stripMarkdown, truncateAtWord } from '../../chat/text.ts';
+import { isExerciseForLesson, type Lesson } from '../../content/lessons/curriculum.ts';
+import type { LessonPage } from '../../content/lessons/pages.ts';
+import { getProblemCatalog } from '../../content/problems/index.ts';
+import { listExerciseMetadata } from '../../grader/library.ts';
 import { encodeImage } from '../../infra/render/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import { listExerciseMetadata } from '../exercises/index.ts';
-import { getProblemCatalog } from '../problems/index.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
 import { buildRunImageBlock } from '../run-view/index.ts';
 import type {
   ArticleRun,
@@ -16,9 +18,7 @@ import type {
   TitledItem,
 } from './api.ts';
 import { getCurriculum, getGlossary } from './course.ts';
-import { isExerciseForLesson, type Lesson } from './curriculum.ts';
 import { drawLessonDesign, drawLessonSimulation, parseSimulateCommandLine } from './embedded-run.ts';
-import type { LessonPage } from './pages.ts';
 import type { CourseContext } from './services.ts';
 
 /** Technical text is read more slowly than ordinary prose, and each diagram adds half a minute. */

@@ -1,14 +1,14 @@
 /** Builds the curriculum, the glossary and the search index on first use, once for each question bank. */
 
-import { requireDefined } from '../../sim/invariants.ts';
+import { type Curriculum, loadCurriculum } from '../../content/lessons/curriculum.ts';
+import { loadGlossary } from '../../content/lessons/glossary.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
+import { requireDefined } from '../../lib/invariants.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
-import type { QuestionBank } from '../questions/index.ts';
-import { type Curriculum, loadCurriculum } from './curriculum.ts';
-import { loadGlossary } from './glossary.ts';
 import type { LessonSearch } from './search.ts';
 
-export type { Curriculum, Lesson } from './curriculum.ts';
-export type { LessonPage } from './pages.ts';
+export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
+export type { LessonPage } from '../../content/lessons/pages.ts';
 
 export interface CourseContent {
   readonly scenarios: ScenarioRegistry;

@@ -6,14 +6,16 @@
 import { parseArgumentLine, tokenizeArguments } from '../../bot/argument-parser.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
-import { truncateAtWord } from '../../chat/text.ts';
+import type { LessonDesign, LessonDiagram } from '../../content/lessons/pages.ts';
+import { buildQuestionDesignRunConfig } from '../../design/examples/proof.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import { requireDefined } from '../../sim/invariants.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
+import { requireDefined } from '../../lib/invariants.ts';
+import { truncateAtWord } from '../../lib/text.ts';
 import { formatFailedCheck, listFailedChecks } from '../../sim/outcome.ts';
 import { createComparisonBaseConfig, parseRunSettingPairs } from '../../sim/run-config.ts';
 import { formatVirtualTime, type RunSummary } from '../../sim/summary.ts';
-import { InvalidInputError } from '../../sim/text.ts';
-import { buildQuestionDesignRunConfig, designJob, saveDesign } from '../design/index.ts';
+import { designJob, saveDesign } from '../design/index.ts';
 import {
   buildDesignImageBlock,
   buildRunImageBlock,
@@ -22,7 +24,6 @@ import {
   simulationSummaryJob,
 } from '../run-view/index.ts';
 import { findMostRelevantEventIndex } from './key-event.ts';
-import type { LessonDesign, LessonDiagram } from './pages.ts';
 import type { CourseContext } from './services.ts';
 
 interface EmbeddedRun {

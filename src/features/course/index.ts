@@ -15,8 +15,8 @@
  * 6. `commands/` has the two commands, and `store/` records which pages a learner has read.
  */
 
+export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
 export { getCurriculum, getLessonSearch } from './course.ts';
-export type { Curriculum, Lesson } from './curriculum.ts';
 export { loadCourseProgress } from './load-progress.ts';
 export {
   buildReadLessonActionId,

@@ -1,6 +1,7 @@
 /** Ranks the lessons for a question by their best passages, their vocabulary as a whole and their names. */
-import { getElementOrThrow, getOrThrow } from '../../sim/invariants.ts';
-import type { Lesson } from './curriculum.ts';
+
+import type { Lesson } from '../../content/lessons/curriculum.ts';
+import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';

@@ -1,5 +1,5 @@
 /** Reads a learner's progress through the course from the store. */
-import { listExerciseMetadata } from '../exercises/index.ts';
+import { listExerciseMetadata } from '../../grader/library.ts';
 import { getCurriculum } from './course.ts';
 import type { CourseProgress } from './progress.ts';
 import type { CourseContext } from './services.ts';

@@ -1,16 +1,16 @@
 /** The passages of text that the lesson search indexes. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../../infra/content-loader.ts';
-import type { Question, QuestionBank } from '../questions/index.ts';
-import type { Curriculum, Lesson } from './curriculum.ts';
-import type { Glossary } from './glossary.ts';
+import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
+import type { Glossary } from '../../content/lessons/glossary.ts';
 import {
   extractSimulateCommands,
   formatSimulateCommand,
   type LessonPage,
   splitPageIntoQuotableParts,
-} from './pages.ts';
+} from '../../content/lessons/pages.ts';
+import type { Question, QuestionBank } from '../../content/questions/index.ts';
+import { projectRoot } from '../../infra/content-loader.ts';
 
 /**
  * A paragraph of a `page`, the explanation of a `question` or, if both are absent, the description of a

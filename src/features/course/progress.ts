@@ -2,13 +2,17 @@
 
 import { splitActionId } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
+import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
+import type { LessonPage } from '../../content/lessons/pages.ts';
+import {
+  getQuestionKindHandler,
+  type QuestionBank,
+  type QuestionTopic,
+} from '../../content/questions/index.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isCardLearningOrRelearning, type ReviewCard } from '../practice/index.ts';
-import { getQuestionKindHandler, type QuestionBank, type QuestionTopic } from '../questions/index.ts';
 import { learnActions } from './actions.ts';
-import type { Curriculum, Lesson } from './curriculum.ts';
-import type { LessonPage } from './pages.ts';
 import type { LessonPageView } from './store/readings.ts';
 
 export interface CourseProgress {

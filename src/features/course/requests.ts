@@ -1,5 +1,5 @@
 /** Tells a request, such as "give me a mock interview", from a question about the course's content. */
-import { getProblemCatalog, type Problem } from '../problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 
 /** `subject` is what the learner wants to work on, in their own words. It is empty if they didn't say. */
 export type LearnerRequest =

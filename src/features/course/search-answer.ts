@@ -1,8 +1,8 @@
 /** Chooses which paragraph to quote and which simulation to show from the lesson that answers a question. */
 
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import type { Lesson } from './curriculum.ts';
-import { trimCommandToScenarioAndPreset } from './pages.ts';
+import type { Lesson } from '../../content/lessons/curriculum.ts';
+import { trimCommandToScenarioAndPreset } from '../../content/lessons/pages.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isPresetPassage, type LessonPassage } from './passages.ts';
 
 export const MAX_QUESTION_LENGTH = 400;

@@ -5,11 +5,11 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import Database from 'better-sqlite3';
+import type { Curriculum } from '../../content/lessons/curriculum.ts';
+import type { Glossary } from '../../content/lessons/glossary.ts';
+import { getWordStem, isOneEditAway, type QuestionBank } from '../../content/questions/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
-import { getElementOrThrow, getOrThrow } from '../../sim/invariants.ts';
-import { getWordStem, isOneEditAway, type QuestionBank } from '../questions/index.ts';
-import type { Curriculum } from './curriculum.ts';
-import type { Glossary } from './glossary.ts';
+import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
 import { type PhraseLookup, rankLessons, scoreLessonVocabulary } from './lesson-ranking.ts';
 import { collectDefinitionPassages, collectLessonPassages, type LessonPassage } from './passages.ts';
 import {

@@ -1,8 +1,9 @@
 /** Compares a question with every passage by meaning, and blends the result with the keyword search. */
-import { stripMarkdown } from '../../chat/text.ts';
+
+import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../infra/embeddings/index.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import type { Lesson } from './curriculum.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { stripMarkdown } from '../../lib/text.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';
 

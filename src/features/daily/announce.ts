@@ -5,10 +5,10 @@
  */
 import type { Outbox } from '../../chat/adapter.ts';
 import { type Button, buttons, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
+import type { Question } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
+import { requireDefined } from '../../lib/invariants.ts';
 import { addDays } from '../../lib/time/index.ts';
-import { requireDefined } from '../../sim/invariants.ts';
-import type { Question } from '../questions/index.ts';
 import { dailyActions } from './actions.ts';
 import { type DailyPostingServices, getPostedQuestion, isQuietHoursInTimezone } from './post.ts';
 import { buildGroupMention, buildResultDmToggleButton, scoreDailyAnswers } from './present.ts';

@@ -3,15 +3,15 @@
  * announces the result.
  */
 
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
-import { getQuestionRunActionId } from '../practice/index.ts';
 import {
   fromStoredResponse,
   getQuestionKindHandler,
   type Question,
   toQuestionAnswer,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
+import type { ScenarioRegistry } from '../../sim/run.ts';
+import { getQuestionRunActionId } from '../practice/index.ts';
 import { announceDailyResult, runAllDespiteErrors } from './announce.ts';
 import { DAILY_POST_LEASE_MS, type DailyPostingServices, getPostedQuestion } from './post.ts';
 import {

@@ -8,17 +8,17 @@ import { isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { AppLogger, Outbox } from '../../chat/adapter.ts';
 import { buttons, footnote, type MessageBlock, type Platform, text } from '../../chat/index.ts';
-import { formatApproximateDuration } from '../../chat/text.ts';
-import type { JobRunner } from '../../infra/workers/job.ts';
-import { addDays, formatIsoDate, getLocalMinuteOfDay, toLocalTimeMs } from '../../lib/time/index.ts';
-import { createRandomStream } from '../../sim/random.ts';
-import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import {
   getQuestionKindHandler,
   isGeneratedQuestionId,
   type Question,
   toReviewCardId,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import type { JobRunner } from '../../infra/workers/job.ts';
+import { formatApproximateDuration } from '../../lib/format.ts';
+import { addDays, formatIsoDate, getLocalMinuteOfDay, toLocalTimeMs } from '../../lib/time/index.ts';
+import { createRandomStream } from '../../sim/random.ts';
+import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
 import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';

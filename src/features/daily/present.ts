@@ -4,19 +4,8 @@
  */
 
 import { crossFeatureActions } from '../../bot/links.ts';
-import { disambiguateNames } from '../../chat/display-names.ts';
+import { disambiguateNames, escapeDisplayName } from '../../chat/display-names.ts';
 import { type Button, buttons, footnote, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
-import { escapeDisplayName, truncateAtWord } from '../../chat/text.ts';
-import type { JobRunner } from '../../infra/workers/job.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import {
-  buildAnswerSelectOptions,
-  formatLetteredOptions,
-  joinMarkdownLines,
-  renderFullQuestionRun,
-  renderRunUpToQuestionMoment,
-  splitMarkdownIntoBlocks,
-} from '../practice/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   fromStoredResponse,
@@ -28,7 +17,18 @@ import {
   type Question,
   scoreResponse,
   toQuestionAnswer,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import type { JobRunner } from '../../infra/workers/job.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { truncateAtWord } from '../../lib/text.ts';
+import {
+  buildAnswerSelectOptions,
+  formatLetteredOptions,
+  joinMarkdownLines,
+  renderFullQuestionRun,
+  renderRunUpToQuestionMoment,
+  splitMarkdownIntoBlocks,
+} from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import type { DailyAnswerWithLearnerName, DailyPost, Schedule } from './store/schedules.ts';
 

@@ -1,16 +1,16 @@
 /** Builds the result of a channel's question, both for the channel and for each participant. */
 import { buttons, type MessageBlock, type ReplyThread, text } from '../../chat/index.ts';
-import { truncateAtWord } from '../../chat/text.ts';
-import type { ChartViews } from '../../infra/render/index.ts';
-import { chartRenderJob } from '../../infra/render/jobs.ts';
-import type { JobRunner } from '../../infra/workers/job.ts';
-import { joinMarkdownLines, splitMarkdownIntoBlocks } from '../practice/index.ts';
 import {
   getQuestionKindHandler,
   getShuffledOptionOrder,
   type Question,
   toQuestionAnswer,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import type { ChartViews } from '../../infra/render/index.ts';
+import { chartRenderJob } from '../../infra/render/jobs.ts';
+import type { JobRunner } from '../../infra/workers/job.ts';
+import { truncateAtWord } from '../../lib/text.ts';
+import { joinMarkdownLines, splitMarkdownIntoBlocks } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import {
   buildDailyHeadline,

@@ -1,7 +1,7 @@
 /** Saves and loads designs by short id for every command that shows one. */
 import { LRUCache } from 'lru-cache';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { DesignRunConfig } from './run-config.ts';
+import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import type { DesignContext } from './services.ts';
 
 type DesignCacheContext = Pick<DesignContext, 'learner' | 'cluster' | 'now' | 'store'>;

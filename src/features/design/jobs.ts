@@ -1,11 +1,11 @@
+import type { DesignRunView } from '../../design/diagram/view/types.ts';
+import type { DesignLabRequest, DesignReport } from '../../design/verdict/lab.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText } from '../../infra/render/index.ts';
 import { getImageByteCount } from '../../infra/render/jobs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { NonEmptyArray } from '../../sim/invariants.ts';
-import type { DesignRunView } from './diagram/view/types.ts';
-import type { DesignLabRequest, DesignReport } from './lab.ts';
+import type { NonEmptyArray } from '../../lib/invariants.ts';
 
 /** The design lab's reports, together with the rendered diagram. */
 export interface DesignJobResult extends ImageWithAltText {

@@ -1,8 +1,8 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
+import type { DesignLibrary } from '../../design/examples/library.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { QuestionBank } from '../questions/index.ts';
-import type { DesignLibrary } from './library.ts';
 import type { DesignsRepository } from './store/designs.ts';
 
 /** The repositories that this feature uses. */

@@ -1,14 +1,14 @@
+import { buildDesignViewResult, simulateAndBuildDesignView } from '../../design/diagram/handle-request.ts';
+import { renderDesignSvg } from '../../design/diagram/svg.ts';
+import { type DesignLibrary, loadDesignLibrary } from '../../design/examples/library.ts';
+import { generateReferenceDesignQuestion } from '../../design/examples/question.ts';
+import type { DesignRunOptions } from '../../design/verdict/lab.ts';
 import { convertSvgToPng } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
 import type { GeneratedQuestion } from '../../sim/question-generation.ts';
-import { buildDesignViewResult, simulateAndBuildDesignView } from './diagram/handle-request.ts';
-import { renderDesignSvg } from './diagram/svg.ts';
 import { designJob, designViewJob } from './jobs.ts';
-import type { DesignRunOptions } from './lab.ts';
-import { type DesignLibrary, loadDesignLibrary } from './library.ts';
-import { generateReferenceDesignQuestion } from './question.ts';
 
-export { DesignTrialTimeoutError } from './judge/trial.ts';
+export { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
 
 /** With a budget this short, the job times out and is retried with a longer one instead of returning fewer fixes. */
 const SHORT_BUDGET_MS = 1000;

@@ -3,8 +3,6 @@
  * never loses an answer, changes a question or costs the candidate time.
  */
 
-import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import type { LearningService } from '../practice/index.ts';
 import {
   getQuestionKindHandler,
   isGeneratedQuestionId,
@@ -13,7 +11,9 @@ import {
   scoreResponse,
   toReviewCardId,
   toStoredResponse,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import { JobTimeoutError } from '../../infra/workers/errors.ts';
+import type { LearningService } from '../practice/index.ts';
 import { computeFisherInformation, estimateAbility } from './ability.ts';
 import { advanceExamClock } from './clock.ts';
 import { getCachedItemDifficulties } from './difficulty-cache.ts';

@@ -3,11 +3,11 @@
  * one exam has only about three answers per topic.
  */
 
-import { getOrThrow } from '../../sim/invariants.ts';
+import { toReviewCardId } from '../../content/questions/index.ts';
+import { getOrThrow } from '../../lib/invariants.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import { getCurriculum, type Lesson } from '../course/index.ts';
 import type { LearningService } from '../practice/index.ts';
-import { toReviewCardId } from '../questions/index.ts';
 import { type AbilityEstimate, estimateAbility, type ScoredIrtResponse } from './ability.ts';
 import { getCachedItemDifficulties } from './difficulty-cache.ts';
 import { buildExamItemPool, type ExamItem } from './items.ts';

@@ -4,21 +4,14 @@
  * real engineering decisions are open.
  */
 
-import { getElementOrThrow, requireDefined } from '../../sim/invariants.ts';
+import type { Design, DesignCall, DesignComponent, DesignFault } from '../../design/model/design.ts';
+import type { DesignRunConfig } from '../../design/model/run-config.ts';
+import { formatDesign } from '../../design/text/show.ts';
+import { findWrittenIneffectiveSettings } from '../../design/verdict/ineffective-settings.ts';
+import { formatDesignIssue, parseAndCheckDesign, parseRunnableDesign } from '../../design/verdict/lab.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
+import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { createRandomStream } from '../../sim/random.ts';
-import { InvalidInputError } from '../../sim/text.ts';
-import {
-  type Design,
-  type DesignCall,
-  type DesignComponent,
-  type DesignFault,
-  type DesignRunConfig,
-  findWrittenIneffectiveSettings,
-  formatDesign,
-  formatDesignIssue,
-  parseAndCheckDesign,
-  parseRunnableDesign,
-} from '../design/index.ts';
 import { createStarterDesign, MAX_CACHE_HIT_RATE, SLOWDOWN_FACTOR, SURGE_FACTOR } from './design-variants.ts';
 
 /** The minimum time between two graded submissions. */

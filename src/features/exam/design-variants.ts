@@ -3,9 +3,10 @@
  * is close to what a well-sized design costs. Someone else's instance counts are therefore usually too low for
  * the SLOs or too high for the budget. `npm run bench -- exam-variants` solves every variant.
  */
-import { getElementOrThrow } from '../../sim/invariants.ts';
+
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { createRandomStream, shuffleList } from '../../sim/random.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
 
 export const MAX_CACHE_HIT_RATE = 0.8;
 /** The faults multiply the traffic and the catalog's service time by these factors. */

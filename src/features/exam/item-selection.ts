@@ -4,8 +4,8 @@
  * Items over their exposure limit are excluded (the restricted method of Revuelta & Ponsoda 1998).
  */
 
+import { isGeneratedQuestionId } from '../../content/questions/index.ts';
 import { pickRandom } from '../../sim/random.ts';
-import { isGeneratedQuestionId } from '../questions/index.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
 import type { ExamItemKind, PresentedExamItem } from './store/exams.ts';

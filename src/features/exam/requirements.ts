@@ -1,6 +1,6 @@
 /** The requirements for a certificate, which can be met in any order, and a learner's progress on them. */
 
-import { listExerciseIds, loadExercise } from '../exercises/index.ts';
+import { listExerciseIds, loadExercise } from '../../grader/index.ts';
 import { DESIGN_SUBMISSION_COOLDOWN_MS } from './design-task.ts';
 import { dropEarlyRetakes, findQualifyingAttempt } from './eligibility.ts';
 import type { ExamStore } from './services.ts';

@@ -4,12 +4,12 @@
  * reveal the bug. A task's run takes about a millisecond, so the game is replayed on every interaction.
  */
 import { UserError } from '../../bot/command.ts';
+import type { BreakItTask } from '../../grader/break-tasks.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { listSteppableRunMoments, type RunMoment } from '../../sim/explorer/faults.ts';
 import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../sim/fault-options.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
 import { simulate } from '../../sim/run.ts';
 import type { SimulationRun } from '../../sim/scenario.ts';
-import type { BreakItTask } from './grader/break-tasks.ts';
 
 /** This is as many moves as fit into a button's action id. */
 export const MAX_BREAK_IT_MOVES = 5;

@@ -9,14 +9,6 @@
  * 5. `store/` holds attempts and the best `break` solutions.
  */
 
-export {
-  CHAT_GRADING_LIMITS,
-  createGradingService,
-  type GradingService,
-  listExerciseIds,
-  loadExercise,
-} from './grader/index.ts';
-export { listExerciseMetadata } from './grader/library.ts';
 export type { ExerciseServices } from './services.ts';
 export type { ExerciseAttemptRepository } from './store/attempts.ts';
 export type { BugHuntSolutionRepository } from './store/breaks.ts';

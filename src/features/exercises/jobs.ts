@@ -1,5 +1,5 @@
+import type { SubmittedCode } from '../../grader/language.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { SubmittedCode } from './grader/language.ts';
 
 /** Finds out whether the code is a copy of one of the exercise's published solutions. */
 export const publishedSolutionJob: WorkerJobDescriptor<

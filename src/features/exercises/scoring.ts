@@ -5,10 +5,10 @@
 
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import type { ChannelRef } from '../../chat/index.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
+import type { CodingExercise } from '../../grader/index.ts';
 import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import type { QuestionBank } from '../questions/index.ts';
-import type { CodingExercise } from './grader/index.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { ExerciseStore } from './services.ts';
 import type { ExerciseAttempt, SubmissionReproCase } from './store/attempts.ts';
 

@@ -1,11 +1,11 @@
 import type { RequestContext } from '../../bot/command.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
+import type { GradingService } from '../../grader/index.ts';
 import type { LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { AnswerRepository, CardRepository } from '../practice/index.ts';
-import type { QuestionBank } from '../questions/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
-import type { GradingService } from './grader/index.ts';
 import type { ExerciseAttemptRepository } from './store/attempts.ts';
 import type { BugHuntSolutionRepository } from './store/breaks.ts';
 

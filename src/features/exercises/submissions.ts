@@ -1,14 +1,14 @@
 /** Grades and records submissions, and loads their failing runs, for both chat and the web app. */
 import { UserError } from '../../bot/command.ts';
-import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { getCurrentCheckName } from './grader/former-check-names.ts';
+import { getCurrentCheckName } from '../../grader/former-check-names.ts';
 import {
   type CodingExercise,
   type GradingListeners,
   loadExercise,
   type SubmissionGrade,
-} from './grader/index.ts';
-import type { SubmissionLanguage, SubmittedCode } from './grader/language.ts';
+} from '../../grader/index.ts';
+import type { SubmissionLanguage, SubmittedCode } from '../../grader/language.ts';
+import { JobTimeoutError } from '../../infra/workers/errors.ts';
 import { publishedSolutionJob } from './jobs.ts';
 import { type ScoredAttempt, saveAttemptAndAwardPoints } from './scoring.ts';
 import type { ExerciseContext, ExerciseServices } from './services.ts';

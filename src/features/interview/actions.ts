@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ActionArgs, defineActions, integerArg, noArgs, starRatingArg } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
-import { INTERVIEW_STAGE_IDS } from '../problems/index.ts';
+import { INTERVIEW_STAGE_IDS } from '../../content/problems/index.ts';
 import { behavioralActionSchemas } from './behavioral/actions.ts';
 
 const interviewArgs = z.object({ interviewId: integerArg });

@@ -3,7 +3,7 @@
  * can no longer reach them.
  */
 import type { RemovedChannelPredicate } from '../../bot/command.ts';
-import { getProblemCatalog } from '../problems/index.ts';
+import { getProblemCatalog } from '../../content/problems/index.ts';
 import { isInterviewOver } from './interview.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';

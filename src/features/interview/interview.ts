@@ -2,7 +2,11 @@
  * The state of an interview, which is enough to resume it after a restart. It is stored as JSON, so changing a
  * field requires an upgrade in `store/upgrade-state.ts`. Nothing in this file reads the system clock.
  */
-import { INTERVIEW_STAGE_IDS, type InterviewLevel, type InterviewStageId } from '../problems/index.ts';
+import {
+  INTERVIEW_STAGE_IDS,
+  type InterviewLevel,
+  type InterviewStageId,
+} from '../../content/problems/index.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES } from './stages.ts';
 
 export interface InterviewState {

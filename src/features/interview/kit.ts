@@ -1,6 +1,6 @@
 /** Collects the questions, answers and hints that a human interviewer needs, for chat and for the interview room. */
 
-import type { Problem } from '../problems/index.ts';
+import type { Problem } from '../../content/problems/index.ts';
 import type { InterviewerKit } from './api.ts';
 import { listMissingPoints } from './conversation/next-question.ts';
 import type { InterviewState } from './interview.ts';

@@ -2,7 +2,7 @@
  * The published interview rubric. It has five dimensions with levels from 1 to 4, and level 0 means that too
  * little was said.
  */
-import type { InterviewStageId } from '../problems/index.ts';
+import type { InterviewStageId } from '../../content/problems/index.ts';
 
 export type RubricLevel = 0 | 1 | 2 | 3 | 4;
 

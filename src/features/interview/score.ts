@@ -3,14 +3,14 @@
  * are stored as JSON, so renaming a field requires a migration.
  */
 
-import { sum } from '../../lib/math.ts';
 import {
   INTERVIEW_STAGE_IDS,
   type InterviewStageId,
   type LearningResourceRef,
   type Problem,
   type RubricPoint,
-} from '../problems/index.ts';
+} from '../../content/problems/index.ts';
+import { sum } from '../../lib/math.ts';
 import { type CheckResult, type InterviewState, isPointChecked, type Reviewer } from './interview.ts';
 import {
   CONTRADICTION_PENALTY,

@@ -3,6 +3,7 @@ import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
+import type { DesignLibrary } from '../../design/examples/library.ts';
 import type {
   IncomingChatEventRepository,
   LearnerRepository,
@@ -13,7 +14,7 @@ import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
-import type { DesignLibrary, DesignsRepository } from '../design/index.ts';
+import type { DesignsRepository } from '../design/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 import type { BehavioralRoundRepository } from './store/behavioral.ts';

@@ -5,7 +5,7 @@ import {
   type InterviewStageId,
   type Problem,
   type RubricPoint,
-} from '../problems/index.ts';
+} from '../../content/problems/index.ts';
 
 export interface InterviewStage {
   readonly title: string;

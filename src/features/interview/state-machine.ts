@@ -3,8 +3,8 @@
  * stored move never needs to be applied again.
  */
 
-import { InvalidInputError } from '../../sim/text.ts';
-import type { Problem } from '../problems/index.ts';
+import type { Problem } from '../../content/problems/index.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
 import { giveHint } from './conversation/hints.ts';
 import { formatOpenQuestion } from './conversation/questions.ts';
 import { type CandidateMessage, recordCandidateMessage } from './conversation/record-message.ts';

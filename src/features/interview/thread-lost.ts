@@ -2,8 +2,8 @@
 
 import type { Outbox } from '../../chat/adapter.ts';
 import { buttons, reply, text } from '../../chat/index.ts';
-import { requireDefined } from '../../sim/invariants.ts';
-import { getProblemCatalog } from '../problems/index.ts';
+import { getProblemCatalog } from '../../content/problems/index.ts';
+import { requireDefined } from '../../lib/invariants.ts';
 import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
 import type { InterviewRecord } from './store/interviews.ts';

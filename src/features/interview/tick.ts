@@ -1,5 +1,5 @@
 /** Reacts to the passage of time by announcing time limits and ending abandoned interviews. */
-import { formatCountWithNoun } from '../../sim/text.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
 import {
   getInterviewTimeLeft,
   hasUnhandledBotDowntime,

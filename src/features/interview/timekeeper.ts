@@ -1,7 +1,7 @@
 /** Runs once a minute to announce time limits in each interview's thread and to end abandoned interviews. */
 
 import { reply, text } from '../../chat/index.ts';
-import { getProblemCatalog } from '../problems/index.ts';
+import { getProblemCatalog } from '../../content/problems/index.ts';
 import { isInterviewOver } from './interview.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';

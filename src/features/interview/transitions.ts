@@ -1,6 +1,6 @@
 /** Moves an interview to its next stage or its end, and words what the interviewer says at that point. */
 
-import { INTERVIEW_STAGE_IDS, type InterviewStageId, type Problem } from '../problems/index.ts';
+import { INTERVIEW_STAGE_IDS, type InterviewStageId, type Problem } from '../../content/problems/index.ts';
 import { listMissingPoints } from './conversation/next-question.ts';
 import { formatOpenQuestion, getPrincipleQuestion, openQuestion } from './conversation/questions.ts';
 import { getInterviewElapsedMs, type InterviewState } from './interview.ts';

@@ -10,8 +10,8 @@ import {
   reply,
   text,
 } from '../../chat/index.ts';
-import { truncateAtWord } from '../../chat/text.ts';
-import { getProblemCatalog, type Problem } from '../problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
+import { truncateAtWord } from '../../lib/text.ts';
 import {
   createInterviewNotFoundError,
   findOwnParticipant,

@@ -1,12 +1,12 @@
 /** Describes today's plan and the learner's recent results for the web app's dashboard. */
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { stripMarkdown } from '../../chat/text.ts';
+import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
+import { listExerciseMetadata } from '../../grader/library.ts';
+import { stripMarkdown } from '../../lib/text.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { listExamScores } from '../exam/index.ts';
-import { listExerciseMetadata } from '../exercises/index.ts';
 import { getVerifiedScore, LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil } from '../practice/index.ts';
-import { INTERVIEW_LEVELS } from '../problems/index.ts';
 import { planActions } from './actions.ts';
 import type { PlanOverview, PlanTask, RecentScore } from './api.ts';
 import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';

@@ -1,13 +1,13 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
 import { UserError } from '../../bot/command.ts';
 import { getLearnerStudyDate, getLocalDate, getStudyDayStart } from '../../bot/learner-days.ts';
-import { stripMarkdown } from '../../chat/text.ts';
+import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import type { Learner, LearnerRepository, StudyGoal } from '../../infra/db/index.ts';
+import { stripMarkdown } from '../../lib/text.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../lib/time/parse-and-format.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';
 import { type CardRepository, countDaysUntil } from '../practice/index.ts';
-import { INTERVIEW_LEVELS } from '../problems/index.ts';
 
 /** These apply to a learner who has set only a date, in `/settings`. */
 export const DEFAULT_GOAL = { level: 3, hoursPerWeek: 6 } as const;

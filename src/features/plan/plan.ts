@@ -2,8 +2,8 @@
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Learner, StudyGoal } from '../../infra/db/index.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
 import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
 import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
 import { findActiveGoal } from './goal.ts';
 import { buildSchedule, type Schedule, type ScheduleInput, type Task } from './schedule.ts';

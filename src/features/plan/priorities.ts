@@ -1,9 +1,13 @@
 /** Ranks lessons and problems by what the content says about itself, so new content needs no entry here. */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import {
+  getProblemCatalog,
+  type LearningResourceRef,
+  type RubricPoint,
+} from '../../content/problems/index.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
+import type { ReferenceDesignCaseStudy } from '../../design/examples/library.ts';
 import type { Curriculum, Lesson } from '../course/index.ts';
-import type { ReferenceDesignCaseStudy } from '../design/index.ts';
-import { getProblemCatalog, type LearningResourceRef, type RubricPoint } from '../problems/index.ts';
-import type { QuestionBank } from '../questions/index.ts';
 
 /**
  * Fundamentals rank from 2 down to 1, in the course's order. Other lessons rank from this down to 0, so only those

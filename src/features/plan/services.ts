@@ -1,8 +1,9 @@
 import type { RequestContext } from '../../bot/command.ts';
+import type { DesignLibrary } from '../../design/examples/library.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
-import type { DesignLibrary, DesignsRepository } from '../design/index.ts';
+import type { DesignsRepository } from '../design/index.ts';
 import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LearningService } from '../practice/index.ts';

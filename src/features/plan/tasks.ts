@@ -1,8 +1,10 @@
 /** Works out which tasks are open and which are completed from the records that the other features keep. */
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
+import type { ReferenceDesignCaseStudy } from '../../design/examples/library.ts';
+import { listExerciseMetadata } from '../../grader/library.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { getOrThrow } from '../../sim/invariants.ts';
+import { getOrThrow } from '../../lib/invariants.ts';
 import {
   buildReadLessonActionId,
   buildTopicQuizActionId,
@@ -10,8 +12,6 @@ import {
   getUnreadPages,
   type Lesson,
 } from '../course/index.ts';
-import type { ReferenceDesignCaseStudy } from '../design/index.ts';
-import { listExerciseMetadata } from '../exercises/index.ts';
 import { INTERVIEW_DURATION_MS, type InterviewRecord, listToldStories } from '../interview/index.ts';
 import { isCardLearningOrRelearning } from '../practice/index.ts';
 import { planActions } from './actions.ts';

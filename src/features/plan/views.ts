@@ -10,10 +10,10 @@ import {
   type MessageBlock,
   text,
 } from '../../chat/index.ts';
-import { truncateAtWord } from '../../chat/text.ts';
 import type { Learner } from '../../infra/db/index.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { truncateAtWord } from '../../lib/text.ts';
 import { formatLongDate } from '../../lib/time/parse-and-format.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
 import type { StudyPlanAdvisor } from '../course/index.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil } from '../practice/index.ts';

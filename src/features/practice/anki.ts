@@ -6,8 +6,8 @@
  */
 
 import { getLocalDate } from '../../bot/learner-days.ts';
-import { stripMarkdown } from '../../chat/text.ts';
-import { getQuestionKindHandler, type Question } from '../questions/index.ts';
+import { getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
+import { stripMarkdown } from '../../lib/text.ts';
 import type { ReviewCard } from './store/answers.ts';
 
 /**

@@ -1,6 +1,5 @@
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { recordMeasurement } from '../../chat/metrics.ts';
-import type { Learner } from '../../infra/db/index.ts';
 import {
   type AnswerOutcome,
   fromStoredResponse,
@@ -8,7 +7,8 @@ import {
   type LearnerResponse,
   scoreResponse,
   toStoredResponse,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import type { Learner } from '../../infra/db/index.ts';
 import type { PresentedQuestion, QuizItem } from './asking.ts';
 import { applyGradeToCard, type FsrsMemoryModel, isSupersededAnswer } from './fsrs/index.ts';
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';

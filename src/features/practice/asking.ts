@@ -1,7 +1,4 @@
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import type { Learner } from '../../infra/db/index.ts';
-import { requireDefined } from '../../sim/invariants.ts';
-import { createRandomStream } from '../../sim/random.ts';
 import {
   getShuffledOptionOrder,
   isGeneratedQuestionId,
@@ -9,7 +6,10 @@ import {
   type QuestionBank,
   type QuestionGeneratorRegistry,
   toReviewCardId,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import type { Learner } from '../../infra/db/index.ts';
+import { requireDefined } from '../../lib/invariants.ts';
+import { createRandomStream } from '../../sim/random.ts';
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';
 import type { LearningStore } from './learning-store.ts';
 import { computeReviewWorkload, isFinalReviewDue, type ReviewWorkload } from './load.ts';

@@ -10,8 +10,8 @@ import {
   type MessageBlock,
   text,
 } from '../../chat/index.ts';
-import { truncateAtWord } from '../../chat/text.ts';
-import { getQuestionKindHandler } from '../questions/index.ts';
+import { getQuestionKindHandler } from '../../content/questions/index.ts';
+import { truncateAtWord } from '../../lib/text.ts';
 import { quizActions } from './actions.ts';
 import type { QuizItem } from './learning.ts';
 import {

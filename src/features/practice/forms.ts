@@ -5,8 +5,6 @@
 
 import type { ActionArgs } from '../../bot/action-id.ts';
 import type { Form, FormField, SelectOption } from '../../chat/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../chat/text.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
 import {
   createAnswerFromOptionHashes,
   findOptionIndexes,
@@ -19,7 +17,9 @@ import {
   type Question,
   type QuestionAnswer,
   type QuestionBank,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
 import type { QuizFormArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
 import type { QuizItem } from './learning.ts';

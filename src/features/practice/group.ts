@@ -2,7 +2,7 @@
  * Computes what a study group forgets, across the members of its leaderboard. Hidden learners are excluded.
  */
 
-import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';
+import type { Question, QuestionBank, QuestionTopic } from '../../content/questions/index.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { LearningStore } from './learning-store.ts';
 

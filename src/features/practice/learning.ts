@@ -1,11 +1,11 @@
 /** The service behind quizzes and reviews: it asks questions, records answers and reports progress. */
 import type { FSRSParameters } from 'ts-fsrs';
-import type { Learner } from '../../infra/db/index.ts';
 import {
   NO_QUESTION_GENERATORS,
   type QuestionBank,
   type QuestionGeneratorRegistry,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import type { Learner } from '../../infra/db/index.ts';
 import { type AnswerService, createAnswerService } from './answering.ts';
 import { createPracticeSessionService, type PracticeSessionService } from './asking.ts';
 import { loadForecastAccuracy, type RecallForecastAccuracy } from './fsrs/accuracy.ts';

@@ -5,8 +5,8 @@
 
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner } from '../../infra/db/index.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
 import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
 import type { ReviewCard } from './store/answers.ts';
 
 /** The default daily limit, which takes about twenty minutes, and the highest that a learner can choose. */

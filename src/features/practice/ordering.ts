@@ -4,15 +4,15 @@
  * twice.
  */
 import { type Button, buttons, type MessageBlock, text } from '../../chat/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../chat/text.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
 import {
   computeOptionListHash,
   getQuestionKindHandler,
   OPTION_LETTERS,
   type Question,
   type QuestionAnswer,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
 import type { OrderingQuestionArgs } from './actions.ts';
 
 interface ShuffledQuestion {

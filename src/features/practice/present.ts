@@ -12,8 +12,6 @@ import {
   text,
   toPlainText,
 } from '../../chat/index.ts';
-import { formatApproximateDuration, formatTimeUntil, truncateAtWord } from '../../chat/text.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
 import {
   type FeedbackLine,
   getOptionKeys,
@@ -21,7 +19,10 @@ import {
   OPTION_LETTERS,
   type Question,
   toQuestionAnswer,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import { formatApproximateDuration, formatTimeUntil } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { truncateAtWord } from '../../lib/text.ts';
 import type { QuizItemArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
 import type { AnsweredQuizItem, QuizItem } from './learning.ts';

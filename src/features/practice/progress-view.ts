@@ -1,8 +1,8 @@
 /** Presents a learner's progress as a chart and as equivalent text. */
 
-import { stripMarkdown, truncateAtWord } from '../../chat/text.ts';
 import type { ChartViews } from '../../infra/render/index.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
 import type { RecallForecastAccuracy } from './fsrs/accuracy.ts';
 import { MIN_PREDICTIONS_FOR_ACCURACY } from './fsrs/accuracy.ts';
 import type { GroupProgress } from './group.ts';

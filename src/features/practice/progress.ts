@@ -1,5 +1,5 @@
+import type { Question, QuestionBank, QuestionTopic } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { LearningStore } from './learning-store.ts';
 import type { DailyActivity } from './store/answers.ts';

@@ -1,7 +1,5 @@
 /** Describes a quiz item for the web app. This is the only place that decides when the browser learns a solution. */
-import { formatApproximateDuration } from '../../chat/text.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import { formatRunPath } from '../../sim/run-path.ts';
+
 import {
   getOptionKeys,
   getOutcomeForScore,
@@ -9,7 +7,10 @@ import {
   type Question,
   type QuestionAnswer,
   toQuestionAnswer,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
+import { formatApproximateDuration } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatRunPath } from '../../sim/run-path.ts';
 import type { QuestionInput, QuestionSolution, QuestionView, QuizOption } from './api.ts';
 import type { QuizItem } from './learning.ts';
 import { GRADE_LABELS, isFlashcard, linkifySource } from './present.ts';

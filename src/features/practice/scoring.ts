@@ -5,7 +5,7 @@ import {
   getQuestionKindHandler,
   type LearnerResponse,
   type Question,
-} from '../questions/index.ts';
+} from '../../content/questions/index.ts';
 import type { FsrsCardState, FsrsGrade, PriorAnswerState } from './store/answers.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,5 +1,5 @@
-import { getElementOrThrow, getOrThrow } from '../../sim/invariants.ts';
-import type { Question, QuestionGeneratorInfo } from '../questions/index.ts';
+import type { Question, QuestionGeneratorInfo } from '../../content/questions/index.ts';
+import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { QuizFilter, ReviewCard } from './store/answers.ts';
 

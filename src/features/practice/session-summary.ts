@@ -3,9 +3,9 @@
 import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, text } from '../../chat/index.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import type { QuestionBank } from '../questions/index.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { LearningService } from './learning.ts';
 import { formatReviewBacklog, type ReviewWorkload } from './load.ts';
 import type { AnswerRepository, PracticeSession, Review } from './store/answers.ts';

@@ -2,13 +2,13 @@
 
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { MessageBlock } from '../../chat/index.ts';
+import { type Question, resolveQuestionRunConfig } from '../../content/questions/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { RunConfig } from '../../sim/scenario.ts';
 import { formatTitledHeadline, formatVirtualTime, type RunSummary } from '../../sim/summary.ts';
-import { InvalidInputError } from '../../sim/text.ts';
-import { type Question, resolveQuestionRunConfig } from '../questions/index.ts';
 import { type RunConfigRepository, runTimelineImageJob } from '../run-view/index.ts';
 import type { QuizItem } from './learning.ts';
 import { buildQuestionBlocks } from './present.ts';

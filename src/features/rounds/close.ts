@@ -7,7 +7,7 @@ import type { RemovedChannelPredicate } from '../../bot/command.ts';
 import { runIfLeaseAvailable } from '../../bot/exclusive-attempt.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { type Requester, runAsRequester } from '../../chat/request-context.ts';
-import { getElementOrThrow, requireDefined } from '../../sim/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { endAndScoreRound, getWinningOptionIfKnownBeforeVoting, MINUTE_MS } from './game-rules.ts';
 import type { RoundServices } from './services.ts';
 import type { RoundRecord } from './store/rounds.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../sim/fault-options.ts';
-import { getElementOrThrow, requireDefined } from '../../sim/invariants.ts';
 import { shuffleList } from '../../sim/random.ts';
 import { type SimulationOptions, simulate } from '../../sim/run.ts';
 import { createRunConfig } from '../../sim/run-config.ts';

@@ -3,7 +3,7 @@
  * change in one transaction.
  */
 import { UserError } from '../../bot/command.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { RoundChange, RoundRecord } from './store/rounds.ts';
 
 export const ROUND_PLAYER_LIMITS = { min: 2, max: 50 };

@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { ContentFileError } from '../../content/body.ts';
+import { parseFrontMatter } from '../../content/front-matter.ts';
+import { designRunConfigSchema } from '../../design/model/run-config.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { ContentFileError } from '../../lib/content/body.ts';
-import { parseFrontMatter } from '../../lib/content/front-matter.ts';
-import { InvalidInputError } from '../../sim/text.ts';
-import { designRunConfigSchema } from '../design/index.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
 
 const changeSchema = z.strictObject({
   say: z.string().max(100),

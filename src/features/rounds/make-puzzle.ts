@@ -1,9 +1,9 @@
 /** Generates the puzzle for a round from simulation runs. It runs in a worker thread. */
 
-import { getElementOrThrow } from '../../sim/invariants.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { createRandomStream, shuffleList } from '../../sim/random.ts';
 import type { ScenarioRegistry, SimulationOptions } from '../../sim/run.ts';
-import { InvalidInputError } from '../../sim/text.ts';
 import { createWorstFaultPuzzle } from './duel.ts';
 import { createIncidentPuzzle } from './incident.ts';
 import { getIncident, getIncidents } from './library.ts';

@@ -1,11 +1,11 @@
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { requireDefined } from '../../lib/invariants.ts';
 import { findRunPairExposingMutant } from '../../sim/compare.ts';
-import { requireDefined } from '../../sim/invariants.ts';
 import { shuffleList } from '../../sim/random.ts';
 import { type SimulationOptions, simulate } from '../../sim/run.ts';
 import { createRunConfig, getMutant } from '../../sim/run-config.ts';
 import type { RunConfig, Scenario, SimulationRun } from '../../sim/scenario.ts';
 import { formatVirtualTime } from '../../sim/summary.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
 import { ensureTrailingPeriod, pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /**

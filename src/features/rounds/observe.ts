@@ -3,23 +3,23 @@
  * from the run rather than being written in advance.
  */
 
-import { getElementOrThrow, requireDefined } from '../../sim/invariants.ts';
+import { buildQuestionDesignRunConfig } from '../../design/examples/proof.ts';
+import { describeDesignFault } from '../../design/model/fault-description.ts';
+import { formatDesignDuration } from '../../design/model/format.ts';
+import type {
+  DesignCallMetrics,
+  DesignComponentMetrics,
+  DesignRunMetrics,
+} from '../../design/simulation/metrics.ts';
+import { formatComponentKind } from '../../design/text/names.ts';
+import { parseAndCheckDesign } from '../../design/verdict/lab.ts';
+import { runMultiSeedDesignTrial } from '../../design/verdict/trial.ts';
+import { formatPercent, formatThousands, formatUsAsSeconds } from '../../lib/format.ts';
+import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import type { ScenarioRegistry, SimulationOptions } from '../../sim/run.ts';
 import { createRunConfig } from '../../sim/run-config.ts';
 import type { StateStyle } from '../../sim/scenario.ts';
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../sim/text.ts';
 import { getEventsOfKind } from '../../sim/trace-queries.ts';
-import {
-  buildQuestionDesignRunConfig,
-  type DesignCallMetrics,
-  type DesignComponentMetrics,
-  type DesignRunMetrics,
-  describeDesignFault,
-  formatComponentKind,
-  formatDesignDuration,
-  parseAndCheckDesign,
-  runMultiSeedDesignTrial,
-} from '../design/index.ts';
 import { getIncident, type IncidentDefinition } from './library.ts';
 import type { IncidentImageSpec } from './puzzle.ts';
 

@@ -1,4 +1,4 @@
-import { formatQuestionGeneratorId } from '../../lib/content/generator-id.ts';
+import { formatQuestionGeneratorId } from '../../content/generator-id.ts';
 import { generateRunQuestion } from '../../sim/question-generation.ts';
 import { shuffleList } from '../../sim/random.ts';
 import type { SimulationOptions } from '../../sim/run.ts';

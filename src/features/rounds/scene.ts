@@ -2,11 +2,11 @@
 
 import { buildTimelineView, type TimelineView } from '../../infra/render/timeline/view.ts';
 import { getTimelineWindowUs } from '../../infra/render/timeline/window.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
+import { formatThousands, formatUsAsSeconds } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { ScenarioRegistry, SimulationOptions } from '../../sim/run.ts';
 import type { SimulationRun } from '../../sim/scenario.ts';
 import { summarizeRun } from '../../sim/summary.ts';
-import { formatThousands, formatUsAsSeconds } from '../../sim/text.ts';
 import { getIncident } from './library.ts';
 import { type IncidentMetricChart, simulateIncident } from './observe.ts';
 import type { IncidentImageSpec, RoundImageSpec, RunImageSpec } from './puzzle.ts';

@@ -2,9 +2,9 @@
 
 import { type ActionInteraction, UserError } from '../../bot/command.ts';
 import type { MessageBlock } from '../../chat/index.ts';
-import { truncateAtWord } from '../../chat/text.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { truncateAtWord } from '../../lib/text.ts';
 import type { FaultOption } from '../../sim/fault-options.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
 import { formatVirtualTime } from '../../sim/summary.ts';
 
 /** Discord limits the number of options, and Slack limits the length of a label. */

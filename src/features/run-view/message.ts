@@ -18,8 +18,14 @@ import {
   text,
 } from '../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
+import {
+  findMatchingRecordings,
+  formatRecordingButtonLabel,
+  listRecordingSummaries,
+} from '../../content/recordings/index.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
+import { capitalize } from '../../lib/text.ts';
 import type { ComparedRunConfigs } from '../../sim/compare.ts';
 import { formatSimulateCommandArgs, parseRunSettingPairs } from '../../sim/run-config.ts';
 import type { RunConfig } from '../../sim/scenario.ts';
@@ -29,12 +35,6 @@ import {
   type MetricValue,
   type RunSummary,
 } from '../../sim/summary.ts';
-import { capitalize } from '../../sim/text.ts';
-import {
-  findMatchingRecordings,
-  formatRecordingButtonLabel,
-  listRecordingSummaries,
-} from '../recordings/index.ts';
 import type { ShareRunArgs } from './actions.ts';
 import { simulateActions } from './actions.ts';
 import { formatCheckResults, formatMutantCheckResults } from './checks.ts';

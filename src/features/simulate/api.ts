@@ -1,5 +1,5 @@
 /** The endpoints of the web app's simulator. Simulations run in the browser, so it needs the server only for recordings. */
-import type { RecordingSummary } from '../recordings/api.ts';
+import type { RecordingSummary } from '../../content/recordings/api.ts';
 
 export type SimulateApi = {
   'simulate/recordings': { input: Record<string, never>; output: readonly RecordingSummary[] };

@@ -1,4 +1,7 @@
 /** Lays out a transaction anomaly: a card for each transaction, and the dependencies between them as a ring. */
+
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import {
   formatAnomalyTitle,
   formatKey,
@@ -9,8 +12,6 @@ import {
   type TransactionAnomaly,
   type TransactionDependency,
 } from '../../sim/history.ts';
-import { getElementOrThrow } from '../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../sim/text.ts';
 import {
   DiagramBuilder,
   type DiagramLayout,

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import { splitNameAndLearnerId } from '../../chat/display-names.ts';
-import { requireDefined } from '../../sim/invariants.ts';
+import { requireDefined } from '../../lib/invariants.ts';
 import advances from './advances.json' with { type: 'json' };
 import type { FontWeight } from './fonts.ts';
 

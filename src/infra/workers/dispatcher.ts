@@ -1,6 +1,7 @@
 /** The worker thread's side of the pool. */
+
+import { InvalidInputError } from '../../lib/errors.ts';
 import { CpuStopwatch } from '../../lib/stopwatch.ts';
-import { InvalidInputError } from '../../sim/text.ts';
 import type { JobBudget, JobHandler } from './job.ts';
 import type { JobRequest, JobResponse, JobTimeoutResponse } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { InvalidInputError } from '../../sim/text.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
 
 /** How far a job got before its budget ran out. */
 export interface JobProgressAtTimeout {

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { trackQueueDepth } from '../../chat/metrics.ts';
 import { getCurrentChatEvent, getCurrentRequester, type Requester } from '../../chat/request-context.ts';
-import { InvalidInputError } from '../../sim/text.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
 import { JobTimeoutError } from './errors.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';
 import { QueuedWorkerThread } from './lane.ts';

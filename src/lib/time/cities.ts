@@ -1,7 +1,7 @@
 /** Looks up cities and their time zones in the city-timezones package. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { getElementOrThrow, getOrThrow } from '../../sim/invariants.ts';
+import { getElementOrThrow, getOrThrow } from '../invariants.ts';
 
 export interface City {
   readonly name: string;

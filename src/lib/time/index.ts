@@ -5,9 +5,8 @@
  * `parse-and-format.ts` handles times and dates as people write them, `cities.ts` maps cities to zones, and
  * `outdated-zones.ts` detects old time zone data.
  */
-import type { SelectOption } from '../../chat/index.ts';
-import { requireDefined } from '../../sim/invariants.ts';
-import { findClosestMatch } from '../../sim/text.ts';
+import { requireDefined } from '../invariants.ts';
+import { findClosestMatch } from '../text.ts';
 import { type City, findCitiesByName, findCitiesByPrefix, listLargeCityNames } from './cities.ts';
 
 const MINUTE_MS = 60_000;
@@ -264,7 +263,7 @@ export function suggestTimeZone(input: string): string | undefined {
  * Returns autocomplete options: first the zones named after a matching city, then other cities by size, then
  * any zone that contains the input.
  */
-export function listTimeZoneCompletions(input: string, limit = 25): readonly SelectOption[] {
+export function listTimeZoneCompletions(input: string, limit = 25): { label: string; value: string }[] {
   const word = input.trim().replace(/\s+/g, '_').toLowerCase();
   const toOptions = (list: readonly string[]) => list.map((zone) => ({ value: zone, label: zone }));
   const options = [

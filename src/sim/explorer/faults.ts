@@ -4,13 +4,13 @@
  * its answer.
  */
 
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import {
   type FaultOption,
   type FaultOptionKind,
   listInjectableFaults,
   withInjectedFault,
 } from '../fault-options.ts';
-import { getElementOrThrow } from '../invariants.ts';
 import { simulate } from '../run.ts';
 import type { PropertyVerdict, RunConfig, Scenario, SimulationRun } from '../scenario.ts';
 import { summarizeRun } from '../summary.ts';

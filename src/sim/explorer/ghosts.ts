@@ -1,5 +1,5 @@
+import { InvalidInputError } from '../../lib/errors.ts';
 import type { Actor, AnyParamDefinitions, ParamValues, PureMonitorReducer, Scenario } from '../scenario.ts';
-import { InvalidInputError } from '../text.ts';
 import { ValueInterner } from './interner.ts';
 import type { NodeTransition } from './nodes.ts';
 

@@ -1,4 +1,4 @@
-import { getElementOrThrow, getOrThrow, requireDefined } from '../invariants.ts';
+import { getElementOrThrow, getOrThrow, requireDefined } from '../../lib/invariants.ts';
 import {
   createUnhandledMessageError,
   type HandlerResult,

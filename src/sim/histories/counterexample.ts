@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../invariants.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isSameOperationValue, type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import {
   type ConsistencyResult,

@@ -3,7 +3,7 @@
  * A history can't show what the servers stored, so writes count as lost only on strong evidence that the
  * system went on without them.
  */
-import { getElementOrThrow } from '../invariants.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isNullOrEmptyString, type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import { describeHistoryOperation, formatJsonValue, type HistoryOperation } from './operation.ts';
 import { selectOperationsToCheck } from './order.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../invariants.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { OperationValue } from '../trace.ts';
 import { type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import type { HistoryOperation } from './operation.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow, getOrThrow } from '../invariants.ts';
+import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
 import { AppendSearchModel } from './append-machine.ts';
 import { buildReadOperationMask, type HistorySearchModel, ModelTransitionCache } from './machine.ts';
 import type { SequentialSpec } from './models.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../invariants.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { createMultiKeySearchModel, createSingleKeySearchModel } from './machines.ts';
 import type { SequentialSpec } from './models.ts';
 import type { HistoryOperation } from './operation.ts';

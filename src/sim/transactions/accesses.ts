@@ -1,5 +1,5 @@
 /** Groups a history's reads and writes by key, which is how dependencies are inferred. */
-import { InvalidInputError } from '../text.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
 import { describeMicroOperation, formatMicroOperation, formatTransactionName } from './format.ts';
 import type { MicroOperation, Transaction, TransactionCheckOptions, TransactionValue } from './types.ts';
 

@@ -4,7 +4,7 @@
  * must have, `cycles.ts` finds cycles among them, and `explain.ts` names those. See
  * docs/reference/transaction-checker.md.
  */
-import { formatCountWithNoun } from '../text.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
 import { AccessIndex, getVersion, type KeyAccesses } from './accesses.ts';
 import { IsolationAnalysis } from './analysis.ts';
 import { findCycles } from './cycles.ts';

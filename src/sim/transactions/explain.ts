@@ -1,5 +1,5 @@
 /** Classifies a dependency cycle, names it, and explains it in plain English. */
-import { getElementOrThrow } from '../invariants.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { type Access, describeAccess } from './accesses.ts';
 import type { CycleStep } from './cycles.ts';
 import { describeMicroOperation, formatKey, formatTransactionName, formatValue } from './format.ts';

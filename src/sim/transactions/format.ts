@@ -1,4 +1,4 @@
-import { capitalize } from '../text.ts';
+import { capitalize } from '../../lib/text.ts';
 import type { MicroOperation, Transaction, TransactionAnomaly } from './types.ts';
 
 const MAX_LIST_ELEMENTS = 6;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/features/questions/index.ts';
+import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/content/questions/index.ts';
 import fixture from '../../fixtures/upgrade/1566209.json' with { type: 'json' };
 import finished from '../../fixtures/upgrade/1566209-finished-interview.json' with { type: 'json' };
 import { BotProcess, findFreePort } from '../../support/process.ts';

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { LOOPBACK, PortAllocator } from '../../../src/features/lab/ports.ts';
+import { LOOPBACK, PortAllocator } from '../../../src/lab/ports.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
 
 /** A server that never becomes ready, ignores polite signals and has a child process of its own. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
-import { loadDesignLibrary } from '../../../src/features/design/library.ts';
+import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import {
   createUpload,
   type TestChat,

@@ -2,10 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { createAppCore } from '../../../src/app/create-core.ts';
 import { createBot } from '../../../src/bot/index.ts';
-import {
-  getBreakItTask,
-  getLearnerBreakItVariant,
-} from '../../../src/features/exercises/grader/break-tasks.ts';
+import { getBreakItTask, getLearnerBreakItVariant } from '../../../src/grader/break-tasks.ts';
 import { createUpload, type VisibleMessage } from '../../contracts/adapter.ts';
 import {
   createCachingGradingApp,

@@ -3,8 +3,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import type { Store } from '../../../src/app/store/store.ts';
+import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/questions/index.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
-import { getQuestionKindHandler, loadQuestionBank } from '../../../src/features/questions/index.ts';
 import { createChatUser, DAY_MS } from '../../support/store.ts';
 import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
 

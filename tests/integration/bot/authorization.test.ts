@@ -5,9 +5,9 @@ import { allowAll } from '../../../src/bot/command.ts';
 import { createInbox } from '../../../src/bot/inbox.ts';
 import { createBot } from '../../../src/bot/index.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
+import { createQuestionGeneratorRegistry } from '../../../src/content/questions/generated.ts';
+import { createWorkerQuestionGenerator } from '../../../src/content/questions/jobs.ts';
 import { createLearningService } from '../../../src/features/practice/learning.ts';
-import { createQuestionGeneratorRegistry } from '../../../src/features/questions/generated.ts';
-import { createWorkerQuestionGenerator } from '../../../src/features/questions/jobs.ts';
 import {
   allCommands,
   createGroupMember,

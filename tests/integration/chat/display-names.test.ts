@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import {
   disambiguateName,
   disambiguateNames,
+  escapeDisplayName,
   getLookalikeNameKey,
   shortenDisplayName,
 } from '../../../src/chat/display-names.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
-import { escapeDisplayName } from '../../../src/chat/text.ts';
 import { truncateToWidth } from '../../../src/infra/render/text-metrics.ts';
 import { CORRECT_CHOICE_KEY, createGroupMember, TestStudyGroup } from '../../support/group.ts';
 

@@ -12,12 +12,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readSolution } from '../../../src/cli/solution-files.ts';
-import { loadJavaExerciseFiles } from '../../../src/features/exercises/grader/java/files.ts';
-import { SubmissionJudge } from '../../../src/features/exercises/grader/judge.ts';
-import { listExerciseIds, loadExercise } from '../../../src/features/exercises/grader/library.ts';
-import type { SubmittedProgramError } from '../../../src/features/exercises/grader/program.ts';
-import { createSandboxedProgram } from '../../../src/features/exercises/grader/sandbox/index.ts';
-import { formatErrorLocation } from '../../../src/features/exercises/grader/source-files.ts';
+import { loadJavaExerciseFiles } from '../../../src/grader/java/files.ts';
+import { SubmissionJudge } from '../../../src/grader/judge.ts';
+import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
+import type { SubmittedProgramError } from '../../../src/grader/program.ts';
+import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
+import { formatErrorLocation } from '../../../src/grader/source-files.ts';
 import { runCliCommand } from '../../support/commands.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-projects-'));

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { loadExercise } from '../../../src/features/exercises/grader/index.ts';
-import type { RunTraceLine } from '../../../src/features/exercises/grader/run-trace.ts';
+import { loadExercise } from '../../../src/grader/index.ts';
+import type { RunTraceLine } from '../../../src/grader/run-trace.ts';
 import { runCliCommand } from '../../support/commands.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-debugging-'));

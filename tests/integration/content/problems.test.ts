@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { loadQuestionBank } from '../../../src/features/questions/bank.ts';
+import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { checkProblemCatalog } from '../../../tools/content/problems.ts';
 

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createQuestionBank, loadQuestionBank } from '../../../src/features/questions/bank.ts';
-import { OPTION_LETTERS } from '../../../src/features/questions/kind.ts';
-import { QUESTION_KIND_HANDLERS, type Question } from '../../../src/features/questions/question.ts';
-import { parseRunExpectation } from '../../../src/features/questions/run-expectations.ts';
+import { createQuestionBank, loadQuestionBank } from '../../../src/content/questions/bank.ts';
+import { OPTION_LETTERS } from '../../../src/content/questions/kind.ts';
+import { QUESTION_KIND_HANDLERS, type Question } from '../../../src/content/questions/question.ts';
+import { parseRunExpectation } from '../../../src/content/questions/run-expectations.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { createRandomStream } from '../../../src/sim/random.ts';
 import {
@@ -43,7 +43,7 @@ describe('question bank', () => {
   it('covers every question kind and level', () => {
     const usedKinds = new Set(bank.questions.map((question) => question.kind));
     expect([...usedKinds].sort()).toEqual(Object.keys(QUESTION_KIND_HANDLERS).sort());
-    const files = readdirSync(join(projectRoot, 'src/features/questions/kinds')).map((name) =>
+    const files = readdirSync(join(projectRoot, 'src/content/questions/kinds')).map((name) =>
       name.replace('.ts', ''),
     );
     expect(Object.keys(QUESTION_KIND_HANDLERS).sort()).toEqual(files.sort());

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
+import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
 import { cutLink, forkRunConfig } from '../../../src/sim/fault-options.ts';
-import { getElementOrThrow, requireDefined } from '../../../src/sim/invariants.ts';
 import { createPlaybackNarrator, getNodeStateAt, type Playback } from '../../../src/sim/playback.ts';
 import { PlaybackRecorder, recordPlayback } from '../../../src/sim/playback-recorder.ts';
 import { simulate } from '../../../src/sim/run.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { defineActions, integerArg, noArgs, splitActionId } from '../../../src/bot/action-id.ts';
+import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import { settingsActions } from '../../../src/features/account/actions.ts';
 import { learnActions } from '../../../src/features/course/actions.ts';
 import { dailyActions } from '../../../src/features/daily/actions.ts';
@@ -12,7 +13,6 @@ import { createInterviewState, type OpenQuestion } from '../../../src/features/i
 import { encodeMentionedComponents } from '../../../src/features/interview/lab/design-draft.ts';
 import { buildInterviewButtons } from '../../../src/features/interview/views/interview.ts';
 import { quizActions } from '../../../src/features/practice/actions.ts';
-import { getProblemCatalog } from '../../../src/features/problems/index.ts';
 import { roundActions } from '../../../src/features/rounds/actions.ts';
 import { simulateActions } from '../../../src/features/run-view/actions.ts';
 

@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { EXPERIMENTS } from '../../../src/features/lab/experiments/index.ts';
-import { checkLabRecording } from '../../../src/features/lab/report.ts';
-import { findMatchingRecordings, listRecordingSummaries } from '../../../src/features/recordings/index.ts';
-import { loadRecordingLibrary, readRecordingText } from '../../../src/features/recordings/library.ts';
+import { findMatchingRecordings, listRecordingSummaries } from '../../../src/content/recordings/index.ts';
+import { loadRecordingLibrary, readRecordingText } from '../../../src/content/recordings/library.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
+import { EXPERIMENTS } from '../../../src/lab/experiments/index.ts';
+import { checkLabRecording } from '../../../src/lab/report.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
 
 const { recordings, problems } = loadRecordingLibrary();

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadCurriculum } from '../../../src/features/course/curriculum.ts';
-import { createQuestionBank } from '../../../src/features/questions/bank.ts';
+import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
+import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { chooseRunsToCompare } from '../../../src/sim/compare.ts';
 import { createScenarioRegistry, simulate } from '../../../src/sim/run.ts';

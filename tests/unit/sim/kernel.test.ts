@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
+import { InvalidInputError } from '../../../src/lib/errors.ts';
 import { RunAbortedError } from '../../../src/sim/budget.ts';
-import { InvalidInputError, intParam } from '../../../src/sim/params.ts';
+import { intParam } from '../../../src/sim/params.ts';
 import {
   broadcast,
   type Protocol,

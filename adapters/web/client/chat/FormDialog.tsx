@@ -1,6 +1,6 @@
 import { type ChangeEvent, type SubmitEvent, useId, useState } from 'react';
 import { formatFileHint } from '../../../../src/chat/attachments.ts';
-import { formatThousands } from '../../../../src/sim/text.ts';
+import { formatThousands } from '../../../../src/lib/format.ts';
 import type { SignedForm, WebFormField } from '../../wire.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';

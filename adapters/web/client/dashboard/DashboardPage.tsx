@@ -3,7 +3,7 @@ import { Flame, Gauge, type LucideIcon, Repeat, Trophy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { ProgressOverview } from '../../../../src/features/practice/api.ts';
-import { formatCountWithNoun, formatPercent, formatThousands } from '../../../../src/sim/text.ts';
+import { formatCountWithNoun, formatPercent, formatThousands } from '../../../../src/lib/format.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { useSession } from '../lib/session.ts';
 import { dashboardApi } from './api.ts';

@@ -1,7 +1,7 @@
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react';
 import { Flame, PowerOff, TriangleAlert } from 'lucide-react';
+import { type DesignComponent, formatComponentDefinition } from '../../../../src/design/browser.ts';
 import type { ComponentResult } from '../../../../src/features/design/api.ts';
-import { type DesignComponent, formatComponentDefinition } from '../../../../src/features/design/browser.ts';
 import { KIND_ICONS } from './kind-icons.ts';
 
 export type ComponentNodeType = Node<{ component: DesignComponent; result?: ComponentResult }, 'component'>;

@@ -17,13 +17,13 @@ import {
 } from '@xyflow/react';
 import { Maximize, Minus, Plus, WandSparkles } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useRef } from 'react';
-import type { DesignDiagramResult } from '../../../../src/features/design/api.ts';
 import {
   type Design,
   type DesignEdit,
   type DiagramPoint,
   formatComponentKind,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
+import type { DesignDiagramResult } from '../../../../src/features/design/api.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';

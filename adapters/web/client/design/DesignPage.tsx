@@ -1,7 +1,7 @@
 import { FolderOpen } from 'lucide-react';
 import { useState } from 'react';
 import { Link, useParams } from 'wouter';
-import { STARTER_DESIGN_TEXT } from '../../../../src/features/design/browser.ts';
+import { STARTER_DESIGN_TEXT } from '../../../../src/design/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';

@@ -7,7 +7,6 @@ import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { Gauge, Info, Play, Plus, Redo2, Square, Undo2, X, Zap } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from 'react';
-import type { DesignExperiment, DesignRunResult } from '../../../../src/features/design/api.ts';
 import {
   applyDesignEdit,
   applyDesignFix,
@@ -16,7 +15,8 @@ import {
   type DiagramPoint,
   type EditedDesign,
   parseDesign,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
+import type { DesignExperiment, DesignRunResult } from '../../../../src/features/design/api.ts';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';

@@ -18,8 +18,8 @@ import {
   formatDesignTarget,
   getCallSettingValues,
   listIneffectiveSettings,
-} from '../../../../src/features/design/browser.ts';
-import { capitalize } from '../../../../src/sim/text.ts';
+} from '../../../../src/design/browser.ts';
+import { capitalize } from '../../../../src/lib/text.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';

@@ -6,7 +6,7 @@ import {
   applySuggestedCorrections,
   formatInterpretedDesign,
   isImportedDiagram,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
 import { CodeEditor, goToLine } from '../components/CodeEditor.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { DesignAnalysis } from './analysis.ts';

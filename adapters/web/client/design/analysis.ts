@@ -3,7 +3,7 @@ import {
   isBlankDesign,
   parseDesign,
   runStaticDesignChecks,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
 
 interface DesignIssue {
   /** The line number, starting at 1. It is absent if the issue concerns the whole design. */

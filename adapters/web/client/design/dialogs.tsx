@@ -1,11 +1,11 @@
 import { type SubmitEvent, useState } from 'react';
-import type { DesignExperiment } from '../../../../src/features/design/api.ts';
 import {
   type ComponentKindId,
   componentKinds,
   DESIGN_FAULT_OPTIONS,
   type Design,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
+import type { DesignExperiment } from '../../../../src/features/design/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { DesignSelection } from './DesignCanvas.tsx';

@@ -23,7 +23,7 @@ import {
   Workflow,
   Zap,
 } from 'lucide-react';
-import type { ComponentKindId } from '../../../../src/features/design/browser.ts';
+import type { ComponentKindId } from '../../../../src/design/browser.ts';
 
 export const KIND_ICONS: Readonly<Record<ComponentKindId, LucideIcon>> = {
   client: Users,

@@ -15,7 +15,7 @@ import {
   inferComponentKindFromName,
   listExampleSettingPhrases,
   parseDesign,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
 import { analyzeDesign } from './analysis.ts';
 
 const ARROW = /<?[-=.~]+>|>>|→/;

@@ -6,7 +6,7 @@ import {
   type DiagramRect,
   formatCallPhrases,
   placeDiagram,
-} from '../../../../src/features/design/browser.ts';
+} from '../../../../src/design/browser.ts';
 
 export const NODE_SIZE = { width: 184, height: 72 } as const;
 const MAX_LABEL_LENGTH = 26;

@@ -16,7 +16,7 @@ import type {
   GradingProblem,
   SubmissionResult,
 } from '../../../../src/features/exercises/api.ts';
-import { formatCountWithNoun } from '../../../../src/sim/text.ts';
+import { formatCountWithNoun } from '../../../../src/lib/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { describeVerdict, formatPassedRuns, formatPassedStages } from './labels.tsx';

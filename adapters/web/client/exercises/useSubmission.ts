@@ -7,7 +7,7 @@ import type {
   Solution,
   SubmissionResult,
 } from '../../../../src/features/exercises/api.ts';
-import { formatThousands } from '../../../../src/sim/text.ts';
+import { formatThousands } from '../../../../src/lib/format.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { ConnectionError } from '../lib/http.ts';

@@ -1,6 +1,6 @@
 import './problems.css';
 import { Link } from 'wouter';
-import { formatThousands } from '../../../../src/sim/text.ts';
+import { formatThousands } from '../../../../src/lib/format.ts';
 import { DIFFICULTIES } from '../components/DifficultyBadge.tsx';
 import { FilteredTable } from '../components/FilteredTable.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';

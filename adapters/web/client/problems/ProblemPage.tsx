@@ -3,7 +3,7 @@ import { ArrowLeft, BookOpen, EyeOff, Mic, Target } from 'lucide-react';
 import { useState } from 'react';
 import { Link, Redirect, useParams, useSearchParams } from 'wouter';
 import type { ProblemAnswer, ProblemDetails } from '../../../../src/features/interview/api.ts';
-import { formatThousands } from '../../../../src/sim/text.ts';
+import { formatThousands } from '../../../../src/lib/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';

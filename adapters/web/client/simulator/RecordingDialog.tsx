@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { RecordingSummary } from '../../../../src/features/recordings/api.ts';
-import { formatRecordingButtonLabel } from '../../../../src/features/recordings/browser.ts';
+import type { RecordingSummary } from '../../../../src/content/recordings/api.ts';
+import { formatRecordingButtonLabel } from '../../../../src/content/recordings/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';

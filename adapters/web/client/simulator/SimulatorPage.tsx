@@ -3,11 +3,11 @@ import { BookOpen, ChevronLeft, Server, Share2, SlidersHorizontal } from 'lucide
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Link, useLocation, useParams } from 'wouter';
 import { useSearch } from 'wouter/use-browser-location';
-import type { RecordingSummary } from '../../../../src/features/recordings/api.ts';
+import type { RecordingSummary } from '../../../../src/content/recordings/api.ts';
 import {
   findMatchingRecordings,
   formatRecordingButtonLabel,
-} from '../../../../src/features/recordings/browser.ts';
+} from '../../../../src/content/recordings/browser.ts';
 import type { RunConfig } from '../../../../src/sim/run-types.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, useDocumentTitle } from '../components/Page.tsx';

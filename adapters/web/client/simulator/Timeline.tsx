@@ -9,7 +9,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { capitalize } from '../../../../src/sim/text.ts';
+import { capitalize } from '../../../../src/lib/text.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import {

@@ -1,4 +1,4 @@
-import type { RecordingSummary } from '../../../../src/features/recordings/api.ts';
+import type { RecordingSummary } from '../../../../src/content/recordings/api.ts';
 import type { SimulateApi } from '../../../../src/features/simulate/api.ts';
 import { createApiClient, LOAD_ONCE } from '../lib/api.ts';
 

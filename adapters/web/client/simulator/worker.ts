@@ -1,4 +1,6 @@
 /** The Web Worker that runs simulations. It answers each `RunRequest` with a `RunResponse`. */
+
+import { InvalidInputError } from '../../../../src/lib/errors.ts';
 import { RunAbortedError } from '../../../../src/sim/budget.ts';
 import { recordPlayback } from '../../../../src/sim/playback-recorder.ts';
 import {
@@ -8,7 +10,6 @@ import {
 } from '../../../../src/sim/run-config.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { describeScenario } from '../../../../src/sim/scenario-description.ts';
-import { InvalidInputError } from '../../../../src/sim/text.ts';
 import {
   type CompletedRun,
   RUN_TIME_LIMIT_MS,

@@ -1,5 +1,5 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../../src/sim/scenario.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../../src/sim/text.ts';
 import {
   getCompletedOperations,
   getFaultEvents,

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../../src/sim/invariants.ts';
+import { getElementOrThrow } from '../../../../src/lib/invariants.ts';
 import type { CorrectnessProperty } from '../../../../src/sim/scenario.ts';
 import {
   AcknowledgedPutTracker,

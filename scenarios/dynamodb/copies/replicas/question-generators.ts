@@ -1,6 +1,6 @@
+import { formatUsAsMs } from '../../../../src/lib/format.ts';
 import { pickRandom } from '../../../../src/sim/random.ts';
 import type { QuestionGenerator } from '../../../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../../../src/sim/text.ts';
 import { getCompletedOperations, getFaultEvents } from '../../../../src/sim/trace-queries.ts';
 import { findEvents } from './facts.ts';
 import type { ReplicationGroupParams } from './params.ts';

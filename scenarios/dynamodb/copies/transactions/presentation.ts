@@ -1,5 +1,5 @@
+import { formatUsAsMs } from '../../../../src/lib/format.ts';
 import type { SimulationRun } from '../../../../src/sim/scenario.ts';
-import { formatUsAsMs } from '../../../../src/sim/text.ts';
 import {
   getCompletedOperations,
   getEventsOfKind,

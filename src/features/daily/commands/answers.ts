@@ -21,6 +21,17 @@ import {
   text,
 } from '../../../chat/index.ts';
 import {
+  ANSWER_OPTIONS_CHANGED_MESSAGE,
+  createAnswerFromOptionHashes,
+  fromStoredResponse,
+  getQuestionKindHandler,
+  getShuffledOptionOrder,
+  type LearnerResponse,
+  type Question,
+  toQuestionAnswer,
+  toStoredResponse,
+} from '../../../content/questions/index.ts';
+import {
   buildAnswerFormById,
   buildAnswerResultBlocks,
   buildDraftAnswerBlocks,
@@ -33,17 +44,6 @@ import {
   renderFullQuestionRun,
   splitMarkdownIntoBlocks,
 } from '../../practice/index.ts';
-import {
-  ANSWER_OPTIONS_CHANGED_MESSAGE,
-  createAnswerFromOptionHashes,
-  fromStoredResponse,
-  getQuestionKindHandler,
-  getShuffledOptionOrder,
-  type LearnerResponse,
-  type Question,
-  toQuestionAnswer,
-  toStoredResponse,
-} from '../../questions/index.ts';
 import type { DailyPostArgs } from '../actions.ts';
 import { dailyActions } from '../actions.ts';
 import { getPostedQuestion } from '../post.ts';

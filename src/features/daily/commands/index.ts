@@ -21,8 +21,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
+import { capitalize } from '../../../lib/text.ts';
 import { formatIsoDate, listTimeZoneCompletions, toLocalTimeMs } from '../../../lib/time/index.ts';
-import { capitalize } from '../../../sim/text.ts';
 import { dailyActions } from '../actions.ts';
 import {
   buildScheduleStoppedBlocks,

@@ -1,7 +1,7 @@
 import { PermissionError, UserError } from '../../../bot/command.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
+import { capitalize } from '../../../lib/text.ts';
 import { formatIsoDate, toLocalTimeMs } from '../../../lib/time/index.ts';
-import { capitalize } from '../../../sim/text.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import { withManualPostLease } from '../leadership.ts';
 import { deliverDailyPost, prepareDailyPost } from '../post.ts';

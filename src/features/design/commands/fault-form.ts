@@ -1,10 +1,10 @@
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { buttons, type Form, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { InvalidInputError } from '../../../sim/text.ts';
+import type { Design, DesignFault } from '../../../design/model/design.ts';
+import { DESIGN_FAULT_OPTIONS } from '../../../design/model/fault-description.ts';
+import { parseDesignFault } from '../../../design/verdict/faults.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
 import { designActions } from '../actions.ts';
-import type { Design, DesignFault } from '../design.ts';
-import { DESIGN_FAULT_OPTIONS } from '../fault-description.ts';
-import { parseDesignFault } from '../faults.ts';
 
 /** Discord allows at most this many options in a select menu. */
 const MAX_SELECT_OPTIONS = 25;

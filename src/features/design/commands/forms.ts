@@ -12,15 +12,15 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { requireDefined } from '../../../sim/invariants.ts';
+import { replaceDesignText } from '../../../design/edit/amend.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
+import { formatInterpretedDesign } from '../../../design/text/interpretation.ts';
+import { MAX_DESIGN_TEXT_LENGTH, parseDesign } from '../../../design/text/parse.ts';
+import { requireDefined } from '../../../lib/invariants.ts';
 import { designActions } from '../actions.ts';
-import { replaceDesignText } from '../amend.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
-import type { DesignRunConfig } from '../run-config.ts';
 import type { DesignContext } from '../services.ts';
-import { STARTER_DESIGN_TEXT } from '../text/help-topics.ts';
-import { formatInterpretedDesign } from '../text/interpretation.ts';
-import { MAX_DESIGN_TEXT_LENGTH, parseDesign } from '../text/parse.ts';
 import { DESIGN_FIELD_NAMES, splitDesignAcrossFields } from './form-fields.ts';
 import {
   ACCEPTED_DESIGN_FILES,

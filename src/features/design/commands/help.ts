@@ -7,8 +7,8 @@ import {
   type SelectOption,
   text,
 } from '../../../chat/index.ts';
+import { getDesignHelp, listDesignHelpTopics } from '../../../design/text/help-topics.ts';
 import { designActions } from '../actions.ts';
-import { getDesignHelp, listDesignHelpTopics } from '../text/help-topics.ts';
 
 /**
  * Explains one topic of the design notation, with controls that lead to the others.

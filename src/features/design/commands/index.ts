@@ -10,17 +10,17 @@ import {
   type SelectOption,
   text,
 } from '../../../chat/index.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { replaceDesignText } from '../../../design/edit/amend.ts';
+import { DESIGN_FAULT_OPTIONS } from '../../../design/model/fault-description.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { applySuggestedCorrections } from '../../../design/text/corrections.ts';
+import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
+import { parseDesignFault } from '../../../design/verdict/faults.ts';
+import { parseAndCheckDesign } from '../../../design/verdict/lab.ts';
 import { designActions } from '../actions.ts';
-import { replaceDesignText } from '../amend.ts';
 import { createDesignRunConfig, getCachedDesign } from '../design-cache.ts';
-import { DESIGN_FAULT_OPTIONS } from '../fault-description.ts';
-import { parseDesignFault } from '../faults.ts';
-import { parseAndCheckDesign } from '../lab.ts';
-import type { DesignRunConfig } from '../run-config.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
-import { applySuggestedCorrections } from '../text/corrections.ts';
-import { STARTER_DESIGN_TEXT } from '../text/help-topics.ts';
 import { designEndpoints } from './endpoints.ts';
 import { buildDesignFaultForm, readDesignFaultForm } from './fault-form.ts';
 import {

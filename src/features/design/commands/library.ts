@@ -10,11 +10,11 @@ import {
   splitCodeBlocks,
   text,
 } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
+import type { DesignLibrary, ReferenceDesignCaseStudy } from '../../../design/examples/library.ts';
+import { formatRequestRate } from '../../../design/model/format.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { designActions } from '../actions.ts';
-import { formatRequestRate } from '../format.ts';
-import type { DesignLibrary, ReferenceDesignCaseStudy } from '../library.ts';
-import type { DesignRunConfig } from '../run-config.ts';
 
 export const buildDesignLibraryReply = ({ references }: DesignLibrary): Reply =>
   privateReply(

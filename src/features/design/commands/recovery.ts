@@ -10,13 +10,13 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { InvalidInputError } from '../../../sim/text.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { applySuggestedCorrections } from '../../../design/text/corrections.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
 import { designActions } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
-import type { DesignRunConfig } from '../run-config.ts';
 import type { DesignContext } from '../services.ts';
-import { applySuggestedCorrections } from '../text/corrections.ts';
-import { MAX_DESIGN_TEXT_LENGTH } from '../text/parse.ts';
 import { splitDesignAcrossFields } from './form-fields.ts';
 
 /** An error about one design, whose text the reply offers for editing. */

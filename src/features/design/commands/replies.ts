@@ -10,21 +10,21 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
+import { formatCostLine } from '../../../design/model/cost.ts';
+import { formatDollars } from '../../../design/model/format.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { summarizeDesignInterpretation } from '../../../design/text/interpretation.ts';
+import { formatDesignAsMermaid } from '../../../design/text/mermaid/write.ts';
+import { describeDefaultedSettings, formatDesign } from '../../../design/text/show.ts';
+import { formatDesignIssue, parseAndCheckDesign, parseRunnableDesign } from '../../../design/verdict/lab.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
-import { formatCostLine } from '../cost.ts';
 import { saveDesign } from '../design-cache.ts';
-import { formatDollars } from '../format.ts';
 import { designJob } from '../jobs.ts';
-import { formatDesignIssue, parseAndCheckDesign, parseRunnableDesign } from '../lab.ts';
-import type { DesignRunConfig } from '../run-config.ts';
 import type { DesignContext } from '../services.ts';
-import { summarizeDesignInterpretation } from '../text/interpretation.ts';
-import { formatDesignAsMermaid } from '../text/mermaid/write.ts';
-import { describeDefaultedSettings, formatDesign } from '../text/show.ts';
 import type { DesignFollowUpAction } from './forms.ts';
 import { attributeErrorsToDesign, createTextFileBlock, offerEditOnDesignError } from './recovery.ts';
 import {

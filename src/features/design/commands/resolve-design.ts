@@ -1,12 +1,16 @@
 import { UserError } from '../../../bot/command.ts';
 import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
-import { applyDesignSettingOverrides, replaceDesignText } from '../amend.ts';
+import { applyDesignSettingOverrides, replaceDesignText } from '../../../design/edit/amend.ts';
+import { buildQuestionDesignRunConfig } from '../../../design/examples/proof.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
+import {
+  DESIGN_FILE_EXTENSIONS,
+  extractDesignText,
+  MAX_DESIGN_TEXT_LENGTH,
+} from '../../../design/text/parse.ts';
 import { createDesignRunConfig, loadDesign } from '../design-cache.ts';
-import { buildQuestionDesignRunConfig } from '../proof.ts';
-import type { DesignRunConfig } from '../run-config.ts';
 import type { DesignContext } from '../services.ts';
-import { STARTER_DESIGN_TEXT } from '../text/help-topics.ts';
-import { DESIGN_FILE_EXTENSIONS, extractDesignText, MAX_DESIGN_TEXT_LENGTH } from '../text/parse.ts';
 import { RejectedDesignError } from './recovery.ts';
 
 /**

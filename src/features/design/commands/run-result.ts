@@ -1,15 +1,15 @@
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import type { ComponentResult, DesignDiagramResult, DesignRunResult } from '../api.ts';
-import { formatCostLine } from '../cost.ts';
-import type { DesignRunView } from '../diagram/view/types.ts';
+import type { DesignRunView } from '../../../design/diagram/view/types.ts';
+import { formatCostLine } from '../../../design/model/cost.ts';
 import {
   formatDesignDuration,
   formatDollars,
   formatFractionAsPercent,
   formatRequestRate,
-} from '../format.ts';
-import { formatFixCost } from '../judge/fixes.ts';
-import type { DesignReport } from '../lab.ts';
+} from '../../../design/model/format.ts';
+import { formatFixCost } from '../../../design/verdict/fixes.ts';
+import type { DesignReport } from '../../../design/verdict/lab.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import type { ComponentResult, DesignDiagramResult, DesignRunResult } from '../api.ts';
 import { describeFixSearch } from './view.ts';
 
 type DiagramView = Pick<DesignRunView, 'subtitle' | 'boxes' | 'arrows'>;

@@ -7,27 +7,27 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
-import { buildDesignImageBlock } from '../../run-view/index.ts';
-import { designActions } from '../actions.ts';
-import { saveDesign } from '../design-cache.ts';
-import { describeDesignFault } from '../fault-description.ts';
-import { formatDollars } from '../format.ts';
-import type { DesignJobResult } from '../jobs.ts';
-import { formatDesignFix } from '../judge/fixes.ts';
-import { formatTargetResult } from '../judge/targets.ts';
+import { describeDesignFault } from '../../../design/model/fault-description.ts';
+import { formatDollars } from '../../../design/model/format.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { summarizeDesignInterpretation } from '../../../design/text/interpretation.ts';
+import { describeDefaultedSettings } from '../../../design/text/show.ts';
+import { formatDesignFix } from '../../../design/verdict/fixes.ts';
 import {
   type DesignReport,
   describeFixedTargets,
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
   parseAndCheckDesign,
-} from '../lab.ts';
-import type { DesignRunConfig } from '../run-config.ts';
+} from '../../../design/verdict/lab.ts';
+import { formatTargetResult } from '../../../design/verdict/targets.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
+import { buildDesignImageBlock } from '../../run-view/index.ts';
+import { designActions } from '../actions.ts';
+import { saveDesign } from '../design-cache.ts';
+import type { DesignJobResult } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
-import { summarizeDesignInterpretation } from '../text/interpretation.ts';
-import { describeDefaultedSettings } from '../text/show.ts';
 import type { DesignFollowUpAction } from './forms.ts';
 import { buildReferenceExplanationBlocks } from './library.ts';
 import { createCorrectionButtons } from './recovery.ts';

@@ -1,4 +1,5 @@
 import { and, desc, eq, gt, sql } from 'drizzle-orm';
+import { type DesignRunConfig, designRunConfigSchema } from '../../../design/model/run-config.ts';
 import { reserveUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
 import {
   type Database,
@@ -7,7 +8,6 @@ import {
   fetchFirstRow,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import { type DesignRunConfig, designRunConfigSchema } from '../run-config.ts';
 import type { DesignsRepository } from './designs.ts';
 import { designTables } from './designs-tables.ts';
 

@@ -1,4 +1,4 @@
-import type { DesignRunConfig } from '../run-config.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 
 /**
  * Stores run configs. A design is personal data, so it is removed when the last learner who ran it is

@@ -5,7 +5,7 @@
 import { gzipSync } from 'node:zlib';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
-import { requireDefined } from '../../../sim/invariants.ts';
+import { requireDefined } from '../../../lib/invariants.ts';
 import type { CertificateRepository } from '../store/exams.ts';
 import { type CertificateKeyStore, getDidFingerprint } from './keys.ts';
 import { CREDENTIALS_CONTEXT_URL, formatIsoTimestampToSecond, signJsonLdDocument } from './proof.ts';

@@ -1,10 +1,9 @@
 /** Reports for administrators, limited to the members of their own server or workspace. */
 
-import { formatNameWithLearnerId } from '../../../chat/display-names.ts';
+import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
 import { type FeedbackRating, getWorkspaceScope } from '../../../infra/db/index.ts';
-import { formatCountWithNoun, formatPercent } from '../../../sim/text.ts';
+import { formatCountWithNoun, formatPercent } from '../../../lib/format.ts';
 import { CHEATING_SCAN_LIMITS, findSuspectedCheating } from '../fair-play.ts';
 import { computeWilsonInterval, isSatisfiedRating, TARGET_SATISFACTION_RATE } from '../satisfaction.ts';
 import type { ExamContext } from '../services.ts';

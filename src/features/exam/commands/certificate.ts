@@ -10,7 +10,7 @@ import {
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, footnote, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
-import { requireDefined } from '../../../sim/invariants.ts';
+import { requireDefined } from '../../../lib/invariants.ts';
 import { examActions } from '../actions.ts';
 import { embedCredentialInPng } from '../certificate/baking.ts';
 import {

@@ -18,19 +18,15 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatApproximateDuration, truncateAtWord } from '../../../chat/text.ts';
+import { describeDesignFault } from '../../../design/model/fault-description.ts';
+import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
+import { formatTargetResult } from '../../../design/verdict/targets.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import {
-  type DesignRunConfig,
-  describeDesignFault,
-  designJob,
-  formatTargetResult,
-  getCachedDesign,
-  loadDesign,
-  MAX_DESIGN_TEXT_LENGTH,
-  saveDesign,
-} from '../../design/index.ts';
+import { formatApproximateDuration } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
+import { designJob, getCachedDesign, loadDesign, saveDesign } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import {
   chooseInitialDesign,

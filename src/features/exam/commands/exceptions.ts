@@ -3,9 +3,8 @@
 import type { ActionHandler } from '../../../bot/command.ts';
 import { PermissionError, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
-import { formatNameWithLearnerId } from '../../../chat/display-names.ts';
+import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { buttons, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { type ExamAttemptArgs, examActions } from '../actions.ts';
 import { grantExtraTime } from '../clock.ts';

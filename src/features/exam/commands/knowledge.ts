@@ -22,17 +22,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatApproximateDuration } from '../../../chat/text.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { InvalidInputError } from '../../../sim/text.ts';
-import {
-  buildAnswerFormById,
-  formatLetteredOptions,
-  parseAnswerForm,
-  renderRunUpToQuestionMoment,
-  splitMarkdownIntoBlocks,
-} from '../../practice/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   createAnswerFromOptionHashes,
@@ -42,7 +31,18 @@ import {
   type LearnerResponse,
   OPTION_LETTERS,
   type Question,
-} from '../../questions/index.ts';
+} from '../../../content/questions/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
+import { formatApproximateDuration } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import {
+  buildAnswerFormById,
+  formatLetteredOptions,
+  parseAnswerForm,
+  renderRunUpToQuestionMoment,
+  splitMarkdownIntoBlocks,
+} from '../../practice/index.ts';
 import { toScaledScore } from '../ability.ts';
 import type { ExamAttemptArgs, ExamItemArgs } from '../actions.ts';
 import { examActions } from '../actions.ts';

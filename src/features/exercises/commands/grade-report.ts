@@ -1,11 +1,11 @@
 /** Converts grades and failing runs to the data that the web app shows. `verdict.ts` renders them for chat. */
 import { UserError } from '../../../bot/command.ts';
-import { requireDefined } from '../../../sim/invariants.ts';
+import { formatDiagnosis } from '../../../grader/diagnosis.ts';
+import { type CodingExercise, NONDETERMINISM_MESSAGE, type SubmissionGrade } from '../../../grader/index.ts';
+import type { SubmittedCode } from '../../../grader/language.ts';
+import type { TracedRun } from '../../../grader/tasks.ts';
+import { requireDefined } from '../../../lib/invariants.ts';
 import type { FailingRun, GradeReport, GradingProblem } from '../api.ts';
-import { formatDiagnosis } from '../grader/diagnosis.ts';
-import { type CodingExercise, NONDETERMINISM_MESSAGE, type SubmissionGrade } from '../grader/index.ts';
-import type { SubmittedCode } from '../grader/language.ts';
-import type { TracedRun } from '../grader/tasks.ts';
 import type { ExerciseServices } from '../services.ts';
 import { NOT_REPRODUCIBLE_MESSAGE } from '../submissions.ts';
 

@@ -8,10 +8,10 @@ import {
   defineSubcommand,
 } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
-import { requireDefined } from '../../../sim/invariants.ts';
+import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
+import { requireDefined } from '../../../lib/invariants.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
-import { listExerciseIds, loadExercise } from '../grader/index.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
 import {
   autocompleteBreakItTask,

@@ -9,11 +9,11 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
+import type { CodingExercise } from '../../../grader/index.ts';
+import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
+import { decodeLocalGradeToken } from '../../../grader/submission-code.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
 import { exerciseActions } from '../actions.ts';
-import type { CodingExercise } from '../grader/index.ts';
-import { loadJavaExerciseFiles } from '../grader/java/files.ts';
-import { decodeLocalGradeToken } from '../grader/submission-code.ts';
 import { saveAttemptAndAwardPoints } from '../scoring.ts';
 import type { ExerciseContext } from '../services.ts';
 import { LOCAL_GRADE_NOTICE } from './progress.ts';

@@ -1,11 +1,10 @@
 /** Computes and renders a learner's progress on the exercises. */
 
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { formatApproximateDuration } from '../../../chat/text.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
-import { getCurrentCheckName } from '../grader/former-check-names.ts';
-import { type CodingExercise, listExerciseIds, loadExercise } from '../grader/index.ts';
+import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
+import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
+import { formatApproximateDuration, formatCountWithNoun } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { ExerciseContext } from '../services.ts';
 import type { ExerciseAttempt } from '../store/attempts.ts';
 

@@ -10,17 +10,17 @@ import {
 } from '../../../chat/attachments.ts';
 import { type Form, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { getCurrentRequester } from '../../../chat/request-context.ts';
-import { exerciseActions } from '../actions.ts';
 import {
   type CodingExercise,
   getFailingRun,
   loadExercise,
   MAX_SUBMISSION_CHARACTERS,
   type SubmissionGrade,
-} from '../grader/index.ts';
-import { detectSubmissionLanguage, type SubmittedCode } from '../grader/language.ts';
-import type { RunTraceLine } from '../grader/run-trace.ts';
-import { looksLikeLocalGradeToken } from '../grader/submission-code.ts';
+} from '../../../grader/index.ts';
+import { detectSubmissionLanguage, type SubmittedCode } from '../../../grader/language.ts';
+import type { RunTraceLine } from '../../../grader/run-trace.ts';
+import { looksLikeLocalGradeToken } from '../../../grader/submission-code.ts';
+import { exerciseActions } from '../actions.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
 import {
   ERASED_DURING_GRADING_NOTICE,

@@ -2,6 +2,7 @@
  * Renders the single message that follows a submission: accepted, in progress, graded, and stepped through.
  */
 import { buildRatingPrompt } from '../../../bot/rating.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -11,13 +12,7 @@ import {
   type MessageBlock,
   text,
 } from '../../../chat/index.ts';
-import { escapeDisplayName, formatApproximateDuration, truncateAtWord } from '../../../chat/text.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { formatVirtualTime } from '../../../sim/summary.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
-import { buildRunStepButtons, formatRunAltText } from '../../run-view/index.ts';
-import { exerciseActions } from '../actions.ts';
-import { formatDiagnosis } from '../grader/diagnosis.ts';
+import { formatDiagnosis } from '../../../grader/diagnosis.ts';
 import {
   type CodingExercise,
   type GradingLimits,
@@ -25,11 +20,17 @@ import {
   NONDETERMINISM_MESSAGE,
   type RenderedGradingViolation,
   type SubmissionGrade,
-} from '../grader/index.ts';
-import { PUBLISHED_SOLUTION_NOTICE } from '../grader/published.ts';
-import { formatRunTrace, type RunTraceLine } from '../grader/run-trace.ts';
-import { formatErrorLocation } from '../grader/source-files.ts';
-import { formatStackFrame, locateStackFrames } from '../grader/stack-trace.ts';
+} from '../../../grader/index.ts';
+import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
+import { formatRunTrace, type RunTraceLine } from '../../../grader/run-trace.ts';
+import { formatErrorLocation } from '../../../grader/source-files.ts';
+import { formatStackFrame, locateStackFrames } from '../../../grader/stack-trace.ts';
+import { formatApproximateDuration, formatCountWithNoun } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
+import { formatVirtualTime } from '../../../sim/summary.ts';
+import { buildRunStepButtons, formatRunAltText } from '../../run-view/index.ts';
+import { exerciseActions } from '../actions.ts';
 import type { ScoredAttempt } from '../scoring.ts';
 import type { ExerciseAttempt } from '../store/attempts.ts';
 import { createHintButton, createLessonButton, createSubmitButton } from './view.ts';

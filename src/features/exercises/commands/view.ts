@@ -2,10 +2,10 @@
 
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import type { CodingExercise } from '../../../grader/index.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
-import type { CodingExercise } from '../grader/index.ts';
 import { type ExerciseProgress, formatExerciseProgress } from './progress.ts';
 
 export const renderExerciseList = (all: readonly ExerciseProgress[]): MessageBlock[] => [

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
 import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
 import { footnote, heading, type Reply, text } from '../../../chat/index.ts';
-import { findClosestMatch } from '../../../sim/text.ts';
+import { findClosestMatch } from '../../../lib/text.ts';
 import type { HelpServices } from '../services.ts';
 
 /** The `/help` command, whose text is generated from the command definitions. */

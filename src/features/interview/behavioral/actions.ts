@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { defineActions, integerArg } from '../../../bot/action-id.ts';
-import { INTERVIEW_LEVELS } from '../../problems/index.ts';
+import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { ROUND_CONTROLS } from './state-machine.ts';
 
 const roundArgs = z.object({ roundId: integerArg });

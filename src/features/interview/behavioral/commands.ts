@@ -2,10 +2,9 @@
 
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { getFormFieldValue, type RemovedChannelPredicate, UserError } from '../../../bot/command.ts';
-import { disambiguateName } from '../../../chat/display-names.ts';
+import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
-import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../problems/index.ts';
+import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral.ts';
 import {

@@ -1,6 +1,6 @@
 /** Chooses the follow-up questions for what a story has left out. */
 
-import type { InterviewLevel } from '../../problems/index.ts';
+import type { InterviewLevel } from '../../../content/problems/index.ts';
 import type { BehavioralQuestion, Prompt } from './question-bank.ts';
 import { findStoryEvidence, type StoryPart } from './star.ts';
 

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
+import { parseYamlContent } from '../../../content/yaml.ts';
 import { projectRoot } from '../../../infra/content-loader.ts';
-import { parseYamlContent } from '../../../lib/content/yaml.ts';
-import { findClosestMatch } from '../../../sim/text.ts';
-import { LEADERSHIP_PRINCIPLES } from '../../problems/index.ts';
+import { findClosestMatch } from '../../../lib/text.ts';
 
 const QUESTION_BANK_FILE = 'questions/behavioral.yaml';
 

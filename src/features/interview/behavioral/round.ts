@@ -1,8 +1,8 @@
 /** The state of a behavioral round, and how a new one is planned. */
 
 import { UserError } from '../../../chat/user-error.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import type { InterviewLevel } from '../../problems/index.ts';
+import type { InterviewLevel } from '../../../content/problems/index.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { FollowUpId } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
 

@@ -1,11 +1,11 @@
 /** Builds the candidate's private summary and their list of past rounds. */
 
-import { disambiguateName } from '../../../chat/display-names.ts';
+import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { escapeDisplayName, truncateAtWord } from '../../../chat/text.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
+import type { InterviewLevel } from '../../../content/problems/index.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import type { InterviewLevel } from '../../problems/index.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral.ts';
 import { behavioralActions } from './actions.ts';

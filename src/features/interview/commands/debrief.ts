@@ -1,6 +1,7 @@
 /** Posts the interviewers' combined assessment once all of them have voted. */
 
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -12,9 +13,9 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { escapeDisplayName, truncateAtWord } from '../../../chat/text.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

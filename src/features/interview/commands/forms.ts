@@ -1,12 +1,8 @@
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { buttons, code, type Form, privateReply, type Reply } from '../../../chat/index.ts';
-import {
-  createDesignRunConfig,
-  getCachedDesign,
-  MAX_DESIGN_TEXT_LENGTH,
-  saveDesign,
-} from '../../design/index.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
+import { createDesignRunConfig, getCachedDesign, saveDesign } from '../../design/index.ts';
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -3,7 +3,7 @@ import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import {
   interviewAnswerPolicy,
   interviewCandidatePolicy,

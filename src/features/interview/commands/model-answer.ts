@@ -13,9 +13,6 @@ import {
   splitCodeBlocks,
   text,
 } from '../../../chat/index.ts';
-import { getElementOrThrow, requireDefined } from '../../../sim/invariants.ts';
-import { InvalidInputError } from '../../../sim/text.ts';
-import { createDesignRunConfig, designJob, saveDesign } from '../../design/index.ts';
 import {
   type AwsLimitNote,
   getProblemCatalog,
@@ -23,7 +20,10 @@ import {
   MODEL_ANSWER_SECTIONS,
   type ModelAnswerSection,
   type Problem,
-} from '../../problems/index.ts';
+} from '../../../content/problems/index.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
+import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
+import { createDesignRunConfig, designJob, saveDesign } from '../../design/index.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { loadInterview } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';

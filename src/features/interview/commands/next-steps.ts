@@ -2,10 +2,10 @@
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
+import type { LearningResourceRef } from '../../../content/problems/index.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { createRunConfig } from '../../../sim/run-config.ts';
 import { getCurriculum } from '../../course/index.ts';
-import type { LearningResourceRef } from '../../problems/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -4,6 +4,7 @@
  */
 
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -14,9 +15,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { createInterviewNotFoundError, findOwnParticipant, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

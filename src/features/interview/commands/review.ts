@@ -2,9 +2,9 @@
 
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
-import { capitalize, formatCountWithNoun } from '../../../sim/text.ts';
-import { INTERVIEW_STAGE_IDS, type InterviewStageId } from '../../problems/index.ts';
+import { INTERVIEW_STAGE_IDS, type InterviewStageId } from '../../../content/problems/index.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { capitalize, truncateAtWord } from '../../../lib/text.ts';
 import { createInterviewNotFoundError, loadInterview } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import type { Reviewer } from '../interview.ts';

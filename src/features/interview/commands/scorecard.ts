@@ -1,6 +1,7 @@
 /** Shows an interview's scorecard and exports its transcript. */
 
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -10,8 +11,7 @@ import {
   privateReply,
   type Reply,
 } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { getScorecardInterviewId, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -1,6 +1,6 @@
 import { UserError } from '../../../bot/command.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
-import { disambiguateName } from '../../../chat/display-names.ts';
+import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -11,9 +11,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
-import type { Problem } from '../../problems/index.ts';
-import { getProblemCatalog, INTERVIEW_LEVELS } from '../../problems/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { getProblemCatalog, INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { createInterviewState } from '../interview.ts';
 import { INTERVIEW_FORMATS } from '../participants.ts';
 import { warmUpMatching } from '../reading/index.ts';

@@ -1,6 +1,6 @@
 import { createStartInterviewButton } from '../../../bot/links.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/summary.ts';
 import { formatOpenQuestion } from '../conversation/questions.ts';

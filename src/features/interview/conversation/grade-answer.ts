@@ -1,5 +1,5 @@
 /** Grades the candidate's answer to an open check. */
-import type { Problem } from '../../problems/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
 import {
   type CheckResult,
   type ChoiceQuestion,

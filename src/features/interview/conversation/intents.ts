@@ -1,6 +1,7 @@
 /** Recognizes the things that a candidate says to steer the conversation, and their choice of an option. */
-import { splitIntoLowercaseWords } from '../../../sim/text.ts';
-import { OPTION_LETTERS } from '../../questions/index.ts';
+
+import { OPTION_LETTERS } from '../../../content/questions/index.ts';
+import { splitIntoLowercaseWords } from '../../../lib/text.ts';
 import type { ChoiceQuestion } from '../interview.ts';
 
 export type ConversationIntent = 'rephrase' | 'defer' | 'already-said' | 'pushback' | 'unsure' | 'done';

@@ -2,8 +2,9 @@
  * Chooses the interviewer's next question within a stage. Checks, which verify what the candidate knows,
  * alternate with open follow-ups about what they have not covered.
  */
+
+import { INTERVIEW_STAGE_IDS, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
 import { createRandomStream } from '../../../sim/random.ts';
-import { INTERVIEW_STAGE_IDS, type Problem, type RubricPoint } from '../../problems/index.ts';
 import {
   getQuestionPointId,
   type InterviewState,

@@ -1,10 +1,10 @@
 /** Words the interviewer's questions. */
 
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { OPTION_LETTERS } from '../../../content/questions/index.ts';
+import { formatThousands } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { createRandomStream, shuffleList } from '../../../sim/random.ts';
-import { formatThousands } from '../../../sim/text.ts';
-import type { Problem } from '../../problems/index.ts';
-import { OPTION_LETTERS } from '../../questions/index.ts';
 import { type ChoiceQuestion, getQuestionKey, type InterviewState, type OpenQuestion } from '../interview.ts';
 import { findRubricPoint, INTERVIEW_STAGES } from '../stages.ts';
 

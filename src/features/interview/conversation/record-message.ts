@@ -1,6 +1,7 @@
 /** Records a candidate's message, together with what was found in it. */
-import { stripMarkdown, truncateAtWord } from '../../../chat/text.ts';
-import type { Problem } from '../../problems/index.ts';
+
+import type { Problem } from '../../../content/problems/index.ts';
+import { stripMarkdown, truncateAtWord } from '../../../lib/text.ts';
 import { getQuestionKey, type InterviewState, isNewQuestion, recordCheck } from '../interview.ts';
 import { encodeMentionedComponents } from '../lab/design-draft.ts';
 import { findCorrectEstimates } from '../reading/estimates.ts';

@@ -1,5 +1,5 @@
 /** Replies to the candidate: answers their questions, reacts to their answer and asks the next question. */
-import type { Problem } from '../../problems/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
 import type { CheckResult, InterviewState, PendingMessages } from '../interview.ts';
 import { listContentStems } from '../reading/sentences.ts';
 import { findRubricPoint } from '../stages.ts';

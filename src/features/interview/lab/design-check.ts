@@ -1,23 +1,21 @@
 /** Runs the design that the candidate submitted, at the problem's load and against its SLOs. */
 import { code, type MessageBlock } from '../../../chat/index.ts';
-import { getElementOrThrow, requireDefined } from '../../../sim/invariants.ts';
-import { formatThousands, InvalidInputError } from '../../../sim/text.ts';
+import type { InterviewStageId, Problem } from '../../../content/problems/index.ts';
+import { retargetDesign } from '../../../design/edit/retarget.ts';
+import type { Design, DesignComponent } from '../../../design/model/design.ts';
+import { parseDesign } from '../../../design/text/parse.ts';
+import { formatDesign } from '../../../design/text/show.ts';
 import {
-  createDesignRunConfig,
-  type Design,
-  type DesignComponent,
   type DesignReport,
-  designJob,
-  formatDesign,
   formatDesignIssue,
-  formatTargetResult,
   MAX_REPORTED_DESIGN_ISSUES,
-  parseDesign,
   parseRunnableDesign,
-  retargetDesign,
-  saveDesign,
-} from '../../design/index.ts';
-import type { InterviewStageId, Problem } from '../../problems/index.ts';
+} from '../../../design/verdict/lab.ts';
+import { formatTargetResult } from '../../../design/verdict/targets.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
+import { formatThousands } from '../../../lib/format.ts';
+import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
+import { createDesignRunConfig, designJob, saveDesign } from '../../design/index.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import type { CheckResult, InterviewState } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';

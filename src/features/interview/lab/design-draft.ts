@@ -1,5 +1,7 @@
 /** Drafts a runnable design from the components that the candidate has mentioned, for them to correct. */
-import { type Design, formatDesign, listSendingClients } from '../../design/index.ts';
+import type { Design } from '../../../design/model/design.ts';
+import { formatDesign } from '../../../design/text/show.ts';
+import { listSendingClients } from '../../../design/verdict/schedule.ts';
 
 interface DraftComponent {
   /** The code is a single letter, so that a button id can carry all of them. */

@@ -5,18 +5,14 @@
 
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buildTextIfNotEmpty, buttons, type MessageBlock } from '../../../chat/index.ts';
-import { getElementOrThrow, requireDefined } from '../../../sim/invariants.ts';
-import { InvalidInputError } from '../../../sim/text.ts';
-import {
-  createDesignRunConfig,
-  describeDesignFault,
-  designJob,
-  formatTargetResult,
-  saveDesign,
-} from '../../design/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { questionGenerationJob } from '../../../content/questions/index.ts';
+import { describeDesignFault } from '../../../design/model/fault-description.ts';
+import { formatTargetResult } from '../../../design/verdict/targets.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
+import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
+import { createDesignRunConfig, designJob, saveDesign } from '../../design/index.ts';
 import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../practice/index.ts';
-import type { Problem } from '../../problems/index.ts';
-import { questionGenerationJob } from '../../questions/index.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { formatChoiceQuestion, formatOpenQuestion } from '../conversation/questions.ts';
 import type { ChoiceQuestion, InterviewState } from '../interview.ts';

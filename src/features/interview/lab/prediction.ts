@@ -1,5 +1,5 @@
-import { formatPercent } from '../../../sim/text.ts';
-import type { FaultImpact } from '../../design/index.ts';
+import type { FaultImpact } from '../../../design/verdict/worst-fault.ts';
+import { formatPercent } from '../../../lib/format.ts';
 import { FAULT_PREDICTION_PROMPT } from '../conversation/questions.ts';
 import type { ChoiceQuestion } from '../interview.ts';
 

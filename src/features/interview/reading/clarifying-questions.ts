@@ -2,9 +2,10 @@
  * Finds the clarifying questions in a message, and the facts that answer them. Measure any change with
  * `npm run -s eval -- questions`.
  */
+
+import type { Problem } from '../../../content/problems/index.ts';
+import { tokenizeWords } from '../../../content/questions/index.ts';
 import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
-import type { Problem } from '../../problems/index.ts';
-import { tokenizeWords } from '../../questions/index.ts';
 import { type FactRequest, findFactRequests } from './fact-requests.ts';
 import type { MatchingContext } from './rubric-matcher.ts';
 import { type Comparison, computeScore, createTopicComparer } from './similarity.ts';

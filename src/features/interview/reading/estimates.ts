@@ -6,8 +6,8 @@ import {
   listFormulaFigures,
   type Problem,
   type QuantityUnit,
-} from '../../problems/index.ts';
-import { tokenizeWords } from '../../questions/index.ts';
+} from '../../../content/problems/index.ts';
+import { tokenizeWords } from '../../../content/questions/index.ts';
 import { findQuantities, type Measure, type Passage, type Quantity, toSeconds } from './quantities.ts';
 
 export interface CorrectEstimate {

@@ -1,5 +1,5 @@
 /** Finds the parts of a message that may ask the interviewer for a fact, by their form alone. */
-import type { InterviewStageId } from '../../problems/index.ts';
+import type { InterviewStageId } from '../../../content/problems/index.ts';
 import { countWords, detectIntent } from '../conversation/intents.ts';
 import { splitSentences } from './sentences.ts';
 

@@ -1,7 +1,8 @@
 /** Reads a candidate's message before the state machine sees it, because matching by meaning is asynchronous. */
+
+import type { Problem } from '../../../content/problems/index.ts';
 import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../../infra/llm/index.ts';
-import type { Problem } from '../../problems/index.ts';
 import { detectIntent } from '../conversation/intents.ts';
 import { formatOpenQuestion } from '../conversation/questions.ts';
 import { getQuestionPointId, type InterviewState, isPointChecked } from '../interview.ts';

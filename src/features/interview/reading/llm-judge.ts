@@ -3,9 +3,9 @@
  * quote and id, and computes the score.
  */
 import { z } from 'zod';
+import type { Problem, RubricPoint } from '../../../content/problems/index.ts';
 import type { LanguageModel } from '../../../infra/llm/index.ts';
 import { sanitizeModelText } from '../../../infra/llm/opinion.ts';
-import type { Problem, RubricPoint } from '../../problems/index.ts';
 import { countWords } from '../conversation/intents.ts';
 import { listContentStems } from './sentences.ts';
 

@@ -2,8 +2,9 @@
  * Finds the quantities in free text, such as `~4k qps`, `40 writes a second`, `half a TB` or `3-4 Gbps`,
  * together with the words around them that tell what they measure.
  */
-import { normalizeNumerals, parseLeadingNumber } from '../../../lib/content/numerals.ts';
-import { findSentenceRanges, tokenizeWords } from '../../questions/index.ts';
+
+import { findSentenceRanges, tokenizeWords } from '../../../content/questions/index.ts';
+import { normalizeNumerals, parseLeadingNumber } from '../../../lib/numerals.ts';
 
 export interface Measure {
   /** The base unit of the value. A `number` has no unit, and a `share` ranges from 0 to 1. */

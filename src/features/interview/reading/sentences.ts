@@ -1,5 +1,9 @@
 /** Splits a candidate's message into sentences that can be quoted. */
-import { findSentenceRanges, flagWordsThatMakeNoClaim, tokenizeWords } from '../../questions/index.ts';
+import {
+  findSentenceRanges,
+  flagWordsThatMakeNoClaim,
+  tokenizeWords,
+} from '../../../content/questions/index.ts';
 
 export interface Sentence {
   /** The sentence exactly as it was written, without its bullet. */

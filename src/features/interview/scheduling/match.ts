@@ -4,6 +4,7 @@
  */
 
 import type { ChannelRef } from '../../../chat/index.ts';
+import { getOrThrow } from '../../../lib/invariants.ts';
 import {
   addDays,
   formatIsoDate,
@@ -11,7 +12,6 @@ import {
   localTimeToEpochMs,
   toLocalTimeMs,
 } from '../../../lib/time/index.ts';
-import { getOrThrow } from '../../../sim/invariants.ts';
 import type { LastMeetingTimeLookup, NewMeeting, PracticePartner } from '../store/meetings.ts';
 import { getHourOfWeek } from './availability.ts';
 

@@ -1,7 +1,7 @@
 /** Builds the messages about a meeting, both for individual guests and for its channel or thread. */
 
 import { formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
-import { disambiguateNames } from '../../../chat/display-names.ts';
+import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -12,10 +12,9 @@ import {
   mention,
   text,
 } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { capitalize } from '../../../sim/text.ts';
-import { getProblemCatalog } from '../../problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { capitalize } from '../../../lib/text.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingAttendee, MeetingNoticeKind } from '../store/meetings.ts';

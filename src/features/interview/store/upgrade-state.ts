@@ -1,4 +1,4 @@
-import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../problems/index.ts';
+import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
 import { createInterviewState, type InterviewState } from '../interview.ts';
 
 /** The state of an interview that began when points were identified by position and earned by keywords. */

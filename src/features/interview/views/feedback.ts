@@ -1,12 +1,13 @@
 /** Words the feedback on a finished interview, keeping what was verified apart from what was only noticed. */
 import { type MessageBlock, text } from '../../../chat/index.ts';
-import { capitalize, formatCountWithNoun } from '../../../sim/text.ts';
 import {
   INTERVIEW_STAGE_IDS,
   type InterviewStageId,
   type Problem,
   type RubricPoint,
-} from '../../problems/index.ts';
+} from '../../../content/problems/index.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { capitalize } from '../../../lib/text.ts';
 import { findQuote } from '../conversation/next-question.ts';
 import type { CheckResult, InterviewState } from '../interview.ts';
 import { listFalseClaims, listUncheckedPoints, type Scorecard, scoreStage } from '../score.ts';

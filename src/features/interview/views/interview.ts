@@ -2,9 +2,9 @@
 
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { type Button, buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
-import { INTERVIEW_STAGE_IDS, type Problem } from '../../problems/index.ts';
-import { OPTION_LETTERS } from '../../questions/index.ts';
+import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
+import { OPTION_LETTERS } from '../../../content/questions/index.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getChoiceQuestion, type QuestionContext } from '../conversation/questions.ts';
 import {

@@ -1,5 +1,5 @@
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { INTERVIEW_STAGE_IDS } from '../../problems/index.ts';
+import { INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
 import { DESIGN_RUN_WEIGHT, RUBRIC_DIMENSIONS, RUBRIC_LEVEL_NAMES } from '../rubric.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 

@@ -1,13 +1,13 @@
 /** The form that creates or changes a plan, and the offer of the placement quiz that follows it. */
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { buttons, type Form, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { requireDefined } from '../../../lib/invariants.ts';
 import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
-import { requireDefined } from '../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
 import { loadCourseProgress, recommendPlacement } from '../../course/index.ts';
 import { startPersonalSchedule } from '../../daily/index.ts';
 import { LEVEL_NAMES } from '../../interview/index.ts';
-import { INTERVIEW_LEVELS } from '../../problems/index.ts';
 import { planActions } from '../actions.ts';
 import {
   DEFAULT_GOAL,

@@ -1,7 +1,7 @@
 /** Measures how accurate a learner's recall forecasts were, compared with simple baselines. */
 
 import type { Learner } from '../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
 import type { Review } from '../store/answers.ts';
 import type { FsrsTrainingReport } from '../store/memories.ts';

@@ -5,7 +5,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
 import type { FsrsCardState, Review } from '../store/answers.ts';
 import type { FsrsTrainingReport } from '../store/memories.ts';

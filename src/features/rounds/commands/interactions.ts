@@ -13,8 +13,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { RoundArgs } from '../actions.ts';
 import { roundActions } from '../actions.ts';
 import { scheduleRoundClose } from '../close.ts';

@@ -3,7 +3,7 @@ import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, getDatabaseUnwritableReason, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { assertLeaseHeld } from '../../../chat/lease.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { getElementOrThrow, requireDefined } from '../../../sim/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
 import { roundActions } from '../actions.ts';
 import { finishRoundIfDue, preuploadRoundAnswerImage, scheduleRoundClose } from '../close.ts';
 import { createRoundClosingChange } from '../game-rules.ts';

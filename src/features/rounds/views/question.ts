@@ -1,8 +1,8 @@
 /** The message for a round in progress. Nothing in it depends on the votes. */
 
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
 import type { RenderedImage } from '../../../infra/render/index.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { buildFaultPicker } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
 import { MINUTE_MS, ROUND_PLAYER_LIMITS, ROUND_POINTS } from '../game-rules.ts';

@@ -1,7 +1,7 @@
 /** The result of a round: who chose what, the outcomes and the standings. An incident also gets a review. */
 
 import { crossFeatureActions } from '../../../bot/links.ts';
-import { disambiguateNames, shortenDisplayName } from '../../../chat/display-names.ts';
+import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -11,10 +11,10 @@ import {
   text,
   toPlainText,
 } from '../../../chat/index.ts';
-import { escapeDisplayName, truncateAtWord } from '../../../chat/text.ts';
 import { chartRenderJob } from '../../../infra/render/jobs.ts';
-import { getElementOrThrow, requireDefined } from '../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../sim/text.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { formatRunAltText, timelineAnimationJob } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
 import { getRoundVotes, MINUTE_MS, ROUND_PLAYER_LIMITS } from '../game-rules.ts';

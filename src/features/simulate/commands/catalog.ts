@@ -2,7 +2,7 @@
 
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buttons, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
 import { getCurriculum } from '../../course/index.ts';
 import { simulateActions } from '../../run-view/index.ts';

@@ -1,15 +1,17 @@
 /** Menus of what a run can be compared with. Every value is valid for the `against` option. */
 
 import { buttons, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
+import { InvalidInputError } from '../../../lib/errors.ts';
+import { formatPercent } from '../../../lib/format.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import type { ParamDefinition } from '../../../sim/params.ts';
+import { describeDurationDistribution } from '../../../sim/params.ts';
 import {
   createRunConfig,
   stringifyRunSettings,
   validateAndResolveRunConfig,
 } from '../../../sim/run-config.ts';
 import type { RunConfig, Scenario } from '../../../sim/scenario.ts';
-import { describeDurationDistribution, formatPercent, InvalidInputError } from '../../../sim/text.ts';
 import { SELECT_MENU_LIMITS, simulateActions } from '../../run-view/index.ts';
 
 export function buildComparisonPicker(

@@ -11,7 +11,7 @@ import {
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
-import { disambiguateName } from '../../../chat/display-names.ts';
+import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   footnote,
   formatChannelTag,
@@ -21,7 +21,6 @@ import {
   type SelectOption,
   text,
 } from '../../../chat/index.ts';
-import { escapeDisplayName } from '../../../chat/text.ts';
 import { withInjectedFault } from '../../../sim/fault-options.ts';
 import {
   assertFaultIsMeaningful,

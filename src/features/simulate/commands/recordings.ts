@@ -3,11 +3,12 @@ import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { buttons, footnote, heading, type Reply, reply, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../chat/text.ts';
+import { listRecordingSummaries, loadRecordingLibrary } from '../../../content/recordings/index.ts';
+import { recordingImageJob } from '../../../histories/jobs.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../infra/render/palette.ts';
+import { truncateAtWord } from '../../../lib/text.ts';
 import { createRunConfig } from '../../../sim/run-config.ts';
-import { listRecordingSummaries, loadRecordingLibrary, recordingImageJob } from '../../recordings/index.ts';
 import {
   buildRunImageBlock,
   runTimelineImageJob,

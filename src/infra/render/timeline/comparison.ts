@@ -1,10 +1,10 @@
 /** Draws two runs in one diagram, reusing the components of a single timeline. */
 
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { capitalize } from '../../../lib/text.ts';
 import { resolveMarks } from '../../../sim/marks.ts';
 import { formatSimulateCommandArgs } from '../../../sim/run-config.ts';
 import type { SimulationRun } from '../../../sim/scenario.ts';
-import { capitalize } from '../../../sim/text.ts';
 import { DiagramBuilder, type DiagramLayout, formatLinePath } from '../diagram-layout.ts';
 import { formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 import {

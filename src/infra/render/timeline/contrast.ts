@@ -1,5 +1,5 @@
+import { capitalize } from '../../../lib/text.ts';
 import type { SimulationRun } from '../../../sim/scenario.ts';
-import { capitalize } from '../../../sim/text.ts';
 import type { TraceEvent } from '../../../sim/trace.ts';
 import { formatDecimal, formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 

@@ -1,6 +1,6 @@
 /** Draws faults and violations as labeled flags above the lanes. */
 
-import { describeDurationDistribution } from '../../../sim/text.ts';
+import { describeDurationDistribution } from '../../../sim/params.ts';
 import type { TraceEventOfKind } from '../../../sim/trace.ts';
 import { formatLinePath, roundPx } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';

@@ -1,5 +1,6 @@
 /** Decides how a diagram reports the run's checks: its badge, and the violation that it points to. */
 
+import { capitalize } from '../../../lib/text.ts';
 import { READ_OPERATION_NAMES } from '../../../sim/histories/operation.ts';
 import {
   findRunWarning,
@@ -10,7 +11,6 @@ import {
 } from '../../../sim/outcome.ts';
 import type { PropertyVerdict, SimulationRun } from '../../../sim/scenario.ts';
 import { formatOperationCall } from '../../../sim/summary.ts';
-import { capitalize } from '../../../sim/text.ts';
 import { sanitizeLabel } from '../text-metrics.ts';
 import type { Anomaly, VerdictBadgeView } from './frame.ts';
 

@@ -1,6 +1,6 @@
 /** Draws one lane per node, with its states as bars. */
 
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { StateStyle } from '../../../sim/scenario.ts';
 import { formatLinePath, roundPx } from '../diagram-layout.ts';
 import { findFittingLabel, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';

@@ -1,6 +1,6 @@
 /** Positions the components of a timeline and draws their shared time axis. */
 
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { DiagramBuilder, type DiagramLayout, formatLinePath, roundPx } from '../diagram-layout.ts';
 import { formatDecimal, formatTimelineDuration, measureTextWidth, truncateToWidth } from '../text-metrics.ts';
 import { type DiagramTitle, layoutDiagramTitle, layoutLegendAndFooter, TITLE_BOTTOM_PX } from './captions.ts';

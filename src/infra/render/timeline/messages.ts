@@ -1,6 +1,6 @@
 /** Selects the messages to show and draws them as labeled arrows between lanes. */
 
-import { getElementOrThrow, getOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow, getOrThrow } from '../../../lib/invariants.ts';
 import type { MessageStyle } from '../../../sim/scenario.ts';
 import type { MessageDropReason, TraceEventOfKind } from '../../../sim/trace.ts';
 import {

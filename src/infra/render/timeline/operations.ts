@@ -1,6 +1,6 @@
 /** Draws client operations and their outcomes in rows below the lanes. */
 
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { formatOperationCall } from '../../../sim/summary.ts';
 import type { OperationOutcome, OperationValue, TraceEventOfKind } from '../../../sim/trace.ts';
 import { type DiagramBuilder, formatCrossPath, type PixelRect, roundPx } from '../diagram-layout.ts';

@@ -1,9 +1,9 @@
 /** Draws who owns which keys as rings, each with a bar chart of the load per node. */
 
+import { formatPercent } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { KeyOwnership, KeyOwnershipAtMoment } from '../../../sim/evidence.ts';
-import { getElementOrThrow } from '../../../sim/invariants.ts';
 import type { StateStyle } from '../../../sim/scenario.ts';
-import { formatPercent } from '../../../sim/text.ts';
 import { type DiagramBuilder, roundPx } from '../diagram-layout.ts';
 import { DIAGRAM_MARGIN_PX } from './captions.ts';
 import { DIAGRAM_WIDTH_PX } from './frame.ts';

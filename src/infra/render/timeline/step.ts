@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import {
   type DiagramBuilder,
   formatCirclePath,

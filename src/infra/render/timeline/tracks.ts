@@ -1,8 +1,9 @@
 /** Draws metrics over time as line charts below the lanes. */
 
-import { getElementOrThrow } from '../../../sim/invariants.ts';
+import { formatThousands } from '../../../lib/format.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { capitalize } from '../../../lib/text.ts';
 import type { MetricChartDefinition, StateStyle } from '../../../sim/scenario.ts';
-import { capitalize, formatThousands } from '../../../sim/text.ts';
 import { type DiagramBuilder, formatLinePath, roundPx } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';
 import { formatDecimal, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';

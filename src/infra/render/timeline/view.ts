@@ -1,11 +1,11 @@
 /** Decides what a run's timeline shows and assembles it as plain data. */
 
+import { capitalize } from '../../../lib/text.ts';
 import type { HighlightedReplicaLogs, KeyOwnership } from '../../../sim/evidence.ts';
 import { type ResolvedMark, resolveMarks } from '../../../sim/marks.ts';
 import { formatSimulateCommandArgs } from '../../../sim/run-config.ts';
 import type { SimulationRun } from '../../../sim/scenario.ts';
 import { formatRunConfigLine } from '../../../sim/summary.ts';
-import { capitalize } from '../../../sim/text.ts';
 import type { TraceEvent } from '../../../sim/trace.ts';
 import { formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 import type { DiagramSurroundingsView } from './captions.ts';

@@ -13,14 +13,14 @@ import {
   type Reply,
   toPlainText,
 } from '../../../../src/chat/index.ts';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import daily from '../../../../src/features/daily/commands/index.ts';
 import { startPersonalSchedule } from '../../../../src/features/daily/personal.ts';
 import type { DailyScheduler } from '../../../../src/features/daily/scheduler.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
-import { createQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { parseQuestion } from '../../../../src/features/questions/parse.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { createRandomStream } from '../../../../src/sim/random.ts';

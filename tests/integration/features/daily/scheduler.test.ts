@@ -2,13 +2,13 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Store } from '../../../../src/app/store/store.ts';
 import { createBot } from '../../../../src/bot/index.ts';
 import type { ChatEvent, Reply } from '../../../../src/chat/index.ts';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { getOptionKeys } from '../../../../src/content/questions/option-keys.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import daily from '../../../../src/features/daily/commands/index.ts';
 import { createDailyScheduler, type DailyScheduler } from '../../../../src/features/daily/scheduler.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import type { LearningService } from '../../../../src/features/practice/learning.ts';
-import { createQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { getOptionKeys } from '../../../../src/features/questions/option-keys.ts';
-import { parseQuestion } from '../../../../src/features/questions/parse.ts';
 import { createScenarioRegistry } from '../../../../src/sim/run.ts';
 import {
   createDailySchedule,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import type { ScheduleSettings } from '../../../../src/features/daily/store/schedules.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
-import { createQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { parseQuestion } from '../../../../src/features/questions/parse.ts';
 import {
   addDays,
   findCityTimeZones,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { listDesignHelpTopics } from '../../../../src/design/text/help-topics.ts';
 import design from '../../../../src/features/design/commands/index.ts';
-import { listDesignHelpTopics } from '../../../../src/features/design/text/help-topics.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 /** These tests cover how chat teaches the notation and recovers from mistakes in it. */

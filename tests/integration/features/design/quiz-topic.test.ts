@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { loadQuestionBank } from '../../../../src/content/questions/bank.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import { loadQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { convertQuantity, parseQuantity } from '../../../../src/lib/content/units.ts';
+import { convertQuantity, parseQuantity } from '../../../../src/lib/units.ts';
 import { createTestApp, sampleBank, TestUser } from '../../../support/test-app.ts';
 
 it("offers to run the design that proves a question's answer", async () => {

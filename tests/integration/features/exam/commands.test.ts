@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { getLocalDate } from '../../../../src/bot/learner-days.ts';
+import { isGeneratedQuestionId } from '../../../../src/content/questions/generated.ts';
 import {
   chooseInitialDesign,
   validateAndApplyTaskTargets,
@@ -11,7 +12,6 @@ import {
   DESIGN_VARIANT_COUNT,
 } from '../../../../src/features/exam/design-variants.ts';
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
-import { isGeneratedQuestionId } from '../../../../src/features/questions/generated.ts';
 import { passExercise, qualifyForCertificate } from '../../../support/exam.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
-import { createQuestionGeneratorRegistry } from '../../../../src/features/questions/generated.ts';
-import { createWorkerQuestionGenerator } from '../../../../src/features/questions/jobs.ts';
+import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
+import { createWorkerQuestionGenerator } from '../../../../src/content/questions/jobs.ts';
 import { generateRoundPuzzle } from '../../../../src/features/rounds/make-puzzle.ts';
 import { allScenarios, createGroupMember } from '../../../support/group.ts';
 import {

@@ -4,16 +4,16 @@ import type { ChatEvent } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import exerciseCommand from '../../../../src/features/exercises/commands/index.ts';
+import { buildFaultPicker } from '../../../../src/features/run-view/fault-picker.ts';
+import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
+import simulate from '../../../../src/features/simulate/commands/index.ts';
 import {
   formatBreakItMoves,
   getBreakItTask,
   getLearnerBreakItVariant,
   listBreakItTasks,
   listBreakItVariants,
-} from '../../../../src/features/exercises/grader/break-tasks.ts';
-import { buildFaultPicker } from '../../../../src/features/run-view/fault-picker.ts';
-import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
-import simulate from '../../../../src/features/simulate/commands/index.ts';
+} from '../../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
 import {

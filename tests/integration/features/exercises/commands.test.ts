@@ -17,8 +17,8 @@ import {
   renderExerciseHints,
   renderExerciseStage,
 } from '../../../../src/features/exercises/commands/view.ts';
-import { listExerciseIds, loadExercise } from '../../../../src/features/exercises/grader/index.ts';
 import { saveAttemptAndAwardPoints } from '../../../../src/features/exercises/scoring.ts';
+import { listExerciseIds, loadExercise } from '../../../../src/grader/index.ts';
 import {
   createCachingGradingApp,
   createUnpublishedSolution,

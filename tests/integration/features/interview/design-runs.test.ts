@@ -1,13 +1,13 @@
 /** Tests the simulations that run during an interview: the candidate's design, or a protocol behind the problem. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
+import { parseRunnableDesign, runDesignWithWorstFault } from '../../../../src/design/verdict/lab.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { designJob } from '../../../../src/features/design/jobs.ts';
-import { parseRunnableDesign, runDesignWithWorstFault } from '../../../../src/features/design/lab.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { draftDesignFromComponents } from '../../../../src/features/interview/lab/design-draft.ts';
 import { createPredictionQuestion } from '../../../../src/features/interview/lab/prediction.ts';
 import { INTERVIEW_STAGES } from '../../../../src/features/interview/stages.ts';
-import { getProblemCatalog } from '../../../../src/features/problems/index.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';

@@ -1,10 +1,10 @@
 /** Tests what follows an interview: the scorecard, the review of each section and the model answer. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { MODEL_ANSWER_SECTIONS } from '../../../../src/content/problems/index.ts';
 import { createDesignRunConfig, designJob } from '../../../../src/features/design/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { listUncheckedPoints } from '../../../../src/features/interview/score.ts';
 import { findRubricPoint, listExpectedPoints } from '../../../../src/features/interview/stages.ts';
-import { MODEL_ANSWER_SECTIONS } from '../../../../src/features/problems/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import {
   findOptionLetter,

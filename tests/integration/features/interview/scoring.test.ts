@@ -6,12 +6,12 @@ import {
   playInterview,
   type SimulatedCandidate,
 } from '../../../../bench/candidates.ts';
-import { scoreInterview } from '../../../../src/features/interview/score.ts';
 import {
   getProblemCatalog,
   INTERVIEW_LEVELS,
   type InterviewStageId,
-} from '../../../../src/features/problems/index.ts';
+} from '../../../../src/content/problems/index.ts';
+import { scoreInterview } from '../../../../src/features/interview/score.ts';
 import { getProblem } from '../../../support/interviews.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import surveyed from '../../../../src/features/exam/generators.json' with { type: 'json' };
-import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { createQuestionGeneratorRegistry } from '../../../../src/features/questions/generated.ts';
+import { formatQuestionGeneratorId } from '../../../../src/content/generator-id.ts';
+import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
 import {
   type NumericQuestion,
   type NumericResponse,
   numericQuestionHandler,
-} from '../../../../src/features/questions/kinds/number.ts';
-import { formatQuestionGeneratorId } from '../../../../src/lib/content/generator-id.ts';
+} from '../../../../src/content/questions/kinds/number.ts';
+import surveyed from '../../../../src/features/exam/generators.json' with { type: 'json' };
+import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import {
   generateRunQuestion,
   simulateAndEvaluateCalculation,

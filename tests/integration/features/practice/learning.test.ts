@@ -5,6 +5,26 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Store } from '../../../../src/app/store/store.ts';
 import { getLocalDate, getStudyDayStart } from '../../../../src/bot/learner-days.ts';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import type { SingleChoiceQuestion } from '../../../../src/content/questions/kinds/choice.ts';
+import { numericQuestionHandler } from '../../../../src/content/questions/kinds/number.ts';
+import {
+  fromStoredResponse,
+  getShuffledOptionOrder,
+  toStoredResponse,
+} from '../../../../src/content/questions/option-keys.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
+import {
+  getQuestionKindHandler,
+  type Question,
+  scoreResponse,
+} from '../../../../src/content/questions/question.ts';
+import {
+  findUnmetExpectations,
+  getRunObservations,
+  parseQuestionRunSpec,
+  parseRunExpectation,
+} from '../../../../src/content/questions/run-expectations.ts';
 import {
   createFsrsMemoryModel,
   DEFAULT_FSRS_LEARNING_STEPS,
@@ -13,27 +33,7 @@ import { createLearningService } from '../../../../src/features/practice/learnin
 import { computeEarnedPoints, deriveFsrsGrade } from '../../../../src/features/practice/scoring.ts';
 import type { FsrsGrade } from '../../../../src/features/practice/store/answers.ts';
 import { computeStreak } from '../../../../src/features/practice/streak.ts';
-import { createQuestionBank } from '../../../../src/features/questions/bank.ts';
-import type { SingleChoiceQuestion } from '../../../../src/features/questions/kinds/choice.ts';
-import { numericQuestionHandler } from '../../../../src/features/questions/kinds/number.ts';
-import {
-  fromStoredResponse,
-  getShuffledOptionOrder,
-  toStoredResponse,
-} from '../../../../src/features/questions/option-keys.ts';
-import { parseQuestion } from '../../../../src/features/questions/parse.ts';
-import {
-  getQuestionKindHandler,
-  type Question,
-  scoreResponse,
-} from '../../../../src/features/questions/question.ts';
-import {
-  findUnmetExpectations,
-  getRunObservations,
-  parseQuestionRunSpec,
-  parseRunExpectation,
-} from '../../../../src/features/questions/run-expectations.ts';
-import { parseExpectedNumericAnswer } from '../../../../src/lib/content/units.ts';
+import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
 import type { SimulationRun } from '../../../../src/sim/scenario.ts';
 import { openStore } from '../../../support/engine.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';

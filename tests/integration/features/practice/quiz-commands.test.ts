@@ -13,13 +13,13 @@ import {
   type Reply,
   toPlainText,
 } from '../../../../src/chat/index.ts';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import progress from '../../../../src/features/practice/commands/progress/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { createQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { parseQuestion } from '../../../../src/features/questions/parse.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { chartRenderJob } from '../../../../src/infra/render/jobs.ts';
 import { createScenarioRegistry } from '../../../../src/sim/run.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runMultiSeedDesignTrial } from '../../../../src/features/design/judge/trial.ts';
-import { parseAndCheckDesign } from '../../../../src/features/design/lab.ts';
+import { parseAndCheckDesign } from '../../../../src/design/verdict/lab.ts';
+import { runMultiSeedDesignTrial } from '../../../../src/design/verdict/trial.ts';
 import { findLongestClientOutage } from '../../../../src/features/rounds/duel.ts';
 import { INCIDENT_SEED_COUNT } from '../../../../src/features/rounds/incident.ts';
 import { getIncidents } from '../../../../src/features/rounds/library.ts';

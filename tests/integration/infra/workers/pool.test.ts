@@ -6,10 +6,10 @@ import {
   runAsRequester,
   runWithCurrentChatEvent,
 } from '../../../../src/chat/request-context.ts';
-import { simulateAndBuildDesignView } from '../../../../src/features/design/diagram/handle-request.ts';
-import { renderDesignSvg } from '../../../../src/features/design/diagram/svg.ts';
+import { simulateAndBuildDesignView } from '../../../../src/design/diagram/handle-request.ts';
+import { renderDesignSvg } from '../../../../src/design/diagram/svg.ts';
+import type { DesignLabRequest } from '../../../../src/design/verdict/lab.ts';
 import { designJob } from '../../../../src/features/design/jobs.ts';
-import type { DesignLabRequest } from '../../../../src/features/design/lab.ts';
 import {
   chooseRunsToCompareJob,
   runTimelineImageJob,
@@ -22,11 +22,11 @@ import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/re
 import { startWorkers } from '../../../../src/infra/start-workers.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
+import { InvalidInputError } from '../../../../src/lib/errors.ts';
 import { chooseRunsToCompare } from '../../../../src/sim/compare.ts';
 import { createRunConfig } from '../../../../src/sim/run-config.ts';
 import type { RunConfig } from '../../../../src/sim/scenario.ts';
 import { summarizeRun } from '../../../../src/sim/summary.ts';
-import { InvalidInputError } from '../../../../src/sim/text.ts';
 
 /** The worker thread runs compiled code from dist/, which `npm test` builds first. */
 describe('rendering in a worker', () => {

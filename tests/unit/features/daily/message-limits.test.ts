@@ -7,6 +7,9 @@ import {
   packBlocksIntoSlackMessages,
 } from '../../../../adapters/slack/encode.ts';
 import type { MessageBlock } from '../../../../src/chat/index.ts';
+import { loadQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
+import type { LearnerResponse, Question } from '../../../../src/content/questions/question.ts';
 import {
   buildClosedPostBlocks,
   buildDailyPostBlocks,
@@ -17,9 +20,6 @@ import type {
   DailyAnswerWithLearnerName,
   DailyPost,
 } from '../../../../src/features/daily/store/schedules.ts';
-import { loadQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { createQuestionGeneratorRegistry } from '../../../../src/features/questions/generated.ts';
-import type { LearnerResponse, Question } from '../../../../src/features/questions/question.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
 import { generateRunQuestion } from '../../../../src/sim/question-generation.ts';
 import { createRandomStream } from '../../../../src/sim/random.ts';

@@ -3,6 +3,8 @@ import { toDiscordMarkdown } from '../../../../adapters/discord/text.ts';
 import { toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
 import { parseMarkdownToRichText } from '../../../../adapters/web/rich-text.ts';
 import { formatChannelTag, formatTimeTag, toPlainText } from '../../../../src/chat/index.ts';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { rankQuestionsLeastUsedFirst } from '../../../../src/features/daily/pick.ts';
 import {
   computePostClosingTime,
@@ -11,8 +13,6 @@ import {
   parseAnswerWindow,
   parseLevelRange,
 } from '../../../../src/features/daily/timing.ts';
-import { createQuestionBank } from '../../../../src/features/questions/bank.ts';
-import { parseQuestion } from '../../../../src/features/questions/parse.ts';
 import {
   formatWeekdays,
   parseDatesAndRanges,

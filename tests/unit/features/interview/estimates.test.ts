@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import {
   checkEstimateAnswer,
   findCorrectEstimates,
 } from '../../../../src/features/interview/reading/estimates.ts';
 import { findQuantities } from '../../../../src/features/interview/reading/quantities.ts';
-import { evaluateFormula, getProblemCatalog } from '../../../../src/features/problems/index.ts';
-import { requireDefined } from '../../../../src/sim/invariants.ts';
+import { requireDefined } from '../../../../src/lib/invariants.ts';
 
 const { problems } = getProblemCatalog();
 const getProblem = (id: string) =>

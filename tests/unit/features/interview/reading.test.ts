@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { getProblemCatalog, type InterviewStageId } from '../../../../src/content/problems/index.ts';
 import { findClarifyingQuestions } from '../../../../src/features/interview/reading/clarifying-questions.ts';
 import { matchRubricPoints } from '../../../../src/features/interview/reading/rubric-matcher.ts';
-import { getProblemCatalog, type InterviewStageId } from '../../../../src/features/problems/index.ts';
 import type { EmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
 import {
   getRealModel,

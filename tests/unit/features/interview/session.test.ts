@@ -1,5 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import {
+  INTERVIEW_LEVELS,
+  INTERVIEW_STAGE_IDS,
+  type InterviewLevel,
+  type InterviewStageId,
+} from '../../../../src/content/problems/index.ts';
 import { detectIntent, parseChoice } from '../../../../src/features/interview/conversation/intents.ts';
 import {
   formatOpenQuestion,
@@ -22,13 +28,7 @@ import {
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
 import { applyInterviewTick } from '../../../../src/features/interview/tick.ts';
 import type { InterviewTransition } from '../../../../src/features/interview/transitions.ts';
-import {
-  INTERVIEW_LEVELS,
-  INTERVIEW_STAGE_IDS,
-  type InterviewLevel,
-  type InterviewStageId,
-} from '../../../../src/features/problems/index.ts';
-import { InvalidInputError } from '../../../../src/sim/text.ts';
+import { InvalidInputError } from '../../../../src/lib/errors.ts';
 import { findOptionLetter, getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createWorkerJobDispatcher } from '../../../../src/infra/workers/dispatcher.ts';
 import { defineJobHandler, type WorkerJobDescriptor } from '../../../../src/infra/workers/job.ts';
-import { InvalidInputError } from '../../../../src/sim/text.ts';
+import { InvalidInputError } from '../../../../src/lib/errors.ts';
 
 class OutOfBudgetError extends Error {}
 

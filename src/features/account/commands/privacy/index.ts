@@ -16,7 +16,7 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../sim/text.ts';
+import { formatCountWithNoun } from '../../../../lib/format.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';

@@ -13,6 +13,7 @@ import {
   parseTimezoneOrThrow,
   setLearnerTimezone,
 } from '../../../../bot/timezone-prompt.ts';
+import { escapeDisplayName } from '../../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -24,7 +25,6 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { escapeDisplayName } from '../../../../chat/text.ts';
 import type { Learner } from '../../../../infra/db/index.ts';
 import {
   type CityTimeZone,

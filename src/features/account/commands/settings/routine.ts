@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import type { Form } from '../../../../chat/index.ts';
-import { truncateAtWord } from '../../../../chat/text.ts';
 import type { Learner, StudyPreferencesUpdate } from '../../../../infra/db/index.ts';
+import { truncateAtWord } from '../../../../lib/text.ts';
 import {
   formatDateRanges,
   formatTimeOfDay,

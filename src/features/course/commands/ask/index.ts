@@ -13,12 +13,12 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../../../chat/text.ts';
-import { isOneEditAway } from '../../../questions/index.ts';
+import type { GlossaryEntry } from '../../../../content/lessons/glossary.ts';
+import { isOneEditAway } from '../../../../content/questions/index.ts';
+import { stripMarkdown, truncateAtWord } from '../../../../lib/text.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
 import { runAndRenderLessonSimulation } from '../../embedded-run.ts';
-import type { GlossaryEntry } from '../../glossary.ts';
 import type { LessonPassage } from '../../passages.ts';
 import { buildLessonQuizActionId } from '../../progress.ts';
 import { recognizeRequest } from '../../requests.ts';

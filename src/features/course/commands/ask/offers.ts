@@ -6,12 +6,12 @@ import {
 } from '../../../../bot/links.ts';
 import { COMMAND_BUTTON_PREFIX } from '../../../../bot/route.ts';
 import { type Button, buttons, type Reply, reply, text } from '../../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../sim/text.ts';
-import { listExerciseMetadata } from '../../../exercises/index.ts';
-import type { Problem } from '../../../problems/index.ts';
+import { getOverviewLessonId } from '../../../../content/lessons/curriculum.ts';
+import { trimCommandToScenarioAndPreset } from '../../../../content/lessons/pages.ts';
+import type { Problem } from '../../../../content/problems/index.ts';
+import { listExerciseMetadata } from '../../../../grader/library.ts';
+import { formatCountWithNoun } from '../../../../lib/format.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson } from '../../course.ts';
-import { getOverviewLessonId } from '../../curriculum.ts';
-import { trimCommandToScenarioAndPreset } from '../../pages.ts';
 import { buildLessonQuizActionId } from '../../progress.ts';
 import { findNamedProblem, type LearnerRequest } from '../../requests.ts';
 import type { CourseContext } from '../../services.ts';

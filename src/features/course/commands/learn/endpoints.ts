@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { stripMarkdown } from '../../../../chat/text.ts';
-import { buildQuestionDesignRunConfig, saveDesign } from '../../../design/index.ts';
+import { buildQuestionDesignRunConfig } from '../../../../design/examples/proof.ts';
+import { stripMarkdown } from '../../../../lib/text.ts';
+import { saveDesign } from '../../../design/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
 import { buildArticle, drawFigure, summarizeLesson } from '../../article.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';

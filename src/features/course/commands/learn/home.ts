@@ -10,10 +10,10 @@ import {
   type SelectOption,
   text,
 } from '../../../../chat/index.ts';
-import { truncateAtWord } from '../../../../chat/text.ts';
-import { formatCountWithNoun } from '../../../../sim/text.ts';
+import type { QuestionTopic } from '../../../../content/questions/index.ts';
+import { formatCountWithNoun } from '../../../../lib/format.ts';
+import { truncateAtWord } from '../../../../lib/text.ts';
 import { countDaysUntil } from '../../../practice/index.ts';
-import type { QuestionTopic } from '../../../questions/index.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import type { Lesson } from '../../course.ts';
 import { loadCourseProgress } from '../../load-progress.ts';

@@ -9,9 +9,8 @@ import {
   UserError,
 } from '../../../../bot/command.ts';
 import { type MessageBlock, reply } from '../../../../chat/index.ts';
-import { stripMarkdown } from '../../../../chat/text.ts';
-import { requireDefined } from '../../../../sim/invariants.ts';
-import { findClosestMatch } from '../../../../sim/text.ts';
+import { requireDefined } from '../../../../lib/invariants.ts';
+import { findClosestMatch, stripMarkdown } from '../../../../lib/text.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import type { LessonPageArgs } from '../../actions.ts';
 import { learnActions } from '../../actions.ts';

@@ -11,12 +11,12 @@ import {
   type MessageBlock,
   text,
 } from '../../../../chat/index.ts';
-import { truncateAtWord } from '../../../../chat/text.ts';
-import { getElementOrThrow } from '../../../../sim/invariants.ts';
-import { listExerciseMetadata } from '../../../exercises/index.ts';
+import { isExerciseForLesson } from '../../../../content/lessons/curriculum.ts';
+import { listExerciseMetadata } from '../../../../grader/library.ts';
+import { getElementOrThrow } from '../../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../../lib/text.ts';
 import { learnActions } from '../../actions.ts';
 import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
-import { isExerciseForLesson } from '../../curriculum.ts';
 import {
   parseSimulateCommandLine,
   runAndRenderLessonDesign,

@@ -16,6 +16,13 @@ import {
   type SelectOption,
   text,
 } from '../../../../chat/index.ts';
+import {
+  formatBreakItMoves,
+  getBreakItTask,
+  getLearnerBreakItVariant,
+  getScoreOffsetUs,
+  listBreakItTasks,
+} from '../../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { findViolationCausedByMutant } from '../../../../sim/explorer/faults.ts';
 import { getSelectedFault } from '../../../run-view/index.ts';
@@ -26,13 +33,6 @@ import {
   restoreBreakItGame,
   startBreakItGame,
 } from '../../break-game.ts';
-import {
-  formatBreakItMoves,
-  getBreakItTask,
-  getLearnerBreakItVariant,
-  getScoreOffsetUs,
-  listBreakItTasks,
-} from '../../grader/break-tasks.ts';
 import type { ExerciseContext, ExerciseServices } from '../../services.ts';
 import {
   renderBreakItGame,

@@ -1,16 +1,16 @@
 import { crossFeatureActions } from '../../../../bot/links.ts';
-import { disambiguateNames } from '../../../../chat/display-names.ts';
+import { disambiguateNames, escapeDisplayName } from '../../../../chat/display-names.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../../chat/index.ts';
-import { escapeDisplayName, truncateAtWord } from '../../../../chat/text.ts';
+import { type BreakItTask, getScoreOffsetUs, listBreakItTasks } from '../../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
+import { formatCountWithNoun } from '../../../../lib/format.ts';
+import { getElementOrThrow, requireDefined } from '../../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../../lib/text.ts';
 import type { RunMoment } from '../../../../sim/explorer/faults.ts';
-import { getElementOrThrow, requireDefined } from '../../../../sim/invariants.ts';
 import { formatVirtualTime, TraceNarrator } from '../../../../sim/summary.ts';
-import { formatCountWithNoun } from '../../../../sim/text.ts';
 import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';
 import { type BreakItGame, listAvailableFaultMoves, MAX_BREAK_IT_MOVES } from '../../break-game.ts';
-import { type BreakItTask, getScoreOffsetUs, listBreakItTasks } from '../../grader/break-tasks.ts';
 import type { ExerciseContext } from '../../services.ts';
 import type { BugHuntSolutionScore } from '../../store/breaks.ts';
 

@@ -3,8 +3,8 @@
 import { z } from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { formatThousands } from '../../../../sim/text.ts';
-import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/index.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../../design/text/parse.ts';
+import { formatThousands } from '../../../../lib/format.ts';
 import {
   enterOpenChannel,
   interviewAnswerPolicy,

@@ -1,6 +1,6 @@
 /** Finds the interviews whose rooms a user can open. */
 
-import { getProblemCatalog } from '../../../problems/index.ts';
+import { getProblemCatalog } from '../../../../content/problems/index.ts';
 import { isOpenWebChannel } from '../../access.ts';
 import type { InterviewApi, InterviewInvitation, InterviewSummary } from '../../api.ts';
 import { isRoundOver, parseThreadSubject } from '../../behavioral/round.ts';

@@ -1,9 +1,16 @@
 /** Describes the problems for the web app, without their fact sheets or rubrics. */
 
-import { requireDefined } from '../../../../sim/invariants.ts';
+import {
+  getProblemCatalog,
+  MODEL_ANSWER_SECTIONS,
+  type Problem,
+} from '../../../../content/problems/index.ts';
+import { retargetDesign } from '../../../../design/edit/retarget.ts';
+import { parseDesign } from '../../../../design/text/parse.ts';
+import { formatDesign } from '../../../../design/text/show.ts';
+import { formatDesignTarget } from '../../../../design/text/targets.ts';
+import { requireDefined } from '../../../../lib/invariants.ts';
 import { getCurriculum } from '../../../course/index.ts';
-import { formatDesign, formatDesignTarget, parseDesign, retargetDesign } from '../../../design/index.ts';
-import { getProblemCatalog, MODEL_ANSWER_SECTIONS, type Problem } from '../../../problems/index.ts';
 import type { ProblemAnswer, ProblemDetails, ProblemSummary } from '../../api.ts';
 import { isInterviewOver } from '../../interview.ts';
 import { draftDesignFromComponents } from '../../lab/design-draft.ts';

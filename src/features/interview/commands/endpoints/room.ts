@@ -3,7 +3,7 @@
 import { UserError } from '../../../../bot/command.ts';
 import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { INTERVIEW_STAGE_IDS } from '../../../problems/index.ts';
+import { INTERVIEW_STAGE_IDS } from '../../../../content/problems/index.ts';
 import { createInterviewNotFoundError, loadInterview } from '../../access.ts';
 import type { BehavioralRoom, DesignDraft, InterviewApi, InterviewRoom, InterviewVenue } from '../../api.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';

@@ -14,8 +14,8 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../../infra/db/index.ts';
+import { requireDefined } from '../../../../lib/invariants.ts';
 import { formatTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
-import { requireDefined } from '../../../../sim/invariants.ts';
 import type { MeetingIdArgs, MockInterviewActionArgs } from '../../actions.ts';
 import { mockInterviewActions } from '../../actions.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';

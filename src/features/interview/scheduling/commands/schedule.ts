@@ -13,6 +13,8 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
+import { getProblemCatalog } from '../../../../content/problems/index.ts';
+import { requireDefined } from '../../../../lib/invariants.ts';
 import {
   addDays,
   formatIsoDate,
@@ -21,8 +23,6 @@ import {
   toLocalTimeMs,
 } from '../../../../lib/time/index.ts';
 import { formatTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
-import { requireDefined } from '../../../../sim/invariants.ts';
-import { getProblemCatalog } from '../../../problems/index.ts';
 import type { MockInterviewActionArgs } from '../../actions.ts';
 import { mockInterviewActions } from '../../actions.ts';
 import { chooseInterviewProblem } from '../../commands/start.ts';

@@ -6,6 +6,7 @@ import { crossFeatureActions } from '../../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../../bot/timezone-prompt.ts';
 import {
   disambiguateName,
+  escapeDisplayName,
   formatNameWithLearnerId,
   getLookalikeNameKey,
 } from '../../../../chat/display-names.ts';
@@ -20,11 +21,10 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { escapeDisplayName } from '../../../../chat/text.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
 import { chartRenderJob } from '../../../../infra/render/jobs.ts';
-import { getElementOrThrow } from '../../../../sim/invariants.ts';
-import { formatCountWithNoun } from '../../../../sim/text.ts';
+import { formatCountWithNoun } from '../../../../lib/format.ts';
+import { getElementOrThrow } from '../../../../lib/invariants.ts';
 import { quizActions, reviewActions } from '../../actions.ts';
 import { MIN_GROUP_SIZE_FOR_PRIVACY } from '../../group.ts';
 import type { LearnerProgress } from '../../progress.ts';

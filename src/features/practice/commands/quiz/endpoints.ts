@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { type AuthorizationPolicy, allowAll, PermissionError, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   findOptionIndexes,
@@ -10,7 +9,8 @@ import {
   getQuestionKindHandler,
   type LearnerResponse,
   OPTION_LETTERS,
-} from '../../../questions/index.ts';
+} from '../../../../content/questions/index.ts';
+import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import type { QuizApi, QuizItemRef, QuizRequest, QuizResponse } from '../../api.ts';
 import { MAX_REPORT_NOTE_LENGTH } from '../../browser.ts';
 import { parseAnswerGradingForm } from '../../forms.ts';

@@ -1,8 +1,8 @@
 import type { ActionHandler } from '../../../../bot/command.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
 import { footnote, type Reply, reply, text } from '../../../../chat/index.ts';
+import type { LearnerResponse } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import type { LearnerResponse } from '../../../questions/index.ts';
 import type { QuizItemArgs } from '../../actions.ts';
 import { type PresentedQuestion, toPresentedQuestion } from '../../asking.ts';
 import { buildDraftAnswerBlocks } from '../../draft.ts';

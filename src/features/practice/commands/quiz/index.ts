@@ -2,7 +2,10 @@ import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand } from '../../../../bot/command.ts';
 import { privateReply, reply } from '../../../../chat/index.ts';
-import { ANSWER_OPTIONS_CHANGED_MESSAGE, createAnswerFromOptionHashes } from '../../../questions/index.ts';
+import {
+  ANSWER_OPTIONS_CHANGED_MESSAGE,
+  createAnswerFromOptionHashes,
+} from '../../../../content/questions/index.ts';
 import { quizActions } from '../../actions.ts';
 import { parseOrderingProgress } from '../../ordering.ts';
 import { buildRevealedAnswerBlocks, buildSelfGradeConfirmation } from '../../present.ts';

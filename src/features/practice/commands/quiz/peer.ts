@@ -6,7 +6,7 @@
 
 import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
-import { disambiguateName } from '../../../../chat/display-names.ts';
+import { disambiguateName, escapeDisplayName } from '../../../../chat/display-names.ts';
 import {
   buttons,
   type ChannelRef,
@@ -17,10 +17,13 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { escapeDisplayName, truncateAtWord } from '../../../../chat/text.ts';
+import {
+  ANSWER_OPTIONS_CHANGED_MESSAGE,
+  getQuestionKindHandler,
+} from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../../sim/invariants.ts';
-import { ANSWER_OPTIONS_CHANGED_MESSAGE, getQuestionKindHandler } from '../../../questions/index.ts';
+import { getElementOrThrow } from '../../../../lib/invariants.ts';
+import { truncateAtWord } from '../../../../lib/text.ts';
 import type { QuizItemArgs } from '../../actions.ts';
 import { quizActions } from '../../actions.ts';
 import { buildAnswerGradingForm, parseAnswerGradingForm } from '../../forms.ts';

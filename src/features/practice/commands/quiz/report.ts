@@ -12,7 +12,7 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { toReviewCardId } from '../../../questions/index.ts';
+import { toReviewCardId } from '../../../../content/questions/index.ts';
 import { quizActions } from '../../actions.ts';
 import type { QuestionReportInput } from '../../api.ts';
 import { MAX_REPORT_NOTE_LENGTH, REPORT_REASONS } from '../../browser.ts';

@@ -5,12 +5,12 @@ import type { ActionHandler } from '../../../../bot/command.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
 import type { Form } from '../../../../chat/index.ts';
 import { footnote, type Reply, reply } from '../../../../chat/index.ts';
-import { requestLlmFeedback } from '../../../../infra/llm/opinion.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   getQuestionKindHandler,
   type QuestionBank,
-} from '../../../questions/index.ts';
+} from '../../../../content/questions/index.ts';
+import { requestLlmFeedback } from '../../../../infra/llm/opinion.ts';
 import type { QuizFormArgs, quizActions } from '../../actions.ts';
 import { buildDraftAnswerBlocks } from '../../draft.ts';
 import {

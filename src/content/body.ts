@@ -1,0 +1,106 @@
+/** Parses the body of a question file, which consists of a prompt followed by a list of items. */
+
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
+
+/**
+ * A content file is invalid. The message is one line that starts with its location, such as
+ * `questions/clocks/x.md:7:`.
+ */
+export class ContentFileError extends Error {
+  constructor(file: string, line: number, message: string) {
+    super(`${file}:${line}: ${message}`);
+  }
+}
+
+export interface ContentListItem {
+  /** The item's marker in lowercase, such as `x` or `must`. */
+  readonly mark: string;
+  readonly text: string;
+  readonly line: number;
+}
+
+export type NonEmptyListItems = readonly [ContentListItem, ...ContentListItem[]];
+
+/** The lines of a content file between its front matter and its explanation. */
+export class ContentFileBody {
+  readonly #lines: readonly string[];
+  readonly #from: number;
+  readonly #to: number;
+  readonly #file: string;
+
+  constructor(lines: readonly string[], from: number, to: number, file: string) {
+    this.#lines = lines;
+    this.#from = from;
+    this.#to = to;
+    this.#file = file;
+  }
+
+  /**
+   * Returns the last list and the prompt before it. The prompt may contain lists of its own.
+   * @throws ContentFileError if either is missing, or if text follows the list.
+   */
+  parseList(markerPattern: RegExp, example: string): { prompt: string; parseList: NonEmptyListItems } {
+    let items: ContentListItem[] = [];
+    let start = this.#to;
+    let isInList = false;
+    let followsBlankLine = false;
+    let isInCodeFence = false;
+    for (let i = this.#from; i < this.#to; i++) {
+      const line = getElementOrThrow(this.#lines, i);
+      if (/^\s*```/.test(line)) isInCodeFence = !isInCodeFence;
+      const match = isInCodeFence ? null : markerPattern.exec(line);
+      if (match) {
+        if (!isInList) {
+          items = [];
+          start = i;
+        }
+        isInList = true;
+        items.push({
+          mark: (match[1] ?? '').toLowerCase(),
+          text: line.slice(match[0].length).trim(),
+          line: i + 1,
+        });
+      } else if (line.trim() === '') {
+        followsBlankLine = true;
+        continue;
+      } else if (isInList && (!followsBlankLine || /^\s{2,}/.test(line))) {
+        const last = requireDefined(items.pop(), 'the current list item');
+        items.push({ ...last, text: `${last.text} ${line.trim()}` });
+      } else isInList = false;
+      followsBlankLine = false;
+    }
+    const [first, ...rest] = items;
+    if (first === undefined)
+      throw new ContentFileError(
+        this.#file,
+        this.#to,
+        `the answer list is missing; add lines such as \`${example}\``,
+      );
+    if (!isInList) {
+      const lastItemLine = getElementOrThrow(items, -1).line;
+      throw new ContentFileError(
+        this.#file,
+        lastItemLine + 1,
+        `unexpected text between the last \`${example.split(' ')[0]}\` line and ## Explanation`,
+      );
+    }
+    const prompt = this.#lines.slice(this.#from, start).join('\n').trim();
+    if (prompt === '')
+      throw new ContentFileError(this.#file, start + 1, 'the prompt is missing before the list');
+    return { prompt, parseList: [first, ...rest] };
+  }
+}
+
+export function assertNoDuplicateListTexts(
+  texts: readonly string[],
+  items: readonly ContentListItem[],
+  file: string,
+): void {
+  const duplicateIndex = texts.findIndex((text, i) => texts.indexOf(text) !== i);
+  if (duplicateIndex >= 0)
+    throw new ContentFileError(
+      file,
+      getElementOrThrow(items, duplicateIndex).line,
+      `"${texts[duplicateIndex]}" is listed twice`,
+    );
+}

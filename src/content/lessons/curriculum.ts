@@ -1,0 +1,199 @@
+/** The curriculum: all lessons in their recommended order, and the links between them. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { projectRoot } from '../../infra/content-loader.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import type { ScenarioRegistry } from '../../sim/run.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { parseFrontMatter } from '../front-matter.ts';
+import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';
+import { type LessonPage, parseLessonPages } from './pages.ts';
+
+/** `lessons/<id>.md`, `scenarios/<id>/lesson.md`, or a topic's overview: `questions/<topic>/README.md`. */
+export interface Lesson {
+  /** The file's name, the scenario's id, or `<topic>-overview`. */
+  readonly id: string;
+  readonly title: string;
+  readonly topic: QuestionTopic;
+  readonly scenario?: Scenario;
+  /** True for the interview fundamentals in `lessons/`, which most candidates should read first. */
+  readonly isFundamental?: true;
+  /** A lesson has at least one page. */
+  readonly pages: readonly LessonPage[];
+}
+
+interface LessonLink {
+  readonly from: Lesson;
+  /** The page of `from` that mentions `to` most often. */
+  readonly page: LessonPage;
+  readonly to: Lesson;
+  readonly mentions: number;
+}
+
+export interface Curriculum {
+  readonly topics: readonly QuestionTopic[];
+  /** Lessons are grouped by topic, with each topic's overview first. */
+  readonly lessons: readonly Lesson[];
+  /** Finds a lesson by its own id or by that of its scenario. */
+  get(id: string): Lesson | undefined;
+  /** Returns the links to and from a lesson, strongest first. */
+  getLinks(lesson: Lesson): readonly LessonLink[];
+  /**
+   * Returns the fundamentals lesson that the question's id starts with, or else the lesson of its scenario, or
+   * else the lesson named in its id, or else its topic's overview.
+   */
+  findLessonForQuestion(question: Question): Lesson | undefined;
+}
+
+/** The foundations come first. Other topics and scenarios follow in alphabetical order. */
+const FIRST_TOPICS = [
+  'design',
+  'storage',
+  'networking',
+  'consistency',
+  'clocks',
+  'consensus',
+  'state',
+  'patterns',
+  'aws',
+];
+const FIRST_LESSONS = ['raft', 'timeout-retry', 'circuit-breaker', 'bulkhead', 'saga'];
+
+function sortWithPriority<T extends { readonly id: string }>(
+  items: readonly T[],
+  priorityIds: readonly string[],
+): T[] {
+  const getRank = ({ id }: T) => (priorityIds.includes(id) ? priorityIds.indexOf(id) : priorityIds.length);
+  return [...items].sort((a, b) => getRank(a) - getRank(b));
+}
+
+export const getOverviewLessonId = (topic: string): string => `${topic}-overview`;
+
+/** A lesson without a scenario, such as an overview, has all the exercises of its topic. */
+export const isExerciseForLesson = (
+  exercise: { readonly lesson: string; readonly topic: string },
+  { scenario, topic }: Lesson,
+): boolean => (scenario ? exercise.lesson === scenario.id : exercise.topic === topic.id);
+
+export function loadCurriculum(sims: ScenarioRegistry, bank: QuestionBank): Curriculum {
+  const orderedScenarios = sortWithPriority(
+    sims.ids.map((id) => sims.get(id)),
+    FIRST_LESSONS,
+  );
+  const fundamentals = loadFundamentals(sims);
+  const topicsWithoutQuestions = [
+    ...new Set([...orderedScenarios, ...fundamentals].map(({ topic }) => topic)),
+  ].filter((id) => !bank.topics.some((t) => t.id === id));
+  const topics = sortWithPriority(
+    [...bank.topics, ...topicsWithoutQuestions.map((id) => ({ id, title: id }))],
+    FIRST_TOPICS,
+  );
+  const lessons = topics.flatMap((topic) => [
+    ...readLesson(`questions/${topic.id}/README.md`, {
+      id: getOverviewLessonId(topic.id),
+      title: `${topic.title}: overview`,
+      topic,
+    }),
+    ...fundamentals.flatMap((lesson) => (lesson.topic === topic.id ? { ...lesson, topic } : [])),
+    ...orderedScenarios
+      .filter((scenario) => scenario.topic === topic.id)
+      .flatMap((scenario) =>
+        readLesson(`scenarios/${scenario.id}/lesson.md`, {
+          id: scenario.id,
+          title: scenario.title,
+          topic,
+          scenario,
+        }),
+      ),
+  ]);
+  const get = (id: string) =>
+    lessons.find((lesson) => lesson.id === id) ?? lessons.find(({ scenario }) => scenario?.id === id);
+  return {
+    topics,
+    lessons,
+    get,
+    getLinks: (lesson) =>
+      lessons
+        .filter((other) => other !== lesson)
+        .flatMap((other) => [...findLink(lesson, other), ...findLink(other, lesson)])
+        .sort((a, b) => b.mentions - a.mentions),
+    findLessonForQuestion: ({ id, run, topic }) =>
+      lessons.find((lesson) => lesson.isFundamental && id.startsWith(`${lesson.id}-`)) ??
+      get(run?.scenario ?? '') ??
+      lessons.find((lesson) => lesson.topic.id === topic && `-${id}-`.includes(`-${lesson.id}-`)) ??
+      get(getOverviewLessonId(topic)),
+  };
+}
+
+const fundamentalsHeaderSchema = z.strictObject({
+  topic: z.string('the id of a topic, such as storage'),
+  /** The position within the topic. Lower numbers come first. */
+  order: z.number('a number').default(0),
+  scenario: z.string('the id of the scenario that the lesson explains').optional(),
+});
+
+/** @throws ContentFileError if a lesson's front matter is invalid. */
+function loadFundamentals(scenarios: ScenarioRegistry) {
+  const folder = join(projectRoot, 'lessons');
+  const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.md')) : [];
+  return names
+    .sort()
+    .map((name) => {
+      const file = `lessons/${name}`;
+      const { data, lines, end } = parseFrontMatter(
+        readFileSync(join(folder, name), 'utf8'),
+        file,
+        fundamentalsHeaderSchema,
+        'a lesson',
+      );
+      const pages = parseLessonPages(lines.slice(end + 1).join('\n'), file);
+      const scenario = scenarios.ids.find((id) => id === data.scenario);
+      return {
+        ...data,
+        id: name.slice(0, -'.md'.length),
+        title: getElementOrThrow(pages, 0).title,
+        scenario: scenario === undefined ? undefined : scenarios.get(scenario),
+        isFundamental: true as const,
+        pages,
+      };
+    })
+    .sort((a, b) => a.order - b.order);
+}
+
+function readLesson(path: string, metadata: Omit<Lesson, 'pages'>): Lesson[] {
+  const file = join(projectRoot, path);
+  const pages = existsSync(file) ? parseLessonPages(readFileSync(file, 'utf8'), path) : [];
+  return pages.length === 0 ? [] : [{ ...metadata, pages }];
+}
+
+/**
+ * Counts how often a text names a scenario. `circuit-breaker` matches "Circuit breakers", but CAP must be in
+ * capitals because "cap" is an ordinary word.
+ */
+function countLessonMentions(content: string, { id, title }: Lesson): number {
+  const isAcronym = title.includes(id.toUpperCase());
+  const name = isAcronym ? id.toUpperCase() : id.replaceAll('-', '[ -]');
+  return (
+    content.match(new RegExp(`\\b${name}s?\\b|\\bsimulate ${id}\\b`, isAcronym ? 'g' : 'gi'))?.length ?? 0
+  );
+}
+
+/** An overview links to every lesson of its topic, and any lesson links to those that it mentions. */
+function findLink(from: Lesson, to: Lesson): LessonLink[] {
+  if (!to.scenario && !to.isFundamental) return [];
+  const counts = from.pages.map((page) =>
+    page.isAppendix ? 0 : countLessonMentions(`${page.title} ${page.markdown}`, to),
+  );
+  const total = counts.reduce((sum, n) => sum + n, Number(from.id === getOverviewLessonId(to.topic.id)));
+  return total === 0
+    ? []
+    : [
+        {
+          from,
+          to,
+          page: getElementOrThrow(from.pages, counts.indexOf(Math.max(...counts))),
+          mentions: total,
+        },
+      ];
+}

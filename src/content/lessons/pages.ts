@@ -1,0 +1,141 @@
+/** Parses a lesson's Markdown into pages. `docs/contributing/lessons.md` describes the format. */
+
+import { z } from 'zod';
+import type { QuestionDesignSpec } from '../questions/index.ts';
+import { parseYamlContent } from '../yaml.ts';
+
+export interface LessonDiagram {
+  /** The `/simulate` command whose run is drawn. */
+  readonly command: string;
+  /** The events to number, each given as a time or as text from the run's event log. */
+  readonly marks?: readonly string[];
+  /** The position in the page's `markdown` where the diagram belongs. */
+  readonly offset: number;
+}
+
+/** A diagram that comes from running a design in the design lab. */
+export interface LessonDesign extends QuestionDesignSpec {
+  /** The position in the page's `markdown` where the diagram belongs. */
+  readonly offset: number;
+}
+
+export interface LessonPage {
+  /** The id is derived from the title. */
+  readonly id: string;
+  readonly title: string;
+  /** The page's prose as chat shows it, without its diagram and self-check. */
+  readonly markdown: string;
+  /** The same prose as the author wrote it, with its tables, split where the diagram belongs. */
+  readonly source: { readonly above: string; readonly below: string };
+  /** A page has at most one of `diagram` and `design`. */
+  readonly diagram?: LessonDiagram;
+  readonly design?: LessonDesign;
+  /** A question whose answer stays hidden until the reader asks for it. */
+  readonly selfCheck?: z.output<typeof selfCheckSchema>;
+  /** The diagram's command followed by those that the page mentions, such as `/simulate raft preset=partition`. */
+  readonly runs: readonly string[];
+  /** An appendix lists sources or things to try. It is not searched, and it is not required reading. */
+  readonly isAppendix: boolean;
+}
+
+const diagramSchema = z.union([
+  z.strictObject({ run: z.string(), marks: z.array(z.string()).min(1).optional() }),
+  z.strictObject({ design: z.string(), fault: z.string().optional() }),
+]);
+const selfCheckSchema = z.strictObject({ question: z.string().trim(), answer: z.string().trim() });
+
+const DIAGRAM_BLOCK = /^```diagram\n([\s\S]*?)^```$/m;
+const SELF_CHECK_BLOCK = /^```check\n([\s\S]*?)^```$/m;
+const LIST_ITEM_BOUNDARY = /\n(?=(?:-|\d+\.) )/;
+
+/**
+ * Creates one page per heading, and skips headings that have no text of their own.
+ * @param file The lesson's path, for error messages.
+ * @throws Error if a `diagram` or `check` block is invalid.
+ */
+export function parseLessonPages(source: string, file: string): LessonPage[] {
+  return source
+    .replaceAll('\r\n', '\n')
+    .split(/^#{1,3} +/m)
+    .map((section) => parsePage(section, file))
+    .filter(({ markdown, selfCheck }) => markdown !== '' || selfCheck);
+}
+
+function parsePage(section: string, file: string): LessonPage {
+  const [title = '', ...lines] = section.split('\n');
+  const body = lines.join('\n');
+  const location = `${file}, page "${title}"`;
+  const selfCheckYaml = SELF_CHECK_BLOCK.exec(body)?.[1];
+  const [textAbove = '', diagramYaml, ...rest] = body.replace(SELF_CHECK_BLOCK, '').split(DIAGRAM_BLOCK);
+  if (rest.length > 1) throw new Error(`${location}: a page can have only one diagram`);
+  const [above = '', below = ''] = [textAbove, ...rest].map(adaptMarkdownForChat);
+  const markdown = `${above}\n\n${below}`.trim();
+  const spec = diagramYaml === undefined ? undefined : parseYamlContent(diagramYaml, diagramSchema, location);
+  const offset = above.length;
+  const diagram =
+    spec && 'run' in spec ? { command: `/simulate ${spec.run}`, marks: spec.marks, offset } : undefined;
+  const design =
+    spec && 'design' in spec ? { text: spec.design.trim(), trouble: spec.fault, offset } : undefined;
+  return {
+    id: (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, 32),
+    title,
+    markdown,
+    source: { above: textAbove, below: rest[0] ?? '' },
+    diagram,
+    design,
+    selfCheck:
+      selfCheckYaml === undefined ? undefined : parseYamlContent(selfCheckYaml, selfCheckSchema, location),
+    runs: [...new Set([...(diagram ? [diagram.command] : []), ...extractSimulateCommands(markdown)])],
+    isAppendix: /^(Sources|Try it)$/.test(title),
+  };
+}
+
+/** Chat has no tables or indented code, and it shows every line break. */
+const adaptMarkdownForChat = (markdown: string): string =>
+  markdown
+    .replace(/^ {4}(\S.*)$/gm, '`$1`')
+    .replace(/(?<=[^\n`|])\n(?!\n| *(?:[-|>]|\d+\.) ) */g, ' ')
+    .replace(/^\|.*(?:\n\|.*)+/gm, convertTableToList)
+    .trim();
+
+function convertTableToList(table: string): string {
+  const [head = [], , ...rows] = table.split('\n').map((row) => row.split(/\s*\|\s*/).slice(1, -1));
+  const formatRow = ([name = '', ...cells]: string[]) =>
+    `- **${name.replaceAll('*', '')}** · ${cells.map((cell, i) => `*${head[i + 1]}:* ${cell}`).join(' · ')}`;
+  return rows.map(formatRow).join('\n');
+}
+
+export const formatSimulateCommand = (scenario: string, preset: string): string =>
+  `/simulate ${scenario} preset=${preset}`;
+
+/** Returns the `/simulate` commands in a text, in order and without duplicates. */
+export const extractSimulateCommands = (markdown: string): string[] => [
+  ...new Set(markdown.match(/(?<=`)\/simulate [^`\n]+(?=`)/g)),
+];
+
+/** A paragraph with fewer characters of prose than this makes no sense without its neighbor. */
+const MIN_PARAGRAPH_LENGTH = 200;
+const isShort = (markdown: string) => markdown.replace(/`[^`]*`/g, '').length < MIN_PARAGRAPH_LENGTH;
+
+/**
+ * Splits a page into parts that can be quoted alone: a paragraph with the list that it introduces, or a list
+ * item that starts with its subject.
+ */
+export function splitPageIntoQuotableParts({ markdown }: LessonPage): string[] {
+  const paragraphs: string[] = [];
+  const items: string[] = [];
+  for (const paragraph of markdown.split(/(?<!:)\n{2,}/)) {
+    const parts = paragraph.split(LIST_ITEM_BOUNDARY);
+    const last = paragraphs.at(-1);
+    if (/^(?:-|\d+\.) /.test(paragraph) && parts.every((part) => /^\S+ \*/.test(part) || !isShort(part)))
+      items.push(...parts.map((item) => item.replace(/^\S+ /, '')));
+    else if (last !== undefined && (isShort(last) || isShort(paragraph)))
+      paragraphs[paragraphs.length - 1] = `${last}\n\n${paragraph}`;
+    else paragraphs.push(paragraph);
+  }
+  return [...paragraphs, ...items];
+}
+
+/** Removes everything after the scenario and preset from a `/simulate` command. */
+export const trimCommandToScenarioAndPreset = (line: string): string =>
+  /^\S+ \S+(?: preset=\S+)?/.exec(line)?.[0] ?? line;

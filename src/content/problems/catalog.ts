@@ -1,0 +1,117 @@
+/** Discovers and loads the problems in `problems/`. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { z } from 'zod';
+import { projectRoot } from '../../infra/content-loader.ts';
+import { findClosestMatch, splitIntoLowercaseWords } from '../../lib/text.ts';
+import { ContentFileError } from '../body.ts';
+import { parseFrontMatter } from '../front-matter.ts';
+import { parseYamlContent } from '../yaml.ts';
+import { buildFactSheet, commonQuestionsSchema, factSheetSchema } from './fact-sheet.ts';
+import { MODEL_ANSWER_SECTIONS, splitSections } from './model-answer.ts';
+import { type Problem, problemHeaderSchema } from './problem.ts';
+import { createRubricSchema } from './rubric.ts';
+
+export interface ProblemCatalog {
+  /** The problems, sorted by title. */
+  readonly problems: readonly Problem[];
+  /** One message, with file and line, for each problem that was skipped because it could not be loaded. */
+  readonly errors: readonly string[];
+  /** Finds a problem by its id, an alias or its title, ignoring case and punctuation. */
+  find(name: string): Problem | undefined;
+  /** Returns the problems whose id, aliases or title contain the text. */
+  search(text: string): readonly Problem[];
+  /** Suggests the id that the user may have meant. */
+  suggestId(name: string): string | undefined;
+}
+
+const toSlug = (name: string): string => splitIntoLowercaseWords(name).join('-');
+
+/** A title such as `Chat (WhatsApp)` also works without its example. */
+const listNames = ({ id, aliases, title }: Problem): string[] =>
+  [id, ...aliases, title, title.replace(/\(.*/, '')].map(toSlug);
+
+export function loadProblemCatalog(folder = join(projectRoot, 'problems')): ProblemCatalog {
+  const problems: Problem[] = [];
+  const errors: string[] = [];
+  const readFile = (path: string) => {
+    if (existsSync(join(folder, path))) return readFileSync(join(folder, path), 'utf8');
+    throw new ContentFileError(`problems/${path}`, 1, 'this file is missing');
+  };
+  const getCommonQuestions = memoize(() =>
+    parseYamlContent(
+      readFile('common-questions.yaml'),
+      commonQuestionsSchema,
+      'problems/common-questions.yaml',
+    ),
+  );
+
+  function loadProblem(id: string): Problem {
+    const open = (name: string) => [readFile(`${id}/${name}`), `problems/${id}/${name}`] as const;
+    const readYaml = <Schema extends z.ZodType>(name: string, schema: Schema) =>
+      parseYamlContent(readFile(`${id}/${name}`), schema, `problems/${id}/${name}`);
+    const { data, lines, end } = parseFrontMatter(...open('problem.md'), problemHeaderSchema, 'a problem');
+    const getFactSheet = memoize(() =>
+      buildFactSheet(readYaml('facts.yaml', factSheetSchema), getCommonQuestions()),
+    );
+    const getRubric = memoize(() => readYaml('rubric.yaml', createRubricSchema(getFactSheet())));
+    const getModelAnswer = memoize(() => {
+      const [source, file] = open('answer.md');
+      return splitSections(source, MODEL_ANSWER_SECTIONS, file);
+    });
+    return {
+      id,
+      ...data,
+      prompt: lines
+        .slice(end + 1)
+        .join('\n')
+        .trim(),
+      designsSource: readFile(`${id}/designs.md`),
+      get factSheet() {
+        return getFactSheet();
+      },
+      get rubric() {
+        return getRubric();
+      },
+      get modelAnswer() {
+        return getModelAnswer();
+      },
+    };
+  }
+
+  for (const entry of existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : []) {
+    try {
+      if (entry.isDirectory()) problems.push(loadProblem(entry.name));
+    } catch (error) {
+      if (!(error instanceof ContentFileError)) throw error;
+      errors.push(error.message);
+    }
+  }
+  problems.sort((a, b) => a.title.localeCompare(b.title, 'en'));
+
+  const byName = new Map(problems.flatMap((problem) => listNames(problem).map((name) => [name, problem])));
+  const search = (text: string) =>
+    problems.filter((problem) => listNames(problem).some((name) => name.includes(toSlug(text))));
+  return {
+    problems,
+    errors,
+    find: (name) => byName.get(toSlug(name)),
+    search,
+    suggestId(name) {
+      const slug = toSlug(name);
+      if (slug.length <= 2) return undefined;
+      const closestName = findClosestMatch(slug, [...byName.keys()]);
+      if (closestName !== undefined) return byName.get(closestName)?.id;
+      return (search(slug)[0] ?? problems.find((one) => listNames(one).some((own) => slug.includes(own))))
+        ?.id;
+    },
+  };
+}
+
+function memoize<T>(compute: () => T): () => T {
+  let value: T | undefined;
+  return () => (value ??= compute());
+}
+
+/** Returns the project's catalog, which is loaded on first use. */
+export const getProblemCatalog: () => ProblemCatalog = memoize(() => loadProblemCatalog());

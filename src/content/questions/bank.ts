@@ -1,0 +1,124 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { InvalidInputError } from '../../lib/errors.ts';
+import { findClosestMatch } from '../../lib/text.ts';
+import { ContentFileError } from '../body.ts';
+import { parseQuestion } from './parse.ts';
+import type { Question } from './question.ts';
+
+export interface QuestionTopic {
+  readonly id: string;
+  /** The first heading of the topic's README, or else a title derived from its id. */
+  readonly title: string;
+}
+
+export interface QuestionBank {
+  /** The questions are sorted by topic and then by id. */
+  readonly questions: readonly Question[];
+  readonly topics: readonly QuestionTopic[];
+  /** One message, with file and line, for each question that could not be loaded. */
+  readonly problems: readonly string[];
+  get(id: string): Question | undefined;
+  filter(filter: { readonly topic?: string; readonly level?: number }): readonly Question[];
+  /**
+   * Finds a topic by its id or title.
+   * @throws InvalidInputError if there is none. The message suggests the closest match.
+   */
+  resolveTopic(input: string): QuestionTopic;
+}
+
+/**
+ * Loads every `<topic>/<id>.md` file in a folder. Errors in individual questions are collected in `problems`
+ * rather than thrown.
+ */
+export async function loadQuestionBank(folder: string): Promise<QuestionBank> {
+  const questions: Question[] = [];
+  const topics: QuestionTopic[] = [];
+  const problems: string[] = [];
+  for (const topic of listSubfolders(folder)) {
+    let title: string | undefined;
+    let count = 0;
+    for (const name of readdirSync(join(folder, topic)).sort()) {
+      if (!name.endsWith('.md')) continue;
+      const file = `questions/${topic}/${name}`;
+      const source = readFileSync(join(folder, topic, name), 'utf8');
+      if (name === 'README.md') {
+        title = /^#\s+(.+)$/m.exec(source)?.[1]?.trim();
+        continue;
+      }
+      try {
+        const question = parseQuestion(source, file);
+        if (question.id !== name.slice(0, -'.md'.length))
+          throw new ContentFileError(file, 1, `the id \`${question.id}\` must match the file name`);
+        if (question.topic !== topic)
+          throw new ContentFileError(file, 1, `the topic \`${question.topic}\` must match the folder name`);
+        questions.push(question);
+        count++;
+      } catch (error) {
+        if (!(error instanceof ContentFileError)) throw error;
+        problems.push(error.message);
+      }
+    }
+    if (count > 0) topics.push({ id: topic, title: title ?? formatTopicId(topic) });
+  }
+  return createQuestionBank(questions, topics, problems);
+}
+
+export function createQuestionBank(
+  questions: readonly Question[],
+  topics: readonly QuestionTopic[] = [...new Set(questions.map((q) => q.topic))]
+    .sort()
+    .map((id) => ({ id, title: formatTopicId(id) })),
+  problems: readonly string[] = [],
+): QuestionBank {
+  const byId = new Map<string, Question>();
+  const allProblems = [...problems];
+  for (const question of questions) {
+    const duplicate = byId.get(question.id);
+    if (duplicate)
+      allProblems.push(`${question.file}:1: the id ${question.id} is already used by ${duplicate.file}`);
+    else byId.set(question.id, question);
+  }
+  for (const { file, replaces } of byId.values())
+    if (replaces !== undefined && byId.has(replaces))
+      allProblems.push(
+        `${file}:1: this question replaces ${replaces}, which still exists; delete the old file`,
+      );
+  const uniqueQuestions = [...byId.values()];
+  return {
+    questions: uniqueQuestions,
+    topics,
+    problems: allProblems,
+    get: (id) => byId.get(id),
+    filter: ({ topic, level }) =>
+      uniqueQuestions.filter(
+        (q) => (topic === undefined || q.topic === topic) && (level === undefined || q.level === level),
+      ),
+    resolveTopic(input) {
+      const normalized = input.trim().toLowerCase();
+      const topic = topics.find((t) => t.id === normalized || t.title.toLowerCase() === normalized);
+      if (topic) return topic;
+      const ids = topics.map((t) => t.id);
+      const suggestion = findClosestMatch(input.trim(), ids);
+      throw new InvalidInputError(
+        `Unknown topic \`${input.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available topics: ${ids.join(', ')}.`,
+      );
+    },
+  };
+}
+
+/** Short ids such as `aws` are acronyms, and longer ones are words. */
+const formatTopicId = (id: string): string =>
+  id.length <= 3 ? id.toUpperCase() : `${id.charAt(0).toUpperCase()}${id.slice(1).replaceAll('-', ' ')}`;
+
+function listSubfolders(path: string): string[] {
+  try {
+    return readdirSync(path, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map((entry) => entry.name)
+      .sort();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw error;
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * A single-choice question lists its options like this:
+ *
+ *     - [x] right :: why it is right
+ *     - [ ] wrong :: the misconception behind it
+ */
+
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import {
+  CORRECT_SCORE,
+  INCORRECT_SCORE,
+  OPTION_LETTERS,
+  type QuestionBase,
+  type SelectableQuestionHandler,
+} from '../kind.ts';
+import {
+  type ChoiceOptionList,
+  countOptionSelections,
+  formatCorrectOptions,
+  formatOptionFeedback,
+  formatRightAndWrongOptions,
+  getOptionTexts,
+  getOptionVerdicts,
+  OPTION_LINE_EXAMPLE,
+  OPTION_LINE_PATTERN,
+  parseChoiceOptions,
+} from '../options.ts';
+
+/** Exactly one option is correct. */
+export interface SingleChoiceQuestion extends QuestionBase, ChoiceOptionList {
+  readonly kind: 'choice';
+}
+
+export interface SingleChoiceAnswer {
+  readonly kind: 'choice';
+  readonly option: number;
+}
+
+export const singleChoiceQuestionHandler: SelectableQuestionHandler<
+  SingleChoiceQuestion,
+  SingleChoiceAnswer
+> = {
+  linePattern: OPTION_LINE_PATTERN,
+  exampleLine: OPTION_LINE_EXAMPLE,
+  parse: (items, file) =>
+    parseChoiceOptions(
+      items,
+      file,
+      'a choice question needs 3 to 5 options, with exactly one marked [x]',
+      (total, correctCount) => correctCount === 1 && total >= 3 && total <= 5,
+    ),
+  getParts: getOptionTexts,
+  hasLetters: true,
+  thinkingSecondsPerLevel: 8,
+  getHint({ options }, displayOrder) {
+    const position = displayOrder.findIndex((option) => !getElementOrThrow(options, option).right);
+    return {
+      text: `The answer is not **${OPTION_LETTERS[position]}**.`,
+      ruledOut: getElementOrThrow(displayOrder, position),
+    };
+  },
+  tap: 'one',
+  createAnswer: (parts) => ({ kind: 'choice', option: getElementOrThrow(parts, 0) }),
+  score: ({ options }, { option }) => (options[option]?.right ? CORRECT_SCORE : INCORRECT_SCORE),
+  remapParts(_question, answer, mapPart) {
+    const option = mapPart(answer.option);
+    return option === undefined ? undefined : { ...answer, option };
+  },
+  formatAnswer: ({ options }, { option }, displayOrder) =>
+    `**${OPTION_LETTERS[displayOrder.indexOf(option)] ?? '?'}** ${getElementOrThrow(options, option).text}`,
+  formatSolution: formatRightAndWrongOptions,
+  getFeedback: ({ options }, answer, displayOrder) =>
+    displayOrder.map((optionIndex, i) => {
+      const [option, isChosen] = [getElementOrThrow(options, optionIndex), answer?.option === optionIndex];
+      return {
+        text: formatOptionFeedback(option, i, isChosen ? ' (your answer)' : ''),
+        isEssential: option.right || isChosen,
+      };
+    }),
+  getPartFeedback: (question, answer, displayOrder) =>
+    getOptionVerdicts(question, answer ? [answer.option] : [], displayOrder),
+  formatFlashcardBack: formatCorrectOptions,
+  getDistribution: (question, answers, displayOrder) =>
+    countOptionSelections(
+      question,
+      answers.map(({ option }) => [option]),
+      displayOrder,
+    ),
+};

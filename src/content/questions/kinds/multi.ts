@@ -1,0 +1,90 @@
+/**
+ * A multiple-select question is written like a single-choice question, but it may mark several options with
+ * `[x]`.
+ */
+
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import {
+  CORRECT_SCORE,
+  INCORRECT_SCORE,
+  OPTION_LETTERS,
+  type QuestionBase,
+  type SelectableQuestionHandler,
+} from '../kind.ts';
+import {
+  type ChoiceOptionList,
+  countOptionSelections,
+  formatCorrectOptions,
+  formatOptionFeedback,
+  formatRightAndWrongOptions,
+  getOptionTexts,
+  getOptionVerdicts,
+  OPTION_LINE_EXAMPLE,
+  OPTION_LINE_PATTERN,
+  parseChoiceOptions,
+} from '../options.ts';
+
+/** At least one option is correct, but not all of them. */
+export interface MultiSelectQuestion extends QuestionBase, ChoiceOptionList {
+  readonly kind: 'multi';
+}
+
+export interface MultiSelectAnswer {
+  readonly kind: 'multi';
+  readonly options: readonly number[];
+}
+
+export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQuestion, MultiSelectAnswer> = {
+  linePattern: OPTION_LINE_PATTERN,
+  exampleLine: OPTION_LINE_EXAMPLE,
+  parse: (items, file) =>
+    parseChoiceOptions(
+      items,
+      file,
+      'a multi question needs 3 to 8 options, with some but not all marked [x]',
+      (total, correctCount) => correctCount >= 1 && correctCount < total && total >= 3 && total <= 8,
+    ),
+  getParts: getOptionTexts,
+  hasLetters: true,
+  thinkingSecondsPerLevel: 10,
+  getHint({ options }) {
+    const correctCount = options.filter((o) => o.right).length;
+    return {
+      text: correctCount === 1 ? 'Only one option is correct.' : `**${correctCount}** options are correct.`,
+    };
+  },
+  tap: 'several',
+  createAnswer: (options) => ({ kind: 'multi', options }),
+  score: ({ options }, answer) =>
+    options.every((option, i) => option.right === answer.options.includes(i))
+      ? CORRECT_SCORE
+      : INCORRECT_SCORE,
+  remapParts(_question, answer, mapPart) {
+    const options = answer.options.map(mapPart).filter((part) => part !== undefined);
+    // Sorting makes the stored set independent of the order in the file.
+    return options.length < answer.options.length ? undefined : { ...answer, options: options.sort() };
+  },
+  formatAnswer: (_question, { options }, displayOrder) =>
+    options
+      .map((optionIndex) => `**${OPTION_LETTERS[displayOrder.indexOf(optionIndex)] ?? '?'}**`)
+      .sort()
+      .join(', '),
+  formatSolution: formatRightAndWrongOptions,
+  getFeedback: ({ options }, answer, displayOrder) =>
+    displayOrder.map((optionIndex, i) => {
+      const option = getElementOrThrow(options, optionIndex);
+      const isChosen = answer?.options.includes(optionIndex) ?? false;
+      const annotation = isChosen ? ' (your answer)' : option.right && answer ? ' (missed)' : '';
+      // Every option that was wrongly chosen or wrongly skipped is essential feedback.
+      return { text: formatOptionFeedback(option, i, annotation), isEssential: option.right !== isChosen };
+    }),
+  getPartFeedback: (question, answer, displayOrder) =>
+    getOptionVerdicts(question, answer?.options ?? [], displayOrder),
+  formatFlashcardBack: formatCorrectOptions,
+  getDistribution: (question, answers, displayOrder) =>
+    countOptionSelections(
+      question,
+      answers.map(({ options }) => options),
+      displayOrder,
+    ),
+};

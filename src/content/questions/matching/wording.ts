@@ -1,0 +1,176 @@
+/**
+ * A wording is an example of how people make a point: "replica not caught up", "delete/free other's lock". A text has it if
+ * all its words stand near together in any order and form, each as itself, as a synonym (glossary.ts) or as what is written
+ * behind a `/`. `a-b` are two words in this order, `~40` is a number of about that size, `#` any number but the word "one",
+ * `!a/b` must not stand among them, and "not" wants the denial that any other wording must not have.
+ */
+
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { NEGATION_WORDS, WordNegationKind } from './denial.ts';
+import { findGlossaryTermsAt, type WordIndexRange } from './terms.ts';
+import { getWordStem, normalizeWord, type WordToken } from './text.ts';
+
+/** one word of a wording: any of these will do */
+interface Slot {
+  readonly terms: readonly string[];
+  /** words in a row that the glossary does not have */
+  readonly rows: readonly (readonly string[])[];
+  readonly about?: number;
+  /** stands behind a "not" */
+  readonly denied: boolean;
+}
+
+export interface PhrasePattern {
+  readonly text: string;
+  readonly slots: readonly Slot[];
+  /** Words, written `!word` in the pattern, that reject a match if they occur in or near it. */
+  readonly barred: readonly Slot[];
+}
+
+/** A text as it is searched. */
+export interface AnalyzedText {
+  readonly words: readonly WordToken[];
+  /** their stems, slips of the keyboard put right */
+  readonly stems: readonly string[];
+  /** where each word stands, in steps: more between statements than within one */
+  readonly steps: readonly number[];
+  readonly places: ReadonlyMap<string, readonly WordIndexRange[]>;
+  readonly denied: Uint8Array;
+  readonly idle: Uint8Array;
+}
+
+/** words that say nothing by themselves: a wording reads better with them and does not insist on them */
+const SMALL = new Set(
+  `a an the is are was were be been to of in on at by for from with it its this that and or as has have had do does did
+  will would can could should may might i we you he she they their his her s`.split(/\s+/),
+);
+const ABOUT = 0.21;
+/** so many words around a wording can still turn it into something else */
+const BESIDE = 3;
+
+export function parsePhrasePattern(text: string): PhrasePattern {
+  const items = text.split(/\s+/).filter((item) => item !== '');
+  const slots: Slot[] = [];
+  const barred: Slot[] = [];
+  let denied = false;
+  for (let i = 0; i < items.length; ) {
+    const stems = items
+      .slice(i)
+      .map((item) => (/[/~!-]/.test(item) ? '/' : getWordStem(normalizeWord(item))));
+    const [named] = findGlossaryTermsAt(stems, 0).filter(({ length }) => length > 1);
+    const current = getElementOrThrow(items, i);
+    const choices = current.split('/').map(normalizeWord);
+    if (current.startsWith('!')) barred.push(slot(current.slice(1), false));
+    else if (!named && choices.every((plain) => NEGATION_WORDS.has(plain))) denied = true;
+    else if (named || choices.length > 1 || !SMALL.has(getElementOrThrow(choices, 0))) {
+      slots.push(named ? { terms: [named.thing], rows: [], denied } : slot(current, denied));
+      denied = false;
+    }
+    i += named?.length ?? 1;
+  }
+  return { text, slots, barred };
+}
+
+function slot(item: string, denied: boolean): Slot {
+  if (/^~[\d.]+$/.test(item)) return { terms: [], rows: [], about: Number(item.slice(1)), denied };
+  const terms: string[] = [];
+  const rows: string[][] = [];
+  const written = item
+    .split('/')
+    .map((choice) => choice.split('-').map((word) => getWordStem(normalizeWord(word))));
+  for (const stems of written) {
+    const things = findGlossaryTermsAt(stems, 0).filter(({ length }) => length === stems.length);
+    terms.push(...things.map(({ thing }) => thing));
+    if (stems.length === 1) terms.push(getElementOrThrow(stems, 0));
+    else if (things.length === 0) rows.push(stems);
+  }
+  return { terms, rows, denied };
+}
+
+export interface PhraseMatch extends WordIndexRange {
+  /** it is there, but with the opposite meaning */
+  readonly denied: boolean;
+}
+
+/** Where a text has this wording; the words that belong to it lie between the two places. */
+export function findPhraseMatch(
+  { slots, barred }: PhrasePattern,
+  text: AnalyzedText,
+): PhraseMatch | undefined {
+  const places: WordIndexRange[][] = [];
+  if (!slots.every((one) => isNamed(one, text))) return undefined;
+  for (const one of slots) {
+    const found = placesOf(one, text);
+    if (found.length === 0) return undefined;
+    places.push(found);
+  }
+  const reach = 5 * slots.length - 2;
+  let opposite: PhraseMatch | undefined;
+  const rarest = places.reduce((a, b) => (b.length < a.length ? b : a));
+  for (const anchor of rarest) {
+    const chosen = around(anchor, places, text.steps);
+    if (!chosen) continue;
+    const from = Math.min(...chosen.map((place) => place.from));
+    const to = Math.max(...chosen.map((place) => place.to));
+    if (getElementOrThrow(text.steps, to - 1) - getElementOrThrow(text.steps, from) > reach) continue;
+    const near = (place: WordIndexRange) => place.from >= from - BESIDE && place.to <= to + BESIDE;
+    if (barred.some((one) => placesOf(one, text).some(near))) continue;
+    const denied = !agrees(slots, chosen, text.denied);
+    if (!denied) return { from, to, denied };
+    opposite ??= { from, to, denied };
+  }
+  return opposite;
+}
+
+/** Cheaper than looking where: most wordings end here. */
+const isNamed = ({ terms, rows, about }: Slot, { places }: AnalyzedText): boolean =>
+  about !== undefined ||
+  terms.some((term) => places.has(term)) ||
+  rows.some((row) => places.has(getElementOrThrow(row, 0)));
+
+function placesOf(one: Slot, text: AnalyzedText): WordIndexRange[] {
+  const found = new Map<number, WordIndexRange>();
+  const add = (place: WordIndexRange) => {
+    if (text.idle[place.from] === 0) found.set(place.from, place);
+  };
+  for (const term of one.terms) for (const place of text.places.get(term) ?? []) add(place);
+  for (const row of one.rows)
+    for (const { from } of text.places.get(getElementOrThrow(row, 0)) ?? [])
+      if (row.every((stem, i) => text.places.get(stem)?.some((place) => place.from === from + i)))
+        add({ from, to: from + row.length });
+  if (one.about !== undefined)
+    for (const [from, { values }] of text.words.entries())
+      if (values && Math.abs(getElementOrThrow(values, 0) - one.about) <= one.about * ABOUT)
+        add({ from, to: from + 1 });
+  return [...found.values()];
+}
+
+/** For each slot the place nearest to the anchor that no other slot has taken. */
+function around(
+  anchor: WordIndexRange,
+  places: readonly WordIndexRange[][],
+  steps: readonly number[],
+): WordIndexRange[] | undefined {
+  const taken: WordIndexRange[] = [];
+  for (const options of places) {
+    let best: WordIndexRange | undefined;
+    let distance = Number.POSITIVE_INFINITY;
+    for (const option of options) {
+      const away = Math.abs(getElementOrThrow(steps, option.from) - getElementOrThrow(steps, anchor.from));
+      if (away >= distance || taken.some((other) => other.from < option.to && option.from < other.to))
+        continue;
+      best = option;
+      distance = away;
+    }
+    if (!best) return undefined;
+    taken.push(best);
+  }
+  return taken;
+}
+
+/** What stands behind a "not" in the wording is denied in the text, too, and nothing else is. */
+function agrees(slots: readonly Slot[], chosen: readonly WordIndexRange[], denied: Uint8Array): boolean {
+  const wanted = slots.findIndex((one) => one.denied);
+  if (wanted >= 0) return denied[getElementOrThrow(chosen, wanted).from] === WordNegationKind.denied;
+  return chosen.every((place) => denied[place.from] === WordNegationKind.stands);
+}

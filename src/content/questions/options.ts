@@ -1,0 +1,110 @@
+/** Helpers that single-choice and multiple-select questions share. */
+
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { stripMarkdown } from '../../lib/text.ts';
+import { assertNoDuplicateListTexts, ContentFileError, type NonEmptyListItems } from '../body.ts';
+import { type AnswerDistributionRow, OPTION_LETTERS, type PartFeedback } from './kind.ts';
+
+export interface ChoiceOption {
+  readonly text: string;
+  readonly right: boolean;
+  /** Why the option is right, or the misconception behind it. */
+  readonly why: string;
+}
+
+export interface ChoiceOptionList {
+  readonly options: readonly ChoiceOption[];
+}
+
+export const OPTION_LINE_PATTERN = /^[-*]\s+\[([ xX])\]\s*/;
+export const OPTION_LINE_EXAMPLE = '- [x] option :: explanation';
+
+/**
+ * Parses option lines. `rule` describes the required counts for the error message.
+ * @throws ContentFileError if the options are invalid.
+ */
+export function parseChoiceOptions(
+  items: NonEmptyListItems,
+  file: string,
+  rule: string,
+  hasValidCounts: (total: number, correctCount: number) => boolean,
+): ChoiceOptionList {
+  const options = items.map(({ text: source, mark, line: lineNumber }) => {
+    const separatorIndex = source.indexOf(' :: ');
+    const text = (separatorIndex < 0 ? source : source.slice(0, separatorIndex)).trim();
+    const why = separatorIndex < 0 ? '' : source.slice(separatorIndex + 4).trim();
+    if (text === '' || why === '')
+      throw new ContentFileError(
+        file,
+        lineNumber,
+        'each option needs an explanation after ` :: ` that says why it is correct or incorrect',
+      );
+    return { text, right: mark === 'x', why };
+  });
+  const correctCount = options.filter((o) => o.right).length;
+  if (!hasValidCounts(options.length, correctCount))
+    throw new ContentFileError(
+      file,
+      items[0].line,
+      `${rule}; found ${options.length}, with ${correctCount} marked [x]`,
+    );
+  assertNoDuplicateListTexts(
+    options.map((o) => o.text),
+    items,
+    file,
+  );
+  return { options };
+}
+
+export const getOptionTexts = ({ options }: ChoiceOptionList): readonly string[] =>
+  options.map((o) => o.text);
+
+/** Formats an option with its letter and its explanation. */
+export const formatOptionFeedback = (
+  { text, right, why }: ChoiceOption,
+  position: number,
+  annotation = '',
+): string => `${right ? '✓' : '✗'} **${OPTION_LETTERS[position]}**${annotation} ${text}\n> ${why}`;
+
+export const getOptionVerdicts = (
+  { options }: ChoiceOptionList,
+  chosen: readonly number[],
+  displayOrder: readonly number[],
+): PartFeedback[] =>
+  displayOrder.map((part) => {
+    const { right, why: explanation } = getElementOrThrow(options, part);
+    if (!chosen.includes(part))
+      return {
+        part,
+        explanation,
+        ...(right && { verdict: 'missed', label: 'Correct answer, not selected' }),
+      };
+    return right
+      ? { part, explanation, verdict: 'right', label: 'Your answer, correct' }
+      : { part, explanation, verdict: 'wrong', label: 'Your answer, incorrect' };
+  });
+
+export function formatRightAndWrongOptions({ options }: ChoiceOptionList, displayOrder: readonly number[]) {
+  const formatOptions = (isCorrect: boolean) =>
+    displayOrder.flatMap((optionIndex, i) => {
+      const option = getElementOrThrow(options, optionIndex);
+      return option.right === isCorrect ? [formatOptionFeedback(option, i)] : [];
+    });
+  return { right: formatOptions(true), wrong: formatOptions(false) };
+}
+
+export const formatCorrectOptions = ({ options }: ChoiceOptionList): readonly string[] =>
+  options.filter((o) => o.right).map((o) => `${o.text} (${o.why})`);
+
+/** Counts how many people chose each option. `selections` has one entry per person. */
+export const countOptionSelections = (
+  { options }: ChoiceOptionList,
+  selections: readonly (readonly number[])[],
+  displayOrder: readonly number[],
+): AnswerDistributionRow[] =>
+  displayOrder.map((optionIndex, i) => ({
+    mark: OPTION_LETTERS.charAt(i),
+    text: stripMarkdown(getElementOrThrow(options, optionIndex).text),
+    count: selections.filter((selection) => selection.includes(optionIndex)).length,
+    right: getElementOrThrow(options, optionIndex).right,
+  }));

@@ -1,0 +1,94 @@
+/**
+ * Parses `questions/<topic>/<id>.md`, which has a YAML header, a prompt, lines specific to its kind (see
+ * `kinds/`) and a `## Explanation` section. An item may span several lines. Errors give the file, the line
+ * and the expected format.
+ */
+import { z } from 'zod';
+import { requireDefined } from '../../lib/invariants.ts';
+import { ContentFileBody, ContentFileError } from '../body.ts';
+import { parseFrontMatter } from '../front-matter.ts';
+import type { QuestionLevel } from './kind.ts';
+import { QUESTION_KIND_HANDLERS, type Question } from './question.ts';
+import { parseQuestionRunSpec, parseRunExpectation } from './run-expectations.ts';
+
+const KIND_NAMES = Object.keys(QUESTION_KIND_HANDLERS) as Question['kind'][];
+
+const ID_PATTERN = /^[a-z0-9]+(-[a-z0-9]+)*$/;
+const MAX_ID_LENGTH = 60;
+
+const headerSchema = z.strictObject({
+  id: z
+    .string()
+    .max(MAX_ID_LENGTH, `at most ${MAX_ID_LENGTH} characters`)
+    .regex(ID_PATTERN, 'lowercase words joined by hyphens, such as raft-split-vote'),
+  topic: z.string().regex(ID_PATTERN, 'the name of the folder that contains the file'),
+  level: z.number('a whole number from 1 to 5').int().min(1).max(5),
+  kind: z.enum(KIND_NAMES, `one of ${KIND_NAMES.join(', ')}`),
+  run: z.string('a scenario and a preset, such as raft/figure-8 seed=3').optional(),
+  design: z.string('a design in the notation described in docs/reference/design-notation.md').optional(),
+  trouble: z.string('a fault to inject into the design, such as slow:bank').optional(),
+  shows: z.array(z.string(), 'a list of quoted strings').default([]),
+  sources: z.array(z.string(), 'a list of strings').min(1, 'at least one source'),
+  replaces: z.string().regex(ID_PATTERN, 'the id of another question').optional(),
+});
+
+/**
+ * Parses one question file.
+ * @param file The path relative to the project root, for error messages.
+ * @throws ContentFileError if the file is invalid.
+ */
+export function parseQuestion(source: string, file: string): Question {
+  const { data, getFieldLine, lines, end } = parseFrontMatter(source, file, headerSchema, 'a question');
+  const parseField = <T>(field: string, parse: () => T): T => {
+    try {
+      return parse();
+    } catch (error) {
+      throw new ContentFileError(file, getFieldLine(field), (error as Error).message);
+    }
+  };
+
+  const explanationLine = lines.findIndex((line, i) => i > end && /^##\s+explanation\s*$/i.test(line));
+  const bodyEnd = explanationLine < 0 ? lines.length : explanationLine;
+  const body = new ContentFileBody(lines, end + 1, bodyEnd, file);
+  const explanation =
+    explanationLine < 0
+      ? ''
+      : lines
+          .slice(explanationLine + 1)
+          .join('\n')
+          .trim();
+  const kind = QUESTION_KIND_HANDLERS[data.kind];
+  if (explanation === '' && !kind.isSelfExplanatory)
+    throw new ContentFileError(
+      file,
+      lines.length,
+      'the question needs an `## Explanation` section with the key takeaway and how it applies to real services',
+    );
+  const common = {
+    id: data.id,
+    topic: data.topic,
+    level: data.level as QuestionLevel,
+    explanation,
+    sources: data.sources,
+    shows: data.shows.map((expectation) => parseField('shows', () => parseRunExpectation(expectation))),
+    file,
+    ...(data.run !== undefined && {
+      run: parseField('run', () => parseQuestionRunSpec(requireDefined(data.run, 'the run field'))),
+    }),
+    ...(data.design !== undefined && { design: { text: data.design.trim(), trouble: data.trouble } }),
+    ...(data.replaces !== undefined && { replaces: data.replaces }),
+  };
+  if (data.run !== undefined && data.design !== undefined)
+    throw new ContentFileError(
+      file,
+      getFieldLine('design'),
+      'a question can have `run:` or `design:`, but not both',
+    );
+  if (data.trouble !== undefined && data.design === undefined)
+    throw new ContentFileError(file, getFieldLine('trouble'), '`trouble:` requires a `design:` field');
+  if (common.shows.length > 0 && (data.run ?? data.design) === undefined)
+    throw new ContentFileError(file, getFieldLine('shows'), '`shows:` requires a `run:` or `design:` field');
+
+  const { prompt, parseList } = body.parseList(kind.linePattern, kind.exampleLine);
+  return { ...common, kind: data.kind, prompt, ...kind.parse(parseList, file) } as Question;
+}

@@ -1,0 +1,177 @@
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import type { ScenarioRegistry } from '../../sim/run.ts';
+import { createRunConfig } from '../../sim/run-config.ts';
+import type { RunConfig, SimulationRun } from '../../sim/scenario.ts';
+import { TraceNarrator } from '../../sim/summary.ts';
+
+/** A run such as `raft/figure-8 seed=3 nodes=5`. The scenario supplies any omitted values. */
+export interface QuestionRunSpec {
+  readonly scenario: string;
+  readonly preset: string;
+  readonly seed?: number;
+  readonly twin?: string;
+  readonly set: Readonly<Record<string, string>>;
+}
+
+/** A design simulation: the design's source text and a fault to inject, such as `slow:bank`. */
+export interface QuestionDesignSpec {
+  readonly text: string;
+  readonly trouble?: string;
+}
+
+/**
+ * Something that a question's run must show, which keeps the question accurate when the simulator changes.
+ */
+export type RunExpectation =
+  | { readonly what: 'verdict'; readonly property: string; readonly holds: boolean }
+  | {
+      readonly what: 'metric';
+      readonly name: string;
+      readonly op: ComparisonOperator;
+      readonly value: number;
+    }
+  | { readonly what: 'event'; readonly text: string };
+
+const COMPARISON_OPERATORS = ['<=', '>=', '<', '>', '='] as const;
+type ComparisonOperator = (typeof COMPARISON_OPERATORS)[number];
+
+/**
+ * Parses a value such as `raft/figure-8 seed=3 nodes=5 twin=forgetful`: a scenario and preset, followed by an
+ * optional seed, parameter overrides and mutant. The default seed is the preset's.
+ */
+export function parseQuestionRunSpec(source: string): QuestionRunSpec {
+  const [head = '', ...rest] = source.trim().split(/\s+/);
+  const [scenario = '', preset = '', extra] = head.split('/');
+  if (scenario === '' || preset === '' || extra !== undefined)
+    throw new Error(
+      `run: must begin with a scenario and a preset, such as raft/figure-8 seed=3; got \`${head}\``,
+    );
+  const set: Record<string, string> = {};
+  let seed: number | undefined;
+  let mutant: string | undefined;
+  for (const word of rest) {
+    const equals = word.indexOf('=');
+    if (equals < 1)
+      throw new Error(`run: takes name=value after the preset, such as seed=3; got \`${word}\``);
+    const name = word.slice(0, equals);
+    const value = word.slice(equals + 1);
+    if (name === 'seed') {
+      seed = Number(value);
+      if (value === '' || !Number.isSafeInteger(seed) || seed < 0)
+        throw new Error(`run: seed must be a non-negative integer; got \`${value}\``);
+    } else if (name === 'twin') mutant = value;
+    else set[name] = value;
+  }
+  return {
+    scenario,
+    preset,
+    set,
+    ...(seed !== undefined && { seed }),
+    ...(mutant !== undefined && { twin: mutant }),
+  };
+}
+
+/**
+ * Builds the config for a question's run.
+ * @throws InvalidInputError if the scenario or the preset does not exist.
+ */
+export function resolveQuestionRunConfig(
+  { scenario, preset, seed, twin: mutant, set }: QuestionRunSpec,
+  scenarios: ScenarioRegistry,
+): RunConfig {
+  return createRunConfig(scenarios.get(scenario), preset, {
+    set,
+    ...(seed !== undefined && { seed }),
+    ...(mutant !== undefined && { twin: mutant }),
+  });
+}
+
+const EXPECTATION_SYNTAX =
+  '`verdict <property> holds|violated`, `metric <name> <|<=|=|>=|> <number>` or `event <text in an event description>`';
+
+/**
+ * Parses one entry of a question's `shows:` list.
+ *
+ *     verdict leader-completeness holds    The property holds (or is `violated`).
+ *     metric unavailable_ms <= 400         A metric, in the scenario's unit, meets a bound.
+ *     event votes for n1                   Some event's description contains this text.
+ */
+export function parseRunExpectation(source: string): RunExpectation {
+  const line = source.trim();
+  const verdict = /^verdict\s+(.+?)\s+(holds|violated)$/.exec(line);
+  if (verdict)
+    return { what: 'verdict', property: getElementOrThrow(verdict, 1), holds: verdict[2] === 'holds' };
+  const metric = /^metric\s+(\S+)\s*(<=|>=|<|>|=)\s*(-?[\d.]+(?:e-?\d+)?)$/.exec(line);
+  if (metric && Number.isFinite(Number(metric[3])))
+    return {
+      what: 'metric',
+      name: getElementOrThrow(metric, 1),
+      op: metric[2] as ComparisonOperator,
+      value: Number(metric[3]),
+    };
+  const event = /^event\s+(.+)$/.exec(line);
+  if (event) return { what: 'event', text: getElementOrThrow(event, 1) };
+  throw new Error(`shows: must be ${EXPECTATION_SYNTAX}; got \`${line.slice(0, 80)}\``);
+}
+
+const COMPARATORS: Record<(typeof COMPARISON_OPERATORS)[number], (a: number, b: number) => boolean> = {
+  '<=': (a, b) => a <= b,
+  '>=': (a, b) => a >= b,
+  '<': (a, b) => a < b,
+  '>': (a, b) => a > b,
+  '=': (a, b) => Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(b)),
+};
+
+/** The results of a protocol or design simulation that expectations are checked against. */
+export interface RunObservations extends Pick<SimulationRun, 'verdicts' | 'metrics'> {
+  describeEvents(): readonly string[];
+}
+
+export const getRunObservations = (run: SimulationRun): RunObservations => ({
+  verdicts: run.verdicts,
+  metrics: run.metrics,
+  describeEvents() {
+    const narrator = new TraceNarrator(run);
+    return run.events.map((event) => narrator.describe(event));
+  },
+});
+
+/** Returns a message for each expectation that the run does not meet. */
+export function findUnmetExpectations(
+  expectations: readonly RunExpectation[],
+  run: RunObservations,
+): string[] {
+  const failures: string[] = [];
+  for (const expectation of expectations) {
+    switch (expectation.what) {
+      case 'verdict': {
+        const verdict = run.verdicts.find((v) => v.property === expectation.property);
+        if (verdict === undefined)
+          failures.push(
+            `unknown check ${expectation.property}; available checks: ${run.verdicts.map((v) => v.property).join(', ')}`,
+          );
+        else if (verdict.holds !== expectation.holds)
+          failures.push(
+            `${expectation.property} ${verdict.holds ? 'holds' : 'is violated'}: ${verdict.detail}`,
+          );
+        break;
+      }
+      case 'metric': {
+        const value = run.metrics[expectation.name];
+        if (value === undefined)
+          failures.push(
+            `unknown metric ${expectation.name}; available metrics: ${Object.keys(run.metrics).join(', ') || 'none'}`,
+          );
+        else if (!COMPARATORS[expectation.op](value, expectation.value))
+          failures.push(`${expectation.name} is ${value}, not ${expectation.op} ${expectation.value}`);
+        break;
+      }
+      case 'event': {
+        const needle = expectation.text.toLowerCase();
+        if (!run.describeEvents().some((sentence) => sentence.toLowerCase().includes(needle)))
+          failures.push(`no event contains "${expectation.text}"`);
+      }
+    }
+  }
+  return failures;
+}

@@ -1,0 +1,74 @@
+/** Discovers the recordings in `recordings/`, whose README describes the format. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { z } from 'zod';
+import { projectRoot } from '../../infra/content-loader.ts';
+import { parseYamlContent } from '../yaml.ts';
+
+const variantSchema = z.strictObject({
+  name: z.string().regex(/^[a-z0-9-]{1,30}$/),
+  title: z.string().max(100),
+  check: z.strictObject({
+    model: z.string(),
+    isolation: z.string().exactOptional(),
+    initial: z.string().exactOptional(),
+  }),
+  simulation: z.strictObject({
+    scenario: z.string(),
+    preset: z.string(),
+    seed: z.int().exactOptional(),
+    set: z.record(z.string(), z.string()).exactOptional(),
+  }),
+});
+const experimentSchema = z.strictObject({ variants: z.array(variantSchema).min(1).max(5) });
+const firstLineSchema = z.object({
+  metadata: z.object({ product: z.string(), version: z.string(), date: z.iso.date() }),
+});
+
+/** One recorded variant of an experiment, without its operations. */
+export interface ShippedRecording extends z.output<typeof variantSchema> {
+  /** The file's name without its extension, which is `<experiment>-<variant>`. */
+  readonly id: string;
+  readonly experiment: string;
+  readonly product: string;
+}
+
+const FOLDER = 'recordings';
+const readContentFile = (name: string) => readFileSync(join(projectRoot, FOLDER, name), 'utf8');
+
+interface RecordingLibrary {
+  /** An experiment's variants are in the order of its file. */
+  readonly recordings: ShippedRecording[];
+  /** Says why each invalid experiment was skipped. */
+  readonly problems: string[];
+}
+
+let cache: RecordingLibrary | undefined;
+
+/** Lists the recordings on first use. It parses only the first line of each, so that startup stays fast. */
+export function loadRecordingLibrary(): RecordingLibrary {
+  if (cache) return cache;
+  const library: RecordingLibrary = { recordings: [], problems: [] };
+  for (const name of readdirSync(join(projectRoot, FOLDER)).sort())
+    try {
+      if (name.endsWith('.yaml')) library.recordings.push(...readExperiment(basename(name, '.yaml')));
+    } catch (error) {
+      library.problems.push(`${FOLDER}/${name} was skipped: ${(error as Error).message}`);
+    }
+  cache = library;
+  return library;
+}
+
+export const readRecordingText = (id: string): string => readContentFile(`${id}.jsonl`);
+
+function readExperiment(experiment: string): ShippedRecording[] {
+  const name = `${experiment}.yaml`;
+  const { variants } = parseYamlContent(readContentFile(name), experimentSchema, `${FOLDER}/${name}`);
+  return variants.map((variant) => {
+    const id = `${experiment}-${variant.name}`;
+    const [firstLine = ''] = readRecordingText(id).split('\n', 1);
+    // JSON is also YAML, and this leaves the history parsers and checkers out of the main thread.
+    const { metadata } = parseYamlContent(firstLine, firstLineSchema, `${FOLDER}/${id}.jsonl`);
+    return { ...variant, id, experiment, product: metadata.product };
+  });
+}

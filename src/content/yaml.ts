@@ -1,0 +1,33 @@
+import { isNode, LineCounter, parseDocument } from 'yaml';
+import type { z } from 'zod';
+import { getElementOrThrow } from '../lib/invariants.ts';
+import { ContentFileError } from './body.ts';
+
+/**
+ * Parses YAML content and validates it against a schema.
+ *
+ * @param file Says where the text came from in error messages, such as a path relative to the project root.
+ * @throws ContentFileError with the line and path of the first invalid value.
+ */
+export function parseYamlContent<Schema extends z.ZodType>(
+  source: string,
+  schema: Schema,
+  file: string,
+): z.output<Schema> {
+  const lineCounter = new LineCounter();
+  const document = parseDocument(source, { lineCounter, prettyErrors: false });
+  const createError = (offset: number, message: string) =>
+    new ContentFileError(file, lineCounter.linePos(offset).line, message);
+  const [syntaxError] = document.errors;
+  if (syntaxError) throw createError(syntaxError.pos[0], `this is not valid YAML: ${syntaxError.message}`);
+  const parsed = schema.safeParse(document.toJS());
+  if (parsed.success) return parsed.data;
+  const { path, message, code } = getElementOrThrow(parsed.error.issues, 0);
+  // A missing value has no line of its own, so the closest value that contains it is reported.
+  const node = path.map((_, i) => document.getIn(path.slice(0, i + 1), true)).findLast(isNode);
+  const isOwnMessage = code === 'custom' || /^[a-z0-9]/.test(message);
+  throw createError(
+    node?.range?.[0] ?? 0,
+    `${path.join('.') || 'the file'}: ${isOwnMessage ? 'must be ' : ''}${message}`,
+  );
+}

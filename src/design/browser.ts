@@ -1,0 +1,27 @@
+/** The parts of the design lab that run in a browser: parsing, checking, editing and layout, but not simulation. */
+
+export { type DiagramPoint, type DiagramRect, placeDiagram } from './diagram/place/index.ts';
+export {
+  applyDesignEdit,
+  applyDesignFix,
+  type DesignEdit,
+  type EditedDesign,
+  isBlankDesign,
+} from './edit/index.ts';
+export { isImportedDiagram } from './edit/rewrite.ts';
+export type { Design, DesignCall, DesignComponent, DesignSettingValue } from './model/design.ts';
+export { DESIGN_FAULT_OPTIONS } from './model/fault-description.ts';
+export type { ComponentSetting, ComponentSettingDefinitions } from './model/kind.ts';
+export { type ComponentKindId, componentKinds, listIneffectiveSettings } from './model/kinds/index.ts';
+export { formatDesignSettingValue } from './model/values.ts';
+export { DESIGN_CALL_SETTINGS, getCallSettingValues } from './text/call.ts';
+export { formatComponentDefinition } from './text/component.ts';
+export { applySuggestedCorrections } from './text/corrections.ts';
+export { listDesignHelpTopics, STARTER_DESIGN_TEXT } from './text/help-topics.ts';
+export { formatInterpretedDesign } from './text/interpretation.ts';
+export { findComponentKindByAlias, formatComponentKind, inferComponentKindFromName } from './text/names.ts';
+export { parseDesign } from './text/parse.ts';
+export { listExampleSettingPhrases } from './text/phrases.ts';
+export { describeDefaultedSettings, formatCallPhrases } from './text/show.ts';
+export { EXAMPLE_DESIGN_TARGETS, formatDesignTarget } from './text/targets.ts';
+export { runStaticDesignChecks } from './verdict/static-checks.ts';

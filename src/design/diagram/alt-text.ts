@@ -1,0 +1,143 @@
+import { formatDecimal } from '../../infra/render/text-metrics.ts';
+import type { VerdictBadgeView } from '../../infra/render/timeline/frame.ts';
+import type { MetricChartView, TimeSeriesView } from '../../infra/render/timeline/tracks.ts';
+import { getElementOrThrow, isNonEmpty } from '../../lib/invariants.ts';
+import { formatDesignDuration } from '../model/format.ts';
+import type { DesignComparisonView } from './comparison.ts';
+import type {
+  ArchitectureView,
+  CallArrowView,
+  ComponentBoxView,
+  DesignChartsView,
+  DesignRunView,
+} from './view.ts';
+
+const STATE_SUFFIXES: Readonly<Record<ComponentBoxView['state'], string>> = {
+  first: ', bottleneck',
+  dragged: ', also affected',
+  well: '',
+};
+
+/** Discord allows 1,024 characters of alt text. */
+const MAX_ALT_TEXT_LENGTH = 1000;
+
+/** Builds the diagram's alt text with one line per element, or a summary if that would be too long. */
+export function buildDesignAltText(view: DesignRunView): string[] {
+  const head = [view.headline, appendBadge(view.subtitle, view), ...describeFaults(view)];
+  const chartLines = [...view.tracks.map(describeTrack), ...view.footer];
+  const fullText = [...head, ...describeArchitecture(view), ...chartLines];
+  return getTotalLength(fullText) <= MAX_ALT_TEXT_LENGTH
+    ? fullText
+    : appendWhileFits([...head, summarizeBottleneck(view), ...chartLines], describeCallPaths(view));
+}
+
+/** Builds the alt text of a comparison, with the bottleneck of each run and their metrics side by side. */
+export function buildDesignComparisonAltText(view: DesignComparisonView): string[] {
+  const [upper, lower] = view.runs;
+  const upperPaths = describeCallPaths(upper);
+  const lowerPaths = describeCallPaths(lower);
+  const hasSamePaths = upperPaths.join() === lowerPaths.join();
+  return appendWhileFits(
+    [
+      view.headline,
+      view.subtitle,
+      ...describeFaults(view),
+      ...view.runs.map((run) => `${appendBadge(run.caption, run)}: ${summarizeBottleneck(run)}`),
+      ...view.tracks.map(describeComparedTrack),
+    ],
+    hasSamePaths ? upperPaths : [`${upper.caption}:`, ...upperPaths, `${lower.caption}:`, ...lowerPaths],
+  );
+}
+
+const getTotalLength = (lines: readonly string[]): number => lines.join('\n').length;
+
+/** Appends as many of the optional lines as fit. */
+function appendWhileFits(lines: readonly string[], optionalLines: readonly string[]): string[] {
+  let count = optionalLines.length;
+  while (count > 0 && getTotalLength([...lines, ...optionalLines.slice(0, count)]) > MAX_ALT_TEXT_LENGTH)
+    count--;
+  return [...lines, ...optionalLines.slice(0, count)];
+}
+
+/** Returns text such as `the bottleneck is Seats (up to 189 queued); also affected: Booking API`. */
+function summarizeBottleneck({ boxes }: ArchitectureView): string {
+  const bottleneck = boxes.find(({ state }) => state === 'first');
+  const affected = boxes.filter(({ state }) => state === 'dragged').map(({ name }) => name);
+  if (bottleneck === undefined) return 'no bottleneck';
+  return `the bottleneck is ${bottleneck.name} (${bottleneck.keyMetric})${affected.length > 0 ? `; also affected: ${affected.join(', ')}` : ''}`;
+}
+
+/** Returns call paths such as `Buyers → Balancer → Booking API → Seat cache, Seats`. */
+function describeCallPaths({ boxes, arrows }: ArchitectureView): string[] {
+  const calls = boxes.map((_, i) => [
+    ...new Set(arrows.filter(({ from }) => from === i).map(({ to }) => to)),
+  ]);
+  const visited = new Set<number>();
+  return boxes.flatMap((box, start) => {
+    if (visited.has(start) || getElementOrThrow(calls, start).length === 0) return [];
+    let path = box.name;
+    let current = start;
+    while (!visited.has(current)) {
+      const callees = getElementOrThrow(calls, current);
+      if (!isNonEmpty(callees)) break;
+      visited.add(current);
+      path += ` → ${callees.map((to) => getElementOrThrow(boxes, to).name).join(', ')}`;
+      if (callees.length > 1) break;
+      current = callees[0];
+    }
+    return [path];
+  });
+}
+
+const appendBadge = (caption: string, { badge }: { readonly badge?: VerdictBadgeView }) =>
+  badge ? `${caption} · ${badge.text}` : caption;
+
+const describeFaults = ({ faults }: DesignChartsView): string[] =>
+  faults.map(
+    ({ from, to, labels }) =>
+      `${labels[0]} from ${formatDesignDuration(from / 1000)} to ${formatDesignDuration(to / 1000)}`,
+  );
+
+const describeArchitecture = (view: ArchitectureView): string[] =>
+  view.boxes.map((box, i) => {
+    const calls = view.arrows
+      .filter((arrow) => arrow.from === i)
+      .map((arrow) => describeCall(arrow, view.boxes));
+    return `${describeBox(box, view)}${calls.length > 0 ? ` → ${calls.join(', ')}` : ''}`;
+  });
+
+function describeBox(
+  { name, kind, kindTitle, instances, keyMetric, state, down, frame }: ComponentBoxView,
+  { frames }: ArchitectureView,
+): string {
+  const container = frame === undefined ? undefined : getElementOrThrow(frames, frame);
+  const location = container ? `, ${container.name}${container.lost ? ' (down)' : ''}` : '';
+  const details = [keyMetric, ...(down === undefined ? [] : [down])].join(', ');
+  return `${name} (${kind === 'folded' ? details : `${kindTitle}${instances === undefined ? '' : ` × ${instances}`}${location}`})${kind === 'folded' ? '' : `: ${details}`}${STATE_SUFFIXES[state]}`;
+}
+
+function describeCall({ to, label, async }: CallArrowView, boxes: readonly ComponentBoxView[]): string {
+  const details = [label, async ? 'asynchronous' : ''].filter((part) => part !== '');
+  return `${getElementOrThrow(boxes, to).name}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
+}
+
+const formatPeak = ({ points }: TimeSeriesView): string =>
+  formatDecimal(Math.max(...points.map(([, value]) => value)), 1);
+const describeLimits = ({ limits }: MetricChartView): string[] =>
+  limits.map(({ legend, value }) => `${legend} ${formatDecimal(value, 1)}`);
+
+const describeTrack = (track: MetricChartView): string =>
+  `${track.title} (${track.unit}): ${[...track.series.map((one) => `${one.legend} peaks at ${formatPeak(one)}`), ...describeLimits(track)].join(', ')}`;
+
+/** Returns text such as `Latency (ms), peak values: p99 911 (first design) and 448 (second design)`. */
+function describeComparedTrack(track: MetricChartView): string {
+  const legends = [...new Set(track.series.map(({ legend }) => legend))];
+  const details = legends.map((legend) => {
+    const sides = [0, 1].flatMap((run) => {
+      const one = track.series.find((series) => series.legend === legend && series.run === run);
+      return one ? [`${formatPeak(one)} ${run === 0 ? '(first design)' : '(second design)'}`] : [];
+    });
+    return `${legend} ${sides.join(' and ')}`;
+  });
+  return `${track.title} (${track.unit}), peak values: ${[...details, ...describeLimits(track)].join(', ')}`;
+}

@@ -1,0 +1,192 @@
+import { type NonEmptyArray, requireDefined } from '../../lib/invariants.ts';
+import type { DesignFault } from '../model/design.ts';
+import type { DesignRunMetrics } from '../simulation/metrics.ts';
+import { describeDesignChanges } from '../text/changes.ts';
+import {
+  type DesignLabRequest,
+  type DesignReport,
+  type DesignRunOptions,
+  type EvaluatedDesignRun,
+  parseRunnableDesign,
+  runDesignLoadTest,
+  runDesignWithWorstFault,
+  simulateAndEvaluateDesign,
+} from '../verdict/lab.ts';
+import { computeSuccessRate, type DesignVerdict, getOnsetMs } from '../verdict/summary.ts';
+import { chooseSimulationSeconds, runMultiSeedDesignTrial } from '../verdict/trial.ts';
+import { buildDesignAltText, buildDesignComparisonAltText } from './alt-text.ts';
+import {
+  buildDesignComparisonView,
+  type DesignComparisonSide,
+  type DesignComparisonView,
+} from './comparison.ts';
+import { buildDesignFaultViews } from './view/faults.ts';
+import { buildDesignRunView, type DesignDiagramFindings, type DesignRunView } from './view.ts';
+
+/** The lab's response, with one report per requested design and the contents of the diagram. */
+export interface DesignLabResponse {
+  readonly view: DesignRunView | DesignComparisonView;
+  readonly reports: NonEmptyArray<DesignReport>;
+  /** The diagram's alt text. */
+  readonly alt: string;
+}
+
+export function simulateAndBuildDesignView(
+  request: DesignLabRequest,
+  limits: Pick<DesignRunOptions, 'shouldAbort' | 'shouldStopSearch'> = {},
+): DesignLabResponse {
+  if (request.do === 'compare') {
+    const configs = [request.recipe, request.against];
+    // Both runs must last equally long, or they would not see the same arrivals.
+    const durations = configs.map(
+      (one) =>
+        one.seconds ??
+        chooseSimulationSeconds(
+          parseRunnableDesign(one.text).design,
+          configs.flatMap(({ trouble }) => trouble),
+        ),
+    );
+    const seconds = Math.min(...durations);
+    return buildComparisonResponse(
+      simulateAndEvaluateDesign({ ...request.recipe, seconds }, limits),
+      simulateAndEvaluateDesign({ ...request.against, seconds }, limits),
+    );
+  }
+  const run =
+    request.do === 'limit'
+      ? runDesignLoadTest(request.recipe, limits)
+      : request.do === 'weakest'
+        ? runDesignWithWorstFault(request.recipe, request.upTo, limits.shouldAbort)
+        : simulateAndEvaluateDesign(request.recipe, { shouldFindFixes: request.fixes, ...limits });
+  const fullView =
+    (request.do === 'run' && buildFailedLossView(run, limits)) ||
+    buildDesignRunView(run.design, run.trial.runs[0], toAnnotations(run));
+  const view =
+    request.do === 'weakest' && request.upTo
+      ? extendToUpcomingFaults(
+          fullView,
+          requireDefined(run.report.broken, 'the run config with the fault').trouble,
+        )
+      : fullView;
+  return { view, reports: [run.report], alt: buildDesignAltText(view).join('\n') };
+}
+
+/** Returns the report on one design, with the parts of its diagram that the web app shows. */
+export function buildDesignViewResult(...args: Parameters<typeof simulateAndBuildDesignView>) {
+  const { view, reports } = simulateAndBuildDesignView(...args);
+  if (!('boxes' in view)) throw new Error('A comparison has no single diagram.');
+  return { report: reports[0], view: { subtitle: view.subtitle, boxes: view.boxes, arrows: view.arrows } };
+}
+
+/**
+ * If the headline is about a loss that the design did not withstand, the normal run shows nothing wrong, so this
+ * draws a run with that loss instead.
+ */
+function buildFailedLossView(
+  run: EvaluatedDesignRun,
+  { shouldAbort }: Pick<DesignRunOptions, 'shouldAbort'>,
+): DesignRunView | undefined {
+  const { design, trial, summary, report } = run;
+  const loss = trial.targetResults.find(({ verdict }) => verdict === 'missed')?.failedLoss;
+  if (loss === undefined || summary.analysis || trial.faults.length > 0) return undefined;
+  const [{ seed }] = trial.runs;
+  // The warm-up ends well before the loss, so that the charts show the moment at which it happens.
+  const warmUp = loss.at / 1000 / 5;
+  const [lossRun] = runMultiSeedDesignTrial(design, {
+    seed,
+    seeds: 1,
+    warmUp,
+    faults: [loss],
+    shouldAbort,
+  }).runs;
+  return buildDesignRunView(design, lossRun, {
+    ...toAnnotations(run),
+    subtitle: `${report.title} · the run with that loss, seed ${seed}`,
+    faults: [loss],
+  });
+}
+
+/** Extends the time axis to the end of the faults, leaving the tracks empty there. */
+function extendToUpcomingFaults(view: DesignRunView, faults: readonly DesignFault[]): DesignRunView {
+  const to = Math.max(...faults.map(({ at, lasts }) => at + lasts)) * 1000;
+  return { ...view, to, faults: buildDesignFaultViews(faults, { from: view.from, to }) };
+}
+
+function buildComparisonResponse(
+  upperRun: EvaluatedDesignRun,
+  lowerRun: EvaluatedDesignRun,
+): DesignLabResponse {
+  const hasSameTitle = upperRun.design.title === lowerRun.design.title;
+  const changed = describeDesignChanges(upperRun.design, lowerRun.design);
+  const [upperCaption, lowerCaption] = hasSameTitle
+    ? ['Before', changed === '' ? 'After' : `After: ${changed}`]
+    : [upperRun.design.title, lowerRun.design.title];
+  const view = buildDesignComparisonView(
+    toComparisonSide(upperRun, upperCaption),
+    toComparisonSide(lowerRun, lowerCaption),
+    {
+      headline: describeDifference(upperRun, lowerRun),
+      subtitle:
+        upperRun.report.load === lowerRun.report.load
+          ? upperRun.report.load
+          : `First: ${upperRun.report.load} · Second: ${lowerRun.report.load}`,
+    },
+  );
+  return {
+    view,
+    reports: [upperRun.report, lowerRun.report],
+    alt: buildDesignComparisonAltText(view).join('\n'),
+  };
+}
+
+function describeDifference(
+  { report: upperRun }: EvaluatedDesignRun,
+  { report: lowerRun }: EvaluatedDesignRun,
+): string {
+  const isBetter = (a: typeof upperRun, b: typeof upperRun) =>
+    a.verdict?.status === 'met' && b.verdict?.status === 'missed';
+  if (upperRun.verdict?.status === 'undetermined') return describeSide('first', upperRun.headline);
+  if (lowerRun.verdict?.status === 'undetermined') return describeSide('second', lowerRun.headline);
+  if (isBetter(upperRun, lowerRun))
+    return `Only the first design meets its SLOs. ${describeSide('second', lowerRun.headline)}`;
+  if (isBetter(lowerRun, upperRun))
+    return `Only the second design meets its SLOs. ${describeSide('first', upperRun.headline)}`;
+  return upperRun.headline === lowerRun.headline
+    ? `Both designs perform the same. ${upperRun.headline}`
+    : describeSide('first', upperRun.headline);
+}
+
+/** Rewords a run's headline so that it says which of the two designs it describes. */
+const describeSide = (side: 'first' | 'second', headline: string): string =>
+  headline.startsWith('Bottleneck: ')
+    ? headline.replace('Bottleneck: ', `In the ${side} design, the bottleneck is `)
+    : `In the ${side} design: ${headline.charAt(0).toLowerCase()}${headline.slice(1)}`;
+
+const toComparisonSide = (run: EvaluatedDesignRun, caption: string): DesignComparisonSide => ({
+  caption,
+  design: run.design,
+  metrics: run.trial.runs[0],
+  annotations: toAnnotations(run),
+});
+
+/** A design without an availability SLO can meet its SLOs while failing many requests, which is not a success. */
+function chooseBadgeTone({ status }: DesignVerdict, run: DesignRunMetrics): 'good' | 'warm' | 'bad' {
+  if (status === 'missed') return 'bad';
+  return status === 'undetermined' || computeSuccessRate(run) < 0.99 ? 'warm' : 'good';
+}
+
+const toAnnotations = ({ summary, report, trial }: EvaluatedDesignRun): DesignDiagramFindings => ({
+  headline: summary.headline,
+  subtitle: `${report.title} · ${report.load}`,
+  ...(summary.verdict && {
+    badge: { tone: chooseBadgeTone(summary.verdict, trial.runs[0]), text: summary.verdict.says },
+  }),
+  ...(summary.analysis && !summary.isBacklogAbsorbed
+    ? {
+        bottleneck: summary.analysis.bottleneck.name,
+        onsetMs: getOnsetMs(summary.analysis.bottleneck, trial.runs[0]),
+        affected: summary.analysis.affected.map((one) => one.name),
+      }
+    : { affected: [] }),
+  faults: trial.faults,
+});

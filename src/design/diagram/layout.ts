@@ -1,0 +1,140 @@
+import { DiagramBuilder, type DiagramLayout, formatLinePath } from '../../infra/render/diagram-layout.ts';
+import { truncateToWidth, wrapText } from '../../infra/render/text-metrics.ts';
+import {
+  DIAGRAM_MARGIN_PX,
+  layoutVerdictBadge,
+  measureBadgeWidth,
+} from '../../infra/render/timeline/captions.ts';
+import { layoutTimelineAnnotations, measureAnnotationsHeight } from '../../infra/render/timeline/faults.ts';
+import {
+  DIAGRAM_WIDTH_PX,
+  MAX_DIAGRAM_HEIGHT_PX,
+  type TimeScale,
+} from '../../infra/render/timeline/frame.ts';
+import { AXIS_HEIGHT_PX, layoutTimeAxis } from '../../infra/render/timeline/layout.ts';
+import { layoutMetricCharts } from '../../infra/render/timeline/tracks.ts';
+import type { DesignComparisonView } from './comparison.ts';
+import { layoutArchitecture } from './layout/diagram.ts';
+import { DESIGN_DIAGRAM_FONT_SIZE } from './layout/font-size.ts';
+import { layoutDesignLegend } from './layout/legend.ts';
+import type { ArchitectureView, DesignChartsView, DesignRunView } from './view.ts';
+
+const RIGHT = DIAGRAM_WIDTH_PX - DIAGRAM_MARGIN_PX - 2;
+const HEADLINE = { size: 30, line: 38 };
+/** The height of one track in pixels. */
+const TRACK_HEIGHT = 176;
+const FONT_SIZES = {
+  title: DESIGN_DIAGRAM_FONT_SIZE,
+  keys: DESIGN_DIAGRAM_FONT_SIZE,
+  axis: DESIGN_DIAGRAM_FONT_SIZE,
+};
+
+/** Lays out the headline, the architecture and the charts, which share one time axis. */
+export function layoutDesignRun(view: DesignRunView): DiagramLayout {
+  const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
+  let y = layoutHeader(draft, view);
+  y = layoutArchitecture(draft, view, y + 24, getMaxCallRate(view));
+  y = layoutCharts(draft, view, y + 22);
+  y = layoutDesignLegend(draft, view, view.footer, y + 6, RIGHT);
+  return draft.build(y + 12);
+}
+
+/**
+ * Lays out two architectures with the same arrow scale, and the charts of both on shared axes. If the result
+ * is too tall and the topologies are identical, only one architecture is drawn.
+ */
+export function layoutDesignComparison(view: DesignComparisonView): DiagramLayout {
+  const fullLayout = drawComparison(view, true);
+  return fullLayout.height > MAX_DIAGRAM_HEIGHT_PX && hasSameTopology(...view.runs)
+    ? drawComparison(view, false)
+    : fullLayout;
+}
+
+function drawComparison(view: DesignComparisonView, shouldDrawBoth: boolean): DiagramLayout {
+  const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
+  const [upper, lower] = view.runs;
+  const maxRate = Math.max(getMaxCallRate(upper), getMaxCallRate(lower));
+  let y = layoutHeader(draft, view) + 12;
+  for (const run of view.runs) {
+    const isDrawn = shouldDrawBoth || run === lower;
+    const caption = isDrawn ? run.caption : `${run.caption} (same architecture as below)`;
+    draft.lines.push({ path: formatLinePath(0, y, DIAGRAM_WIDTH_PX, y), stroke: 'grid', strokeWidth: 2 });
+    const availableWidth =
+      RIGHT -
+      DIAGRAM_MARGIN_PX -
+      (run.badge ? measureBadgeWidth(run.badge, DESIGN_DIAGRAM_FONT_SIZE) + 20 : 0);
+    draft.addText(
+      truncateToWidth(caption, availableWidth, DESIGN_DIAGRAM_FONT_SIZE, 700),
+      DIAGRAM_MARGIN_PX,
+      y + 28,
+      { size: DESIGN_DIAGRAM_FONT_SIZE, weight: 700 },
+    );
+    if (run.badge) layoutVerdictBadge(draft, run.badge, y + 28, DESIGN_DIAGRAM_FONT_SIZE);
+    y = isDrawn ? layoutArchitecture(draft, run, y + 62, maxRate) + 16 : y + 56;
+  }
+  y = layoutCharts(draft, view, y + 6);
+  const board = { boxes: [...upper.boxes, ...lower.boxes], arrows: [...upper.arrows, ...lower.arrows] };
+  y = layoutDesignLegend(draft, board, view.footer, y + 6, RIGHT, [upper.caption, lower.caption]);
+  return draft.build(y + 12);
+}
+
+const hasSameTopology = (a: ArchitectureView, b: ArchitectureView): boolean =>
+  serializeTopology(a) === serializeTopology(b);
+const serializeTopology = ({ boxes, arrows }: ArchitectureView) =>
+  JSON.stringify([boxes.map(({ name, kind }) => [name, kind]), arrows.map(({ from, to }) => [from, to])]);
+
+/** Returns the calls per second of the busiest arrow. */
+const getMaxCallRate = ({ arrows }: ArchitectureView) => Math.max(...arrows.map((arrow) => arrow.rate), 1e-9);
+
+/** Draws the headline on at most four lines, then the subtitle with the verdict next to it. */
+function layoutHeader(
+  draft: DiagramBuilder,
+  { headline, subtitle, badge }: Pick<DesignRunView, 'headline' | 'subtitle' | 'badge'>,
+): number {
+  const lines = wrapText(headline, RIGHT - DIAGRAM_MARGIN_PX, HEADLINE.size, 4, 700);
+  lines.forEach((line, i) => {
+    draft.addText(line, DIAGRAM_MARGIN_PX, 34 + i * HEADLINE.line, { size: HEADLINE.size, weight: 700 });
+  });
+  const y = 34 + lines.length * HEADLINE.line;
+  const availableWidth =
+    RIGHT - DIAGRAM_MARGIN_PX - (badge ? measureBadgeWidth(badge, DESIGN_DIAGRAM_FONT_SIZE) + 20 : 0);
+  draft.addText(truncateToWidth(subtitle, availableWidth, DESIGN_DIAGRAM_FONT_SIZE), DIAGRAM_MARGIN_PX, y, {
+    paint: 'muted',
+    size: DESIGN_DIAGRAM_FONT_SIZE,
+  });
+  if (badge) layoutVerdictBadge(draft, badge, y, DESIGN_DIAGRAM_FONT_SIZE);
+  return y + 16;
+}
+
+function layoutCharts(draft: DiagramBuilder, view: DesignChartsView, top: number): number {
+  const { from, to, tracks, faults, onset } = view;
+  if (tracks.length === 0) return top;
+  const left = DIAGRAM_MARGIN_PX + 68;
+  const columns: TimeScale = {
+    left,
+    right: RIGHT,
+    x: (us) => left + ((us - from) / (to - from)) * (RIGHT - left),
+  };
+  const violations = onset ? [{ ...onset, prefix: 'Bottleneck', isGuaranteed: true }] : [];
+  const run = { from, to, faults, violations };
+  const start = top + measureAnnotationsHeight(run, columns, DESIGN_DIAGRAM_FONT_SIZE);
+  const end = start + tracks.length * TRACK_HEIGHT;
+  layoutTimeAxis(draft, columns, view, [[start, end]], end, undefined, DESIGN_DIAGRAM_FONT_SIZE);
+  layoutTimelineAnnotations(
+    { ...columns, view: run, builder: draft, top: start, bottom: end, laneHeight: 0, y: () => start },
+    top,
+    DESIGN_DIAGRAM_FONT_SIZE,
+  );
+  // The marker is interrupted at each chart's title so that it does not strike through the text.
+  if (onset)
+    for (const i of tracks.keys())
+      draft.boxes.push({
+        x: Math.round(columns.x(onset.at)) - 3,
+        y: start + i * TRACK_HEIGHT,
+        width: 6,
+        height: 32,
+        fill: 'background',
+      });
+  layoutMetricCharts(draft, columns, view, tracks, start, TRACK_HEIGHT, FONT_SIZES);
+  return end + AXIS_HEIGHT_PX;
+}

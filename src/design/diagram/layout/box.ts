@@ -1,0 +1,111 @@
+import { type DiagramBuilder, roundPx } from '../../../infra/render/diagram-layout.ts';
+import type { ColorRole } from '../../../infra/render/palette.ts';
+import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import type { DiagramRect } from '../place/index.ts';
+import type { ComponentBoxView } from '../view.ts';
+import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
+import { buildComponentIconPath, COMPONENT_ICON_SIZE } from './glyphs.ts';
+
+/** The padding and line height in pixels. */
+const BOX = { pad: 14, line: 28 };
+
+interface Style {
+  readonly stroke: ColorRole;
+  readonly strokeWidth: number;
+  readonly fill: ColorRole;
+  readonly fillOpacity: number;
+  readonly dash?: readonly number[];
+}
+
+const STYLES: Readonly<Record<ComponentBoxView['state'], Style>> = {
+  first: { stroke: 'bad', strokeWidth: 5, fill: 'bad', fillOpacity: 0.25 },
+  dragged: { stroke: 'warm', strokeWidth: 3, fill: 'warm', fillOpacity: 0.1 },
+  well: { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 },
+};
+/** The style of a component that lost instances but is not the bottleneck. */
+const DOWN_STYLE: Style = { ...STYLES.well, stroke: 'fault', dash: [7, 5] };
+/** Icons keep the status readable without relying on color. */
+const STATUS_ICONS = { first: ['×', 'bad'], dragged: ['!', 'warm'] } as const;
+
+const getTextLines = (box: ComponentBoxView, maxNameWidth: number) => {
+  const down = box.down === undefined ? [] : [`× ${box.down}`];
+  return [truncateToWidth(box.name, maxNameWidth, DESIGN_DIAGRAM_FONT_SIZE, 600), box.keyMetric, ...down];
+};
+
+/** Returns the size of a box in pixels. Names wider than `maxNameWidth` are truncated. */
+export function measureComponentBox(
+  box: ComponentBoxView,
+  maxNameWidth: number,
+): { readonly width: number; readonly height: number } {
+  const lines = getTextLines(box, maxNameWidth);
+  const widths = lines.map((line, i) =>
+    measureTextWidth(line, DESIGN_DIAGRAM_FONT_SIZE, i === 0 ? 600 : 400),
+  );
+  const widest = Math.max(
+    getElementOrThrow(widths, 0) + GAP + measureTextWidth(formatInstanceCount(box), DESIGN_DIAGRAM_FONT_SIZE),
+    ...widths,
+  );
+  return {
+    width: Math.ceil(3 * BOX.pad + COMPONENT_ICON_SIZE + widest),
+    height: 18 + BOX.line * lines.length,
+  };
+}
+
+/** The instance count follows the name, `GAP` pixels away. */
+const formatInstanceCount = ({ instances }: ComponentBoxView) =>
+  instances === undefined ? '' : `×${instances}`;
+const GAP = 8;
+
+export function layoutComponentBox(
+  draft: DiagramBuilder,
+  box: ComponentBoxView,
+  { x, y, width, height }: DiagramRect,
+  maxNameWidth: number,
+): void {
+  const area = { x: roundPx(x), y: roundPx(y), width, height, radius: 10 };
+  const style = box.state === 'well' && box.down !== undefined ? DOWN_STYLE : STYLES[box.state];
+  draft.boxes.push({ ...area, fill: 'background' }, { ...area, ...style });
+  draft.marks.push({
+    path: buildComponentIconPath(box.kind, x + BOX.pad, y + 12),
+    stroke: 'muted',
+    strokeWidth: 2,
+  });
+  const metricPaint = box.state === 'well' ? 'muted' : 'text';
+  getTextLines(box, maxNameWidth).forEach((line, i) => {
+    const style = [{ weight: 600 }, { paint: metricPaint }, { paint: 'lost' }][i] as {
+      weight?: 600;
+      paint?: ColorRole;
+    };
+    const start = x + 2 * BOX.pad + COMPONENT_ICON_SIZE;
+    const width = draft.addText(line, start, y + 24 + i * BOX.line, {
+      size: DESIGN_DIAGRAM_FONT_SIZE,
+      ...style,
+    });
+    if (i === 0)
+      draft.addText(formatInstanceCount(box), start + width + GAP, y + 24, {
+        size: DESIGN_DIAGRAM_FONT_SIZE,
+        paint: 'muted',
+      });
+  });
+  if (box.state !== 'well') layoutStatusIcon(draft, box.state, x + 2, y + 2);
+}
+
+/** Draws the icon centered on (`x`, `y`). */
+export function layoutStatusIcon(
+  draft: DiagramBuilder,
+  state: keyof typeof STATUS_ICONS,
+  x: number,
+  y: number,
+): void {
+  const [icon, paint] = STATUS_ICONS[state];
+  draft.plates.push({
+    x: roundPx(x - 16),
+    y: roundPx(y - 16),
+    width: 32,
+    height: 32,
+    radius: 16,
+    fill: paint,
+  });
+  draft.addOverlayText(icon, x, y, { size: 26, weight: 700, align: 'center', paint: `on ${paint}` });
+}

@@ -1,0 +1,84 @@
+import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import type { Design, DesignCall } from '../../model/design.ts';
+import { formatFractionAsPercent } from '../../model/format.ts';
+import type { DesignCallMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
+import { hasNotableFailureRate } from './boxes.ts';
+import type { DiagramCollapsePlan } from './collapse.ts';
+import type { CallArrowView } from './types.ts';
+
+/** An arrow is marked as failing when at least this share of its attempts fail. */
+const FAILURE_RATE_THRESHOLD = 0.05;
+
+interface CallGroup {
+  readonly from: number;
+  readonly to: number;
+  readonly calls: DesignCall[];
+  readonly measured: DesignCallMetrics[];
+}
+
+/** Merges calls between two boxes into one arrow if their labels match or either box is collapsed. */
+export function buildArrowViews(
+  { calls }: Design,
+  measured: DesignRunMetrics,
+  plan: DiagramCollapsePlan,
+): CallArrowView[] {
+  const groups = new Map<string, CallGroup>();
+  calls.forEach((call, i) => {
+    const from = plan.slotByName.get(call.from);
+    const to = plan.slotByName.get(call.to);
+    if (from === undefined || to === undefined) return;
+    const isCollapsed = [from, to].some(
+      (slot) => getElementOrThrow(plan.slots, slot).collapsedName !== undefined,
+    );
+    if (isCollapsed && from === to) return;
+    const key = JSON.stringify([from, to, isCollapsed || [call.label, call.async]]);
+    const group = groups.get(key) ?? { from, to, calls: [], measured: [] };
+    groups.set(key, group);
+    group.calls.push(call);
+    const callMetrics = measured.calls[i];
+    if (callMetrics) group.measured.push(callMetrics);
+  });
+  const metricsByName = new Map(measured.components.map((part) => [part.name, part]));
+  return [...groups.values()].map((group) =>
+    buildArrowView(
+      group,
+      measured.seconds,
+      getElementOrThrow(plan.slots, group.to).collapsedName === undefined &&
+        hasNotableFailureRate(metricsByName.get(getElementOrThrow(group.calls, 0).to)),
+    ),
+  );
+}
+
+/** `isShownOnCallee` is true if the called box already reports its failures. */
+function buildArrowView(
+  { from, to, calls, measured }: CallGroup,
+  seconds: number,
+  isShownOnCallee: boolean,
+): CallArrowView {
+  const sum = (select: (call: DesignCallMetrics) => number) =>
+    measured.reduce((total, call) => total + select(call), 0);
+  const firstAttempts = sum((call) => call.firstAttempts);
+  const sent = firstAttempts + sum((call) => call.retries + call.hedges);
+  const timedOut = sum((call) => call.timedOut);
+  const failed = sum((call) => call.failed);
+  const rejected = sum((call) => call.rejected);
+  const worst = Math.max(timedOut, failed, rejected);
+  const attempts = sent + rejected;
+  const isFailing = attempts > 0 && worst / attempts >= FAILURE_RATE_THRESHOLD;
+  const shouldShowFailure = isFailing && !(isShownOnCallee && worst === failed);
+  const failureLabel = worst === timedOut ? 'timed out' : worst === failed ? 'failed' : 'rejected';
+  const labels = new Set(calls.map((call) => call.label).filter((label) => label !== ''));
+  return {
+    from,
+    to,
+    label: shouldShowFailure
+      ? `${formatFractionAsPercent(worst / attempts)} ${failureLabel}`
+      : labels.size === 1
+        ? sanitizeLabel(getElementOrThrow([...labels], 0), 40)
+        : '',
+    rate: sent / seconds,
+    async: calls.every((call) => call.async),
+    isFailing,
+  };
+}

@@ -1,0 +1,54 @@
+import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
+import type { FaultIntervalView } from '../../../infra/render/timeline/faults.ts';
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import type { DesignFault } from '../../model/design.ts';
+import { formatFractionAsPercent } from '../../model/format.ts';
+
+/** Returns the injected faults, clipped to the time window. */
+export function buildDesignFaultViews(
+  faults: readonly DesignFault[],
+  { from, to }: { readonly from: number; readonly to: number },
+): FaultIntervalView[] {
+  return faults
+    .map(({ at, lasts, what: effect }) => ({
+      from: Math.max(from, at * 1000),
+      to: Math.min(to, (at + lasts) * 1000),
+      labels: listFaultLabels(effect).map((label) => sanitizeLabel(label, 80)),
+      cuts: [],
+    }))
+    .filter((band) => band.from <= to && band.to >= from)
+    .sort((a, b) => a.from - b.from || b.to - a.to);
+}
+
+/** Expands a single letter such as `a` to `zone a`. */
+export const formatZoneLabel = (zone: string): string => (zone.length === 1 ? `zone ${zone}` : zone);
+
+/** Returns alternative labels, longest first. */
+function listFaultLabels(effect: DesignFault['what']): readonly string[] {
+  switch (effect.do) {
+    case 'kill':
+      return effect.instances === undefined
+        ? [`${effect.component} down`, 'down']
+        : [
+            `${formatCountWithNoun(effect.instances, 'instance')} of ${effect.component} down`,
+            `${effect.component}: ${effect.instances} down`,
+          ];
+    case 'slow':
+      return [`${effect.component} ${effect.factor} times slower`, `${effect.factor} times slower`];
+    case 'errors':
+      return [
+        `${effect.component} fails ${formatFractionAsPercent(effect.share)} of requests`,
+        `${formatFractionAsPercent(effect.share)} errors`,
+      ];
+    case 'lose-zone':
+      return [`${formatZoneLabel(effect.zone)} outage`];
+    case 'traffic': {
+      const times = `× ${Number(effect.factor.toPrecision(3))}`;
+      return [`${effect.client ?? 'traffic'} ${times}`, times];
+    }
+    case 'cold-cache':
+      return [`${effect.component} loses all cached data`, `${effect.component} flushed`, 'flushed'];
+    case 'poison':
+      return [`poison message in ${effect.component}`, 'poison message'];
+  }
+}

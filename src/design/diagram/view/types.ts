@@ -1,0 +1,85 @@
+import type { FaultIntervalView } from '../../../infra/render/timeline/faults.ts';
+import type { VerdictBadgeView } from '../../../infra/render/timeline/frame.ts';
+import type { MetricChartView } from '../../../infra/render/timeline/tracks.ts';
+import type { DesignFault } from '../../model/design.ts';
+import type { ComponentKindId } from '../../model/kinds/index.ts';
+
+/** The conclusions about a run. They are passed in because the diagram does no evaluation of its own. */
+export interface DesignDiagramFindings {
+  /** Names the bottleneck, its cause and the components it affected. */
+  readonly headline: string;
+  /** The load, seed and duration needed to reproduce the run. */
+  readonly subtitle: string;
+  /** Shows whether the targets were met. */
+  readonly badge?: VerdictBadgeView;
+  /** The name of the component that failed first. */
+  readonly bottleneck?: string;
+  /** When the bottleneck appeared. It is absent if the bottleneck was there from the start. */
+  readonly onsetMs?: number;
+  /** The names of the components that the bottleneck affected. */
+  readonly affected: readonly string[];
+  readonly faults: readonly DesignFault[];
+}
+
+/** The boxes, arrows and frames of the architecture. */
+export interface ArchitectureView {
+  readonly frames: readonly GroupFrameView[];
+  readonly boxes: readonly ComponentBoxView[];
+  readonly arrows: readonly CallArrowView[];
+}
+
+/** Charts that share one time axis. `from` and `to` are in microseconds. */
+export interface DesignChartsView {
+  readonly from: number;
+  readonly to: number;
+  /** The injected faults. */
+  readonly faults: readonly FaultIntervalView[];
+  readonly tracks: readonly MetricChartView[];
+  /** Marks the time, in microseconds, at which the named component became the bottleneck. */
+  readonly onset?: { readonly at: number; readonly text: string };
+}
+
+/** The contents of a run's diagram. It is plain data so that it can be passed between threads. */
+export interface DesignRunView extends ArchitectureView, DesignChartsView {
+  readonly headline: string;
+  readonly subtitle: string;
+  readonly badge?: VerdictBadgeView;
+  /** Notes on what the diagram simplifies. */
+  readonly footer: readonly string[];
+}
+
+/** One component, or several collapsed into one box. */
+export interface ComponentBoxView {
+  readonly name: string;
+  readonly kind: ComponentKindId | 'folded';
+  /** The display name of the component's kind. */
+  readonly kindTitle: string;
+  /** The peak number of instances, if there is more than one. */
+  readonly instances?: number;
+  /** The most relevant metric, such as `97 % busy`. */
+  readonly keyMetric: string;
+  readonly state: 'first' | 'dragged' | 'well';
+  /** The worst loss of instances, such as `2 of 4 down` or `down for 15 s`. */
+  readonly down?: string;
+  /** The index of the enclosing frame. */
+  readonly frame?: number;
+}
+
+/** An Availability Zone or a group. A group may be nested in a zone. */
+export interface GroupFrameView {
+  readonly name: string;
+  /** The index of the enclosing frame. */
+  readonly within?: number;
+  readonly lost: boolean;
+}
+
+export interface CallArrowView {
+  /** `from` and `to` are box indexes. */
+  readonly from: number;
+  readonly to: number;
+  readonly label: string;
+  /** The number of calls per second. */
+  readonly rate: number;
+  readonly async: boolean;
+  readonly isFailing: boolean;
+}

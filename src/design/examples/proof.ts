@@ -1,0 +1,75 @@
+/** Runs a design to prove the answer to a question. */
+
+import type { QuestionDesignSpec, RunObservations } from '../../content/questions/index.ts';
+import { InvalidInputError } from '../../lib/errors.ts';
+import type { DesignRunConfig } from '../model/run-config.ts';
+import type { DesignRunMetrics } from '../simulation/metrics.ts';
+import { parseDesignFault } from '../verdict/faults.ts';
+import { findWrittenIneffectiveSettings } from '../verdict/ineffective-settings.ts';
+import { parseAndCheckDesign } from '../verdict/lab.ts';
+import { summarizeDesignTrial } from '../verdict/summary.ts';
+import { runMultiSeedDesignTrial } from '../verdict/trial.ts';
+
+/**
+ * Builds the run config for a question's design.
+ *
+ * @throws InvalidInputError if any line is not understood or has no effect, because a proof must not silently fall back to defaults.
+ */
+export function buildQuestionDesignRunConfig({
+  text,
+  trouble: faultSpec,
+}: QuestionDesignSpec): DesignRunConfig {
+  const { design, remarks, problems } = parseAndCheckDesign(text);
+  const issue = remarks.find(({ kind }) => kind === 'unread') ?? problems.find(({ stops }) => stops);
+  if (issue) throw new InvalidInputError(issue.words);
+  const [ineffective] = findWrittenIneffectiveSettings(design);
+  if (ineffective) throw new InvalidInputError(`${ineffective.finding} because ${ineffective.cause}.`);
+  const [faultType, componentName = '', seconds = ''] = faultSpec?.split(':') ?? [];
+  return {
+    text,
+    seed: 1,
+    trouble: faultType === undefined ? [] : [parseDesignFault(design, faultType, componentName, seconds)],
+  };
+}
+
+/**
+ * Returns the metrics and the headline of the run that the learner is shown.
+ *
+ * @throws InvalidInputError if the design is invalid.
+ */
+export function simulateQuestionDesign(lines: QuestionDesignSpec): RunObservations {
+  const { text, seed, trouble: faults } = buildQuestionDesignRunConfig(lines);
+  const trial = runMultiSeedDesignTrial(parseAndCheckDesign(text).design, { seed, faults, seeds: 1 });
+  return {
+    verdicts: [],
+    metrics: { ...flattenMetrics(trial.runs[0]), dollars: trial.cost.dollars },
+    describeEvents: () => [summarizeDesignTrial(trial).headline],
+  };
+}
+
+/**
+ * Names each metric `component.metric`. Shares range from 0 to 1, times are in milliseconds, `rate` and
+ * `done` are per second and the rest are counts.
+ */
+function flattenMetrics({ clients, components, seconds }: DesignRunMetrics): Record<string, number> {
+  const prefixMetrics = (name: string, values: Record<string, number | undefined>) =>
+    Object.entries(values).flatMap(([metric, value]) =>
+      value === undefined ? [] : [[`${name}.${metric}`, value]],
+    );
+  return Object.fromEntries([
+    ...clients.flatMap(({ name, sent, answered, latency: { mean, p50, p99 } }) =>
+      prefixMetrics(name, { answered: answered / sent, mean, p50, p99 }),
+    ),
+    ...components.flatMap(({ name, visits, done, busy, refused, throttled, wasted, hits, messages }) =>
+      prefixMetrics(name, {
+        rate: visits / seconds,
+        done: done / seconds,
+        busy,
+        refused: refused + throttled,
+        inVain: wasted,
+        hits,
+        oldest: messages?.oldest,
+      }),
+    ),
+  ]);
+}

@@ -1,0 +1,126 @@
+import type { KeyDistribution } from '../../sim/keys.ts';
+import type { ParamDefinition } from '../../sim/params.ts';
+import type { DistributionSampler } from '../../sim/protocol.ts';
+import type { ArrivalProcess } from '../../sim/random.ts';
+import type { AwsPriceId } from './cost.ts';
+import type { QueueingStationSpec, UsualTraffic } from './mechanisms/station.ts';
+
+/**
+ * Defines a kind of component in one place: its names, its settings, its behavior in a simulation and its
+ * cost. Other code should not need to distinguish between kinds.
+ */
+export interface ComponentKind<S extends ComponentSettingDefinitions = ComponentSettingDefinitions> {
+  /** The id used in designs and as the file name, such as `cache`. */
+  readonly id: string;
+  /** The display name, such as `Cache`. */
+  readonly title: string;
+  /** How the kind is written in a design if that differs from its id, such as `third party`. */
+  readonly notationName?: string;
+  /** One sentence that says what the component does. */
+  readonly description: string;
+  /** Other names that designs and imported diagrams use for this kind, such as `redis` or `memcached`. */
+  readonly aliases: readonly string[];
+  /** Whether the component stores messages until they are consumed, or stores data permanently. */
+  readonly stores?: 'messages' | 'data';
+  /** The component is operated by someone else, so it cannot be fixed or scaled. */
+  readonly isThirdParty?: true;
+  readonly settings: S;
+  /** Phrases that stand for other phrases. The first pattern that matches applies. */
+  readonly rewrites?: readonly PhraseRewrite[];
+  /**
+   * Returns the settings that replace defaults which would contradict what the author wrote. Each is a phrase with
+   * the reason for it, and applies only if that setting was not written.
+   */
+  deriveSettings?(written: Partial<ComponentSettingValues<S>>): readonly DerivedSetting[];
+  /** Returns a sentence for each assumption that this combination of settings requires. */
+  describeAssumptions?(name: string, settings: ComponentSettingValues<S>): readonly string[];
+  /** Returns the settings that have no effect given the other settings, each with an explanation. */
+  findIneffectiveSettings?(settings: ComponentSettingValues<S>): Partial<Record<keyof S & string, string>>;
+  /**
+   * The settings that add capacity, most common first. They are tried as fixes when this component is the
+   * bottleneck.
+   */
+  readonly room?: readonly (keyof S & string)[];
+  /** The setting that holds the size in KB of a response, object or message, for the cost of data transfer. */
+  readonly sizeSetting?: keyof S & string;
+  /**
+   * Returns the monthly quantity billed at each price. It is absent for components that someone else pays
+   * for.
+   */
+  getBilledUsage?(
+    settings: ComponentSettingValues<S>,
+    month: MonthlyUsageTotals,
+  ): readonly (readonly [AwsPriceId, number])[];
+  /** Returns the component's behavior in a simulation. */
+  station(settings: ComponentSettingValues<S>, getUsualTraffic?: () => UsualTraffic): QueueingStationSpec;
+}
+
+export type DerivedSetting = readonly [phrase: string, reason: string];
+
+/**
+ * Translates a phrase that does not map to the value of one setting, such as `100% writes` (`0% reads`) or
+ * `QUORUM` (which sets two levels).
+ */
+export interface PhraseRewrite {
+  readonly pattern: RegExp;
+  /** Returns the equivalent phrases for the match and its groups. If there are none, the phrase is a note. */
+  toPhrases(match: readonly string[]): readonly string[];
+  /** What the user is told. It completes a sentence that starts with the phrase, without the period. */
+  readonly assumption?: string;
+}
+
+/** A run's resource usage, extrapolated to a month at the same load. `instances` is the mean. */
+export interface MonthlyUsageTotals extends Readonly<Record<string, number>> {
+  readonly requests: number;
+  readonly instances: number;
+}
+
+/** The parsed value of a setting. */
+export type DesignSettingValue =
+  | number
+  | string
+  | boolean
+  | DistributionSampler
+  | ArrivalProcess
+  | KeyDistribution
+  | { readonly text: string };
+
+/** A setting and the phrase that sets it. The parser and the formatter both use this definition. */
+export interface ComponentSetting<V> {
+  readonly param: ParamDefinition<V>;
+  /**
+   * A phrase such as `# instances` or `queue of #`, where `#` stands for the value and its unit. A flag has
+   * no `#`. The singular, as in `1 instance`, is also accepted.
+   */
+  readonly phrase: string;
+  /** The value applies to each instance, so `each` or `per node` may follow it. */
+  readonly isPerInstance?: true;
+  /** Synonyms for the phrase, such as `# servers`. */
+  readonly alternativePhrases?: readonly string[];
+  /**
+   * Parses a phrase that is too irregular for a pattern, in which case `phrase` is only an example. It returns
+   * `undefined` if the phrase is about something else. The value keeps its text, which the formatter prints.
+   *
+   * @throws SettingValueParseError if the phrase is about this setting but invalid.
+   */
+  parsePhrase?(text: string): { readonly text: string } | undefined;
+  /** Other words for a value, in lowercase and with spaces for hyphens, such as `active passive` for `failover`. */
+  readonly valueAliases?: Readonly<Record<string, string>>;
+  /**
+   * Values that this setting implies for settings that were not written. For example, write units imply a
+   * provisioned table.
+   */
+  readonly implies?: Readonly<Record<string, string>>;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: a bag of settings of different types
+export type ComponentSettingDefinitions = Readonly<Record<string, ComponentSetting<any>>>;
+
+/** The parsed settings of one component. */
+export type ComponentSettingValues<S extends ComponentSettingDefinitions> = {
+  readonly [K in keyof S]: S[K] extends ComponentSetting<infer V> ? V : never;
+};
+
+export const defineComponentKind = <const S extends ComponentSettingDefinitions>(
+  definition: ComponentKind<S>,
+): ComponentKind<S> => definition;

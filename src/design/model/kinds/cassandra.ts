@@ -1,0 +1,233 @@
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { choiceParam, intParam, numberParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { type ComponentSetting, defineComponentKind, type PhraseRewrite } from '../kind.ts';
+import { QuorumRouter } from '../mechanisms/cluster-routers.ts';
+import { KEY_COUNT, PartitionedKeySpace } from '../mechanisms/key-space.ts';
+import { ReplicationLagModel } from '../mechanisms/replication-lag.ts';
+import { createCapacityRewrites, defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
+import {
+  CPU_REWRITES,
+  defineCoresSetting,
+  defineCpuTimeSetting,
+  findIneffectiveCpuTime,
+} from './cpu-settings.ts';
+import { FAILURE_SETTINGS } from './failure-settings.ts';
+import {
+  defineKeysSetting,
+  defineReadShareSetting,
+  getSkewedKeys,
+  HOT_KEY_REWRITES,
+  PARTITION_KEY_REWRITES,
+  READ_SHARE_REWRITES,
+} from './key-settings.ts';
+import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
+
+const CONSISTENCY_LEVELS = ['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL'] as const;
+type ConsistencyLevel = (typeof CONSISTENCY_LEVELS)[number];
+
+/** A node drops a write that has waited this long (`write_request_timeout` in cassandra.yaml). */
+const REQUEST_TIMEOUT_MS = 2000;
+/** The token ranges per node (`num_tokens` in cassandra.yaml since version 4.0). */
+const TOKENS_PER_NODE = 16;
+
+/** Drivers default to ONE. We assume QUORUM, because it is the level at which reads see earlier writes. */
+const defineConsistencySetting = (operation: 'read' | 'write'): ComponentSetting<ConsistencyLevel> => ({
+  param: choiceParam({
+    description: `how many replicas must answer a ${operation}`,
+    default: 'QUORUM',
+    choices: CONSISTENCY_LEVELS,
+  }),
+  phrase: `${operation} consistency #`,
+});
+
+const LEVEL = '(?:local[ _-]?|each[ _-]?)?(one|two|three|quorum|majority|all|[123])';
+const CONSISTENCY = '(?:consistency(?: level)?|CL)';
+const toLevel = (word = '') =>
+  CONSISTENCY_LEVELS[Number(word) - 1] ?? (/majority/i.test(word) ? 'QUORUM' : word);
+
+const CONSISTENCY_REWRITES: readonly PhraseRewrite[] = [
+  {
+    pattern: new RegExp(
+      `^(?:${CONSISTENCY}[ =:]+|(?:reads? and writes?) (?:at )?|(?=\\D))${LEVEL}(?: ${CONSISTENCY})?(?:(?: for| on)?(?: both)? (?:reads? ?(?:and|&|/|\\+) ?writes?|both|everything|everywhere))?$`,
+      'i',
+    ),
+    toPhrases: ([, level]) => [`read consistency ${toLevel(level)}`, `write consistency ${toLevel(level)}`],
+  },
+  ...['read', 'write'].map(
+    (operation): PhraseRewrite => ({
+      pattern: new RegExp(
+        `^(?:(?:${operation}s?|${operation[0]})(?: ${CONSISTENCY})?(?: at| with)?[ =:]+${LEVEL}|${LEVEL} (?:for )?${operation}s?)$`,
+        'i',
+      ),
+      toPhrases: ([, after, before]) => [`${operation} consistency ${toLevel(after ?? before)}`],
+    }),
+  ),
+  { pattern: /^(?:RF|N|replication[ _]factor) ?[=:] ?(\d+)$/i, toPhrases: ([, n]) => [`RF ${n}`] },
+];
+
+interface ReplicationSettings {
+  readonly instances: number;
+  readonly replicationFactor: number;
+  readonly readConsistency: ConsistencyLevel;
+  readonly writeConsistency: ConsistencyLevel;
+}
+
+/** As in Cassandra, a quorum follows from the replication factor even if there are fewer nodes than that. */
+function countReplies({
+  instances,
+  replicationFactor,
+  readConsistency,
+  writeConsistency,
+}: ReplicationSettings) {
+  const counts = { ONE: 1, TWO: 2, THREE: 3, QUORUM: (replicationFactor >> 1) + 1, ALL: replicationFactor };
+  return {
+    copies: Math.min(instances, replicationFactor),
+    readReplies: counts[readConsistency],
+    writeReplies: counts[writeConsistency],
+  };
+}
+
+/**
+ * Returns the probability that a read asks none of the replicas that acknowledged a write, which is
+ * C(N − W, R) / C(N, R) (Bailis et al. 2012, "Probabilistically Bounded Staleness"). It is 0 if R + W > N.
+ */
+function computeMissProbability(settings: ReplicationSettings): number {
+  const { copies, readReplies, writeReplies } = countReplies(settings);
+  if (readReplies + writeReplies > copies) return 0;
+  let probability = 1;
+  for (let n = 0; n < readReplies; n++) probability *= (copies - writeReplies - n) / (copies - n);
+  return probability;
+}
+
+/**
+ * By default, a node runs 10,000 replica operations per second on 4 vCPUs. Netflix measured about 11,000
+ * replica writes per second on nodes of that size ("Benchmarking Cassandra Scalability on AWS", 2011). The
+ * latency, the lag and the share of reads are our assumptions. Repair and compaction are not modeled.
+ */
+export default defineComponentKind({
+  id: 'cassandra',
+  title: 'Wide-column store',
+  notationName: 'Cassandra cluster',
+  description:
+    'A leaderless store that keeps each key on several nodes. A write goes to all of them, and the consistency level says how many must answer.',
+  aliases: [
+    'scylladb',
+    'scylla',
+    'keyspaces',
+    'riak',
+    'wide column',
+    'wide column database',
+    'wide column db',
+    'apache cassandra',
+    'amazon keyspaces',
+    'datastax',
+    'astra db',
+    'column family store',
+    'hbase',
+    'bigtable',
+  ],
+  stores: 'data',
+  settings: {
+    instances: defineNodesSetting(3),
+    replicationFactor: {
+      param: intParam({
+        description: 'the number of nodes that store each key',
+        unit: 'replicas',
+        default: 3,
+        min: 1,
+        max: 9,
+      }),
+      phrase: 'replication factor #',
+      alternativePhrases: [
+        'RF #',
+        '# replicas',
+        '# copies',
+        'replication #',
+        '# way replication',
+        '# x replication',
+      ],
+    },
+    readConsistency: defineConsistencySetting('read'),
+    writeConsistency: defineConsistencySetting('write'),
+    reads: defineReadShareSetting(0.5),
+    work: defineServiceTimeSetting('exp:2'),
+    cores: defineCoresSetting(4),
+    cpuTime: defineCpuTimeSetting(0.4, 'replica'),
+    capacity: defineCapacitySetting('node'),
+    keys: defineKeysSetting('keys'),
+    lag: {
+      param: numberParam({
+        description: 'how long after a write is acknowledged the other replicas apply it',
+        unit: 'ms',
+        default: 10,
+        min: 0,
+        max: 3_600_000,
+      }),
+      phrase: 'replication lag #',
+      alternativePhrases: ['# lag', 'lag #', '# replication lag'],
+    },
+    ...FAILURE_SETTINGS,
+  },
+  rewrites: [
+    ...CONSISTENCY_REWRITES,
+    ...READ_SHARE_REWRITES,
+    ...HOT_KEY_REWRITES,
+    ...PARTITION_KEY_REWRITES,
+    ...CPU_REWRITES,
+    ...createCapacityRewrites('node'),
+    {
+      pattern:
+        /^(?:(?:amazon )?keyspaces|riak|hbase|(?:cloud |google )?bigtable|astra ?db|scylla ?(?:db)?)$/i,
+      toPhrases: () => [],
+      assumption: 'is modeled and priced as a Cassandra cluster that you run yourself',
+    },
+  ],
+  describeAssumptions: (name, { instances, replicationFactor }) =>
+    instances < replicationFactor
+      ? [
+          `\`${name}\` has only ${formatCountWithNoun(instances, 'node')} for a replication factor of ${replicationFactor}, so the missing replicas count as down.`,
+        ]
+      : [],
+  findIneffectiveSettings: (settings) => ({
+    ...findIneffectiveCpuTime(settings),
+    ...(computeMissProbability(settings) === 0 && {
+      lag: 'every read asks a replica that has the latest write (R + W > RF)',
+    }),
+  }),
+  room: ['instances', 'cores'],
+  getBilledUsage: ({ instances, cores }) => [['ec2.m7g.vcpu', toMonthlyInstanceHours(instances * cores)]],
+  station: (settings) => ({
+    isUnreplicated: settings.replicationFactor === 1,
+    quorum: { ...countReplies(settings), readShare: settings.reads },
+    instances: settings.instances,
+    serviceTime: settings.work,
+    cpu: toCapacityCpuSpec(settings.capacity, settings.cores) ?? {
+      cores: settings.cores,
+      timeMs: settings.cpuTime,
+    },
+    createKeyRouter: (health, rng) =>
+      new QuorumRouter(
+        {
+          ...countReplies(settings),
+          keySpace: new PartitionedKeySpace(
+            Math.min(KEY_COUNT, settings.instances * TOKENS_PER_NODE),
+            getSkewedKeys(settings.keys),
+          ),
+          readShare: settings.reads,
+          nodeCount: settings.instances,
+          maxCpuWaitMs: REQUEST_TIMEOUT_MS,
+        },
+        health,
+        rng,
+      ),
+    createReplicationModel: (rng, sampleWeight) =>
+      new ReplicationLagModel(
+        settings.lag,
+        settings.keys,
+        rng,
+        sampleWeight,
+        computeMissProbability(settings),
+      ),
+  }),
+});

@@ -1,0 +1,58 @@
+import { CLOUDFRONT_LIMITS } from '../../../sim/aws/cloudfront.ts';
+import { parseKeyDistribution } from '../../../sim/keys.ts';
+import { numberParam } from '../../../sim/params.ts';
+import { defineComponentKind } from '../kind.ts';
+import { FixedHitRateCache } from '../mechanisms/cache-models.ts';
+import { defineRateLimitSetting, LIMIT_REWRITES, toRateLimitSpec } from './capacity-settings.ts';
+import { defineResponseSizeSetting, defineServiceTimeSetting, MISS_RATE_REWRITES } from './shared.ts';
+
+/** We assume that file popularity follows Zipf's law (Breslau et al., INFOCOM 1999). */
+const FILE_POPULARITY = { keys: parseKeyDistribution('zipf:1'), distinct: 10_000, expires: 0 };
+
+const RESPONSE_SIZE = defineResponseSizeSetting(
+  0,
+  'the response size (0 uses the size that the origin returns)',
+);
+
+export default defineComponentKind({
+  id: 'cdn',
+  title: 'Content delivery network',
+  notationName: 'CDN',
+  description: 'Serves cached content from edge locations near users. Misses go to the origin.',
+  aliases: ['cloudfront', 'akamai', 'fastly', 'cloudflare', 'edge cache'],
+  settings: {
+    hits: {
+      param: numberParam({
+        description: 'the cache hit rate',
+        unit: 'share',
+        default: 0.9,
+        min: 0,
+        max: 1,
+      }),
+      phrase: '# hit rate',
+      alternativePhrases: ['hits #', 'hit rate #', 'hit ratio #', '# hits', '# hit ratio'],
+    },
+    object: {
+      ...RESPONSE_SIZE,
+      phrase: 'objects of #',
+      alternativePhrases: [
+        'answers of #',
+        '# objects',
+        RESPONSE_SIZE.phrase,
+        ...(RESPONSE_SIZE.alternativePhrases ?? []),
+      ],
+    },
+    work: defineServiceTimeSetting('exp:10'),
+    limit: defineRateLimitSetting(CLOUDFRONT_LIMITS.rate.value),
+  },
+  rewrites: [...LIMIT_REWRITES, ...MISS_RATE_REWRITES],
+  sizeSetting: 'object',
+  getBilledUsage: (_, month) => [['cloudfront.requests', month.requests]],
+  station: (settings) => ({
+    isManaged: true,
+    serviceTime: settings.work,
+    ...toRateLimitSpec(settings.limit),
+    createCache: (rng, sampleWeight) =>
+      new FixedHitRateCache(settings.hits, FILE_POPULARITY, rng, sampleWeight),
+  }),
+});

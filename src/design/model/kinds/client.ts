@@ -1,0 +1,274 @@
+import { arrivalsParam, booleanParam, intParam, numberParam } from '../../../sim/params.ts';
+import { type ComponentSettingValues, defineComponentKind } from '../kind.ts';
+import { NORMAL_PRIORITY } from '../mechanisms/station.ts';
+import { TrafficSchedule } from '../mechanisms/traffic-schedule.ts';
+import { defineOpenConnectionsSetting, defineResponseSizeSetting } from './shared.ts';
+import {
+  definePhraseSetting,
+  parseClassRate,
+  parseClassShare,
+  parseFavoredClass,
+  parsePeak,
+  parsePriority,
+  parseRamp,
+  parseSpike,
+  type StatedLoad,
+  type StatedLoadChange,
+} from './traffic-phrases.ts';
+
+const SECONDS_PER_DAY = 86_400;
+/** This is our assumption for a client that states its users but not how active they are. */
+const DEFAULT_DAILY_REQUESTS_PER_USER = 10;
+
+const TRAFFIC_SETTINGS = {
+  users: {
+    param: intParam({
+      description: 'the number of daily active users, which sets the request rate',
+      unit: 'users',
+      default: 0,
+      min: 0,
+      max: 1e11,
+    }),
+    phrase: '# daily active users',
+    alternativePhrases: [
+      '# DAU',
+      'DAU #',
+      '# daily users',
+      '# active users',
+      '# users per day',
+      '# users/day',
+    ],
+  },
+  perUser: {
+    param: numberParam({
+      description: `how active each of those users is (0 assumes ${DEFAULT_DAILY_REQUESTS_PER_USER})`,
+      default: 0,
+      min: 0,
+      max: 1e7,
+    }),
+    phrase: '# requests per user per day',
+    alternativePhrases: [
+      'requests',
+      'reqs',
+      'req',
+      'msgs',
+      'posts',
+      'uploads',
+      'orders',
+      'messages',
+      'actions',
+      'queries',
+      'searches',
+      'views',
+      'events',
+    ].flatMap((noun) => [
+      `# ${noun} per user per day`,
+      `# ${noun} per day per user`,
+      `# ${noun} per user a day`,
+      `# ${noun} per user daily`,
+      `# ${noun}/user/day`,
+      `# ${noun} per user`,
+      `# ${noun} per day each`,
+      `# ${noun} each per day`,
+      `# ${noun} each`,
+    ]),
+  },
+  reads: definePhraseSetting(
+    '90% reads',
+    'the share of reads, also written as `read-only` or `100:1 read/write ratio` (if you omit it, requests have no class)',
+    (text) => parseClassShare(text, 'read'),
+  ),
+  writes: definePhraseSetting('10% writes', 'the share of writes, which are never cache hits', (text) =>
+    parseClassShare(text, 'write'),
+  ),
+  readRate: definePhraseSetting('900 reads/s', 'the rate of reads, in place of a total rate', (text) =>
+    parseClassRate(text, 'read'),
+  ),
+  writeRate: definePhraseSetting('100 writes/s', 'the rate of writes, in place of a total rate', (text) =>
+    parseClassRate(text, 'write'),
+  ),
+  priority: definePhraseSetting(
+    'high priority',
+    'the priority in every wait queue: critical (`priority 0`), high (1), normal (2, the default) or low (3, and so on up to 9)',
+    parsePriority,
+  ),
+  favors: definePhraseSetting(
+    'prioritize writes',
+    'serves that class of this client’s requests before the other',
+    parseFavoredClass,
+  ),
+  spike: definePhraseSetting(
+    'spike to 10x at 20 s for 1 min',
+    'a temporary multiple or rate, such as `10,000/s` (both times are optional and default to the values shown)',
+    parseSpike,
+  ),
+  ramp: definePhraseSetting(
+    'ramps to 5x at 20 s over 1 min',
+    'a linear change to a multiple or rate that then stays',
+    parseRamp,
+  ),
+  peak: definePhraseSetting(
+    'peak 3x',
+    'the daily peak, at which the whole run takes place (the cost uses the average rate)',
+    parsePeak,
+  ),
+  connections: defineOpenConnectionsSetting(
+    'the number of connections that it keeps open to a WebSocket gateway',
+  ),
+} as const;
+
+type TrafficSettings = ComponentSettingValues<typeof TRAFFIC_SETTINGS>;
+
+const client = defineComponentKind({
+  id: 'client',
+  title: 'Client',
+  description: 'Users or programs that send requests at a given rate, without waiting for earlier responses.',
+  aliases: [
+    'people',
+    'traffic',
+    'user',
+    'users',
+    'browser',
+    'app',
+    'mobile',
+    'customer',
+    'visitor',
+    'device',
+    'sensor',
+  ],
+  settings: {
+    sends: {
+      // A rate that is too high to simulate still parses. The static checks report it.
+      param: arrivalsParam({ description: 'the request rate', default: 'poisson:100', max: 1e12 }),
+      phrase: '#',
+      alternativePhrases: [
+        'sends #',
+        'rate #',
+        '# requests',
+        '# baseline',
+        '# normally',
+        '# base',
+        '# normal',
+        'normally #',
+        '# load',
+      ],
+    },
+    patience: {
+      param: numberParam({
+        description: 'how long the client waits for a response',
+        unit: 'ms',
+        default: 10_000,
+        min: 1,
+        max: 3_600_000,
+      }),
+      phrase: 'timeout #',
+      alternativePhrases: ['gives up after #', 'patience #', 'waits #'],
+    },
+    choosesOne: {
+      param: booleanParam({
+        description:
+          'each request makes just one of the client’s calls, weighted by their percentages (if you omit it, it makes all of them in order)',
+        default: false,
+      }),
+      phrase: 'one call per request',
+      alternativePhrases: ['one call each', 'picks one call', 'chooses one call'],
+    },
+    response: defineResponseSizeSetting(
+      0,
+      'the size of the responses that it downloads (0 uses the size that the design returns)',
+    ),
+    ...TRAFFIC_SETTINGS,
+  },
+  rewrites: [
+    {
+      pattern: /^(\d[\d.]* ?[KM]B) (?:each|per (?:request|segment|chunk|page|image))$/i,
+      toPhrases: ([, size]) => [`responses of ${size}`],
+      assumption: 'is taken to be the size of each response',
+    },
+  ],
+  sizeSetting: 'response',
+  findIneffectiveSettings: ({ users, perUser, reads, writes, readRate, writeRate }) => ({
+    ...(perUser > 0 && users === 0 && { perUser: 'the number of users is not stated (add `1M DAU`)' }),
+    ...(reads !== 0 &&
+      writes !== 0 &&
+      Math.abs(reads.amount + writes.amount - 1) > 0.001 && {
+        writes: 'the shares of reads and writes do not add up to 100%',
+      }),
+    ...(readRate !== 0 &&
+      writeRate !== 0 &&
+      reads !== 0 && { reads: 'the rates of reads and writes are stated' }),
+  }),
+  station: (settings) => ({
+    isManaged: true,
+    choosesOne: settings.choosesOne,
+    workload: {
+      arrivals: settings.sends,
+      timeoutMs: settings.patience,
+      readShare: getReadShare(settings),
+      priorities: getPriorities(settings),
+      schedule: createSchedule(settings, settings.sends.rate),
+    },
+  }),
+});
+
+export default client;
+
+/** Returns the typed settings of a component whose kind is `client`. */
+export const getClientSettings = ({ settings }: { readonly settings: object }) =>
+  settings as ComponentSettingValues<typeof client.settings>;
+
+/** Returns the share of requests (0 to 1) that are reads, or `undefined` if nothing implies one. */
+export function getReadShare({ reads, writes, readRate, writeRate }: TrafficSettings): number | undefined {
+  if (readRate !== 0 && writeRate !== 0) return readRate.amount / (readRate.amount + writeRate.amount || 1);
+  if (reads !== 0) return reads.amount;
+  if (writes !== 0) return 1 - writes.amount;
+  if (readRate !== 0) return 1;
+  return writeRate === 0 ? undefined : 0;
+}
+
+/**
+ * Returns the requests per second that a client's other settings imply, and what that is based on. A fallback
+ * is no more than a substitute for a missing rate, so it may differ from a stated one.
+ */
+export function deriveRequestRate(
+  settings: TrafficSettings,
+): { readonly perSecond: number; readonly basis: string; readonly isFallback?: true } | undefined {
+  const { users, readRate, writeRate, peak } = settings;
+  const readShare = getReadShare(settings) ?? 0;
+  if (readRate !== 0 && readRate.amount > 0 && readShare > 0)
+    return { perSecond: readRate.amount / readShare, basis: 'its reads and writes' };
+  if (writeRate !== 0 && writeRate.amount > 0 && readShare < 1)
+    return { perSecond: writeRate.amount / (1 - readShare), basis: 'its reads and writes' };
+  const perUser = settings.perUser || DEFAULT_DAILY_REQUESTS_PER_USER;
+  if (users > 0)
+    return {
+      perSecond: (users * perUser) / SECONDS_PER_DAY,
+      basis: `${users.toLocaleString('en-US')} users and ${perUser} requests per user per day`,
+    };
+  if (peak === 0 || peak.isMultiple || peak.amount === 0) return undefined;
+  return { perSecond: peak.amount, basis: 'its peak', isFallback: true };
+}
+
+function getPriorities({ priority, favors }: TrafficSettings): readonly [reads: number, writes: number] {
+  const level = priority === 0 ? NORMAL_PRIORITY : priority.amount;
+  if (favors === 0) return [level, level];
+  // Half a level puts the favored class ahead of the other without overtaking more important clients.
+  return favors.operation === 'reads' ? [level - 0.5, level] : [level, level - 0.5];
+}
+
+function createSchedule(
+  { spike, ramp, peak }: TrafficSettings,
+  baseRate: number,
+): TrafficSchedule | undefined {
+  if (spike === 0 && ramp === 0 && peak === 0) return undefined;
+  const getFactor = ({ amount, isMultiple }: StatedLoad) => (isMultiple ? amount : amount / baseRate);
+  const toChange = (change: StatedLoadChange | 0) =>
+    change === 0
+      ? undefined
+      : { factor: getFactor(change), atMs: change.atMs, durationMs: change.durationMs };
+  return new TrafficSchedule({
+    peak: peak === 0 ? 1 : getFactor(peak),
+    ramp: toChange(ramp),
+    spike: toChange(spike),
+  });
+}

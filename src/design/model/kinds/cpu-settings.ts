@@ -1,0 +1,103 @@
+import { intParam, numberParam } from '../../../sim/params.ts';
+import type { DistributionSampler } from '../../../sim/protocol.ts';
+import { formatDesignDuration } from '../format.ts';
+import type { ComponentSetting, DerivedSetting, PhraseRewrite } from '../kind.ts';
+import type { QueueingStationSpec } from '../mechanisms/station.ts';
+import { toCapacityCpuSpec } from './capacity-settings.ts';
+
+/** The `large` instances that the cost estimate uses when no size is given have two vCPUs. */
+const DEFAULT_CORES = 2;
+
+interface CpuSettings {
+  readonly cores: number;
+  readonly cpuTime: number;
+  readonly work: DistributionSampler;
+  readonly capacity?: number;
+}
+
+export const defineCoresSetting = (defaultValue: number): ComponentSetting<number> => ({
+  param: intParam({
+    description: `the number of CPU cores per instance${defaultValue === 0 ? ' (CPU is modeled only if you give this or a CPU time)' : ''}`,
+    unit: 'cores',
+    default: defaultValue,
+    min: Math.min(1, defaultValue),
+    max: 256,
+  }),
+  phrase: '# vCPUs',
+  isPerInstance: true,
+  alternativePhrases: [
+    ...['vCPUs', 'cores', 'CPUs', 'CPU cores', 'vCores', 'processors'].flatMap((unit) =>
+      ['', ' each', ' per instance', ' per node', ' per pod', ' per server'].map((per) => `# ${unit}${per}`),
+    ),
+    'vCPUs #',
+    'cores #',
+  ],
+});
+
+/** @param per What the time is spent on, such as `request`. */
+export const defineCpuTimeSetting = (defaultValue: number, per: string): ComponentSetting<number> => ({
+  param: numberParam({
+    description: `how much of the processing time per ${per} is spent on a core and not waiting${defaultValue === 0 ? ' (0 means all of it, if vCPUs are given)' : ''}`,
+    unit: 'ms',
+    default: defaultValue,
+    min: 0,
+    max: 3_600_000,
+  }),
+  phrase: '# of CPU',
+  isPerInstance: true,
+  alternativePhrases: [
+    ...['CPU', 'CPU time', 'CPU work', 'compute'].flatMap((name) => [
+      `${name} #`,
+      ...['', ' each', ' per request', ' per query', ' per message', ' per shard'].map(
+        (suffix) => `# ${name}${suffix}`,
+      ),
+    ]),
+    '# on CPU',
+    '# CPU bound',
+  ],
+});
+
+export const CPU_REWRITES: readonly PhraseRewrite[] = [
+  {
+    pattern:
+      /^(\d[\d.]*) ?ms (?:of )?CPU (?:\+|plus) (\d[\d.]*) ?ms (?:of )?(?:I\/?O(?: wait)?|wait(?:ing)?)$/i,
+    toPhrases: ([, cpu, wait]) => [`${Number(cpu) + Number(wait)} ms`, `${cpu} ms of CPU`],
+  },
+  {
+    pattern: /^exactly (\d[\d.,]* ?\w+) (?:of )?CPU(?: time)?$/i,
+    toPhrases: ([, time]) => [`exactly ${time}`, `${time} of CPU`],
+  },
+];
+
+/** Returns the CPU model for a kind in which it is optional, or `undefined` if the design leaves it out. */
+export const toOptionalCpuSpec = ({
+  cores,
+  cpuTime,
+  capacity = 0,
+}: CpuSettings): QueueingStationSpec['cpu'] =>
+  capacity > 0 || (cores === 0 && cpuTime === 0)
+    ? toCapacityCpuSpec(capacity, cores)
+    : { cores: cores || DEFAULT_CORES, ...(cpuTime > 0 && { timeMs: cpuTime }) };
+
+/** Says what was filled in if a design gives only the cores or only the CPU time. */
+export function describeCpuAssumptions(
+  name: string,
+  { cores, cpuTime, work, capacity = 0 }: CpuSettings,
+): string[] {
+  if (capacity > 0) return [];
+  if (cores > 0 && cpuTime === 0)
+    return [
+      `All of the processing time of \`${name}\` (${formatDesignDuration(work.mean)}) is assumed to be CPU time. If part of it is waiting, add a setting such as \`1 ms of CPU\`.`,
+    ];
+  return cores === 0 && cpuTime > 0
+    ? [`\`${name}\` is assumed to have ${DEFAULT_CORES} vCPUs per instance.`]
+    : [];
+}
+
+/** An author who gives only the CPU time does not mean that each request also waits for the default time. */
+export const deriveWorkFromCpuTime = ({ cpuTime }: Partial<CpuSettings>): readonly DerivedSetting[] =>
+  cpuTime ? [[`${cpuTime} ms`, 'only its CPU time is stated']] : [];
+
+/** A stated capacity sets the CPU time, so the two cannot both apply. */
+export const findIneffectiveCpuTime = ({ capacity = 0 }: Pick<CpuSettings, 'capacity'>) =>
+  capacity > 0 ? { cpuTime: 'its capacity per instance is stated' } : {};

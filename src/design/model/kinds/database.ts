@@ -1,0 +1,331 @@
+import { RDS_LIMITS } from '../../../sim/aws/rds.ts';
+import { choiceParam, intParam, numberParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { defineComponentKind, type PhraseRewrite } from '../kind.ts';
+import { ShardRouter } from '../mechanisms/key-routers.ts';
+import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
+import { ReplicationLagModel } from '../mechanisms/replication-lag.ts';
+import { createCapacityRewrites, defineCapacitySetting } from './capacity-settings.ts';
+import {
+  CPU_REWRITES,
+  defineCoresSetting,
+  defineCpuTimeSetting,
+  deriveWorkFromCpuTime,
+  describeCpuAssumptions,
+  findIneffectiveCpuTime,
+  toOptionalCpuSpec,
+} from './cpu-settings.ts';
+import { FAILURE_SETTINGS } from './failure-settings.ts';
+import {
+  defineKeysSetting,
+  defineReadShareSetting,
+  getSkewedKeys,
+  HOT_KEY_REWRITES,
+  HOT_SHARD_REWRITES,
+  HOT_SHARD_SETTING,
+  PARTITION_KEY_REWRITES,
+  READ_SHARE_REWRITES,
+} from './key-settings.ts';
+import { defineQueueLimitSetting, defineServiceTimeSetting } from './shared.ts';
+
+const TIME = String.raw`(\d[\d.]* ?m?s)`;
+
+/** These accept `reads 6 ms` and `10 ms per write`. */
+const OPERATION_TIME_REWRITES = ['read', 'write'].map(
+  (operation): PhraseRewrite => ({
+    pattern: new RegExp(
+      `^(?:${operation}s?(?: takes?| latency| time| in)? ${TIME}|${TIME} (?:per |for |an? )?${operation}s?)$`,
+      'i',
+    ),
+    toPhrases: ([, after, before]) => [`${operation === 'write' ? 'writes take ' : ''}${after ?? before}`],
+  }),
+);
+
+export default defineComponentKind({
+  id: 'database',
+  title: 'Relational database',
+  description:
+    'A relational database. Each shard has one primary for writes, a standby and optional read replicas. A write locks its row until it finishes.',
+  aliases: [
+    'db',
+    'table',
+    'postgres',
+    'postgresql',
+    'mysql',
+    'rds',
+    'aurora',
+    'sql',
+    'mariadb',
+    'oracle',
+    'store',
+    'mongodb',
+    'mongo',
+    'documentdb',
+    'spanner',
+    'cockroachdb',
+    'tidb',
+    'yugabytedb',
+    'vitess',
+    'citus',
+  ],
+  stores: 'data',
+  settings: {
+    connections: {
+      param: intParam({
+        description: 'the maximum number of concurrent queries per instance',
+        unit: 'connections',
+        default: 100,
+        min: 1,
+        max: 100_000,
+      }),
+      phrase: '# connections',
+      isPerInstance: true,
+      alternativePhrases: [
+        '# at once',
+        'pool #',
+        'pool size #',
+        'connection pool #',
+        'connection pool size #',
+        'pool of # connections',
+        'connection limit #',
+      ],
+    },
+    queue: defineQueueLimitSetting(1000),
+    work: defineServiceTimeSetting('exp:5'),
+    writeTime: {
+      param: numberParam({
+        description: 'the mean processing time of a write (0 means the same as that of a read)',
+        unit: 'ms',
+        default: 0,
+        min: 0,
+        max: 3_600_000,
+      }),
+      phrase: 'writes take #',
+    },
+    cores: defineCoresSetting(0),
+    cpuTime: defineCpuTimeSetting(0, 'query'),
+    capacity: defineCapacitySetting('instance'),
+    shards: {
+      param: intParam({
+        description: 'the number of shards, each with its own primary, standby and replicas',
+        unit: 'shards',
+        default: 1,
+        min: 1,
+        max: 10_000,
+      }),
+      phrase: '# shards',
+      alternativePhrases: [
+        'shards #',
+        '# partitions',
+        '# primaries',
+        'sharded # ways',
+        'sharded into #',
+        'sharded into # shards',
+        'sharded across # nodes',
+        '# way sharded',
+      ],
+    },
+    hotShard: HOT_SHARD_SETTING,
+    replicas: {
+      param: intParam({
+        description: 'the number of read replicas per shard',
+        unit: 'replicas',
+        default: 0,
+        min: 0,
+        max: RDS_LIMITS.maxReplicas.value,
+      }),
+      phrase: '# replicas',
+      alternativePhrases: [
+        '# read replicas',
+        '# replicas each',
+        '# replicas per shard',
+        '# read replicas each',
+        '# read replicas per shard',
+        '# followers',
+        '# readers',
+        '# slaves',
+        '# async replicas',
+        '# secondaries',
+      ],
+    },
+    reads: defineReadShareSetting(0.8),
+    readFrom: {
+      param: choiceParam({
+        description: 'where reads go if there are replicas',
+        default: 'replicas',
+        choices: ['replicas', 'primary'],
+      }),
+      phrase: 'reads from #',
+      alternativePhrases: ['reads go to #'],
+    },
+    lag: {
+      param: numberParam({
+        description: 'how far replicas lag behind the primary (reads of more recent writes are stale)',
+        unit: 'ms',
+        default: 100,
+        min: 0,
+        max: 3_600_000,
+      }),
+      phrase: 'replication lag #',
+      alternativePhrases: [
+        '# lag',
+        'replica lag #',
+        'lags #',
+        'lags by #',
+        '# behind',
+        'lag #',
+        '# replication lag',
+      ],
+    },
+    rows: defineKeysSetting('rows'),
+    failover: {
+      param: numberParam({
+        description: 'how long the standby takes to replace a failed primary',
+        unit: 'ms',
+        default: RDS_LIMITS.minInstanceFailover.value * 1000,
+        min: 0,
+        max: 3_600_000,
+      }),
+      phrase: 'failover in #',
+      alternativePhrases: [
+        'failover #',
+        'fails over in #',
+        'failover takes #',
+        'failover time #',
+        'automatic failover #',
+        'promoted in #',
+        'promotion #',
+        'promotion takes #',
+        '# to promote',
+        'takes # to promote',
+      ],
+    },
+    standby: {
+      param: choiceParam({
+        description:
+          'whether there is a standby in another zone (an async standby loses the latest writes when it takes over)',
+        default: 'standby',
+        choices: ['standby', 'async-standby', 'no-standby'],
+      }),
+      phrase: '#',
+      valueAliases: {
+        'multi az': 'standby',
+        'sync standby': 'standby',
+        'synchronous standby': 'standby',
+        'sync replication': 'standby',
+        'synchronous replication': 'standby',
+        'asynchronous standby': 'async-standby',
+        'async replication': 'async-standby',
+        'asynchronous replication': 'async-standby',
+        'async replica': 'async-standby',
+        'asynchronous replica': 'async-standby',
+        'promote a replica': 'async-standby',
+        'promotes a replica': 'async-standby',
+        'replica promotion': 'async-standby',
+        'single az': 'no-standby',
+        'no failover': 'no-standby',
+        'failover standby': 'standby',
+        'hot standby': 'standby',
+        'warm standby': 'standby',
+        'standby replica': 'standby',
+        '1 standby': 'standby',
+        'sync replica': 'standby',
+        'automatic failover': 'standby',
+        'auto failover': 'standby',
+      },
+    },
+    ...FAILURE_SETTINGS,
+  },
+  rewrites: [
+    ...READ_SHARE_REWRITES,
+    ...HOT_KEY_REWRITES,
+    ...HOT_SHARD_REWRITES,
+    ...PARTITION_KEY_REWRITES,
+    ...CPU_REWRITES,
+    ...createCapacityRewrites('instance'),
+    ...OPERATION_TIME_REWRITES,
+    { pattern: /^(?:1 instances?|standalone)$/i, toPhrases: () => ['no standby'] },
+    {
+      pattern:
+        /^(?:each (?:shard )?(?:with|has) )(?:an?|1) ((?:[a-z]+ )?standby)$|^(?:(?:an?|1) )?((?:[a-z]+ )?standby) (?:each|(?:per|for each) shard)$/i,
+      toPhrases: ([, after, before = '']) => [after ?? before],
+    },
+    { pattern: /^no (?:read )?replicas?$/i, toPhrases: () => ['0 replicas'] },
+    { pattern: /^(?:an? )?read replica$/i, toPhrases: () => ['1 replica'] },
+    {
+      pattern: /^(?:(?:1 |an? )?(?:primary|leader|master|writer)|unsharded|no sharding)$/i,
+      toPhrases: () => [],
+    },
+    { pattern: /^(?:primary|leader|master|writer) in (?:zone|az)[ -]a$/i, toPhrases: () => [] },
+    {
+      pattern:
+        /^(?:row[ -](?:level )?lock(?:s|ing)?|locks? the row|select for update)(?: (?:is )?held)?(?: (?:for|during|until) (?:the )?(?:whole |entire |full )?(?:txn|tx|transaction|write|commit))?$/i,
+      toPhrases: () => [],
+    },
+    {
+      pattern:
+        /^(?:mongo ?(?:db)?|document ?db|(?:cloud |google )?spanner|cockroach ?(?:db)?|tidb|yugabyte ?(?:db)?)$/i,
+      toPhrases: () => [],
+      assumption:
+        'is modeled and priced as a relational database with one primary per shard. Consensus rounds, automatic resharding and transactions across shards are not simulated',
+    },
+  ],
+  deriveSettings: (written) => [
+    ...deriveWorkFromCpuTime(written),
+    ...(written.capacity
+      ? [
+          [
+            `${Math.min(100_000, Math.ceil(Math.max(100, written.capacity / 10)))} connections`,
+            'it is sized by its capacity',
+          ] as const,
+        ]
+      : []),
+  ],
+  describeAssumptions: describeCpuAssumptions,
+  findIneffectiveSettings: (settings) => ({
+    ...findIneffectiveCpuTime(settings),
+    ...(settings.replicas === 0 &&
+      settings.standby !== 'async-standby' && { lag: 'it has no replicas (add `1 replica`)' }),
+    ...(settings.replicas === 0 && { readFrom: 'it has no replicas (add `1 replica`)' }),
+    ...(getSkewedKeys(settings.rows) && {
+      hotShard: 'the distribution of its rows decides the load on each shard',
+    }),
+    ...(settings.shards === 1 && { hotShard: 'it has only one shard (add `8 shards`)' }),
+    ...(settings.standby === 'no-standby' && { failover: 'it has no standby to fail over to' }),
+  }),
+  room: ['connections', 'replicas'],
+  getBilledUsage: ({ shards, replicas, standby, cores }) => {
+    const hours = toMonthlyInstanceHours(shards * (1 + replicas + (standby === 'no-standby' ? 0 : 1)));
+    return [cores > 0 ? ['rds.postgresql.m6g.vcpu', hours * cores] : ['rds.postgresql.m6g.large', hours]];
+  },
+  station: (settings) => ({
+    instances: settings.shards * (1 + settings.replicas),
+    concurrency: settings.connections,
+    queueLimit: settings.queue,
+    serviceTime: settings.work,
+    ...(settings.writeTime > 0 &&
+      settings.work.mean > 0 && { writeTimeFactor: settings.writeTime / settings.work.mean }),
+    cpu: toOptionalCpuSpec(settings),
+    locksRows: getSkewedKeys(settings.rows) !== undefined,
+    createKeyRouter: (health, rng) =>
+      new ShardRouter(
+        {
+          keySpace: new PartitionedKeySpace(settings.shards, getSkewedKeys(settings.rows), settings.hotShard),
+          readShare: settings.reads,
+          replicasPerShard: settings.replicas,
+          readsFromReplicas: settings.readFrom === 'replicas',
+        },
+        health,
+        rng,
+      ),
+    primary: {
+      shards: settings.shards,
+      failover: settings.standby !== 'no-standby' ? settings.failover : Number.POSITIVE_INFINITY,
+    },
+    promotesAsyncReplica: settings.standby === 'async-standby',
+    ...(settings.replicas > 0 && {
+      createReplicationModel: (rng, sampleWeight) =>
+        new ReplicationLagModel(settings.lag, settings.rows, rng, sampleWeight),
+    }),
+  }),
+});

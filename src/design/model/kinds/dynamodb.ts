@@ -1,0 +1,280 @@
+// biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
+
+import {
+  DYNAMODB_ADMISSION_RULES,
+  DYNAMODB_READ,
+  DYNAMODB_WRITE,
+  DynamoDbAdmissionController,
+} from '../../../sim/aws/admission.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../sim/aws/dynamodb.ts';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../sim/aws/units.ts';
+import type { KeyDistribution } from '../../../sim/keys.ts';
+import { booleanParam, choiceParam, keyDistributionParam, numberParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { defineComponentKind } from '../kind.ts';
+import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
+import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
+import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
+import type { UsualTraffic } from '../mechanisms/station.ts';
+import { OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../mechanisms/visits.ts';
+import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITES } from './key-settings.ts';
+import { defineServiceTimeSetting } from './shared.ts';
+
+export default defineComponentKind({
+  id: 'dynamodb',
+  title: 'DynamoDB table',
+  notationName: 'DynamoDB',
+  description:
+    'A partitioned key-value store. Requests that exceed a partition’s throughput limit are throttled.',
+  aliases: ['dynamo', 'nosql', 'key-value store', 'cassandra'],
+  stores: 'data',
+  settings: {
+    capacity: {
+      param: choiceParam({
+        description: 'the capacity mode',
+        default: 'on-demand',
+        choices: ['on-demand', 'provisioned'],
+      }),
+      phrase: '#',
+    },
+    reads: {
+      param: numberParam({
+        description: 'provisioned read capacity units (RCUs)',
+        unit: 'units',
+        default: 1000,
+        min: 1,
+        max: 1e9,
+      }),
+      phrase: '# read units',
+      alternativePhrases: ['# rcu'],
+      implies: { capacity: 'provisioned' },
+    },
+    writes: {
+      param: numberParam({
+        description: 'provisioned write capacity units (WCUs)',
+        unit: 'units',
+        default: 1000,
+        min: 1,
+        max: 1e9,
+      }),
+      phrase: '# write units',
+      alternativePhrases: ['# wcu'],
+      implies: { capacity: 'provisioned' },
+    },
+    written: {
+      param: numberParam({
+        description: 'the percentage of requests that are writes',
+        unit: 'share',
+        default: 0.2,
+        min: 0,
+        max: 1,
+      }),
+      phrase: '# writes',
+      alternativePhrases: ['writes #'],
+    },
+    item: {
+      param: numberParam({
+        description: 'the item size',
+        unit: 'KB',
+        default: 1,
+        min: 0.001,
+        max: DYNAMODB_CAPACITY_LIMITS.itemMax.value,
+      }),
+      phrase: 'items of #',
+      alternativePhrases: ['item #', '# items'],
+    },
+    keys: {
+      param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
+      phrase: 'keys #',
+    },
+    work: defineServiceTimeSetting('exp:4'),
+    isNew: {
+      param: booleanParam({
+        description:
+          'an on-demand table has not yet grown to fit its traffic (if you omit it, it has partitions for twice its usual peak)',
+        default: false,
+      }),
+      phrase: 'new table',
+      alternativePhrases: ['brand new table', 'cold table', 'just created', 'not pre-warmed'],
+    },
+    quota: {
+      param: numberParam({
+        description:
+          'the adjustable limit on an on-demand table’s read units and on its write units (0 means 40,000, or twice its usual peak if that is more)',
+        unit: 'units',
+        default: 0,
+        min: 0,
+        max: 1e9,
+      }),
+      phrase: 'quota of # units',
+      alternativePhrases: ['quota #', 'table quota #'],
+    },
+  },
+  rewrites: [
+    ...HOT_KEY_REWRITES,
+    ...PARTITION_KEY_REWRITES,
+    {
+      pattern: /^(\d[\d.]*) ?% reads$/i,
+      toPhrases: ([, percent]) => [`${Number((100 - Number(percent)).toPrecision(12))}% writes`],
+    },
+  ],
+  describeAssumptions: (name, { capacity, isNew, quota }) =>
+    capacity === 'on-demand' && !isNew
+      ? [
+          `\`${name}\` is assumed to have grown to twice its usual peak${quota === 0 ? ', with its 40,000-unit quota raised if that is needed' : ''}. Add \`new table\` if it has not.`,
+        ]
+      : [],
+  findIneffectiveSettings: ({ capacity }) =>
+    capacity === 'provisioned'
+      ? { isNew: 'its capacity is provisioned', quota: 'its capacity is provisioned' }
+      : {},
+  sizeSetting: 'item',
+  room: ['writes', 'reads'],
+  getBilledUsage: (settings, month) =>
+    settings.capacity === 'on-demand'
+      ? [
+          ['dynamodb.writes', month.writes ?? 0],
+          ['dynamodb.reads', month.reads ?? 0],
+        ]
+      : [
+          ['dynamodb.write-hours', toMonthlyInstanceHours(settings.writes)],
+          ['dynamodb.read-hours', toMonthlyInstanceHours(settings.reads)],
+        ],
+  station: (settings, getUsualTraffic) => ({
+    isManaged: true,
+    serviceTime: settings.work,
+    createGate: (rng) => new TableGate(settings, settings.isNew ? undefined : getUsualTraffic?.(), rng),
+  }),
+});
+
+interface TableSettings {
+  readonly capacity: 'provisioned' | 'on-demand';
+  readonly reads: number;
+  readonly writes: number;
+  readonly written: number;
+  readonly item: number;
+  readonly keys: KeyDistribution;
+  readonly quota: number;
+}
+
+/** This bounds the memory and time that a table takes to simulate. */
+const MAX_PARTITIONS = 100_000;
+
+/**
+ * Applies the same admission control as the `dynamodb` scenario. Reads are eventually consistent. A run is
+ * too short for a partition to split, so an on-demand table keeps the partitions that it starts with. They fit
+ * twice its previous peak (DynamoDB Developer Guide, "On-demand capacity mode").
+ */
+class TableGate implements AdmissionGate {
+  /** Encodes the partition and the operation as an index into `usedCapacity`. */
+  ticket = -1;
+  readonly used = { reads: 0, writes: 0 };
+  /** Holds the reads and writes of each partition, followed by those of the whole table. */
+  readonly usedCapacity: Float64Array;
+  readonly #partitionLimits: readonly [number, number];
+  readonly #capacity: readonly [number, number];
+  readonly #admission: DynamoDbAdmissionController;
+  readonly #partitionCount: number;
+  readonly #sampleKey: (rng: () => number) => number;
+  readonly #keys: KeyDistribution;
+  readonly #rng: () => number;
+  readonly #writeShare: number;
+  readonly #units: readonly [number, number];
+  #second = 0;
+
+  constructor(
+    { capacity, reads, writes, written, item, keys, quota }: TableSettings,
+    usual: UsualTraffic | undefined,
+    rng: () => number,
+  ) {
+    const { partitionReads, partitionWrites, tableQuota, burstSeconds, warmReads, warmWrites } =
+      DYNAMODB_CAPACITY_LIMITS;
+    const isOnDemand = capacity === 'on-demand';
+    const partitionsNeeded =
+      Math.max(reads, isOnDemand ? warmReads.value : 0) / partitionReads.value +
+      Math.max(writes, isOnDemand ? warmWrites.value : 0) / partitionWrites.value;
+    this.#units = [computeDynamoDbReadUnits(item, 'eventual'), computeDynamoDbWriteUnits(item, 'standard')];
+    const { reads: readRate = 0, writes: writeRate = 0, unclassified = 0 } = usual ?? {};
+    const grownReads = 2 * (readRate + unclassified * (1 - written)) * this.#units[0];
+    const grownWrites = 2 * (writeRate + unclassified * written) * this.#units[1];
+    const grownPartitions = grownReads / partitionReads.value + grownWrites / partitionWrites.value;
+    const unitQuota = quota || Math.max(tableQuota.value, grownReads, grownWrites);
+    const count = Math.min(
+      MAX_PARTITIONS,
+      Math.ceil(isOnDemand ? Math.max(partitionsNeeded / 2, grownPartitions) : partitionsNeeded),
+    );
+    this.#partitionCount = count;
+    this.#admission = new DynamoDbAdmissionController(
+      {
+        mode: capacity,
+        readCapacity: reads,
+        writeCapacity: writes,
+        partitionReads: partitionReads.value,
+        partitionWrites: partitionWrites.value,
+        tableQuota: unitQuota,
+        burstSeconds: burstSeconds.value,
+        // A peak would otherwise be carried for longer than a run lasts.
+        burstAtStart: 0,
+        adaptive: true,
+      },
+      DYNAMODB_ADMISSION_RULES,
+      count,
+    );
+    this.usedCapacity = new Float64Array(count * 2 + 2);
+    this.#partitionLimits = [partitionReads.value, partitionWrites.value];
+    this.#capacity = isOnDemand ? [unitQuota, unitQuota] : [reads, writes];
+    this.#sampleKey = keys.start(countEvenlySpreadKeys(count));
+    this.#keys = keys;
+    this.#rng = rng;
+    this.#writeShare = written;
+  }
+
+  admit(nowUs: number, previousTicket: number, requested: number): number {
+    for (const second = Math.floor(nowUs / 1e6); this.#second < second; this.#second++)
+      this.#admission.tick();
+    const partition =
+      previousTicket >= 0 ? previousTicket >> 1 : this.#sampleKey(this.#rng) % this.#partitionCount;
+    const operation = (
+      previousTicket >= 0
+        ? previousTicket % 2 === DYNAMODB_WRITE
+        : requested === OPERATION_UNSPECIFIED
+          ? this.#rng() < this.#writeShare
+          : requested === OPERATION_WRITE
+    )
+      ? DYNAMODB_WRITE
+      : DYNAMODB_READ;
+    this.ticket = partition * 2 + operation;
+    const units = this.#units[operation];
+    if (this.#admission.getThrottleReason(partition, operation, units) !== undefined)
+      return -OUTCOME_THROTTLED;
+    this.#admission.take(partition, operation, units);
+    this.#bill(operation);
+    this.usedCapacity[this.ticket]! += units / this.#partitionLimits[operation];
+    this.usedCapacity[this.#partitionCount * 2 + operation]! += units / this.#capacity[operation];
+    return 0;
+  }
+
+  leave(): void {}
+
+  #bill(operation: number): void {
+    this.used[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] += this.#units[operation]!;
+  }
+
+  describeLimits(): GateLimits {
+    const count = this.#partitionCount;
+    const shares = sumSharesByPartition(this.#keys.shares(countEvenlySpreadKeys(count)), count);
+    return {
+      byOperation: this.#units.map((units, operation) => ({
+        shares,
+        getPartitionLimit: () => this.#partitionLimits[operation]! / units,
+        sharedLimits: [{ perSecond: this.#capacity[operation]! / units }],
+      })),
+      writeShare: this.#writeShare,
+      hasPartitionTickets: true,
+      onAdmitted: (_, ticket) => {
+        this.#bill(ticket % 2);
+        return 0;
+      },
+    };
+  }
+}

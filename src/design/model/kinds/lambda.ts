@@ -1,0 +1,150 @@
+import {
+  DEFAULT_LAMBDA_POOL_RULES,
+  LambdaEnvironmentPool,
+  MAIN_LAMBDA_INDEX,
+} from '../../../sim/aws/environments.ts';
+import { LAMBDA_LIMITS } from '../../../sim/aws/lambda.ts';
+import { intParam, numberParam } from '../../../sim/params.ts';
+import { defineComponentKind } from '../kind.ts';
+import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
+import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
+import {
+  APPLICATION_RESPONSE_SIZE_SETTING,
+  defineErrorRateSetting,
+  defineServiceTimeSetting,
+} from './shared.ts';
+
+export default defineComponentKind({
+  id: 'lambda',
+  title: 'Lambda function',
+  description:
+    'A serverless function. Each execution environment handles one request at a time, and new environments incur a cold start.',
+  aliases: ['function', 'faas', 'serverless', 'cloud function'],
+  settings: {
+    work: defineServiceTimeSetting('exp:50'),
+    cold: {
+      param: numberParam({
+        description: 'the time it takes to initialize a new execution environment',
+        unit: 'ms',
+        default: 400,
+        min: 0,
+        max: 60_000,
+      }),
+      phrase: 'cold start #',
+      alternativePhrases: ['# cold start', 'cold #'],
+    },
+    concurrency: {
+      param: intParam({
+        description: 'the concurrency limit (excess requests are throttled)',
+        unit: 'requests',
+        default: LAMBDA_LIMITS.concurrencyLimit.value,
+        min: 0,
+        max: 1_000_000,
+      }),
+      phrase: 'concurrency #',
+      alternativePhrases: [
+        '# at once',
+        '# concurrent',
+        'reserved #',
+        'reserved concurrency #',
+        'concurrency limit #',
+        'account limit #',
+        'account limit # concurrent',
+        'limit # concurrent',
+      ],
+    },
+    memory: {
+      param: intParam({
+        description: 'the memory size, which also determines CPU allocation and price',
+        unit: 'MB',
+        default: 512,
+        min: 128,
+        max: 10_240,
+      }),
+      phrase: '# memory',
+      alternativePhrases: ['memory #', '#'],
+    },
+    errors: defineErrorRateSetting(),
+    response: APPLICATION_RESPONSE_SIZE_SETTING,
+  },
+  rewrites: [
+    {
+      pattern: /^(?:no cold[ -]starts?|(?:always |kept |pre-?)?warm(?:ed)?|provisioned(?: concurrency)?)$/i,
+      toPhrases: () => ['cold start 0 ms'],
+    },
+  ],
+  sizeSetting: 'response',
+  room: ['concurrency'],
+  getBilledUsage: (_, month) => [
+    ['lambda.requests', month.requests],
+    ['lambda.x86', month['GB-seconds'] ?? 0],
+  ],
+  station: (settings) => ({
+    isManaged: true,
+    // Messages from a queue wait in the queue instead of being throttled, as with the maximum concurrency of
+    // an event source.
+    concurrency: Math.max(1, settings.concurrency),
+    serviceTime: settings.work,
+    errorRate: settings.errors,
+    queueLimit: 0,
+    createGate: (_, sampleWeight) =>
+      new EnvironmentPoolGate(settings.concurrency, settings.cold, sampleWeight),
+    pollIntervalMs: LAMBDA_LIMITS.pollEvery.value,
+    gigabytes: settings.memory / 1024,
+  }),
+});
+
+/**
+ * How long an idle environment is kept. AWS documents only that this is nondeterministic, so we use the same
+ * assumption as `src/sim/aws/lambda.ts`.
+ */
+const IDLE_LIFETIME_MS = 300_000;
+
+/** A sample needs this many environments at once just to cover its own randomness. */
+const MIN_SAMPLED_SCALING_RATE = 25;
+
+/** Uses the same pool of execution environments as the `lambda` scenario. */
+class EnvironmentPoolGate implements AdmissionGate {
+  ticket = -1;
+  readonly used = {};
+  // The function's concurrency slots already measure its utilization.
+  readonly usedCapacity = new Float64Array(0);
+  readonly #pool: LambdaEnvironmentPool;
+  readonly #coldStartMs: number;
+
+  readonly #maxRate: number;
+
+  constructor(concurrency: number, coldStartMs: number, sampleWeight: number) {
+    this.#maxRate = Math.max(1, concurrency * LAMBDA_LIMITS.requestsPerConcurrency.value);
+    this.#coldStartMs = coldStartMs;
+    this.#pool = new LambdaEnvironmentPool(
+      {
+        concurrencyLimit: concurrency,
+        reserved: -1,
+        provisioned: 0,
+        scalingRate: Math.max(MIN_SAMPLED_SCALING_RATE, LAMBDA_LIMITS.scalingRate.value / sampleWeight),
+        requestsPerConcurrency: LAMBDA_LIMITS.requestsPerConcurrency.value,
+      },
+      DEFAULT_LAMBDA_POOL_RULES,
+    );
+  }
+
+  admit(nowUs: number): number {
+    this.ticket = this.#pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
+    if (this.ticket < 0) return -OUTCOME_THROTTLED;
+    this.#pool.setIdleLifetime(this.ticket, IDLE_LIFETIME_MS * 1000);
+    return this.#pool.wasColdStart ? this.#coldStartMs : 0;
+  }
+
+  leave(nowUs: number, ticket: number): void {
+    this.#pool.release(nowUs, ticket);
+  }
+
+  describeLimits(): GateLimits {
+    return {
+      byOperation: [describeOverallLimit(this.#maxRate, this.#maxRate)],
+      hasPartitionTickets: false,
+      onAdmitted: (nowUs) => this.admit(nowUs),
+    };
+  }
+}

@@ -1,0 +1,136 @@
+// biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
+
+import { S3BucketKeySpace } from '../../../sim/aws/keyspace.ts';
+import { S3_LIMITS } from '../../../sim/aws/s3.ts';
+import { intParam, numberParam } from '../../../sim/params.ts';
+import { defineComponentKind } from '../kind.ts';
+import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
+import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
+import { OPERATION_READ, OPERATION_UNSPECIFIED } from '../mechanisms/visits.ts';
+import { defineServiceTimeSetting } from './shared.ts';
+
+export default defineComponentKind({
+  id: 's3',
+  title: 'S3 bucket',
+  notationName: 'S3',
+  description:
+    'Object storage. Each key prefix has a request rate limit, and S3 scales beyond it only gradually.',
+  aliases: ['blob', 'blob store', 'object store', 'object storage', 'bucket', 'files'],
+  stores: 'data',
+  settings: {
+    prefixes: {
+      param: intParam({
+        description: 'the number of partitioned prefixes that share the load',
+        unit: 'prefixes',
+        default: 1,
+        min: 1,
+        max: 100_000,
+      }),
+      phrase: '# prefixes',
+      alternativePhrases: ['# prefix'],
+    },
+    written: {
+      param: numberParam({
+        description: 'the percentage of requests that are writes',
+        unit: 'share',
+        default: 0.1,
+        min: 0,
+        max: 1,
+      }),
+      phrase: '# writes',
+      alternativePhrases: ['writes #'],
+    },
+    object: {
+      param: numberParam({
+        description: 'the object size (the cost estimate includes storage for one month of writes)',
+        unit: 'KB',
+        default: 100,
+        min: 0,
+        max: 5e10,
+      }),
+      phrase: 'objects of #',
+      alternativePhrases: ['object #', '# objects', 'object size #', 'files of #', '# files'],
+    },
+    work: defineServiceTimeSetting('lognormal:3.2:0.4'),
+  },
+  // These are the limits that every prefix has.
+  rewrites: [
+    {
+      pattern: /^(?:3,?500 (?:PUT|write)|5,?500 (?:GET|read))s?\/s(?:ec)? per prefix$/i,
+      toPhrases: () => [],
+    },
+  ],
+  sizeSetting: 'object',
+  room: ['prefixes'],
+  getBilledUsage: (settings, month) => [
+    ['s3.writes', month.writes ?? 0],
+    ['s3.reads', month.reads ?? 0],
+    ['s3.storage', ((month.writes ?? 0) * settings.object) / 1e6],
+  ],
+  station: (settings) => ({
+    isManaged: true,
+    serviceTime: settings.work,
+    createGate: (rng) => new PrefixGate(settings.prefixes, settings.written, rng),
+  }),
+});
+
+/**
+ * Applies the same limits as the `s3` scenario, with one key space per prefix. A run is too short for a
+ * prefix to split.
+ */
+class PrefixGate implements AdmissionGate {
+  /** Encodes the prefix and the operation as an index into `usedCapacity`. */
+  ticket = -1;
+  readonly used = { reads: 0, writes: 0 };
+  /** Holds the writes and reads of each prefix. */
+  readonly usedCapacity: Float64Array;
+  readonly #keySpaces: (S3BucketKeySpace | undefined)[];
+  readonly #writeShare: number;
+  readonly #rng: () => number;
+
+  constructor(prefixes: number, writeShare: number, rng: () => number) {
+    this.#keySpaces = Array.from({ length: prefixes }, () => undefined);
+    this.usedCapacity = new Float64Array(prefixes * 2);
+    this.#writeShare = writeShare;
+    this.#rng = rng;
+  }
+
+  admit(nowUs: number, previousTicket: number, operation: number): number {
+    const prefix =
+      previousTicket >= 0 ? previousTicket >> 1 : Math.floor(this.#rng() * this.#keySpaces.length);
+    this.#keySpaces[prefix] ??= new S3BucketKeySpace(S3_LIMITS.writeLimit.value, S3_LIMITS.readLimit.value, {
+      enforcesLimits: true,
+      splitsWithoutGap: true,
+    });
+    const isRead = previousTicket >= 0 ? previousTicket % 2 === 1 : this.#isRead(operation);
+    this.ticket = prefix * 2 + Number(isRead);
+    if (!this.#keySpaces[prefix].tryServe(nowUs, 0, isRead)) return -OUTCOME_THROTTLED;
+    if (isRead) this.used.reads++;
+    else this.used.writes++;
+    this.usedCapacity[this.ticket]! += 1 / (isRead ? S3_LIMITS.readLimit.value : S3_LIMITS.writeLimit.value);
+    return 0;
+  }
+
+  #isRead(operation: number): boolean {
+    return operation === OPERATION_UNSPECIFIED
+      ? this.#rng() >= this.#writeShare
+      : operation === OPERATION_READ;
+  }
+
+  leave(): void {}
+
+  /** The prefixes share the load evenly, so their limits add up. */
+  describeLimits(): GateLimits {
+    return {
+      byOperation: [S3_LIMITS.readLimit, S3_LIMITS.writeLimit].map(({ value }) =>
+        describeOverallLimit(value * this.#keySpaces.length),
+      ),
+      writeShare: this.#writeShare,
+      hasPartitionTickets: true,
+      onAdmitted: (_, operation) => {
+        this.used[operation === OPERATION_READ ? 'reads' : 'writes']++;
+        return 0;
+      },
+    };
+  }
+}

@@ -1,0 +1,149 @@
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { intParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { defineComponentKind } from '../kind.ts';
+import { ScatterGatherRouter } from '../mechanisms/cluster-routers.ts';
+import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
+import { createCapacityRewrites, defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
+import { CPU_REWRITES, defineCoresSetting, defineCpuTimeSetting } from './cpu-settings.ts';
+import { defineReadShareSetting, READ_SHARE_REWRITES } from './key-settings.ts';
+import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
+
+/** A node rejects a search when this many are queued (Elasticsearch reference, "Thread pool settings"). */
+const SEARCH_QUEUE_SIZE = 1000;
+
+/** We assume that nobody means to put more shards than this on the default three nodes. */
+const MAX_SHARDS_ON_DEFAULT_NODES = 12;
+
+/**
+ * Five shards with one replica each is the default of Amazon OpenSearch Service. The node size, the times and
+ * the share of queries are our assumptions. A query that cannot reach every shard counts as failed, although
+ * Elasticsearch can return partial results. Lost copies are not rebuilt during a run.
+ */
+export default defineComponentKind({
+  id: 'search',
+  title: 'Search cluster',
+  notationName: 'search cluster',
+  description:
+    'A sharded search index. A query runs on one copy of every shard and waits for the slowest, and a write runs on every copy of one shard. Times are per shard.',
+  aliases: [
+    'elasticsearch',
+    'opensearch',
+    'solr',
+    'search index',
+    'search engine',
+    'inverted index',
+    'elastic',
+    'solrcloud',
+    'apache solr',
+    'amazon opensearch',
+    'opensearch service',
+    'lucene',
+    'full text search',
+    'vespa',
+  ],
+  stores: 'data',
+  settings: {
+    instances: defineNodesSetting(3),
+    shards: {
+      // Every query visits every shard, so the limit keeps a run fast.
+      param: intParam({
+        description: 'the number of primary shards',
+        unit: 'shards',
+        default: 5,
+        min: 1,
+        max: 500,
+      }),
+      phrase: '# shards',
+      alternativePhrases: ['# primary shards', '# primaries', 'shards #', '# partitions'],
+    },
+    replicas: {
+      param: intParam({
+        description: 'the number of extra copies of each shard',
+        unit: 'replicas',
+        default: 1,
+        min: 0,
+        max: 50,
+      }),
+      phrase: '# replicas',
+      alternativePhrases: ['# replicas each', '# replicas per shard', '# replica shards', 'replicas #'],
+    },
+    reads: defineReadShareSetting(0.9),
+    work: defineServiceTimeSetting('exp:10'),
+    cores: defineCoresSetting(4),
+    cpuTime: defineCpuTimeSetting(2, 'shard'),
+    capacity: defineCapacitySetting('node'),
+  },
+  rewrites: [
+    ...READ_SHARE_REWRITES,
+    ...CPU_REWRITES,
+    {
+      pattern: /^(\d+) (?:search )?threads(?: each| per (?:instance|replica|shard))?$/i,
+      toPhrases: ([, threads]) => [`${threads} vCPUs`],
+      assumption: 'is modeled as one vCPU per thread on each node',
+    },
+    ...createCapacityRewrites('node'),
+    {
+      pattern: /^(?:(\d+) copies(?: each| (?:of each|per)(?: shard)?)?|(?:RF|replication factor) (\d+))$/i,
+      toPhrases: ([, copies, factor]) => [`${Number(copies ?? factor) - 1} replicas`],
+      assumption: 'is taken to include the primary copy of each shard',
+    },
+    { pattern: /^no replicas?$/i, toPhrases: () => ['0 replicas'] },
+    { pattern: /^(\d[\d.]* ?m?s) per shard$/i, toPhrases: ([, time = '']) => [time] },
+  ],
+  deriveSettings: ({ shards = 0, replicas = 1, cores, work, capacity }) => [
+    ...(shards > MAX_SHARDS_ON_DEFAULT_NODES
+      ? [
+          [
+            `${shards * (1 + replicas)} nodes`,
+            'each copy of a shard gets its own node unless you say otherwise',
+          ] as const,
+        ]
+      : []),
+    ...(cores && work && !capacity
+      ? [
+          [
+            `${Number(work.mean.toPrecision(3))} ms of CPU`,
+            'a query keeps a core busy unless you say otherwise',
+          ] as const,
+        ]
+      : []),
+  ],
+  describeAssumptions: (name, { shards, cpuTime, capacity }) =>
+    shards > 1 && capacity === 0
+      ? [
+          `Each query to \`${name}\` uses ${cpuTime} ms of CPU on each of its ${shards} shards and waits for the slowest.`,
+        ]
+      : [],
+  findIneffectiveSettings: ({ instances, replicas }) =>
+    instances === 1 && replicas > 0
+      ? {
+          replicas: `each copy of a shard needs its own node, and it has ${formatCountWithNoun(instances, 'node')}`,
+        }
+      : {},
+  room: ['instances', 'cores', 'replicas'],
+  getBilledUsage: ({ instances, cores }) => [
+    ['opensearch.m6g.vcpu', toMonthlyInstanceHours(instances * cores)],
+  ],
+  station: (settings) => ({
+    instances: settings.instances,
+    serviceTime: settings.work,
+    cpu: toCapacityCpuSpec(settings.capacity, settings.cores) ?? {
+      cores: settings.cores,
+      timeMs: settings.cpuTime,
+    },
+    isUnreplicated: settings.replicas === 0,
+    createKeyRouter: (health, rng) =>
+      new ScatterGatherRouter(
+        {
+          keySpace: new PartitionedKeySpace(settings.shards),
+          readShare: settings.reads,
+          nodeCount: settings.instances,
+          copies: Math.min(settings.instances, 1 + settings.replicas),
+          maxCpuWaitMs: (SEARCH_QUEUE_SIZE * settings.cpuTime) / settings.cores,
+        },
+        health,
+        rng,
+      ),
+  }),
+});

@@ -1,0 +1,226 @@
+import { formatCountWithNoun } from '../../../lib/format.ts';
+import { intParam, numberParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { defineComponentKind } from '../kind.ts';
+import { createCapacityRewrites, defineCapacitySetting } from './capacity-settings.ts';
+import {
+  CPU_REWRITES,
+  defineCoresSetting,
+  defineCpuTimeSetting,
+  deriveWorkFromCpuTime,
+  describeCpuAssumptions,
+  findIneffectiveCpuTime,
+  toOptionalCpuSpec,
+} from './cpu-settings.ts';
+import { FAILURE_SETTINGS } from './failure-settings.ts';
+import {
+  APPLICATION_RESPONSE_SIZE_SETTING,
+  defineConcurrencySetting,
+  defineErrorRateSetting,
+  defineInstancesSetting,
+  defineQueueLimitSetting,
+  defineServiceTimeSetting,
+  getWaitQueueLimits,
+  LOAD_SHEDDING_SETTINGS,
+} from './shared.ts';
+
+/** Kubernetes has no default that applies everywhere, so this one is our assumption. */
+const DEFAULT_TARGET_UTILIZATION = 0.6;
+
+/**
+ * A service that is sized by its cores or capacity should not run out of threads that its author never mentioned.
+ * Tomcat has 200 by default. We assume more for large instances, and enough to hold 250 ms of a stated capacity.
+ */
+const MIN_DERIVED_CONCURRENCY = 200;
+const SLOTS_PER_CORE = 32;
+
+export default defineComponentKind({
+  id: 'service',
+  title: 'Service',
+  description:
+    'Your application code, running on servers or containers. It handles requests or consumes messages from a queue.',
+  aliases: [
+    'server',
+    'api',
+    'app server',
+    'backend',
+    'web',
+    'worker',
+    'workers',
+    'consumer',
+    'microservice',
+    'svc',
+    'consumer group',
+    'worker pool',
+    'monolith',
+    'processor',
+    'scheduler',
+    'ecs',
+    'fargate',
+    'ec2',
+    'pod',
+    'auth',
+  ],
+  settings: {
+    instances: defineInstancesSetting(2, ['# workers', '# consumers', '# pods', '# tasks']),
+    atOnce: defineConcurrencySetting(32),
+    queue: defineQueueLimitSetting(100),
+    work: defineServiceTimeSetting('exp:10'),
+    cores: defineCoresSetting(0),
+    cpuTime: defineCpuTimeSetting(0, 'request'),
+    capacity: defineCapacitySetting('instance'),
+    errors: defineErrorRateSetting(),
+    ...LOAD_SHEDDING_SETTINGS,
+    upTo: {
+      param: intParam({
+        description: 'the maximum number of instances for autoscaling (0 disables autoscaling)',
+        unit: 'instances',
+        default: 0,
+        min: 0,
+        max: 100_000,
+      }),
+      phrase: 'scales to #',
+      alternativePhrases: [
+        'up to #',
+        'autoscales to #',
+        'scale to #',
+        'scales to # instances',
+        'autoscales to # instances',
+        'scales up to #',
+        'scales out to #',
+        'autoscaling to #',
+      ],
+    },
+    targetUtilization: {
+      param: numberParam({
+        description:
+          'the utilization that autoscaling aims for (of the CPUs if they are modeled, and otherwise of the concurrency limit)',
+        unit: 'share',
+        default: DEFAULT_TARGET_UTILIZATION,
+        min: 0.05,
+        max: 0.9,
+      }),
+      phrase: 'target utilization #',
+      alternativePhrases: [
+        '# target utilization',
+        'target # utilization',
+        'target #',
+        'target CPU #',
+        'target # CPU',
+        'CPU target #',
+        '# CPU target',
+        'target CPU utilization #',
+        'scales at # CPU',
+        'scales at #',
+        'autoscales at # CPU',
+      ],
+    },
+    ready: {
+      param: numberParam({
+        description: 'how long a new instance takes to start serving requests',
+        unit: 'ms',
+        default: 180_000,
+        min: 0,
+        max: 3_600_000,
+      }),
+      phrase: 'ready after #',
+      alternativePhrases: [
+        'scales in #',
+        'starts in #',
+        'boots in #',
+        'scale-up takes #',
+        'scale-out takes #',
+        'scaling takes #',
+        '# to scale up',
+        'scale-up delay #',
+        'boot time #',
+        'startup time #',
+        'startup #',
+        'warm-up #',
+        '# to boot',
+        '# to start',
+        'takes # to boot',
+        'takes # to start',
+        'new instances take #',
+      ],
+    },
+    response: APPLICATION_RESPONSE_SIZE_SETTING,
+    ...FAILURE_SETTINGS,
+  },
+  sizeSetting: 'response',
+  rewrites: [
+    ...CPU_REWRITES,
+    ...createCapacityRewrites('instance'),
+    { pattern: /^(?:single[ -]threaded|sequential|serial)$/i, toPhrases: () => ['concurrency 1'] },
+    { pattern: /^(?:no auto-?scaling|fixed (?:size|fleet))$/i, toPhrases: () => [] },
+    {
+      pattern: /^auto-?scal(?:es?|ing) (\d+) ?(?:-|–|to|\.\.) ?(\d+)(?: instances| pods)?$/i,
+      toPhrases: ([, from, to]) => [`${from} instances`, `scales to ${to}`],
+    },
+    {
+      pattern:
+        /^(?:auto-?)?scal(?:es?|ing) (?:up |out )?(?:from (\d[\d,]*) )?to (\d[\d,]*)(?: instances| pods| servers| tasks)?(?: (?:at|above|over|on|targeting)(?: CPU)? (\d[\d.]* ?%)(?: CPU)?(?: utilization)?)?$/i,
+      toPhrases: ([, from, to, target]) => [
+        ...(from === undefined ? [] : [`${from} instances`]),
+        `scales to ${to}`,
+        ...(target === undefined ? [] : [`target utilization ${target}`]),
+      ],
+    },
+  ],
+  deriveSettings: (written) => {
+    const { cores = 0, cpuTime = 0, capacity = 0 } = written;
+    if (cores + cpuTime + capacity === 0) return [];
+    const slots = Math.min(
+      100_000,
+      Math.ceil(Math.max(MIN_DERIVED_CONCURRENCY, cores * SLOTS_PER_CORE, capacity / 4)),
+    );
+    return [
+      ...deriveWorkFromCpuTime(written),
+      [
+        `concurrency ${slots}`,
+        `it is sized by its ${capacity > 0 ? 'capacity' : 'CPUs'} and not by its threads`,
+      ],
+    ];
+  },
+  describeAssumptions: (name, settings) => [
+    ...describeCpuAssumptions(name, settings),
+    ...(settings.targetUtilization !== DEFAULT_TARGET_UTILIZATION && toOptionalCpuSpec(settings) === undefined
+      ? [
+          `\`${name}\` scales on the share of its concurrency limit that is in use. To scale on CPU, add a setting such as \`2 vCPUs\`.`,
+        ]
+      : []),
+  ],
+  findIneffectiveSettings: (settings) => {
+    const grows = settings.upTo > settings.instances;
+    return {
+      ...findIneffectiveCpuTime(settings),
+      ...(settings.upTo > 0 &&
+        !grows && { upTo: `it already starts with ${formatCountWithNoun(settings.instances, 'instance')}` }),
+      ...(!grows && {
+        ready: 'autoscaling is off (add `scales to 20`)',
+        targetUtilization: 'autoscaling is off (add `scales to 20`)',
+      }),
+    };
+  },
+  room: ['instances'],
+  getBilledUsage: ({ cores }, month) => [
+    cores > 0
+      ? ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * cores)]
+      : ['ec2.m7g.large', toMonthlyInstanceHours(month.instances)],
+  ],
+  station: (settings) => ({
+    instances: settings.instances,
+    concurrency: settings.atOnce,
+    ...getWaitQueueLimits(settings),
+    serviceTime: settings.work,
+    cpu: toOptionalCpuSpec(settings),
+    errorRate: settings.errors,
+    ...(settings.upTo > settings.instances && {
+      autoscaling: {
+        to: settings.upTo,
+        ready: settings.ready,
+        targetUtilization: settings.targetUtilization,
+      },
+    }),
+  }),
+});

@@ -1,0 +1,136 @@
+// biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
+
+import { KINESIS_LIMITS } from '../../../sim/aws/kinesis.ts';
+import { KinesisShardWriteLimiter } from '../../../sim/aws/shard-limit.ts';
+import type { KeyDistribution } from '../../../sim/keys.ts';
+import { intParam, keyDistributionParam, numberParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { defineComponentKind } from '../kind.ts';
+import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
+import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
+import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
+import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITES } from './key-settings.ts';
+import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
+
+/** A stream retains records for 24 hours by default and for up to 8,760 hours (`retentionPeriodHours`). */
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+
+export default defineComponentKind({
+  id: 'stream',
+  title: 'Kinesis stream',
+  description: 'An ordered log that is split into shards. Each shard has a fixed read and write throughput.',
+  // An Event Hubs throughput unit has the same limits as a shard: 1 MB or 1,000 events per second.
+  aliases: ['kinesis', 'event hubs', 'event stream', 'log'],
+  stores: 'messages',
+  settings: {
+    shards: {
+      param: intParam({
+        description: 'the number of shards',
+        unit: 'shards',
+        default: 1,
+        min: 1,
+        max: 10_000,
+      }),
+      phrase: '# shards',
+      alternativePhrases: ['# partitions'],
+    },
+    record: {
+      param: numberParam({
+        description: 'the record size',
+        unit: 'KB',
+        default: 1,
+        min: 0.001,
+        max: 10_240,
+      }),
+      phrase: 'records of #',
+      alternativePhrases: ['record #', 'record size #', '# events', '# messages', '# per record'],
+    },
+    keys: {
+      param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
+      phrase: 'keys #',
+    },
+    retention: defineMessageRetentionSetting(
+      KINESIS_LIMITS.retentionPeriodHours.value * HOUR_MS,
+      DAY_MS,
+      365 * DAY_MS,
+    ),
+    work: defineServiceTimeSetting('exp:12'),
+  },
+  rewrites: [
+    ...HOT_KEY_REWRITES,
+    ...PARTITION_KEY_REWRITES,
+    // These are the limits that every shard has.
+    { pattern: /^(?:1 ?MB|1,?000|1k)\/s (?:each|per shard)$/i, toPhrases: () => [] },
+  ],
+  sizeSetting: 'record',
+  room: ['shards'],
+  getBilledUsage: (settings, month) => [
+    ['kinesis.shards', toMonthlyInstanceHours(settings.shards)],
+    ['kinesis.puts', month.requests * Math.ceil(settings.record / 25)],
+  ],
+  station: (settings) => ({
+    isManaged: true,
+    serviceTime: settings.work,
+    createGate: (rng) => new ShardGate(settings, rng),
+    messageStorage: {
+      visibility: Number.POSITIVE_INFINITY,
+      receives: 0,
+      retention: settings.retention,
+      shards: settings.shards,
+    },
+  }),
+});
+
+/** Applies the same shard limits as the `kinesis` scenario. The ticket is the record's shard. */
+class ShardGate implements AdmissionGate {
+  ticket = -1;
+  readonly used = {};
+  readonly usedCapacity: Float64Array;
+  readonly #capacityPerRecord: number;
+  readonly #limits: readonly KinesisShardWriteLimiter[];
+  readonly #keys: KeyDistribution;
+  readonly #bytes: number;
+  readonly #sampleKey: (rng: () => number) => number;
+  readonly #rng: () => number;
+
+  constructor(settings: { shards: number; record: number; keys: KeyDistribution }, rng: () => number) {
+    const { recordsPerSecond, bytesPerSecond } = KINESIS_LIMITS;
+    this.#limits = Array.from(
+      { length: settings.shards },
+      () => new KinesisShardWriteLimiter(recordsPerSecond.value, bytesPerSecond.value),
+    );
+    this.usedCapacity = new Float64Array(settings.shards);
+    this.#bytes = settings.record * 1024;
+    this.#capacityPerRecord = Math.max(1 / recordsPerSecond.value, this.#bytes / bytesPerSecond.value);
+    this.#sampleKey = settings.keys.start(countEvenlySpreadKeys(settings.shards));
+    this.#keys = settings.keys;
+    this.#rng = rng;
+  }
+
+  /** Returns each shard's expected share (0 to 1) of the records. */
+  getPartitionShares(): Float64Array {
+    const shardCount = this.#limits.length;
+    return sumSharesByPartition(this.#keys.shares(countEvenlySpreadKeys(shardCount)), shardCount);
+  }
+
+  admit(nowUs: number, previousTicket: number): number {
+    const shard = previousTicket >= 0 ? previousTicket : this.#sampleKey(this.#rng) % this.#limits.length;
+    this.ticket = shard;
+    const limit = this.#limits[shard]!;
+    if (!limit.fits(nowUs, this.#bytes)) return -OUTCOME_THROTTLED;
+    limit.take(this.#bytes);
+    this.usedCapacity[shard]! += this.#capacityPerRecord;
+    return 0;
+  }
+
+  leave(): void {}
+
+  describeLimits(): GateLimits {
+    const limits = {
+      shares: this.getPartitionShares(),
+      getPartitionLimit: () => 1 / this.#capacityPerRecord,
+    };
+    return { byOperation: [limits], hasPartitionTickets: true };
+  }
+}

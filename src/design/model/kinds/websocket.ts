@@ -1,0 +1,132 @@
+import { intParam, numberParam } from '../../../sim/params.ts';
+import { toMonthlyInstanceHours } from '../cost.ts';
+import { defineComponentKind } from '../kind.ts';
+import { ConnectionGate } from '../mechanisms/connection-gate.ts';
+import {
+  CPU_REWRITES,
+  defineCoresSetting,
+  defineCpuTimeSetting,
+  deriveWorkFromCpuTime,
+  describeCpuAssumptions,
+  toOptionalCpuSpec,
+} from './cpu-settings.ts';
+import {
+  defineConcurrencySetting,
+  defineErrorRateSetting,
+  defineInstancesSetting,
+  defineOpenConnectionsSetting,
+  defineQueueLimitSetting,
+  defineServiceTimeSetting,
+} from './shared.ts';
+
+const INSTANCE_NOUNS = ['instance', 'server', 'node', 'host', 'machine', 'pod'];
+
+/**
+ * The defaults are our assumptions for the instance that is billed, which has 2 vCPUs and 8 GiB: 100,000
+ * connections at about 50 KB each, and 1,000 TLS handshakes per second at about 2 ms of CPU time each.
+ */
+export default defineComponentKind({
+  id: 'websocket',
+  title: 'WebSocket gateway',
+  notationName: 'WebSocket gateway',
+  description:
+    'Holds long-lived connections to clients, forwards their messages and pushes messages to them. Users who cannot connect get no messages.',
+  aliases: [
+    'websocket server',
+    'ws',
+    'socket.io',
+    'sse',
+    'connection gateway',
+    'push gateway',
+    'wss',
+    'websocket service',
+    'websocket handler',
+    'ws server',
+    'ws gateway',
+    'ws gw',
+    'socket server',
+    'sse server',
+    'server-sent events',
+    'connection server',
+    'realtime gateway',
+    'signalr',
+  ],
+  settings: {
+    instances: defineInstancesSetting(2),
+    connections: defineOpenConnectionsSetting(
+      'the total number of open connections (0 uses the number that its clients state)',
+    ),
+    maxConnections: {
+      param: intParam({
+        description: 'the maximum number of open connections per instance',
+        unit: 'connections',
+        default: 100_000,
+        min: 1,
+        max: 100_000_000,
+      }),
+      phrase: '# connections per instance',
+      alternativePhrases: [
+        ...INSTANCE_NOUNS.flatMap((noun) => [
+          `# connections per ${noun}`,
+          `max # connections per ${noun}`,
+          `# connections/${noun}`,
+          `# per ${noun}`,
+        ]),
+        '# connections each',
+        'max # connections',
+        'max connections #',
+      ],
+    },
+    handshakes: {
+      param: numberParam({
+        description: 'how fast each instance accepts the users who reconnect after an instance is lost',
+        unit: 'per second',
+        default: 1000,
+        min: 1,
+        max: 1e7,
+      }),
+      phrase: 'handshakes #',
+      alternativePhrases: ['# handshakes', 'handshake rate #', 'reconnects #', 'accepts #'],
+    },
+    atOnce: defineConcurrencySetting(10_000),
+    queue: defineQueueLimitSetting(1000),
+    work: defineServiceTimeSetting('exp:1'),
+    cores: defineCoresSetting(0),
+    cpuTime: defineCpuTimeSetting(0, 'message'),
+    errors: defineErrorRateSetting(),
+  },
+  rewrites: CPU_REWRITES,
+  deriveSettings: deriveWorkFromCpuTime,
+  describeAssumptions: describeCpuAssumptions,
+  findIneffectiveSettings: ({ connections }) => {
+    const reason =
+      'the number of open connections is not stated (add `1M connections` to it or to its client)';
+    return connections > 0 ? {} : { maxConnections: reason, handshakes: reason };
+  },
+  room: ['instances'],
+  getBilledUsage: ({ cores }, month) => [
+    cores > 0
+      ? ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * cores)]
+      : ['ec2.m7g.large', toMonthlyInstanceHours(month.instances)],
+  ],
+  station: (settings) => ({
+    instances: settings.instances,
+    concurrency: settings.atOnce,
+    queueLimit: settings.queue,
+    serviceTime: settings.work,
+    cpu: toOptionalCpuSpec(settings),
+    errorRate: settings.errors,
+    isProxy: true,
+    createGate: (rng) =>
+      new ConnectionGate(
+        {
+          instances: settings.instances,
+          // Losing an instance must disconnect its share of the users even if their number is not stated.
+          demand: Math.max(1, settings.connections),
+          capacityPerInstance: settings.maxConnections,
+          handshakesPerSecond: settings.handshakes,
+        },
+        rng,
+      ),
+  }),
+});

@@ -1,0 +1,80 @@
+// biome-ignore-all lint/style/noNonNullAssertion: The indexes come from the plan.
+
+/**
+ * Keeps the cost of a run independent of the request rate by simulating a sample of the requests.
+ *
+ * Each sampled request stands for `sampleWeight` real ones. It takes the same path as in a full simulation, but it
+ * cannot queue behind the requests that were left out, so its waits come from the load that the sample implies:
+ * - `sampled-kernel.ts` replaces the places in the engine where requests compete.
+ * - `sampled-station.ts` estimates a component's load (`estimators.ts`) and groups its identical instances.
+ * - `instance-group.ts` turns the load into waits: from queueing theory while an instance keeps up
+ *   (`steady-state-wait.ts`), and from its backlog when it does not (`fluid-queue.ts`).
+ * - `slot-pool.ts` gives the sample its share of a service's slots, so that a slow dependency exhausts them.
+ * - `sampled-gate.ts` applies rate limits, and `lane-pacer.ts` applies the order within a stream's partitions.
+ * - `extrapolate.ts` scales the counts back up.
+ *
+ * `npm run bench -- design-sampling` compares the results with full simulations.
+ */
+import type { ArrivalProcess } from '../../../sim/random.ts';
+import type { DesignFault } from '../../model/design.ts';
+import type { CompiledDesign } from '../plan.ts';
+
+/** Every request is simulated up to this mean rate per second. Above it, a sample has the second rate. */
+const MAX_FULL_RATE = 10_000;
+const SAMPLE_RATE = 4000;
+
+/**
+ * Returns how many requests each simulated one should stand for. It is 1 if all of them can be simulated.
+ *
+ * @param maxRequests The most requests to simulate in the run, whatever their rate.
+ */
+export function chooseSampleWeight(
+  plan: CompiledDesign,
+  seconds: number,
+  faults: readonly DesignFault[],
+  maxRequests = Number.POSITIVE_INFINITY,
+): number {
+  const endMs = seconds * 1000;
+  const surge = faults.reduce((factor, { at, lasts, what }) => {
+    const activeShare = Math.max(0, Math.min(endMs, at + lasts) - at) / endMs;
+    return what.do === 'traffic' ? factor * (1 + (what.factor - 1) * activeShare) : factor;
+  }, 1);
+  const meanRate = plan.stations.reduce((sum, { workload }, c) => {
+    if (workload === undefined || plan.firstCall[c] === plan.firstCall[c + 1]) return sum;
+    return sum + surge * workload.arrivals.rate * (workload.schedule?.getMeanFactor(0, endMs) ?? 1);
+  }, 0);
+  const weightForRate = meanRate > MAX_FULL_RATE ? meanRate / SAMPLE_RATE : 1;
+  return Math.ceil(Math.max(weightForRate, (meanRate * seconds) / maxRequests));
+}
+
+/** Returns the plan for simulating one request in `weight`. */
+export const sampleDesign = (plan: CompiledDesign, weight: number): CompiledDesign => ({
+  ...plan,
+  sampleWeight: weight,
+  stations: plan.stations.map(({ workload, streamJob, ...station }) => ({
+    ...station,
+    ...(workload && { workload: { ...workload, arrivals: sampleArrivals(workload.arrivals, weight) } }),
+    // With fewer keys in proportion, each key gets as many records per window as it would in full.
+    ...(streamJob && { streamJob: { ...streamJob, keyCount: streamJob.keyCount / weight } }),
+  })),
+});
+
+/**
+ * Every nth request of a busy stream arrives at nearly even intervals. The randomness of the full stream is
+ * already part of the computed waits.
+ */
+function sampleArrivals({ text, rate, getRateAt }: ArrivalProcess, weight: number): ArrivalProcess {
+  return {
+    text,
+    rate: rate / weight,
+    start(random) {
+      let nowUs = 0;
+      return () => {
+        // A random start keeps two clients with the same rate from always sending together.
+        const gapUs = ((nowUs === 0 ? 1 - random() : 1) * weight * 1e6) / (getRateAt?.(nowUs) ?? rate);
+        nowUs += gapUs;
+        return gapUs;
+      };
+    },
+  };
+}

@@ -1,0 +1,723 @@
+/** Builds a design from its statements. It resolves names, fills in defaults and reports what it assumed. */
+
+import { getOrThrow } from '../../lib/invariants.ts';
+import { computeEditDistance, findClosestMatch } from '../../lib/text.ts';
+import type {
+  Design,
+  DesignCall,
+  DesignComponent,
+  DesignDoubt,
+  DesignFault,
+  DesignTarget,
+} from '../model/design.ts';
+import { describeDesignFault } from '../model/fault-description.ts';
+import { componentKinds } from '../model/kinds/index.ts';
+import {
+  createDesignCall,
+  DESIGN_CALL_SETTINGS,
+  type DesignCallSettingValues,
+  parseCallSettingPhrase,
+} from './call.ts';
+import { parseDesignComponent } from './component.ts';
+import { findUnknownComponentType, isSettingOfAnyKind, resolveComponentType } from './component-type.ts';
+import { splitCompoundPhrase } from './compound-phrases.ts';
+import { inferFilterCalls } from './filters.ts';
+import { applyImpliedCalls, inferVisibilityTimeouts, parseInheritedCallSetting } from './implied-calls.ts';
+import { describeKeywordReading, matchSettingByKeywords } from './keywords.ts';
+import { looksLikeSetting } from './labels.ts';
+import { findComponentKindByAlias, inferComponentKindFromName, normalizeToLowercaseWords } from './names.ts';
+import { formatCorrectedLine, isValidSettingPhrase } from './phrases.ts';
+import { type DesignDiagnostic, formatTruncatedInlineCode } from './remark.ts';
+import { isRestatedLine } from './restatements.ts';
+import { mentionsFault, parseStatedFault } from './stated-faults.ts';
+import { type DesignCallArrow, type DesignStatement, splitSettingPhrases } from './statements.ts';
+import {
+  EXAMPLE_DESIGN_TARGETS,
+  formatDesignTarget,
+  looksLikeTarget,
+  suggestDesignTargetCorrection,
+} from './targets.ts';
+import { inferCallClasses, inferTrafficSettings, parseRequestClassScope } from './traffic.ts';
+
+export interface DesignParseResult {
+  /** It is absent if the text has no components, too many of them, or one of an unknown type. */
+  readonly design?: Design;
+  readonly remarks: readonly DesignDiagnostic[];
+}
+
+const MAX_COMPONENTS = 100;
+/** A short line such as `a, b, c -> d, e, f` multiplies into many calls, so the text's length does not bound them. */
+const MAX_CALLS = 1000;
+
+type StatementOf<Type extends DesignStatement['is']> = Extract<DesignStatement, { is: Type }>;
+
+/** What is known about a component before its phrases are parsed. */
+interface ComponentDraft {
+  readonly name: string;
+  readonly phrases: string[];
+  readonly line: number;
+  /** Whether it has a line of its own, as opposed to only appearing on an arrow. */
+  readonly isDefined: boolean;
+}
+
+/** Separates a name from the count or the type that follows it, as in `web server (x4)` or `shop (service)`. */
+function parseAnnotatedName(written: string): { readonly name: string; readonly phrases: string[] } {
+  const [, countedName, count = ''] = /^(.*\S)\s+\(?[x×]\s?(\d+)\)?$/.exec(written) ?? [];
+  if (countedName !== undefined) return { name: countedName, phrases: [`${count} instances`] };
+  const [, name, annotation = ''] = /^(.*\S)\s*\(([^()]+)\)$/.exec(written) ?? [];
+  const isTypeOrSetting =
+    findComponentKindByAlias(annotation) !== undefined ||
+    (/^\d.*[a-z]/i.test(annotation) && isSettingOfAnyKind(annotation));
+  return name !== undefined && isTypeOrSetting
+    ? { name, phrases: [annotation] }
+    : { name: written, phrases: [] };
+}
+
+const toNameKey = (written: string): string => parseAnnotatedName(written).name.toLowerCase();
+
+/** Accumulates the parts of a design while its statements are processed. */
+class DesignDraft {
+  readonly remarks: DesignDiagnostic[] = [];
+  readonly doubts: DesignDoubt[] = [];
+  readonly preservedLines: { line: number; text: string }[] = [];
+  /** The components, by lowercase name. */
+  readonly components = new Map<string, ComponentDraft>();
+  /** Lines that are not a statement on their own. They may turn out to be a component's setting or an SLO. */
+  readonly strayLines: DesignStatement[] = [];
+  /** The lines that were not understood and therefore put targets in doubt. */
+  readonly ignoredLines: string[] = [];
+  /** The call settings that were written on a component's line, by the end of the call and its lowercase name. */
+  readonly inheritedCallSettings = new Map<string, DesignCallSettingValues>();
+  /** The calls that have been created so far. */
+  readonly calls: DesignCall[] = [];
+  hasUnknownType = false;
+
+  /** Preserves a line that has no effect, and reports it with a corrected line. */
+  ignore({ line, raw }: DesignStatement, words: string, instead: string): void {
+    this.preservedLines.push({ line, text: raw });
+    this.ignoredLines.push(raw);
+    this.remarks.push({ line, kind: 'unread', words, instead });
+  }
+
+  /** Returns the component's name as it was first written, and adds the component if it is new. */
+  mention(written: string, line: number): string {
+    const { name, phrases } = parseAnnotatedName(written);
+    const key = name.toLowerCase();
+    // Phone keyboards add a period at the end of a line.
+    const known = this.components.get(key) ?? this.components.get(key.replace(/\.$/, ''));
+    if (known !== undefined) return known.name;
+    this.components.set(key, { name, phrases, line, isDefined: false });
+    return name;
+  }
+}
+
+export function buildDesignFromStatements(statements: readonly DesignStatement[]): DesignParseResult {
+  const callCount = statements
+    .flatMap((s) => (s.is === 'arrows' ? s.arrows : []))
+    .reduce((sum, { from, to }) => sum + from.length * to.length, 0);
+  if (callCount > MAX_CALLS) {
+    const words = `A design can have at most ${MAX_CALLS.toLocaleString('en-US')} calls, but this one has ${callCount.toLocaleString('en-US')}.`;
+    return { remarks: [{ line: 1, kind: 'unread', words }] };
+  }
+  const draft = new DesignDraft();
+  const arrowEnds = statements.flatMap((s) =>
+    s.is === 'arrows' ? s.arrows.flatMap(({ from, to }) => [...from, ...to]) : [],
+  );
+  const placed = statements.flatMap((s) => (s.is === 'place' ? s.members : []));
+  // Without any arrows, being unconnected says nothing about a line.
+  const connectedKeys = new Set(arrowEnds.length === 0 ? [] : [...arrowEnds, ...placed].map(toNameKey));
+  for (const s of statements) if (s.is === 'component') defineComponent(draft, s, connectedKeys);
+  moveCallSettings(
+    draft,
+    statements.flatMap((s) => (s.is === 'arrows' ? s.arrows : [])),
+  );
+  const calls = statements.flatMap((s) => (s.is === 'arrows' ? createCalls(draft, s) : []));
+  for (const s of statements) {
+    if (s.is === 'place') placeComponents(draft, s);
+    if (s.is === 'comment') draft.preservedLines.push({ line: s.line, text: s.raw });
+    if (s.is === 'unread' && s.why === '') draft.strayLines.push(s);
+    else if (s.is === 'unread')
+      draft.ignore(s, `${formatTruncatedInlineCode(s.raw)}: ${s.why}.`, s.instead ?? `# ${s.raw}`);
+  }
+  return assembleDesign(draft, statements, calls);
+}
+
+/** Names under which people state the load, as in `traffic: 10k rps`. */
+const LOAD_LABEL = /^(?:(?:peak|expected|total) )?(?:traffic|load|[qrt]ps|requests|request rate|scale)$/i;
+
+/** A line such as `each job finishes within 5 min` is a requirement, even though `job` names a type. */
+const ENDS_IN_COMPARISON = /\b(?:within|under|below|above|than|most|least|in|by|after)$/i;
+
+function defineComponent(
+  draft: DesignDraft,
+  statement: StatementOf<'component'>,
+  connectedKeys: ReadonlySet<string>,
+): void {
+  const { line, raw, syntax } = statement;
+  const { name, phrases: annotations } = parseAnnotatedName(statement.name);
+  const phrases = [...annotations, ...statement.phrases];
+  const key = name.toLowerCase();
+  const hasType = phrases.some((phrase) => findComponentKindByAlias(phrase) !== undefined);
+  const known = draft.components.get(key);
+  if (known !== undefined) {
+    const message = `\`${known.name}\` is already defined on line ${known.line}, so this line is ignored.`;
+    if (hasType)
+      draft.ignore(statement, message, parseDesignComponent(`${name} 2`, phrases, line, true).correctedLine);
+    else known.phrases.push(...phrases);
+    return;
+  }
+  const isUnconnected = syntax !== undefined && connectedKeys.size > 0 && !connectedKeys.has(key) && !hasType;
+  if (isUnconnected && (mentionsFault(raw) || ENDS_IN_COMPARISON.test(name))) {
+    draft.strayLines.push(statement);
+    return;
+  }
+  const unknownType = syntax === 'colon' ? findUnknownComponentType(name, phrases) : undefined;
+  if (unknownType !== undefined) {
+    const instead = parseDesignComponent(name, unknownType.correctedPhrases, line, true).correctedLine;
+    // A line such as `Consistency: eventual` is not a component, so it need not stop the design from running.
+    if (isUnconnected && inferComponentKindFromName(name) === undefined) {
+      draft.strayLines.push(statement);
+      return;
+    }
+    draft.hasUnknownType = true;
+    draft.remarks.push({ line, kind: 'unread', words: unknownType.message, instead });
+  } else if (isUnconnected && phrases.length > 0 && (LOAD_LABEL.test(name) || isProse(name, phrases))) {
+    draft.strayLines.push(statement);
+    return;
+  }
+  draft.components.set(key, {
+    name,
+    phrases: [...(unknownType?.correctedPhrases ?? phrases)],
+    line,
+    isDefined: true,
+  });
+  if (syntax === 'freeform')
+    draft.remarks.push({
+      line,
+      kind: 'mended',
+      words: `${formatTruncatedInlineCode(raw)} was interpreted as a component named ${name}.`,
+      instead: parseDesignComponent(name, phrases, line, connectedKeys.has(key)).correctedLine,
+    });
+}
+
+/** Checks whether nothing on a line implies a type, as in `Storage needed: 5 TB` or `cache hit rate 80%`. */
+function isProse(name: string, phrases: readonly string[]): boolean {
+  const { assumption, rest } = resolveComponentType(name, phrases, true);
+  const isTypeGuessed = assumption !== undefined && rest[0] === phrases[0];
+  const [, ...laterWords] = name.split(' ');
+  const endsInSetting = [name, laterWords.join(' ')].some(
+    (words) =>
+      words !== '' &&
+      findComponentKindByAlias(name) === undefined &&
+      isSettingOfAnyKind(`${words} ${phrases[0]}`),
+  );
+  return endsInSetting || (isTypeGuessed && inferComponentKindFromName(name) === undefined);
+}
+
+function placeComponents(draft: DesignDraft, { where, members, line }: StatementOf<'place'>): void {
+  for (const member of members)
+    getOrThrow(draft.components, draft.mention(member, line).toLowerCase()).phrases.push(where);
+}
+
+/** Takes phrases such as `timeout 2 s` off the components' lines, so that their calls can inherit them. */
+function moveCallSettings(draft: DesignDraft, arrows: readonly DesignCallArrow[]): void {
+  for (const [key, { name, phrases, line }] of draft.components) {
+    const isAt = (end: 'from' | 'to') =>
+      arrows.some((arrow) => arrow[end].some((one) => toNameKey(one) === key));
+    const roles = { isCaller: isAt('from'), isCallee: isAt('to') };
+    const { kind } = resolveComponentType(name, phrases, roles.isCallee);
+    for (const phrase of [...phrases]) {
+      // Calls have no retries by default, and any retry backs off with jitter, so saying so changes nothing.
+      if (DEFAULT_RETRY_BEHAVIOR.test(phrase) && ['client', 'service', 'gateway'].includes(kind))
+        phrases.splice(phrases.indexOf(phrase), 1);
+      const inherited = parseInheritedCallSetting(kind, phrase, roles);
+      if (inherited === undefined) continue;
+      const { end, setting, value } = inherited;
+      phrases.splice(phrases.indexOf(phrase), 1);
+      const earlier = draft.inheritedCallSettings.get(`${end} ${key}`);
+      draft.inheritedCallSettings.set(`${end} ${key}`, { ...earlier, [setting]: value });
+      const words = `${formatTruncatedInlineCode(phrase)} applies to the calls ${end} \`${name}\` that do not set their own.`;
+      draft.remarks.push({ line, kind: 'assumed', words });
+    }
+  }
+}
+
+/** Marks the arrow to a router's passive side, as in `dns -> west: failover`. */
+const PASSIVE_ROUTE = /^(?:(?:on |as )?fail[ -]?over(?: only| target)?|secondary|standby|backup|passive)$/i;
+
+/** Makes a router active-passive, and returns false if the component is no router or has no earlier arrow. */
+function markPassiveRoute(draft: DesignDraft, from: string): boolean {
+  const router = draft.components.get(from.toLowerCase());
+  if (router === undefined || !draft.calls.some((call) => call.from === from)) return false;
+  const { kind } = resolveComponentType(router.name, router.phrases, true);
+  if (kind !== 'dns' && kind !== 'balancer') return false;
+  router.phrases.push('active passive');
+  return true;
+}
+
+/** In `on a miss (5%)`, the percentage is the cache's miss rate and not a share of the misses. */
+const MISS_WITH_RATE = /^(.*\bmiss(?:es)?\b[a-z ]*) \(?~?(\d[\d.]* ?%)(?: of [a-z]+)?\)?$/i;
+
+/** Gives a miss rate on an arrow to the caller's cache, which reports it if it contradicts its hit rate. */
+function applyMissRate(draft: DesignDraft, from: string, phrases: readonly string[]): void {
+  const [rate] = phrases.flatMap((phrase) => MISS_WITH_RATE.exec(phrase)?.[2] ?? []);
+  if (rate === undefined) return;
+  [from, ...draft.calls.filter((call) => call.from === from).map(({ to }) => to)]
+    .map((name) => getOrThrow(draft.components, name.toLowerCase()))
+    .findLast(
+      ({ name, phrases: own }) =>
+        'hits' in componentKinds[resolveComponentType(name, own, true).kind].settings,
+    )
+    ?.phrases.push(`${rate} miss rate`);
+}
+
+function createCalls(draft: DesignDraft, { arrows, line }: StatementOf<'arrows'>): DesignCall[] {
+  const parsedArrows = arrows.map((arrow) => ({ arrow, ...parseArrowPhrases(arrow) }));
+  const instead = correctCallLine(parsedArrows);
+  return parsedArrows.flatMap(({ arrow, values, label, invalidPhrases, assumptions }) => {
+    for (const words of assumptions) draft.remarks.push({ line, kind: 'assumed', words });
+    const calls = arrow.from.flatMap((from) =>
+      arrow.to.map((to) =>
+        createDesignCall(
+          { from: draft.mention(from, line), to: draft.mention(to, line), label, line },
+          {
+            ...draft.inheritedCallSettings.get(`from ${toNameKey(from)}`),
+            ...draft.inheritedCallSettings.get(`to ${toNameKey(to)}`),
+            ...values,
+          },
+        ),
+      ),
+    );
+    const isPassive =
+      arrow.phrases.some((phrase) => PASSIVE_ROUTE.test(phrase)) &&
+      calls.every(({ from }) => markPassiveRoute(draft, from));
+    for (const { from } of calls) applyMissRate(draft, from, arrow.phrases);
+    draft.calls.push(...calls);
+    for (const { phrase, why } of invalidPhrases) {
+      if (isPassive && PASSIVE_ROUTE.test(phrase)) continue;
+      const quoted = formatTruncatedInlineCode(phrase);
+      const words = `${quoted} is not a valid call setting, so it is used only as a label${why === '' ? '' : ` (${why})`}.`;
+      draft.remarks.push({ line, kind: 'unread', words, instead });
+      for (const { from, to } of calls)
+        draft.doubts.push({
+          reason: `${quoted} on \`${from} -> ${to}\` was not understood`,
+          components: [from],
+        });
+    }
+    return calls;
+  });
+}
+
+interface ParsedArrowPhrases {
+  readonly values: DesignCallSettingValues;
+  readonly label: string;
+  /** There is one sentence for each phrase that was read by its keywords. */
+  readonly assumptions: readonly string[];
+  /** The phrases that look like settings but set nothing. */
+  readonly invalidPhrases: readonly {
+    readonly phrase: string;
+    readonly why: string;
+    readonly instead?: string;
+  }[];
+}
+
+const BREAKER_WITH_TIME =
+  /^(.*\bbreaker\b.*%[a-z ]*?) (?:and )?(?:(?:stays )?open )?for (\d[\d.]* ?[a-z]+)$/i;
+
+/** Splits text such as `3 retries with jitter` or `async write`, if its parts are settings or harmless words. */
+function splitCallPhrase(written: string): readonly string[] {
+  const phrase = MISS_WITH_RATE.exec(written)?.[1] ?? written;
+  const [, threshold, openTime] = BREAKER_WITH_TIME.exec(phrase) ?? [];
+  if (threshold !== undefined) return [threshold, `open for ${openTime}`];
+  const isUnderstood = (part: string) =>
+    'setting' in parseCallSettingPhrase(part) ||
+    DEFAULT_CALL_BEHAVIOR.test(part) ||
+    /^(?:read|write|publish|call|enqueue|lookup)$/i.test(part);
+  return !looksLikeSetting(phrase) || isUnderstood(phrase)
+    ? [phrase]
+    : (splitCompoundPhrase(phrase, isUnderstood) ?? [phrase]);
+}
+
+function parseArrowPhrases({ phrases: written, async }: DesignCallArrow): ParsedArrowPhrases {
+  const values: Record<string, DesignCallSettingValues[keyof DesignCallSettingValues]> = async
+    ? { async }
+    : {};
+  const invalidPhrases: ParsedArrowPhrases['invalidPhrases'][number][] = [];
+  // If two phrases set the same value, the later one wins, because the label is written first.
+  const phraseBySetting = new Map<string, string>();
+  const assumptions: string[] = [];
+  const phrases = written.flatMap(splitCallPhrase).map((phrase) => {
+    if (!looksLikeSetting(phrase) || 'setting' in parseCallSettingPhrase(phrase)) return phrase;
+    const reading = matchSettingByKeywords(DESIGN_CALL_SETTINGS, phrase);
+    if (reading !== undefined) assumptions.push(describeKeywordReading(phrase, reading));
+    return reading ?? phrase;
+  });
+  for (const phrase of phrases) {
+    const parsed = parseCallSettingPhrase(phrase);
+    if ('setting' in parsed) {
+      values[parsed.setting] = parsed.value;
+      phraseBySetting.set(parsed.setting, phrase);
+    } else if (
+      looksLikeSetting(phrase) &&
+      !DEFAULT_CALL_BEHAVIOR.test(phrase) &&
+      !RATE_LIMIT_CHECK.test(phrase)
+    )
+      invalidPhrases.push({ phrase, ...parsed });
+  }
+  const settingPhrases = new Set([...phraseBySetting.values(), DESIGN_CALL_SETTINGS.isOptional.phrase]);
+  return {
+    values,
+    assumptions,
+    invalidPhrases,
+    label: phrases.filter((phrase) => !settingPhrases.has(phrase)).join(', '),
+  };
+}
+
+/** This label says why a component calls a rate limiter or its counters. It states no limit to apply. */
+const RATE_LIMIT_CHECK = /^(?:checks? )?rate[- ]?limit(?:s|ing)?(?: checks?)?$/i;
+
+const DEFAULT_RETRY_BEHAVIOR =
+  /^(?:no retr(?:y|ies)|(?:exponential )?back-?off(?: (?:with|and|\+) (?:full )?jitter)?)$/i;
+
+/** These phrases describe what every call already does, so ignoring them changes nothing. */
+const DEFAULT_CALL_BEHAVIOR =
+  /^(?:sync(?:hronous(?:ly)?)?|no (?:retry|retries|timeout|jitter|(?:circuit )?breaker|hedging)|waits? for (?:all|the slowest)(?: \w+)?|(?:with )?(?:(?:exponential )?back-?off(?: (?:with|and|\+) (?:full )?jitter)?|jitter))$/i;
+
+/** Rewrites a line of arrows with every invalid phrase corrected or moved to a comment. */
+function correctCallLine(
+  arrows: readonly (ParsedArrowPhrases & { readonly arrow: DesignCallArrow })[],
+): string {
+  const comments: string[] = [];
+  let text = '';
+  let openEnd: string | undefined;
+  for (const { arrow, invalidPhrases } of arrows) {
+    const phrases = arrow.phrases.flatMap(splitCallPhrase).flatMap((phrase) => {
+      const invalid = invalidPhrases.find((one) => one.phrase === phrase);
+      if (invalid !== undefined && invalid.instead === undefined) comments.push(phrase);
+      return invalid === undefined ? phrase : (invalid.instead ?? []);
+    });
+    const [from, to] = [arrow.from.join(' & '), arrow.to.join(' & ')];
+    const start = openEnd === from ? text : `${text}${text === '' ? '' : '; '}${from}`;
+    text = formatCorrectedLine(`${start} ${arrow.async ? '~>' : '->'} ${to}`, phrases, []);
+    openEnd = phrases.length === 0 ? to : undefined;
+  }
+  return formatCorrectedLine(text, [], comments);
+}
+
+/**
+ * Applies a line such as `cache hit rate 80%` or `traffic: 10k rps` to the only component that it can be about.
+ * Returns false if there is no such component.
+ */
+function applyStraySetting(
+  draft: DesignDraft,
+  { line, raw }: DesignStatement,
+  calledNames: ReadonlySet<string>,
+): boolean {
+  const text = raw.replace(/^[-*•]\s+/, '');
+  const [, label = '', afterLabel = text] = /^([^:\d]+?)(?::\s*|\s+(?=\d))(.*)$/.exec(text) ?? [];
+  const isLoad = LOAD_LABEL.test(label);
+  const [firstWord = '', ...laterWords] = text.replace(':', '').split(' ');
+  const matches = [...draft.components.values()].flatMap((component) => {
+    const { kind } = resolveComponentType(component.name, component.phrases, calledNames.has(component.name));
+    const isNamed =
+      firstWord.toLowerCase() === component.name.toLowerCase() ||
+      findComponentKindByAlias(firstWord) === kind;
+    const phrases = splitSettingPhrases(isLoad ? afterLabel : isNamed ? laterWords.join(' ') : text);
+    const [first = ''] = phrases;
+    // An amount alone, such as `20 ms`, or a bare `timeout 2 s` could be about anything.
+    const isSpecific = isLoad
+      ? kind === 'client'
+      : isNamed || (kind === 'client' ? /(?:\/s|ps|second|day)$/i.test(first) : /[a-z]{3}/i.test(first));
+    return isSpecific && isValidSettingPhrase(componentKinds[kind].settings, first)
+      ? [{ component, phrases }]
+      : [];
+  });
+  const [match] = matches;
+  if (match === undefined || matches.length > 1) return false;
+  const { name, phrases } = match.component;
+  // The type is made explicit, because a component with settings is no longer a client by default.
+  const { kind } = resolveComponentType(name, phrases, calledNames.has(name));
+  if (phrases.length === 0) phrases.push(kind);
+  phrases.push(...match.phrases);
+  draft.remarks.push({
+    line,
+    kind: 'assumed',
+    words: `${formatTruncatedInlineCode(raw)} was applied to \`${name}\`.`,
+  });
+  return true;
+}
+
+/** A unit price, as in `egress costs $0.09/GB`, is not a budget. */
+const UNIT_PRICE = /\$ ?[\d.]+ ?(?:\/ ?|per |an? )(?:[GT]B|h(?:ou)?r|million|1?[MK]\b|request|instance)/i;
+
+function assembleDesign(
+  draft: DesignDraft,
+  statements: readonly DesignStatement[],
+  calls: readonly DesignCall[],
+): DesignParseResult {
+  const drafts = [...draft.components.values()].sort((a, b) => a.line - b.line);
+  if (drafts.length > MAX_COMPONENTS) {
+    const words = `A design can have at most ${MAX_COMPONENTS} components, but this one has ${drafts.length}. Remove components that receive no traffic, or combine related ones.`;
+    return { remarks: [{ line: 1, kind: 'unread', words }] };
+  }
+  const calledNames = new Set(calls.map((call) => call.to));
+  const targetStatements = statements.filter((s) => s.is === 'targets');
+  const faults: DesignFault[] = [];
+  const drafted =
+    draft.strayLines.length === 0
+      ? []
+      : drafts.map(
+          ({ name, phrases, line }) =>
+            parseDesignComponent(name, phrases, line, calledNames.has(name)).component,
+        );
+  for (const statement of draft.strayLines.toSorted((a, b) => a.line - b.line)) {
+    const { line, raw } = statement;
+    const fault = parseStatedFault(raw, drafted);
+    if (fault !== undefined) {
+      faults.push(fault);
+      draft.preservedLines.push({ line, text: raw });
+      draft.remarks.push({
+        line,
+        kind: 'assumed',
+        words: `Every run includes this fault: ${describeDesignFault(fault)}`,
+      });
+      continue;
+    }
+    if (isRestatedLine(raw, drafted)) {
+      draft.preservedLines.push({ line, text: raw });
+      continue;
+    }
+    if (UNIT_PRICE.test(raw) && !/[<≤]|\b(?:budget|under|below|at most|less than|max)\b/i.test(raw)) {
+      const quoted = formatTruncatedInlineCode(raw);
+      const words = `${quoted} is not simulated, and the cost estimate uses AWS list prices without it.`;
+      draft.preservedLines.push({ line, text: raw });
+      draft.remarks.push({ line, kind: 'assumed', words });
+      draft.doubts.push({ reason: `the cost estimate does not use ${quoted}`, targets: ['cost'] });
+      continue;
+    }
+    const couldBeTarget = looksLikeTarget(raw);
+    // `latency 200 ms` is an SLO even if there is only one service that it could be a setting of.
+    const startsAsTarget = looksLikeTarget(
+      raw
+        .replace(/^[-*•]\s+/, '')
+        .split(' ')
+        .slice(0, /^error|^response/i.test(raw) ? 2 : 1)
+        .join(' '),
+    );
+    if (!startsAsTarget && applyStraySetting(draft, statement, calledNames)) continue;
+    if (couldBeTarget)
+      targetStatements.push({ is: 'targets', line, raw, targets: [{ what: 'unrecognized', text: raw }] });
+    else
+      draft.ignore(
+        statement,
+        `${formatTruncatedInlineCode(raw)} was not recognized and is ignored. Each line must be a component (\`shop: service, 6 instances\`), a call (\`shop -> orders\`), an SLO (\`${EXAMPLE_DESIGN_TARGETS[0]}\`) or a comment.`,
+        `# ${raw}`,
+      );
+  }
+  for (const { name } of drafts) moveBatchSize(draft, name, calls);
+  const components = drafts.map(({ name, phrases, line, isDefined }): DesignComponent => {
+    assumeSerialConsumers(draft, name, calls);
+    const { component, remarks, doubts } = parseDesignComponent(name, phrases, line, calledNames.has(name));
+    draft.remarks.push(...remarks);
+    draft.doubts.push(...doubts);
+    if (!isDefined) reportMisspelledName(draft, name, line, statements);
+    return component;
+  });
+  const names = components.map(({ name }) => name);
+  const targets = targetStatements
+    .sort((a, b) => a.line - b.line)
+    .flatMap((s) => resolveTargets(draft, s, names));
+  const classified = inferCallClasses(components, calls);
+  const implied = applyImpliedCalls(components, classified.calls);
+  const routed = inferFilterCalls(components, implied.calls);
+  const visibility = inferVisibilityTimeouts(components, calls);
+  const traffic = inferTrafficSettings({ components: visibility.components, calls, targets });
+  const remarks = [
+    ...draft.remarks,
+    ...classified.remarks,
+    ...implied.remarks,
+    ...visibility.remarks,
+    ...routed.remarks,
+    ...traffic.remarks,
+  ]
+    .filter(
+      (remark, i, all) =>
+        all.findIndex((one) => one.words === remark.words && one.instead === remark.instead) === i,
+    )
+    .sort((a, b) => a.line - b.line);
+  if (components.length === 0) return { remarks: [...remarks, NO_COMPONENTS] };
+  if (draft.hasUnknownType) return { remarks: remarks.filter(({ kind }) => kind === 'unread') };
+  const preservedLines = draft.preservedLines.sort((a, b) => a.line - b.line);
+  const doubts = [
+    ...draft.doubts,
+    ...implied.doubts,
+    ...traffic.doubts,
+    ...draft.ignoredLines.map((text) => createLineDoubt(text, names)),
+  ].sort((a, b) => (a.reason < b.reason ? -1 : Number(a.reason > b.reason)));
+  return {
+    design: {
+      title: statements.find((s) => s.is === 'title')?.title ?? createDefaultTitle(components),
+      components: traffic.components,
+      calls: routed.calls.map((call) => ({
+        ...call,
+        async: call.async || isCallImplicitlyAsync(call, components),
+      })),
+      targets,
+      ...(faults.length > 0 && { faults }),
+      ...(preservedLines.length > 0 && { preservedLines }),
+      ...(doubts.length > 0 && { doubts }),
+    },
+    remarks,
+  };
+}
+
+/** A batch size is a setting of the Kafka cluster, but people write it on the cluster's only consumer. */
+function moveBatchSize(draft: DesignDraft, name: string, calls: readonly DesignCall[]): void {
+  const { phrases, line } = getOrThrow(draft.components, name.toLowerCase());
+  const batch = phrases.find(
+    (phrase) => /^batch/i.test(phrase) && isValidSettingPhrase(componentKinds.kafka.settings, phrase),
+  );
+  const [call, other] = calls.filter(({ to }) => to === name);
+  if (batch === undefined || call === undefined || other !== undefined) return;
+  const source = getOrThrow(draft.components, call.from.toLowerCase());
+  const isOnlyConsumer = calls.every(({ from, to }) => from !== source.name || to === name);
+  if (!isOnlyConsumer || resolveComponentType(source.name, source.phrases, true).kind !== 'kafka') return;
+  source.phrases.push(batch);
+  const kept = phrases
+    .filter((phrase) => phrase !== batch)
+    .map((phrase) => phrase.replace(/(?: per |\/)batch$/i, ''));
+  phrases.splice(0, phrases.length, ...kept);
+  const words = `${formatTruncatedInlineCode(batch)} was applied to \`${source.name}\`, so the processing time of \`${name}\` is per batch.`;
+  draft.remarks.push({ line, kind: 'assumed', words });
+}
+
+/** People who write `50 workers, 200 ms` behind a queue count on 50 messages at a time, not on 50 times 32. */
+function assumeSerialConsumers(draft: DesignDraft, name: string, calls: readonly DesignCall[]): void {
+  const { phrases, line } = getOrThrow(draft.components, name.toLowerCase());
+  if (!phrases.some((phrase) => /^[\d,]+ (?:worker|consumer)s?$/i.test(phrase))) return;
+  const isQueue = (caller: string) => {
+    const { kind } = resolveComponentType(
+      caller,
+      getOrThrow(draft.components, caller.toLowerCase()).phrases,
+      true,
+    );
+    return componentKinds[kind].stores === 'messages';
+  };
+  const { kind, assumed } = parseDesignComponent(name, phrases, line, true).component;
+  if (
+    kind !== 'service' ||
+    !assumed.includes('atOnce') ||
+    !calls.some(({ from, to }) => to === name && isQueue(from))
+  )
+    return;
+  phrases.push('concurrency 1');
+  const words = `Each instance of \`${name}\` is assumed to process one message at a time. If it does more, add \`concurrency 10\` or the like.`;
+  draft.remarks.push({ line, kind: 'assumed', words });
+}
+
+/** An ignored line is taken to be about the components that it mentions or, if there are none, about all of them. */
+function createLineDoubt(text: string, names: readonly string[]): DesignDoubt {
+  const words = ` ${normalizeToLowercaseWords(text)} `;
+  const mentioned = names.filter((name) => words.includes(` ${normalizeToLowercaseWords(name)} `)).sort();
+  return {
+    reason: `the line ${formatTruncatedInlineCode(text)} was not understood`,
+    ...(mentioned.length > 0 && { components: mentioned }),
+  };
+}
+
+const NO_COMPONENTS: DesignDiagnostic = {
+  line: 1,
+  kind: 'unread',
+  words:
+    'No components were found. Start with a client and a service, such as `users: client, 100/s; api: service; users -> api`.',
+};
+
+/** Reports an undefined name that is one letter away from a defined one. `shop1` and `shop2` differ on purpose. */
+function reportMisspelledName(
+  draft: DesignDraft,
+  name: string,
+  line: number,
+  statements: readonly DesignStatement[],
+): void {
+  if (/\d/.test(name) || name.length < 4) return;
+  const similar = [...draft.components.values()].find(
+    (one) => one.isDefined && computeEditDistance(name.toLowerCase(), one.name.toLowerCase()) === 1,
+  );
+  if (similar === undefined) return;
+  const respell = (names: readonly string[]) => names.map((one) => (one === name ? similar.name : one));
+  const arrows = statements
+    .flatMap((s) => (s.is === 'arrows' && s.line === line ? s.arrows : []))
+    .map((arrow) => ({ ...arrow, from: respell(arrow.from), to: respell(arrow.to) }))
+    .map((arrow) => ({ arrow, ...parseArrowPhrases(arrow) }));
+  draft.remarks.push({
+    line,
+    kind: 'assumed',
+    words: `\`${name}\` is not defined, but \`${similar.name}\` is.`,
+    ...(arrows.length > 0 && { instead: correctCallLine(arrows) }),
+  });
+}
+
+/** Resolves the names in a line's targets. A target with an unknown name becomes an unrecognized target. */
+function resolveTargets(
+  draft: DesignDraft,
+  { targets, line, errors }: StatementOf<'targets'>,
+  names: readonly string[],
+): DesignTarget[] {
+  const messages: string[] = [];
+  const corrections: string[] = [];
+  const resolved = targets.map((target): DesignTarget => {
+    const text = formatDesignTarget(target);
+    const quoted = formatTruncatedInlineCode(text);
+    if (target.what === 'unrecognized') {
+      const why = errors?.get(text);
+      messages.push(why === undefined ? `${quoted} is not a valid SLO.` : `${quoted}: ${why}.`);
+      corrections.push(suggestDesignTargetCorrection(text));
+      return { ...target, line };
+    }
+    if (!('of' in target) || target.of === undefined) {
+      corrections.push(text);
+      return { ...target, line };
+    }
+    const scope = target.of;
+    const exactName =
+      names.find((one) => one.toLowerCase() === scope.toLowerCase()) ?? parseRequestClassScope(target);
+    // `upload p99` is about `uploaders`, provided that no other name starts that way.
+    const stem = scope.toLowerCase().replace(/s$/, '');
+    const similar = names.filter((one) => stem.length > 2 && one.toLowerCase().startsWith(stem));
+    const name = exactName ?? (similar.length === 1 ? similar[0] : findSenderOf(draft, stem));
+    if (name !== exactName)
+      draft.remarks.push({ line, kind: 'assumed', words: `${quoted} is taken to be about \`${name}\`.` });
+    corrections.push(formatDesignTarget({ ...target, of: name ?? findClosestMatch(scope, names) }));
+    if (name !== undefined) return { ...target, of: name, line };
+    messages.push(`${quoted} refers to an unknown component, ${formatTruncatedInlineCode(scope)}.`);
+    return { what: 'unrecognized', text, line };
+  });
+  for (const words of messages)
+    draft.remarks.push({ line, kind: 'unread', words, instead: corrections.join('; ') });
+  return resolved;
+}
+
+/** Finds the only component whose rate names this action, as `250 submissions/s` does for `submit p99`. */
+function findSenderOf(draft: DesignDraft, action: string): string | undefined {
+  const [sender, other] = [...draft.components.values()].filter(({ phrases }) =>
+    phrases.some((phrase) =>
+      /^[\d.,]+ ?[km]? ([a-z]+) ?(?:\/|per )/.exec(phrase.toLowerCase())?.[1]?.startsWith(action.slice(0, 5)),
+    ),
+  );
+  const isClient = sender && resolveComponentType(sender.name, sender.phrases, false).kind === 'client';
+  return action.length > 3 && isClient && other === undefined ? sender.name : undefined;
+}
+
+/** A producer does not wait for its message to be processed, and a queue does not wait for its consumers. */
+export const isCallImplicitlyAsync = (
+  call: Pick<DesignCall, 'from' | 'to'>,
+  components: readonly DesignComponent[],
+): boolean =>
+  components.some(
+    (c) => (c.name === call.to || c.name === call.from) && componentKinds[c.kind].stores === 'messages',
+  );
+
+function createDefaultTitle(components: readonly DesignComponent[]): string {
+  const clients = components.filter((c) => c.kind === 'client').map((c) => c.name);
+  return clients.length > 0 ? `Design for ${clients.slice(0, 3).join(' and ')}` : 'Untitled design';
+}

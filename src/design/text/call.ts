@@ -1,0 +1,432 @@
+/** Parses and formats the settings on an arrow, such as `on a miss, timeout 200 ms, 2 retries`. */
+
+import { booleanParam, intParam, numberParam } from '../../sim/params.ts';
+import type { DesignCall, DesignSettingValue } from '../model/design.ts';
+import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
+import {
+  formatSettingPhrase,
+  type ParsedSettingPhrase,
+  parseSettingPhrase,
+  type SettingPhraseParseFailure,
+} from './phrases.ts';
+import { matchWording } from './wordings.ts';
+
+const HOUR = 3_600_000;
+const time = (what: string, fallback: number) =>
+  numberParam({ description: what, unit: 'ms', default: fallback, min: 0.001, max: HOUR });
+const share = (what: string, fallback: number) =>
+  numberParam({ description: what, unit: 'share', default: fallback, min: 0, max: 1 });
+const yes = (what: string) => booleanParam({ description: what, default: false });
+
+/** A bare `reads` or `writes` is left out because it usually describes the call, as in `api -> db: writes`. */
+const listOperationPhrases = (noun: string) => [
+  `${noun}s only`,
+  `only ${noun}s`,
+  `only on ${noun}s`,
+  `on ${noun}s only`,
+  `for ${noun}s`,
+  `if ${noun}`,
+  `on ${noun} requests`,
+  `${noun} requests`,
+  `${noun} path`,
+  `${noun} traffic`,
+];
+
+export const DESIGN_CALL_SETTINGS = {
+  onMiss: {
+    param: yes('the call is made only after a cache miss'),
+    phrase: 'on a miss',
+    alternativePhrases: [
+      'miss',
+      'cache miss',
+      'if missing',
+      'on cache miss',
+      'if not cached',
+      'misses only',
+      'miss only',
+      'cache misses only',
+      'only on miss',
+      'only on cache miss',
+      'on miss only',
+      'on cache miss only',
+      'if cache miss',
+      'if miss',
+      'read on miss',
+      'fetch on miss',
+      'fallback on miss',
+    ],
+  },
+  share: {
+    param: share('the percentage of requests that make this call', 1),
+    phrase: '#',
+    alternativePhrases: [
+      '# of requests',
+      'share #',
+      '# of the time',
+      '# of traffic',
+      '# of calls',
+      '# of messages',
+      '# of events',
+    ],
+  },
+  times: {
+    param: intParam({ description: 'the number of calls per request', default: 1, min: 1, max: 1000 }),
+    phrase: '# times',
+    alternativePhrases: [
+      '# calls',
+      '# x',
+      'x #',
+      '# queries',
+      '# lookups',
+      '# sequential calls',
+      '# sequential queries',
+      '# calls in sequence',
+      '# times sequentially',
+    ],
+  },
+  fanOut: {
+    param: intParam({
+      description: 'the number of calls that are sent at once, after which the caller waits for the slowest',
+      default: 10,
+      min: 2,
+      max: 1000,
+    }),
+    phrase: 'fan-out #',
+    alternativePhrases: [
+      'fans out #',
+      '# way fan-out',
+      'fan-out # shards',
+      'scatter-gather #',
+      'scatter-gather # shards',
+      '# times in parallel',
+      '# calls in parallel',
+      '# shards in parallel',
+      '# in parallel',
+      '# parallel calls',
+      '# parallel requests',
+      '# times together',
+      '# times at once',
+    ],
+  },
+  toAllInstances: {
+    param: yes('the call is sent to every instance at once, unless a number of calls is given'),
+    phrase: 'to all instances',
+    alternativePhrases: [
+      'scatter-gather',
+      'scatter/gather',
+      'scatter and gather',
+      ...['instances', 'shards', 'nodes', 'replicas', 'partitions', 'servers'].flatMap((noun) => [
+        `all ${noun}`,
+        `every ${noun}`,
+        `all ${noun} in parallel`,
+        `query all ${noun}`,
+        `fan-out all ${noun}`,
+      ]),
+    ],
+  },
+  waitsFor: {
+    param: intParam({
+      description: 'how many of the calls that were sent at once must succeed before the caller continues',
+      default: 2,
+      min: 1,
+      max: 100_000,
+    }),
+    phrase: 'waits for the first #',
+    alternativePhrases: [
+      'first #',
+      'fastest #',
+      'first # responses',
+      'waits for #',
+      'waits for # responses',
+      'waits for the fastest #',
+      'quorum #',
+    ],
+  },
+  isFilter: {
+    param: yes('a gateway or load balancer makes this call on every request, before it chooses a route'),
+    phrase: 'first',
+    alternativePhrases: [
+      'on every request',
+      'on each request',
+      'on all requests',
+      'every request',
+      'each request',
+      'before routing',
+      'called first',
+      'as a filter',
+      'middleware',
+    ],
+  },
+  isOptional: {
+    param: yes('the caller has a fallback, so a failure of this call does not fail the request'),
+    phrase: 'optional',
+    alternativePhrases: [
+      'with fallback',
+      'has fallback',
+      'best effort',
+      'non-critical',
+      'fails open',
+      'graceful degradation',
+      'degrades gracefully',
+      'ignore failures',
+      'ignore errors',
+    ],
+  },
+  onReads: {
+    param: yes('only read requests make this call'),
+    phrase: 'on reads',
+    alternativePhrases: listOperationPhrases('read'),
+  },
+  onWrites: {
+    param: yes('only write requests make this call'),
+    phrase: 'on writes',
+    alternativePhrases: listOperationPhrases('write'),
+  },
+  async: {
+    param: yes('the caller does not wait for the response'),
+    phrase: 'asynchronous',
+    alternativePhrases: ['async', 'asynchronously', 'fire and forget', 'in the background'],
+  },
+  together: {
+    param: yes(
+      'the call is made in parallel with the previous call or, with `50 times`, all 50 are sent at once',
+    ),
+    phrase: 'in parallel',
+    alternativePhrases: [
+      'together',
+      'parallel',
+      'at the same time',
+      'concurrently',
+      'at once',
+      'all at once',
+    ],
+  },
+  timeout: {
+    param: time('how long the caller waits for a response', 1000),
+    phrase: 'timeout #',
+    alternativePhrases: [
+      '# timeout',
+      '# timeout each',
+      'timeout # each',
+      '# timeout per attempt',
+      'timeout # per attempt',
+      'times out #',
+      'deadline #',
+      'waits #',
+    ],
+  },
+  retries: {
+    param: intParam({
+      description: 'the number of retries after the first attempt',
+      default: 0,
+      min: 0,
+      max: 100,
+    }),
+    phrase: '# retries',
+    alternativePhrases: [
+      '# retry',
+      'retries #',
+      'retry # times',
+      'retried # times',
+      'retry # x',
+      'retry x #',
+      'retry up to # times',
+    ],
+  },
+  backoff: {
+    param: numberParam({
+      description: 'the initial delay for exponential backoff with jitter',
+      unit: 'ms',
+      default: 50,
+      min: 0,
+      max: HOUR,
+    }),
+    phrase: 'backoff #',
+    alternativePhrases: [
+      'back-off #',
+      '# back-off',
+      'back-off # with jitter',
+      'exponential back-off # with jitter',
+      'exponential back-off #',
+    ],
+  },
+  budget: {
+    param: share('the maximum number of retries, as a percentage of calls', 0.1),
+    phrase: 'retry budget #',
+    alternativePhrases: ['# retry budget', 'budget #'],
+  },
+  opensAt: {
+    param: share('the error rate at which the circuit breaker opens', 0.5),
+    phrase: 'circuit breaker at #',
+    alternativePhrases: [
+      'breaker at #',
+      'circuit breaker opens at #',
+      'circuit breaker opens at # errors',
+      'circuit breaker at # errors',
+      'breaker trips at # failures',
+      'breaker at # error rate',
+      'breaker threshold #',
+      'breaker #',
+      'circuit breaker #',
+    ],
+  },
+  breaker: {
+    param: yes('a circuit breaker with default settings'),
+    phrase: 'circuit breaker',
+    alternativePhrases: ['breaker'],
+  },
+  rest: {
+    param: time('how long the circuit breaker stays open before it allows a trial call', 5000),
+    phrase: 'breaker open for #',
+    alternativePhrases: ['breaker rests #', 'rests #', 'open for #'],
+  },
+  bulkhead: {
+    param: intParam({
+      description: 'the maximum number of in-flight calls per instance',
+      default: 10,
+      min: 1,
+      max: 100_000,
+    }),
+    phrase: 'bulkhead of #',
+    alternativePhrases: ['bulkhead #', 'at most # in flight', '# in flight'],
+  },
+  hedge: {
+    param: time('the delay before a hedged request is sent (the first response wins)', 50),
+    phrase: 'hedged after #',
+    alternativePhrases: ['hedge #', 'hedging #', 'hedged #'],
+  },
+  idempotent: {
+    param: yes('the receiver deduplicates repeated requests'),
+    phrase: 'idempotent',
+    alternativePhrases: ['safe to repeat', 'idempotency key'],
+  },
+} as const satisfies ComponentSettingDefinitions;
+
+export type DesignCallSettingValues = Readonly<
+  Partial<Record<keyof typeof DESIGN_CALL_SETTINGS, DesignSettingValue>>
+>;
+
+const PARTS = '(?:shards|instances|nodes|partitions|servers|replicas|leaves)';
+
+/** Each pair is a pattern and the phrase that it stands for. */
+const CALL_REWRITES: readonly (readonly [RegExp, (match: readonly string[]) => string])[] = [
+  // A fallback to another component is a second call, so only a fallback to a ready answer is accepted.
+  [
+    /^(?:with )?(?:an? )?(?:falls?[ -]?back:?(?: to| on| is)?(?: an?| the)? (?:default|static|empty|cached|stale|generic|popular)s?(?: [a-z]+){0,2}|(?:default|static|cached) fallback)$/i,
+    () => 'optional',
+  ],
+  [/^once$/i, () => '1 times'],
+  [/^(?:no back-?off|(?:retry |retries )?immediate(?:ly)?(?: retry| retries)?)$/i, () => 'backoff 0 ms'],
+  [/^(\d+) (?:attempts|tries)$/i, ([, attempts]) => `${Number(attempts) - 1} retries`],
+  // A retry goes through load balancing again, and it happens only after a failure.
+  [
+    /^(.*\bretr.*?) (?:on|to|against) (?:(?:another|a different|other) \w+|failures?|errors?|timeouts?)$/i,
+    ([, retries = '']) => retries,
+  ],
+  [
+    /^1 (?:\w+ )?(?:per|in|for every|out of|every) (\d[\d,]*)(?: \w+)?$/i,
+    ([, count = '']) => `${Number((100 / Number(count.replaceAll(',', ''))).toPrecision(6))}%`,
+  ],
+  [
+    new RegExp(
+      `^(?:(?:scatter(?:[ /-]gather)?|fans?[ -]?out|broadcasts?|quer(?:y|ies)|calls?|hits?) )?(?:(?:to|across|over) )?(?:all (?:(\\d+) )?|(?<=[a-z] )(\\d+) )${PARTS}(?: in parallel| at once)?$`,
+      'i',
+    ),
+    ([, all, count = all]) => (count === undefined ? 'to all instances' : `fan-out ${count}`),
+  ],
+];
+
+/** Returns what a phrase on an arrow sets, or why it sets nothing. */
+export function parseCallSettingPhrase(phrase: string): ParsedSettingPhrase | SettingPhraseParseFailure {
+  const parsed = parseSettingPhrase(DESIGN_CALL_SETTINGS, phrase);
+  if ('setting' in parsed) return parsed;
+  for (const [pattern, toPhrase] of CALL_REWRITES) {
+    const match = matchWording(pattern, phrase);
+    const rewritten = match && parseSettingPhrase(DESIGN_CALL_SETTINGS, toPhrase(match));
+    if (rewritten !== undefined && 'setting' in rewritten) return rewritten;
+  }
+  return parsed;
+}
+
+const usual = (name: keyof typeof DESIGN_CALL_SETTINGS) => Number(DESIGN_CALL_SETTINGS[name].param.default);
+
+/** Creates a call from its parsed settings. */
+export function createDesignCall(
+  ends: Pick<DesignCall, 'from' | 'to' | 'label' | 'line'>,
+  values: DesignCallSettingValues,
+): DesignCall {
+  const figure = (name: keyof DesignCallSettingValues) => values[name] as number | undefined;
+  const breaks = values.breaker === true || values.opensAt !== undefined || values.rest !== undefined;
+  const times = figure('fanOut') ?? figure('times') ?? 1;
+  const isFanOut =
+    values.fanOut !== undefined || values.toAllInstances === true || values.waitsFor !== undefined;
+  return {
+    ...ends,
+    share: figure('share') ?? 1,
+    times,
+    onMiss: values.onMiss === true,
+    async: values.async === true,
+    together: values.together === true || (isFanOut && times > 1),
+    ...(isFanOut && times === 1 && { toAllInstances: true }),
+    ...(values.waitsFor !== undefined && { waitsFor: figure('waitsFor') }),
+    ...(values.isFilter === true && { isFilter: true }),
+    ...(values.isOptional === true && { isOptional: true }),
+    ...(values.onReads !== values.onWrites && { operation: values.onReads ? 'reads' : 'writes' }),
+    ...(values.timeout !== undefined && { timeout: figure('timeout') }),
+    retries: {
+      maxRetries: figure('retries') ?? 0,
+      backoff: figure('backoff') ?? usual('backoff'),
+      ...(values.budget !== undefined && { budget: figure('budget') }),
+    },
+    ...(breaks && {
+      breaker: { opensAt: figure('opensAt') ?? usual('opensAt'), rest: figure('rest') ?? usual('rest') },
+    }),
+    ...(values.bulkhead !== undefined && { bulkhead: figure('bulkhead') }),
+    ...(values.hedge !== undefined && { hedge: figure('hedge') }),
+    idempotent: values.idempotent === true,
+  };
+}
+
+/** Returns the settings from which `createDesignCall` creates this call. A default value is `undefined`. */
+export function getCallSettingValues(
+  call: DesignCall,
+): Record<keyof typeof DESIGN_CALL_SETTINGS, DesignSettingValue | undefined> {
+  const { retries, breaker } = call;
+  return {
+    onMiss: call.onMiss || undefined,
+    share: call.share === 1 ? undefined : call.share,
+    times: call.times === 1 ? undefined : call.times,
+    fanOut: undefined,
+    toAllInstances: call.toAllInstances || undefined,
+    waitsFor: call.waitsFor,
+    isFilter: call.isFilter || undefined,
+    isOptional: call.isOptional || undefined,
+    onReads: call.operation === 'reads' || undefined,
+    onWrites: call.operation === 'writes' || undefined,
+    async: call.async || undefined,
+    together: call.together || undefined,
+    timeout: call.timeout,
+    retries: retries.maxRetries === 0 ? undefined : retries.maxRetries,
+    backoff: retries.backoff === usual('backoff') ? undefined : retries.backoff,
+    budget: retries.budget,
+    opensAt: breaker?.opensAt,
+    breaker: undefined,
+    rest: breaker === undefined || breaker.rest === usual('rest') ? undefined : breaker.rest,
+    bulkhead: call.bulkhead,
+    hedge: call.hedge,
+    idempotent: call.idempotent || undefined,
+  };
+}
+
+/** Returns the phrases for a call's settings. `implied` leaves out what the call's ends already say. */
+export function formatCallSettingPhrases(
+  call: DesignCall,
+  implied: { readonly async: boolean },
+): readonly string[] {
+  const values = getCallSettingValues({ ...call, async: call.async && !implied.async });
+  return (Object.keys(DESIGN_CALL_SETTINGS) as (keyof typeof DESIGN_CALL_SETTINGS)[]).flatMap((name) => {
+    const value = values[name];
+    const setting: ComponentSetting<unknown> = DESIGN_CALL_SETTINGS[name];
+    return value === undefined ? [] : [formatSettingPhrase(setting, value)];
+  });
+}

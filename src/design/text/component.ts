@@ -1,0 +1,411 @@
+/** Parses and formats a component's line, such as `orders: database, 40 connections, 5 ms, in zone a`. */
+
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { requireDefined } from '../../lib/invariants.ts';
+import type { DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
+import { formatZoneOrRegion } from '../model/format.ts';
+import type { ComponentKind, ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
+import { UNSCOPED_CAPACITY } from '../model/kinds/capacity-settings.ts';
+import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';
+import { parseConsumerGroup } from '../model/subscriptions.ts';
+import { formatDesignSettingValue } from '../model/values.ts';
+import { combineSettingPhrases } from './combined-phrases.ts';
+import { resolveComponentType } from './component-type.ts';
+import { splitCompoundPhrase } from './compound-phrases.ts';
+import { describeKeywordReading, matchSettingByKeywords } from './keywords.ts';
+import { isComponentDescription, looksLikeSetting, parseReplicaSource } from './labels.ts';
+import { findComponentKindByAlias, formatComponentKind, inferComponentKindFromName } from './names.ts';
+import {
+  formatCorrectedLine,
+  formatSettingPhrase,
+  getDefaultSettingValue,
+  isValidSettingPhrase,
+  listExampleSettingPhrases,
+  parseSettingPhrase,
+  type SettingPhraseParseFailure,
+  suggestPhrasesForBareValue,
+} from './phrases.ts';
+import { type DesignDiagnostic, formatTruncatedInlineCode } from './remark.ts';
+import { isRestatedBehavior } from './restatements.ts';
+import { rewriteSettingPhrase } from './rewrites.ts';
+import { mentionsFault } from './stated-faults.ts';
+import { matchWording } from './wordings.ts';
+
+const ZONE = /^(?:(?:all )?in\s+)?(?:(?:availability\s+)?zone|az)(?:\s+|-|: |=)(\S.*)$/i;
+const AWS_REGION = /^(?:in |region ?[:=] ?)?((?:us|eu|ap|sa|ca|me|af)-[a-z]+(?:-\d)?)$/i;
+const ZONE_COUNT =
+  /^(?:(?:spread |deployed |split |replicated )?(?:across|over|in) )?([1-6]) ?(?:availability zones?|zones?|AZs?)$/i;
+/** These kinds place the copies of their data in three zones. */
+const THREE_ZONE_KINDS: readonly ComponentKindId[] = ['cassandra', 'search', 'kafka'];
+/** Prices and storage sizes affect only the bill. */
+const BILLING_DETAIL =
+  /\$ ?\d|^(?:free|no) .*\b(?:fees?|charges?|transfer|egress)\b|^~?\d[\d.,]* ?[GTP]i?B(?: (?:of )?(?:storage|data|disk|SSD|RAM|memory|stored|total))?(?: each| per \w+)?$/i;
+const REGION = /^(?:in\s+)?(region\s+\S.*)$/i;
+const GROUP = /^(?:in\s+|part of\s+)?(?:the\s+)?group\s+(\S.*)$/i;
+const MAX_EXAMPLE_SETTINGS = 8;
+
+type SettingValues = Record<string, DesignSettingValue>;
+
+export interface ParsedComponentWithDiagnostics {
+  readonly component: DesignComponent;
+  readonly remarks: readonly DesignDiagnostic[];
+  /** There is one doubt for each phrase that was not understood and is more than a description. */
+  readonly doubts: readonly DesignDoubt[];
+  /** The component's line with every invalid phrase corrected or moved to a comment. */
+  readonly correctedLine: string;
+}
+
+/** A phrase that sets nothing although it was probably meant to. */
+interface InvalidPhrase {
+  readonly phrase: string;
+  readonly message: string;
+  readonly correction?: string;
+}
+
+/** @param isCalled Whether an arrow points to the component, in which case it is not a client by default. */
+export function parseDesignComponent(
+  name: string,
+  phrases: readonly string[],
+  line: number,
+  isCalled: boolean,
+): ParsedComponentWithDiagnostics {
+  const { kind, rest, assumption, typePhrase } = resolveComponentType(name, phrases, isCalled);
+  const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
+  const assumptions = assumption === undefined ? [] : [assumption];
+  const values: SettingValues = {};
+  const billingDetails: string[] = [];
+  let zoneCount: number | undefined;
+  const validPhrases: string[] = [];
+  const invalidPhrases: InvalidPhrase[] = [];
+  const notes: string[] = [];
+  let zone: string | undefined;
+  let group: string | undefined;
+  const combined = combineSettingPhrases(
+    name,
+    definitions,
+    rest
+      .flatMap((phrase) => splitIfCompound(kind, phrase, phrase === typePhrase))
+      .map((phrase) => {
+        const reading = isUnderstoodPhrase(kind, phrase)
+          ? undefined
+          : matchSettingByKeywords(definitions, phrase);
+        if (reading !== undefined) assumptions.push(describeKeywordReading(phrase, reading));
+        return reading ?? phrase;
+      }),
+  );
+  assumptions.push(...combined.assumptions);
+  const expandedPhrases = combined.phrases.flatMap((phrase) => {
+    const rewritten = rewriteSettingPhrase(
+      componentKinds[kind],
+      scopeCapacity(kind, phrase, combined.phrases),
+    );
+    if (rewritten === undefined) return [phrase];
+    if (rewritten.assumption !== undefined) assumptions.push(rewritten.assumption);
+    if (rewritten.phrases.length === 0) {
+      notes.push(phrase);
+      validPhrases.push(phrase);
+    }
+    return rewritten.phrases;
+  });
+  for (const phrase of expandedPhrases) {
+    const statedZone = parseLocation(phrase);
+    const statedZoneCount = parseZoneCount(kind, phrase);
+    const statedGroup = GROUP.exec(phrase)?.[1];
+    if (statedZone !== undefined && zone === undefined) zone = statedZone;
+    else if (statedZoneCount !== undefined && zoneCount === undefined) zoneCount = statedZoneCount;
+    else if (statedGroup !== undefined && group === undefined) group = statedGroup;
+    else {
+      const parsed = parseSettingPhrase(definitions, phrase);
+      if ('setting' in parsed && values[parsed.setting] === undefined) {
+        values[parsed.setting] = parsed.value;
+        if (parsed.as !== undefined) assumptions.push(`${parsed.as}.`);
+      } else if ('setting' in parsed && values[parsed.setting] === parsed.value) {
+        // Two phrases can say the same thing, as `80% reads` and `20% writes` do.
+        continue;
+      } else {
+        notes.push(phrase);
+        if ('setting' in parsed) {
+          const message = `${formatTruncatedInlineCode(phrase)} is ignored because that setting already has a value.`;
+          invalidPhrases.push({ phrase, message });
+          continue;
+        }
+        if (BILLING_DETAIL.test(phrase)) {
+          billingDetails.push(phrase);
+          assumptions.push(
+            `${formatTruncatedInlineCode(phrase)} is not simulated, and the cost estimate uses AWS list prices without it.`,
+          );
+        } else if (PARENTHESIZED.test(phrase))
+          assumptions.push(`${formatTruncatedInlineCode(phrase)} is treated as a remark.`);
+        else if (
+          !isNote(phrase, kind) &&
+          !isRestatedBehavior(phrase, kind, combined.phrases) &&
+          !(/^sharded$/i.test(phrase) && combined.phrases.some((one) => /\d shards/i.test(one)))
+        ) {
+          invalidPhrases.push(explainInvalidPhrase(phrase, kind, parsed, values));
+          continue;
+        }
+      }
+    }
+    validPhrases.push(phrase);
+  }
+  const correctedLine = correctComponentLine(name, kind, validPhrases, invalidPhrases, values);
+  assumptions.push(
+    ...applyImpliedSettings(name, definitions, values),
+    ...applyDerivedSettings(name, kind, values),
+  );
+  const settings = Object.fromEntries(
+    Object.entries(definitions).map(([key, definition]) => [
+      key,
+      values[key] ?? getDefaultSettingValue(definition),
+    ]),
+  );
+  assumptions.push(...listKindAssumptions({ name, kind, settings }));
+  return {
+    component: {
+      name,
+      kind,
+      settings,
+      assumed: Object.keys(definitions).filter((key) => values[key] === undefined),
+      ...(zone !== undefined && { zone }),
+      ...(zoneCount !== undefined && { zoneCount }),
+      ...(group !== undefined && { group }),
+      ...(notes.length > 0 && { notes }),
+      line,
+    },
+    remarks: [
+      ...assumptions.map((words): DesignDiagnostic => ({ line, kind: 'assumed', words })),
+      ...invalidPhrases.map(
+        ({ message }): DesignDiagnostic => ({ line, kind: 'unread', words: message, instead: correctedLine }),
+      ),
+    ],
+    doubts: [
+      ...invalidPhrases.map(({ phrase }) => ({
+        reason: `${formatTruncatedInlineCode(phrase)} on \`${name}\` was not understood`,
+        components: [name],
+      })),
+      ...billingDetails.map(
+        (phrase): DesignDoubt => ({
+          reason: `the cost estimate does not use ${formatTruncatedInlineCode(phrase)}`,
+          targets: ['cost'],
+        }),
+      ),
+    ],
+    correctedLine,
+  };
+}
+
+/** `splitSettingPhrases` leaves the parentheses around a remark that is unlikely to be a setting. */
+const PARENTHESIZED = /^\(.*\)$/;
+
+function parseLocation(phrase: string): string | undefined {
+  const text = phrase.replace(/^\((.*)\)$/, '$1');
+  const region = AWS_REGION.exec(text)?.[1];
+  return region === undefined ? (ZONE.exec(text) ?? REGION.exec(text))?.[1] : `region ${region}`;
+}
+
+function parseZoneCount(kind: ComponentKindId, phrase: string): number | undefined {
+  const isMultiZone = kind !== 'database' && kind !== 'kafka' && /^multi[ -]?(?:az|zone)$/i.test(phrase);
+  const count = isMultiZone ? 3 : Number(matchWording(ZONE_COUNT, phrase)?.[1]);
+  // A database's standby is always in a second zone.
+  const isSupported = THREE_ZONE_KINDS.includes(kind) ? count === 3 : count > (kind === 'database' ? 1 : 0);
+  return isSupported ? count : undefined;
+}
+
+/** Checks whether a phrase has a meaning without being split or read by its keywords. */
+function isUnderstoodPhrase(kind: ComponentKindId, phrase: string): boolean {
+  const { settings } = componentKinds[kind];
+  return (
+    isValidSettingPhrase(settings, phrase) ||
+    rewriteSettingPhrase(componentKinds[kind], phrase) !== undefined ||
+    parseZoneCount(kind, phrase) !== undefined ||
+    findComponentKindByAlias(phrase) === kind ||
+    AWS_REGION.test(phrase) ||
+    /^in (?:zone|az|region) \S+$/i.test(phrase) ||
+    (BILLING_DETAIL.test(phrase) && !phrase.includes('$')) ||
+    combineSettingPhrases('', settings, [phrase]).assumptions.length > 0
+  );
+}
+
+/** Splits text such as `4 instances 20 ms` or `DynamoDB on-demand`, but only if every part is then understood. */
+function splitIfCompound(kind: ComponentKindId, phrase: string, isType: boolean): readonly string[] {
+  const { settings } = componentKinds[kind];
+  if (isUnderstoodPhrase(kind, phrase) || parseLocation(phrase) !== undefined || GROUP.test(phrase))
+    return [phrase];
+  const isPart = (part: string) =>
+    isUnderstoodPhrase(kind, part) ||
+    /^(?:sharded|cluster)$/i.test(part) ||
+    (isType && !part.includes(' ') && isComponentDescription(part));
+  const hasKeywords = (part: string) => matchSettingByKeywords(settings, part) !== undefined;
+  const parts =
+    splitCompoundPhrase(phrase, isPart) ??
+    (hasKeywords(phrase)
+      ? undefined
+      : splitCompoundPhrase(phrase, (part) => isPart(part) || hasKeywords(part)));
+  const hasSetting = parts?.some(
+    (part) =>
+      looksLikeSetting(part) || isValidSettingPhrase(settings, part) || parseLocation(part) !== undefined,
+  );
+  return parts !== undefined && hasSetting
+    ? parts.filter((part) => !/^cluster$/i.test(part) && part !== formatComponentKind(kind))
+    : [phrase];
+}
+
+/** Restates a capacity per instance if it is given in total, or if there is only one instance that it can be about. */
+function scopeCapacity(kind: ComponentKindId, phrase: string, phrases: readonly string[]): string {
+  const settings: ComponentSettingDefinitions = componentKinds[kind].settings;
+  const [, amount] = matchWording(UNSCOPED_CAPACITY, phrase) ?? [];
+  const rate = parseSettingPhrase(componentKinds.client.settings, `${amount}/s`);
+  if (!('setting' in rate) || typeof rate.value !== 'object' || !('rate' in rate.value)) return phrase;
+  if (rewriteSettingPhrase(componentKinds[kind], `${amount}/s each`) === undefined) return phrase;
+  const countSetting = ['instances', 'shards', 'brokers'].find((name) => name in settings) ?? '';
+  const [count = Number(settings[countSetting]?.param.default)] = phrases.flatMap((other) => {
+    const parsed = parseSettingPhrase(settings, other);
+    return 'setting' in parsed && parsed.setting === countSetting ? [Number(parsed.value)] : [];
+  });
+  const isTotal = /\b(?:total|overall)\b/i.test(phrase);
+  // It is unclear how much of a database's total its replicas contribute.
+  if (isTotal && kind === 'database' && phrases.some((other) => /replica|reader/i.test(other))) return phrase;
+  const isClear = isTotal || (count === 1 && !/\b(?:each|per (?!sec))/i.test(phrase));
+  return isClear ? `${Number((rate.value.rate / count).toPrecision(6))}/s each` : phrase;
+}
+
+/** Checks whether a phrase only names or describes the component. */
+const isNote = (phrase: string, kind: ComponentKindId): boolean =>
+  findComponentKindByAlias(phrase.replace(/\s+(?:cluster|instance|table|bucket|fleet|tier)$/i, '')) !==
+    undefined ||
+  findComponentKindByAlias(phrase) !== undefined ||
+  isComponentDescription(phrase) ||
+  parseConsumerGroup(phrase) !== undefined ||
+  parseReplicaSource(phrase) !== undefined ||
+  (inferComponentKindFromName(phrase) === kind &&
+    !looksLikeSetting(phrase) &&
+    !mentionsFault(phrase) &&
+    !/^(?:no|not|without)\b/i.test(phrase));
+
+function explainInvalidPhrase(
+  phrase: string,
+  kind: ComponentKindId,
+  { why, instead }: SettingPhraseParseFailure,
+  values: Readonly<SettingValues>,
+): InvalidPhrase {
+  const quoted = formatTruncatedInlineCode(phrase);
+  const { settings } = componentKinds[kind];
+  const [, rate] = matchWording(UNSCOPED_CAPACITY, phrase) ?? [];
+  const perInstance = rewriteSettingPhrase(componentKinds[kind], `${rate}/s each`)?.phrases[0];
+  if (perInstance !== undefined)
+    return {
+      phrase,
+      message: `${quoted} does not say whether it is for each instance or \`in total\`.`,
+      correction: perInstance,
+    };
+  if (why !== '') return { phrase, message: `${quoted}: ${why}.`, correction: instead };
+  const message = `${quoted} is not a valid ${formatComponentKind(kind)} setting.`;
+  if (instead !== undefined) return { phrase, message, correction: instead };
+  const meanings = /^[\d.,]+$/.test(phrase)
+    ? suggestPhrasesForBareValue(settings, phrase, values).slice(0, 3)
+    : [];
+  if (meanings.length > 0) {
+    const choices = new Intl.ListFormat('en-US', { type: 'disjunction' }).format(
+      meanings.map(formatTruncatedInlineCode),
+    );
+    return {
+      phrase,
+      message: `${quoted} needs a unit or a setting name, such as ${choices}.`,
+      correction: meanings[0],
+    };
+  }
+  const examples = listExampleSettingPhrases(settings)
+    .slice(0, MAX_EXAMPLE_SETTINGS)
+    .map(formatTruncatedInlineCode);
+  return { phrase, message: `${message} Valid settings include ${examples.join(', ')}.` };
+}
+
+function correctComponentLine(
+  name: string,
+  kind: ComponentKindId,
+  validPhrases: readonly string[],
+  invalidPhrases: readonly InvalidPhrase[],
+  values: Readonly<SettingValues>,
+): string {
+  const hasType = findComponentKindByAlias(validPhrases[0] ?? '') === kind;
+  const phrases = [...(hasType ? [] : [formatComponentKind(kind)]), ...validPhrases];
+  const comments: string[] = [];
+  const usedSettings = new Set(Object.keys(values));
+  for (const { phrase, correction } of invalidPhrases) {
+    const parsed =
+      correction === undefined ? undefined : parseSettingPhrase(componentKinds[kind].settings, correction);
+    if (
+      correction !== undefined &&
+      parsed !== undefined &&
+      'setting' in parsed &&
+      !usedSettings.has(parsed.setting)
+    ) {
+      usedSettings.add(parsed.setting);
+      phrases.push(correction);
+    } else comments.push(phrase);
+  }
+  return formatCorrectedLine(name, phrases, comments);
+}
+
+/** Adds the values that the written settings imply, and returns a sentence about each one. */
+function applyImpliedSettings(
+  name: string,
+  definitions: ComponentSettingDefinitions,
+  values: SettingValues,
+): readonly string[] {
+  return Object.entries(definitions).flatMap(([key, { phrase, implies = {} }]) =>
+    Object.entries(values[key] === undefined ? {} : implies).flatMap(([impliedKey, text]) => {
+      if (values[impliedKey] !== undefined) return [];
+      const implied = requireDefined(definitions[impliedKey], `the setting ${impliedKey}`);
+      const value = implied.param.parse(text, impliedKey) as DesignSettingValue;
+      values[impliedKey] = value;
+      return `\`${name}\` is assumed to be ${formatTruncatedInlineCode(formatSettingPhrase(implied, value))} because it specifies ${phrase.replace('# ', '')}.`;
+    }),
+  );
+}
+
+/** Adds the kind's replacements for defaults, and returns a sentence about each one. */
+function applyDerivedSettings(name: string, kind: ComponentKindId, values: SettingValues): readonly string[] {
+  // The values were parsed with this kind's own definitions.
+  const { deriveSettings, settings } = componentKinds[kind] as unknown as ComponentKind;
+  return (deriveSettings?.(values) ?? []).flatMap(([phrase, reason]) => {
+    const parsed = parseSettingPhrase(settings, phrase);
+    if (!('setting' in parsed) || values[parsed.setting] !== undefined) return [];
+    values[parsed.setting] = parsed.value;
+    return `\`${name}\` is assumed to have \`${phrase}\`, because ${reason}.`;
+  });
+}
+
+const isDefaultValue = (definition: ComponentSetting<unknown>, value: DesignSettingValue): boolean =>
+  formatDesignSettingValue(definition.param, value) ===
+  formatDesignSettingValue(definition.param, getDefaultSettingValue(definition));
+
+function listSettings({ kind, settings }: DesignComponent) {
+  const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
+  return Object.entries(definitions).map(([key, definition]) => ({
+    key,
+    definition,
+    value: requireDefined(settings[key], `the value of ${key}`),
+  }));
+}
+
+/** Returns the part of a component's line that follows its name. */
+export function formatComponentDefinition(component: DesignComponent): string {
+  const { kind, assumed, zone, zoneCount, group, notes = [] } = component;
+  return [
+    formatComponentKind(kind),
+    ...listSettings(component)
+      .filter(({ key, definition, value }) => !assumed.includes(key) || !isDefaultValue(definition, value))
+      .map(({ definition, value }) => formatSettingPhrase(definition, value)),
+    ...(zone === undefined ? [] : [`in ${formatZoneOrRegion(zone)}`]),
+    ...(zoneCount === undefined ? [] : [`across ${formatCountWithNoun(zoneCount, 'zone')}`]),
+    ...(group === undefined ? [] : [`in group ${group}`]),
+    ...notes,
+  ].join(', ');
+}
+
+/** Lists the settings that use their default value, as the phrases that would set them. */
+export const listDefaultedSettingPhrases = (component: DesignComponent): readonly string[] =>
+  listSettings(component)
+    .filter(({ key }) => component.assumed.includes(key))
+    .map(({ definition, value }) => formatSettingPhrase(definition, value));

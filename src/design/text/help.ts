@@ -1,0 +1,106 @@
+/**
+ * Generates the notation reference from the settings that the parser reads. It is published as
+ * `docs/reference/design-notation.md`, and each of its headings is a topic of `/design help`.
+ */
+import type { DesignSettingValue } from '../model/design.ts';
+import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
+import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
+import { DESIGN_CALL_SETTINGS } from './call.ts';
+import { formatComponentKind } from './names.ts';
+import { DESIGN_FILE_EXTENSIONS } from './parse.ts';
+import { formatSettingPhrase } from './phrases.ts';
+import { EXAMPLE_DESIGN_TARGETS } from './targets.ts';
+
+const EXAMPLE = `Ticket sale
+shoppers: client, 300/s, timeout 2 s
+shop: service, 6 instances, concurrency 32, 8 ms
+seats: cache, 95% hit rate
+orders: database, 40 connections, 5 ms, 1 replica
+emails: queue
+mailer: service
+shoppers -> shop -> seats
+shop -> orders: on a miss, timeout 200 ms, 2 retries
+shop -> emails -> mailer
+p99 < 300 ms
+availability 99.9%`;
+
+export const buildDesignNotationMarkdown = (): string => `# Design notation
+
+<!-- A snapshot test generates this page from the design parser's settings. Don't edit it by hand. -->
+
+This is the text format of the [design lab](../guide/design-lab.md). Each line is a component, a call or an SLO. Settings that you leave out get default values, which the report lists.
+
+\`\`\`design
+${EXAMPLE}
+\`\`\`
+
+## Syntax
+
+- **Components** are written as \`name: type, settings\`. If you omit the type, it is inferred from the name, as with \`redis\` or \`orders-db\`.
+- **Placement** is set with \`in zone a\`, \`in group data\` or \`in Region eu-west-1\`, or for several components with \`zone a: shop, orders\`. A component with no zone is spread over three zones in its Region, unless it says \`across 2 zones\`. A call between Regions adds a round trip that is estimated from their distance. A component with no Region runs in its callers' Region, or else in the first one named.
+- **Times and rates** are averages. For other distributions of processing time, write \`exactly 8 ms\`, \`5 to 10 ms\` or \`lognormal:2:0.5\`. For arrivals, write \`exactly 300/s\` or \`burst:100:5:20\` (100 per second, with 20-second bursts at five times that rate).
+- **Capacity** can be stated as a rate, such as \`2,000/s per instance\` or \`50k rps in total\`, and processing time as percentiles, such as \`median 20 ms, p99 300 ms\`. Common abbreviations, \`key=value\` and remarks in parentheses work too.
+- **Faults** can be part of the design, as in \`one orders node dies at 30 s\`, \`zone c fails at 1 min for 5 min\`, \`shop gets 10x slower at 20 s\` or \`traffic doubles at 30 s\`. They happen in every run.
+- **Gateways and load balancers** make the calls marked \`first\` on every request and then choose one of their other calls. Calls to an auth service, a rate limiter, or a cache or database beside services are assumed to be \`first\`.
+- **Pushes** are arrows into a client. They deliver a message and start no new request. The same goes for an arrow from the backend back to the WebSocket gateway that users send through.
+- **Comments** start with \`#\` or \`//\`, on a line of their own or after a statement. A \`;\` separates statements on one line.
+
+## Diagrams
+
+- **Diagrams** are also accepted: Mermaid (\`flowchart\`, C4 and \`architecture-beta\`), plain arrows such as \`Client -> LB -> App -> DB\`, and box drawings. Types and calls are inferred, and the report lists each assumption. As soon as a text describes a component, it is read as this notation and its arrows mean exactly what they say.
+- **Files** must be plain text with one of these extensions: ${DESIGN_FILE_EXTENSIONS.map((ending) => `\`${ending}\``).join(', ')}. In a longer document, the first code block that holds a design or a diagram is used.
+
+## SLOs
+
+${EXAMPLE_DESIGN_TARGETS.map((target) => `- \`${target}\``).join('\n')}
+
+Other common wordings work too, such as \`Latency: under 200ms p99\`, \`four nines\` and \`error rate < 0.1%\`. An SLO is undetermined if it was not understood, or if a line or setting that could affect it was not understood or has no effect.
+
+To apply an SLO to one request class, write \`p99 for reads < 50 ms\`. To apply it to one client or component, write \`p99 for shoppers < 300 ms\` or \`no data loss in emails\`.
+
+## Calls
+
+- **Calls** are written as \`a -> b -> c\`. A component makes its calls one after another, in the order written. \`-->\`, \`=>\`, \`>>\` and \`→\` mean the same as \`->\`, while \`~>\` and \`-.->\` are asynchronous. Settings after a colon apply to the last arrow.
+- **On a component's line**, a timeout applies to the calls to it, and retries apply to the calls that it makes. A label such as \`insert\` or \`lookup\` tells a data store whether a request without a class is a write or a read.
+- **Retries** on a call to a table, stream or bucket reuse the same key. Retries further upstream pick a new key, which understates the effect of a hot key.
+
+A call accepts these settings:
+
+${formatSettingList(DESIGN_CALL_SETTINGS, CALL_SETTING_EXAMPLES)}
+
+## Components
+
+Each setting is shown with its default value.
+
+${(Object.keys(componentKinds) as ComponentKindId[]).map(formatKindSection).join('\n\n')}
+`;
+
+/** These values replace defaults that would make poor examples, such as `0 retries`. */
+const CALL_SETTING_EXAMPLES: Readonly<Record<string, DesignSettingValue>> = {
+  share: 0.2,
+  times: 3,
+  retries: 2,
+  timeout: 200,
+};
+
+function formatKindSection(id: ComponentKindId): string {
+  const { description, settings, aliases } = componentKinds[id];
+  return `### ${formatComponentKind(id)}\n\n${description} Aliases: ${aliases.slice(0, 6).join(', ')}.\n\n${formatSettingList(settings, {})}`;
+}
+
+function formatSettingList(
+  settings: ComponentSettingDefinitions,
+  values: Readonly<Record<string, DesignSettingValue>>,
+): string {
+  return Object.entries(settings)
+    .map(([name, setting]: [string, ComponentSetting<unknown>]) => {
+      const { param } = setting;
+      const value = values[name] ?? (param.parse(param.default, name) as DesignSettingValue);
+      const choices =
+        param.choices && param.type === 'choice'
+          ? ` (${param.choices.map((c) => c.replaceAll('-', ' ')).join(', ')})`
+          : '';
+      return `- \`${formatSettingPhrase(setting, value)}\`: ${param.description}${choices}`;
+    })
+    .join('\n');
+}

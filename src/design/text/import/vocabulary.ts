@@ -1,0 +1,348 @@
+/**
+ * The words that people put in the boxes of a diagram. They extend the aliases of the notation, which must be
+ * unambiguous, with looser words and with products that a kind only approximates.
+ */
+import { type ComponentKindId, componentKinds } from '../../model/kinds/index.ts';
+import { findComponentKindByAlias, splitIntoSingularWords } from '../names.ts';
+
+/**
+ * The part that a box plays in a diagram, where its kind does not say it:
+ * - `person` and `device` are clients, and a person uses a device.
+ * - `frontend`, such as `Web App`, is a client unless something calls it.
+ * - `source`, such as `Application Logs`, is where the data of a pipeline comes from.
+ * - `worker` consumes messages or runs in the background.
+ * - `network`, such as `DMZ`, and `feature`, such as `TLS Termination`, are passed through on the way.
+ * - `operations`, such as monitoring and deployment tools, is not on the request path.
+ */
+export type BoxRole =
+  | 'person'
+  | 'device'
+  | 'frontend'
+  | 'source'
+  | 'worker'
+  | 'network'
+  | 'feature'
+  | 'operations'
+  | 'dead-letter queue';
+
+export interface Term {
+  readonly kind: ComponentKindId;
+  readonly role?: BoxRole;
+  /** The word names a category, such as `database`, so a product of the same family is more specific. */
+  readonly isGeneric?: boolean;
+  /** The word counts only at the end of a name: `End User` is a client, but `User Profiles` is not. */
+  readonly isHeadOnly?: boolean;
+  /** The product differs from the kind in ways that matter, such as its limits or its price. */
+  readonly isApproximate?: boolean;
+}
+
+const GENERIC = { isGeneric: true };
+const HEAD_ONLY = { isGeneric: true, isHeadOnly: true };
+const APPROXIMATE = { isApproximate: true };
+
+const TERM_LISTS: readonly (readonly [Term, string])[] = [
+  [
+    { kind: 'client', role: 'person', ...HEAD_ONLY },
+    'user, people, person, actor, customer, visitor, admin, administrator, operator, developer, engineer, analyst, viewer, reader, creator, uploader, owner, tenant, applicant, author, rider, driver, passenger, courier, buyer, seller, shopper, merchant, player, guest, member, student, teacher, patient, doctor, employee, staff, sender, recipient, advertiser, trader, streamer, broadcaster, alice, bob, you, internet, public internet, traffic, request, attacker, recruiter, researcher, scientist, investor, borrower, traveler, attendee, organizer, moderator',
+  ],
+  [
+    { kind: 'client', role: 'device', ...HEAD_ONLY },
+    'client, browser, mobile, phone, smartphone, iphone, tablet, laptop, desktop, pc, tv, device, sensor, camera, vehicle, ios, android, cli, curl, postman, caller, extension, machine, mobile app, mobile application, ios app, android app, desktop app, native app, client app, client application, user app, customer app, driver app, rider app, flutter app, react native, react native app, video player, external consumer, api consumer, partner system, load generator, web browser, safari, kiosk, wearable, smartwatch, pos terminal, atm, set top box, electron app, mobile web, load tester, k6, jmeter, locust',
+  ],
+  [
+    { kind: 'service', role: 'frontend', ...HEAD_ONLY },
+    'app, application, web, web app, web application, website, site, frontend, front end, ui, uis, gui, spa, pwa, dashboard, portal, console, panel, interface, page, react, vue, vue js, angular, svelte, flutter, next js, streamlit, storefront, producer, publisher, single page app, single page application, nuxt, blazor, vite, gradio, webapp, micro frontend',
+  ],
+  [{ kind: 'dns' }, 'route53, geo dns, anycast, global lb, azure dns, core dns, ns1'],
+  [
+    { kind: 'cdn', ...GENERIC },
+    'cdn, cdn edge, content delivery network, edge location, edge network, edge cache, edge server, edge node, edge pop, pop, origin shield, point of presence, edge caching, bunny cdn',
+  ],
+  [
+    { kind: 'balancer', ...GENERIC },
+    'load balancer, balancer, load balancing, lb, lbs, proxy, reverse proxy, slb, vip',
+  ],
+  [
+    { kind: 'balancer' },
+    'traefik, envoy, caddy, f5, front door, application gateway, app gateway, ingress controller, pgbouncer, proxysql, pgpool, rds proxy, maxscale, keepalived, metallb, openresty, twemproxy, mcrouter, vtgate',
+  ],
+  [
+    { kind: 'gateway', ...GENERIC },
+    'gateway, api gateway, gateway http api, gateway rest api, gw, apigw, router, ingress, api management, push gateway',
+  ],
+  [{ kind: 'gateway', ...HEAD_ONLY }, 'edge, routing'],
+  [
+    { kind: 'gateway' },
+    'kong, zuul, apigee, apim, tyk, ocelot, yarp, apisix, appsync, krakend, gravitee, spring cloud gateway, apollo router, cloud endpoints',
+  ],
+  [{ kind: 'gateway', ...APPROXIMATE }, 'waf, firewall, istio, service mesh'],
+  [
+    { kind: 'service', role: 'network', ...GENERIC },
+    'dmz, subnet, vpc, vnet, vlan, vpn, vpn gateway, vpn tunnel, vpc link, vpc endpoint, vpc peering, private link, private endpoint, nat, nat gateway, internet gateway, igw, transit gateway, direct connect, express route, security group, nacl, internal network, private network, public network, management network, corporate network, ids/ips, ddos protection, DDoS protection, aws shield, cloud armor',
+  ],
+  [
+    { kind: 'service', role: 'feature', ...HEAD_ONLY },
+    'circuit breaker, bulkhead, retry logic, retry policy, tls termination, ssl termination, ssl offload, cors, gzip, response compression, request transform, response transform, request transformation, response transformation, protocol translation, request validation, input validation, response aggregation, api composition, serialization',
+  ],
+  [
+    { kind: 'limiter', ...GENERIC },
+    'limiter, rate limiter, rate limiter middleware, rate limit middleware, rate limiting middleware',
+  ],
+  [
+    { kind: 'service', ...GENERIC },
+    'service, svc, microservice, server, api, backend, back end, bff, engine, middleware, module, controller, handler, manager, orchestrator, coordinator, monolith, logic, endpoint, auth, authentication, app server, web server, app node, app instance, app tier, web tier, application instance, application layer, application tier, app layer, sse server',
+  ],
+  [
+    { kind: 'service', ...HEAD_ONLY },
+    'search, model, agent, origin, ecs, eks, ec2, fargate, cloud run, fastapi, flask, django, rails, express, node js, spring boot, tomcat, keycloak, gke, aks, app service, app engine, app runner, beanstalk, container app, nest js, laravel, gunicorn, uvicorn, asp net, use case',
+  ],
+  [
+    { kind: 'service' },
+    'ollama, vllm, triton, sagemaker, torchserve, tensorflow serving, kserve, trino, presto, athena',
+  ],
+  [
+    { kind: 'service', role: 'worker', ...GENERIC },
+    'worker, consumer, consumer group, subscriber, listener, processor, job, cron, scheduler, crawler, indexer, transcoder, pipeline, etl, batch, cdc, poller, relay, connector, cronjob, daemon, projector, outbox publisher, outbox dispatcher',
+  ],
+  [
+    { kind: 'service', role: 'worker' },
+    'celery, sidekiq, debezium, kafka connect, ffmpeg, logstash, resque, hangfire, media convert',
+  ],
+  [
+    { kind: 'service', role: 'worker', ...APPROXIMATE },
+    'hadoop, map reduce, emr, glue, dbt, databricks, dataproc, data factory, airbyte, fivetran, nifi',
+  ],
+  [
+    { kind: 'processor' },
+    'stream processor, stream processing, streaming job, flink, spark, storm, samza, kafka streams, ksql, dataflow, stream analytics',
+  ],
+  [{ kind: 'lambda', ...GENERIC }, 'function'],
+  [{ kind: 'lambda' }, 'function app, cloudflare worker'],
+  [{ kind: 'cache', ...GENERIC }, 'cache, caching, session store, in memory store, lru'],
+  [{ kind: 'cache', ...HEAD_ONLY }, 'l1, l2, l3, in process, in memory, local memory'],
+  [
+    { kind: 'cache' },
+    'memcache, hazelcast, dragonfly, keydb, memorystore, evcache, caffeine, ehcache, guava, ignite, infinispan, gemfire, memorydb, upstash, redis sentinel cluster',
+  ],
+  [
+    { kind: 'database', ...GENERIC },
+    'database, db, dbs, store, data store, rdbms, sql, persistence, data layer, oltp, operation log, transaction log, write ahead log, audit log, read model, write model, materialized view, outbox table, outbox event, outbox message, system of record',
+  ],
+  [
+    { kind: 'database', ...HEAD_ONLY },
+    'table, shard, replica, slave, primary, master, standby, ledger, metadata, data, repository, outbox, projection, dataset',
+  ],
+  [
+    { kind: 'database' },
+    'pg, psql, sql server, mssql, cloud sql, azure sql, supabase, pgvector, postgis, alloydb, planetscale, neon, percona, galera, patroni, db2, h2',
+  ],
+  [
+    { kind: 'database', ...APPROXIMATE },
+    'mongodb, mongo, document db, couchdb, couchbase, sqlite, spanner, cockroachdb, cockroach, tidb, yugabyte, vitess, neo4j, neptune, graph db, graph database, clickhouse, druid, pinot, bigquery, redshift, snowflake, warehouse, hive, olap, influxdb, timescaledb, tsdb, time series db, time series database, rocksdb, leveldb, duckdb, synapse, teradata, vertica, greenplum, starrocks, doris, timestream, questdb, victoria metrics, opentsdb, janusgraph, dgraph, arangodb, tigergraph, foundationdb, tikv, singlestore, event store db, rethinkdb, ravendb, dwh',
+  ],
+  [
+    { kind: 'dynamodb', ...APPROXIMATE },
+    'cosmos, cosmos db, firestore, aerospike, nosql, nosql db, nosql database, kv store, key value store, kv, table storage, firebase realtime database, cloud datastore',
+  ],
+  [{ kind: 'search', ...HEAD_ONLY }, 'index, es'],
+  [
+    { kind: 'search', ...APPROXIMATE },
+    'algolia, quickwit, meilisearch, typesense, pinecone, milvus, qdrant, weaviate, chroma, chromadb, faiss, vector db, vector database, vector store, vector index, cognitive search, ai search, cloudsearch, kendra, sphinx, manticore, lancedb',
+  ],
+  [
+    { kind: 's3', ...GENERIC },
+    'storage, bucket, blob, object store, object storage, blob store, blob storage, file store, media store, lake, data lake, cdn origin, model registry, model store, artifact store, image store, video store, photo store, chunk store, lakehouse',
+  ],
+  [
+    { kind: 's3' },
+    'iceberg, delta lake, hudi, cloud storage, azure blob, adls, supabase storage, firebase storage',
+  ],
+  [{ kind: 's3', ...HEAD_ONLY }, 'file, asset, archive, backup, manifest'],
+  [
+    { kind: 's3', ...APPROXIMATE },
+    'gcs, minio, r2, oss, ceph, hdfs, gfs, nfs, efs, glacier, file system, disk, volume, seaweedfs, glusterfs, fsx, ebs, nas, backblaze, cloudinary, ipfs',
+  ],
+  [
+    { kind: 'queue', ...GENERIC },
+    'queue, message queue, mq, broker, message broker, messaging system, url frontier',
+  ],
+  [
+    { kind: 'queue' },
+    'rabbit, activemq, rocketmq, bullmq, service bus, cloud tasks, amqp, amazon mq, ibm mq, artemis, zeromq, nsq, beanstalkd, queue storage',
+  ],
+  [{ kind: 'topic', ...GENERIC }, 'topic, bus, event bus, message bus, pub sub, exchange'],
+  [
+    { kind: 'topic', ...APPROXIMATE },
+    'nats, mqtt, mqtt broker, event grid, iot core, redis pub sub, iot hub, emqx, mosquitto',
+  ],
+  [{ kind: 'kafka', ...GENERIC }, 'event stream, event log, commit log, event streaming'],
+  [{ kind: 'kafka', ...HEAD_ONLY }, 'stream'],
+  [{ kind: 'kafka', ...APPROXIMATE }, 'event hub, redis stream, jetstream, dynamodb stream'],
+  [{ kind: 'stream' }, 'firehose'],
+  [
+    { kind: 'queue', role: 'dead-letter queue' },
+    'dlq, dlx, dead letter, dead letter queue, dead letter topic',
+  ],
+  [
+    { kind: 'external', ...GENERIC },
+    'provider, third party, 3rd party, 3rd party api, 3rd party service, stock exchange, third party api, third party service, external api, external service, external system, payment gateway, payment processor, sms gateway, email gateway, psp, card network',
+  ],
+  [{ kind: 'external', ...HEAD_ONLY }, 'bank, partner, vendor, email, sms, llm, llm api'],
+  [
+    { kind: 'external' },
+    'stripe, paypal, adyen, razorpay, visa, twilio, sendgrid, mailgun, mailchimp, ses, smtp, gmail, fcm, apn, apns, firebase, slack, github, google map, openai, anthropic, claude, gemini, bedrock, auth0, okta, cognito, clerk, salesforce, shopify, whatsapp, WhatsApp, WhatsApp api, telegram, smtp relay, plaid, mapbox, braintree, klarna, alipay, wechat pay, mercado pago, mastercard, postmark, vonage, onesignal, discord, hubspot, zendesk, jira, docusign, entra id, azure ad, google oauth, recaptcha, mistral, cohere, groq, deepseek, hugging face',
+  ],
+  [
+    { kind: 'service', role: 'operations' },
+    'prometheus, grafana, alertmanager, alert manager, kibana, elk, loki, jaeger, zipkin, datadog, new relic, splunk, sentry, cloudwatch, cloudtrail, x ray, opentelemetry, otel, otel collector, opentelemetry collector, mirror maker, cluster linking, federation upstream, clickhouse keeper, pagerduty, application insights, zookeeper, etcd, consul, eureka, kraft, kraft controller, sentinel, service discovery, service registry, schema registry, config server, control plane, key vault, secrets manager, kms, jenkins, github actions, argo cd, terraform, docker compose, docker registry, docker hub, ecr, gitlab ci, helm, thanos, dynatrace, honeycomb, nagios, zabbix, opsgenie, azure monitor, log analytics, stackdriver, siem, guardduty, nacos, parameter store, ansible, cloudformation, circleci, bastion, bastion host, jump server, jump host',
+  ],
+  [
+    { kind: 'service', role: 'operations', ...HEAD_ONLY },
+    'monitoring, monitor, observability, telemetry, metric, tracing, trace, logging, logger, log, alerting, ci, ci cd, vault, health check, autoscaler, tempo',
+  ],
+];
+
+const TERMS: ReadonlyMap<string, Term> = new Map(
+  TERM_LISTS.flatMap(([term, list]) =>
+    list.split(', ').map((phrase) => [splitIntoSingularWords(phrase).join(''), term] as const),
+  ),
+);
+const MAX_TERM_WORDS = 4;
+
+/** The most common words of diagrams in Chinese, Spanish and Portuguese. */
+const TRANSLATIONS: readonly (readonly [RegExp, string])[] = [
+  [/负载均衡器?|balancead?or(?: de carga)?/gi, 'load balancer'],
+  [/数据库|[主从]库|ban[ck]o de dados|base de da[td]os/gi, 'database'],
+  [/客户端|移动端|浏览器|\bclientes?\b|navegador/gi, 'client'],
+  [/用户|usu[aá]rios?/gi, 'user'],
+  [/网关/g, 'gateway'],
+  [/缓存|caché/gi, 'cache'],
+  [/队列|\b(?:fila|cola)\b/gi, 'queue'],
+  [/存储/g, 'storage'],
+  [/消费者/g, 'consumer'],
+  [/监控|monitor(?:amento|eo)/gi, 'monitoring'],
+  [/前端/g, 'frontend'],
+  [/服务器?|servi(?:ço|cio|dor)/gi, 'service'],
+];
+
+/** Words that follow the head noun without changing what the box is, as in `Redis Cluster 2`. */
+const TRAILING_WORD =
+  /^(?:\d+|[a-z]|v\d+|az\d?|cluster|pool|fleet|farm|group|layer|tier|node|instance|pod|container|host|vm|set|system|stack|platform)$/;
+/** Nouns for something that does work, as in `Cache Warmer`. */
+const ACTIVITY_NOUN = /^(?!order$|folder$|counter$|number$|buffer$)[a-z]{3,}(?:er|or)$/;
+
+const ACTIVITY: Term = { kind: 'service', ...HEAD_ONLY };
+
+interface TermMatch {
+  readonly term: Term;
+  readonly start: number;
+}
+
+function findTermEndingAt(words: readonly string[], end: number): TermMatch | undefined {
+  for (let start = Math.max(0, end - MAX_TERM_WORDS); start < end; start++) {
+    const phrase = words.slice(start, end).join('');
+    // A number that is attached to a word, as in `db2`, may be part of a product's name or count copies.
+    const isNumbered = /^\p{L}{2,}\d+$/u.test(words[end - 1] ?? '');
+    for (const candidate of isNumbered ? [phrase, phrase.replace(/\d+$/, '')] : [phrase]) {
+      const kind = findComponentKindByAlias(candidate);
+      const term = TERMS.get(candidate) ?? (kind && { kind });
+      if (term) return { term, start };
+    }
+  }
+  return undefined;
+}
+
+/** Checks whether a word only says how something is deployed or reached, as in `Redis Server` or `Stripe API`. */
+function isWrapperOf(word: string, { role, isGeneric, isHeadOnly }: Term): boolean {
+  if (role === 'operations') return /^(?:service|server|pipeline|dashboard|ui)$/.test(word);
+  if (isHeadOnly || !/^(?:server|service|api)$/.test(word)) return false;
+  return !isGeneric || word === 'server' || role === 'worker';
+}
+
+/** Returns the term of a phrase's head noun, which English puts last: `User DB` is a database. */
+function recognizeHeadNoun(words: readonly string[]): Term | undefined {
+  let isHead = true;
+  for (let end = words.length; end > 0; end--) {
+    const word = words[end - 1] ?? '';
+    const match = findTermEndingAt(words, end);
+    if (match && (isHead || !match.term.isHeadOnly)) {
+      const { term, start } = match;
+      const before = findTermEndingAt(words, start)?.term;
+      // `Backend Replicas` are copies of a service, and `Debezium MySQL` is the connector and not the database.
+      if (
+        before &&
+        (word === 'replica' || (before.role === 'worker' && !before.isGeneric && !term.isGeneric))
+      )
+        return before;
+      return start === end - 1 && before && isWrapperOf(word, before)
+        ? before
+        : refineTerm(term, recognizeProduct(words.slice(0, start)));
+    }
+    if (TRAILING_WORD.test(word)) continue;
+    if (isHead && ACTIVITY_NOUN.test(word)) return ACTIVITY;
+    isHead = false;
+  }
+  return undefined;
+}
+
+function recognizeProduct(words: readonly string[]): Term | undefined {
+  return words
+    .map((_, index) => findTermEndingAt(words, index + 1)?.term)
+    .find((term) => term && !term.isGeneric);
+}
+
+/** Returns the first product that a text mentions. */
+export const findProductTerm = (text: string): Term | undefined =>
+  recognizeProduct(splitIntoSingularWords(text));
+
+export const isStorage = (term: Term | undefined): boolean =>
+  term !== undefined && (term.kind === 'cache' || componentKinds[term.kind].stores !== undefined);
+
+/** Returns the first storage product that a text mentions anywhere, even after a product of another kind. */
+export function findStorageProduct(text: string): Term | undefined {
+  const words = splitIntoSingularWords(text);
+  return words
+    .map((_, index) => findTermEndingAt(words, index + 1)?.term)
+    .find((term) => isStorage(term) && !term?.isGeneric);
+}
+
+/** Lets a product settle a category: a `Message Store` on Cassandra is Cassandra, but a service that uses it is not. */
+export function refineTerm(term: Term, product: Term | undefined): Term {
+  if (product === undefined || !term.isGeneric) return term;
+  const [category, specific] = [componentKinds[term.kind].stores, componentKinds[product.kind].stores];
+  const isSameFamily =
+    (category !== undefined && category === specific) ||
+    (category === 'data' && product.kind === 'cache') ||
+    (category === 'data' && term.isHeadOnly && specific === 'messages') ||
+    (term.kind === 'gateway' && term.isHeadOnly && ['cdn', 'balancer'].includes(product.kind)) ||
+    (term.kind === 'kafka' && product.kind === 'processor') ||
+    (term.role === 'worker' && ['processor', 'lambda'].includes(product.kind));
+  return isSameFamily ? product : term;
+}
+
+/**
+ * Recognizes what a name refers to.
+ *
+ * @example
+ * recognizeTerm('User Service')?.kind; // service
+ * recognizeTerm('PostgreSQL - Users')?.kind; // database
+ */
+export function recognizeTerm(name: string): Term | undefined {
+  const english = TRANSLATIONS.reduce((text, [foreign, word]) => text.replace(foreign, ` ${word} `), name);
+  // In `API Gateway / Load Balancer` or `Cache for sessions`, the first part that means something counts.
+  const terms = english
+    .replace(/\b(pub|ci|request|ids)\s*\/\s*(sub|cd|response|ips)\b/gi, '$1 $2')
+    // A firewall is a feature of whatever shares its box.
+    .replace(/\bwaf\s*[/+&]|[/+&]\s*waf\b/i, '')
+    .split(/[/+&,:·(（]|\s(?:[-–—]|for|of|with|on|and|or)\s/i)
+    .flatMap((part) => recognizeHeadNoun(splitIntoSingularWords(part)) ?? []);
+  const term =
+    terms.find(({ isHeadOnly }) => !isHeadOnly) ?? terms.find((one) => one !== ACTIVITY) ?? terms[0];
+  return (
+    term &&
+    refineTerm(
+      term,
+      terms.find(({ isGeneric }) => !isGeneric),
+    )
+  );
+}

@@ -1,0 +1,253 @@
+/** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
+import type { ComponentKindId } from '../../model/kinds/index.ts';
+import {
+  checkDiagramSize,
+  type NumberedLine,
+  type Sketch,
+  type SketchArrow,
+  type SketchBox,
+  type SketchGroup,
+  splitLabelIntoLines,
+  UnreadableDiagramError,
+} from '../import/sketch.ts';
+import { formatTruncatedInlineCode } from '../remark.ts';
+
+const STYLING =
+  /^(?:style|classDef|class|linkStyle|click|direction|accTitle|accDescr|title|[Nn]ote)(?:\s+[^\s\-=&]|:)/;
+const SUBGRAPH = /^subgraph\b\s*(?:([^\s["]+)\s*\[(.*)\]|(.*?))(?::::[\w-]+)?$/s;
+
+/**
+ * @param lines The lines after the `flowchart` keyword, without comments.
+ * @throws UnreadableDiagramError if a statement is not valid flowchart syntax.
+ */
+export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
+  const boxes = new Map<string, SketchBox>();
+  const groups: SketchGroup[] = [];
+  const openGroups: string[] = [];
+  const arrows: SketchArrow[] = [];
+  const linkIds = new Set<string>();
+  for (const { line, text } of splitIntoStatements(lines)) {
+    if (STYLING.test(text) || linkIds.has(/^([\w-]+)@\{/.exec(text)?.[1] ?? '')) continue;
+    const subgraph = SUBGRAPH.exec(text);
+    if (subgraph) {
+      const [, explicitId, bracketed, bare = ''] = subgraph;
+      const id = explicitId ?? bare.replaceAll('"', '').trim();
+      groups.push({
+        id,
+        title: splitLabelIntoLines(bracketed ?? bare)[0] ?? id,
+        parent: openGroups.at(-1),
+        line,
+      });
+      openGroups.push(id);
+      continue;
+    }
+    if (/^end$/i.test(text)) {
+      openGroups.pop();
+      continue;
+    }
+    const chain = new ChainScanner(text).scan();
+    if (chain === undefined)
+      throw new UnreadableDiagramError(
+        line,
+        `${formatTruncatedInlineCode(text.replace(/\s+/g, ' '))} is not valid flowchart syntax. Write boxes and arrows as in \`api[Order Service] -->|reads| db[(Postgres)]\`.`,
+      );
+    for (const node of chain.nodes.flat()) {
+      const known = boxes.get(node.id);
+      boxes.set(node.id, {
+        text: [],
+        line,
+        ...known,
+        ...node,
+        group: known?.group ?? openGroups.at(-1),
+      });
+    }
+    for (const [index, { id, isInvisible, isReversed, ...link }] of chain.links.entries()) {
+      if (id !== undefined) linkIds.add(id);
+      if (isInvisible) continue;
+      checkDiagramSize(
+        'arrows',
+        arrows.length + (chain.nodes[index]?.length ?? 0) * (chain.nodes[index + 1]?.length ?? 0),
+        line,
+      );
+      for (const left of chain.nodes[index] ?? [])
+        for (const right of chain.nodes[index + 1] ?? [])
+          arrows.push({
+            ...link,
+            from: (isReversed ? right : left).id,
+            to: (isReversed ? left : right).id,
+            line,
+          });
+    }
+  }
+  // An arrow can name a group before the group is declared, which makes it look like a box at first.
+  for (const { id } of groups) if (boxes.get(id)?.text.length === 0) boxes.delete(id);
+  return { format: 'flowchart', boxes: [...boxes.values()], groups, arrows, notation: [] };
+}
+
+/** The most lines that one label can span. It keeps an unclosed quote from swallowing the whole diagram. */
+const MAX_LABEL_LINES = 20;
+
+/** Joins labels that span lines, and splits lines at semicolons that are outside of labels. */
+function splitIntoStatements(lines: readonly NumberedLine[]): NumberedLine[] {
+  const joined: { line: number; text: string }[] = [];
+  for (const { line, text } of lines) {
+    const previous = joined.at(-1);
+    const isContinued =
+      previous !== undefined &&
+      line - previous.line < MAX_LABEL_LINES &&
+      (/["[{]/.test(maskLabels(previous.text)) || /^(?:-->|-\.|==>|---|&)/.test(text));
+    if (isContinued) previous.text += `\n${text}`;
+    else joined.push({ line, text });
+  }
+  return joined.flatMap(({ line, text }) => {
+    let start = 0;
+    return (maskLabels(text).split('%%')[0] ?? '')
+      .split(';')
+      .map(({ length }) => {
+        start += length + 1;
+        return { line, text: text.slice(start - length - 1, start - 1).trim() };
+      })
+      .filter((statement) => statement.text !== '');
+  });
+}
+
+/** Replaces each complete label and entity with as many underscores. */
+const maskLabels = (text: string): string =>
+  [
+    /"[^"]*"/g,
+    /\[[^[\]]*\]/g,
+    /\[[^[\]]*\]/g,
+    /\{[^{}]*\}/g,
+    /\{[^{}]*\}/g,
+    /\([^()]*\)/g,
+    /\|[^|]*\||[#&]\w+;/g,
+  ].reduce((masked, label) => masked.replace(label, (match) => '_'.repeat(match.length)), text);
+
+type FlowchartNode = Pick<SketchBox, 'id'> & Partial<Pick<SketchBox, 'text' | 'suggestedKind' | 'isDiamond'>>;
+
+interface FlowchartLink extends Pick<SketchArrow, 'label' | 'heads' | 'isDotted'> {
+  readonly id?: string;
+  /** The link is `~~~`, which only affects the layout. */
+  readonly isInvisible: boolean;
+  readonly isReversed: boolean;
+}
+
+const NODE_ID = /\s*([\p{L}\p{N}_]+(?:[-./][\p{L}\p{N}_]+)*)/uy;
+const NODE_ATTRIBUTES = /\s*@\{((?:"[^"]*"|[^"}])*)\}/y;
+const NODE_CLASS = /\s*:::\w+(?:-\w+)*/y;
+const SHAPE_OPENING = /[ \t]*(\(\(\(|\(\(|\(\[|\[\[|\[\(|\{\{|[[({>])/y;
+const SHAPE_CLOSINGS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '>': ']' };
+const LINK_ID = /\s*(\w+)@(?=[-=<])/y;
+const PLAIN_LINK =
+  /\s*([<xo]?(?:-{2,}[>xo]|-{3,}|={2,}[>xo]|={3,}|-?\.+-+[>xo]?|~{3,})|<-{2,}(?=\s*\w+\s*(?:$|[[(]))|->)/y;
+const LINK_LABEL = /\s*\|("[^"]*"|[^|]*)\|/y;
+const LABELED_LINK = /\s*([<xo]?(?:--|==|-\.))\s*("[^"]*"|.+?)\s*(-{2,}[>xo-]|={2,}[>xo=]|\.+-+[>xo]?)/sy;
+const SHAPE_KINDS: readonly (readonly [RegExp, ComponentKindId])[] = [
+  [/^(?:cyl|cylinder|database|db|disk|lin-cyl)$/, 'database'],
+  [/^(?:das|h-cyl|horizontal-cylinder)$/, 'queue'],
+];
+
+/** Scans one statement, such as `A[Web] & B -->|calls| C --> D`. */
+class ChainScanner {
+  readonly #text: string;
+  #position = 0;
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  /** Returns lists of nodes and the link between each list and the next, or `undefined` on a syntax error. */
+  scan(): { nodes: FlowchartNode[][]; links: FlowchartLink[] } | undefined {
+    const nodes: FlowchartNode[][] = [];
+    const links: FlowchartLink[] = [];
+    for (;;) {
+      const list: FlowchartNode[] = [];
+      do {
+        const node = this.#scanNode();
+        if (node === undefined) return undefined;
+        list.push(node);
+      } while (this.#take(/\s*&/y));
+      nodes.push(list);
+      if (this.#take(/\s*$/y)) return { nodes, links };
+      const link = this.#scanLink();
+      if (link === undefined) return undefined;
+      links.push(link);
+    }
+  }
+
+  #take(pattern: RegExp): RegExpExecArray | undefined {
+    pattern.lastIndex = this.#position;
+    const match = pattern.exec(this.#text) ?? undefined;
+    if (match) this.#position = pattern.lastIndex;
+    return match;
+  }
+
+  #scanNode(): FlowchartNode | undefined {
+    const id = this.#take(NODE_ID)?.[1];
+    if (id === undefined) return undefined;
+    let node: FlowchartNode = { id };
+    this.#take(NODE_CLASS);
+    const opening = this.#take(SHAPE_OPENING)?.[1];
+    if (opening !== undefined) {
+      const label = this.#scanLabel(opening);
+      if (label === undefined) return undefined;
+      const text = splitLabelIntoLines(label.replace(/^[/\\]|[/\\]$/g, ''));
+      node = {
+        id,
+        text,
+        isDiamond: opening === '{',
+        suggestedKind: opening === '[(' ? 'database' : undefined,
+      };
+    }
+    const attributes = this.#take(NODE_ATTRIBUTES)?.[1];
+    if (attributes !== undefined) {
+      const [, quoted, bare] = /label:\s*(?:"([^"]*)"|([^,]+))/.exec(attributes) ?? [];
+      const label = quoted ?? bare;
+      const shape = /shape:\s*"?([\w-]+)/.exec(attributes)?.[1] ?? '';
+      node = {
+        ...node,
+        ...(label !== undefined && { text: splitLabelIntoLines(label) }),
+        isDiamond: /^(?:diam|diamond|decision|question)$/.test(shape),
+        suggestedKind: SHAPE_KINDS.find(([pattern]) => pattern.test(shape))?.[1],
+      };
+    }
+    this.#take(NODE_CLASS);
+    return node;
+  }
+
+  /** Mermaid requires quotes around a label that contains brackets, but people often leave them out. */
+  #scanLabel(opening: string): string | undefined {
+    const start = this.#position;
+    const closing = [...opening].reduceRight((result, bracket) => result + SHAPE_CLOSINGS[bracket], '');
+    this.#take(/\s*"[^"]*"/y);
+    for (let depth = 0; this.#position < this.#text.length; this.#position++) {
+      if (depth <= 0 && this.#text.startsWith(closing, this.#position)) {
+        const label = this.#text.slice(start, this.#position);
+        this.#position += closing.length;
+        return label;
+      }
+      const character = this.#text[this.#position];
+      if (character === closing[0]) depth--;
+      else if (character === opening.at(-1) && opening !== '>') depth++;
+    }
+    return undefined;
+  }
+
+  #scanLink(): FlowchartLink | undefined {
+    const id = this.#take(LINK_ID)?.[1];
+    const plain = this.#take(PLAIN_LINK)?.[1];
+    const [, start = '', inlineLabel, end = ''] = (plain === undefined && this.#take(LABELED_LINK)) || [];
+    const stroke = plain ?? start + end;
+    if (stroke === '') return undefined;
+    const label = this.#take(LINK_LABEL)?.[1] ?? inlineLabel ?? '';
+    const [pointsLeft, pointsRight] = [/^[<xo]/.test(stroke), /[>xo]$/.test(stroke)];
+    return {
+      id,
+      label: splitLabelIntoLines(label).join(' '),
+      heads: pointsLeft && pointsRight ? 2 : pointsLeft || pointsRight ? 1 : 0,
+      isDotted: stroke.includes('.'),
+      isInvisible: stroke.startsWith('~'),
+      isReversed: pointsLeft && !pointsRight,
+    };
+  }
+}

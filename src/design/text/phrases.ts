@@ -1,0 +1,266 @@
+/**
+ * Parses and formats phrases such as `6 instances` or `timeout 200 ms`. Both directions use the setting's own
+ * definition, so the parser, the formatter and the help cannot disagree.
+ */
+
+import { containsDigitOrNumberWord } from '../../lib/numerals.ts';
+import { findClosestMatch } from '../../lib/text.ts';
+import type { DesignSettingValue } from '../model/design.ts';
+import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
+import {
+  formatDesignSettingValue,
+  type ParsedSettingValue,
+  parseDesignSettingValue,
+  SettingValueParseError,
+} from '../model/values.ts';
+import { listWordings } from './wordings.ts';
+
+export interface ParsedSettingPhrase extends ParsedSettingValue {
+  readonly setting: string;
+}
+
+export interface SettingPhraseParseFailure {
+  /** What is wrong and what would be accepted. It is empty if the text resembles no known phrase. */
+  readonly why: string;
+  /** A valid phrase that is probably what the author meant. */
+  readonly instead?: string;
+}
+
+/** One way to write a setting. */
+interface PhraseForm {
+  readonly setting: string;
+  readonly definition: ComponentSetting<unknown>;
+  readonly phrase: string;
+  /** The phrase without its value, such as `instances`. */
+  readonly words: string;
+  /** The stems that any match contains, in lowercase. Checking them first saves compiling most patterns. */
+  readonly stems: readonly string[];
+  readonly pattern: RegExp;
+}
+
+/** Optional words, as in `timeout of 200 ms`. Allowing at most two keeps the matching time low. */
+const FILLER = '(?:(?:of|an?|the|is|are|at|after|for|to|in|with|about)\\s+){0,2}';
+const formCache = new WeakMap<ComponentSettingDefinitions, readonly PhraseForm[]>();
+
+function getPhraseForms(settings: ComponentSettingDefinitions): readonly PhraseForm[] {
+  let forms = formCache.get(settings);
+  if (forms === undefined) {
+    forms = Object.entries(settings)
+      .flatMap(([setting, definition]) =>
+        [definition.phrase, ...(definition.alternativePhrases ?? [])].map((phrase) =>
+          compilePhraseForm(setting, definition, phrase),
+        ),
+      )
+      // A longer phrase is more specific, so it is tried first.
+      .sort((a, b) => b.words.length - a.words.length);
+    formCache.set(settings, forms);
+  }
+  return forms;
+}
+
+function compilePhraseForm(
+  setting: string,
+  definition: ComponentSetting<unknown>,
+  phrase: string,
+): PhraseForm {
+  const parts = phrase.split(/[\s-]+/).map((word) => {
+    if (word === '#') return '(?<value>.+?)';
+    const stem = word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+    return /s$/.test(stem) ? `${stem}?` : `${stem}s?`;
+  });
+  return {
+    setting,
+    definition,
+    phrase,
+    words: phrase.replace('#', '').trim(),
+    stems: phrase
+      .toLowerCase()
+      .split(/[\s#-]+/)
+      .map((word) => word.replace(/s$/, '')),
+    pattern: new RegExp(`^${FILLER}${parts.join(`[\\s-]*${FILLER}`)}$`, 'i'),
+  };
+}
+
+/** Returns the setting and the value that a phrase specifies, or the reason why it is invalid. */
+export function parseSettingPhrase(
+  settings: ComponentSettingDefinitions,
+  text: string,
+): ParsedSettingPhrase | SettingPhraseParseFailure {
+  const match = matchAnyWording(settings, text);
+  if (match !== undefined && 'setting' in match) return match;
+  const candidates =
+    match === undefined ? listSpellingCorrections(settings, text.trim()) : listValueCorrections(match);
+  const instead = candidates.find((candidate) => isValidSettingPhrase(settings, candidate));
+  return { why: match?.why ?? '', ...(instead !== undefined && { instead }) };
+}
+
+export function isValidSettingPhrase(settings: ComponentSettingDefinitions, text: string): boolean {
+  const match = matchAnyWording(settings, text);
+  return match !== undefined && 'setting' in match;
+}
+
+/** A known phrase with an invalid value. */
+interface InvalidValue {
+  readonly why: string;
+  readonly form: PhraseForm;
+  readonly valueText: string;
+}
+
+type PhraseMatch = ParsedSettingPhrase | InvalidValue | undefined;
+
+const NUMERIC_PARAM_TYPES = new Set(['int', 'number', 'distribution', 'arrivals']);
+
+/** Inferring a type and splitting a phrase ask about the same text many times. */
+const recentMatches = new Map<ComponentSettingDefinitions, Map<string, PhraseMatch>>();
+const MAX_RECENT_MATCHES = 500;
+
+function matchAnyWording(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
+  const matches = recentMatches.get(settings) ?? new Map<string, PhraseMatch>();
+  recentMatches.set(settings, matches);
+  if (!matches.has(text)) {
+    if (matches.size >= MAX_RECENT_MATCHES) matches.clear();
+    matches.set(text, matchWordings(settings, text));
+  }
+  return matches.get(text);
+}
+
+/** Matches the text as written and then in other common wordings, such as `instances: 4` or `~20 ms`. */
+function matchWordings(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
+  let firstFailure: PhraseMatch;
+  for (const { text: wording, scope } of listWordings(text)) {
+    const match = matchPhrase(settings, wording);
+    if (match === undefined || !('setting' in match)) firstFailure ??= match;
+    // `12 partitions per broker` is not 12 partitions, and `200 threads in total` is not 200 per instance.
+    else if (scope === undefined || (scope === 'each') === (settings[match.setting]?.isPerInstance === true))
+      return match;
+  }
+  return firstFailure;
+}
+
+function matchPhrase(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
+  let firstFailure: InvalidValue | undefined;
+  const lowercase = text.toLowerCase();
+  const hasNumber = containsDigitOrNumberWord(text);
+  for (const form of getPhraseForms(settings)) {
+    const { param, valueAliases = {}, parsePhrase } = form.definition;
+    if (parsePhrase !== undefined) {
+      try {
+        const value = parsePhrase(text);
+        if (value !== undefined) return { setting: form.setting, value };
+      } catch (error) {
+        if (!(error instanceof SettingValueParseError)) throw error;
+        firstFailure ??= { why: error.message, form, valueText: '' };
+      }
+      continue;
+    }
+    // Most phrases without a number are labels, and parsing a number is slow.
+    if (!hasNumber && NUMERIC_PARAM_TYPES.has(param.type)) continue;
+    if (!form.stems.every((stem) => lowercase.includes(stem))) continue;
+    const match = form.pattern.exec(text);
+    if (!match) continue;
+    const valueText = match.groups?.value ?? '';
+    const alias = valueText.toLowerCase().replace(/[-/]/g, ' ');
+    const canonicalText = (Object.hasOwn(valueAliases, alias) && valueAliases[alias]) || valueText;
+    try {
+      return { setting: form.setting, ...parseDesignSettingValue(param, canonicalText) };
+    } catch (error) {
+      if (!(error instanceof SettingValueParseError)) throw error;
+      if (form.words !== '') firstFailure ??= { why: error.message, form, valueText };
+    }
+  }
+  return firstFailure;
+}
+
+const UNIT_SUFFIXES = [' ms', '%', '/s', ' KB', ' s'];
+
+/** Lists the phrase with each unit that its value may lack, followed by the setting's default. */
+function listValueCorrections({ form: { definition }, valueText }: InvalidValue): readonly string[] {
+  // Nobody means a timeout of 2 ms when they write `timeout 2`.
+  const amount = /\d[\d.,]*/.exec(valueText)?.[0] ?? valueText;
+  const units = ['', ...(Number(amount) <= 30 ? [' s'] : []), ...UNIT_SUFFIXES];
+  return [
+    ...units.map((unit) => definition.phrase.replace('#', () => `${amount}${unit}`)),
+    formatExamplePhrase(definition),
+  ];
+}
+
+/** Lists the phrase that the text is probably a misspelling of, if there is one. */
+function listSpellingCorrections(settings: ComponentSettingDefinitions, text: string): readonly string[] {
+  const amount = /[\d.,]+(?:\s*(?:%|\/s|(?:ms|s|min|h|kb|mb|gb)\b))?/i.exec(text)?.[0].trim();
+  const words = (amount === undefined ? text : text.replace(amount, '')).replace(/\s+/g, ' ').trim();
+  // A whole sentence is not a misspelled phrase.
+  if (words.length < 3 || words.length > 25) return [];
+  const candidates = getPhraseForms(settings).filter(
+    (form) =>
+      form.words[0]?.toLowerCase() === words[0]?.toLowerCase() &&
+      form.phrase.includes('#') === (amount !== undefined),
+  );
+  const closest = findClosestMatch(
+    words,
+    candidates.map((form) => form.words),
+  );
+  return candidates
+    .filter((form) => form.words === closest)
+    .map((form) => form.phrase.replace('#', amount ?? ''));
+}
+
+/** Returns the phrase that sets a value, such as `6 instances` or `1 instance`. */
+export function formatSettingPhrase(
+  { param, phrase }: ComponentSetting<unknown>,
+  value: DesignSettingValue,
+): string {
+  if (param.type === 'phrase' && typeof value === 'object') return value.text;
+  const words = phrase.replace('#', formatDesignSettingValue(param, value));
+  return value === 1
+    ? words.replace(/^(1 .*?)(?:(ie)s|(?<=x)es|(?<!s)s)$/, (_all, stem, ie) => (ie ? `${stem}y` : stem))
+    : words;
+}
+
+/**
+ * Lists what a number without a unit could mean, such as `8 ms`, `concurrency 8` and `queue of
+ * 8`. Settings that already have one of the `values` are left out.
+ */
+export const suggestPhrasesForBareValue = (
+  settings: ComponentSettingDefinitions,
+  amount: string,
+  values: Readonly<Record<string, unknown>>,
+): readonly string[] =>
+  Object.entries(settings)
+    .filter(([name, { phrase }]) => !(name in values) && phrase.includes('#'))
+    .flatMap(([name, { phrase }]) => {
+      const candidates = ['', ' ms', '%', '/s'].map((unit) => phrase.replace('#', `${amount}${unit}`));
+      return (
+        candidates.find((candidate) => {
+          const match = candidate === amount ? undefined : matchPhrase(settings, candidate);
+          if (match === undefined || !('setting' in match) || match.setting !== name) return false;
+          // `8 errors` is accepted, but `8% errors` says what it means.
+          return match.as === undefined || candidate !== phrase.replace('#', amount);
+        }) ?? []
+      );
+    })
+    .sort((a, b) => Number(UNIT_ONLY.test(b)) - Number(UNIT_ONLY.test(a)));
+
+const UNIT_ONLY = /^[\d.,]+(?: ms|%|\/s)$/;
+
+export const getDefaultSettingValue = ({ param }: ComponentSetting<unknown>): DesignSettingValue =>
+  param.parse(param.default, param.description) as DesignSettingValue;
+
+const formatExamplePhrase = (setting: ComponentSetting<unknown>): string =>
+  setting.phrase.includes('#')
+    ? formatSettingPhrase(setting, getDefaultSettingValue(setting))
+    : setting.phrase;
+
+/** Lists one example of each setting for help and error messages, such as `6 instances`. */
+export const listExampleSettingPhrases = (settings: ComponentSettingDefinitions): readonly string[] =>
+  Object.values(settings).map(formatExamplePhrase);
+
+/**
+ * Rebuilds a line from the phrases that are valid. The others move to a trailing comment, so that the corrected
+ * line loses nothing that the author wrote.
+ */
+export const formatCorrectedLine = (
+  head: string,
+  phrases: readonly string[],
+  comments: readonly string[],
+): string =>
+  `${head}${phrases.length > 0 ? `: ${phrases.join(', ')}` : ''}${comments.length > 0 ? ` # ${comments.join(', ')}` : ''}`;

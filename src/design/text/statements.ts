@@ -1,0 +1,319 @@
+/** Splits the text of a design into statements and classifies each one. `build.ts` gives them their meaning. */
+import type { DesignTarget } from '../model/design.ts';
+import { parseCallSettingPhrase } from './call.ts';
+import { containsAmount, looksLikeSetting } from './labels.ts';
+import { parseFreeformComponentLine } from './loose.ts';
+import { findComponentKindByAlias } from './names.ts';
+import {
+  canScopeTarget,
+  isTargetLabel,
+  looksLikeTarget,
+  parseDesignTarget,
+  parseLabeledTarget,
+} from './targets.ts';
+
+interface SourceText {
+  /** The line number, starting at 1. */
+  readonly line: number;
+  /** The statement as it was typed. */
+  readonly raw: string;
+}
+
+/** One arrow. Either end may list several components. */
+export interface DesignCallArrow {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly async: boolean;
+  /** The phrases written on the arrow or after the colon. */
+  readonly phrases: readonly string[];
+}
+
+export type DesignStatement = SourceText &
+  (
+    | { readonly is: 'comment' }
+    | { readonly is: 'title'; readonly title: string }
+    | {
+        readonly is: 'targets';
+        readonly targets: readonly DesignTarget[];
+        /** What is wrong with each unrecognized target that has a known form, by its text. */
+        readonly errors?: ReadonlyMap<string, string>;
+      }
+    | {
+        readonly is: 'component';
+        readonly name: string;
+        readonly phrases: readonly string[];
+        /**
+         * How the line is written: `colon` for `name: type, settings`, and `freeform` without a colon. It is
+         * absent for a box in a diagram, whose text is a caption and need not start with a type.
+         */
+        readonly syntax?: 'colon' | 'freeform';
+      }
+    /** A line such as `zone a: shop, orders`. `where` is the phrase that each member gets, such as `in zone a`. */
+    | { readonly is: 'place'; readonly where: string; readonly members: readonly string[] }
+    | { readonly is: 'arrows'; readonly arrows: readonly DesignCallArrow[] }
+    /** `why` says what is wrong and `instead` is a corrected line. `why` is empty if the line resembles nothing. */
+    | { readonly is: 'unread'; readonly why: string; readonly instead?: string }
+  );
+
+/**
+ * Matches `->`, `-->`, `=>`, `>>`, `→`, ` > `, `<-`, `<->` and what autocorrect makes of them, with an optional
+ * `|label|`. An arrow with dots or a tilde is asynchronous.
+ */
+const ARROW =
+  /\s*(<?(?:[-–—=.~]+>|[-–—] >|>>)|(?<=\s)>(?=\s)|<[-–—=.~]+(?!\S*>)|[→⟶➔➜⇒⇢↔←])\s*(?:\|([^|]*)\|\s*)?/u;
+/** Matches a location such as `zone a`. A group needs `in`, because `group chat` could be a component. */
+const PLACE = /^(?:(?:in\s+)?(?:(?:availability\s+)?zone|az|region)|in\s+group)\s+\S/i;
+const COMMENT = /^(?:#|\/\/|%%|```|~~~)/;
+const TRAILING_COMMENT = /\s(?=(?:#|\/\/)\s)/;
+const HEADING =
+  /^(?:[-=_*\s]+|\**(?:the\s+)?(?:components?|calls?|arrows?|connections|(?:data |request )?flows?|(?:read|write) path|architecture|targets?|goals?|sl[oa]s?|nfrs?|notes?|assumptions|(?:(?:non[- ]?)?functional )?requirements?)\s*:?\**:?)$/i;
+const BULLET = /^(?:[-*•]|\d+[.)])\s+/;
+const LABELED_LINE = /^([^:,"|]*[^:,"|\s])\s*:(?!\/\/)\s*(.*)$/;
+/** In parentheses after the last name on a line, these words are about the call and not part of the name. */
+const ACCESS_LABEL = /^(?:reads?|writes?|lookups?|publish(?:es)?|sync)$|\bmiss\b/i;
+const MAX_NAME_LENGTH = 60;
+
+/** Splits at commas, except those within a number, and at `with` or `and` before a number. */
+export const splitSettingPhrases = (text: string): readonly string[] =>
+  text
+    .split(
+      // Without `(?=\s)`, the lookbehind runs at every position, which takes cubic time on a long number.
+      /(?<!\d),|,(?!\d)|\s+with\s+(?=\d|(?:exponential )?back-?off)|(?=\s)(?<!between\s[\d.,]+\s?\w*)\s+and\s+(?=\d)/i,
+    )
+    .map((phrase) => phrase.trim())
+    .filter((phrase) => phrase !== '');
+
+const hasArrow = (text: string): boolean => ARROW.test(text);
+const normalize = (raw: string): string => raw.replace(BULLET, '').replace(/\s+/g, ' ');
+
+export function parseDesignStatements(text: string): readonly DesignStatement[] {
+  const statements = classifyLines(text);
+  const connectedNames = new Set(
+    statements
+      .flatMap((s) => (s.is === 'arrows' ? s.arrows.flatMap(({ from, to }) => [...from, ...to]) : []))
+      .map((name) => name.toLowerCase()),
+  );
+  // Some lines can be recognized as components only once the names on the arrows are known.
+  return statements.map((statement): DesignStatement => {
+    const { is, line, raw } = statement;
+    const scoped = is === 'component' ? parseScopedTargets(statement) : undefined;
+    if (
+      scoped !== undefined &&
+      statements.some(
+        (other) => other !== statement && other.is === 'component' && other.name === scoped.name,
+      )
+    )
+      return { line, raw, is: 'targets', targets: scoped.targets };
+    if (is === 'targets' && statement.targets.some(({ what }) => what === 'unrecognized')) {
+      const [, name = '', rest = ''] = LABELED_LINE.exec(normalize(raw)) ?? [];
+      return connectedNames.has(name.toLowerCase())
+        ? createComponentStatement({ line, raw }, name, rest)
+        : statement;
+    }
+    const couldBeTitle = is === 'title' && !raw.startsWith('#');
+    if (!couldBeTitle && !(is === 'unread' && statement.why === '')) return statement;
+    const component = parseFreeformComponentLine(
+      splitSettingPhrases(normalize(raw)),
+      connectedNames,
+      couldBeTitle,
+    );
+    return component && isName(component.name) && !isTargetLabel(component.name)
+      ? { line, raw, is: 'component', ...component, syntax: 'freeform' }
+      : statement;
+  });
+}
+
+/** Parses a line such as `buyers: 99% success`. A latency needs a comparison, or it could be a processing time. */
+function parseScopedTargets({ name, phrases }: Extract<DesignStatement, { is: 'component' }>) {
+  const targets = phrases.flatMap((phrase) => {
+    const result = parseDesignTarget(phrase);
+    const target = result !== undefined && 'target' in result ? result.target : undefined;
+    const isComparison = /[<>≤≥]|\b(?:under|below|within|less than|at least|at most)\b/i.test(phrase);
+    return target !== undefined && canScopeTarget(target) && (isComparison || target.what === 'answered')
+      ? [{ ...target, of: name }]
+      : [];
+  });
+  return targets.length > 0 && targets.length === phrases.length ? { name, targets } : undefined;
+}
+
+function classifyLines(text: string): readonly DesignStatement[] {
+  let isFirst = true;
+  return text.split(/\r\n|[\n\r\u2028\u2029]/).flatMap((lineText, i) =>
+    splitLine(lineText.trim(), isFirst).flatMap((part): readonly DesignStatement[] => {
+      const raw = part.trim();
+      if (raw === '') return [];
+      const source = { line: i + 1, raw };
+      const title = /^(?:#\s*|(?:title|design|problem):\s*)([^#\s].*)$/i.exec(raw)?.[1];
+      if (isFirst && title) {
+        isFirst = false;
+        return [{ ...source, is: 'title', title }];
+      }
+      if (COMMENT.test(raw) || HEADING.test(raw)) return [{ ...source, is: 'comment' }];
+      const statement = classifyStatement(source);
+      const couldBeTitle = isFirst && !(looksLikeTarget(raw) && containsAmount(raw));
+      isFirst = false;
+      if (statement.is !== 'unread' || statement.why !== '') return [statement];
+      if (couldBeTitle) return [{ ...source, is: 'title', title: raw.replace(BULLET, '') }];
+      // A product name on a line of its own, such as `S3`, is a component.
+      return isName(raw) && findComponentKindByAlias(raw) !== undefined
+        ? [{ ...source, is: 'component', name: raw, phrases: [] }]
+        : [statement];
+    }),
+  );
+}
+
+/** Splits a line at semicolons. A comment extends to the end of the line, but a `# title` does not. */
+export function splitLine(text: string, isFirst: boolean): readonly string[] {
+  if (COMMENT.test(text)) return isFirst && text.startsWith('#') ? text.split(';') : [text];
+  const commentStart = text.search(TRAILING_COMMENT);
+  return commentStart < 0
+    ? text.split(';')
+    : [...text.slice(0, commentStart).split(';'), text.slice(commentStart)];
+}
+
+function classifyStatement(source: SourceText): DesignStatement {
+  const text = normalize(source.raw);
+  const [, label = '', rest = ''] = LABELED_LINE.exec(text) ?? [];
+  const targets = parseTargetLine(source, text, label, rest);
+  if (targets !== undefined) return targets;
+  if (/^(?:notes?|todo|assumptions?)$/i.test(label) && !hasComponentType(rest) && rest.split(' ').length > 3)
+    return looksLikeSetting(rest) ? { ...source, is: 'unread', why: '' } : { ...source, is: 'comment' };
+  // In `uptime > 99` the sign is a comparison, not an arrow.
+  const withoutComparisons = text.replace(/["“”][^"“”]*["“”]|\s>\s(?=[\d$])/g, ' ');
+  if (hasArrow(withoutComparisons)) return parseArrowLine(source, text);
+  if (PLACE.test(label)) {
+    const members = splitSettingPhrases(rest);
+    if (members.every(isName))
+      return { ...source, is: 'place', where: `in ${label.replace(/^in\s+/i, '')}`, members };
+    return {
+      ...source,
+      is: 'unread',
+      why: 'a zone must list the names of its components',
+      instead: `${label}: ${members.filter(isName).join(', ') || 'shop, orders'}`,
+    };
+  }
+  return isName(label) ? createComponentStatement(source, label, rest) : { ...source, is: 'unread', why: '' };
+}
+
+function createComponentStatement(source: SourceText, name: string, settings: string): DesignStatement {
+  // Settings may follow the type in parentheses, as in `service (4 instances, 20 ms)`.
+  const phrases = splitSettingPhrases(
+    settings.replace(/(?<!\b(?:key|by|on))\s\(([^()]*)\)([^,()]*)/g, (_, aside: string, after: string) => {
+      const isRemark = !looksLikeSetting(aside) && !aside.includes(',') && !hasComponentType(aside);
+      return `${after}, ${isRemark ? `(${aside})` : aside}`;
+    }),
+  );
+  return { ...source, is: 'component', name, phrases, syntax: 'colon' };
+}
+
+const hasComponentType = (settings: string): boolean =>
+  splitSettingPhrases(settings).some((phrase) => findComponentKindByAlias(phrase) !== undefined);
+
+/** Parses a line of SLOs. Its invalid phrases become unrecognized targets, so that they appear in the report. */
+function parseTargetLine(
+  source: SourceText,
+  text: string,
+  label: string,
+  rest: string,
+): DesignStatement | undefined {
+  if (hasComponentType(rest) || /->|→/.test(text)) return undefined;
+  const isLabeled = isTargetLabel(label) && rest !== '';
+  const phrases = splitSettingPhrases(isLabeled ? rest : text).flatMap((phrase) =>
+    phrase.split(/\s+and\s+(?=p\d|availability|no data)/i),
+  );
+  const results = phrases.map((phrase) =>
+    isLabeled ? parseLabeledTarget(label, phrase) : parseDesignTarget(phrase),
+  );
+  if (phrases.length === 0 || (!isLabeled && results[0] === undefined)) return undefined;
+  const errors = new Map<string, string>();
+  const targets = phrases.map((phrase, i): DesignTarget => {
+    const result = results[i];
+    if (result !== undefined && 'target' in result) return result.target;
+    // The text must still be recognizable as an SLO when it is formatted on a line of its own.
+    const ownText = isLabeled ? `${label}: ${phrase}` : result === undefined ? `SLO: ${phrase}` : phrase;
+    if (result !== undefined) errors.set(ownText, result.why);
+    return { what: 'unrecognized', text: ownText };
+  });
+  return { ...source, is: 'targets', targets, errors };
+}
+
+/** Checks whether text can name a component, which requires that its line is parsed as a component's line. */
+const isName = (text: string): boolean =>
+  /^[^:,;"“”|]+$/.test(text) &&
+  text.length <= MAX_NAME_LENGTH &&
+  ![PLACE, COMMENT, TRAILING_COMMENT, BULLET, ARROW, /\s&\s/].some((other) => other.test(`${text} `));
+
+function parseArrowLine(source: SourceText, text: string): DesignStatement {
+  const reject = (why: string): DesignStatement => ({
+    ...source,
+    is: 'unread',
+    why,
+    instead: correctArrowLine(text),
+  });
+  // A caption may precede the arrows, as in `Write path: api -> orders`.
+  const uncaptioned = text.replace(/^[\w ]*\b(?:path|flow|reads?|writes?):\s*/i, '');
+  const [, head = '', quote = '', tail = ''] =
+    /^([^:"“”]*)(?:["“]([^"“”]*)["”])?\s*:?\s*(.*)$/.exec(uncaptioned) ?? [];
+  if (!hasArrow(head))
+    return reject('call settings must come after the arrow, as in `shop -> orders: timeout 200 ms`');
+  // Settings may be in parentheses, as in `shop -> orders (on a miss)`.
+  const [, chain = head, aside = ''] = /^(.*\S)\s+\(([^()]+)\)\s*$/.exec(head) ?? [];
+  const hasAside = splitSettingPhrases(aside).some(
+    (phrase) => isCallSetting(phrase) || ACCESS_LABEL.test(phrase),
+  );
+  const trailingPhrases = splitSettingPhrases([hasAside ? aside : '', quote, tail].join(', '));
+  if (trailingPhrases.some(hasArrow))
+    return reject('only the last arrow on a line can have settings, so put each call on its own line');
+  // The parts are a name, an arrow and its label, then the next name, and so on.
+  const parts = (hasAside ? chain : head).split(new RegExp(ARROW, 'u'));
+  const arrows: DesignCallArrow[] = [];
+  for (let i = 0; i + 3 < parts.length; i += 3) {
+    const [left, arrow = '', label = '', right] = parts.slice(i, i + 4);
+    const ends = [left, right].map((side) => (side ?? '').split(/\s+&\s+|,/).map((name) => name.trim()));
+    if (ends.flat().some((name) => name.length > MAX_NAME_LENGTH))
+      return reject(`a component name can have at most ${MAX_NAME_LENGTH} characters`);
+    if (!ends.flat().every(isName)) return reject('an arrow must connect two components');
+    const [from = [], listed = []] = /^(?:<(?!.*>)|←)/.test(arrow) ? ends.toReversed() : ends;
+    // The colon may be missing, as in `shop -> orders, timeout 200 ms`.
+    const firstSetting = listed.findIndex((item, at) => at > 0 && isCallSetting(item));
+    const to = firstSetting < 0 ? listed : listed.slice(0, firstSetting);
+    const settings = firstSetting < 0 ? [] : listed.slice(firstSetting);
+    const [, lastName, onMiss] = /^(.*\S)\s+(on (?:a )?(?:cache )?miss)$/i.exec(to.at(-1) ?? '') ?? [];
+    arrows.push({
+      from,
+      to: lastName === undefined ? to : [...to.slice(0, -1), lastName],
+      async: /[.~⇢]/.test(arrow),
+      phrases: [...splitSettingPhrases(label), ...settings, ...(onMiss === undefined ? [] : [onMiss])],
+    });
+  }
+  const last = arrows.pop();
+  if (last === undefined) return reject('an arrow must connect two components');
+  return {
+    ...source,
+    is: 'arrows',
+    arrows: [...arrows, { ...last, phrases: [...last.phrases, ...trailingPhrases] }],
+  };
+}
+
+const isCallSetting = (phrase: string): boolean => 'setting' in parseCallSettingPhrase(phrase);
+
+/** Builds valid calls from the names and the valid settings on a malformed line. */
+function correctArrowLine(text: string): string {
+  const stops = text
+    .split(new RegExp(ARROW, 'u'))
+    .filter((_, i) => i % 3 === 0)
+    .map((part, i) => {
+      const pieces = part.split(':').map((piece) => piece.trim());
+      const name = ((i === 0 ? pieces.at(-1) : pieces[0]) ?? '').slice(0, MAX_NAME_LENGTH).trim();
+      return { name, settings: i === 0 ? [] : splitSettingPhrases(pieces[1] ?? '').filter(isCallSetting) };
+    })
+    .filter(({ name }) => isName(name));
+  if (stops.length < 2) return `${stops[0]?.name ?? 'shop'} -> orders`;
+  return stops
+    .slice(1)
+    .map(
+      ({ name, settings }, i) =>
+        `${stops[i]?.name} -> ${name}${settings.length > 0 ? `: ${settings.join(', ')}` : ''}`,
+    )
+    .join('; ');
+}

@@ -1,0 +1,106 @@
+import { InvalidInputError } from '../../lib/errors.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import type { Design, DesignComponent, DesignFault } from '../model/design.ts';
+import { DESIGN_FAULT_OPTIONS } from '../model/fault-description.ts';
+import { formatZoneOrRegion } from '../model/format.ts';
+import { componentKinds } from '../model/kinds/index.ts';
+import { listFailureDomains } from '../model/regions.ts';
+import { MAX_FAULT_SECONDS } from '../text/stated-faults.ts';
+import { chooseSimulationSeconds } from './trial.ts';
+
+/**
+ * Builds a fault from user input. The duration and the start time each default to a third of the run.
+ *
+ * @throws InvalidInputError if the component does not exist or the fault does not apply to it.
+ */
+export function parseDesignFault(
+  design: Design,
+  faultType: string,
+  componentName: string,
+  durationSeconds = '',
+  startSeconds = '',
+): DesignFault {
+  const parseMs = (input: string, label: string): number => {
+    if (input === '') return Math.round(chooseSimulationSeconds(design, []) / 3) * 1000;
+    const seconds = Number(input.replace(/\s*s(?:ec(?:ond)?s?)?$/i, ''));
+    if (seconds >= 1 && seconds <= MAX_FAULT_SECONDS) return Math.round(seconds * 1000);
+    throw new InvalidInputError(
+      `${label} must be between 1 and ${MAX_FAULT_SECONDS} seconds, but you entered \`${input.slice(0, 40)}\`.`,
+    );
+  };
+  return {
+    at: parseMs(startSeconds, 'The start time'),
+    lasts: parseMs(durationSeconds, 'The duration'),
+    what: parseFaultEffect(design, faultType, componentName),
+  };
+}
+
+/** Checks whether the design contains the fault's target. */
+export function canApplyDesignFault(design: Design, { what }: DesignFault): boolean {
+  if (what.do === 'lose-zone')
+    return listFailureDomains(design).some((zone) => zone.toLowerCase() === what.zone.toLowerCase());
+  if (what.do === 'traffic') return what.client === undefined;
+  if (what.do === 'poison')
+    return design.components.some(
+      ({ name, kind }) => name === what.component && componentKinds[kind].stores === 'messages',
+    );
+  const requiredKind = what.do === 'cold-cache' ? 'cache' : undefined;
+  return design.components.some(
+    ({ name, kind }) => name === what.component && kind === (requiredKind ?? kind),
+  );
+}
+
+/** A component without a zone is spread over all zones, with its first instance in the first zone. */
+function resolveZone(design: Design, input: string, component: DesignComponent | undefined): string {
+  const zones = listFailureDomains(design);
+  if (component !== undefined || input === '') return component?.zone ?? getElementOrThrow(zones, 0);
+  const match = zones.find((zone) =>
+    ` ${formatZoneOrRegion(zone)}`.toLowerCase().endsWith(` ${input.toLowerCase()}`),
+  );
+  if (match !== undefined) return match;
+  throw new InvalidInputError(
+    `Choose a zone or name a component in it. The zones are: ${zones.map(formatZoneOrRegion).join(', ')}.`,
+  );
+}
+
+function parseFaultEffect(design: Design, faultType: string, componentName: string): DesignFault['what'] {
+  const option = DESIGN_FAULT_OPTIONS.find((one) => one.value === faultType);
+  if (option === undefined)
+    throw new InvalidInputError(
+      `Unknown fault. Choose one of these: ${DESIGN_FAULT_OPTIONS.map((one) => `\`${one.value}\``).join(', ')}.`,
+    );
+  if (option.value === 'traffic') return { do: 'traffic', factor: 10 };
+  const component = design.components.find((c) => c.name.toLowerCase() === componentName.toLowerCase());
+  if (option.value === 'lose-zone')
+    return { do: 'lose-zone', zone: resolveZone(design, componentName, component) };
+  if (component === undefined || component.kind === 'client')
+    throw new InvalidInputError(
+      `Choose a component for this fault: ${design.components
+        .filter((c) => c.kind !== 'client')
+        .map((c) => `\`${c.name}\``)
+        .join(', ')}.`,
+    );
+  const { name, kind } = component;
+  const requireKind = (requiredKind: string, kindLabel: string) => {
+    if (kind !== requiredKind)
+      throw new InvalidInputError(
+        `\`${name}\` is not a ${kindLabel}. Choose a ${kindLabel} or a different fault.`,
+      );
+  };
+  switch (option.value) {
+    case 'kill':
+      return { do: 'kill', component: name };
+    case 'kill-one':
+      return { do: 'kill', component: name, instances: 1 };
+    case 'slow':
+      return { do: 'slow', component: name, factor: 10 };
+    case 'errors':
+      return { do: 'errors', component: name, share: 0.5 };
+    case 'cold-cache':
+      requireKind('cache', 'cache');
+      return { do: 'cold-cache', component: name };
+    case 'poison':
+      if (componentKinds[kind].stores !== 'messages') requireKind('queue', 'queue');
+      return { do: 'poison', component: name };
+  }
+}

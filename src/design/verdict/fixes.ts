@@ -1,0 +1,189 @@
+import { AWS_PRICES } from '../../sim/aws/prices.ts';
+import { isFailureTarget } from '../model/design.ts';
+import { formatDollars } from '../model/format.ts';
+import { parseDesign } from '../text/parse.ts';
+import { formatDesign } from '../text/show.ts';
+import { proposeDesignChanges } from './remedies/index.ts';
+import type { CandidateDesignChange } from './remedies/remedy.ts';
+import { runStaticDesignChecks } from './static-checks.ts';
+import { computeSuccessRate } from './summary.ts';
+import { runTrialForAllTargets } from './survival.ts';
+import {
+  type DesignTrialOptions,
+  DesignTrialTimeoutError,
+  type MultiSeedDesignTrial,
+  TRIAL_SEED_COUNT,
+} from './trial.ts';
+
+/** A change that met every target under every seed. The field names appear in the JSON output. */
+export interface DesignFix {
+  /** What to change, such as `orders: 0 → 2 replicas`. */
+  readonly says: string;
+  /** The full text of the changed design. */
+  readonly text: string;
+  /** What the change gives up, in a few words. */
+  readonly tradeOff: string;
+  /** The change in the estimated monthly cost, in US dollars. It is negative for a saving. */
+  readonly extraDollars: number;
+}
+
+export interface DesignFixSearchResult {
+  readonly fixes: readonly DesignFix[];
+  /** The number of candidate changes that were simulated. */
+  readonly tried: number;
+}
+
+/** Returns text such as `orders: 0 → 2 replicas (+$232 per month). Trade-off: replica reads lag behind writes.` */
+export const formatDesignFix = (fix: DesignFix): string =>
+  `${fix.says} (${formatFixCost(fix)}). Trade-off: ${fix.tradeOff}.`;
+
+export function formatFixCost({ extraDollars }: DesignFix): string {
+  const dollars = formatDollars(Math.round(Math.abs(extraDollars)));
+  return Math.abs(extraDollars) < 1 ? 'same cost' : `${extraDollars > 0 ? '+' : '−'}${dollars} per month`;
+}
+
+/** Each suggested fix gets its own button. */
+const MAX_FIXES = 3;
+/** The maximum number of changes that are combined when no single change is enough. */
+const MAX_SEARCH_DEPTH = 3;
+
+/**
+ * Searches for changes that make a design meet its targets by simulating each candidate. If no single change
+ * works, it keeps the one that comes closest and addresses the next bottleneck. With `partial`, running out of
+ * time returns the fixes found so far instead of throwing.
+ */
+export function findDesignFixes(
+  trial: MultiSeedDesignTrial,
+  options: DesignTrialOptions & { readonly partial?: boolean },
+): DesignFixSearchResult {
+  const result: SearchProgress = { fixes: [], tried: 0 };
+  try {
+    search(trial, options, result);
+  } catch (error) {
+    if (!(error instanceof DesignTrialTimeoutError && options.partial)) throw error;
+  }
+  return result;
+}
+
+interface SearchProgress {
+  readonly fixes: DesignFix[];
+  tried: number;
+}
+
+/** A design, together with the changes that led to it from the original. */
+interface SearchStep {
+  readonly changes: readonly CandidateDesignChange[];
+  readonly trial: MultiSeedDesignTrial;
+}
+
+function search(original: MultiSeedDesignTrial, options: DesignTrialOptions, result: SearchProgress): void {
+  let base: SearchStep = { changes: [], trial: original };
+  for (let depth = 0; depth < MAX_SEARCH_DEPTH; depth++) {
+    let best = base;
+    for (const series of proposeDesignChanges(base.trial)) {
+      for (const change of series) {
+        // The text is what the user receives, so the text is what must be proven.
+        const text = formatDesign(change.design);
+        const { design } = parseDesign(text);
+        if (design === undefined || runStaticDesignChecks(design).some(({ stops }) => stops)) continue;
+        const changes = [...base.changes, change];
+        const simulate = (seeds: number) => ({
+          changes,
+          trial: runTrialForAllTargets(design, { ...options, seeds }),
+        });
+        result.tried++;
+        let step = simulate(1);
+        if (isFixed(step, original)) step = simulate(options.seeds ?? TRIAL_SEED_COUNT);
+        if (isFixed(step, original)) {
+          result.fixes.push(describeFix(step, text, original));
+          break;
+        }
+        // The score cannot see progress toward surviving a loss, so the first remedy for that is always kept.
+        const isFirstStepToSurvival = best === base && missesSurvivalTarget(base.trial);
+        if (
+          isFirstStepToSurvival ||
+          measureShortfall(step.trial) < measureShortfall(best.trial) - MIN_PROGRESS
+        )
+          best = step;
+      }
+      if (result.fixes.length === MAX_FIXES) return;
+    }
+    if (result.fixes.length > 0 || best === base) return;
+    base = best;
+  }
+}
+
+const missesSurvivalTarget = ({ targetResults }: MultiSeedDesignTrial): boolean =>
+  targetResults.some(({ target, isMetAsSimulated }) => isFailureTarget(target) && !isMetAsSimulated);
+
+const describeFix = (
+  { changes, trial }: SearchStep,
+  text: string,
+  original: MultiSeedDesignTrial,
+): DesignFix => ({
+  says: changes.map(({ description }) => description).join('; '),
+  text,
+  tradeOff: [...new Set(changes.map(({ tradeOff }) => tradeOff))].join('; '),
+  extraDollars: computeExtraDollars(original, trial),
+});
+
+/**
+ * A fix answers more requests and so sends more data, but that is the price of the traffic and not of the fix.
+ * Internet transfer counts only if the fix adds a CDN, which replaces it.
+ */
+function computeExtraDollars(before: MultiSeedDesignTrial, after: MultiSeedDesignTrial): number {
+  const countCdns = ({ design }: MultiSeedDesignTrial) =>
+    design.components.filter(({ kind }) => kind === 'cdn').length;
+  const addsCdn = countCdns(after) > countCdns(before);
+  const sumDollars = ({ cost }: MultiSeedDesignTrial) =>
+    cost.lines
+      .filter(
+        ({ what }) =>
+          addsCdn ||
+          ![AWS_PRICES['transfer.internet'].what, AWS_PRICES['cloudfront.data'].what].includes(what),
+      )
+      .reduce((sum, { dollars }) => sum + dollars, 0);
+  return sumDollars(after) - sumDollars(before);
+}
+
+/** A fix may fail this many more requests (0 to 1) than the original, which allows for chance. */
+const SUCCESS_RATE_TOLERANCE = 0.01;
+/** A queue that ends a run with this share of its messages unprocessed is not keeping up. */
+const MAX_UNPROCESSED_SHARE = 0.2;
+
+/** Meeting the targets is not enough if a change only hides the failure where no target looks. */
+function isFixed({ changes, trial }: SearchStep, original: MultiSeedDesignTrial): boolean {
+  const [run] = trial.runs;
+  const failsMore = computeSuccessRate(run) < computeSuccessRate(original.runs[0]) - SUCCESS_RATE_TOLERANCE;
+  return (
+    trial.targetResults.every(({ isMetAsSimulated }) => isMetAsSimulated) &&
+    (!failsMore || changes.some(({ shedsLoad }) => shedsLoad)) &&
+    measureUnprocessedShare(trial) <= MAX_UNPROCESSED_SHARE
+  );
+}
+
+const measureUnprocessedShare = ({ runs: [run] }: MultiSeedDesignTrial): number =>
+  Math.max(
+    0,
+    ...run.components.map(({ messages, visits }) =>
+      messages ? (messages.left + messages.dead + messages.lost) / Math.max(1, visits) : 0,
+    ),
+  );
+
+/** A later or larger change replaces the closest one so far only if it is clearly closer. */
+const MIN_PROGRESS = 0.02;
+/** Halving the latency counts about as much as answering 7% more of the requests. */
+const LATENCY_WEIGHT = 0.1;
+
+/** Scores how far a design is from its targets. Errors, backlog and latency rank those that miss equally many. */
+function measureShortfall(trial: MultiSeedDesignTrial): number {
+  const [run] = trial.runs;
+  const unmet = trial.targetResults.filter(({ isMetAsSimulated }) => !isMetAsSimulated).length;
+  const p99 = Math.max(1, ...run.clients.map(({ latency }) => latency.p99));
+  return (
+    unmet +
+    (1 - computeSuccessRate(run)) +
+    Math.min(1, measureUnprocessedShare(trial)) +
+    LATENCY_WEIGHT * Math.log(p99)
+  );
+}

@@ -1,0 +1,315 @@
+import { InvalidInputError } from '../../lib/errors.ts';
+import { formatCountWithNoun } from '../../lib/format.ts';
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { truncateAtWord } from '../../lib/text.ts';
+import type { MonthlyCostEstimate } from '../model/cost.ts';
+import { type Design, isFailureTarget } from '../model/design.ts';
+import { describeDesignFault } from '../model/fault-description.ts';
+import { formatRequestRate, formatRoundedCount } from '../model/format.ts';
+import type { DesignRunConfig } from '../model/run-config.ts';
+import { parseDesign } from '../text/parse.ts';
+import type { DesignDiagnostic } from '../text/remark.ts';
+import { describeDefaultedSettings } from '../text/show.ts';
+import { type DesignFix, findDesignFixes } from './fixes.ts';
+import { findMaxSustainableLoad } from './load-test.ts';
+import { buildDesignMeasurements, type DesignMeasurements } from './results.ts';
+import { describeSample } from './sampling.ts';
+import { describeRequestRate } from './schedule.ts';
+import type { DesignStaticCheckIssue } from './static-check-issue.ts';
+import { runStaticDesignChecks } from './static-checks.ts';
+import {
+  type DesignTrialSummary,
+  type DesignVerdict,
+  qualifyHeadline,
+  summarizeDesignTrial,
+} from './summary.ts';
+import { runTrialForAllTargets } from './survival.ts';
+import type { DesignTargetReport } from './targets.ts';
+import {
+  chooseSimulationSeconds,
+  type MultiSeedDesignTrial,
+  runMultiSeedDesignTrial,
+  TRIAL_SEED_COUNT,
+} from './trial.ts';
+import { collectDesignRunWarnings } from './warnings.ts';
+import { type FaultImpact, findWorstDesignFault } from './worst-fault.ts';
+
+/** A request to the design lab. It is plain data so that it can be passed between threads. */
+export type DesignLabRequest =
+  /**
+   * Runs and evaluates the design. With `fixes`, it also searches for changes that meet any missed targets.
+   */
+  | { readonly do: 'run'; readonly recipe: DesignRunConfig; readonly fixes: boolean }
+  /** Runs both designs on the same arrivals. */
+  | { readonly do: 'compare'; readonly recipe: DesignRunConfig; readonly against: DesignRunConfig }
+  /** Injects the most damaging fault. With `upTo`, the run ends just before the fault. */
+  | { readonly do: 'weakest'; readonly recipe: DesignRunConfig; readonly upTo: boolean }
+  /** Finds the load at which the first target is missed. */
+  | { readonly do: 'limit'; readonly recipe: DesignRunConfig };
+
+/**
+ * The user-facing results for one design. This is the output of `design --format json`, so its field names
+ * are public.
+ */
+export interface DesignReport extends DesignMeasurements {
+  readonly title: string;
+  readonly headline: string;
+  readonly verdict?: DesignVerdict;
+  readonly targets: readonly DesignTargetReport[];
+  readonly cost: MonthlyCostEstimate;
+  /** The parser's diagnostics on what it assumed, corrected or ignored, by line. */
+  readonly remarks: readonly DesignDiagnostic[];
+  readonly problems: readonly DesignStaticCheckIssue[];
+  /** Warnings about things that the run revealed but no target covers. */
+  readonly noticed: readonly string[];
+  /** Changes that met every target under every seed, each with the full text of the changed design. */
+  readonly fixes: readonly DesignFix[];
+  /** The number of candidate changes that were simulated. */
+  readonly tried: number;
+  /** The search for fixes ran out of time. */
+  readonly hurried?: true;
+  /** Describes the load, seeds and duration of the run. */
+  readonly load: string;
+  /** The defaulted settings, with one line per component, such as `shop: concurrency 32, queue of 100`. */
+  readonly assumed: readonly string[];
+  /** In a load test, something that could change the maximum throughput is in doubt. */
+  readonly isLimitUndetermined?: true;
+  /** The run config that includes the fault, if the lab chose the fault. */
+  readonly broken?: DesignRunConfig;
+  /** What that fault will do, if the run stopped before it. A learner's prediction is checked against this. */
+  readonly faultImpact?: FaultImpact;
+}
+
+/** An evaluated run with everything that its diagram needs. */
+export interface EvaluatedDesignRun {
+  readonly design: Design;
+  readonly trial: MultiSeedDesignTrial;
+  readonly summary: DesignTrialSummary;
+  readonly report: DesignReport;
+}
+
+type StopCondition = () => boolean;
+const neverStop: StopCondition = () => false;
+
+export interface ParsedDesignWithIssues {
+  readonly design: Design;
+  readonly remarks: readonly DesignDiagnostic[];
+  /** The problems that the static checks found. */
+  readonly problems: readonly DesignStaticCheckIssue[];
+}
+
+/**
+ * Parses a design and runs the static checks.
+ *
+ * @throws InvalidInputError if the text contains no recognizable design.
+ */
+export function parseAndCheckDesign(text: string): ParsedDesignWithIssues {
+  const { design, remarks } = parseDesign(text);
+  if (design !== undefined) return { design, remarks, problems: runStaticDesignChecks(design) };
+  throw new InvalidInputError(
+    formatIssues(remarks) ||
+      'No design was found in this text. Write one component per line, such as `api: service`.',
+  );
+}
+
+/**
+ * Parses a design that is about to be simulated.
+ *
+ * @throws InvalidInputError if it cannot run. The message includes unrecognized lines, which may contain what is
+ *   missing.
+ */
+export function parseRunnableDesign(text: string): ParsedDesignWithIssues {
+  const checked = parseAndCheckDesign(text);
+  const blockers = checked.problems.filter((problem) => problem.stops);
+  if (blockers.length > 0)
+    throw new InvalidInputError(
+      formatIssues([...blockers, ...checked.remarks.filter(({ kind }) => kind === 'unread')]),
+    );
+  return checked;
+}
+
+/** A diagnostic that lists every component of a large diagram would otherwise fill several chat messages. */
+const MAX_ISSUE_LENGTH = 700;
+
+/** Formats a problem or diagnostic as `Line 3: … Try …`, with the corrected line if there is one. */
+export function formatDesignIssue(issue: DesignStaticCheckIssue | DesignDiagnostic): string {
+  const suggestion = 'instead' in issue && issue.instead ? ` Try \`${issue.instead}\`.` : '';
+  return `${issue.line === undefined ? '' : `Line ${issue.line}: `}${truncateAtWord(issue.words, MAX_ISSUE_LENGTH)}${suggestion}`;
+}
+
+/** Says which SLOs the suggested fixes meet. A fix cannot settle an SLO that is undetermined for another reason. */
+export const describeFixedTargets = ({ targets }: Pick<DesignReport, 'targets'>): string =>
+  targets.some(({ verdict }) => verdict === 'undetermined') ? 'all SLOs that can be judged' : 'all SLOs';
+
+/** The maximum number of problems and diagnostics in one reply. */
+export const MAX_REPORTED_DESIGN_ISSUES = 8;
+
+const formatIssues = (issues: readonly (DesignStaticCheckIssue | DesignDiagnostic)[]): string =>
+  issues.slice(0, MAX_REPORTED_DESIGN_ISSUES).map(formatDesignIssue).join('\n');
+
+export interface DesignRunOptions {
+  /** Whether to search for fixes when targets are missed. */
+  readonly shouldFindFixes?: boolean;
+  /**
+   * Returns true when the search should stop and return what it has found. Without it, the search runs to
+   * completion.
+   */
+  readonly shouldStopSearch?: StopCondition;
+  readonly shouldAbort?: StopCondition;
+}
+
+/**
+ * Runs a design under several seeds and evaluates its targets.
+ *
+ * @throws InvalidInputError if the design cannot run.
+ * @throws DesignTrialTimeoutError if `shouldAbort` returns true.
+ * @example
+ * const { report } = simulateAndEvaluateDesign({ text, seed: 1, trouble: [] }, { shouldFindFixes: true });
+ */
+export function simulateAndEvaluateDesign(
+  { text, seed, trouble: faults, seconds }: DesignRunConfig,
+  { shouldFindFixes = false, shouldStopSearch, shouldAbort = neverStop }: DesignRunOptions = {},
+): EvaluatedDesignRun {
+  const checked = parseRunnableDesign(text);
+  const { design } = checked;
+  const options = { seed, faults, shouldAbort, ...(seconds !== undefined && { seconds }) };
+  const trial = runTrialForAllTargets(design, options);
+  const summary = summarizeDesignTrial(trial);
+  // A fix for a miss that is itself in doubt might solve a problem that the author's system does not have.
+  const needsFix = trial.targetResults.some((one) => !one.isMetAsSimulated && !one.isInDoubt);
+  const fixSearch =
+    shouldFindFixes && needsFix
+      ? findDesignFixes(trial, {
+          ...options,
+          ...(shouldStopSearch && { shouldAbort: shouldStopSearch, partial: true }),
+        })
+      : { fixes: [], tried: 0 };
+  return buildEvaluatedRun(checked, trial, summary, {
+    noticed: collectDesignRunWarnings(trial),
+    ...fixSearch,
+    ...(shouldStopSearch?.() && { hurried: true }),
+  });
+}
+
+const buildEvaluatedRun = (
+  { design, remarks, problems }: ParsedDesignWithIssues,
+  trial: MultiSeedDesignTrial,
+  summary: DesignTrialSummary,
+  overrides: Partial<DesignReport>,
+): EvaluatedDesignRun => ({
+  design,
+  trial,
+  summary,
+  report: {
+    title: design.title,
+    headline: summary.headline,
+    ...(summary.verdict && { verdict: summary.verdict }),
+    targets: trial.targetResults.map(({ says, verdict, reason, found, measured }) => ({
+      says,
+      verdict,
+      ...(reason !== undefined && { reason }),
+      found,
+      ...(measured && { measured }),
+    })),
+    ...buildDesignMeasurements(design, trial.runs[0], summary.analysis),
+    cost: trial.cost,
+    remarks,
+    problems,
+    assumed: describeDefaultedSettings(design),
+    noticed: [],
+    fixes: [],
+    tried: 0,
+    load: describeLoad(trial),
+    ...overrides,
+  },
+});
+
+/** These runs are short because every candidate fault needs a run of its own. */
+const MAX_WEAKEST_RUN_SECONDS = 60;
+
+/**
+ * Runs a design with its most damaging fault. With `shouldStopAtFault`, the run ends when the fault would
+ * begin, so that it does not reveal the outcome.
+ */
+export function runDesignWithWorstFault(
+  { text, seed }: DesignRunConfig,
+  shouldStopAtFault: boolean,
+  shouldAbort: StopCondition = neverStop,
+): EvaluatedDesignRun {
+  const checked = parseRunnableDesign(text);
+  const { design } = checked;
+  const seconds = Math.min(MAX_WEAKEST_RUN_SECONDS, chooseSimulationSeconds(design, []));
+  const { fault, impact } = findWorstDesignFault(design, { seed, seconds, shouldAbort });
+  const broken = { text, seed, seconds, trouble: [fault] };
+  const warmUp = seconds / 10;
+  const trial = shouldStopAtFault
+    ? runMultiSeedDesignTrial(design, {
+        seed,
+        shouldAbort,
+        seeds: 1,
+        warmUp,
+        seconds: fault.at / 1000 - warmUp,
+      })
+    : runTrialForAllTargets(design, { seed, seconds, faults: [fault], shouldAbort });
+  if (!shouldStopAtFault) return buildEvaluatedRun(checked, trial, summarizeDesignTrial(trial), { broken });
+  const headline = `${describeDesignFault(fault)} What happens next?`;
+  const load = `${describeRequestRate(design)}, seed ${seed}`;
+  return buildEvaluatedRun(
+    checked,
+    trial,
+    { ...summarizeDesignTrial(trial), headline, verdict: undefined },
+    { broken, load, targets: [], faultImpact: impact },
+  );
+}
+
+/** Returns text such as `450/s for 120 s, seeds 1–5`. */
+function describeLoad({ design, runs }: MultiSeedDesignTrial): string {
+  const sample = describeSample(runs[0]);
+  const [first, last] = [runs[0].seed, getElementOrThrow(runs, -1).seed];
+  return `${describeRequestRate(design)} for ${runs[0].seconds} s, seed${first === last ? ` ${first}` : `s ${first}–${last}`}${sample === undefined ? '' : `, ${sample}`}`;
+}
+
+/**
+ * Finds the highest load that a design sustains. The returned run is the one in which the first target was
+ * missed.
+ */
+export function runDesignLoadTest(
+  { text, seed, trouble: faults }: DesignRunConfig,
+  { shouldAbort = neverStop, shouldStopSearch }: DesignRunOptions = {},
+): EvaluatedDesignRun {
+  const checked = parseRunnableDesign(text);
+  const { design } = checked;
+  if (
+    design.targets.every(
+      (target) => target.what === 'cost' || target.what === 'unrecognized' || isFailureTarget(target),
+    )
+  )
+    throw new InvalidInputError(
+      'A load test needs an SLO that depends on traffic. Add a line such as `availability 99.9%` or `p99 < 300 ms`.',
+    );
+  const result = findMaxSustainableLoad(design, { seed, faults, shouldAbort }, shouldStopSearch);
+  const { trial, maxPassingRate, minFailingRate } = result;
+  const finding =
+    minFailingRate === undefined
+      ? `The design meets its SLOs at ${formatRequestRate(maxPassingRate)}, the highest load tested`
+      : maxPassingRate === 0
+        ? `The design misses an SLO even at ${formatRequestRate(minFailingRate)}. ${result.summary.finding}`
+        : `Maximum throughput is ${formatRequestRate(maxPassingRate)}. The design misses an SLO at ${formatRequestRate(minFailingRate)}. ${result.summary.finding}`;
+  const confidenceNote =
+    maxPassingRate === 0
+      ? ''
+      : `, confirmed with ${result.seeds < TRIAL_SEED_COUNT ? `${result.seeds} of ${TRIAL_SEED_COUNT} seeds before time ran out` : `${TRIAL_SEED_COUNT} seeds`}`;
+  const load = `${formatCountWithNoun(result.runs, 'run')} (${formatRoundedCount(result.seconds)} s simulated)${confidenceNote}`;
+  const summary: DesignTrialSummary =
+    result.doubt === undefined
+      ? { ...result.summary, headline: finding }
+      : {
+          ...result.summary,
+          headline: qualifyHeadline(finding, result.doubt),
+          verdict: { status: 'undetermined', holds: false, says: 'limit undetermined' },
+        };
+  return buildEvaluatedRun(checked, trial, summary, {
+    load,
+    ...(result.doubt !== undefined && { isLimitUndetermined: true }),
+  });
+}

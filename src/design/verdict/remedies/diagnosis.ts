@@ -1,0 +1,163 @@
+/** Measures why a design missed its targets and by how much, so that remedies can be chosen and sized. */
+import { getElementOrThrow } from '../../../lib/invariants.ts';
+import {
+  type Design,
+  type DesignCall,
+  type DesignComponent,
+  getDesignComponent,
+} from '../../model/design.ts';
+import { componentKinds } from '../../model/kinds/index.ts';
+import type {
+  ConsumerLagMetrics,
+  DesignComponentMetrics,
+  DesignRunMetrics,
+} from '../../simulation/metrics.ts';
+import { findRootCauseBottleneck } from '../bottleneck.ts';
+import type { MultiSeedDesignTrial } from '../trial.ts';
+
+export interface Diagnosis {
+  readonly trial: MultiSeedDesignTrial;
+  readonly design: Design;
+  readonly run: DesignRunMetrics;
+  /** It is absent if the design is merely slow, or if it failed for a reason other than load. */
+  readonly overload?: Overload;
+  /** The bottleneck and the callers that failed because of it. */
+  readonly failing: ReadonlySet<string>;
+  /** Returns the requests per second that a component would receive on average if nothing upstream failed. */
+  getDemand(name: string): number;
+  /** Returns the calls per second that would be made on average if nothing upstream failed. */
+  getCallDemand(call: DesignCall): number;
+  /** The ratio of the peak traffic to the mean. */
+  readonly peakFactor: number;
+}
+
+export interface Overload {
+  readonly component: DesignComponent;
+  readonly metrics: DesignComponentMetrics;
+  /** What ran out: slots such as threads or connections, CPU, a row's lock, a rate limit, or a queue's consumers. */
+  readonly cause: 'slots' | 'cpu' | 'row-lock' | 'rate-limit' | 'backlog';
+  /** The requests per second that the component can serve. */
+  readonly capacity: number;
+  /** The demand divided by the capacity. It is taken at the peak, except for a queue, which absorbs peaks. */
+  readonly loadFactor: number;
+}
+
+/** Above this utilization, queueing delay can miss a latency target before anything fails. */
+const HIGH_UTILIZATION = 0.6;
+const SATURATED_UTILIZATION = 0.95;
+/** If fewer of the intervals than this are saturated, they are chance peaks and do not show the capacity. */
+const MIN_SATURATED_SHARE = 0.2;
+
+export function diagnoseTrial(trial: MultiSeedDesignTrial): Diagnosis {
+  const { design, runs } = trial;
+  const [run] = runs;
+  const analysis = findRootCauseBottleneck(design, run);
+  const demand = createDemandModel(design, run);
+  const peakFactor = measurePeakFactor(run);
+  const failing = new Set(
+    analysis ? [analysis.bottleneck, ...analysis.affected].map(({ name }) => name) : [],
+  );
+  const diagnosis = { trial, design, run, failing, peakFactor, ...demand };
+  const metrics = analysis
+    ? run.components.find(({ name }) => name === analysis.bottleneck.name)
+    : run.components.filter(({ busy }) => busy > HIGH_UTILIZATION).sort((a, b) => b.busy - a.busy)[0];
+  const mode = analysis?.bottleneck.mode ?? 'full';
+  if (metrics === undefined || mode === 'failing' || mode === 'gone') return diagnosis;
+  const cause =
+    mode === 'behind'
+      ? 'backlog'
+      : mode === 'throttled'
+        ? 'rate-limit'
+        : (metrics.saturatedResource ?? findBusiestResource(metrics));
+  const capacity = cause === 'backlog' ? measureDrainRate(metrics, run) : measureCapacity(metrics, run);
+  // Nothing can be sized from a component that served nothing.
+  if (!(capacity > 0)) return diagnosis;
+  const loadFactor = (demand.getDemand(metrics.name) * (cause === 'backlog' ? 1 : peakFactor)) / capacity;
+  const component = getDesignComponent(design, metrics.name);
+  // A bottleneck was at its limit, even if the averages say otherwise.
+  return {
+    ...diagnosis,
+    overload: { component, metrics, cause, capacity, loadFactor: Math.max(analysis ? 1 : 0, loadFactor) },
+  };
+}
+
+/** A component's `busy` is the highest of its resources' utilizations, so the one that equals it is the limit. */
+const findBusiestResource = ({
+  busy,
+  cpu,
+  hottestRowBusy = -1,
+}: DesignComponentMetrics): Overload['cause'] =>
+  hottestRowBusy >= busy ? 'row-lock' : (cpu?.busiest ?? -1) >= busy ? 'cpu' : 'slots';
+
+/**
+ * An overloaded component slows its callers down, so it sees only part of the demand. This model passes the
+ * clients' rates down the calls instead.
+ */
+function createDemandModel(
+  design: Design,
+  run: DesignRunMetrics,
+): Pick<Diagnosis, 'getDemand' | 'getCallDemand'> {
+  const demands = new Map(run.clients.map(({ name, sent }) => [name, sent / run.seconds]));
+  const getCallDemand = (call: DesignCall): number => {
+    const { firstAttempts } = getElementOrThrow(run.calls, design.calls.indexOf(call));
+    const caller = run.components.find(({ name }) => name === call.from);
+    if (caller === undefined) return firstAttempts / run.seconds;
+    const isConsumer = componentKinds[getDesignComponent(design, call.from).kind].stores === 'messages';
+    const callsPerRequest = isConsumer
+      ? call.share
+      : firstAttempts / Math.max(1, caller.visits - caller.refused - caller.throttled);
+    return getDemand(call.from) * callsPerRequest;
+  };
+  const getDemand = (name: string): number => {
+    let demand = demands.get(name);
+    if (demand === undefined) {
+      // This placeholder ends the recursion if the calls form a cycle.
+      demands.set(name, 0);
+      demand = design.calls
+        .filter(({ to }) => to === name)
+        .reduce((sum, call) => sum + getCallDemand(call), 0);
+      demands.set(name, demand);
+    }
+    return demand;
+  };
+  return { getDemand, getCallDemand };
+}
+
+/** The peak is a high percentile of the intervals instead of their maximum, which is mostly chance. */
+function measurePeakFactor({ clients, sampleTimesMs }: DesignRunMetrics): number {
+  const totals = sampleTimesMs.map((_, i) =>
+    clients.reduce((sum, { series }) => sum + (series.sent[i] ?? 0), 0),
+  );
+  const mean = totals.reduce((sum, n) => sum + n, 0) / totals.length;
+  const factor = getPercentile(totals, 0.95) / mean;
+  return factor > MAX_RANDOM_PEAK_FACTOR ? factor : 1;
+}
+
+/** Steady random arrivals vary by about this much between intervals. */
+const MAX_RANDOM_PEAK_FACTOR = 1.3;
+
+const getPercentile = (values: readonly number[], share: number): number =>
+  values.toSorted((a, b) => a - b)[Math.floor(share * (values.length - 1))] ?? 0;
+
+/** Returns the throughput while the component was saturated, or else extrapolates it to full utilization. */
+function measureCapacity({ series, done, busy }: DesignComponentMetrics, run: DesignRunMetrics): number {
+  const intervalSeconds = run.seconds / run.sampleTimesMs.length;
+  const saturatedRates = series.used.flatMap(({ requests = 0 }, i) => {
+    const failed = series.failed[i] ?? 0;
+    const isSaturated = (series.busy[i] ?? 0) >= SATURATED_UTILIZATION || failed > 0.01 * requests;
+    return isSaturated ? [(requests - failed) / intervalSeconds] : [];
+  });
+  const extrapolated = done / run.seconds / (busy || 1);
+  if (saturatedRates.length <= (busy > 0 ? MIN_SATURATED_SHARE * series.used.length : 0)) return extrapolated;
+  // While a queue fills, more requests are admitted than are served, so the lower estimate is the right one.
+  return Math.min(getPercentile(saturatedRates, 0.5), busy > 0 ? extrapolated : Number.POSITIVE_INFINITY);
+}
+
+export const findSlowestConsumerGroup = ({
+  messages,
+}: DesignComponentMetrics): ConsumerLagMetrics | undefined =>
+  messages?.consumerLag.toSorted((a, b) => b.backlog - a.backlog)[0];
+
+/** Returns the messages per second that the slowest consumers took. Their backlog has grown since the warm-up began. */
+const measureDrainRate = (metrics: DesignComponentMetrics, { seconds, warmUp }: DesignRunMetrics): number =>
+  metrics.done / seconds - (findSlowestConsumerGroup(metrics)?.backlog ?? 0) / (seconds + warmUp);

@@ -1,0 +1,136 @@
+/** The measurements in `design --format json`. The field names are public (see `docs/reference/design-results.md`). */
+
+import { type Design, getDesignComponent } from '../model/design.ts';
+import type { DesignRunMetrics, LatencySummary } from '../simulation/metrics.ts';
+import type { BottleneckAnalysis, ComponentFailure } from './bottleneck.ts';
+
+/** What the first seed's run measured after its warm-up. Rates and shares without a unit range from 0 to 1. */
+export interface DesignMeasurements {
+  readonly run: {
+    readonly seed: number;
+    readonly measuredSeconds: number;
+    readonly warmUpSeconds: number;
+    /** Whether every request was simulated, or a sample whose results were scaled to the full load. */
+    readonly method: 'full' | 'sampled';
+    /** The number of requests that each simulated one stands for. */
+    readonly sampleWeight: number;
+    /** Why the run ended early. It is absent if the run completed. */
+    readonly abortReason?: string;
+  };
+  readonly clients: readonly RequestMeasurements[];
+  readonly components: readonly ComponentMeasurements[];
+  /** The component that failed first, or null if none did. */
+  readonly bottleneck: BottleneckReport | null;
+}
+
+interface RequestMeasurements {
+  readonly name: string;
+  /** The requests that a client sent or a component received. For a component, retries count as requests. */
+  readonly offeredPerSecond: number;
+  /** The requests that succeeded. */
+  readonly throughputPerSecond: number;
+  /** The share of finished requests that failed, were rejected or timed out. It is null if none finished. */
+  readonly errorRate: number | null;
+  /** The response time, including waiting and downstream calls. It is null if no request succeeded. */
+  readonly latencyMs: Readonly<
+    Record<'mean' | 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'max', number>
+  > | null;
+}
+
+interface ComponentMeasurements extends RequestMeasurements {
+  /** The id of the component's kind, such as `database`. */
+  readonly type: string;
+  /** The mean utilization of the instances or, where keys or partitions pick them, of the busiest one. */
+  readonly utilization: number;
+  /** The number of requests waiting at all instances together, as a time average and at its peak. */
+  readonly queueLength: { readonly mean: number; readonly max: number };
+  /** The share of arriving requests that had to wait. It is null if none arrived. */
+  readonly waitedShare: number | null;
+  /** Only caches and CDNs have a hit rate. */
+  readonly hitRate?: number;
+  /** For a queue or stream, the messages left at the end of the run and the greatest age that a message reached. */
+  readonly backlog?: { readonly messages: number; readonly maxAgeMs: number };
+}
+
+interface BottleneckReport {
+  readonly name: string;
+  readonly cause: (typeof BOTTLENECK_CAUSES)[ComponentFailure['mode']];
+  /** When the failure began, measured from the start of the warm-up. */
+  readonly onsetSeconds: number;
+  /** The callers that failed as a consequence. */
+  readonly affected: readonly string[];
+}
+
+const BOTTLENECK_CAUSES = {
+  full: 'saturated',
+  throttled: 'throttled',
+  failing: 'errors',
+  behind: 'backlog',
+  gone: 'down',
+} as const satisfies Record<ComponentFailure['mode'], string>;
+
+const divideOrNull = (count: number, total: number): number | null => (total === 0 ? null : count / total);
+
+const summarizeLatency = ({ mean, p50, p90, p99, p999, max, quantile }: LatencySummary, count: number) =>
+  count === 0 ? null : { mean, p50, p90, p95: quantile(0.95), p99, p999, max };
+
+export function buildDesignMeasurements(
+  design: Design,
+  { seed, seconds, warmUp, abortReason, sampling, clients, components }: DesignRunMetrics,
+  analysis: BottleneckAnalysis | undefined,
+): DesignMeasurements {
+  return {
+    run: {
+      seed,
+      measuredSeconds: seconds,
+      warmUpSeconds: warmUp,
+      method: sampling === undefined ? 'full' : 'sampled',
+      sampleWeight: sampling?.weight ?? 1,
+      ...(abortReason !== undefined && { abortReason }),
+    },
+    clients: clients.map(({ name, sent, answered, latency, series }) => ({
+      name,
+      offeredPerSecond: series.sent.reduce((sum, n) => sum + n, 0) / seconds,
+      throughputPerSecond: answered / seconds,
+      errorRate: divideOrNull(sent - answered, sent),
+      latencyMs: summarizeLatency(latency, answered),
+    })),
+    components: components.map(
+      ({
+        name,
+        visits,
+        done,
+        refused,
+        throttled,
+        errors,
+        latency,
+        busy,
+        waiting,
+        waited,
+        hits,
+        messages,
+      }) => ({
+        name,
+        type: getDesignComponent(design, name).kind,
+        offeredPerSecond: visits / seconds,
+        throughputPerSecond: done / seconds,
+        errorRate: divideOrNull(refused + throttled + errors, done + refused + throttled + errors),
+        latencyMs: summarizeLatency(latency, done),
+        utilization: busy,
+        queueLength: waiting,
+        waitedShare: divideOrNull(waited, visits),
+        ...(hits !== undefined && { hitRate: hits }),
+        ...(messages && { backlog: { messages: messages.left, maxAgeMs: messages.oldest } }),
+      }),
+    ),
+    bottleneck:
+      analysis === undefined
+        ? null
+        : {
+            name: analysis.bottleneck.name,
+            cause: BOTTLENECK_CAUSES[analysis.bottleneck.mode],
+            onsetSeconds: analysis.bottleneck.atMs / 1000,
+            affected: analysis.affected.map(({ name }) => name),
+          },
+  };
+}

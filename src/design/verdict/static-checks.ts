@@ -1,0 +1,268 @@
+/** Finds problems in a design without running it. */
+
+import { getElementOrThrow, isNonEmpty } from '../../lib/invariants.ts';
+import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
+import { formatDesignDuration, isRegionLocation } from '../model/format.ts';
+import { componentKinds } from '../model/kinds/index.ts';
+import { listRequestCalls } from '../model/pushes.ts';
+import { describeCallCycle, findEndlessCallCycle } from '../simulation/plan.ts';
+import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
+import { checkMessaging } from './messaging.ts';
+import type { DesignStaticCheckIssue } from './static-check-issue.ts';
+
+/** A total rate per second above this is almost certainly a mistake in the unit. */
+const MAX_SIMULATED_RATE = 100_000_000;
+
+/** Returns the design's problems in line order. */
+export function runStaticDesignChecks(design: Design): readonly DesignStaticCheckIssue[] {
+  const problems = RULES.flatMap((rule) => rule(design));
+  return problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+}
+
+type Rule = (design: Design) => readonly DesignStaticCheckIssue[];
+
+const createWarning = (line: number | undefined, message: string): DesignStaticCheckIssue => ({
+  line,
+  words: message,
+  stops: false,
+});
+const createBlocker = (line: number | undefined, message: string): DesignStaticCheckIssue => ({
+  line,
+  words: message,
+  stops: true,
+});
+const getStorageType = (design: Design, name: string) =>
+  componentKinds[getDesignComponent(design, name).kind].stores;
+const isClient = ({ settings }: DesignComponent) => settings.sends !== undefined;
+
+const checkClients: Rule = ({ components }) => {
+  const clientComponents = components.filter(isClient);
+  if (!isNonEmpty(clientComponents))
+    return [
+      createBlocker(
+        undefined,
+        'The design has no client. Add one, such as `users: client, 100/s`, and connect it with an arrow.',
+      ),
+    ];
+  const rate = clientComponents.reduce((sum, c) => sum + (c.settings.sends as { rate: number }).rate, 0);
+  if (rate <= MAX_SIMULATED_RATE) return [];
+  return [
+    createBlocker(
+      clientComponents[0].line,
+      `${rate.toLocaleString('en-US')} requests per second exceeds the simulator’s limit of ${MAX_SIMULATED_RATE.toLocaleString('en-US')}. Check the unit: a daily total is written as \`100M requests per day\`.`,
+    ),
+  ];
+};
+
+const checkCallCycles: Rule = (design) => {
+  const cycle = findEndlessCallCycle(design);
+  if (cycle === undefined) return [];
+  const line = design.calls.find((c) => c.from === cycle.at(-2) && c.to === cycle.at(-1))?.line;
+  return [createBlocker(line, describeCallCycle(cycle))];
+};
+
+/** A client may only receive pushes, as long as another one sends requests. */
+const checkIdleClients: Rule = ({ components, calls }) =>
+  components
+    .filter((c) => isClient(c) && !calls.some(({ from }) => from === c.name))
+    .filter(
+      (c) =>
+        !calls.some(({ to }) => to === c.name) ||
+        !components.some((other) => isClient(other) && calls.some(({ from }) => from === other.name)),
+    )
+    .map((c) =>
+      createBlocker(
+        c.line,
+        `Client \`${c.name}\` does not call anything. Add an arrow, such as \`${c.name} -> api\`.`,
+      ),
+    );
+
+const checkUnusedComponents: Rule = ({ components, calls }) =>
+  components
+    .filter((c) => components.some(isClient) && !isClient(c) && !calls.some(({ to }) => to === c.name))
+    .map((c) => createWarning(c.line, `Nothing calls \`${c.name}\`. Add an arrow to it or remove it.`));
+
+const checkMissingConsumers: Rule = (design) =>
+  design.components
+    .filter(
+      (c) =>
+        componentKinds[c.kind].stores === 'messages' && !design.calls.some(({ from }) => from === c.name),
+    )
+    .map((c) =>
+      createWarning(c.line, `\`${c.name}\` has no consumer. Add one, such as \`${c.name} -> worker\`.`),
+    );
+
+/** A cache relieves a store only if a hit skips the call to the store. */
+const checkIneffectiveCaches: Rule = (design) => {
+  const reads = design.calls.filter((call) => !call.async && call.operation !== 'writes');
+  return reads.flatMap(({ from, to: cache }) => {
+    const isReadThrough = design.calls.some((call) => call.from === cache);
+    const { kind, settings } = getDesignComponent(design, cache);
+    // One that never misses is being used as an in-memory store.
+    if (kind !== 'cache' || isReadThrough || settings.hits === 1) return [];
+    const siblings = reads.filter((call) => call.from === from);
+    const storeCall = siblings.find((call) => getStorageType(design, call.to) === 'data');
+    if (!storeCall || siblings.some((call) => call.onMiss)) return [];
+    return createWarning(
+      storeCall.line,
+      `\`${from}\` calls \`${storeCall.to}\` even after a hit in \`${cache}\`. If \`${cache}\` caches that data, write \`${from} -> ${cache}\` and then \`${from} -> ${storeCall.to} on a miss\`.`,
+    );
+  });
+};
+
+/** Returns `start` and every component that it calls directly or indirectly, including through queues. */
+function findReachable({ calls }: Design, start: string): ReadonlySet<string> {
+  const seen = new Set<string>([start]);
+  for (const name of seen) for (const { from, to } of calls) if (from === name) seen.add(to);
+  return seen;
+}
+
+const checkDurability: Rule = (design) => {
+  const reachable = design.components
+    .filter(isClient)
+    .flatMap((client) => [...findReachable(design, client.name)]);
+  if (reachable.length === 0 || reachable.some((name) => getStorageType(design, name) !== undefined))
+    return [];
+  return design.targets
+    .filter(({ what }) => what === 'nothing-lost')
+    .map(({ line }) =>
+      createWarning(
+        line,
+        'The design requires no data loss, but it has no durable storage. Add a database, table, bucket or queue.',
+      ),
+    );
+};
+
+/** Returns how long a call can take over all of its attempts, excluding backoff. */
+const getTotalTimeoutMs = ({ timeout, retries }: DesignCall) =>
+  timeout === undefined ? Number.POSITIVE_INFINITY : timeout * (1 + retries.maxRetries);
+
+const checkNestedTimeouts: Rule = (design) =>
+  listRequestCalls(design).flatMap((call, _, calls) => {
+    if (call.async || call.timeout === undefined) return [];
+    const caller = calls.find(
+      (c) => c.to === call.from && !c.async && c.timeout !== undefined && c.timeout < getTotalTimeoutMs(call),
+    );
+    if (caller?.timeout === undefined) return [];
+    const attemptsNote = call.retries.maxRetries > 0 ? ` over ${call.retries.maxRetries + 1} attempts` : '';
+    return [
+      createWarning(
+        call.line,
+        `\`${call.from}\` waits up to ${formatDesignDuration(getTotalTimeoutMs(call))} for \`${call.to}\`${attemptsNote}, but its caller \`${caller.from}\` times out after ${formatDesignDuration(caller.timeout)}. Any work after that is wasted.`,
+      ),
+    ];
+  });
+
+/**
+ * Retries multiply across layers (Brooker, "Timeouts, retries, and backoff with jitter", Amazon Builders'
+ * Library).
+ */
+const checkRetryAmplification: Rule = (design) => {
+  const retrying = listRequestCalls(design).filter(
+    (c) => c.retries.maxRetries > 0 && c.retries.budget === undefined,
+  );
+  const findWorstPath = (call: DesignCall, path: readonly DesignCall[]): readonly DesignCall[] => {
+    const next = retrying.filter((c) => c.from === call.to && !path.includes(c) && !call.async);
+    const longer = next.map((c) => findWorstPath(c, [...path, c]));
+    return longer.reduce((best, one) => (countAttempts(one) > countAttempts(best) ? one : best), path);
+  };
+  const paths = retrying
+    .filter((call) => !retrying.some((c) => c.to === call.from && !c.async))
+    .map((call) => findWorstPath(call, [call]))
+    .filter((path) => path.length > 1);
+  return paths.map((path) => {
+    const lastCall = getElementOrThrow(path, -1);
+    return createWarning(
+      lastCall.line,
+      `Retries at several layers amplify the load. When \`${lastCall.to}\` fails, one request becomes ${path.map((c) => c.retries.maxRetries + 1).join(' × ')} = ${countAttempts(path)} calls to it. Retry at only one layer or add a retry budget.`,
+    );
+  });
+};
+const countAttempts = (path: readonly DesignCall[]) =>
+  path.reduce((product, c) => product * (c.retries.maxRetries + 1), 1);
+
+const checkMissingTimeouts: Rule = (design) =>
+  design.calls
+    .filter(
+      (c) =>
+        !c.async &&
+        c.timeout === undefined &&
+        componentKinds[getDesignComponent(design, c.to).kind].isThirdParty === true,
+    )
+    // A queue's consumer is limited by the visibility timeout.
+    .map((c) =>
+      createWarning(
+        c.line,
+        `\`${c.from}\` calls \`${c.to}\` without a timeout, so a slowdown could block all of its workers. Add one, such as \`timeout 2 s\`.`,
+      ),
+    );
+
+const checkSinglePointsOfFailure: Rule = (design) =>
+  design.targets.flatMap((target) => {
+    if (target.what !== 'survives' || target.loss === 'region') return [];
+    const needed = new Set(design.calls.filter((c) => !c.async && !c.onMiss).map((c) => c.to));
+    return design.components
+      .filter((c) => needed.has(c.name))
+      .flatMap((c) => {
+        const reason =
+          target.loss === 'zone' &&
+          c.zone !== undefined &&
+          !isRegionLocation(c.zone) &&
+          !hasPeerInOtherZone(design, c)
+            ? `runs only in zone ${c.zone}`
+            : describeMissingRedundancy(c);
+        return reason === undefined
+          ? []
+          : [
+              createWarning(
+                c.line,
+                `\`${c.name}\` ${reason}, so the design cannot survive losing ${target.loss === 'zone' ? 'a zone' : 'an instance'}.`,
+              ),
+            ];
+      });
+  });
+
+/** Checks whether another zone has a component of the same kind with a common caller. */
+const hasPeerInOtherZone = ({ components, calls }: Design, component: DesignComponent): boolean =>
+  components.some(
+    (other) =>
+      other.kind === component.kind &&
+      other.zone !== component.zone &&
+      calls.some(
+        (a) => a.to === component.name && calls.some((b) => b.to === other.name && b.from === a.from),
+      ),
+  );
+
+function describeMissingRedundancy({ kind, settings }: DesignComponent): string | undefined {
+  if (kind === 'cache' && settings.replicas !== 0) return undefined;
+  if (settings.standby === 'no-standby') return 'has no standby';
+  return settings.instances === 1 && !(Number(settings.upTo ?? 0) > 1) ? 'has only one instance' : undefined;
+}
+
+const checkIneffectiveSettings: Rule = (design) =>
+  findWrittenIneffectiveSettings(design).map(({ component, finding, cause, correctedLine }) => ({
+    ...createWarning(component.line, `${finding} because ${cause}.`),
+    instead: correctedLine,
+  }));
+
+const checkIneffectiveCallSettings: Rule = (design) =>
+  findIneffectiveCallSettings(design).map(({ call, finding }) =>
+    createWarning(call.line, `Add \`2 retries\` or the like, because ${finding}.`),
+  );
+
+const RULES: readonly Rule[] = [
+  checkIneffectiveSettings,
+  checkIneffectiveCallSettings,
+  checkClients,
+  checkIdleClients,
+  checkCallCycles,
+  checkUnusedComponents,
+  checkMissingConsumers,
+  checkIneffectiveCaches,
+  checkMessaging,
+  checkDurability,
+  checkNestedTimeouts,
+  checkRetryAmplification,
+  checkMissingTimeouts,
+  checkSinglePointsOfFailure,
+];

@@ -1,0 +1,453 @@
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { sum } from '../../lib/math.ts';
+import {
+  type Design,
+  type DesignDoubt,
+  type DesignFault,
+  type DesignTarget,
+  type FailureTarget,
+  isFailureTarget,
+} from '../model/design.ts';
+import {
+  formatDesignDuration,
+  formatDollars,
+  formatFractionAsPercent,
+  formatRequestRate,
+  formatRoundedCount,
+} from '../model/format.ts';
+import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
+import { formatTruncatedInlineCode } from '../text/remark.ts';
+import { canDoubtAffectTarget } from './doubts.ts';
+import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';
+import { computeFreshnessMs } from './messaging.ts';
+
+/**
+ * The result for one target over runs that differ only in their seed.
+ */
+export interface DesignTargetResult {
+  readonly target: DesignTarget;
+  /** A description of the target, such as `Latency SLO (p99 < 300 ms)`. */
+  readonly says: string;
+  readonly verdict: DesignTargetVerdict;
+  /** Why the verdict is `undetermined`, as a clause without a final period. It is absent otherwise. */
+  readonly reason?: string;
+  /** What the first run measured, such as `p99 was 412 ms`. */
+  readonly found: string;
+  /** The number in `found`. It is absent if nothing was measured. */
+  readonly measured?: MeasuredValue;
+  /** The simulated loss that the design did not withstand, so that the diagram can show it. */
+  readonly failedLoss?: DesignFault;
+  /** Whether no run violated the target, regardless of doubts. Searches over designs and loads use this. */
+  readonly isMetAsSimulated: boolean;
+  /** Whether the verdict is undetermined for a reason other than that the seeds disagree. */
+  readonly isInDoubt: boolean;
+}
+
+interface MeasuredValue {
+  readonly value: number;
+  /** A `ratio` ranges from 0 to 1. */
+  readonly unit: 'ms' | 'ratio' | 'requests/s' | 'count' | 'USD/month';
+}
+
+/** The part of a result that users see. Its field names appear in the JSON output. */
+export type DesignTargetReport = Pick<
+  DesignTargetResult,
+  'says' | 'verdict' | 'reason' | 'found' | 'measured'
+>;
+
+/**
+ * A target is `met` or `missed` only if every seed agrees and nothing that could affect it is in doubt.
+ * Otherwise it is `undetermined`.
+ */
+type DesignTargetVerdict = 'met' | 'missed' | 'undetermined';
+
+const VERDICT_SYMBOLS = { met: '✓', missed: '✗', undetermined: '?' } as const;
+
+/** Returns text such as `✗ Availability SLO (99%): 79% of requests succeeded`. */
+export const formatTargetResult = ({ verdict, says, found, reason }: DesignTargetReport): string =>
+  `${VERDICT_SYMBOLS[verdict]} ${says}: ${found}${reason === undefined ? '' : `. Undetermined because ${reason}.`}`;
+
+/** Whether a target was met in one run, and a description of the measured value. */
+export interface TargetCheck {
+  readonly isMet: boolean;
+  readonly found: string;
+  readonly measured?: MeasuredValue;
+  /** Why this run cannot decide the target, as a clause. It makes the verdict `undetermined`. */
+  readonly doubt?: string;
+}
+
+/** The metrics of a queue or stream. */
+type MessageStoreMetrics = DesignComponentMetrics & Required<Pick<DesignComponentMetrics, 'messages'>>;
+
+/**
+ * Evaluates every target except those about failures, which need runs of their own (see `survival.ts`).
+ *
+ * @param runs At least one run of the same design and faults, each with a different seed.
+ * @param monthlyDollars The estimated monthly cost, which a cost target needs.
+ */
+export const evaluateDesignTargets = (
+  targets: readonly DesignTarget[],
+  runs: readonly DesignRunMetrics[],
+  monthlyDollars: number | undefined,
+): readonly DesignTargetResult[] =>
+  targets
+    .filter((target) => !isFailureTarget(target))
+    .map((target) =>
+      combineTargetChecks(
+        target,
+        runs.map((run) => discountAbortedRun(checkTarget(target, run, runs.length, monthlyDollars), run)),
+      ),
+    );
+
+/** A run is aborted when it is overloaded. What it missed until then stays missed, but it confirms nothing. */
+const discountAbortedRun = (check: TargetCheck, { abortReason }: DesignRunMetrics): TargetCheck =>
+  abortReason === undefined || !check.isMet
+    ? check
+    : { ...check, isMet: false, doubt: 'the run stopped early with too many requests in progress' };
+
+export function combineTargetChecks(
+  target: DesignTarget,
+  checks: readonly TargetCheck[],
+): DesignTargetResult {
+  const passCount = checks.filter((one) => one.isMet).length;
+  const { found, measured } = getElementOrThrow(checks, 0);
+  const doubt = checks.find((one) => one.doubt !== undefined)?.doubt;
+  const reason =
+    doubt ??
+    (passCount > 0 && passCount < checks.length
+      ? `it was met in only ${passCount} of ${checks.length} runs`
+      : undefined);
+  return {
+    target,
+    says: describeDesignTarget(target),
+    verdict: reason !== undefined ? 'undetermined' : passCount === 0 ? 'missed' : 'met',
+    ...(reason !== undefined && { reason }),
+    found,
+    ...(measured && { measured }),
+    isMetAsSimulated: passCount === checks.length,
+    isInDoubt: doubt !== undefined,
+  };
+}
+
+/** Makes every result that one of the doubts can affect undetermined, whether it was met or missed. */
+export const applyDesignDoubts = (
+  design: Design,
+  results: readonly DesignTargetResult[],
+  doubts: readonly DesignDoubt[],
+): readonly DesignTargetResult[] =>
+  results.map((result) => {
+    const doubt = doubts.find(
+      (one) =>
+        !(one.affectsOnlyMisses && result.isMetAsSimulated) &&
+        canDoubtAffectTarget(design, one, result.target),
+    );
+    return doubt === undefined || result.target.what === 'unrecognized'
+      ? result
+      : { ...result, verdict: 'undetermined', reason: doubt.reason, isInDoubt: true };
+  });
+
+/** Describes a target without its verdict. */
+function describeDesignTarget(target: DesignTarget): string {
+  const scope = 'of' in target && target.of !== undefined ? ` for ${target.of}` : '';
+  switch (target.what) {
+    case 'latency':
+      return `Latency SLO${scope} (${formatPercentile(target.share)} < ${formatDesignDuration(target.ms)})`;
+    case 'mean-latency':
+      return `Latency SLO${scope} (mean < ${formatDesignDuration(target.ms)})`;
+    case 'throughput':
+      return `Throughput SLO${scope} (at least ${formatRequestRate(target.perSecond)})`;
+    case 'unrecognized':
+      return `SLO ${formatTruncatedInlineCode(target.text)}`;
+    case 'answered':
+      return `Availability SLO${scope} (${Number((target.share * 100).toPrecision(12))}%)`;
+    case 'nothing-lost':
+      return `Durability SLO${scope} (no data loss)`;
+    case 'age':
+      return `${target.isEndToEnd ? 'Freshness' : 'Message age'} SLO${scope} (under ${formatDesignDuration(target.ms)})`;
+    case 'stale':
+      return `Freshness SLO${scope} (${target.share === 0 ? 'no' : `at most ${formatFractionAsPercent(target.share)}`} stale reads)`;
+    case 'cost':
+      return `Budget (${formatDollars(target.dollars)} per month)`;
+    case 'survives':
+      return `Fault tolerance SLO (survives losing any one ${target.loss === 'region' ? 'Region' : target.loss})`;
+    case 'rto':
+      return `Recovery time objective (RTO < ${formatDesignDuration(target.ms)})`;
+    case 'rpo':
+      return `Recovery point objective (RPO ${target.ms === 0 ? '0' : `< ${formatDesignDuration(target.ms)}`})`;
+  }
+}
+
+type TargetOf<Type extends DesignTarget['what']> = Extract<DesignTarget, { what: Type }>;
+
+/** The requests that a target is about, as seen by a client or by a component. */
+interface RequestSample extends Pick<DesignClientMetrics, 'sent' | 'answered' | 'latency'> {
+  /** The number of requests that started, including those that were still open when the run ended. */
+  readonly started: number;
+}
+
+/** The run gives no evidence against such a target, so searches for fixes and load limits pass over it. */
+const createUnmeasuredCheck = (doubt: string): TargetCheck => ({ isMet: true, found: 'not measured', doubt });
+
+const NO_REQUESTS = createUnmeasuredCheck('no requests were completed');
+
+/**
+ * A run confirms an SLO only if it has so many requests that the SLO allows this many bad ones. With one per run,
+ * five runs without a failure give 99% confidence (1 - e^-5). A percentile is a position in the tail, so it needs
+ * more than one sample beyond it, which all runs together may supply.
+ */
+const MIN_ALLOWED_FAILURES = 1;
+const MIN_TAIL_SAMPLES = 5;
+
+/** Puts a met target in doubt if the run was too small to tell. A miss needs no such check. */
+function requireEnoughRequests(
+  check: TargetCheck,
+  count: number,
+  share: number,
+  minBadCount: number,
+): TargetCheck {
+  const needed = Math.round(minBadCount / (1 - share));
+  if (!check.isMet || count >= needed) return check;
+  return {
+    ...check,
+    doubt:
+      share === 1
+        ? 'no run of limited length can confirm 100%'
+        : `a run had only ${formatRoundedCount(count)} requests, and confirming it takes at least ${formatRoundedCount(needed)}`,
+  };
+}
+
+function checkLatency(
+  { share, ms }: TargetOf<'latency'>,
+  samples: readonly RequestSample[],
+  sampleWeight: number,
+  runCount: number,
+): TargetCheck {
+  // A request that failed also missed the latency target.
+  const getShareInTime = ({ latency, answered, sent }: RequestSample) =>
+    (latency.within(ms) * answered) / sent;
+  const [worst] = samples
+    .filter(({ sent }) => sent > 0)
+    .toSorted(
+      (a, b) =>
+        getShareInTime(a) - getShareInTime(b) || b.latency.quantile(share) - a.latency.quantile(share),
+    );
+  if (worst === undefined) return NO_REQUESTS;
+  const { sent, answered, latency } = worst;
+  if (answered === 0) return { isMet: false, found: 'no requests succeeded' };
+  const isMet = getShareInTime(worst) >= share;
+  const percentileMs = latency.quantile(share);
+  const found = `${formatPercentile(share)} was ${formatDesignDuration(percentileMs)}`;
+  if (!isMet && percentileMs <= ms && answered < sent)
+    return {
+      isMet,
+      found: `${found} for successful requests, but ${formatFractionAsPercent(1 - answered / sent)} of requests failed`,
+      measured: { value: percentileMs, unit: 'ms' },
+    };
+  const check: TargetCheck = { isMet, found, measured: { value: percentileMs, unit: 'ms' } };
+  return requireEnoughRequests(
+    check,
+    sum(samples.map((one) => one.sent)) / sampleWeight,
+    share,
+    Math.max(MIN_ALLOWED_FAILURES, MIN_TAIL_SAMPLES / runCount),
+  );
+}
+
+function checkMeanLatency({ ms }: TargetOf<'mean-latency'>, samples: readonly RequestSample[]): TargetCheck {
+  if (samples.every(({ sent }) => sent === 0)) return NO_REQUESTS;
+  if (samples.some(({ sent, answered }) => sent > 0 && answered === 0))
+    return { isMet: false, found: 'no requests succeeded' };
+  const meanMs = Math.max(...samples.map(({ latency }) => latency.mean));
+  return {
+    isMet: meanMs <= ms,
+    found: `the mean was ${formatDesignDuration(meanMs)}`,
+    measured: { value: meanMs, unit: 'ms' },
+  };
+}
+
+function checkAvailability(
+  { share }: TargetOf<'answered'>,
+  samples: readonly RequestSample[],
+  sampleWeight: number,
+): TargetCheck {
+  const sent = sum(samples.map((one) => one.sent));
+  if (sent === 0) return NO_REQUESTS;
+  const successRate = sum(samples.map((one) => one.answered)) / sent;
+  const check: TargetCheck = {
+    isMet: successRate >= share,
+    found: `${formatFractionAsPercent(successRate)} of requests succeeded`,
+    measured: { value: successRate, unit: 'ratio' },
+  };
+  return requireEnoughRequests(check, sent / sampleWeight, share, MIN_ALLOWED_FAILURES);
+}
+
+/** A design keeps up with its load if it completes this share of the requests that start. */
+const MIN_COMPLETED_SHARE = 0.99;
+
+function checkThroughput(
+  { perSecond }: TargetOf<'throughput'>,
+  samples: readonly RequestSample[],
+  seconds: number,
+): TargetCheck {
+  const offered = sum(samples.map((one) => one.started)) / seconds;
+  const throughput = sum(samples.map((one) => one.answered)) / seconds;
+  const isKeepingUp = throughput >= MIN_COMPLETED_SHARE * offered;
+  // Arrivals are random, so a client with exactly the required rate sends slightly less in half of all runs.
+  const tolerance = Math.max(0.02, 4 / Math.sqrt(perSecond * seconds));
+  const isLoadTooLow = offered < perSecond * (1 - tolerance);
+  return {
+    isMet: throughput >= perSecond || isKeepingUp,
+    found: `throughput was ${formatRequestRate(throughput)}`,
+    measured: { value: throughput, unit: 'requests/s' },
+    ...(isKeepingUp && isLoadTooLow && { doubt: `the load was only ${formatRequestRate(offered)}` }),
+  };
+}
+
+function checkTarget(
+  target: Exclude<DesignTarget, FailureTarget>,
+  run: DesignRunMetrics,
+  runCount: number,
+  monthlyDollars: number | undefined,
+): TargetCheck {
+  switch (target.what) {
+    case 'latency':
+      return checkLatency(target, selectRequests(run, target.of), run.sampling?.weight ?? 1, runCount);
+    case 'mean-latency':
+      return checkMeanLatency(target, selectRequests(run, target.of));
+    case 'answered':
+      return checkAvailability(target, selectRequests(run, target.of), run.sampling?.weight ?? 1);
+    case 'throughput':
+      return checkThroughput(target, selectRequests(run, target.of), run.seconds);
+    case 'unrecognized':
+      return createUnmeasuredCheck('it was not understood');
+    case 'nothing-lost': {
+      const stores = selectMessageStores(run, target.of);
+      const losses = listDataLosses(run, target.of);
+      if (losses.length > 0) return { isMet: false, found: describeDataLosses(losses) };
+      const doubt = findDurabilityDoubt(run, target.of);
+      if (doubt !== undefined) return { isMet: true, found: 'durability was not tested', doubt };
+      const first = Math.min(...stores.map((one) => predictFirstLossMs(one, run.sampleTimesMs)));
+      return first < Number.POSITIVE_INFINITY
+        ? {
+            isMet: false,
+            found: `the backlog is growing, so messages will start to expire after ${formatDesignDuration(first)}`,
+          }
+        : { isMet: true, found: 'no acknowledged write was lost' };
+    }
+    case 'stale': {
+      const replicated = run.components.flatMap(({ name, replicas }) =>
+        replicas !== undefined && (target.of === undefined || name === target.of) ? [replicas] : [],
+      );
+      if (replicated.length === 0) return createUnmeasuredCheck('no reads go to replicas');
+      const worst = Math.max(0, ...replicated.map(computeStaleReadRate));
+      return {
+        isMet: worst <= target.share,
+        found: `${formatFractionAsPercent(worst)} of replica reads were stale`,
+        measured: { value: worst, unit: 'ratio' },
+      };
+    }
+    case 'age':
+      return checkMessageAge(target, run);
+    case 'cost':
+      if (monthlyDollars === undefined) return createUnmeasuredCheck('no cost estimate is available');
+      return {
+        isMet: monthlyDollars <= target.dollars,
+        found: `the estimated cost is ${formatDollars(monthlyDollars)}`,
+        measured: { value: monthlyDollars, unit: 'USD/month' },
+      };
+  }
+}
+
+function checkMessageAge({ of, ms, isEndToEnd }: TargetOf<'age'>, run: DesignRunMetrics): TargetCheck {
+  const allStores = selectMessageStores(run, undefined);
+  // A consumer's name selects its own lag, even if the consumer stores messages too.
+  const consumed = allStores.flatMap((store) =>
+    store.messages.consumerLag
+      .filter(({ consumers }) => of !== undefined && consumers.includes(of))
+      .map(({ maxMs }) => ({ store, maxMs })),
+  );
+  const lags = [
+    ...consumed,
+    ...selectMessageStores(run, of).map((store) => ({ store, maxMs: store.messages.oldest })),
+  ];
+  if (lags.every(({ store }) => store.visits === 0))
+    return createUnmeasuredCheck('no messages go through a queue or stream');
+  const oldestMs = isEndToEnd
+    ? Math.max(
+        ...(of === undefined ? allStores.map(({ name }) => name) : [of]).map((name) =>
+          computeFreshnessMs(run, name),
+        ),
+      )
+    : Math.max(...lags.map(({ maxMs }) => maxMs));
+  // A store's series follows its slowest subscription, so it says nothing about a consumer that is well ahead.
+  const isGrowing = lags.some(
+    ({ store, maxMs }) => maxMs >= (store.series.behind.at(-1) ?? 0) && isFallingBehind(store.series.behind),
+  );
+  return {
+    isMet: oldestMs <= ms && !isGrowing,
+    measured: { value: oldestMs, unit: 'ms' },
+    found: `${isEndToEnd ? 'results were delayed by up to' : 'the oldest message waited'} ${formatDesignDuration(oldestMs)}${isGrowing && oldestMs <= ms ? ', and the backlog keeps growing' : ''}`,
+  };
+}
+
+/**
+ * Detects a backlog that keeps growing, since a run is too short to show how old messages will get. If the
+ * lowest lag in the last third exceeds the lowest lag in the third before it, the consumers are too slow and
+ * any age target will eventually be missed.
+ */
+function isFallingBehind(behind: readonly number[]): boolean {
+  const third = Math.floor(behind.length / 3);
+  if (third === 0) return false;
+  const getMinLag = (from: number) => Math.min(...behind.slice(from, from + third));
+  return getMinLag(behind.length - third) > getMinLag(behind.length - 2 * third) + 1000;
+}
+
+/**
+ * Extrapolates when the first message will expire, measured from the start of the run. Returns `Infinity` if
+ * the consumers keep up.
+ */
+function predictFirstLossMs(
+  { messages, series }: MessageStoreMetrics,
+  sampleTimesMs: readonly number[],
+): number {
+  if (!isFallingBehind(series.behind)) return Number.POSITIVE_INFINITY;
+  const { behind } = series;
+  const [half, end] = [Math.floor(behind.length / 2), behind.length - 1];
+  const endMs = getElementOrThrow(sampleTimesMs, end);
+  const finalLagMs = getElementOrThrow(behind, end);
+  const lagGrowthRate =
+    (finalLagMs - getElementOrThrow(behind, half)) / (endMs - getElementOrThrow(sampleTimesMs, half));
+  return lagGrowthRate > 0
+    ? endMs + (messages.retention - finalLagMs) / lagGrowthRate
+    : Number.POSITIVE_INFINITY;
+}
+
+/** Returns the share of replica reads (0 to 1) that were stale. */
+export const computeStaleReadRate = ({
+  reads,
+  stale,
+}: {
+  readonly reads: number;
+  readonly stale: number;
+}): number => (reads === 0 ? 0 : stale / reads);
+
+/** Returns the requests of the named client, component or request class, or those of every client if there is no name. */
+function selectRequests(run: DesignRunMetrics, name: string | undefined): readonly RequestSample[] {
+  const component = run.components.find((one) => one.name === name);
+  if (component !== undefined) {
+    const { visits, done, refused, throttled, errors, latency } = component;
+    return [{ started: visits, sent: done + refused + throttled + errors, answered: done, latency }];
+  }
+  if ((name === 'reads' || name === 'writes') && !run.clients.some((client) => client.name === name))
+    return run.clients.flatMap(({ [name]: requests, sent, series }) =>
+      requests?.sent ? [{ ...requests, started: (sum(series.sent) * requests.sent) / sent }] : [],
+    );
+  return run.clients
+    .filter((client) => name === undefined || client.name === name)
+    .map((client) => ({ ...client, started: sum(client.series.sent) }));
+}
+
+const selectMessageStores = (run: DesignRunMetrics, name: string | undefined) =>
+  run.components.filter(
+    (c): c is MessageStoreMetrics => c.messages !== undefined && (name === undefined || c.name === name),
+  );
+const formatPercentile = (fraction: number) => `p${Number((fraction * 100).toPrecision(12))}`;

@@ -1,0 +1,233 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { NonEmptyArray } from '../../lib/invariants.ts';
+import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '../model/cost.ts';
+import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
+import type { ComponentKind, ComponentSettingDefinitions, MonthlyUsageTotals } from '../model/kind.ts';
+import { componentKinds } from '../model/kinds/index.ts';
+import { type DataTransferRate, listDataTransferRates } from '../simulation/data-transfer.ts';
+import { DesignSimulation } from '../simulation/index.ts';
+import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
+import { compileDesignForEngine } from '../simulation/plan.ts';
+import { collectDesignDoubts } from './doubts.ts';
+import { applyRunLengthDoubts, getSecondsForFailover, getSecondsForScaling } from './run-length.ts';
+import { findSamplingDoubts } from './sampling.ts';
+import {
+  getMaxWarmUpSeconds,
+  getSecondsForSchedule,
+  normalizeRunForBilling,
+  sumRequestRates,
+} from './schedule.ts';
+import { rejectUnstableResults } from './stability.ts';
+import { applySteadyStateAvailability } from './steady-state.ts';
+import { applyDesignDoubts, type DesignTargetResult, evaluateDesignTargets } from './targets.ts';
+
+/** A target counts as met only if it is met under this many consecutive seeds. */
+export const TRIAL_SEED_COUNT = 5;
+
+/** The runs of one design under several seeds, with the result for each target. */
+export interface MultiSeedDesignTrial {
+  readonly design: Design;
+  readonly faults: readonly DesignFault[];
+  /** The first run is the one shown to the user. */
+  readonly runs: NonEmptyArray<DesignRunMetrics>;
+  readonly targetResults: readonly DesignTargetResult[];
+  readonly cost: MonthlyCostEstimate;
+}
+
+export interface DesignTrialOptions {
+  readonly seed: number;
+  readonly faults?: readonly DesignFault[];
+  /** The number of seconds to simulate. The default comes from `chooseSimulationSeconds` and grows if the run ends while autoscaling is adding instances. */
+  readonly seconds?: number;
+  /** The warm-up in simulated seconds. The default is a tenth of `seconds`. */
+  readonly warmUp?: number;
+  /** One of the faults. If it is set, measuring starts once the design has recovered from it. */
+  readonly awaitsRecoveryFrom?: DesignFault;
+  /** The number of seeds, at least one. The default is `TRIAL_SEED_COUNT`. */
+  readonly seeds?: number;
+  /** The number of requests that each simulated one stands for. By default, it depends on the load. */
+  readonly sampleWeight?: number;
+  /**
+   * This is polled every few milliseconds. If it returns true, the trial throws `DesignTrialTimeoutError`.
+   */
+  shouldAbort?(): boolean;
+}
+
+/** Thrown when a trial has used up its time budget. */
+export class DesignTrialTimeoutError extends Error {}
+
+/** A run is extended for autoscaling up to this many requests or this many seconds, whichever is longer. */
+const SCALING_BUDGET_REQUESTS = 500_000;
+const MIN_SCALING_BUDGET_SECONDS = 240;
+
+/** A run that the lab itself lengthens, for a spike, a failover or autoscaling, is sampled above this total. */
+const MAX_REQUESTS_PER_RUN = 300_000;
+
+/** If a sample is in doubt, every request is simulated instead, provided that this costs at most this factor. */
+const MAX_FALLBACK_WEIGHT = 5;
+
+/** The number of events processed between two checks of the time budget. */
+const EVENTS_PER_SLICE = 20_000;
+
+/**
+ * Simulates a design under several seeds and evaluates every target except those about failures.
+ *
+ * @throws DesignTrialTimeoutError if `options.shouldAbort` returns true.
+ */
+export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOptions): MultiSeedDesignTrial {
+  const { seed, seeds = TRIAL_SEED_COUNT, shouldAbort, awaitsRecoveryFrom } = options;
+  const { faults: injected = [] } = options;
+  // A caller may pass on the faults of an earlier trial, which already include those that the design states.
+  const stated = (design.faults ?? []).filter(
+    (fault) => !injected.some((one) => isDeepStrictEqual(one, fault)),
+  );
+  const faults = [...stated, ...injected];
+  let seconds = options.seconds ?? chooseSimulationSeconds(design, faults);
+  // The warm-up is shortened so that no fault ends before measuring starts.
+  const warmUpLimits = faults
+    .filter(({ at, lasts }) => at > 0 && Number.isFinite(lasts))
+    .map(({ at }) => at / 2000);
+  const warmUp = options.warmUp ?? Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
+  const simulationPlan = compileDesignForEngine(design);
+  let { sampleWeight } = options;
+  const simulate = (runSeed: number) => {
+    const simulation = new DesignSimulation(simulationPlan, {
+      seed: runSeed,
+      seconds,
+      warmUp,
+      faults,
+      awaitsRecoveryFrom,
+      sampleWeight,
+      // Someone who asks for a long run wants more evidence, and accepts that it takes longer.
+      ...((options.seconds === undefined || awaitsRecoveryFrom) && { maxRequests: MAX_REQUESTS_PER_RUN }),
+    });
+    while (!simulation.advance(EVENTS_PER_SLICE)) if (shouldAbort?.()) throw new DesignTrialTimeoutError();
+    return simulation.getMetrics();
+  };
+  let firstRun = simulate(seed);
+  if (options.seconds === undefined) {
+    const maxSeconds = Math.max(
+      MIN_SCALING_BUDGET_SECONDS,
+      SCALING_BUDGET_REQUESTS / getTotalRequestRate(design),
+    );
+    for (
+      let needed = getSecondsForScaling(firstRun);
+      needed > seconds && needed <= maxSeconds;
+      needed = getSecondsForScaling(firstRun)
+    ) {
+      seconds = needed;
+      firstRun = simulate(seed);
+    }
+  }
+  const canFallBack = sampleWeight === undefined && (firstRun.sampling?.weight ?? 1) <= MAX_FALLBACK_WEIGHT;
+  if (canFallBack && findSamplingDoubts(design, [firstRun]).length > 0) {
+    sampleWeight = 1;
+    firstRun = simulate(seed);
+  }
+  const runs: MultiSeedDesignTrial['runs'] = [
+    firstRun,
+    ...Array.from({ length: seeds - 1 }, (_, i) => simulate(seed + i + 1)),
+  ];
+  const billedRun = normalizeRunForBilling(design, runs[0]);
+  const cost = extrapolateMonthlyCost(
+    design,
+    billedRun.components,
+    listDataTransferRates(design, billedRun),
+    seconds,
+  );
+  const measured = rejectUnstableResults(
+    design,
+    faults,
+    runs,
+    evaluateDesignTargets(design.targets, runs, cost.dollars),
+  );
+  return {
+    design,
+    faults,
+    runs,
+    targetResults: applyDesignDoubts(
+      design,
+      awaitsRecoveryFrom === undefined
+        ? applyRunLengthDoubts(
+            simulationPlan,
+            faults,
+            firstRun,
+            applySteadyStateAvailability(simulationPlan, firstRun, measured),
+          )
+        : measured,
+      collectDesignDoubts(design, runs),
+    ),
+    cost,
+  };
+}
+
+/** The 99th percentile is fairly stable after this many requests. */
+const TARGET_REQUEST_COUNT = 60_000;
+
+/** Chooses a duration that yields stable percentiles, lets queues fill and covers every fault, failover and spike. */
+export function chooseSimulationSeconds(design: Design, faults: readonly DesignFault[]): number {
+  const baseSeconds = Math.min(120, Math.max(20, TARGET_REQUEST_COUNT / getTotalRequestRate(design)));
+  const ends = faults.map(({ at, lasts }) => (Number.isFinite(lasts) ? at + lasts * 1.5 : at * 2) / 1000);
+  const failoverSeconds =
+    faults.length > 0 ? getSecondsForFailover(compileDesignForEngine(design), faults) : 0;
+  return Math.ceil(Math.max(baseSeconds, failoverSeconds, getSecondsForSchedule(design), ...ends));
+}
+
+/** Returns the requests per second that all clients send together, before spikes, ramps and peaks. */
+export const getTotalRequestRate = (design: Design): number => sumRequestRates(design, () => 1);
+
+/** Returns, for each sampling interval, the monthly cost in US dollars at that interval's usage. */
+export function estimateMonthlyCostSeries(design: Design, run: DesignRunMetrics): number[] {
+  const { components, sampleTimesMs, warmUp } = run;
+  const transfers = listDataTransferRates(design, run);
+  return sampleTimesMs.map((end, i) => {
+    const usage = components.flatMap(({ name, series }) =>
+      series.used[i] ? [{ name, used: series.used[i] }] : [],
+    );
+    return extrapolateMonthlyCost(
+      design,
+      usage,
+      transfers,
+      Math.max(1, end - (sampleTimesMs[i - 1] ?? warmUp * 1000)) / 1000,
+    ).dollars;
+  });
+}
+
+type ComponentUsage = Pick<DesignComponentMetrics, 'name' | 'used'>;
+
+/** Estimates the cost of a month at the usage measured over `seconds`. */
+function extrapolateMonthlyCost(
+  design: Design,
+  components: readonly ComponentUsage[],
+  transfers: readonly DataTransferRate[],
+  seconds: number,
+): MonthlyCostEstimate {
+  const scale = (HOURS_PER_MONTH * 3600) / seconds;
+  return estimateMonthlyCost(
+    components.flatMap((measured) => {
+      const component = getDesignComponent(design, measured.name);
+      const requests = (measured.used.requests ?? 0) * scale;
+      const gigabytes = transfers
+        .filter((transfer) => transfer.component === measured.name)
+        .map(({ price, kilobytesPerRequest }) => [price, (requests * kilobytesPerRequest) / 1e6] as const);
+      return [...listBilledUsage(component, measured, scale), ...gigabytes].map(([price, quantity]) => ({
+        component: component.name,
+        price,
+        quantity,
+      }));
+    }),
+  );
+}
+
+function listBilledUsage({ kind, settings }: DesignComponent, { used }: ComponentUsage, scale: number) {
+  const month = Object.fromEntries(
+    Object.entries(used).map(([resource, n]) => [resource, resource === 'instances' ? n : n * scale]),
+  ) as MonthlyUsageTotals;
+  // The cast is safe because the settings were parsed with this kind's own definitions.
+  return (
+    (componentKinds[kind] as unknown as ComponentKind<ComponentSettingDefinitions>).getBilledUsage?.(
+      settings,
+      month,
+    ) ?? []
+  );
+}

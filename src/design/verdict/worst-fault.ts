@@ -1,0 +1,97 @@
+import { getElementOrThrow } from '../../lib/invariants.ts';
+import { sum } from '../../lib/math.ts';
+import type { Design, DesignFault } from '../model/design.ts';
+import type { DesignRunMetrics } from '../simulation/metrics.ts';
+import { compileDesignForEngine } from '../simulation/plan.ts';
+import { type DesignTrialOptions, runMultiSeedDesignTrial } from './trial.ts';
+
+/** Only this many faults are simulated, starting with the busiest components. */
+const MAX_CANDIDATE_FAULTS = 10;
+/** Without a latency target, a response slower than this counts as failed. */
+const DEFAULT_DEADLINE_MS = 1000;
+
+/** What users experienced while a fault lasted. */
+export interface FaultImpact {
+  /** The share of requests (0 to 1) that failed. */
+  readonly errorRate: number;
+  /** The highest p99 latency of any interval, as a multiple of the highest one without the fault. */
+  readonly slowdown: number;
+}
+
+/**
+ * Finds the everyday fault (a lost instance, a slow dependency or an empty cache) that makes the most
+ * requests fail or miss their deadline. Each candidate is injected during the middle third of a run.
+ */
+export function findWorstDesignFault(
+  design: Design,
+  options: DesignTrialOptions & { readonly seconds: number },
+): { readonly fault: DesignFault; readonly impact?: FaultImpact } {
+  const thirdMs = Math.round(options.seconds / 3) * 1000;
+  const createFault = (effect: DesignFault['what']): DesignFault => ({
+    at: thirdMs,
+    lasts: thirdMs,
+    what: effect,
+  });
+  const simulate = (...faults: DesignFault[]) =>
+    runMultiSeedDesignTrial(design, { ...options, seeds: 1, faults }).runs[0];
+  const baseline = simulate();
+  const [worst] = listCandidateFaults(design, baseline)
+    .slice(0, MAX_CANDIDATE_FAULTS)
+    .map((effect) => {
+      const fault = createFault(effect);
+      const run = simulate(fault);
+      return { fault, impact: measureImpact(fault, run, baseline), score: scoreImpact(design, run) };
+    })
+    .sort((a, b) => b.score - a.score);
+  return worst ?? { fault: createFault({ do: 'traffic', factor: 10 }) };
+}
+
+function measureImpact(
+  { at, lasts }: DesignFault,
+  run: DesignRunMetrics,
+  baseline: DesignRunMetrics,
+): FaultImpact {
+  const listValues = ({ clients, sampleTimesMs }: DesignRunMetrics, name: 'sent' | 'answered' | 'p99') =>
+    clients.flatMap(({ series }) =>
+      series[name].filter((value, i) => {
+        const timeMs = sampleTimesMs[i] ?? 0;
+        return Number.isFinite(value) && timeMs > at && timeMs <= at + lasts;
+      }),
+    );
+  return {
+    errorRate: Math.max(0, 1 - sum(listValues(run, 'answered')) / Math.max(1, sum(listValues(run, 'sent')))),
+    slowdown:
+      Math.max(0, ...listValues(run, 'p99')) / Math.max(Number.EPSILON, ...listValues(baseline, 'p99')),
+  };
+}
+
+function listCandidateFaults(design: Design, baseline: DesignRunMetrics): DesignFault['what'][] {
+  const { stations, findComponent } = compileDesignForEngine(design);
+  return baseline.components
+    .filter(({ visits }) => visits > 0)
+    .sort((a, b) => b.busy - a.busy)
+    .flatMap(({ name: component }) => {
+      const { kind } = getElementOrThrow(design.components, findComponent(component));
+      const { isManaged } = getElementOrThrow(stations, findComponent(component));
+      return [
+        ...(isManaged ? [] : [{ do: 'kill', component, instances: 1 } as const]),
+        ...(isManaged || kind === 'database' ? [{ do: 'slow', component, factor: 10 } as const] : []),
+        ...(kind === 'cache' ? [{ do: 'cold-cache', component } as const] : []),
+      ];
+    });
+}
+
+/**
+ * Returns the share of requests that failed or were late. A backlog adds a small term that matters only when
+ * users barely notice the fault.
+ */
+function scoreImpact({ targets }: Design, { clients, components, seconds }: DesignRunMetrics): number {
+  const deadlineMs = targets.find((target) => target.what === 'latency')?.ms ?? DEFAULT_DEADLINE_MS;
+  const served = clients.reduce(
+    (sum, c) => sum + (c.answered && c.answered * c.latency.within(deadlineMs)),
+    0,
+  );
+  const sent = clients.reduce((sum, c) => sum + c.sent, 0);
+  const backlogShare = Math.max(0, ...components.flatMap(({ series }) => series.behind)) / 1000 / seconds;
+  return 1 - served / Math.max(1, sent) + backlogShare / 20;
+}

@@ -1,0 +1,79 @@
+import { createRunConfig, validateAndResolveRunConfig } from '../sim/run-config.ts';
+import type { AnyProtocol, Scenario } from '../sim/scenario.ts';
+import type { ChurnModel } from './churn.ts';
+import type { FailureDiagnoser } from './diagnosis.ts';
+import type { SubmissionNodeAction } from './program.ts';
+
+/**
+ * Defines how an exercise is graded. It is an ordinary scenario in which the submission plays one role, plus
+ * stages that select which presets and properties count. It is the default export of
+ * `exercises/<id>/grader.ts`.
+ */
+export interface ExerciseGraderDefinition {
+  /** The scenario without a protocol for the submission's role. Its presets are the test cases. */
+  readonly scenario: Scenario;
+  /** The role that the submission plays. */
+  readonly role: string;
+  /** The other roles that the submission's nodes may send messages to by name. */
+  readonly serviceRoles?: readonly string[];
+  /**
+   * Names the number that accompanies a state. With `term`, `become('leader', 3)` is shown as `leader, term
+   * 3`.
+   */
+  readonly stateDetailLabel?: string;
+  /**
+   * Returns how much time before a violation of the property the timeline shows. The default is a fraction of
+   * the run.
+   */
+  readonly getLookBackMs?: (property: string) => number;
+  /** The random faults that runs of some presets get, by preset name. Each seed has a different schedule. */
+  readonly churn?: Readonly<Record<string, ChurnModel>>;
+  /** Names the stage at fault for a failure, in an exercise where it can differ from the stage that failed. */
+  readonly diagnoser?: FailureDiagnoser;
+  /**
+   * A property that has nothing to check unless the submission takes an action that the API leaves optional.
+   * `reason` tells the learner how to enable it.
+   */
+  readonly optionalCheck?: SkippedCheck & { readonly action: SubmissionNodeAction['do'] };
+  /** The stages in the order in which they are solved. Each has a section in brief.md. */
+  readonly stages: Readonly<Record<string, GraderStage>>;
+}
+
+export interface SkippedCheck {
+  readonly property: string;
+  readonly reason: string;
+}
+
+interface GraderStage {
+  /** The presets that the stage cycles through: seed 1 uses the first, seed 2 the second, and so on. */
+  readonly presets: readonly string[];
+  /** The names of the properties that must hold, in addition to those required by earlier stages. */
+  readonly requiredProperties: readonly string[];
+}
+
+export const defineGrader = (definition: ExerciseGraderDefinition): ExerciseGraderDefinition => definition;
+
+/** Returns the grader's scenario with `protocol` in the submission's role. */
+export function addSubmissionToScenario(
+  { scenario, role }: ExerciseGraderDefinition,
+  protocol: AnyProtocol,
+): Scenario {
+  return { ...scenario, roles: { ...scenario.roles, [role]: protocol } };
+}
+
+const nodeCountCache = new WeakMap<Scenario, number>();
+
+/** Returns the largest number of nodes that the submission runs on in any preset. */
+export function getMaxSubmissionNodeCount({ scenario, role }: ExerciseGraderDefinition): number {
+  const cached = nodeCountCache.get(scenario);
+  if (cached !== undefined) return cached;
+  const counts = Object.keys(scenario.presets).map(
+    (preset) =>
+      validateAndResolveRunConfig(scenario, createRunConfig(scenario, preset)).actors.filter(
+        (actor) => actor.role === role,
+      ).length,
+  );
+  const nodeCount = Math.max(...counts);
+  nodeCountCache.set(scenario, nodeCount);
+  return nodeCount;
+}

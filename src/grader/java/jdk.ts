@@ -1,0 +1,75 @@
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { copyFile, mkdir, readdir, readFile, rename } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { projectRoot } from '../../infra/content-loader.ts';
+import { createTempDirectory } from '../lines/launch.ts';
+
+/** Runs a program outside the sandbox. Pass it only trusted input. */
+export const runSystemTool = (name: string, ...args: string[]) =>
+  promisify(execFile)(name, args, { timeout: 120_000 });
+
+export interface Jdk {
+  readonly home: string;
+  /** The jar compiled from the sources in `quorum/`. */
+  readonly harness: Uint8Array;
+}
+
+const MIN_JDK_VERSION = 17;
+
+/**
+ * Finds the JDK of the `java` on the PATH.
+ *
+ * @throws Error that names what is missing.
+ */
+export async function findJdk(): Promise<Jdk> {
+  const requirement = `JDK ${MIN_JDK_VERSION} or later is required (on Debian or Ubuntu, install default-jdk-headless)`;
+  const { stderr } = await runSystemTool('java', '-XshowSettings:properties', '-version').catch(() => ({
+    stderr: '',
+  }));
+  const home = /java\.home = (.+)/.exec(stderr)?.[1];
+  const version = Number(/java\.specification\.version = (.+)/.exec(stderr)?.[1]);
+  if (home === undefined) throw new Error(`\`java\` was not found on the PATH; ${requirement}`);
+  if (version < MIN_JDK_VERSION) throw new Error(`\`java\` is version ${version}; ${requirement}`);
+  if (!existsSync(join(home, 'bin/javac'))) throw new Error(`\`javac\` is not installed; ${requirement}`);
+  return { home, harness: await buildHarness(home) };
+}
+
+/** Compiles the harness once per version of its sources, and caches it in dist/ if that is writable. */
+async function buildHarness(home: string): Promise<Uint8Array> {
+  const directory = join(projectRoot, 'src/grader/java/quorum');
+  const sources = (await readdir(directory))
+    .filter((name) => name.endsWith('.java'))
+    .map((name) => join(directory, name));
+  const hash = createHash('sha256');
+  for (const file of sources) hash.update(await readFile(file));
+  const cachePath = join(projectRoot, 'dist/java', `${hash.digest('hex').slice(0, 16)}.jar`);
+  if (existsSync(cachePath)) return readFile(cachePath);
+  const { path, remove } = createTempDirectory();
+  try {
+    const jar = join(path, 'quorum.jar');
+    await runSystemTool(
+      join(home, 'bin/javac'),
+      '--release',
+      `${MIN_JDK_VERSION}`,
+      '-XDstringConcat=inline',
+      '-d',
+      path,
+      ...sources,
+    );
+    await runSystemTool(join(home, 'bin/jar'), 'cf', jar, '-C', path, 'quorum');
+    await cacheJar(jar, cachePath).catch(() => {});
+    return await readFile(jar);
+  } finally {
+    remove();
+  }
+}
+
+async function cacheJar(jar: string, cachePath: string): Promise<void> {
+  const tempPath = `${cachePath}.${crypto.randomUUID()}`;
+  await mkdir(dirname(cachePath), { recursive: true });
+  await copyFile(jar, tempPath);
+  await rename(tempPath, cachePath);
+}

@@ -1,0 +1,373 @@
+import { createHash } from 'node:crypto';
+import { InvalidInputError } from '../lib/errors.ts';
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
+import { findMinimalFailingSubset } from '../sim/fuzz.ts';
+import { type SimulationOptions, simulateIncrementally } from '../sim/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../sim/run-config.ts';
+import type { InjectedFault, PropertyVerdict, RunConfig, Scenario, SimulationRun } from '../sim/scenario.ts';
+import type { TraceEvent } from '../sim/trace.ts';
+import { generateChurn } from './churn.ts';
+import type { FailureDiagnosis } from './diagnosis.ts';
+import { addSubmissionToScenario, type ExerciseGraderDefinition } from './exercise.ts';
+import { describeRepeatedActivity, RecentActivity } from './livelock.ts';
+import {
+  createRunLimitError,
+  type RepeatedActivity,
+  type SubmissionProgram,
+  type SubmissionStackFrame,
+  SubmittedProgramError,
+} from './program.ts';
+import { locateViolation, type RunTraceLine, RunTraceRecorder } from './run-trace.ts';
+import { createSubmissionAdapter, type SubmissionAdapterOptions } from './submission-adapter.ts';
+
+/** The outcome of running one seed of a stage. */
+export type SeedGradingResult = { readonly seed: number } & (
+  | {
+      readonly verdict: 'pass';
+      /** The number of events that the simulator processed. */
+      readonly steps: number;
+      /** Whether the submission enabled the grader's optional check. Absent if the stage does not require it. */
+      readonly hasEnabledOptionalCheck?: boolean;
+    }
+  | {
+      readonly verdict: 'fail';
+      readonly property: string;
+      readonly detail: string;
+      /** The simulated time of the violation, in microseconds. */
+      readonly at: number;
+      readonly recipe: RunConfig;
+      readonly stage: string;
+      readonly diagnosis?: FailureDiagnosis | undefined;
+      /** Set if the nodes were busy but made no progress. */
+      readonly livelock?: readonly RepeatedActivity[];
+    }
+  /** The submission could not be run to the end, through its own fault. */
+  | {
+      readonly verdict: 'error';
+      readonly detail: string;
+      readonly line?: number;
+      readonly stack?: readonly SubmissionStackFrame[];
+      readonly livelock?: readonly RepeatedActivity[];
+    }
+);
+
+type RunInspection = Pick<SimulationOptions, 'inspector'> & Pick<Scenario, 'describeNode'>;
+
+/** An ordinary run calls a few thousand handlers. */
+const MAX_STEPS_PER_RUN = 60_000;
+const MAX_ACTIONS_PER_RUN = 150_000;
+/** The number of handler calls that shrinking one failing run may use. */
+const MAX_SHRINK_STEPS = 120_000;
+
+export const NONDETERMINISM_MESSAGE =
+  'Your solution behaved differently when the same run was repeated, so this result may be unreliable. Common causes of nondeterminism include the system clock, unseeded random numbers, hash table iteration order, threads, state shared between runs, and logging with side effects.';
+
+/**
+ * For a run config that has been validated, the simulator throws `InvalidInputError` only if simulated time stops
+ * advancing.
+ */
+const simulateOrReportLivelock: typeof simulateIncrementally = function* (...args) {
+  try {
+    return yield* simulateIncrementally(...args);
+  } catch (error) {
+    if (!(error instanceof InvalidInputError)) throw error;
+    throw createRunLimitError(
+      'Simulated time stopped advancing because a node handled hundreds of events in one millisecond. Check for a timer that restarts with no delay, or for messages that each trigger several more.',
+    );
+  }
+};
+
+function runUnlessSubmissionError(run: () => SimulationRun): SimulationRun | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof SubmittedProgramError)) throw error;
+    return undefined;
+  }
+}
+
+/** Runs one submission against an exercise's grader. */
+export class SubmissionJudge {
+  readonly grader: ExerciseGraderDefinition;
+  readonly #program: SubmissionProgram;
+  /** Called after every event that the submission handles. If it throws, the run ends. */
+  onEvent = (): void => {};
+  onRunStart = (): void => {};
+
+  constructor(grader: ExerciseGraderDefinition, program: SubmissionProgram) {
+    this.grader = grader;
+    this.#program = program;
+  }
+
+  /**
+   * Returns the run config for a seed of a stage. All faults are listed individually, so that shrinking can
+   * remove unnecessary ones.
+   */
+  createRunConfig(stage: string, seed: number): RunConfig {
+    const { scenario, stages, churn } = this.grader;
+    const { presets } = requireDefined(stages[stage], 'the stage');
+    const preset = getElementOrThrow(presets, (seed - 1) % presets.length);
+    const { set, faults: randomFaults = [] } = churn?.[preset] ? generateChurn(churn[preset], seed) : {};
+    const { faults: plannedFaults = [] } = requireDefined(scenario.presets[preset], 'the preset');
+    return createRunConfig(scenario, preset, {
+      seed,
+      set: { ...set, faults: 'none' },
+      interventions: [...plannedFaults, ...randomFaults].map(
+        ({ at, ...fault }): InjectedFault => ({ atUs: Math.round(at * 1000), ...fault }),
+      ),
+    });
+  }
+
+  runSeed(stage: string, seed: number): SeedGradingResult {
+    return requireDefined(this.runSeedIncrementally(stage, seed).next().value, 'the result of the run');
+  }
+
+  /** Works like `runSeed`, but yields after every `stride` events. */
+  *runSeedIncrementally(
+    stage: string,
+    seed: number,
+    stride?: number,
+  ): Generator<undefined, SeedGradingResult> {
+    const runConfig = this.createRunConfig(stage, seed);
+    try {
+      const { optionalCheck } = this.grader;
+      let hasEnabledOptionalCheck = false;
+      const watch: SubmissionAdapterOptions['onActions'] = (_node, actions) => {
+        hasEnabledOptionalCheck ||= actions.some((action) => action.do === optionalCheck?.action);
+      };
+      const isCheckRequired = optionalCheck && this.#getRequiredProperties(stage).has(optionalCheck.property);
+      const activity = new RecentActivity();
+      const run = yield* this.#runIncrementally(runConfig, {
+        recorded: false,
+        activity,
+        stride,
+        watch: isCheckRequired ? watch : undefined,
+      });
+      const violation = this.#findViolation(run, stage);
+      if (!violation)
+        return {
+          seed,
+          verdict: 'pass',
+          steps: run.steps,
+          ...(isCheckRequired && { hasEnabledOptionalCheck }),
+        };
+      const { property, detail } = violation;
+      const diagnosis = this.diagnose(run, property, stage);
+      return {
+        seed,
+        verdict: 'fail',
+        property,
+        detail,
+        at: violation.at ?? 0,
+        recipe: runConfig,
+        stage,
+        diagnosis,
+        ...(violation.kind === 'eventually' && activity.isBusy() && { livelock: activity.findRepeated() }),
+      };
+    } catch (error) {
+      if (!(error instanceof SubmittedProgramError)) throw error;
+      const { message, line, frames, repeated } = error;
+      return {
+        seed,
+        verdict: 'error',
+        detail: message,
+        ...(line !== undefined && { line }),
+        ...(frames.length > 0 && { stack: frames }),
+        ...(repeated.length > 0 && { livelock: repeated }),
+      };
+    }
+  }
+
+  /**
+   * Runs the config and returns its trace, up to the violation of `property` or the submission's error, if there
+   * is one. After an error, the judge cannot be used again.
+   */
+  trace(runConfig: RunConfig, property?: string): RunTraceLine[] {
+    const violation =
+      property === undefined ? undefined : locateViolation(this.run(runConfig, true), property);
+    const recorder = new RunTraceRecorder(violation?.at);
+    try {
+      this.#runIncrementally(runConfig, { recorded: true, recorder }).next();
+      return recorder.finish(violation?.text);
+    } catch (error) {
+      if (!(error instanceof SubmittedProgramError)) throw error;
+      return recorder.finish(error.message);
+    }
+  }
+
+  /** Names the stage at fault. Returns undefined if the property holds or the grader has no diagnoser. */
+  diagnose(
+    { verdicts, events }: SimulationRun,
+    property: string,
+    stage: string,
+  ): FailureDiagnosis | undefined {
+    const violation = verdicts.find((verdict) => verdict.property === property && !verdict.holds);
+    return violation && this.grader.diagnoser?.diagnose(violation, events, stage);
+  }
+
+  /**
+   * Runs the scenario with the submission in it. A run that is not recorded keeps only the events that the
+   * grader's diagnoser needs.
+   *
+   * @throws SubmittedProgramError if the submission throws or exceeds a limit.
+   */
+  run(
+    runConfig: RunConfig,
+    recorded = false,
+    onActions?: SubmissionAdapterOptions['onActions'],
+  ): SimulationRun {
+    return requireDefined(
+      this.#runIncrementally(runConfig, { recorded, watch: onActions }).next().value,
+      'the result of the run',
+    );
+  }
+
+  /** Works like a recorded `run`, and also shows node states and message bodies to an inspector. */
+  inspect(runConfig: RunConfig, inspection: RunInspection): SimulationRun {
+    return requireDefined(
+      this.#runIncrementally(runConfig, { recorded: true, inspection }).next().value,
+      'the result of the run',
+    );
+  }
+
+  *#runIncrementally(
+    runConfig: RunConfig,
+    {
+      recorded,
+      watch: onActions,
+      stride,
+      recorder,
+      inspection,
+      activity = new RecentActivity(),
+    }: {
+      recorded: boolean;
+      watch?: SubmissionAdapterOptions['onActions'];
+      stride?: number;
+      recorder?: RunTraceRecorder;
+      inspection?: RunInspection;
+      activity?: RecentActivity;
+    },
+  ): Generator<undefined, SimulationRun> {
+    const { role, serviceRoles = [], stateDetailLabel, scenario, diagnoser } = this.grader;
+    validateAndResolveRunConfig(scenario, runConfig);
+    this.onRunStart();
+    let actionCount = 0;
+    // An adapter accumulates the names of timers, so each run gets a new one.
+    const protocol = createSubmissionAdapter(this.#program, {
+      role,
+      stateDetailLabel,
+      services: Object.fromEntries(
+        serviceRoles.map((name) => [name, requireDefined(scenario.roles[name], 'the service role')]),
+      ),
+      runOptions: { recorded },
+      onCall: (node, event) => {
+        activity.recordCall(node, event);
+        recorder?.recordCall(node, event);
+      },
+      onActions: (node, actions) => {
+        activity.recordActions(actions);
+        recorder?.recordActions(node, actions);
+        this.onEvent();
+        // Notes exist only in a recorded run, which must reach the limit at the same point as any other.
+        actionCount += recorded ? actions.filter((action) => action.do !== 'note').length : actions.length;
+        if (actionCount > MAX_ACTIONS_PER_RUN)
+          throw createRunLimitError(
+            `The nodes exceeded the limit of ${MAX_ACTIONS_PER_RUN.toLocaleString('en')} actions in one run. Check for messages or timers that each trigger many more.`,
+          );
+        onActions?.(node, actions);
+      },
+    });
+    const keptEvents: TraceEvent[] = [];
+    const fullScenario: Scenario = {
+      ...addSubmissionToScenario(this.grader, protocol),
+      describeNode: inspection?.describeNode,
+      ...(diagnoser &&
+        !recorded && {
+          createMetricsCollector: () => ({
+            eventKinds: diagnoser.eventKinds,
+            event: (event) => void keptEvents.push(event),
+            end: () => ({}),
+          }),
+        }),
+    };
+    try {
+      const run = yield* simulateOrReportLivelock(fullScenario, runConfig, {
+        stride,
+        stepLimit: MAX_STEPS_PER_RUN,
+        traceLimit: recorded && !recorder ? MAX_ACTIONS_PER_RUN : 0,
+        observer: recorder?.observer,
+        inspector: inspection?.inspector,
+      });
+      this.#program.endRun();
+      if (run.steps >= MAX_STEPS_PER_RUN)
+        throw createRunLimitError(
+          `The nodes reached the limit of ${MAX_STEPS_PER_RUN.toLocaleString('en')} events only ${Math.round(run.durationUs / 1000)} ms into the run. Check for messages that each trigger several more, or for a timer that restarts with no delay.`,
+        );
+      return recorded ? run : { ...run, events: keptEvents };
+    } catch (error) {
+      if (!(error instanceof SubmittedProgramError)) throw error;
+      if (activity.latest) recorder?.recordInterruptedCall(activity.latest.node, error);
+      if (error.isRunLimit) error.repeated = activity.findRepeated();
+      if (error.repeated.length > 0) error.message += ` ${describeRepeatedActivity(error.repeated)}`;
+      throw error;
+    }
+  }
+
+  /**
+   * Returns a run config with the same violation and as few faults as possible. It stops early when the step
+   * budget is spent or `shouldStop` returns true.
+   */
+  shrink(
+    { recipe: runConfig, at, property }: Extract<SeedGradingResult, { verdict: 'fail' }>,
+    shouldStop = () => false,
+  ): RunConfig {
+    let steps = 0;
+    const stillFails = (interventions: readonly InjectedFault[]) => {
+      if (steps > MAX_SHRINK_STEPS || shouldStop()) return false;
+      const run = runUnlessSubmissionError(() => this.run({ ...runConfig, interventions }));
+      steps += Math.max(run?.steps ?? MAX_STEPS_PER_RUN, 500);
+      return run?.verdicts.some((v) => v.property === property && !v.holds) ?? false;
+    };
+    return {
+      ...runConfig,
+      interventions: findMinimalFailingSubset(
+        runConfig.interventions.filter(({ atUs }) => atUs <= at),
+        stillFails,
+      ),
+    };
+  }
+
+  close(): void {
+    this.#program.close();
+  }
+
+  /**
+   * Returns whether the submission takes the same actions in two runs of the config, one recorded and one
+   * not.
+   */
+  isDeterministic(runConfig: RunConfig): boolean {
+    const [first, second] = [false, true].map((recorded) => {
+      const hash = createHash('sha1');
+      const onActions: SubmissionAdapterOptions['onActions'] = (node, actions) => {
+        for (const action of actions)
+          if (action.do !== 'note') hash.update(node + JSON.stringify({ ...action, label: '' }));
+      };
+      return runUnlessSubmissionError(() => this.run(runConfig, recorded, onActions)) && hash.digest('hex');
+    });
+    return first !== undefined && first === second;
+  }
+
+  /** Returns a violated property that the stage requires, preferring safety over liveness. */
+  #findViolation({ verdicts }: SimulationRun, stage: string): PropertyVerdict | undefined {
+    const required = this.#getRequiredProperties(stage);
+    const violation = verdicts.filter((v) => !v.holds && required.has(v.property));
+    return violation.find((v) => v.kind === 'always') ?? violation[0];
+  }
+
+  /** Returns the properties required by the stage and by all earlier stages. */
+  #getRequiredProperties(stage: string): ReadonlySet<string> {
+    const stages = Object.entries(this.grader.stages);
+    const last = stages.findIndex(([id]) => id === stage);
+    return new Set(stages.slice(0, last + 1).flatMap(([, { requiredProperties }]) => requiredProperties));
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * Graders for exercises in which the submission sits between simulated callers and services. They rely on
+ * what those observe, never on what the submission reports about itself.
+ *
+ * Reading order:
+ * 1. `audit.ts` turns one audit of a run into a grader's properties, stages and presentation.
+ * 2. `callers.ts` has clients that send each request once, whether or not earlier ones were answered.
+ * 3. `dependency.ts` has a service that becomes unhealthy.
+ * 4. `request-tracker.ts` follows each request to that service and back.
+ */
+
+import { requireDefined } from '../../lib/invariants.ts';
+import {
+  type AnyParamDefinitions,
+  type CorrectnessProperty,
+  defineScenario,
+  type LiveSimulationState,
+  type ParamValues,
+  type PropertyMonitor,
+  type Scenario,
+  type ScenarioDisplayConfig,
+} from '../../sim/scenario.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import type { ExerciseGraderDefinition } from '../exercise.ts';
+import { createViolationHeadlineGetter } from '../scenario-helpers.ts';
+
+/**
+ * Maps each stage to its property names and their descriptions. If two properties are violated, the earlier
+ * one is reported.
+ */
+type RulesByStage = Readonly<Record<string, Readonly<Record<string, string>>>>;
+export type ExerciseRuleName<R extends RulesByStage> = { [S in keyof R]: keyof R[S] & string }[keyof R];
+
+/**
+ * Reports a violation. `detail` has the form `What happened: the evidence`, whose first part becomes the
+ * headline. `op` identifies the offending request.
+ */
+export type ViolationReporter<Rule extends string> = (rule: Rule, detail: string, op?: number) => void;
+
+/** Checks all rules of an exercise over one run, because the rules share their bookkeeping. */
+export interface ExerciseRuleMonitor {
+  onEvent(event: TraceEvent, world: LiveSimulationState): void;
+  onEnd?(world: LiveSimulationState): void;
+}
+
+interface AuditGraderDefinition<P extends AnyParamDefinitions, R extends RulesByStage>
+  extends Pick<
+      Scenario<P>,
+      'id' | 'title' | 'params' | 'presets' | 'roles' | 'actors' | 'durationMs' | 'network'
+    >,
+    Pick<ExerciseGraderDefinition, 'getLookBackMs' | 'churn'> {
+  /** The scenario that teaches the pattern. It supplies the topic and sources. */
+  readonly lesson: Scenario;
+  readonly rules: R;
+  /** The liveness rules, which are checked when the run ends. */
+  readonly eventually?: readonly ExerciseRuleName<R>[];
+  /** The presets of each stage. */
+  readonly stages: Readonly<Record<keyof R, readonly string[]>>;
+  createAudit(report: ViolationReporter<ExerciseRuleName<R>>, params: ParamValues<P>): ExerciseRuleMonitor;
+  /** Whether the audit also sees `deliver` events, which makes a run slower. */
+  readonly observesDeliveries?: boolean;
+  /** The roles that the submission may send messages to. */
+  readonly serviceRoles: readonly string[];
+  readonly presentation: Pick<ScenarioDisplayConfig<ParamValues<P>>, 'states' | 'messages' | 'tracks'> & {
+    readonly lanes?: readonly string[];
+  };
+}
+
+/** Builds a grader from an audit. The submission plays the role `server`. */
+export function defineRuleMonitorGrader<const P extends AnyParamDefinitions, const R extends RulesByStage>(
+  definition: AuditGraderDefinition<P, R>,
+): ExerciseGraderDefinition {
+  const {
+    lesson,
+    rules,
+    eventually = [],
+    stages,
+    createAudit,
+    observesDeliveries = false,
+    serviceRoles,
+    presentation,
+    getLookBackMs,
+    churn,
+    ...scenarioFields
+  } = definition;
+  const createProperty = (rule: string, description: string): CorrectnessProperty<ParamValues<P>> => ({
+    kind: eventually.includes(rule as ExerciseRuleName<R>) ? 'eventually' : 'always',
+    description,
+    monitor: (params) => createRuleMonitor(rule, (report) => createAudit(report, params), observesDeliveries),
+  });
+  const allRules = Object.values(rules).flatMap((stageRules) => Object.entries(stageRules));
+  return {
+    role: 'server',
+    serviceRoles,
+    getLookBackMs,
+    churn,
+    scenario: defineScenario({
+      ...scenarioFields,
+      summary: lesson.summary,
+      topic: lesson.topic,
+      sources: lesson.sources,
+      properties: Object.fromEntries(
+        allRules.map(([rule, description]) => [rule, createProperty(rule, description)]),
+      ),
+      mutants: {},
+      metrics: {},
+      presentation: {
+        lanes: ['server', ...serviceRoles],
+        ...presentation,
+        headline: createViolationHeadlineGetter('All checks passed'),
+      },
+    }),
+    stages: Object.fromEntries(
+      Object.entries(rules).map(([id, stageRules]) => [
+        id,
+        { presets: requireDefined(stages[id], 'the stage'), requiredProperties: Object.keys(stageRules) },
+      ]),
+    ),
+  };
+}
+
+function createRuleMonitor(
+  rule: string,
+  createAudit: (report: ViolationReporter<string>) => ExerciseRuleMonitor,
+  observesDeliveries: boolean,
+): PropertyMonitor {
+  let violation: { readonly detail: string; readonly op: number | undefined } | undefined;
+  const audit = createAudit((name, detail, op) => {
+    if (name === rule) violation ??= { detail, op };
+  });
+  return {
+    eventKinds: ['invoke', 'return', 'note', 'fault', ...(observesDeliveries ? (['deliver'] as const) : [])],
+    event(event, world) {
+      audit.onEvent(event, world);
+      return violation?.detail;
+    },
+    end(world) {
+      audit.onEnd?.(world);
+      return violation?.detail;
+    },
+    getCounterexample: () => (violation?.op === undefined ? undefined : [violation.op]),
+  };
+}

@@ -1,0 +1,57 @@
+/** Decides which runs a submission gets. */
+
+import { InvalidInputError } from '../lib/errors.ts';
+import { findClosestMatch } from '../lib/text.ts';
+
+/** The number of runs in a full grade, across all stages. */
+export const FULL_RUN_COUNT = 1000;
+
+/** Narrows a grade for debugging. */
+export interface RunSelection {
+  /** The number of runs across all stages, or of `stage` if it is set. */
+  readonly seeds?: number;
+  /** Runs only this stage. */
+  readonly stage?: string;
+  /** Runs only this seed of each stage. */
+  readonly seed?: number;
+}
+
+export interface RunPlan {
+  readonly stages: readonly { readonly stage: string; readonly seeds: readonly number[] }[];
+  /** Whether the plan includes every run of a full grade. */
+  readonly isComplete: boolean;
+}
+
+/**
+ * Divides the runs equally among the stages, each of which gets at least one.
+ *
+ * @throws InvalidInputError if the selected stage does not exist.
+ */
+export function planRuns(
+  stageIds: readonly string[],
+  fullCount: number,
+  { seeds, stage: selected, seed }: RunSelection = {},
+): RunPlan {
+  if (selected !== undefined) assertStageExists(selected, stageIds);
+  const getShare = (total: number, index: number) =>
+    Math.max(1, Math.ceil((total - index) / stageIds.length));
+  const stages = stageIds.flatMap((stage, index) => {
+    if (selected !== undefined && stage !== selected) return [];
+    const length =
+      selected !== undefined && seeds !== undefined ? seeds : getShare(seeds ?? fullCount, index);
+    return [{ stage, seeds: seed === undefined ? Array.from({ length }, (_, n) => n + 1) : [seed] }];
+  });
+  return {
+    stages,
+    isComplete: selected === undefined && seed === undefined && (seeds ?? fullCount) >= fullCount,
+  };
+}
+
+/** @throws InvalidInputError that lists the stages. */
+export function assertStageExists(stage: string, stageIds: readonly string[]): void {
+  if (stageIds.includes(stage)) return;
+  const suggestion = findClosestMatch(stage, stageIds);
+  throw new InvalidInputError(
+    `Unknown stage \`${stage.slice(0, 40)}\`.${suggestion ? ` Did you mean ${suggestion}?` : ''} Available stages: ${stageIds.join(', ')}.`,
+  );
+}

@@ -1,0 +1,117 @@
+import { getElementOrThrow } from '../lib/invariants.ts';
+import { distributionParam, numberParam, type ParamValues } from '../sim/params.ts';
+import { parseDistribution } from '../sim/random.ts';
+import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '../sim/scenario.ts';
+
+/**
+ * Defines a parameter between 0 and 1. This file has what the exercises' scenarios share: network parameters,
+ * fault schedules and the presentation of failures.
+ */
+
+export const defineFractionParam = (what: string, defaultValue = 0) =>
+  numberParam({ description: what, default: defaultValue, min: 0, max: 1, unit: 'share' });
+
+/** Defines the network and disk parameters for a run of the given default length. */
+export const defineNetworkAndDiskParams = (durationMs: number, fsync = 'uniform:1:4') => ({
+  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:5:15' }),
+  fsync: distributionParam({ description: 'latency of a disk write', default: fsync }),
+  loss: defineFractionParam('fraction of messages that are lost'),
+  duplicate: defineFractionParam('fraction of messages that are duplicated'),
+  duration: numberParam({
+    description: 'duration of the run',
+    default: durationMs,
+    min: 1,
+    max: 600_000,
+    unit: 'ms',
+  }),
+});
+
+// This is an interface because type inference would take a type alias for the scenario's complete set of
+// parameters.
+export interface NetworkAndDiskParams extends ParamValues<ReturnType<typeof defineNetworkAndDiskParams>> {}
+
+interface NetworkParams
+  extends Pick<NetworkAndDiskParams, 'latency'>,
+    Partial<Omit<NetworkAndDiskParams, 'latency'>> {}
+
+export const createExerciseNetwork = (params: NetworkParams): NetworkConfig => ({
+  latency: params.latency,
+  loss: params.loss,
+  duplicate: params.duplicate,
+  disk: params.fsync,
+});
+
+/**
+ * Returns a network factory in which clients have a fixed latency to every node, so their requests arrive in
+ * the order in which they were sent.
+ */
+export const createFixedClientLatencyNetwork = (latencyMs: number, role = 'client') => {
+  const near = { [role]: parseDistribution(`fixed:${latencyMs}`) };
+  return (params: NetworkParams): NetworkConfig => ({
+    ...createExerciseNetwork(params),
+    latencyByRole: near,
+  });
+};
+
+/**
+ * A slow node cannot be told from a dead one, so progress is required only if messages arrive reliably and
+ * quickly. A slow disk counts as a slow network, because messages wait for earlier writes.
+ */
+export const isNetworkReliableAndFast = (params: NetworkAndDiskParams): boolean =>
+  params.loss === 0 && params.latency.mean <= 20 && params.fsync.mean <= 5;
+
+/** Creates actors named with a prefix and a number, such as `n1` and `n2`. */
+export const createNumberedActors = (prefix: string, count: number, role: string): Actor[] =>
+  Array.from({ length: count }, (_, i) => ({ id: `${prefix}${i + 1}`, role }));
+
+/** Crashes the nodes together and restarts them after `durationMs`. */
+export const planCrashAndRestart = (
+  atMs: number,
+  durationMs: number,
+  nodes: readonly string[],
+): PlannedFault[] => [
+  { at: atMs, fault: 'crash', nodes },
+  { at: atMs + durationMs, fault: 'restart', nodes },
+];
+
+/** Crashes the nodes one after another and restarts each after 5 ms. */
+export const planRollingReboots = (
+  fromMs: number,
+  intervalMs: number,
+  toMs: number,
+  nodes: readonly string[],
+): PlannedFault[] =>
+  Array.from({ length: Math.floor((toMs - fromMs) / intervalMs) }, (_, i) =>
+    planCrashAndRestart(fromMs + i * intervalMs, 5, [getElementOrThrow(nodes, i % nodes.length)]),
+  ).flat();
+
+/** Partitions the nodes from the other nodes in the timeline for `durationMs`. */
+export const planNetworkPartition = (
+  atMs: number,
+  durationMs: number,
+  nodes: readonly string[],
+): PlannedFault[] => [
+  { at: atMs, fault: 'partition', groups: [nodes, ['@rest']] },
+  { at: atMs + durationMs, fault: 'heal' },
+];
+
+export const CLIENT_MESSAGE_STYLES = {
+  Request: { style: 'reply', legend: 'client' },
+  Answer: { style: 'reply', legend: 'client' },
+  Refusal: { style: 'reply', legend: 'client' },
+} as const;
+
+/** Formats a value from a submission as JSON, truncated to fit into a sentence. */
+export function formatSubmissionValue(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'nothing';
+  return text.length > 40 ? `${text.slice(0, 40)}…` : text;
+}
+
+/**
+ * Returns a headline function for violations of the form `what happened: the evidence`. It uses the first
+ * half, or `successHeadline` if every property held.
+ */
+export const createViolationHeadlineGetter =
+  (successHeadline: string) =>
+  (run: SimulationRun): string =>
+    run.verdicts.find((v) => !v.holds)?.detail.split(': ')[0] ?? successHeadline;

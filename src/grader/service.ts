@@ -1,0 +1,30 @@
+import type { z } from 'zod';
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
+import type { AnyProtocol } from '../sim/scenario.ts';
+import { SubmittedProgramError } from './program.ts';
+
+/**
+ * Wraps a scenario's protocol as a service that submissions may call. A scenario's own nodes trust each
+ * other, but the wrapper accepts only the message types in `schemas`. A malformed message ends the run with a
+ * `SubmittedProgramError` that names the field.
+ */
+export function withMessageValidation(
+  protocol: AnyProtocol,
+  schemas: Readonly<Record<string, z.ZodObject>>,
+): AnyProtocol {
+  const handlers: AnyProtocol['onMessage'] = {};
+  for (const [type, schema] of Object.entries(schemas))
+    handlers[type] = (state, message, from, ctx) => {
+      const parsed = schema.safeParse(message);
+      if (parsed.success) {
+        const handler = requireDefined(protocol.onMessage[type], 'the message handler');
+        return handler(state, { ...parsed.data, type }, from, ctx);
+      }
+      const { path, message: reason } = getElementOrThrow(parsed.error.issues, 0);
+      const fields = [`type: '${type}'`, ...Object.keys(schema.shape)].join(', ');
+      throw new SubmittedProgramError(
+        `${from} sent an invalid message to ${ctx.nodeId}: ${JSON.stringify(message).slice(0, 120)}. Expected { ${fields} }. Invalid field ${path.join('.')}: ${reason}.`,
+      );
+    };
+  return { ...protocol, onMessage: handlers };
+}

@@ -1,0 +1,103 @@
+import { sanitizeLabel } from '../infra/render/text-metrics.ts';
+import { getOperationStyle } from '../infra/render/timeline/operations.ts';
+import { buildTimelineView, type TimelineView } from '../infra/render/timeline/view.ts';
+import { getTimelineWindowUs } from '../infra/render/timeline/window.ts';
+import { formatCountWithNoun } from '../lib/format.ts';
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
+import type { SimulationRun } from '../sim/scenario.ts';
+import { describeFaultEvent, formatVirtualTime, summarizeRun } from '../sim/summary.ts';
+import type { ExerciseGraderDefinition } from './exercise.ts';
+import { withSubmissionPresentation } from './presentation.ts';
+import type { FailureStory } from './tasks.ts';
+
+/**
+ * A submission names its own states and may change them arbitrarily often, so the timeline draws only this
+ * many.
+ */
+const MAX_LEGEND_STATES = 8;
+const MAX_BARS_PER_LANE = 300;
+
+/**
+ * Presents a run as the story of one violation. Other properties are left out, and stepping stays within the
+ * drawn window. Returns undefined if the property holds.
+ */
+export function buildFailureStory(
+  { getLookBackMs }: ExerciseGraderDefinition,
+  fullRun: SimulationRun,
+  property: string,
+  step?: number,
+): FailureStory | undefined {
+  const verdicts = fullRun.verdicts.filter((v) => v.property === property && !v.holds);
+  if (verdicts.length === 0) return undefined;
+  const run = withSubmissionPresentation({ ...fullRun, verdicts }, getLookBackMs?.(property));
+  const { events, runConfig } = run;
+  const { from, to } = getTimelineWindowUs(run);
+  const { ops = [] } = getElementOrThrow(verdicts, 0);
+  const blamed = events.flatMap((e, i) => (e.kind === 'return' && ops.includes(e.op) ? [i] : []));
+  const isVisible = (i: number) => {
+    const event = getElementOrThrow(events, i);
+    const isUnrelated = blamed.length > 1 && 'op' in event && !ops.includes(event.op as number);
+    return event.at >= from && event.at <= to && !isUnrelated;
+  };
+  const faults = events.flatMap((e) =>
+    e.kind === 'fault' && e.at <= to ? [`${formatVirtualTime(e.at)}: ${describeFaultEvent(e)}`] : [],
+  );
+  const shrinkText =
+    faults.length === 0 ? '' : ` · minimized to ${formatCountWithNoun(faults.length, 'fault')}`;
+  const configLine = `${getRunTitle(run)} · seed ${runConfig.seed}${shrinkText}`;
+  const summary = summarizeRun(run, { step });
+  const fullView = buildTimelineView(run, { step });
+  const view = { ...fullView, ...(blamed.length > 1 && showOnlyInvolvedOperations(fullView, ops)) };
+  return {
+    faults,
+    view: {
+      ...view,
+      subtitle: sanitizeLabel(configLine),
+      lanes: view.lanes.map((lane) => ({ ...lane, bars: lane.bars.slice(-MAX_BARS_PER_LANE) })),
+      legend: { ...view.legend, states: view.legend.states.slice(0, MAX_LEGEND_STATES) },
+    },
+    summary: {
+      ...summary,
+      configLine,
+      story: summarizeRun({ ...run, events: events.filter((e, i) => e.kind === 'invoke' || isVisible(i)) })
+        .story,
+      moments: summary.moments.filter(isVisible),
+      turningPoints: [...summary.turningPoints, ...blamed].filter(isVisible).sort((a, b) => a - b),
+    },
+  };
+}
+
+/**
+ * A preset is named after its faults. If shrinking removed every fault of one kind, the exercise's title is
+ * used instead.
+ */
+function getRunTitle({ scenario, runConfig }: SimulationRun): string {
+  const { title, faults = [] } = requireDefined(scenario.presets[runConfig.preset], 'the preset');
+  const remainingKinds = ['restart', 'resume', 'heal', ...runConfig.interventions.map(({ fault }) => fault)];
+  return faults.every(({ fault }) => remainingKinds.includes(fault)) ? title : scenario.title;
+}
+
+/** Contradictory operations need no context, and dropping the others leaves room for their labels. */
+function showOnlyInvolvedOperations(
+  { processes, legend, footer }: TimelineView,
+  ops: readonly number[],
+): Partial<TimelineView> {
+  const rows = processes
+    .map(({ operations, lane }, i) => ({
+      process: requireDefined(
+        processes.findLast((row, rowIndex) => rowIndex <= i && row.process !== ''),
+        'a labeled row',
+      ).process,
+      lane,
+      operations: operations.filter(({ op }) => ops.includes(op)),
+    }))
+    .filter(({ operations }) => operations.length > 0);
+  const outcomes = legend.outcomes.filter((outcome) =>
+    rows.some((row) => row.operations.some((op) => getOperationStyle(op) === outcome)),
+  );
+  return {
+    processes: rows,
+    legend: { ...legend, outcomes },
+    footer: [...footer, 'Only the operations involved in the failure are shown.'],
+  };
+}

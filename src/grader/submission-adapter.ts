@@ -1,0 +1,300 @@
+import { requireDefined } from '../lib/invariants.ts';
+import {
+  type ClientMessage,
+  type LatestAttemptByClient,
+  recordAttemptIfNew,
+  sendRejection,
+  sendResponse,
+} from '../sim/client.ts';
+import {
+  addTraceNote,
+  cancelTimer,
+  createUnhandledMessageError,
+  type NodeContext,
+  type Protocol,
+  type ProtocolEffect,
+  type ProtocolMessage,
+  saveToDisk,
+  send,
+  setStateLabel,
+  setTimer,
+} from '../sim/protocol.ts';
+import type { AnyProtocol } from '../sim/scenario.ts';
+import { logAppliedEntries } from './applied-entries.ts';
+import {
+  type SubmissionNodeAction,
+  type SubmissionNodeEvent,
+  type SubmissionProgram,
+  type SubmissionRunOptions,
+  SubmittedProgramError,
+} from './program.ts';
+
+/**
+ * The state of one submission node in the simulator. The adapter is an ordinary protocol whose handlers call
+ * the submitted program. Monitors see only the state that it reports with `become` and the actions it takes.
+ */
+export interface SubmissionNodeState {
+  readonly state: string;
+  readonly detail: string | number;
+  /** When the node entered its current state. */
+  readonly sinceUs: number;
+  /** The number of primitive values on the node's disk. */
+  readonly disk: number;
+  /** The most recent write that the node started. */
+  readonly image: DiskImage;
+  /** The unanswered requests by id, each with its client and attempt number. */
+  readonly pendingRequests: ReadonlyMap<number, { readonly client: string; readonly attempt: number }>;
+  readonly seen: LatestAttemptByClient;
+}
+
+/** Reads the term that a node reported with its state, or returns 0 if it reported none. */
+export const getTerm = ({ detail }: SubmissionNodeState): number =>
+  Number(/\d+/.exec(String(detail))?.[0] ?? 0);
+
+/** Each write is a separate object, so that the simulator can tell it from the next one. */
+interface DiskImage {
+  readonly image: unknown;
+  /** The number of primitive values in the image. */
+  readonly values: number;
+}
+
+interface PeerMessage extends ProtocolMessage {
+  readonly body: unknown;
+}
+
+type AdapterResult = readonly [SubmissionNodeState, ...ProtocolEffect<ProtocolMessage>[]];
+type Handler = (
+  state: SubmissionNodeState,
+  message: ProtocolMessage,
+  from: string,
+  ctx: NodeContext,
+) => AdapterResult;
+
+/** The contents of a disk before the first `persist`. */
+const EMPTY_DISK: DiskImage = { image: null, values: 0 };
+/**
+ * Applied entries, which are the only notes with structured data, count as external. A leader may apply an entry
+ * while its own copy is still being written, and that is harmless as long as a crash also undoes the report.
+ */
+const isExternalEffect = (effect: ProtocolEffect<ProtocolMessage>): boolean =>
+  effect.do === 'save' || effect.do === 'send' || (effect.do === 'note' && effect.fact !== undefined);
+
+const isApplyAction = (action: SubmissionNodeAction) => action.do === 'apply';
+
+const INITIAL_STATE: SubmissionNodeState = {
+  state: '',
+  detail: '',
+  sinceUs: 0,
+  disk: 0,
+  image: EMPTY_DISK,
+  pendingRequests: new Map(),
+  seen: {},
+};
+
+export interface SubmissionAdapterOptions {
+  /** The role that the submission plays in the scenario. */
+  readonly role: string;
+  /** The protocols of the other roles that the submission may send messages to. */
+  readonly services?: Readonly<Record<string, AnyProtocol>>;
+  /** The options passed to the program when a run begins. */
+  runOptions: Pick<SubmissionRunOptions, 'recorded'>;
+  /** Receives the program's actions in order. Two runs of the same seed must produce the same actions. */
+  readonly onActions?: ((node: string, actions: readonly SubmissionNodeAction[]) => void) | undefined;
+  /** Receives each event before the program does. */
+  readonly onCall?: (node: string, event: SubmissionNodeEvent) => void;
+  /** Names the number that accompanies a state. With `term`, the label reads `leader, term 3`. */
+  readonly stateDetailLabel?: string | undefined;
+}
+
+export function createSubmissionAdapter(
+  program: SubmissionProgram,
+  options: SubmissionAdapterOptions,
+): AnyProtocol {
+  return new SubmissionAdapter(program, options) as AnyProtocol;
+}
+
+type SubmissionProtocol = Protocol<SubmissionNodeState, ProtocolMessage>;
+
+class SubmissionAdapter implements SubmissionProtocol {
+  // The adapter accepts every message type. Timer handlers are registered when the submission sets the
+  // timers.
+  readonly onMessage = new Proxy<Record<string, Handler>>({}, { get: () => this.#messageHandler });
+  readonly #messageHandler: Handler = (state, message, from, ctx) =>
+    this.#handleMessage(state, message, from, ctx);
+  readonly onTimer: SubmissionProtocol['onTimer'] = Object.create(null) as SubmissionProtocol['onTimer'];
+  readonly #program: SubmissionProgram;
+  readonly #options: SubmissionAdapterOptions;
+  /** The context of the first node in the current run, which is used to detect a new run. */
+  #firstNodeContext: NodeContext | undefined;
+
+  constructor(program: SubmissionProgram, options: SubmissionAdapterOptions) {
+    this.#program = program;
+    this.#options = options;
+  }
+
+  start(ctx: NodeContext, disk: unknown): AdapterResult {
+    const { role, services = {}, runOptions } = this.#options;
+    const nodes = ctx.nodesWithRole(role);
+    if (ctx.nodeId === nodes[0] && ctx !== this.#firstNodeContext) {
+      this.#firstNodeContext = ctx;
+      this.#program.beginRun({
+        nodes,
+        others: Object.keys(services).flatMap((name) => ctx.nodesWithRole(name)),
+        ...runOptions,
+      });
+    }
+    const saved = disk as DiskImage | undefined;
+    const event = saved ? { kind: 'restart' as const, saved: saved.image } : { kind: 'start' as const };
+    // Even if the submission never persists anything, an empty disk is saved so that the next start counts as
+    // a restart.
+    const [state, ...effects] = this.#dispatch(
+      saved ? { ...INITIAL_STATE, image: saved, disk: saved.values } : INITIAL_STATE,
+      ctx,
+      event,
+    );
+    return disk === undefined ? [state, saveToDisk(EMPTY_DISK, 0), ...effects] : [state, ...effects];
+  }
+
+  #handleMessage(
+    state: SubmissionNodeState,
+    message: ProtocolMessage,
+    from: string,
+    ctx: NodeContext,
+  ): AdapterResult {
+    if (ctx.peers.includes(from) || from === ctx.nodeId)
+      return this.#dispatch(state, ctx, { kind: 'message', from, body: (message as PeerMessage).body });
+    if (message.type !== 'Request')
+      return this.#dispatch(state, ctx, { kind: 'message', from, body: message });
+    const request = message as Extract<ClientMessage, { type: 'Request' }>;
+    const seen = recordAttemptIfNew(state.seen, from, request);
+    if (!seen) return [state];
+    const { serial: id, f: op, key, value, attempt } = request;
+    const pendingRequests = new Map(state.pendingRequests).set(id, { client: from, attempt });
+    return this.#dispatch({ ...state, seen, pendingRequests }, ctx, {
+      kind: 'client',
+      request: { id, client: from, op, key, value },
+    });
+  }
+
+  #dispatch(state: SubmissionNodeState, ctx: NodeContext, untimedEvent: UntimedEvent): AdapterResult {
+    // The event is completed in place, because copying objects of five different shapes takes as long as a
+    // short handler.
+    const event = untimedEvent as UntimedEvent & { now: number; random: number };
+    event.now = ctx.uptimeUs;
+    event.random = Math.floor(ctx.random() * 2 ** 32);
+    this.#options.onCall?.(ctx.nodeId, event);
+    const actions = this.#program.handleEvent(ctx.nodeId, event);
+    this.#options.onActions?.(ctx.nodeId, actions);
+    let next = state;
+    const effects: ProtocolEffect<ProtocolMessage>[] = [];
+    for (const action of actions) next = this.#perform(next, action, ctx, effects);
+    if (actions.some(isApplyAction))
+      effects.push(
+        logAppliedEntries(
+          actions.filter(isApplyAction).flatMap(({ entries }) => entries),
+          next.state === 'leader' ? getTerm(next) : undefined,
+        ),
+      );
+    // Outgoing messages wait for all earlier writes, including those of earlier handlers. Timers and state
+    // changes do not wait, or an older handler's timer could start after a newer handler has canceled it.
+    const step: [SubmissionNodeState, ...ProtocolEffect<ProtocolMessage>[]] = [next];
+    for (const effect of effects) if (!isExternalEffect(effect)) step.push(effect);
+    if ((effects.find(isExternalEffect)?.do ?? 'save') !== 'save') step.push(saveToDisk(state.image, 0));
+    for (const effect of effects) if (isExternalEffect(effect)) step.push(effect);
+    return step;
+  }
+
+  #persist(
+    state: SubmissionNodeState,
+    { image, values }: PersistAction,
+    effects: ProtocolEffect<ProtocolMessage>[],
+  ): SubmissionNodeState {
+    const diskImage: DiskImage = { image, values };
+    effects.push(saveToDisk(diskImage));
+    return { ...state, disk: values, image: diskImage };
+  }
+
+  #send({ to, type, body, label }: SendAction, ctx: NodeContext): ProtocolEffect<ProtocolMessage> {
+    if (to === ctx.nodeId || ctx.peers.includes(to)) return send<PeerMessage>(to, { type, body }, label);
+    const service = Object.entries(this.#options.services ?? {}).find(([role]) =>
+      ctx.nodesWithRole(role).includes(to),
+    );
+    const [name, other] = requireDefined(service, 'the receiving service');
+    const message = { ...(body as object), type };
+    if (!Object.hasOwn(other.onMessage, type))
+      throw new SubmittedProgramError(
+        createUnhandledMessageError(name, ctx.nodeId, to, message, other).message,
+      );
+    return send(to, message, label);
+  }
+
+  #perform(
+    state: SubmissionNodeState,
+    action: SubmissionNodeAction,
+    ctx: NodeContext,
+    effects: ProtocolEffect<ProtocolMessage>[],
+  ): SubmissionNodeState {
+    switch (action.do) {
+      case 'send':
+        effects.push(this.#send(action, ctx));
+        return state;
+      case 'set': {
+        const { timer } = action;
+        this.onTimer[timer] ??= (currentState, ctx) =>
+          this.#dispatch(currentState, ctx, { kind: 'timer', timer });
+        effects.push(setTimer(timer, action.ms * 1000));
+        return state;
+      }
+      case 'cancel':
+        effects.push(cancelTimer(action.timer));
+        return state;
+      case 'persist':
+        return this.#persist(state, action, effects);
+      case 'reply':
+      case 'redirect': {
+        const pending = state.pendingRequests.get(action.id);
+        // The request was already answered or arrived before a crash. The reply is dropped, as it would be on
+        // a closed connection.
+        if (!pending) return state;
+        const request = { serial: action.id, attempt: pending.attempt };
+        effects.push(
+          action.do === 'reply'
+            ? sendResponse(pending.client, action.id, action.value)
+            : sendRejection(pending.client, request, action.to),
+        );
+        const remaining = new Map(state.pendingRequests);
+        remaining.delete(action.id);
+        return { ...state, pendingRequests: remaining };
+      }
+      case 'become': {
+        const { detail } = action;
+        const { stateDetailLabel } = this.#options;
+        effects.push(
+          setStateLabel(
+            action.state,
+            typeof detail === 'number' && stateDetailLabel ? `${stateDetailLabel} ${detail}` : String(detail),
+          ),
+        );
+        return state.state === action.state && state.detail === detail
+          ? state
+          : { ...state, state: action.state, detail, sinceUs: ctx.uptimeUs };
+      }
+      // All the entries of a handler call are reported together, after its other actions.
+      case 'apply':
+        return state;
+      case 'note':
+        effects.push(addTraceNote(action.text));
+        return state;
+      default:
+        throw new SubmittedProgramError(`unknown action: ${JSON.stringify(action satisfies never)}`);
+    }
+  }
+}
+
+type SendAction = Extract<SubmissionNodeAction, { do: 'send' }>;
+type PersistAction = Extract<SubmissionNodeAction, { do: 'persist' }>;
+type UntimedEvent = SubmissionNodeEvent extends infer E
+  ? E extends SubmissionNodeEvent
+    ? Omit<E, 'now' | 'random'>
+    : never
+  : never;

@@ -1,0 +1,182 @@
+import { join } from 'node:path';
+import { Piscina } from 'piscina';
+import { FairQueue } from '../chat/fair-queue.ts';
+import { trackQueueDepth } from '../chat/metrics.ts';
+import type { Requester } from '../chat/request-context.ts';
+import { projectRoot } from '../infra/content-loader.ts';
+import type { SubmissionProcessPool } from './host-pool.ts';
+import type { SubmittedCode } from './language.ts';
+import { SubmittedProgramError } from './program.ts';
+import type { GradingTask, GradingTaskResult, GradingTaskWithHeartbeat } from './tasks.ts';
+
+const STARTUP_TIMEOUT_MS = 120_000;
+/** How often the watchdog checks the heartbeat within one timeout. */
+const CHECKS_PER_TIMEOUT = 10;
+/**
+ * The native engine has no limits of its own, so its thread is stopped when one event takes this long or the
+ * process grows this much. The heap's own limit is far higher, because V8 aborts the whole process when one
+ * large allocation exceeds it.
+ */
+const NATIVE_LIMITS = { eventTimeoutMs: 2000, growthBytes: 512 * 2 ** 20, checkIntervalMs: 25, heapMb: 8192 };
+
+/** A thread was stopped while it ran a submission on the native engine. */
+class NativeRunAbortedError extends Error {}
+
+/**
+ * A pool of grading threads with a fair queue across users. Threads start on demand and exit after a minute
+ * of idleness.
+ *
+ * If the submissions are the user's own, TypeScript runs on the native engine. A submission that hangs or
+ * exhausts memory there moves to the sandbox, which either reports the line at fault or finishes the runs.
+ */
+export class GradingThreadPool {
+  readonly #waiting = new FairQueue<() => void>();
+  readonly #size: number;
+  readonly #eventTimeoutMs: number;
+  readonly #hosts: SubmissionProcessPool;
+  /** The sources that have moved from the native engine to the sandbox. */
+  readonly #abortedSources = new Set<string>();
+  #busyCount = 0;
+  #pool: Piscina<GradingTaskWithHeartbeat, GradingTaskResult> | undefined;
+
+  /**
+   * @param eventTimeoutMs A thread is terminated after this long without an event. The fuel limit stops loops
+   *   much sooner, so this is for single interpreter operations that cannot be interrupted.
+   */
+  constructor(size: number, eventTimeoutMs: number, hosts: SubmissionProcessPool) {
+    this.#hosts = hosts;
+    this.#size = size;
+    this.#eventTimeoutMs = eventTimeoutMs;
+  }
+
+  /** Rejects with the signal's reason or with an internal error. Submission errors are part of the result. */
+  async run(task: GradingTask, requester: Requester): Promise<GradingTaskResult> {
+    if (!this.runsNatively(task)) return this.runSandboxed(task, requester);
+    try {
+      return await this.#runWhenFree({ ...task, isNative: true }, requester);
+    } catch (error) {
+      if (!(error instanceof NativeRunAbortedError)) throw error;
+      const result = await this.runSandboxed(task, requester);
+      // If the sandbox finds nothing wrong, a busy machine may be the cause, so later tasks stay native.
+      if (result.submissionError || result.seeds?.some(({ verdict }) => verdict === 'error'))
+        this.#abortedSources.add(task.source);
+      return result;
+    }
+  }
+
+  /** Works like `run`, but never uses the native engine. */
+  runSandboxed(task: GradingTask, requester: Requester): Promise<GradingTaskResult> {
+    return trackQueueDepth('grading', this.#runWhenFree({ ...task, isNative: false }, requester));
+  }
+
+  runsNatively({ language = 'typescript', source }: SubmittedCode): boolean {
+    return this.#hosts.isLocal && language === 'typescript' && !this.#abortedSources.has(source);
+  }
+
+  async #runWhenFree(
+    task: GradingTask & Pick<GradingTaskWithHeartbeat, 'isNative'>,
+    { fairnessKey, signal }: Requester,
+  ): Promise<GradingTaskResult> {
+    if (this.#busyCount < this.#size) this.#busyCount++;
+    else await new Promise<void>((resolve) => this.#waiting.enqueue(fairnessKey, resolve));
+    try {
+      signal?.throwIfAborted();
+      return await this.#hosts.withChannel(task, (channel) =>
+        this.#runWithWatchdog({ ...task, channel }, signal),
+      );
+    } catch (error) {
+      if (!(error instanceof SubmittedProgramError)) throw error;
+      return { targetMs: 0, submissionError: { detail: error.message, line: error.line } };
+    } finally {
+      const next = this.#waiting.dequeue();
+      if (next) next();
+      else this.#busyCount--;
+    }
+  }
+
+  async close(): Promise<void> {
+    // A thread that is blocked on a program can exit only after that program has.
+    await Promise.all([this.#pool?.destroy(), this.#hosts.close()]);
+  }
+
+  async #runWithWatchdog(
+    task: GradingTask & Pick<GradingTaskWithHeartbeat, 'channel' | 'isNative'>,
+    signal: AbortSignal | undefined,
+  ): Promise<GradingTaskResult> {
+    const heartbeat = new Int32Array(new SharedArrayBuffer(4));
+    const watchdog = task.isNative
+      ? startWatchdog(heartbeat, NATIVE_LIMITS)
+      : startWatchdog(heartbeat, { eventTimeoutMs: this.#eventTimeoutMs });
+    const blameSubmission = (detail: string): GradingTaskResult => ({
+      targetMs: this.#eventTimeoutMs,
+      submissionError: { detail },
+    });
+    try {
+      this.#pool ??= this.#createPool();
+      return await this.#pool.run(
+        { ...task, heartbeat },
+        { signal: AbortSignal.any([watchdog.signal, ...(signal ? [signal] : [])]) },
+      );
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (task.isNative && watchdog.signal.aborted) throw new NativeRunAbortedError();
+      if (Atomics.load(heartbeat, 0) === 0)
+        throw new Error('a grading thread failed to start', { cause: error });
+      if (watchdog.signal.aborted)
+        return blameSubmission(
+          `A handler did not finish within ${this.#eventTimeoutMs / 1000} s. Check for an expensive search or regular expression on a very large input.`,
+        );
+      if ((error as NodeJS.ErrnoException).code !== 'ERR_WORKER_OUT_OF_MEMORY') throw error;
+      return blameSubmission('The nodes’ messages and replies exceeded the memory limit for one run.');
+    } finally {
+      watchdog.stop();
+    }
+  }
+
+  #createPool(): Piscina<GradingTaskWithHeartbeat, GradingTaskResult> {
+    const pool = new Piscina<GradingTaskWithHeartbeat, GradingTaskResult>({
+      filename: join(projectRoot, 'dist/bundle/src/features/exercises/grader/worker.js'),
+      minThreads: 0,
+      maxThreads: this.#size,
+      idleTimeout: 60_000,
+      env: {},
+      resourceLimits: { maxOldGenerationSizeMb: this.#hosts.isLocal ? NATIVE_LIMITS.heapMb : 256 },
+      recordTiming: false,
+    });
+    // A thread that fails to start must not crash the process. Waiting tasks are rejected, and the next task
+    // creates a new pool.
+    pool.on('error', (error: Error) => {
+      // This is just the response to a task that was canceled at the same moment.
+      if (error.message?.startsWith('Unexpected message from Worker')) return;
+      if (this.#pool === pool) this.#pool = undefined;
+      void pool.destroy();
+    });
+    return pool;
+  }
+}
+
+/**
+ * Counts its own checks instead of elapsed time, so that a stall of the whole machine is not blamed on the
+ * submission.
+ */
+function startWatchdog(
+  heartbeat: Int32Array,
+  {
+    eventTimeoutMs,
+    checkIntervalMs = eventTimeoutMs / CHECKS_PER_TIMEOUT,
+    growthBytes,
+  }: { eventTimeoutMs: number; checkIntervalMs?: number; growthBytes?: number },
+) {
+  const controller = new AbortController();
+  const maxBytes = growthBytes && process.memoryUsage.rss() + growthBytes;
+  let lastBeat = 0;
+  let stalledMs = 0;
+  const timer = setInterval(() => {
+    const beat = Atomics.load(heartbeat, 0);
+    stalledMs = beat === lastBeat ? stalledMs + checkIntervalMs : 0;
+    lastBeat = beat;
+    if (stalledMs >= (beat === 0 ? STARTUP_TIMEOUT_MS : eventTimeoutMs)) controller.abort();
+    if (maxBytes && process.memoryUsage.rss() > maxBytes) controller.abort();
+  }, checkIntervalMs);
+  return { signal: controller.signal, stop: () => clearInterval(timer) };
+}

@@ -1,0 +1,146 @@
+/**
+ * The entry point of a grading thread. It runs a submission on some seeds, or explains a seed that failed.
+ */
+import { LRUCache } from 'lru-cache';
+import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
+import { CpuStopwatch } from '../lib/stopwatch.ts';
+import { getMaxSubmissionNodeCount } from './exercise.ts';
+import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionJudge } from './judge.ts';
+import { loadExercise } from './library.ts';
+import { SubmissionPipeConnection } from './lines/channel.ts';
+import { runSeedsInterleaved } from './lines/interleave.ts';
+import { JsonLinesProgram } from './lines/program.ts';
+import { createRunLimitError, SubmittedProgramError } from './program.ts';
+import type { GradingStageSeed, GradingTask, GradingTaskResult, GradingTaskWithHeartbeat } from './tasks.ts';
+
+/** The compute times after which no further run starts, and after which a single run is aborted. */
+const TIME_SLICE_MS = 400;
+const MAX_RUN_MS = 20_000;
+
+/**
+ * Judges are cached because a submission returns for its next seeds. Each takes about 15 MB, and at most 80
+ * MB.
+ */
+const judgeCache = new LRUCache<string, SubmissionJudge>({ max: 3, dispose: (judge) => judge.close() });
+const getCacheKey = ({ exercise: id, isNative, source }: GradingTaskWithHeartbeat) =>
+  `${id} ${isNative}\n${source}`;
+
+async function getJudge(
+  task: GradingTaskWithHeartbeat,
+  connection?: SubmissionPipeConnection,
+): Promise<SubmissionJudge> {
+  if (connection)
+    return new SubmissionJudge((await loadExercise(task.exercise)).grader, new JsonLinesProgram(connection));
+  const cached = judgeCache.get(getCacheKey(task));
+  if (cached) return cached;
+  const { grader } = await loadExercise(task.exercise);
+  const createProgram = task.isNative
+    ? (await import('./javascript/native.ts')).createNativeProgram
+    : (await import('./sandbox/index.ts')).createSandboxedProgram;
+  const judge = new SubmissionJudge(
+    grader,
+    await createProgram(task.source, getMaxSubmissionNodeCount(grader)),
+  );
+  judgeCache.set(getCacheKey(task), judge);
+  return judge;
+}
+
+export default async function runGradingJob(job: GradingTaskWithHeartbeat): Promise<GradingTaskResult> {
+  const stopwatch = new CpuStopwatch({ elsewhere: (job.language ?? 'typescript') !== 'typescript' });
+  const sendHeartbeat = () => Atomics.add(job.heartbeat, 0, 1);
+  const connection = job.channel && new SubmissionPipeConnection(job.channel);
+  try {
+    // The native engine's timeout is short, and loading runs none of the submission's code, so it isn't timed.
+    if (!job.isNative) sendHeartbeat();
+    const judge = await getJudge(job, connection);
+    sendHeartbeat();
+    let deadlineMs = MAX_RUN_MS;
+    judge.onRunStart = () => {
+      deadlineMs = stopwatch.spentMs + MAX_RUN_MS;
+    };
+    judge.onEvent = () => {
+      sendHeartbeat();
+      if (stopwatch.hasExceeded(deadlineMs))
+        throw createRunLimitError(
+          `One run used more than ${MAX_RUN_MS / 1000} s of CPU time. A typical run takes about 0.1 s.`,
+        );
+    };
+    const result = await performTask(judge, job, stopwatch, connection);
+    if ('run' in job || result.seeds?.at(-1)?.verdict === 'error') judgeCache.delete(getCacheKey(job));
+    return { ...result, targetMs: stopwatch.spentMs };
+  } catch (error) {
+    // The sandbox is unusable after an exception.
+    judgeCache.delete(getCacheKey(job));
+    if (!(error instanceof SubmittedProgramError)) throw error;
+    return { submissionError: { detail: error.message, line: error.line }, targetMs: stopwatch.spentMs };
+  } finally {
+    connection?.close();
+  }
+}
+
+async function performTask(
+  judge: SubmissionJudge,
+  task: GradingTask,
+  stopwatch: CpuStopwatch,
+  connection?: SubmissionPipeConnection,
+): Promise<Omit<GradingTaskResult, 'targetMs'>> {
+  if (task.kind === 'judge')
+    return { seeds: runTrials(judge, task.trials, () => stopwatch.hasExceeded(TIME_SLICE_MS)) };
+  if (task.kind === 'interleave') {
+    const seeds = runSeedsInterleaved(
+      judge.grader,
+      requireDefined(connection, 'the program connection'),
+      task.trials,
+      judge.onEvent,
+    );
+    return {
+      seeds: seeds.map((result, i) => checkDeterminism(judge, getElementOrThrow(task.trials, i), result)),
+    };
+  }
+  if (task.kind === 'trace' || task.kind === 'playback') {
+    const { run } = task;
+    const { recipe, property } =
+      'recipe' in run ? run : { recipe: judge.createRunConfig(run.stage, run.seed), property: undefined };
+    if (task.kind === 'trace') return { trace: judge.trace(recipe, property) };
+    const { recordFailurePlayback } = await import('./failure-playback.ts');
+    return { playback: recordFailurePlayback(judge, recipe, property) };
+  }
+  const { buildFailureStory } = await import('./story.ts');
+  if (task.kind === 'replay')
+    return { story: buildFailureStory(judge.grader, judge.run(task.recipe, true), task.property, task.step) };
+  const runConfig = judge.shrink(task.failed, () => stopwatch.hasExceeded(task.shrinkMs));
+  const { property, stage } = task.failed;
+  const run = judge.run(runConfig, true);
+  const story = buildFailureStory(judge.grader, run, property);
+  return {
+    recipe: runConfig,
+    story,
+    diagnosis: judge.diagnose(run, property, stage),
+    repeats: story !== undefined && judge.isDeterministic(runConfig),
+  };
+}
+
+const checkDeterminism = (
+  judge: SubmissionJudge,
+  { stage, seed, shouldCheckDeterminism }: GradingStageSeed,
+  result: SeedGradingResult,
+): SeedGradingResult =>
+  shouldCheckDeterminism &&
+  result.verdict === 'pass' &&
+  !judge.isDeterministic(judge.createRunConfig(stage, seed))
+    ? { seed, verdict: 'error', detail: NONDETERMINISM_MESSAGE }
+    : result;
+
+function runTrials(
+  judge: SubmissionJudge,
+  trials: readonly GradingStageSeed[],
+  shouldStop: () => boolean,
+): SeedGradingResult[] {
+  const seeds: SeedGradingResult[] = [];
+  for (const trial of trials) {
+    const result = checkDeterminism(judge, trial, judge.runSeed(trial.stage, trial.seed));
+    seeds.push(result);
+    if (result.verdict !== 'pass' || shouldStop()) break;
+  }
+  return seeds;
+}

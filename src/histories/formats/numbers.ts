@@ -1,0 +1,60 @@
+import type { OperationValue } from '../../sim/trace.ts';
+
+/**
+ * A JSON number with more digits than a double can hold, such as a nanosecond timestamp
+ * (1793510713593000030). Rounding it could make two different times or values equal.
+ */
+export class ExactNumber {
+  readonly digits: string;
+  constructor(digits: string) {
+    this.digits = digits;
+  }
+}
+
+/** Works like JSON.parse, but returns an `ExactNumber` for any long number that a double would change. */
+export function parseJsonKeepingLongNumbers(json: string): unknown {
+  if (!/\d[\d.]{15}/.test(json)) return JSON.parse(json);
+  // Long numbers become strings with a marker prefix that the reviver recognizes. A string that already
+  // starts with the marker gets it twice.
+  const marked = json.replace(/"(?:[^"\\]|\\.)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (token) => {
+    if (token.startsWith('"')) return token.startsWith('"\\u0001') ? `"\\u0001${token.slice(1)}` : token;
+    return token.length < 16 || String(Number(token)) === token ? token : `"\\u0001=${token}"`;
+  });
+  return JSON.parse(marked, (_, value) => {
+    if (typeof value !== 'string' || !value.startsWith('\u0001')) return value;
+    return value.startsWith('\u0001=') ? new ExactNumber(value.slice(2)) : value.slice(1);
+  });
+}
+
+/** Compares two decimal numbers exactly, returning a negative number, zero, or a positive number. */
+export function compareDecimalStrings(a: string, b: string): number {
+  // Rounding either preserves the order or makes the numbers equal.
+  const approximate = Number(a) - Number(b);
+  if (approximate !== 0 || a === b) return approximate;
+  const [x, y] = [parseDecimal(a), parseDecimal(b)];
+  const power = Math.min(x.power, y.power);
+  const [m, n] = [x, y].map((d) => d.digits * 10n ** BigInt(d.power - power)) as [bigint, bigint];
+  return m < n ? -1 : m > n ? 1 : 0;
+}
+
+function parseDecimal(text: string): { digits: bigint; power: number } {
+  const [mantissa, exponent = '0'] = text.toLowerCase().split('e') as [string, string?];
+  const [whole, fraction = ''] = mantissa.split('.') as [string, string?];
+  // Beyond these exponents, a double is zero or infinite.
+  const power = Math.max(-1000, Math.min(1000, Number(exponent)));
+  return { digits: BigInt(whole + fraction), power: power - fraction.length };
+}
+
+/**
+ * Gives equal values the same representation by sorting object keys and keeping all digits of large integers.
+ */
+export function canonicalize(parsed: unknown): OperationValue {
+  if (typeof parsed !== 'object' || parsed === null) return parsed as OperationValue;
+  if (parsed instanceof ExactNumber)
+    return (/^-?\d+$/.test(parsed.digits)
+      ? BigInt(parsed.digits)
+      : Number(parsed.digits)) as unknown as OperationValue;
+  if (Array.isArray(parsed)) return parsed.map(canonicalize);
+  const sorted = Object.entries(parsed).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(sorted.map(([name, value]) => [name, canonicalize(value)]));
+}

@@ -1,0 +1,49 @@
+/** Shortens, normalizes and compares text. */
+
+/** Returns the candidate closest to a word by edit distance, if it is close enough to be a likely typo. */
+export function findClosestMatch(word: string, candidates: readonly string[]): string | undefined {
+  const typed = word.slice(0, 60).toLowerCase();
+  let best: string | undefined;
+  let bestDistance = Math.max(2, Math.floor(typed.length / 3)) + 1;
+  for (const candidate of candidates) {
+    const candidateDistance = computeEditDistance(typed, candidate.toLowerCase());
+    if (candidateDistance < bestDistance) {
+      best = candidate;
+      bestDistance = candidateDistance;
+    }
+  }
+  return best ?? candidates.find((c) => typed.length >= 3 && c.toLowerCase().startsWith(typed));
+}
+
+// biome-ignore-start lint/style/noNonNullAssertion: Each row of the table has an entry for every prefix of `b`.
+/** Computes the Levenshtein distance between two strings. */
+export function computeEditDistance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
+  for (let i = 1; i <= a.length; i++) {
+    const next = [i];
+    for (let j = 1; j <= b.length; j++) {
+      const substitution = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
+      next.push(Math.min(substitution, row[j]! + 1, next[j - 1]! + 1));
+    }
+    row = next;
+  }
+  return row[b.length]!;
+}
+// biome-ignore-end lint/style/noNonNullAssertion: See the start of the range.
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Returns a text's words and numbers in lowercase, for comparing texts regardless of case and punctuation. */
+export const splitIntoLowercaseWords = (text: string): string[] =>
+  text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** Truncates text with an ellipsis, at a word boundary if one is close enough. */
+export function truncateAtWord(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const head = text.slice(0, maxLength - 1);
+  return `${head.slice(0, Math.max(head.lastIndexOf(' '), maxLength / 2))}…`;
+}
+
+/** Removes emphasis and link syntax, which labels and images cannot display. */
+export const stripMarkdown = (markdown: string): string =>
+  markdown.replace(/[*`]/g, '').replace(/\[([^\]]+)\]\([^)]*\)/g, '$1');

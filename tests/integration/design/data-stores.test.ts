@@ -1,0 +1,175 @@
+import { describe, expect, it } from 'vitest';
+import type { DesignFault } from '../../../src/design/model/design.ts';
+import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
+import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
+import { parseDesign } from '../../../src/design/text/parse.ts';
+import { formatDesign } from '../../../src/design/text/show.ts';
+import { summarizeDesignTrial } from '../../../src/design/verdict/summary.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
+
+function parseAround(line: string, rate = 100) {
+  const { design, remarks } = parseDesign(`users: client, ${rate}/s\nit: ${line}\nusers -> it`);
+  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  return { design: design!, assumptions: remarks.map(({ words }) => words).join('\n') };
+}
+
+function run(line: string, rate: number, seconds = 10, fault?: DesignFault['what']) {
+  const faults = fault ? [{ at: 0, lasts: Number.POSITIVE_INFINITY, what: fault }] : [];
+  const trial = runMultiSeedDesignTrial(parseAround(line, rate).design, {
+    seed: 1,
+    seeds: 1,
+    seconds,
+    faults,
+  });
+  const metrics = trial.runs[0].components[0]!;
+  return {
+    ...metrics,
+    throughput: metrics.done / seconds,
+    errorRate: metrics.errors / metrics.visits,
+    headline: summarizeDesignTrial(trial).headline,
+    dollars: trial.cost.dollars,
+  };
+}
+
+const killInstances = (instances: number) => ({ do: 'kill', component: 'it', instances }) as const;
+const expectNear = (value: number, expected: number, tolerance = 0.05) =>
+  expect(Math.abs(value / expected - 1), `${value}, expected ${expected}`).toBeLessThan(tolerance);
+
+describe('phrases', () => {
+  it.each<[string, Record<string, unknown>]>([
+    ['service, 2 vCPU, 200 ms of CPU', { cores: 2, cpuTime: 200 }],
+    ['service, 4 cores each, CPU time 5 ms', { cores: 4, cpuTime: 5 }],
+    ['service, scales to 40 at 70 % CPU', { upTo: 40, targetUtilization: 0.7 }],
+    ['service, autoscales from 3 to 9 pods', { instances: 3, upTo: 9 }],
+    ['postgres, 100 % writes, one hot row', { reads: 0, rows: { text: 'hot:1' } }],
+    ['mysql, 70% reads, 30% writes, 5% of writes go to one row', { reads: 0.7, rows: { text: 'hot:0.05' } }],
+    ['postgres, 8 shards, sharded by user_id, 20% of traffic on one shard', { shards: 8, hotShard: 0.2 }],
+    ['postgres, 4 shards by user id, keys zipf:1, 9:1 read/write', { shards: 4, reads: 0.9 }],
+    [
+      'redis, 3 shards, 1 replica, hot key 80 %, 50k ops/s',
+      { instances: 3, replicas: 1, throughput: 50_000 },
+    ],
+    ['cassandra, RF=5, LOCAL_QUORUM', { replicationFactor: 5, readConsistency: 'QUORUM' }],
+    ['scylladb, 6 nodes, R=1, writes at ALL', { readConsistency: 'ONE', writeConsistency: 'ALL' }],
+    ['cassandra, consistency level one', { readConsistency: 'ONE', writeConsistency: 'ONE' }],
+    ['opensearch, 6 data nodes, 12 primary shards, no replicas', { instances: 6, shards: 12, replicas: 0 }],
+  ])('reads and prints `%s`', (line, settings) => {
+    const { design } = parseAround(line);
+    expect(design.components[1]!.settings).toMatchObject(settings);
+    const text = formatDesign(design);
+    expect(parseDesign(text).design!.components[1]!.settings).toMatchObject(settings);
+  });
+
+  it.each([
+    ['service, 4 vCPU', /processing time .* is assumed to be CPU time/],
+    ['service, 5 ms of CPU', /assumed to have 2 vCPUs/],
+    ['spanner', /modeled and priced as a relational database/],
+    ['postgres, 8 shards, partition key user id', /spread evenly/],
+  ])('says what it assumes about `%s`', (line, assumption) =>
+    expect(parseAround(line).assumptions).toMatch(assumption),
+  );
+});
+
+describe('CPU', () => {
+  it('limits throughput however high the concurrency is', () => {
+    const result = run('service, 1 instance, 2 vCPU, concurrency 1,000, exactly 200 ms of CPU', 200);
+    expectNear(result.throughput, 10);
+    expect(result.headline).toContain('Its CPUs were saturated');
+  });
+
+  it('scales out until the CPUs are at their target', () => {
+    // The load keeps 4 cores busy, which is half of 8 single-core instances.
+    const line =
+      'service, 5 instances, 1 vCPU, 200 ms, 40 ms of CPU, scales to 40 at 50% CPU, ready after 1 s';
+    expectNear(run(line, 100, 60).series.instances.at(-1)!, 8.5, 0.1);
+  });
+
+  it('bills by the vCPU', () =>
+    expectNear(run('postgres, 8 vCPU', 1, 1).dollars, 4 * run('postgres', 1, 1).dollars, 0.01));
+});
+
+describe('a relational database', () => {
+  it('writes one row at most once per write time', () => {
+    const result = run('postgres, 20 connections, exactly 20 ms, 100% writes, one hot row', 100);
+    expectNear(result.throughput, 50, 0.01);
+    expect(result.headline).toContain('Lock contention');
+  });
+
+  it.each(['100% writes', '100% reads, one hot row'])('has no lock contention with %s', (phrases) =>
+    expectNear(run(`postgres, exactly 20 ms, ${phrases}`, 1000, 3).latency.mean, 20, 0.01),
+  );
+
+  it('spreads load over its shards unless one is hot', () => {
+    const line = 'postgres, 8 shards, 10 connections, 20 ms, 0% reads';
+    expect(run(line, 2000).headline).toContain('No bottleneck');
+    expect(run(`${line}, 40% of traffic on one shard`, 2000).headline).toContain('busiest shard');
+  });
+
+  it('fails over each shard separately', () => {
+    // Two shards lose their primary, and the first of them also loses its replica.
+    const line = 'postgres, 4 shards, 1 replica, 100% writes, failover in 6 s';
+    const { series } = run(line, 1000, 10, killInstances(4));
+    const sum = (values: readonly number[]) => values.reduce((a, b) => a + b);
+    expectNear(sum(series.failed), 0.5 * 1000 * 5);
+    expect(sum(series.failed.slice(52))).toBe(0);
+  });
+});
+
+describe('Cassandra', () => {
+  it.each([
+    ['ONE', 2, 0],
+    ['QUORUM', 1, 0],
+    ['QUORUM', 2, 1],
+    ['ALL', 1, 1],
+  ])('at %s with %i of 3 nodes down has an error rate of %i', (level, down, errorRate) =>
+    expect(run(`cassandra, ${level}`, 100, 2, killInstances(down)).errorRate).toBeCloseTo(errorRate, 1),
+  );
+
+  it('keeps a quorum when a zone is lost, even with uneven zones', () =>
+    expect(run('cassandra, 10 nodes', 500, 2, { do: 'lose-zone', zone: 'a' }).errors).toBe(0));
+
+  it('returns stale data only if R + W <= RF', () => {
+    // Every read follows a recent write, and it misses the one replica that has it two times out of three.
+    const line = 'cassandra, one hot key, lag 1 s';
+    const { replicas } = run(`${line}, ONE`, 1000);
+    expectNear(replicas!.stale / replicas!.reads, 2 / 3);
+    expect(run(`${line}, R=1, W=3`, 1000, 1).replicas!.stale).toBe(0);
+  });
+});
+
+describe('Redis', () => {
+  it('runs 100,000 operations per second on a node', () => expectNear(run('redis', 50_000, 0.5).busy, 0.5));
+
+  it('saturates the one node that has a hot key', () =>
+    expect(run('redis, 6 nodes, 1,000 ops/s, hot key 80%', 2000, 3).headline).toContain('hottest node'));
+
+  it('keeps its keys if a replica takes over', () => {
+    const { hits } = run('redis, 1 replica, failover in 100 ms, keys uniform', 1000, 3, killInstances(1));
+    expectNear(hits!, 0.9);
+  });
+});
+
+describe('a search cluster', () => {
+  it('handles an ordinary load by default', () =>
+    expect(run('elasticsearch, 5 shards, 20 ms', 300).headline).toContain('No bottleneck'));
+
+  it('survives the loss of a node only with replicas', () => {
+    expect(run('elasticsearch', 100, 2, killInstances(1)).errors).toBe(0);
+    expect(run('elasticsearch, no replicas, 100% reads', 100, 2, killInstances(1)).done).toBe(0);
+  });
+});
+
+it.each([
+  'postgres, 3 shards, 2 replicas, 8 vCPU, exactly 1 ms, hot key 30%',
+  'postgres, 4 shards, 8 vCPU, exactly 1 ms, 50% on one shard',
+  'cassandra, 5 nodes, exactly 1 ms, 1 ms of CPU, hot key 30%',
+  'elasticsearch, 4 nodes, exactly 1 ms, 1 ms of CPU',
+])('loads the instances of `%s` as its router predicts', (line) => {
+  const { design } = parseAround(line, 1000);
+  const kernel = new DesignEngineKernel(compileDesignForEngine(design), 1, 1000);
+  kernel.advance(10e6, Number.POSITIVE_INFINITY);
+  const router = kernel.keyRouters[1]!;
+  const cores = kernel.workSchedulers[1]!.cores!;
+  for (const [i, share] of router.getInstanceShares(router.readShare).entries())
+    expectNear((cores.getBusyUs(i, kernel.now) * cores.coresPerInstance) / 10e6, share, 0.12);
+});

@@ -1,0 +1,345 @@
+import fc from 'fast-check';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { buildDesignAltText, buildDesignComparisonAltText } from '../../../src/design/diagram/alt-text.ts';
+import { buildDesignComparisonView } from '../../../src/design/diagram/comparison.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/handle-request.ts';
+import { layoutDesignComparison, layoutDesignRun } from '../../../src/design/diagram/layout.ts';
+import {
+  type DiagramGraph,
+  type DiagramRect,
+  placeDiagram,
+} from '../../../src/design/diagram/place/index.ts';
+import { renderDesignSvg } from '../../../src/design/diagram/svg.ts';
+import type { DesignRunView } from '../../../src/design/diagram/view.ts';
+import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
+import { configureFonts } from '../../../src/infra/render/fonts.ts';
+import type { ColorTheme } from '../../../src/infra/render/palette.ts';
+import { convertSvgToPng } from '../../../src/infra/render/render.ts';
+import { createCall, createComponent } from '../../support/design.ts';
+import {
+  createFixtureView,
+  createTicketShopComparison,
+  runComponents,
+  runLargeShopDesign,
+  runOrdersDesign,
+  runOrdersWithZoneLoss,
+  runParsedDesign,
+  runTicketShop,
+  runTicketShopWithOutage,
+} from '../../support/designs.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
+
+beforeAll(() => {
+  configureFonts();
+});
+
+const people = createComponent('People', 'client', { sends: 'poisson:50' });
+const createServices = (names: readonly string[]) => names.map((name) => createComponent(name, 'service'));
+const createNames = (count: number) => Array.from({ length: count }, (_, i) => `Part ${i + 1}`);
+
+const edgeCases: Readonly<Record<string, () => DesignRunView>> = {
+  'one component': () => createFixtureView(runComponents([people], [])),
+  'a circle of calls': () =>
+    createFixtureView(
+      runComponents(
+        [people, ...createServices(['A', 'B', 'C'])],
+        [
+          createCall('People', 'A'),
+          createCall('A', 'B', { share: 0.5 }),
+          createCall('B', 'C'),
+          createCall('C', 'A', { share: 0.5, label: 'again' }),
+          createCall('C', 'C', { share: 0.1 }),
+        ],
+      ),
+    ),
+  'very long names': () => {
+    const long = createNames(6).map(
+      (name) => `${name} of the platform for everything that customers ever wanted`,
+    );
+    return createFixtureView(
+      runComponents(
+        [people, ...createServices(long)],
+        long.map((name) => createCall('People', name, { label: name })),
+      ),
+    );
+  },
+  'names of other scripts': () => {
+    const names = ['订单服务', 'База данных', 'カート', 'قاعدة البيانات', 'भुगतान', '🛒 Cart'];
+    return createFixtureView(
+      runComponents(
+        [people, ...createServices(names)],
+        names.map((name) => createCall('People', name, { label: name })),
+      ),
+    );
+  },
+  'hostile names': () => {
+    const names = [
+      'a\u0000b\u001b[31m',
+      '\u202eلقب',
+      '<b>&amp;]]>',
+      '\ud800\uffff',
+      `z${'\u0301'.repeat(2000)}`,
+      '%s {{y}}',
+    ];
+    return createFixtureView(
+      runComponents(
+        [people, ...createServices(names)],
+        names.map((name) => createCall('People', name, { label: name })),
+      ),
+    );
+  },
+  'each calls the next and one for all': () => {
+    const names = createNames(12);
+    const steps = names
+      .slice(1)
+      .flatMap((name, i) => [createCall(names[i]!, name), createCall(names[i]!, 'Store')]);
+    const parts = [people, ...createServices(names), createComponent('Store', 'database')];
+    return createFixtureView(runComponents(parts, [createCall('People', names[0]!), ...steps]));
+  },
+  'a fan of twelve': () =>
+    createFixtureView(
+      runComponents(
+        [people, ...createServices(createNames(12))],
+        createNames(12).map((name) => createCall('People', name)),
+      ),
+    ),
+  'forty without a group': () =>
+    createFixtureView(
+      runComponents(
+        [people, ...createServices(createNames(39))],
+        createNames(39).map((name, i) => createCall(i === 0 ? 'People' : `Part ${Math.ceil(i / 3)}`, name)),
+      ),
+    ),
+};
+const views: [string, () => DesignRunView][] = [
+  ['six components', () => createFixtureView(runTicketShop())],
+  ['twelve components in two zones', () => createFixtureView(runOrdersDesign())],
+  ['forty components in six groups', () => createFixtureView(runLargeShopDesign())],
+  ['a database failure', () => createFixtureView(runTicketShopWithOutage())],
+  ['a zone outage', () => createFixtureView(runOrdersWithZoneLoss())],
+  ...Object.entries(edgeCases),
+];
+
+describe('design diagram', () => {
+  it.each(views)(
+    '%s: renders deterministically, is readable at 550 px and clips nothing',
+    async (_, buildView) => {
+      const view = buildView();
+      const sheet = layoutDesignRun(view);
+      expect(findClippedLabels(sheet)).toEqual([]);
+      expect(findOverlappingLabels(sheet)).toEqual([]);
+      expect(
+        Math.min(...[...sheet.words, ...sheet.tags].map((word) => (word.size * 550) / sheet.width)),
+      ).toBe(11);
+      for (const theme of ['dark', 'light'] as ColorTheme[]) {
+        const svg = await renderDesignSvg(view, theme);
+        expect(await renderDesignSvg(structuredClone(view), theme)).toBe(svg);
+        expect(svg).not.toMatch(/\sopacity="(?!1")|NaN|undefined|Infinity/);
+      }
+      const { width, height } = await convertSvgToPng(await renderDesignSvg(view));
+      expect(width).toBe(1200);
+      expect(height).toBeLessThanOrEqual(2000);
+    },
+  );
+
+  it.each(loadDesignLibrary().references.filter((_, i) => i % chooseSweepSize({ quick: 2, full: 1 }) === 0))(
+    '$id: clips nothing in either reference design',
+    ({ first, working }) => {
+      for (const { design } of [first, working]) {
+        const sheet = layoutDesignRun(createFixtureView(runParsedDesign(design)));
+        expect([...findClippedLabels(sheet), ...findOverlappingLabels(sheet)]).toEqual([]);
+      }
+    },
+  );
+
+  it('marks the bottleneck and the affected components with icons', () => {
+    const view = createFixtureView(runTicketShop());
+    expect(view.boxes.filter((box) => box.state === 'first').map((box) => box.name)).toEqual(['Seats']);
+    expect(view.boxes.filter((box) => box.state === 'dragged').map((box) => box.name)).toContain(
+      'Booking API',
+    );
+    const icons = layoutDesignRun(view).tags.map((tag) => tag.text);
+    expect(icons.filter((sign) => sign === '×')).toHaveLength(2);
+    expect(icons).toContain('!');
+  });
+
+  it('reports the same peak queue length in the box as in the chart', () => {
+    const { boxes, tracks } = createFixtureView(runTicketShop());
+    const { points } = tracks.find(({ title }) => title === 'Queue length')!.series[0]!;
+    const peak = Math.round(Math.max(...points.map(([, value]) => value)));
+    expect(boxes.find(({ state }) => state === 'first')!.keyMetric).toBe(`up to ${peak} queued`);
+  });
+
+  /** The database can handle the average load, but not the bursts. */
+  const runTicketSale = (rest: string) => {
+    const text = `fans: client, burst:80:15:5, timeout 5 s
+shop: service, 6 instances, 8 ms
+seats: database, 10 connections, 20 ms, 0% reads
+p99 < 500 ms; availability 99.9%
+${rest}`;
+    const recipe = { text, seed: 1, trouble: [] };
+    return simulateAndBuildDesignView({ do: 'run', recipe, fixes: false }).view as DesignRunView;
+  };
+
+  it('marks the moment that the headline is about', () => {
+    const view = runTicketSale('fans -> shop -> seats');
+    expect(view.headline).toContain(`ran out at ${Math.round(view.onset!.at / 1e6)} s`);
+    const sheet = layoutDesignRun(view);
+    expect(sheet.words.map(({ text }) => text)).toContain('Bottleneck: seats');
+    expect(findOverlappingLabels(sheet)).toEqual([]);
+  });
+
+  it('does not mark a queue as a failure when its backlog stays within the SLOs', () => {
+    const { headline, badge, boxes } = runTicketSale(`orders: queue
+workers: service, 2 instances, concurrency 5, 1 ms
+fans -> shop -> orders -> workers -> seats
+message age < 1 min`);
+    expect(headline).toMatch(/^Excess load was buffered in/);
+    expect(badge?.tone).toBe('good');
+    expect(boxes.filter(({ state }) => state !== 'well')).toEqual([]);
+  });
+
+  it('shows killed components with their downtime, and lost zones', () => {
+    const view = createFixtureView(runTicketShopWithOutage());
+    expect(view.boxes.find((box) => box.name === 'Seats')).toMatchObject({
+      state: 'first',
+      down: 'down for 15 s',
+    });
+    expect(layoutDesignRun(view).words.map((word) => word.text)).toEqual(
+      expect.arrayContaining(['Seats down', '× down for 15 s']),
+    );
+    expect(createFixtureView(runOrdersWithZoneLoss()).frames).toContainEqual({ name: 'zone a', lost: true });
+  });
+
+  it('collapses only the healthy components of a large design and says so', () => {
+    const { design, metrics, annotations } = runLargeShopDesign();
+    const view = createFixtureView({ design, metrics, annotations });
+    expect(view.boxes.length).toBeLessThan(16);
+    expect(view.footer[0]).toMatch(/^3\d of 40 components were healthy/);
+    for (const name of [annotations.bottleneck!, ...annotations.affected])
+      expect(view.boxes.map((box) => box.name)).toContain(name);
+  });
+
+  it('describes every box and chart in the alt text', () => {
+    const view = createFixtureView(runTicketShop());
+    const words = buildDesignAltText(view).join('\n');
+    for (const box of view.boxes) expect(words).toContain(`${box.name} (`);
+    for (const box of view.boxes) expect(words).toContain(box.keyMetric);
+    for (const track of view.tracks) expect(words).toContain(track.title);
+    expect(words).toMatch(/Booking API .* also affected → Seat cache \(reads seats\), Seats/);
+  });
+
+  it('summarizes the alt text when the full version is too long', () => {
+    const words = buildDesignAltText(createFixtureView(runOrdersDesign())).join('\n');
+    expect(words.length).toBeLessThanOrEqual(1000);
+    expect(words).toMatch(/the bottleneck is Order events \(backlog of [\d,]+\)/);
+    expect(words).toContain('Order events → Packing workers → Warehouse, Mail, Stock');
+  });
+});
+
+describe('comparison diagram', () => {
+  it('shows both architectures and plots their metrics on shared axes', async () => {
+    const view = createTicketShopComparison();
+    const sheet = layoutDesignComparison(view);
+    expect(findClippedLabels(sheet)).toEqual([]);
+    expect(findOverlappingLabels(sheet)).toEqual([]);
+    const words = sheet.words.map((word) => word.text);
+    for (const run of view.runs) expect(words.filter((word) => word === run.caption)).toHaveLength(2);
+    for (const { series } of view.tracks)
+      expect(new Set(series.map((one) => one.run))).toEqual(new Set([0, 1]));
+    expect(await renderDesignSvg(structuredClone(view))).toBe(await renderDesignSvg(view));
+    expect(buildDesignComparisonAltText(view)).toEqual(
+      expect.arrayContaining([
+        '5 connections · 2 of 2 SLOs missed ×: the bottleneck is Seats (up to 181 queued); also affected: Balancer, Booking API',
+        '50 connections · SLOs met ✓: no bottleneck',
+        'Buyers → Balancer → Booking API → Seat cache, Seats, Payments',
+      ]),
+    );
+  });
+});
+
+describe('comparison diagram of large designs', () => {
+  it('draws identical architectures only once', () => {
+    const [healthy, lost] = [runOrdersDesign(), runOrdersWithZoneLoss()];
+    const view = buildDesignComparisonView(
+      { caption: 'well', ...healthy },
+      { caption: 'zone a lost', ...lost },
+      healthy.annotations,
+    );
+    const sheet = layoutDesignComparison(view);
+    expect(sheet.height).toBeLessThanOrEqual(2000);
+    const words = sheet.words.map((word) => word.text);
+    expect(words).toContain('well (same architecture as below)');
+    expect(words.filter((word) => word === 'Warehouse')).toHaveLength(1);
+  });
+});
+
+const diagrams: fc.Arbitrary<DiagramGraph> = fc
+  .record({
+    boxes: fc.array(
+      fc.record({ width: fc.integer({ min: 120, max: 300 }), height: fc.constant(74), frame: fc.nat(5) }),
+      { minLength: 1, maxLength: 14 },
+    ),
+    arrows: fc.array(fc.record({ from: fc.nat(13), to: fc.nat(13), width: fc.constantFrom(0, 90) }), {
+      maxLength: 20,
+    }),
+  })
+  .map(({ boxes, arrows }) => {
+    // A third of the boxes are placed in one of two frames.
+    const used = [...new Set(boxes.map((box) => box.frame))].filter((frame) => frame < 2);
+    return {
+      boxes: boxes.map(({ frame, ...box }) => (frame < 2 ? { ...box, frame: used.indexOf(frame) } : box)),
+      frames: used.map(() => ({})),
+      arrows: arrows.map(({ from, to, width }) => ({
+        from: from % boxes.length,
+        to: to % boxes.length,
+        label: width > 0 ? 'asks' : '',
+        width,
+      })),
+    };
+  });
+
+const doOverlap = (a: DiagramRect, b: DiagramRect) =>
+  a.x < b.x + b.width - 1 && b.x < a.x + a.width - 1 && a.y < b.y + b.height - 1 && b.y < a.y + a.height - 1;
+
+describe('placement of arbitrary diagrams', () => {
+  it('keeps boxes from overlapping, frames around their own boxes and arrows off boxes', () => {
+    fc.assert(
+      fc.property(diagrams, (diagram) => {
+        const { boxes, frames, arrows } = placeDiagram(diagram, 1152, () => '');
+        boxes.forEach((box, i) => {
+          expect(boxes.slice(i + 1).some((other) => doOverlap(box, other))).toBe(false);
+          frames.forEach((frame, f) => {
+            expect(doOverlap(frame, box)).toBe(diagram.boxes[i]!.frame === f);
+          });
+        });
+        for (const points of arrows)
+          points.slice(1).forEach((to, i) => {
+            const from = points[i]!;
+            expect(from.x === to.x || from.y === to.y).toBe(true);
+            const line = {
+              x: Math.min(from.x, to.x) - 1,
+              y: Math.min(from.y, to.y) - 1,
+              width: Math.abs(from.x - to.x) + 2,
+              height: Math.abs(from.y - to.y) + 2,
+            };
+            expect(boxes.some((box) => doOverlap(line, box))).toBe(false);
+          });
+      }),
+      { numRuns: 150 },
+    );
+  });
+});
+
+it('draws the loss that a design did not withstand instead of its healthy run', () => {
+  const text = 'users: client, 20/s; db: database, no standby; users -> db; survives losing a zone';
+  const { view } = simulateAndBuildDesignView({
+    do: 'run',
+    recipe: { text, seed: 1, trouble: [] },
+    fixes: false,
+  });
+  expect(view.headline).toContain('after losing zone a');
+  expect(view.faults).toHaveLength(1);
+  expect(view.tracks.map(({ title }) => title)).toContain('Throughput');
+});

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
+import type { Design } from '../../../src/design/model/design.ts';
+import { formatDesign } from '../../../src/design/text/show.ts';
+import { sumPeakRates } from '../../../src/design/verdict/schedule.ts';
+import { getTotalRequestRate, runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
+
+const { references } = loadDesignLibrary();
+
+const STEADY_SECONDS = chooseSweepSize({ quick: 10, full: 30 });
+
+/** Bursts and spikes need time to drain, and light traffic needs time to confirm 99.9% availability. */
+const chooseSeconds = (design: Design): number =>
+  sumPeakRates(design) > getTotalRequestRate(design)
+    ? 60
+    : Math.max(STEADY_SECONDS, 1200 / getTotalRequestRate(design));
+
+/** Every verdict is far from its threshold, so one seed is enough. */
+const evaluateTargets = (design: Design) =>
+  runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: chooseSeconds(design) }).targetResults.map(
+    ({ says, verdict, found, reason }) => ({ says, verdict, found, reason }),
+  );
+
+describe.each(references)('the designs of $id', ({ peakRate, problem, first, working }) => {
+  it('miss an SLO at first and then meet them all', () => {
+    expect(evaluateTargets(first.design).map(({ verdict }) => verdict)).toContain('missed');
+    expect(evaluateTargets(working.design).filter(({ verdict }) => verdict !== 'met')).toEqual([]);
+  });
+
+  it('run at the peak load that the model answer estimates', () => {
+    expect([first, working].map(({ design }) => sumPeakRates(design))).toEqual([peakRate, peakRate]);
+    expect(problem.modelAnswer.Estimates).toContain(peakRate.toLocaleString('en-US'));
+  });
+
+  it('are in canonical format', () => {
+    for (const { text, design } of [first, working]) expect(formatDesign(design)).toBe(text);
+  });
+});

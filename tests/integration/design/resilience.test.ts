@@ -1,0 +1,240 @@
+import { describe, expect, it } from 'vitest';
+import type { DesignFault } from '../../../src/design/model/design.ts';
+import { DesignSimulation, simulateDesign } from '../../../src/design/simulation/index.ts';
+import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
+import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
+import { formatDesignTarget, parseDesignTarget } from '../../../src/design/text/targets.ts';
+import { parseRunnableDesign } from '../../../src/design/verdict/lab.ts';
+import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
+import { formatTargetResult } from '../../../src/design/verdict/targets.ts';
+
+function parse(text: string) {
+  const { design, remarks } = parseRunnableDesign(
+    text.includes('client') ? text : `u: client, 50/s\n${text}`,
+  );
+  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  return design;
+}
+const runTrial = (text: string, faults: DesignFault[] = [], seconds?: number) =>
+  runTrialForAllTargets(parse(text), { seed: 1, seeds: 1, faults, seconds });
+/** Returns the verdict of the last target. */
+const judge = (...args: Parameters<typeof runTrial>) =>
+  formatTargetResult(runTrial(...args).targetResults.at(-1)!);
+const kill = (component: string, lasts = Number.POSITIVE_INFINITY, instances?: number): DesignFault[] => [
+  { at: 20_000, lasts, what: { do: 'kill', component, instances } },
+];
+const loseRegion: DesignFault[] = [
+  { at: 20_000, lasts: Number.POSITIVE_INFINITY, what: { do: 'lose-zone', zone: 'Region us-east-1' } },
+];
+
+describe('no data loss', () => {
+  const WRITE_BEHIND = 'shop: service; orders: database, no standby; u -> shop; shop ~> orders';
+  it.each<[string, string, DesignFault[], RegExp]>([
+    ['nothing fails', WRITE_BEHIND, [], /^✓/],
+    [
+      'an asynchronous call fails',
+      WRITE_BEHIND,
+      kill('orders', 20_000),
+      /^✗.* lost (9\d\d|1,0\d\d) .* calls to orders/,
+    ],
+    ['retries outlast the outage', `${WRITE_BEHIND}: 20 retries, backoff 1 s`, kill('orders', 2000), /^✓/],
+    ['an asynchronous call times out', `${WRITE_BEHIND}: timeout 5 ms`, [], /^✗.* calls to orders/],
+    ['the caller sees the failure', WRITE_BEHIND.replace('~>', '->'), kill('orders', 20_000), /^✓/],
+    [
+      'the request fails after starting the write',
+      `${WRITE_BEHIND}; shop -> orders`,
+      kill('orders', 20_000),
+      /^✓/,
+    ],
+    [
+      'the sender dies',
+      WRITE_BEHIND.replace('no standby', '500 ms'),
+      kill('shop', 5000),
+      /^✗.* background work on a failed instance of shop/,
+    ],
+    [
+      'a consumer acknowledges first',
+      'jobs: queue; w: service; db: database; u -> jobs -> w; w ~> db',
+      kill('db', 5000),
+      /^✗.* calls to db/,
+    ],
+    [
+      'only metrics are dropped',
+      'a: service; db: database; stats: database; u -> a -> db; a ~> stats: metrics',
+      kill('stats', 5000),
+      /^✓/,
+    ],
+    ['a synchronous standby takes over', 'db: database; u -> db', kill('db'), /^✓/],
+    [
+      'an asynchronous standby takes over',
+      'db: database, async replication, lag 2 s; u -> db',
+      kill('db'),
+      /^✗.* not replicated/,
+    ],
+    [
+      'a replica is promoted',
+      'db: database, promotes a replica, 1 replica, lag 2 s; u -> db',
+      kill('db', undefined, 1),
+      /^✗.* not replicated/,
+    ],
+    [
+      'the only copy is destroyed',
+      'db: database, no standby; u -> db',
+      kill('db'),
+      /^✗.* only copy was in db/,
+    ],
+    [
+      'an unreplicated node is destroyed',
+      'db: Cassandra, replication factor 1; u -> db',
+      kill('db', undefined, 1),
+      /^✗.* only copy/,
+    ],
+    ['a cache holds the only copy', 'c: cache; u -> c', [], /^\?.* held only in the cache/],
+    ['that cache restarts', 'c: cache; u -> c', kill('c', 1000), /^✗.* held only in the cache c/],
+    ['nothing is stored', 'a: service; u -> a', [], /^\?.* no write reached/],
+  ])('when %s', (_, text, faults, expected) =>
+    expect(judge(`${text}\nno data loss`, faults, 90)).toMatch(expected),
+  );
+
+  it('has an invariant that catches an engine that forgets a failed asynchronous write', () => {
+    class ForgetfulKernel extends DesignEngineKernel {
+      protected override onCallFailed(visit: number, _callIndex: number, outcome: number): void {
+        this.onSlotlessVisitDone(visit, outcome);
+      }
+    }
+    const options = { seed: 1, seconds: 25, faults: kill('orders') };
+    const simulation = new DesignSimulation(
+      compileDesignForEngine(parse(WRITE_BEHIND)),
+      options,
+      ForgetfulKernel,
+    );
+    expect(() => simulation.advance()).toThrow(/asynchronous writes started/);
+  });
+});
+
+const buildTwoRegions = (front: string) => `u: client, 50/s, in Region us-east-1
+front: ${front}
+east: service, in Region us-east-1; west: service, in Region us-west-2
+a: database, lag 2 s, in Region us-east-1; b: database, in Region us-west-2
+u -> front; front -> east -> a; front -> west -> b; a ~> b; b ~> a`;
+
+describe('routing by health checks', () => {
+  const countFailures = (front: string, faults: DesignFault[]) => {
+    const { sent, answered } = simulateDesign(parse(buildTwoRegions(front)), { seed: 1, seconds: 80, faults })
+      .clients[0]!;
+    return sent - answered;
+  };
+  it.each<[string, DesignFault[], number]>([
+    ['load balancer, health checks 10 s', loseRegion, 5],
+    ['load balancer, active-passive, health checks 10 s', loseRegion, 10],
+    ['load balancer, active-passive, health checks 10 s', kill('a'), 10],
+    ['Route 53, failover routing, health checks 10 s, TTL 30 s', loseRegion, 25],
+    ['GeoDNS, health checks 10 s, TTL 10 s', loseRegion, 15],
+  ])('%s fails requests only until it reroutes (%#)', (front, faults, seconds) =>
+    expect(Math.abs(countFailures(front, faults) / (50 * seconds) - 1)).toBeLessThan(0.15),
+  );
+
+  it('adds the round trip between Regions, even through DNS', () => {
+    const measure = (faults: DesignFault[]) =>
+      simulateDesign(parse(buildTwoRegions('DNS, latency-based routing, TTL 0 s, health checks 1 s')), {
+        seed: 1,
+        warmUp: 30,
+        seconds: 20,
+        faults,
+      }).clients[0]!.latency.mean;
+    expect(measure(loseRegion) - measure([])).toBeCloseTo(54, -1);
+  });
+
+  it('treats DNS without arrows as a free lookup', () => {
+    const measure = (lookup: string) =>
+      simulateDesign(parse(`${lookup}a: service; u -> a`), { seed: 1, seconds: 10 }).clients[0]!.latency.mean;
+    expect(measure('d: DNS; u -> d; ')).toBe(measure(''));
+  });
+});
+
+describe('survival, RTO and RPO', () => {
+  const MULTI_AZ =
+    'lb: load balancer; a: service, 6 instances; db: database; u -> lb -> a -> db; 99.9% availability';
+  const TWO_REGIONS = buildTwoRegions('DNS, active-passive, health checks 30 s, TTL 60 s');
+  it.each<[string, string, RegExp]>([
+    ['survives losing a zone', MULTI_AZ, /^✓.* outage lasted 6[01] s after losing zone a/],
+    ['survives losing a zone', MULTI_AZ.replace('database', 'database, no standby'), /^✗.* did not recover/],
+    [
+      'survives losing a zone',
+      'a: service, 3 instances, concurrency 1, 30 ms; u -> a; p99 < 300 ms',
+      /^✗.* missed its Latency SLO/,
+    ],
+    [
+      'survives losing a zone',
+      'q: queue; w: service, 1 instance, in zone a; u -> q -> w',
+      /^✗.* backlog in q/,
+    ],
+    ['survives losing a zone', 'q: queue; w: service, 3 instances; u -> q -> w; message age < 10 s', /^✓/],
+    [
+      'survives losing an instance',
+      'q: queue; w: service; db: database, no standby; u -> q -> w -> db',
+      /^✗.* kept failing/,
+    ],
+    [
+      'survives losing an instance',
+      'a: service, 1 instance, scales to 3, ready after 30 s; u -> a',
+      /^✓.* lasted 60 s/,
+    ],
+    ['survives losing a Region', MULTI_AZ, /^✗.* only one Region/],
+    ['survives losing a Region', TWO_REGIONS, /^✓.* lasted 8\d s after losing Region us-east-1/],
+    ['survives losing a Region', TWO_REGIONS.replace('west -> b', 'west -> a'), /^✗.* did not recover/],
+    ['RTO < 2 min', MULTI_AZ, /^✓/],
+    ['RTO < 30 s', MULTI_AZ, /^✗.* lasted 6[01] s/],
+    ['RPO 0', MULTI_AZ, /^✓/],
+    ['RPO < 5 s', TWO_REGIONS, /^✓.* not replicated .*\(2 s of data\)/],
+    ['RPO < 1 s', TWO_REGIONS, /^✗/],
+  ])('%s (%#)', (target, text, expected) => expect(judge(`${text}\n${target}`, [], 10)).toMatch(expected));
+
+  it.each([
+    ['RTO of 2 minutes', 'RTO < 2 min'],
+    ['recovers within 90 seconds', 'RTO < 1.5 min'],
+    ['5 min RTO', 'RTO < 5 min'],
+    ['RPO <= 5s', 'RPO < 5 s'],
+    ['zero RPO', 'RPO 0'],
+    ['lose at most 5 s of data', 'RPO < 5 s'],
+    ['tolerates a regional outage', 'survives losing a Region'],
+  ])('reads `%s`', (written, expected) => {
+    const parsed = parseDesignTarget(written);
+    expect(parsed && 'target' in parsed && formatDesignTarget(parsed.target)).toBe(expected);
+  });
+});
+
+describe('run length', () => {
+  const UNDERSIZED = 'a: service, 1 instance, concurrency 1, 25 ms, scales to 2; u -> a; 99% availability';
+  it('waits for autoscaling only if the load triggers it', () => {
+    expect(runTrial(UNDERSIZED).runs[0].components[0]!.series.instances.at(-1)).toBe(2);
+    expect(runTrial(UNDERSIZED.replace('25 ms', '2 ms')).runs[0].seconds).toBe(120);
+  });
+
+  it('leaves a target undetermined if the chosen duration is too short', () => {
+    expect(judge(UNDERSIZED, [], 60)).toMatch(/^\?.* before autoscaling/);
+    expect(judge('db: database; u -> db; 50% availability', kill('db'), 30)).toMatch(
+      /^\?.* before the failover/,
+    );
+  });
+
+  it('loses a zone of a fleet of 100,000', () => {
+    const design = parse('a: service, 100,000 instances; u -> a');
+    const faults: DesignFault[] = [{ at: 1000, lasts: 1e9, what: { do: 'lose-zone', zone: 'a' } }];
+    const { components } = simulateDesign(design, { seed: 1, warmUp: 65, seconds: 5, faults });
+    expect(components[0]).toMatchObject({ errors: 0, used: { instances: 66_666 } });
+  });
+});
+
+describe('rare failures', () => {
+  it.each([
+    ['a: service, 1 instance, MTBF 30 days, MTTR 10 min; u -> a', /^✗.* about 99.977%/],
+    ['a: service, 3 instances, fails every 30 days; u -> a', /^✓.* about 99.998%/],
+    ['a: database, MTBF 30 days, MTTR 4 h; u -> a', /^✓.* about 99.998%/],
+    ['a: database, no standby, MTBF 30 days, MTTR 4 h; u -> a', /^✗.* about 99.45%/],
+    ['a: Cassandra, 3 nodes, MTBF 9 days, MTTR 1 day; u -> a', /^✗.* about 97.2%/],
+    ['a: service, 1 instance, fails every 10 min; u -> a', /^✗.* at most 50%/],
+  ])('count toward availability: %s', (text, expected) =>
+    expect(judge(`${text}\n99.99% availability`, [], 220)).toMatch(expected),
+  );
+});

@@ -1,0 +1,169 @@
+import { spawnSync } from 'node:child_process';
+import { afterAll, expect, it, vi } from 'vitest';
+import { SubmissionProcessPool } from '../../../src/grader/host-pool.ts';
+import { createGradingService, loadExercise } from '../../../src/grader/index.ts';
+import { loadJavaExerciseFiles } from '../../../src/grader/java/files.ts';
+import { findFailedSandboxChecks } from '../../../src/grader/java/index.ts';
+import { createJavaSandbox, JVM_RESOURCE_LIMITS } from '../../../src/grader/java/jail.ts';
+import { findJdk } from '../../../src/grader/java/jdk.ts';
+import { SubmissionJudge } from '../../../src/grader/judge.ts';
+import { runAndCaptureOutput } from '../../../src/grader/lines/launch.ts';
+import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
+import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
+import { GradingThreadPool } from '../../../src/grader/threads.ts';
+import { createGradingTestApp } from '../../support/grading.ts';
+import { TestUser } from '../../support/test-app.ts';
+
+/**
+ * Each file costs a second of compilation, so only `npm run bench -- grade` covers all references and
+ * starters.
+ */
+const site = await createGradingTestApp({ seeds: 3, threads: 1 });
+const warnings: string[] = [];
+const localGrading = createGradingService({ seeds: 1, threads: 1 }, undefined, {
+  onWarning: (message) => warnings.push(message),
+});
+afterAll(async () => {
+  await Promise.all([site.close(), localGrading.close()]);
+  expect(site.errors).toEqual([]);
+});
+
+// This probes the machine directly, so that a regression in the harness or the sandbox fails the tests
+// instead of skipping them.
+const scriptFails = (script: string) =>
+  spawnSync('sh', ['-c', script], process.getuid?.() === 0 ? { uid: 65534, gid: 65534, cwd: '/' } : {})
+    .status !== 0;
+const isJdkMissing = spawnSync('javac', ['--release', '17', '--version']).status !== 0;
+const isSandboxMissing =
+  isJdkMissing ||
+  scriptFails('setpriv --no-new-privs bwrap --unshare-all --ro-bind / / --proc /proc prlimit');
+const JDK_SKIP_REASON = 'there is no JDK 17 or later';
+const SANDBOX_SKIP_REASON = 'needs a JDK, setpriv, prlimit, and a bubblewrap that may make namespaces';
+
+const createSource = (body: string, members = '') =>
+  `import java.util.*; import quorum.*;\npublic class Mine implements Handlers {\npublic void onStart(Node node) throws Exception { ${body} }\n${members} }`;
+const createJavaRequest = (source: string, id = 'leader-election') =>
+  ({ exercise: id, language: 'java', source }) as const;
+
+it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and times as in TypeScript', async ({
+  skip,
+}) => {
+  skip(isJdkMissing, JDK_SKIP_REASON);
+  const { grader, reference } = await loadExercise('raft');
+  const injectBug = (source: string) => source.replace(' && isUpToDate;', ';');
+  const trials = ['election', 'replication'].flatMap((stage) =>
+    [2, 3, 4].map((seed) => ({ stage, seed, shouldCheckDeterminism: false })),
+  );
+  const threads = new GradingThreadPool(1, 60_000, new SubmissionProcessPool(30_000, { onWarning() {} }));
+  const task = {
+    ...createJavaRequest(injectBug(loadJavaExerciseFiles('raft').reference), 'raft'),
+    kind: 'interleave',
+    trials,
+  } as const;
+  const { seeds, submissionError } = await threads
+    .run(task, { fairnessKey: ['', ''] })
+    .finally(() => threads.close());
+  expect(submissionError).toBeUndefined();
+  const judge = new SubmissionJudge(grader, await createSandboxedProgram(injectBug(reference), 5));
+  // Java adds the name of a record to the command that a failure quotes.
+  const untypedSeeds: unknown = JSON.parse(
+    JSON.stringify(seeds).replaceAll('\\"type\\":\\"LogEntry\\",', ''),
+  );
+  expect(untypedSeeds).toEqual(trials.map(({ stage, seed }) => judge.runSeed(stage, seed)));
+  expect(new Set(seeds!.map(({ verdict }) => verdict))).toEqual(new Set(['pass', 'fail']));
+  judge.close();
+});
+
+it('each node has its own static fields, messages arrive as copies, and an exception reports its line', async ({
+  skip,
+}) => {
+  skip(isJdkMissing, JDK_SKIP_REASON);
+  const source = createSource(
+    `starts++; System.out.println("up"); var list = new ArrayList<>(List.of(1L << 60)); node.send(node.peers().get(0), new Note(Kind.A, list, Map.of(2, new Kind[] {Kind.A}))); list.clear();`,
+    `public void onMessage(Node node, String from, Object m) { Note n = (Note) m; throw new Error("é " + starts + n.list + (n.map.get(2)[0] == n.kind)); }
+     static int starts; enum Kind { A } record Note(Kind kind, List<Long> list, Map<Integer, Kind[]> map) {}`,
+  );
+  expect(await localGrading.grade(createJavaRequest(source))).toMatchObject({
+    line: 4,
+    detail: expect.stringContaining('Error: é 1[1152921504606846976]true'),
+  });
+  expect(warnings).toEqual([expect.stringContaining('Mine.starts')]);
+});
+
+it('the self-test passes in the sandbox and fails outside it', async ({ skip }) => {
+  skip(isSandboxMissing, SANDBOX_SKIP_REASON);
+  expect(await site.grading.getJavaUnavailableReason()).toBeUndefined();
+  // There are nine checks, and one passes if the tests are run by an unprivileged user.
+  expect((await findFailedSandboxChecks({ jdk: await findJdk() })).length).toBeGreaterThanOrEqual(8);
+});
+
+it('the kernel kills a process that exceeds its CPU time limit', async ({ skip }) => {
+  skip(isSandboxMissing, SANDBOX_SKIP_REASON);
+  const { home: jdk } = await findJdk();
+  const files = {
+    'Busy.java': Buffer.from('class Busy { public static void main(String[] a) { for (;;); } }'),
+  };
+  const command = [
+    `${jdk}/bin/java`,
+    '-Xmx32m',
+    '-XX:+UseSerialGC',
+    '-Xint',
+    '-XX:MaxMetaspaceSize=64m',
+    '/submission/Busy.java',
+  ];
+  await expect(
+    runAndCaptureOutput((await createJavaSandbox(jdk))(command, files, { ...JVM_RESOURCE_LIMITS, cpu: 1 })),
+  ).rejects.toThrow('status 137');
+});
+
+it.for([
+  ['double d = Math.random();', 'Math.random is not available. Use node.random()'],
+  ['long[] large = new long[40_000_000];', 'exceeded the memory limit'],
+  [
+    'var f = sun.misc.Unsafe.class.getDeclaredField("theUnsafe"); f.setAccessible(true); ((sun.misc.Unsafe) f.get(null)).allocateMemory(1L << 30);',
+    'exceeded the memory limit',
+  ],
+  ['new java.io.FileReader("/etc/passwd").close();', 'No such file'],
+] as const)('submitted to the bot: %s', async ([body, text], { skip }) => {
+  skip(isSandboxMissing, SANDBOX_SKIP_REASON);
+  expect(await site.grading.grade(createJavaRequest(createSource(body)))).toMatchObject({
+    verdict: 'error',
+    line: 3,
+    detail: expect.stringContaining(text),
+  });
+});
+
+it('in chat, the starter is offered and graded, and its failing run can be reopened', async ({ skip }) => {
+  skip(isSandboxMissing, SANDBOX_SKIP_REASON);
+  const ana = new TestUser(() => site, 'Ana');
+  await ana.runCommand('/exercise show saga');
+  await ana.press('Use Java');
+  const text = await ana.fill('Submit', { source: ana.file('.java') });
+  expect(text).toMatch(/the check “.+” failed/);
+  expect(await ana.runCommand(/\/exercise show \w+/.exec(text)![0])).toMatch(/the check “.+” failed/);
+  expect(await ana.runCommand('/exercise status')).toMatch(/stages in Java/);
+});
+
+it('without a sandbox the file is returned unrun, and a local grade unlocks stages but does not count', async () => {
+  const unavailableSpy = vi
+    .spyOn(site.grading, 'getJavaUnavailableReason')
+    .mockResolvedValue('there is no `bwrap`');
+  const ben = new TestUser(() => site, 'Ben');
+  await ben.runCommand('/exercise submit raft');
+  expect(await ben.fill('Submit', { source: createSource('') })).toContain(
+    'npm run -s grade -- raft Raft.java',
+  );
+  expect(ben.file('.java')).toBe(createSource(''));
+  const done = Object.keys((await loadExercise('raft')).grader.stages);
+  const grade = { exercise: 'raft', language: 'java', done, passed: 1000, seeds: 1000 } as const;
+  const source = encodeLocalGradeToken({ ...grade, done: done.slice(0, 1), passed: 390, seeds: 400 });
+  expect(await ben.fill('Submit', { source })).toContain('Stage 2 is unlocked');
+  expect(await ben.runCommand('/exercise submit raft code=q1/raft')).toContain('incomplete or mistyped');
+  expect(await ben.runCommand(`/exercise submit raft code=${encodeLocalGradeToken(grade)}`)).toContain(
+    'solved (graded locally)',
+  );
+  const { id } = await ben.learner();
+  expect(await site.store.attempts.listPassed(id)).toEqual([]);
+  expect(await site.store.ranking.findRow({ scope: 'page:page', period: 'all' }, id)).toBeUndefined();
+  unavailableSpy.mockRestore();
+});

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
+import { formatDesignAsMermaid } from '../../../src/design/text/mermaid/write.ts';
+import { parseDesign } from '../../../src/design/text/parse.ts';
+import { formatDesign } from '../../../src/design/text/show.ts';
+
+/** Each entry has a chart in a common style and the design that it should parse to. */
+const CHARTS: Readonly<Record<string, readonly [chart: string, design: string]>> = {
+  'words give the kind, and the shape only where they say nothing': [
+    `graph LR
+    U((Users)) --> LB{Load Balancer}
+    LB --> API["Order Service"]
+    API --> R[(Redis)]
+    API --> Q[(Order events)]
+    API --> S[(Things)]`,
+    `Users: client
+Load Balancer: load balancer
+Order Service: service
+Redis: cache
+Order events: database
+Things: database
+Users -> Load Balancer
+Load Balancer -> Order Service
+Order Service -> Redis
+Order Service -> Order events: on a miss
+Order Service -> Things`,
+  ],
+  'chains, lists, classes, labels in every place, and what only changes the looks': [
+    `%%{init: {'theme': 'dark'}}%%
+flowchart TB;
+  classDef hot fill:#f96
+  A[Web app]:::hot --> B & C --> D[(orders-db)];
+  B[Shop API]; C[Stock API]
+  B -- "asks, timeout 200 ms" --> E[Cache]
+  B -. publishes .-> F[[Kafka]]
+  F ==>|reads| G[Mail worker]
+  A ~~~ G
+  style A fill:#fff
+  linkStyle 0 stroke:red`,
+    `Web app: client, one call per request
+Shop API: service
+Stock API: service
+orders-db: database
+Cache: cache
+Kafka: kafka
+Mail worker: service
+Web app -> Shop API
+Web app -> Stock API
+Shop API -> orders-db: on a miss
+Stock API -> orders-db
+Shop API -> Cache: asks, timeout 200 ms
+Shop API -> Kafka: publishes
+Kafka -> Mail worker: reads`,
+  ],
+  'groups and zones, an arrow to a group, lines in a box': [
+    `flowchart TB
+  subgraph az1 [Zone a]
+    api1[API<br/>6 instances<br>8 ms]
+  end
+  subgraph Data
+    db[(Postgres)]
+  end
+  users[👥 Users] --> az1 --> Mailer
+  subgraph Mailer
+    m[Mail workers x5]
+  end
+  api1-->Data`,
+    `API: service, 6 instances, 8 ms, in zone a
+Postgres: database, in group Data
+Users: client
+Mail workers: service, 5 instances, in group Mailer
+Users -> API
+API -> Mail workers
+API -> Postgres`,
+  ],
+};
+
+const toDesignLines = (text: string) => formatDesign(parseDesign(text).design!).split('\n').slice(1);
+
+describe('importing a Mermaid flowchart', () => {
+  it.each(Object.entries(CHARTS))('%s', (_name, [chart, design]) => {
+    expect(toDesignLines(chart).sort()).toEqual(design.split('\n').sort());
+    expect(toDesignLines(`\`\`\`mermaid\n${chart}\n\`\`\``)).toEqual(toDesignLines(chart));
+  });
+
+  it('reports what it assumed, with the line in the diagram', () => {
+    const { design, remarks } = parseDesign(
+      'flowchart LR\nUsers --> Api\nApi --> X[(Blobby)]\nX -->|returns rows| Api\nApi -.-> Users',
+    );
+    expect(design!.calls.map(({ from, to }) => `${from} ${to}`)).toEqual(['Users Api', 'Api Blobby']);
+    expect(remarks.map(({ line, kind, words }) => `${line} ${kind}: ${words}`)).toEqual([
+      '2 assumed: This design is an interpretation of your diagram and may be wrong. Check its components and calls before you trust the result.',
+      '4 assumed: The arrow from `Blobby` to `Api` is a response, which every call already includes.',
+      '5 assumed: The arrow from `Api` to `Users` is a response, which every call already includes.',
+      '3 assumed: These types were inferred from the shape of the box: `Blobby` (database).',
+      '2 assumed: These types were inferred from the names: `Users` (client), `Api` (service).',
+    ]);
+  });
+});
+
+describe('exporting to Mermaid', () => {
+  const { references } = loadDesignLibrary();
+  it.each(references)('$id survives a round trip', ({ first, working }) => {
+    for (const { text, design } of [first, working]) {
+      const reparsed = parseDesign(formatDesignAsMermaid(design));
+      expect(reparsed.remarks.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
+      expect(formatDesign(reparsed.design!).split('\n')).toEqual(expandChains(text));
+    }
+  });
+});
+
+/** Expands `a -> b -> c` into one line per arrow, as in a chart. */
+const expandChains = (text: string): readonly string[] =>
+  text.split('\n').flatMap((line) => {
+    const [, path = '', suffix = ''] = /^([^:]* -> [^:]*)(:.*)?$/.exec(line) ?? [];
+    const names = path.split(' -> ');
+    return path === ''
+      ? [line]
+      : names.slice(1).map((to, i) => `${names[i]} -> ${to}${i === names.length - 2 ? suffix : ''}`);
+  });

@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/handle-request.ts';
+import { runDesignLoadTest, simulateAndEvaluateDesign } from '../../../src/design/verdict/lab.ts';
+
+const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, trouble: [], seconds });
+const run = (text: string, seconds?: number) =>
+  simulateAndEvaluateDesign(createConfig(text, seconds), { shouldFindFixes: false }).report;
+const listVerdicts = (text: string) => run(text).targets.map(({ verdict }) => verdict);
+
+const SHOP = 'Shop\nfans: client, 100/s\nshop: service\nseats: database\nfans -> shop -> seats';
+
+describe('undetermined targets', () => {
+  it.each([
+    ['shop: gossips with its peers', 'undetermined'],
+    ['seats: 12 flux capacitors', 'undetermined'],
+    ['shop -> seats: write-behind', 'undetermined'],
+    ['everything is deployed twice', 'undetermined'],
+    ['shop: ready after 10 s', 'undetermined'],
+    ['shop -> seats: reads seats', 'met'],
+    ['shop -> seats: GET /v1/seats', 'met'],
+    ['seats: stores seat maps', 'met'],
+    ['# sharded later; 3 replicas', 'met'],
+    ['archive: database, 12 flux capacitors', 'met'],
+    ['jobs: queue; mailer: service, 12 flux capacitors; shop -> jobs -> mailer', 'met'],
+  ])('with `%s`, a latency SLO is %s', (line, verdict) => {
+    expect(listVerdicts(`${SHOP}\n${line}\np90 < 1 s`)).toEqual([verdict]);
+  });
+
+  it('leaves a client alone unless the doubtful component shares something with it', () => {
+    const text = `${SHOP}\nstaff: client\nadmin: service, 12 flux capacitors\nstaff -> admin\np90 for fans < 1 s\np90 for staff < 1 s`;
+    expect(listVerdicts(text)).toEqual(['met', 'undetermined']);
+    expect(listVerdicts(`${text}\nadmin -> seats`)).toEqual(['undetermined', 'undetermined']);
+  });
+
+  it.each([
+    ['availability 99.999%', 'at least 100,000'],
+    ['p99.99 < 1 s', 'at least 10,000'],
+    ['message age < 1 s', 'no messages'],
+    ['throughput >= 5,000/s', 'the load was only'],
+    ['SLO: snappy', 'not understood'],
+    ['latency < 100 ms', 'not understood'],
+    ['p99 for nobody < 1 s', 'not understood'],
+  ])('cannot decide `%s`', (line, reason) => {
+    expect(run(`${SHOP}\n${line}`).targets).toMatchObject([
+      { verdict: 'undetermined', reason: expect.stringContaining(reason) },
+    ]);
+  });
+
+  it('still reports a clear miss from a small run', () => {
+    expect(listVerdicts(`${SHOP}\nshop: 5% errors\navailability 99.999%\nthroughput >= 100/s`)).toEqual([
+      'missed',
+      'missed',
+    ]);
+    expect(listVerdicts(`${SHOP}\nthroughput >= 100/s\nmean latency < 1 s`)).toEqual(['met', 'met']);
+  });
+
+  it('shows the doubt in the verdict, headline, badge and load test, and proposes no fix', () => {
+    const recipe = createConfig(`${SHOP}\nseats: 1 connection, 12 flux capacitors\np90 < 20 ms`, 2);
+    const { view, reports } = simulateAndBuildDesignView({ do: 'run', recipe, fixes: true });
+    expect(reports[0]).toMatchObject({ verdict: { status: 'undetermined', holds: false }, tried: 0 });
+    expect(reports[0].headline).toMatch(/^Undetermined because “12 flux capacitors” on “seats”/);
+    expect(view).toMatchObject({ badge: { tone: 'warm' } });
+    expect(runDesignLoadTest(recipe).report).toMatchObject({
+      isLimitUndetermined: true,
+      headline: expect.stringMatching(/^Undetermined because/),
+    });
+  });
+});
+
+describe('findings', () => {
+  it('reports the percentile that was asked for', () => {
+    const { targets } = run(
+      'P\npeople: client, 500/s\nshop: service, 10 instances, 100 ms\npeople -> shop\np95 < 350 ms\np75 for shop < 150 ms',
+      20,
+    );
+    expect(targets.map(({ verdict }) => verdict)).toEqual(['met', 'met']);
+    // The q-quantile of an exponential distribution is -mean × ln(1 - q).
+    expect(targets[0]!.measured!.value / (-100 * Math.log(0.05))).toBeCloseTo(1, 1);
+    expect(targets[1]!.measured!.value / (-100 * Math.log(0.25))).toBeCloseTo(1, 1);
+  });
+
+  it('blames a quota that throttles only at the end of each second', () => {
+    const report = run(
+      'E\nshoppers: client, 1,200/s\nevents: kinesis, 1 partition, records of 0.2 KB\nbilling: service, exactly 0.1 ms\nshoppers -> events -> billing\navailability 99%',
+      15,
+    );
+    expect(report.bottleneck).toMatchObject({ name: 'events', cause: 'throttled' });
+  });
+
+  it.each([
+    ['shop: 2% errors\navailability 99.9%', /^Availability SLO \(99.9%\) was missed: .* errors in shop$/],
+    ['at most $1 per month', /^Budget .* was missed: the estimated cost is/],
+    ['p90 < 2 ms', /^Latency is too high, although no component is saturated/],
+  ])('explains a miss without a bottleneck: %s', (lines, headline) => {
+    expect(run(`${SHOP}\n${lines}`).headline).toMatch(headline);
+  });
+
+  it('reports measurements that match an M/M/2 queue', () => {
+    // At 50% utilization, Erlang C gives a waiting probability and a mean queue length of 1/3 each.
+    const { clients, components, bottleneck } = JSON.parse(
+      JSON.stringify(run('Q\nu: client, 100/s\ns: service, 1 instance, concurrency 2, 10 ms\nu -> s', 300)),
+    );
+    expect(components[0].waitedShare).toBeCloseTo(1 / 3, 1);
+    expect(components[0].queueLength.mean).toBeCloseTo(1 / 3, 1);
+    expect(components[0].utilization).toBeCloseTo(0.5, 1);
+    expect(clients[0].latencyMs.mean / (40 / 3)).toBeCloseTo(1, 1);
+    expect(clients[0].throughputPerSecond / 100).toBeCloseTo(1, 1);
+    expect([clients[0].errorRate, bottleneck]).toEqual([0, null]);
+  });
+});
