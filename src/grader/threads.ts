@@ -135,7 +135,7 @@ export class GradingThreadPool {
 
   #createPool(): Piscina<GradingTaskWithHeartbeat, GradingTaskResult> {
     const pool = new Piscina<GradingTaskWithHeartbeat, GradingTaskResult>({
-      filename: join(projectRoot, 'dist/bundle/src/features/exercises/grader/worker.js'),
+      filename: join(projectRoot, 'dist/bundle/src/grader/worker.js'),
       minThreads: 0,
       maxThreads: this.#size,
       idleTimeout: 60_000,
