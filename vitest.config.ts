@@ -23,16 +23,28 @@ function canRunOnPostgres(file: string): boolean {
   );
 }
 
+/** Whether a test has a sweep, of which `npm test` runs only a sample. */
+function hasSweep(file: string): boolean {
+  return readFileSync(file, 'utf8').includes('support/sweep.ts');
+}
+
+/** The modes that run some of the test files again with different settings. */
+const RERUN_MODES: Record<string, { includes(file: string): boolean; env: Record<string, string> }> = {
+  full: { includes: hasSweep, env: { TEST_SWEEPS: 'full' } },
+  postgres: { includes: canRunOnPostgres, env: { TEST_ENGINE: 'postgres', PG_URL: '' } },
+};
+
 export default defineConfig(({ mode }) => ({
   test: {
     // The experiments on real servers take minutes, so they run only in their own mode.
     projects: (mode === 'lab' ? ['lab'] : ['unit', 'integration', 'e2e']).map((name) => {
       const pattern = `tests/${name}/**/*.test.ts`;
+      const rerun = RERUN_MODES[mode];
       return {
         test: {
           name,
-          include: mode === 'postgres' ? globSync(pattern).filter(canRunOnPostgres) : [pattern],
-          env: mode === 'postgres' ? { TEST_ENGINE: 'postgres', PG_URL: '' } : {},
+          include: rerun ? globSync(pattern).filter(rerun.includes) : [pattern],
+          env: rerun?.env ?? {},
           // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
           isolate: false,
           setupFiles: 'tests/support/share-compiled-code.ts',

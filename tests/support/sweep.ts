@@ -1,11 +1,27 @@
 /**
- * Chooses how many seeds, samples or years a sweep covers. `npm test` uses the quick size so that it stays within its time
- * budget, and `FULL_SWEEPS=1 npm test` uses the full one. Both sizes must pass the same assertions.
+ * A sweep repeats one check over many seeds or inputs. `npm test` runs a fixed sample of each sweep, and
+ * `npm run test:full` runs every test file that imports this module again, with whole sweeps. Both must pass the same
+ * assertions.
  */
+const IS_FULL = process.env.TEST_SWEEPS === 'full';
+
+/** Chooses how many seeds, samples or years a sweep covers. */
 export const chooseSweepSize = ({
   quick,
   full,
 }: {
   readonly quick: number;
   readonly full: number;
-}): number => (process.env.FULL_SWEEPS === '1' ? full : quick);
+}): number => (IS_FULL ? full : quick);
+
+/**
+ * Chooses the cases that a sweep covers: all of them in `npm run test:full`, and otherwise `quickCount` evenly spaced
+ * ones, starting with the first.
+ *
+ * @example
+ * it.each(sampleSweep(lessons, 5))('$id fits in a message', (lesson) => {});
+ */
+export function sampleSweep<Case>(cases: readonly Case[], quickCount: number): readonly Case[] {
+  if (IS_FULL || cases.length <= quickCount) return cases;
+  return Array.from({ length: quickCount }, (_, i) => cases[Math.floor((i * cases.length) / quickCount)]!);
+}

@@ -28,7 +28,7 @@ import {
   runTicketShopWithOutage,
 } from '../../support/designs.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 beforeAll(() => {
   configureFonts();
@@ -143,7 +143,7 @@ describe('design diagram', () => {
     },
   );
 
-  it.each(loadDesignLibrary().references.filter((_, i) => i % chooseSweepSize({ quick: 2, full: 1 }) === 0))(
+  it.each(sampleSweep(loadDesignLibrary().references, 4))(
     '$id: clips nothing in either reference design',
     ({ first, working }) => {
       for (const { design } of [first, working]) {
