@@ -4,6 +4,7 @@
  */
 import { mkdtempSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { mean } from 'es-toolkit/math';
 import pg from 'pg';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
@@ -82,7 +83,7 @@ async function measure(
   }
   return {
     throughput: latenciesMs.length / SECONDS,
-    meanLatencyMs: latenciesMs.reduce((sum, ms) => sum + ms, 0) / latenciesMs.length,
+    meanLatencyMs: mean(latenciesMs),
   };
 }
 

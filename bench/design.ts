@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import type { Design, DesignCall, DesignComponent } from '../src/design/model/design.ts';
 import { type ComponentKindId, componentKinds } from '../src/design/model/kinds/index.ts';
 import { DesignSimulation, simulateDesign } from '../src/design/simulation/index.ts';
@@ -78,7 +79,7 @@ export async function benchmarkDesignEngine(): Promise<BenchmarkResult[]> {
     const measured = simulateDesign(design, { seed: 1, seconds: 8, warmUp: 0 });
     const { user, system } = process.cpuUsage(before);
     const visits = [...measured.components.map((c) => c.visits), ...measured.clients.map((c) => c.sent)];
-    return visits.reduce((sum, n) => sum + n, 0) / ((user + system) / 1e6);
+    return sum(visits) / ((user + system) / 1e6);
   };
   const rates = Array.from({ length: 30 }, measureVisitRate);
   const best = Math.max(...rates);

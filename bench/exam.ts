@@ -3,6 +3,7 @@
  * are drawn at random.
  */
 import { join } from 'node:path';
+import { mean } from 'es-toolkit/math';
 import { loadQuestionBank } from '../src/content/questions/bank.ts';
 import {
   createQuestionGeneratorRegistry,
@@ -53,9 +54,7 @@ interface SimulatedAttempt {
   readonly estimates: AbilityEstimate[];
 }
 
-export const computeMean = (values: readonly number[]) => values.reduce((a, b) => a + b, 0) / values.length;
-export const computeRootMeanSquare = (values: readonly number[]) =>
-  Math.sqrt(computeMean(values.map((x) => x * x)));
+export const computeRootMeanSquare = (values: readonly number[]) => Math.sqrt(mean(values.map((x) => x * x)));
 const sampleStandardNormal = (random: () => number) =>
   Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
 export const getTrueItemDifficulty = ({ id, level }: ExamItem, bank: number) =>
@@ -129,7 +128,7 @@ export const getReportedStandardErrors = (attempts: readonly SimulatedAttempt[],
 const getPercentMatching = <T>(values: readonly T[], predicate: (entry: T) => boolean) =>
   (100 * values.filter(predicate).length) / values.length;
 const getMeanLength = (attempts: readonly SimulatedAttempt[]) =>
-  computeMean(attempts.map(({ items }) => items.length));
+  mean(attempts.map(({ items }) => items.length));
 
 /** Returns the percentage of attempts that included the most frequently used item in the pool. */
 export const getMaxItemExposure = (attempts: readonly SimulatedAttempt[], pool: readonly ExamItem[]) =>
@@ -191,7 +190,7 @@ export function simulatePartialKnowledge(pool: readonly ExamItem[], examineeCoun
     return {
       name,
       knownPercent: getPercentMatching(pool, knows),
-      score: computeMean(attempts.map((entry) => toScaledScore(getFinalEstimate(entry).mean))),
+      score: mean(attempts.map((entry) => toScaledScore(getFinalEstimate(entry).mean))),
       passPercent: getPassPercent(attempts),
     };
   };
@@ -257,10 +256,10 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
       getMeanLength(attempts),
       'mean',
     ),
-    createResult('bias', computeMean(getAbilityEstimateErrors(attempts)), 'logits'),
+    createResult('bias', mean(getAbilityEstimateErrors(attempts)), 'logits'),
     createResult(
       'bias for abilities above +1.5',
-      computeMean(getAbilityEstimateErrors(attempts.filter(({ ability }) => ability > 1.5))),
+      mean(getAbilityEstimateErrors(attempts.filter(({ ability }) => ability > 1.5))),
       'logits',
     ),
     createResult('actual error', computeRootMeanSquare(getAbilityEstimateErrors(attempts)), 'logits'),

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { getMaxSubmissionNodeCount } from '../src/grader/exercise.ts';
 import { type CodingExercise, createGradingService, loadExercise } from '../src/grader/index.ts';
 import { SubmissionJudge } from '../src/grader/judge.ts';
@@ -40,7 +41,7 @@ async function measureSandboxSeedRates({ grader, reference }: CodingExercise): P
   const stages = Object.keys(grader.stages);
   stages.forEach(measureStage);
   const stageResults = stages.map(measureStage);
-  const value = stageResults.length / stageResults.reduce((sum, row) => sum + 1 / row.value, 0);
+  const value = stageResults.length / sumBy(stageResults, (row) => 1 / row.value);
   return [
     ...stageResults,
     { name: 'QuickJS, Raft, all stages, one core', value, unit: 'seeds/s', target: '>= 10', ok: value >= 10 },

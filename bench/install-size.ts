@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { sumBy } from 'es-toolkit/math';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import type { BenchmarkResult } from './result.ts';
 
@@ -36,7 +37,7 @@ export function benchmarkInstallSize(): BenchmarkResult[] {
     .map(([path]) => join(projectRoot, path))
     // Optional packages for other platforms are in the lockfile but not on disk.
     .filter((folder) => existsSync(folder));
-  const packagesMb = folders.reduce((bytes, folder) => bytes + sumFileBytes(folder), 0) / BYTES_PER_MB;
+  const packagesMb = sumBy(folders, sumFileBytes) / BYTES_PER_MB;
   const assetsMb = sumFileBytes(join(projectRoot, 'assets')) / BYTES_PER_MB;
   const totalMb = packagesMb + assetsMb;
   return [

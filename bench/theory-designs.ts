@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
 import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
@@ -217,7 +218,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
         [
           'order statistic of 20 exponentials (ms)',
           findComponent(result, 'api').latency.mean,
-          Array.from({ length: awaited }, (_, i) => 10 / (20 - i)).reduce((sum, ms) => sum + ms),
+          sum(Array.from({ length: awaited }, (_, i) => 10 / (20 - i))),
           2,
         ],
       ],

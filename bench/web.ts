@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { sumBy } from 'es-toolkit/math';
 import type { Browser, Page } from 'playwright-core';
 import { launchBrowser } from '../tests/support/browser.ts';
 import { VIEWPORTS } from '../tests/support/workspace.ts';
@@ -100,8 +101,7 @@ async function measureDashboardScripts(page: Page): Promise<BenchmarkResult[]> {
   await page.goto('/', { waitUntil: 'networkidle' });
   await page.getByRole('link', { name: /Crash a Raft leader/ }).waitFor();
   page.removeAllListeners('response');
-  const value =
-    (await Promise.all(scripts)).reduce((bytes, script) => bytes + gzipSync(script).length, 0) / 1000;
+  const value = sumBy(await Promise.all(scripts), (script) => gzipSync(script).length) / 1000;
   return [
     {
       name: 'gzipped JavaScript until the dashboard is usable',

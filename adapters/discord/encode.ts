@@ -7,6 +7,7 @@ import {
   type RawFile,
   type RESTAPIAttachment,
 } from 'discord.js';
+import { chunk } from 'es-toolkit/array';
 import type { Button, MessageBlock, SelectOption } from '../../src/chat/index.ts';
 import { footnote } from '../../src/chat/index.ts';
 import { DISCORD_LIMITS } from './limits.ts';
@@ -264,10 +265,4 @@ export function createMessageNonce(channel: string, key: string, partIndex: numb
     .update(`${channel}:${key}:${partIndex}`)
     .digest('hex')
     .slice(0, DISCORD_LIMITS.nonce);
-}
-
-function chunk<T>(list: readonly T[], size: number): T[][] {
-  return Array.from({ length: Math.ceil(list.length / size) }, (_, i) =>
-    list.slice(i * size, (i + 1) * size),
-  );
 }

@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import {
   checkCanPostInDailyChannels,
   createHealthOkResult,
@@ -108,7 +109,7 @@ async function* checkInstalledWorkspaces(
       yield createReinstallWarning(`Slack rejected its token (${code})`);
     }
   }
-  const installed = [...counts.values()].reduce((sum, count) => sum + count, 0);
+  const installed = sum([...counts.values()]);
   yield createHealthOkResult(
     `Workspaces: ${installed} installed, ${rows.length} checked, ${accepted.size} with a valid token.`,
   );

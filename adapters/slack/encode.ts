@@ -1,4 +1,5 @@
 import type { types } from '@slack/bolt';
+import { sumBy } from 'es-toolkit/math';
 import type { MessageBlock, SelectOption } from '../../src/chat/index.ts';
 import { SLACK_LIMITS, truncateLabel } from './limits.ts';
 import {
@@ -84,7 +85,7 @@ export function packBlocksIntoSlackMessages(blocks: readonly SlackBlock[]): Slac
   const parts = [current];
   let remainingLength: number = SLACK_LIMITS.messageText;
   for (const unit of groupInseparableBlocks(blocks)) {
-    const length = unit.reduce((sum, block) => sum + getBlockLength(block), 0);
+    const length = sumBy(unit, getBlockLength);
     if (
       current.length > 0 &&
       (current.length + unit.length > SLACK_LIMITS.blocks || length > remainingLength)

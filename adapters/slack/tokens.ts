@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { AppLogger } from '../../src/chat/adapter.ts';
 import type { SlackInstallation, SlackInstallationStore } from '../../src/chat/installations.ts';
 import { createKeyring, LOST_KEY } from '../../src/chat/keys.ts';
@@ -30,10 +31,7 @@ export function createTokenKeyring(secretKey: string, fallback?: string): TokenK
     },
     decrypt: ({ space, token, keyId }) => keyring.decrypt({ keyId, ciphertext: token }, space),
     describeKeyProblem(counts) {
-      const unreadableCount = [...counts].reduce(
-        (sum, [id, count]) => sum + (keyring.hasKey(id) ? 0 : count),
-        0,
-      );
+      const unreadableCount = sumBy([...counts], ([id, count]) => (keyring.hasKey(id) ? 0 : count));
       if (unreadableCount === 0 || fallback === LOST_KEY) return undefined;
       const subject =
         unreadableCount === 1

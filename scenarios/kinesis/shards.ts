@@ -1,5 +1,6 @@
+import { md5 } from '@noble/hashes/legacy.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { requireDefined } from '../../src/lib/invariants.ts';
-import { computeMd5Hex } from './md5.ts';
 
 /**
  * A partition key is hashed to 128 bits and belongs to the open shard whose hash key range contains it. Both
@@ -18,7 +19,8 @@ export interface KinesisShardInfo extends HashKeyRange {
 }
 
 export const createUserPartitionKey = (index: number): string => `user-${index + 1}`;
-export const hashPartitionKey = (key: string): string => computeMd5Hex(key);
+/** Kinesis maps a partition key to a hash key with MD5. The result has 32 hex digits. */
+export const hashPartitionKey = (key: string): string => bytesToHex(md5(utf8ToBytes(key)));
 
 const HASH_KEY_COUNT = 2n ** 128n;
 const toHex = (n: bigint): string => n.toString(16).padStart(32, '0');

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { AckMode, ChatEvent, MessageBlock, Reply } from '../chat/index.ts';
 
 /**
@@ -25,7 +26,7 @@ export function serializeReply(
   // change.
   const updatesSharedMessage =
     ackMode.type === 'update' && !(reply.private || event.private || event.place.direct);
-  const size = reply.blocks.reduce((sum, block) => sum + ('bytes' in block ? block.bytes.length : 0), 0);
+  const size = sumBy(reply.blocks, (block) => ('bytes' in block ? block.bytes.length : 0));
   // A reply that opens a thread carries a callback, which cannot be serialized.
   if ((updatesSharedMessage && reply.blocks.length > 0) || reply.thread || size > MAX_STORED_BYTES)
     return undefined;

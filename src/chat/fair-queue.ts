@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { Requester } from './request-context.ts';
 
 /** A two-level round-robin queue. A user's second item waits until every other user has had their first. */
@@ -16,7 +17,7 @@ export class FairQueue<T> {
   /** Returns the number of queued items for the whole group and for the individual user. */
   countWaiting([groupKey, userKey]: Requester['fairnessKey']): readonly [number, number] {
     const users = this.#groups.get(groupKey);
-    const groupSize = [...(users?.values() ?? [])].reduce((sum, items) => sum + items.length, 0);
+    const groupSize = sumBy([...(users?.values() ?? [])], (items) => items.length);
     return [groupSize, users?.get(userKey)?.length ?? 0];
   }
 

@@ -1,4 +1,5 @@
 import type { Command } from '@commander-js/extra-typings';
+import { sumBy } from 'es-toolkit/math';
 import { copyStoreToDatabase, StoreCopyIncompleteError } from '../app/store/move.ts';
 import { DatabaseOpenError, redactDatabaseUrl } from '../infra/db/index.ts';
 import { getDataFolder } from '../lib/config.ts';
@@ -61,7 +62,7 @@ async function migrateStore(from: string, to: string): Promise<void> {
     return `${table.padEnd(20)}${String(rows).padStart(12)}  ${checksum.slice(0, 16)}${note}`;
   });
   lines.push(
-    `Copied ${tables.reduce((sum, { rows }) => sum + rows, 0)} rows to ${redactDatabaseUrl(to)}. Row counts and checksums match.`,
+    `Copied ${sumBy(tables, ({ rows }) => rows)} rows to ${redactDatabaseUrl(to)}. Row counts and checksums match.`,
     'Start the bot with DATABASE_URL set to the new database and the same SECRET_KEY.',
   );
   if (getDataFolder(from) !== getDataFolder(to))

@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import { US_PER_MS } from '../sim/protocol.ts';
 import type { MessageStyle, PropertyVerdict, Scenario, SimulationRun } from '../sim/scenario.ts';
 
@@ -47,7 +48,7 @@ export function assignMessageStyles({
   for (const event of events)
     if (event.kind === 'send' && !Object.hasOwn(knownStyles, event.type))
       counts.set(event.type, (counts.get(event.type) ?? 0) + 1);
-  const total = [...counts.values()].reduce((sum, n) => sum + n, 0);
+  const total = sum([...counts.values()]);
   const bright: MessageStyle[] = ['ask', 'grant', 'data', 'decide'];
   const quiet: MessageStyle[] = counts.size > 2 ? ['quiet', 'reply'] : [];
   const mostFrequent = [...counts].sort(([, a], [, b]) => b - a).slice(0, 2);

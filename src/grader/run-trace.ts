@@ -1,5 +1,6 @@
 /** The trace that a learner reads to debug a run: its messages, timers, faults and printed output, in order. */
 
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../lib/format.ts';
 import type { LiveSimulationState, PropertyMonitor, SimulationRun } from '../sim/scenario.ts';
 import { describeFaultEvent, formatOperationCall } from '../sim/summary.ts';
@@ -149,7 +150,7 @@ export class RunTraceRecorder {
     const count = Math.ceil(this.#latest.length / 4);
     this.#omittedCount += count;
     this.#latest = this.#latest.slice(count);
-    this.#characters = this.#latest.reduce((sum, kept) => sum + kept.text.length, 0);
+    this.#characters = sumBy(this.#latest, (kept) => kept.text.length);
   }
 }
 

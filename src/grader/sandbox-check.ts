@@ -1,3 +1,4 @@
+import { meanBy } from 'es-toolkit/math';
 import type { PassedRun } from './seed-scheduler.ts';
 import { formatErrorLocation } from './source-files.ts';
 import type { GradingStageSeed, GradingTaskResult } from './tasks.ts';
@@ -36,7 +37,7 @@ export async function predictSandboxProblem(
     // The first run includes the sandbox's warm-up, so the faster one is the better estimate.
     msPerStep = Math.min(msPerStep, targetMs / steps);
   }
-  const meanSteps = runs.reduce((sum, { steps }) => sum + steps, 0) / runs.length;
+  const meanSteps = meanBy(runs, ({ steps }) => steps);
   const estimatedMs = msPerStep * meanSteps * chatLimits.seeds;
   if (runs.length < chatLimits.seeds || estimatedMs <= chatLimits.budgetMs) return undefined;
   return `Warning: in chat, this solution would need about ${Math.round(estimatedMs / 1000)} s of CPU time, and the limit is ${chatLimits.budgetMs / 1000} s. Send fewer or smaller messages and persist less data.`;

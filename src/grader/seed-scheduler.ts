@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
 import { narrowDiagnosis } from './diagnosis.ts';
@@ -206,7 +207,7 @@ export class GradingTrialScheduler {
   get grade(): SubmissionGrade {
     const stages = this.#countByStage();
     const open = stages.find(({ passed, seeds }) => passed < seeds);
-    const sum = (field: 'passed' | 'judged') => stages.reduce((n, tally) => n + tally[field], 0);
+    const sum = (field: 'passed' | 'judged') => sumBy(stages, (tally) => tally[field]);
     const firstFailure = this.#firstFailure;
     const common = {
       exercise: this.#exercise,

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { sumBy } from 'es-toolkit/math';
 import { InvalidInputError } from '../lib/errors.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
 import type { SubmissionLanguage } from './language.ts';
@@ -39,7 +40,7 @@ export function hasAllRuns(
   { grader }: Pick<CodingExercise, 'grader'>,
 ): boolean {
   const reached = planRuns(Object.keys(grader.stages), FULL_RUN_COUNT).stages.slice(0, done.length + 1);
-  return seeds >= reached.reduce((sum, stage) => sum + stage.seeds.length, 0);
+  return seeds >= sumBy(reached, (stage) => stage.seeds.length);
 }
 
 export const looksLikeLocalGradeToken = (text: string): boolean => /^[\s`]*q1\//.test(text);

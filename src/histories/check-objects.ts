@@ -1,4 +1,6 @@
 /** Checks a history of registers, queues, maps or locks for linearizability and sequential consistency. */
+
+import { sumBy } from 'es-toolkit/math';
 import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { InvalidInputError } from '../lib/errors.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
@@ -75,7 +77,7 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
           };
         },
         layoutDiagram(diagramOptions) {
-          const lostCount = lostWrites.reduce((sum, { ops }) => sum + ops.length, 0);
+          const lostCount = sumBy(lostWrites, ({ ops }) => ops.length);
           const headline = `At least ${formatCountWithNoun(lostCount, 'acknowledged write')} ${lostCount === 1 ? 'was' : 'were'} lost`;
           // The lost writes say more than a minimal counterexample, which needs only one of them.
           const [loss] = lostWrites;

@@ -1,4 +1,6 @@
 /** Turns a recording and its verdict into the view data of a timeline. */
+
+import { clamp } from 'es-toolkit/math';
 import { measureTextWidth, sanitizeLabel } from '../infra/render/text-metrics.ts';
 import { type FaultIntervalView, findPartitionBoundaries } from '../infra/render/timeline/faults.ts';
 import type { VerdictBadgeView } from '../infra/render/timeline/frame.ts';
@@ -69,7 +71,7 @@ export function buildRecordingTimeline(
   const origin = metadata.timeUnit && extent.from > extent.to - extent.from ? extent.from : 0;
   const frame: Frame = {
     ...period,
-    toAxis: (time) => (Math.min(Math.max(time, period.from), period.to) - origin) * scale,
+    toAxis: (time) => (clamp(time, period.from, period.to) - origin) * scale,
   };
   const nodes = [...new Set(recording.roles.map(({ node }) => node))]
     .sort(compareNames)

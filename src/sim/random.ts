@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { InvalidInputError } from '../lib/errors.ts';
 import { getElementOrThrow } from '../lib/invariants.ts';
 import type { DistributionSampler } from './protocol.ts';
@@ -148,12 +149,12 @@ function parseMixture(
         reject('a mix is a list of weight*distribution terms joined by +');
       return { weight, sampler: parseDistribution(inner, name, max) };
     });
-  const total = components.reduce((sum, component) => sum + component.weight, 0);
+  const total = sumBy(components, (component) => component.weight);
   if (Math.abs(total - 1) > 1e-6)
     reject(`the weights of a mix must add up to 1 (they add up to ${Number(total.toFixed(6))})`);
   return {
     text: `mix:${components.map((component) => `${component.weight}*${component.sampler.text}`).join('+')}`,
-    mean: components.reduce((sum, component) => sum + component.weight * component.sampler.mean, 0),
+    mean: sumBy(components, (component) => component.weight * component.sampler.mean),
     min: Math.min(...components.map((component) => component.sampler.min)),
     sample(random) {
       let u = random();

@@ -1,4 +1,5 @@
 /** A scenario as JSON data, for menus and parameter controls that do not load its code. */
+import { mapValues } from 'es-toolkit/object';
 import type { ParamDefinition } from './params.ts';
 import { stringifyRunSettings } from './run-config.ts';
 import type { Scenario } from './scenario.ts';
@@ -31,9 +32,6 @@ export interface ScenarioDescription extends ScenarioCatalogEntry {
   readonly mutants: Readonly<Record<string, { readonly description: string; readonly breaks: string }>>;
   readonly sources: readonly string[];
 }
-
-const mapValues = <A, B>(record: Readonly<Record<string, A>>, convert: (value: A) => B): Record<string, B> =>
-  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, convert(value)]));
 
 const summarizePreset = ({ title, description, mutant }: PresetSummary): PresetSummary => ({
   title,

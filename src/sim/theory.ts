@@ -2,6 +2,7 @@
  * Closed-form results that the simulations must agree with. Rates are per second, times are in seconds, and
  * loads are in erlangs (rate × mean service time). Nothing here depends on a simulation.
  */
+import { sum, sumBy } from 'es-toolkit/math';
 
 /**
  * Computes the fraction of calls blocked in an M/G/c/c queue with the Erlang B recursion (Erlang 1917). It
@@ -224,10 +225,9 @@ export const computeJacksonNetworkLatency = (
   rate: number,
   nodes: readonly { readonly visits: number; readonly meanService: number; readonly servers: number }[],
 ): number =>
-  nodes.reduce(
-    (sum, n) =>
-      sum + n.visits * (n.meanService + computeMmcMeanWait(rate * n.visits, n.meanService, n.servers)),
-    0,
+  sumBy(
+    nodes,
+    (n) => n.visits * (n.meanService + computeMmcMeanWait(rate * n.visits, n.meanService, n.servers)),
   );
 
 /**
@@ -265,7 +265,7 @@ export function computePriorityQueueMeanWaits(
   meanService: number,
   variation: number,
 ): number[] {
-  const residualWork = (rates.reduce((sum, rate) => sum + rate, 0) * meanService ** 2 * (1 + variation)) / 2;
+  const residualWork = (sum(rates) * meanService ** 2 * (1 + variation)) / 2;
   let utilization = 0;
   return rates.map((rate) => {
     const utilizationAhead = utilization;

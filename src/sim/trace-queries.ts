@@ -3,6 +3,7 @@
  * operations as a history, structured event data, and counters.
  */
 
+import { sum } from 'es-toolkit/math';
 import { checkCausalConsistency } from './histories/causal.ts';
 import { checkLinearizability } from './histories/linearizable.ts';
 import { createSequentialSpec, type SequentialSpecName } from './histories/models.ts';
@@ -205,8 +206,7 @@ export const createScenarioEventHelpers = <F extends TraceEventData>() => {
 };
 
 /** Returns the arithmetic mean, or 0 for an empty list. */
-export const computeMean = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
+export const computeMean = (values: readonly number[]): number => sum(values) / Math.max(1, values.length);
 
 /** Defines a metric that counts messages. */
 export const defineMessageCountMetric = (description: string): MetricDefinition => ({

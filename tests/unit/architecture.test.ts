@@ -240,8 +240,10 @@ describe('platforms', () => {
   });
 
   // Otherwise the adapters would depend on the rest of the application through it.
-  it('src/chat imports only itself, Node and src/lib', () => {
-    expect(findCode({ in: /^src\/chat\//, forbidden: /from '(?!\.\/|node:|\.\.\/lib\/)/ })).toEqual([]);
+  it('src/chat imports only itself, Node, es-toolkit and src/lib', () => {
+    expect(
+      findCode({ in: /^src\/chat\//, forbidden: /from '(?!\.\/|node:|es-toolkit\/|\.\.\/lib\/)/ }),
+    ).toEqual([]);
   });
 
   // Someone who has read one adapter can then find their way around the others.
@@ -264,16 +266,38 @@ describe('deterministic simulation', () => {
     ).toEqual([]);
   });
 
-  // This also lets the simulator run in a browser.
-  it('the simulator imports no packages', () => {
-    expect(findCode({ in: /^src\/sim\//, forbidden: /from '(?!\.)/ })).toEqual([]);
+  /** These packages only compute. They give the same results everywhere, and they run in a browser too. */
+  const PURE_PACKAGES = [
+    '@noble/hashes/legacy.js',
+    '@noble/hashes/utils.js',
+    'es-toolkit/math',
+    'es-toolkit/object',
+  ];
+
+  it('the simulator and the scenarios import only pure packages', () => {
+    expect(
+      findCode({
+        in: /^(src\/sim|scenarios)\//,
+        forbidden: new RegExp(`from '(?!\\.|(?:${PURE_PACKAGES.join('|')})').*'`),
+      }),
+    ).toEqual([]);
+  });
+
+  // Those packages also have a few helpers, such as `randomInt`, that cannot be seeded.
+  it('simulations take no random values from a package', () => {
+    expect(
+      findCode({
+        in: /^(src\/sim|src\/design\/(model|simulation)|scenarios)\//,
+        forbidden: /import \{[^}]*\b(?:random\w*|sample\w*|shuffle)\b[^}]*\} from '(?!\.)/,
+      }),
+    ).toEqual([]);
   });
 
   it('a scenario imports only its own files, the simulator and src/lib', () => {
     expect(
       findCode({
         in: /^scenarios\//,
-        forbidden: /from '(?!\.\/|\.\.\/[\w-]+\.ts'|(?:\.\.\/)+src\/(?:sim|lib)\/)/,
+        forbidden: /from '(?=\.)(?!\.\/|\.\.\/[\w-]+\.ts'|(?:\.\.\/)+src\/(?:sim|lib)\/)/,
       }),
     ).toEqual([]);
   });

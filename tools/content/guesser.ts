@@ -5,6 +5,7 @@
  * correct in the training data. Like a learner, it is scored all or nothing. The results are deterministic.
  */
 
+import { sum, sumBy } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
 import { findOptionCues, type MultipleChoiceItem } from './cues.ts';
@@ -36,9 +37,8 @@ interface TrainingRow {
 
 export const countCorrectOptions = ({ options }: MultipleChoiceItem): number =>
   options.filter((option) => option.right).length;
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 const rateOptions = ({ cues }: TrainingRow, weights: Float64Array): number[] =>
-  cues.map((optionCues) => optionCues.reduce((total, cue) => total + weights[cue]!, 0));
+  cues.map((optionCues) => sumBy(optionCues, (cue) => weights[cue]!));
 
 /** Measures how often each item can be guessed from cues alone. All items must be of the same kind. */
 export function crossValidateGuesser(items: readonly MultipleChoiceItem[]): GuesserResult[] {

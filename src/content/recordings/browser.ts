@@ -1,4 +1,6 @@
 /** Chooses the recordings to offer next to a run. Chat and the browser both use it. */
+
+import { sumBy } from 'es-toolkit/math';
 import type { RunConfig } from '../../sim/run-types.ts';
 import type { RecordingSummary } from './api.ts';
 
@@ -8,7 +10,7 @@ export function findMatchingRecordings(
   { scenario, preset, set }: RunConfig,
 ): RecordingSummary[] {
   const score = (recording: RecordingSummary) =>
-    Object.entries(recording.set).reduce((sum, [name, value]) => sum + (set[name] === value ? 1 : -1), 0);
+    sumBy(Object.entries(recording.set), ([name, value]) => (set[name] === value ? 1 : -1));
   return recordings
     .filter((recording) => recording.scenario === scenario && recording.preset === preset)
     .sort((a, b) => score(b) - score(a))

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { INSTANCE_PRICES } from '../../sim/aws/instance-prices.ts';
 import { AWS_PRICES, type AwsPrice } from '../../sim/aws/prices.ts';
 import { formatDollars } from './format.ts';
@@ -64,7 +65,7 @@ export function estimateMonthlyCost(usages: readonly MonthlyResourceUsage[]): Mo
   });
   return {
     lines,
-    dollars: lines.reduce((sum, line) => sum + line.dollars, 0),
+    dollars: sumBy(lines, (line) => line.dollars),
     note: COST_ESTIMATE_DISCLAIMER,
   };
 }

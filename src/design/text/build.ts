@@ -1,5 +1,6 @@
 /** Builds a design from its statements. It resolves names, fills in defaults and reports what it assumed. */
 
+import { sumBy } from 'es-toolkit/math';
 import { getOrThrow } from '../../lib/invariants.ts';
 import { computeEditDistance, findClosestMatch } from '../../lib/text.ts';
 import type {
@@ -112,9 +113,10 @@ class DesignDraft {
 }
 
 export function buildDesignFromStatements(statements: readonly DesignStatement[]): DesignParseResult {
-  const callCount = statements
-    .flatMap((s) => (s.is === 'arrows' ? s.arrows : []))
-    .reduce((sum, { from, to }) => sum + from.length * to.length, 0);
+  const callCount = sumBy(
+    statements.flatMap((s) => (s.is === 'arrows' ? s.arrows : [])),
+    ({ from, to }) => from.length * to.length,
+  );
   if (callCount > MAX_CALLS) {
     const words = `A design can have at most ${MAX_CALLS.toLocaleString('en-US')} calls, but this one has ${callCount.toLocaleString('en-US')}.`;
     return { remarks: [{ line: 1, kind: 'unread', words }] };

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { listRequestCalls } from '../model/pushes.ts';
@@ -183,7 +184,7 @@ export function computeOwnLatencyByComponent(
   design: Design,
   run: DesignRunMetrics,
 ): readonly { readonly name: string; readonly ms: number }[] {
-  const requests = run.clients.reduce((sum, c) => sum + c.sent, 0);
+  const requests = sumBy(run.clients, (c) => c.sent);
   const mean = new Map(run.components.map((c) => [c.name, c.latency.mean]));
   // The calls of a scatter-gather overlap, so only one of them counts toward the request's latency.
   const calls = compileDesignForEngine(design).calls.map(({ call, designIndex, fanOut }) => {
@@ -192,9 +193,10 @@ export function computeOwnLatencyByComponent(
   });
   return run.components
     .map(({ name, visits, latency }) => {
-      const downstreamMs = calls
-        .filter((call) => call.from === name && !call.async)
-        .reduce((sum, { to, sequentialCount }) => sum + sequentialCount * (mean.get(to) ?? 0), 0);
+      const downstreamMs = sumBy(
+        calls.filter((call) => call.from === name && !call.async),
+        ({ to, sequentialCount }) => sequentialCount * (mean.get(to) ?? 0),
+      );
       const overlappingVisits = calls
         .filter((call) => call.to === name)
         .reduce((sum, call) => sum + call.firstAttempts - call.sequentialCount, 0);

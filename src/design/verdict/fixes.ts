@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { AWS_PRICES } from '../../sim/aws/prices.ts';
 import { isFailureTarget } from '../model/design.ts';
 import { formatDollars } from '../model/format.ts';
@@ -136,13 +137,14 @@ function computeExtraDollars(before: MultiSeedDesignTrial, after: MultiSeedDesig
     design.components.filter(({ kind }) => kind === 'cdn').length;
   const addsCdn = countCdns(after) > countCdns(before);
   const sumDollars = ({ cost }: MultiSeedDesignTrial) =>
-    cost.lines
-      .filter(
+    sumBy(
+      cost.lines.filter(
         ({ what }) =>
           addsCdn ||
           ![AWS_PRICES['transfer.internet'].what, AWS_PRICES['cloudfront.data'].what].includes(what),
-      )
-      .reduce((sum, { dollars }) => sum + dollars, 0);
+      ),
+      ({ dollars }) => dollars,
+    );
   return sumDollars(after) - sumDollars(before);
 }
 

@@ -1,5 +1,6 @@
 /** Explains and measures how the consumers of queues, topics and logs behave. */
 
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../../lib/format.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
@@ -32,9 +33,10 @@ const describeCompetingConsumers: Check = (design, { name, kind }) =>
 const describeIdleConsumers: Check = (design, { name, kind, settings }) =>
   (kind === 'kafka' ? listSubscriptions(design, name) : []).flatMap((calls) => {
     const consumers = calls.map(({ to }) => getDesignComponent(design, to));
-    const instances = consumers
-      .filter((consumer) => componentKinds[consumer.kind].stores === undefined)
-      .reduce((sum, consumer) => sum + Number(consumer.settings.instances ?? 0), 0);
+    const instances = sumBy(
+      consumers.filter((consumer) => componentKinds[consumer.kind].stores === undefined),
+      (consumer) => Number(consumer.settings.instances ?? 0),
+    );
     const partitions = Number(settings.partitions);
     return instances > partitions
       ? `\`${name}\` has ${formatCountWithNoun(partitions, 'partition')} for the ${instances} instances of ${formatNames(consumers.map((consumer) => consumer.name))}. A partition has one consumer per group, so ${formatCountWithNoun(instances - partitions, 'instance')} will be idle. Add partitions to use them.`

@@ -1,5 +1,6 @@
 /** The measurements in `design --format json`. The field names are public (see `docs/reference/design-results.md`). */
 
+import { sum } from 'es-toolkit/math';
 import { type Design, getDesignComponent } from '../model/design.ts';
 import type { DesignRunMetrics, LatencySummary } from '../simulation/metrics.ts';
 import type { BottleneckAnalysis, ComponentFailure } from './bottleneck.ts';
@@ -90,7 +91,7 @@ export function buildDesignMeasurements(
     },
     clients: clients.map(({ name, sent, answered, latency, series }) => ({
       name,
-      offeredPerSecond: series.sent.reduce((sum, n) => sum + n, 0) / seconds,
+      offeredPerSecond: sum(series.sent) / seconds,
       throughputPerSecond: answered / seconds,
       errorRate: divideOrNull(sent - answered, sent),
       latencyMs: summarizeLatency(latency, answered),

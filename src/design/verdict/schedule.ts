@@ -1,4 +1,6 @@
 /** Makes the run length, the verdicts and the cost account for traffic that changes over time. */
+
+import { sumBy } from 'es-toolkit/math';
 import type { Design, DesignComponent, DesignDoubt } from '../model/design.ts';
 import { formatDesignDuration, formatRequestRate } from '../model/format.ts';
 import client, { getClientSettings } from '../model/kinds/client.ts';
@@ -22,9 +24,9 @@ const listSchedules = (design: Design): readonly TrafficSchedule[] =>
 
 /** Returns the requests per second of all clients together, with each schedule's chosen factor applied. */
 export const sumRequestRates = (design: Design, getFactor: (schedule: TrafficSchedule) => number): number =>
-  listWorkloads(design).reduce(
-    (sum, { arrivals, schedule }) => sum + arrivals.rate * (schedule ? getFactor(schedule) : 1),
-    0,
+  sumBy(
+    listWorkloads(design),
+    ({ arrivals, schedule }) => arrivals.rate * (schedule ? getFactor(schedule) : 1),
   );
 
 /** Returns the highest requests per second of a client, including its bursts, spike, ramp and daily peak. */
@@ -35,8 +37,7 @@ export function getPeakRate(component: DesignComponent): number {
 }
 
 /** Returns the requests per second of all clients together if they peak at the same time. */
-export const sumPeakRates = (design: Design): number =>
-  listSendingClients(design).reduce((sum, one) => sum + getPeakRate(one), 0);
+export const sumPeakRates = (design: Design): number => sumBy(listSendingClients(design), getPeakRate);
 
 /** Returns text such as `500/s` or `500/s (peak 10,000/s)`. */
 export function describeRequestRate(design: Design): string {
@@ -92,8 +93,7 @@ export function normalizeRunForBilling(design: Design, run: DesignRunMetrics): D
   if (!(measuredRate > 0)) return run;
   const ratio = sumRequestRates(design, ({ longTermFactor }) => longTermFactor) / measuredRate;
   const scale = (ratio * seconds * 1000) / (toMs - fromMs);
-  const sum = (getValue: (i: number) => number | undefined) =>
-    intervals.reduce((total, { i }) => total + (getValue(i) ?? 0), 0);
+  const sum = (getValue: (i: number) => number | undefined) => sumBy(intervals, ({ i }) => getValue(i) ?? 0);
   const successScales = new Map<string, number>();
   const components = run.components.map((component): DesignComponentMetrics => {
     const { name, series } = component;

@@ -1,5 +1,6 @@
 /** Finds problems in a design without running it. */
 
+import { sumBy } from 'es-toolkit/math';
 import { getElementOrThrow, isNonEmpty } from '../../lib/invariants.ts';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { formatDesignDuration, isRegionLocation } from '../model/format.ts';
@@ -44,7 +45,7 @@ const checkClients: Rule = ({ components }) => {
         'The design has no client. Add one, such as `users: client, 100/s`, and connect it with an arrow.',
       ),
     ];
-  const rate = clientComponents.reduce((sum, c) => sum + (c.settings.sends as { rate: number }).rate, 0);
+  const rate = sumBy(clientComponents, (c) => (c.settings.sends as { rate: number }).rate);
   if (rate <= MAX_SIMULATED_RATE) return [];
   return [
     createBlocker(

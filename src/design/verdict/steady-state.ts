@@ -1,7 +1,7 @@
 /** Accounts for random failures that are too rare for a run to show. */
 
+import { sum } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import { sum } from '../../lib/math.ts';
 import { formatFractionAsPercent } from '../model/format.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import type { CompiledDesign } from '../simulation/plan.ts';

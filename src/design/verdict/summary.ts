@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
@@ -158,10 +159,10 @@ function describeImpact(
 
 /** Returns the share of all requests (0 to 1) that were answered. */
 export const computeSuccessRate = ({ clients }: DesignRunMetrics): number =>
-  clients.reduce((sum, c) => sum + c.answered, 0) /
+  sumBy(clients, (c) => c.answered) /
   Math.max(
     1,
-    clients.reduce((sum, c) => sum + c.sent, 0),
+    sumBy(clients, (c) => c.sent),
   );
 
 const describeTailLatency = ({ clients }: DesignRunMetrics): string =>

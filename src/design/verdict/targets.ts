@@ -1,5 +1,5 @@
+import { sum } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import { sum } from '../../lib/math.ts';
 import {
   type Design,
   type DesignDoubt,

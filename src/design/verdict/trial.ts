@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { clamp } from 'es-toolkit/math';
 import type { NonEmptyArray } from '../../lib/invariants.ts';
 import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '../model/cost.ts';
 import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
@@ -166,7 +167,7 @@ const TARGET_REQUEST_COUNT = 60_000;
 
 /** Chooses a duration that yields stable percentiles, lets queues fill and covers every fault, failover and spike. */
 export function chooseSimulationSeconds(design: Design, faults: readonly DesignFault[]): number {
-  const baseSeconds = Math.min(120, Math.max(20, TARGET_REQUEST_COUNT / getTotalRequestRate(design)));
+  const baseSeconds = clamp(TARGET_REQUEST_COUNT / getTotalRequestRate(design), 20, 120);
   const ends = faults.map(({ at, lasts }) => (Number.isFinite(lasts) ? at + lasts * 1.5 : at * 2) / 1000);
   const failoverSeconds =
     faults.length > 0 ? getSecondsForFailover(compileDesignForEngine(design), faults) : 0;

@@ -1,5 +1,5 @@
+import { sum, sumBy } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import { sum } from '../../lib/math.ts';
 import type { Design, DesignFault } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { compileDesignForEngine } from '../simulation/plan.ts';
@@ -87,11 +87,8 @@ function listCandidateFaults(design: Design, baseline: DesignRunMetrics): Design
  */
 function scoreImpact({ targets }: Design, { clients, components, seconds }: DesignRunMetrics): number {
   const deadlineMs = targets.find((target) => target.what === 'latency')?.ms ?? DEFAULT_DEADLINE_MS;
-  const served = clients.reduce(
-    (sum, c) => sum + (c.answered && c.answered * c.latency.within(deadlineMs)),
-    0,
-  );
-  const sent = clients.reduce((sum, c) => sum + c.sent, 0);
+  const served = sumBy(clients, (c) => c.answered && c.answered * c.latency.within(deadlineMs));
+  const sent = sumBy(clients, (c) => c.sent);
   const backlogShare = Math.max(0, ...components.flatMap(({ series }) => series.behind)) / 1000 / seconds;
   return 1 - served / Math.max(1, sent) + backlogShare / 20;
 }

@@ -1,5 +1,6 @@
 /** Ranks the lessons for a question by their best passages, their vocabulary as a whole and their names. */
 
+import { sumBy } from 'es-toolkit/math';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
 import type { LessonPassage } from './passages.ts';
@@ -42,10 +43,7 @@ export function rankLessons(
     lessons.map((lesson) => [lesson, hits.filter((hit) => hit.passage.lesson === lesson)]),
   );
   const getSupport = (lesson: Lesson) =>
-    TOP_PASSAGE_WEIGHTS.reduce(
-      (sum, share, i) => sum + share * (hitsByLesson.get(lesson)?.[i]?.score ?? 0),
-      0,
-    );
+    sumBy(TOP_PASSAGE_WEIGHTS, (share, i) => share * (hitsByLesson.get(lesson)?.[i]?.score ?? 0));
   const bestSupport = Math.max(...lessons.map(getSupport)) || 1;
   return lessons
     .map((lesson) => {

@@ -7,6 +7,7 @@
  * Ability is estimated as the posterior mean on a grid, and its standard error as the posterior standard
  * deviation (Bock & Mislevy 1982, "Adaptive EAP estimation of ability"). All values are in logits.
  */
+import { sum } from 'es-toolkit/math';
 import type { IrtQuestionParameters } from './store/exams.ts';
 
 export interface ScoredIrtResponse extends IrtQuestionParameters {
@@ -52,8 +53,8 @@ export const createGaussianAbilityWeights = ({ mean, error }: AbilityEstimate): 
  * otherwise underflow.
  */
 export function applyBayesUpdate(weights: readonly number[], likelihoodAt: (x: number) => number): number[] {
-  const sum = weights.reduce((a, b) => a + b);
-  return weights.map((weight, i) => (weight / sum) * likelihoodAt(ABILITY_GRID[i]!));
+  const total = sum(weights);
+  return weights.map((weight, i) => (weight / total) * likelihoodAt(ABILITY_GRID[i]!));
 }
 
 export const computeAbilityPosterior = (

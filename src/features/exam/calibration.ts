@@ -7,6 +7,7 @@
  * make every item look easy.
  */
 import { setImmediate } from 'node:timers/promises';
+import { meanBy } from 'es-toolkit/math';
 import {
   ABILITY_GRID,
   type AbilityEstimate,
@@ -24,7 +25,6 @@ import { type ExamItem, getPriorDifficulty, type ItemDifficulties } from './item
 const MIN_ATTEMPTS = 30;
 const EM_ITERATIONS = 8;
 
-const average = (values: readonly number[]) => values.reduce((a, b) => a + b, 0) / values.length;
 // biome-ignore lint/style/noNonNullAssertion: This inner loop multiplies arrays of the same length.
 const multiplyWeights = (a: readonly number[], b: readonly number[]) => a.map((weight, i) => weight * b[i]!);
 
@@ -73,7 +73,7 @@ export async function calibrateExamItemDifficulties(
     from: initialDifficulty,
     ...computeAbilityMeanAndError(weights),
   }));
-  const drift = average(estimates.map((one) => one.mean - one.from));
+  const drift = meanBy(estimates, (one) => one.mean - one.from);
   return new Map(estimates.map((one) => [one.id, { difficulty: one.mean - drift, doubt: one.error }]));
 }
 
@@ -82,10 +82,10 @@ async function estimatePopulation(evidence: readonly (readonly number[])[]): Pro
   for (let iteration = 0; iteration < EM_ITERATIONS; iteration++) {
     const prior = createGaussianAbilityWeights(group);
     const estimates = evidence.map((one) => computeAbilityMeanAndError(multiplyWeights(one, prior)));
-    const center = average(estimates.map((one) => one.mean));
+    const center = meanBy(estimates, (one) => one.mean);
     group = {
       mean: center,
-      error: Math.sqrt(average(estimates.map((one) => one.error ** 2 + (one.mean - center) ** 2))),
+      error: Math.sqrt(meanBy(estimates, (one) => one.error ** 2 + (one.mean - center) ** 2)),
     };
     await setImmediate();
   }

@@ -3,6 +3,7 @@
  * are stored as JSON, so renaming a field requires a migration.
  */
 
+import { sum } from 'es-toolkit/math';
 import {
   INTERVIEW_STAGE_IDS,
   type InterviewStageId,
@@ -10,7 +11,6 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
-import { sum } from '../../lib/math.ts';
 import { type CheckResult, type InterviewState, isPointChecked, type Reviewer } from './interview.ts';
 import {
   CONTRADICTION_PENALTY,

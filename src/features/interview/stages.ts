@@ -1,4 +1,6 @@
 /** The agenda of an interview: its stages, their questions, and how deep they go at each level. */
+
+import { sumBy } from 'es-toolkit/math';
 import {
   INTERVIEW_STAGE_IDS,
   type InterviewLevel,
@@ -120,10 +122,7 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   },
 };
 
-export const INTERVIEW_DURATION_MS = INTERVIEW_STAGE_IDS.reduce(
-  (sum, id) => sum + INTERVIEW_STAGES[id].durationMs,
-  0,
-);
+export const INTERVIEW_DURATION_MS = sumBy(INTERVIEW_STAGE_IDS, (id) => INTERVIEW_STAGES[id].durationMs);
 
 export const formatStageHeading = (stage: InterviewStageId): string =>
   `**${INTERVIEW_STAGES[stage].title}** · ${INTERVIEW_STAGES[stage].durationMs / MINUTE_MS} minutes`;

@@ -4,6 +4,8 @@
  * Mock interviews get their dates first. The other tasks then fill each day up to its share of the weekly hours. A
  * missed day is never made up, so the tasks at the end of each list are left out instead.
  */
+
+import { sum, sumBy } from 'es-toolkit/math';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { REVIEW_SHARE_OF_STUDY_TIME } from '../practice/index.ts';
 
@@ -64,8 +66,7 @@ const DAYS_BEFORE_FIRST_MOCK = 4;
 /** The behavioral round comes this far through the plan, which leaves time to rework the stories. */
 const BEHAVIORAL_ROUND_POSITION = 0.6;
 
-export const sumMinutes = (tasks: readonly Task[]): number =>
-  tasks.reduce((sum, { minutes }) => sum + minutes, 0);
+export const sumMinutes = (tasks: readonly Task[]): number => sumBy(tasks, ({ minutes }) => minutes);
 
 const listDays = (first: string, count: number): string[] =>
   Array.from({ length: count }, (_, offset) => addDays(first, offset));
@@ -85,10 +86,7 @@ export function buildSchedule(input: ScheduleInput): Schedule {
   const days = dates.map((day) => {
     const week = listDays(addDays(startedOn, 7 * Math.floor(countDaysBetween(startedOn, day) / 7)), 7);
     // Holidays must not push their share onto the few days that remain, so a week counts as at least two days.
-    const weekWeight = Math.max(
-      2,
-      week.map(getDayWeight).reduce((sum, weight) => sum + weight),
-    );
+    const weekWeight = Math.max(2, sum(week.map(getDayWeight)));
     const dailyMinutes = (weeklyMinutes * getDayWeight(day)) / weekWeight;
     const canFit = ({ minutes }: Task) => {
       const usedToday = sumMinutes(assigned.filter((task) => task.day === day));

@@ -2,6 +2,7 @@
  * Computes what a study group forgets, across the members of its leaderboard. Hidden learners are excluded.
  */
 
+import { mean, sumBy } from 'es-toolkit/math';
 import type { Question, QuestionBank, QuestionTopic } from '../../content/questions/index.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { LearningStore } from './learning-store.ts';
@@ -56,15 +57,15 @@ export async function computeGroupProgress(
   }
   const seenQuestions = [...byQuestion].flatMap(([id, recalls]) => {
     const question = bank.get(id);
-    const recall = recalls.reduce((sum, r) => sum + r, 0) / recalls.length;
+    const recall = mean(recalls);
     return question === undefined ? [] : [{ question, recall, members: recalls.length }];
   });
   return {
     members: members.length,
     topics: bank.topics.flatMap((topic) => {
       const inTopic = seenQuestions.filter((m) => m.question.topic === topic.id);
-      const cards = inTopic.reduce((sum, m) => sum + m.members, 0);
-      const recalled = inTopic.reduce((sum, m) => sum + m.recall * m.members, 0);
+      const cards = sumBy(inTopic, (m) => m.members);
+      const recalled = sumBy(inTopic, (m) => m.recall * m.members);
       const readiness = recalled / (members.length * bank.filter({ topic: topic.id }).length);
       return cards === 0 ? [] : [{ topic, readiness, cards }];
     }),

@@ -1,5 +1,6 @@
 /** Presents a learner's progress as a chart and as equivalent text. */
 
+import { sumBy } from 'es-toolkit/math';
 import type { ChartViews } from '../../infra/render/index.ts';
 import { formatCountWithNoun } from '../../lib/format.ts';
 import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
@@ -54,7 +55,7 @@ export function formatProgressAltText(
 ): string {
   const { weakest, seen, total, streak } = progress;
   const week = progress.days.filter(({ day }) => day > getDateWeekBefore(today));
-  const answers = week.reduce((sum, d) => sum + d.answers, 0);
+  const answers = sumBy(week, (d) => d.answers);
   return [
     `Your progress: ${seen} of ${total} questions seen, ${due} due now, ${formatStreak(streak)}.`,
     'Readiness by topic:',

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { Question, QuestionBank, QuestionTopic } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
@@ -74,7 +75,7 @@ export async function computeLearnerProgress(
       total,
       seen: inTopic.length,
       learned: learned.length,
-      readiness: learned.reduce((sum, h) => sum + h.recall / total, 0),
+      readiness: sumBy(learned, (h) => h.recall / total),
     };
   });
   const weakest = bankCards

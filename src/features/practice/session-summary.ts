@@ -1,5 +1,6 @@
 /** Summarizes a finished session: the score, the streak and the upcoming reviews. */
 
+import { sumBy } from 'es-toolkit/math';
 import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, text } from '../../chat/index.ts';
@@ -61,7 +62,7 @@ export async function describeSession(session: PracticeSession, context: Summary
 function formatSessionResult(answers: readonly Review[], { topics }: QuestionBank): string {
   const right = answers.filter(({ score }) => score >= 1);
   const missed = answers.filter(({ score }) => score < 1);
-  const points = answers.reduce((sum, answer) => sum + answer.points, 0);
+  const points = sumBy(answers, (answer) => answer.points);
   const tally = `**${right.length} of ${answers.length} correct${points > 0 ? `, ${points} points` : ''}.**`;
   const hardest = Math.max(...right.map(({ level }) => level));
   if (missed.length === 0) return `${tally} You got every question right, up to level ${hardest} of 5.`;

@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math';
 import type { OperationValue } from '../../sim/trace.ts';
 
 /**
@@ -41,7 +42,7 @@ function parseDecimal(text: string): { digits: bigint; power: number } {
   const [mantissa, exponent = '0'] = text.toLowerCase().split('e') as [string, string?];
   const [whole, fraction = ''] = mantissa.split('.') as [string, string?];
   // Beyond these exponents, a double is zero or infinite.
-  const power = Math.max(-1000, Math.min(1000, Number(exponent)));
+  const power = clamp(Number(exponent), -1000, 1000);
   return { digits: BigInt(whole + fraction), power: power - fraction.length };
 }
 

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { sumBy } from 'es-toolkit/math';
 import {
   listInvalidFiles,
   MODEL_REPOSITORY,
@@ -28,7 +29,7 @@ export interface ModelDownloadOptions {
 export async function downloadModelFiles(modelFolder: string, options: ModelDownloadOptions): Promise<void> {
   const { hubUrl, stallTimeoutMs = 30_000, onProgress } = options;
   const files = await listInvalidFiles(modelFolder, options.files);
-  const totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
+  const totalBytes = sumBy(files, ({ bytes }) => bytes);
   let receivedBytes = 0;
   for (const file of files) {
     const url = new URL(

@@ -1,5 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The loop indexes the column weights within their bounds.
 /** Computes the playhead's position in each frame of an animation. */
+
+import { sum } from 'es-toolkit/math';
 import { isBackgroundStyle } from './timeline/messages.ts';
 import type { TimelineView } from './timeline/view.ts';
 
@@ -26,7 +28,7 @@ export function planPlayheadFrames(view: TimelineView, width: number, count: num
   const weights = new Array<number>(width).fill(1);
   for (const { ink, sent, ended } of view.messages)
     if (!isBackgroundStyle(ink)) weights.fill(SLOWDOWN_FACTOR, toColumn(sent), toColumn(ended) + 1);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const total = sum(weights);
   const pauseColumns = [...new Set(findKeyMoments(view).map(toColumn))].slice(0, MAX_PAUSES);
   let x = 0;
   let elapsedWeight = 0;

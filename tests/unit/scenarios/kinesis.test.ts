@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { computeMd5Hex } from '../../../scenarios/kinesis/md5.ts';
 import scenario from '../../../scenarios/kinesis/scenario.ts';
 import {
   createEqualRangeShards,
@@ -42,7 +41,7 @@ describe('the shard map', () => {
   it('hashes with the real MD5', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 200 }), (text) => {
-        expect(computeMd5Hex(text)).toBe(createHash('md5').update(text).digest('hex'));
+        expect(hashPartitionKey(text)).toBe(createHash('md5').update(text).digest('hex'));
       }),
     );
   });

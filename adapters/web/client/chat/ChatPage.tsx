@@ -7,6 +7,7 @@
  * 3. This file adds the channel list and the thread pane.
  */
 import './chat-page.css';
+import { sum } from 'es-toolkit/math';
 import { PanelLeft, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useLocation, useParams } from 'wouter';
@@ -148,9 +149,7 @@ function useUnreadTotal({ channel, thread }: ConversationRef): number {
     document.addEventListener('visibilitychange', markRead);
     return () => document.removeEventListener('visibilitychange', markRead);
   }, [channel, thread]);
-  return useChatStore(({ unreadCounts }) =>
-    [...unreadCounts.values()].reduce((sum, count) => sum + count, 0),
-  );
+  return useChatStore(({ unreadCounts }) => sum([...unreadCounts.values()]));
 }
 
 /** The welcome panel stays until the user dismisses it or sends something. */

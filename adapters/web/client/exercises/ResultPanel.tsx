@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import {
   CircleCheck,
   CircleDashed,
@@ -129,7 +130,7 @@ function Problem({
 
 function Outcome({ result: { report, attempt, notice } }: { readonly result: SubmissionResult }) {
   const isPass = report.verdict === 'pass';
-  const runCount = report.stages.reduce((sum, { runs }) => sum + (runs?.completed ?? 0), 0);
+  const runCount = sumBy(report.stages, ({ runs }) => runs?.completed ?? 0);
   return (
     <>
       {isPass && (

@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math';
 import { MousePointerClick, Pause, X } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, memo, type ReactNode, useMemo } from 'react';
 import { useElementSize } from '../lib/element-size.ts';
@@ -13,7 +14,7 @@ import {
   type RunModel,
   type StateBar,
 } from './run-model.ts';
-import { clamp, countUntil, findLatest } from './time.ts';
+import { countUntil, findLatest } from './time.ts';
 
 const MAX_MESSAGES_IN_FLIGHT = 80;
 /** Labels are shown only while so few messages are in flight that they stay readable. */

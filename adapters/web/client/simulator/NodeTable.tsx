@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math';
 import { Search } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import type { NodeLog, NodeLogEntry } from '../../../../src/sim/node-description.ts';
@@ -5,7 +6,7 @@ import { getNodeStateAt } from '../../../../src/sim/playback.ts';
 import { useElementSize } from '../lib/element-size.ts';
 import type { Palette } from './draw-timeline.ts';
 import { describeStatus, type Lane, type RunModel } from './run-model.ts';
-import { clamp, findLatest, findNeighbor } from './time.ts';
+import { findLatest, findNeighbor } from './time.ts';
 
 const GROUP_TONES = ['odd', 'strong', 'warm', 'good', 'faded', 'second'] as const;
 

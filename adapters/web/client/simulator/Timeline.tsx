@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math';
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import {
   memo,
@@ -25,7 +26,7 @@ import {
 } from './draw-timeline.ts';
 import type { Selection } from './Inspector.tsx';
 import type { Chart, Message, RunModel } from './run-model.ts';
-import { clamp, findLatest, type TimeRange } from './time.ts';
+import { findLatest, type TimeRange } from './time.ts';
 
 const MIN_SPAN_US = 1000;
 /** A pointer that moves less than this many px between press and release has clicked. */

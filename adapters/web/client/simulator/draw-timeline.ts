@@ -1,7 +1,9 @@
 /** Draws the space-time diagram on a canvas. It is redrawn when the run, the size or the zoom changes. */
+
+import { clamp } from 'es-toolkit/math';
 import type { ColorRole } from '../../../../src/infra/render/palette.ts';
 import type { Chart, Lane, Message, Operation, RunModel, StateBar } from './run-model.ts';
-import { clamp, countUntil, listTimeTicks, roundUpToStep, type TimeRange } from './time.ts';
+import { countUntil, listTimeTicks, roundUpToStep, type TimeRange } from './time.ts';
 
 export type Palette = Readonly<Record<ColorRole, string>>;
 

@@ -1,4 +1,6 @@
 /** Indexes a playback once, so that the views can look up any moment without replaying the trace. Times are in µs. */
+
+import { clamp } from 'es-toolkit/math';
 import {
   createPlaybackNarrator,
   type Playback,
@@ -13,7 +15,6 @@ import type {
   TraceEvent,
   TraceEventOfKind,
 } from '../../../../src/sim/trace.ts';
-import { clamp } from './time.ts';
 
 export interface StateBar {
   readonly at: number;

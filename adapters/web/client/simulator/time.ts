@@ -9,8 +9,6 @@ interface Timed {
   readonly at: number;
 }
 
-export const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max);
-
 /** Counts the items at or before a time. They must be in chronological order. */
 export function countUntil(items: readonly Timed[], time: number): number {
   let low = 0;

@@ -1,6 +1,7 @@
+import { clamp } from 'es-toolkit/math';
 import { useCallback, useEffect, useEffectEvent, useState } from 'react';
 import type { RunModel } from './run-model.ts';
-import { clamp, findNeighbor } from './time.ts';
+import { findNeighbor } from './time.ts';
 
 /** After a stall or a visit to another tab, playback continues where it was instead of skipping ahead. */
 const MAX_FRAME_MS = 100;

@@ -1,4 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: Layout arithmetic indexes parallel arrays.
+import { clamp, median } from 'es-toolkit/math';
 
 /** An item to be positioned horizontally. */
 export interface HorizontallyAnchoredBox {
@@ -62,14 +63,15 @@ export function alignHorizontally(
     after[i]!.reduce((min, gap) => Math.min(min, positions[gap.b]! - gap.minDistance), maxX[i]!);
   const settle = (i: number) => {
     const { anchors, side } = items[i]!;
+    if (side === undefined && anchors.length === 0) return;
+    // The median makes one line straight, whereas the mean would bend all of them slightly.
     const preferredX =
       side === 'left'
         ? getUpperBound(i)
         : side === 'right'
           ? getLowerBound(i)
-          : getMedian(anchors.map(({ to, offset }) => positions[to]! + offset));
-    if (preferredX === undefined) return;
-    const x = Math.min(Math.max(preferredX, getLowerBound(i)), getUpperBound(i));
+          : median(anchors.map(({ to, offset }) => positions[to]! + offset));
+    const x = clamp(preferredX, getLowerBound(i), getUpperBound(i));
     largestMove = Math.max(largestMove, Math.abs(x - positions[i]!));
     positions[i] = x;
   };
@@ -87,11 +89,4 @@ export function alignHorizontally(
       ({ a, b, minDistance: d }) => isPinned(a) && isPinned(b) && positions[b]! - positions[a]! - d < 0.5,
     ),
   };
-}
-
-/** The median makes one line straight, whereas the mean would bend all of them slightly. */
-function getMedian(values: number[]): number | undefined {
-  values.sort((a, b) => a - b);
-  const half = (values.length - 1) / 2;
-  return values.length === 0 ? undefined : (values[Math.floor(half)]! + values[Math.ceil(half)]!) / 2;
 }

@@ -1,5 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: Layout arithmetic indexes parallel arrays.
 
+import { meanBy } from 'es-toolkit/math';
 import { alignHorizontally, type HorizontallyAnchoredBox, type SeparationConstraint } from './align.ts';
 import { type BoxChainOrderingInput, computeLayoutPenalty } from './cost.ts';
 
@@ -116,7 +117,7 @@ function buildLayoutTree({ chains, frames }: BoxChainOrderingInput): LayoutNode[
             first: Math.min(...children.map((node) => node.first)),
             last: Math.max(...children.map((node) => node.last)),
             children,
-            x: children.reduce((sum, node) => sum + node.x, 0) / children.length,
+            x: meanBy(children, (node) => node.x),
           },
         ];
       }),

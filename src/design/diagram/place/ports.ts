@@ -1,5 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: Layout arithmetic indexes parallel arrays.
 
+import { mean } from 'es-toolkit/math';
 import type { BoxPosition, DiagramGraph, DiagramRows } from './diagram.ts';
 
 /** The distance, in pixels, between two arrows on the same side of a box. */
@@ -82,8 +83,7 @@ function shiftToAvoidOverlap(box: BoxPosition, ports: readonly Port[], portsAbov
 }
 
 function spreadPorts(box: BoxPosition, ports: Port[]): Port[] {
-  const getMeanTarget = ({ targetXs: targetX }: Port) =>
-    targetX.reduce((sum, x) => sum + x, 0) / targetX.length;
+  const getMeanTarget = ({ targetXs }: Port) => mean(targetXs);
   ports.sort((a, b) => getMeanTarget(a) - getMeanTarget(b) || a.arrows[0]! - b.arrows[0]!);
   const usableWidth = box.width - 2 * CORNER_MARGIN;
   const step = Math.min(PORT_SPACING, usableWidth / Math.max(1, ports.length - 1));

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { Design, DesignCall } from '../../model/design.ts';
@@ -56,13 +57,11 @@ function buildArrowView(
   seconds: number,
   isShownOnCallee: boolean,
 ): CallArrowView {
-  const sum = (select: (call: DesignCallMetrics) => number) =>
-    measured.reduce((total, call) => total + select(call), 0);
-  const firstAttempts = sum((call) => call.firstAttempts);
-  const sent = firstAttempts + sum((call) => call.retries + call.hedges);
-  const timedOut = sum((call) => call.timedOut);
-  const failed = sum((call) => call.failed);
-  const rejected = sum((call) => call.rejected);
+  const firstAttempts = sumBy(measured, (call) => call.firstAttempts);
+  const sent = firstAttempts + sumBy(measured, (call) => call.retries + call.hedges);
+  const timedOut = sumBy(measured, (call) => call.timedOut);
+  const failed = sumBy(measured, (call) => call.failed);
+  const rejected = sumBy(measured, (call) => call.rejected);
   const worst = Math.max(timedOut, failed, rejected);
   const attempts = sent + rejected;
   const isFailing = attempts > 0 && worst / attempts >= FAILURE_RATE_THRESHOLD;

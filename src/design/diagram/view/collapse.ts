@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { getOrThrow, type NonEmptyArray } from '../../../lib/invariants.ts';
@@ -180,7 +181,7 @@ function assignFrames(
     return frameIndex === undefined ? slot : { ...slot, frame: frameIndex };
   });
   const hidden = slots.filter((slot) => slot.collapsedName !== undefined);
-  const inside = hidden.reduce((sum, slot) => sum + slot.components.length, 0);
+  const inside = sumBy(hidden, (slot) => slot.components.length);
   return {
     slots: placed,
     slotByName: new Map(

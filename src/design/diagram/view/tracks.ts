@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import type {
   MetricChartView,
@@ -97,9 +98,7 @@ function buildRequestsTrack(metrics: DesignRunMetrics): MetricChartView | undefi
   const { clients, sampleTimesMs } = metrics;
   const length = getSampleIntervalMs(sampleTimesMs) / 1000;
   const sum = (of: 'sent' | 'answered') =>
-    sampleTimesMs.map(
-      (_, i) => clients.reduce((total, client) => total + (client.series[of][i] ?? 0), 0) / length,
-    );
+    sampleTimesMs.map((_, i) => sumBy(clients, (client) => client.series[of][i] ?? 0) / length);
   return createTrack('Throughput', 'requests per second', [
     { legend: 'sent', tone: 'quiet', as: 'area', points: toPoints(metrics, sum('sent')) },
     { legend: 'succeeded', tone: 'good', as: 'line', points: toPoints(metrics, sum('answered')) },

@@ -1,5 +1,6 @@
 /** Estimates how much of the traffic each component gets, and chooses request rates that the defaults can handle. */
-import { sum } from '../../../lib/math.ts';
+
+import { sum } from 'es-toolkit/math';
 import { isPush } from './calls.ts';
 import {
   type ArchitectureGraph,

@@ -1,4 +1,6 @@
 /** Remedies that keep repeated reads away from an overloaded component. */
+
+import { sumBy } from 'es-toolkit/math';
 import {
   type Design,
   type DesignCall,
@@ -62,11 +64,8 @@ function measureReads(
   calls: readonly DesignCall[],
   callee: string,
 ) {
-  const rate = calls.reduce((sum, call) => sum + getCallDemand(call), 0);
-  const readRate = calls.reduce(
-    (sum, call) => sum + getCallDemand(call) * (getCallReadShare(design, call) ?? 0),
-    0,
-  );
+  const rate = sumBy(calls, getCallDemand);
+  const readRate = sumBy(calls, (call) => getCallDemand(call) * (getCallReadShare(design, call) ?? 0));
   // The engine never serves a classified write from a cache. Other writes must be counted as misses.
   const areClassified = calls.every((call) => getClassReadShare(design, call) !== undefined);
   return {

@@ -1,4 +1,6 @@
 /** Remedies that give an overloaded component more capacity, sized from the measured overload. */
+
+import { sumBy } from 'es-toolkit/math';
 import { parseKeyDistribution } from '../../../sim/keys.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../../model/design.ts';
 import type { ComponentSettingDefinitions } from '../../model/kind.ts';
@@ -95,13 +97,10 @@ const isDatabaseOutOfCapacity = (overload: Overload | undefined): overload is Ov
 export const addReadReplicas: Remedy = ({ design, overload, getCallDemand, getDemand }) => {
   if (!isDatabaseOutOfCapacity(overload)) return [];
   const { component, loadFactor } = overload;
-  const readRate = design.calls
-    .filter(({ to }) => to === component.name)
-    .reduce(
-      (sum, call) =>
-        sum + getCallDemand(call) * (getClassReadShare(design, call) ?? getStoreReadShare(component) ?? 0),
-      0,
-    );
+  const readRate = sumBy(
+    design.calls.filter(({ to }) => to === component.name),
+    (call) => getCallDemand(call) * (getClassReadShare(design, call) ?? getStoreReadShare(component) ?? 0),
+  );
   const readShare = readRate / getDemand(component.name);
   const replicas = Number(component.settings.replicas);
   // Once there are replicas, they serve every read, so the measured limit is either theirs or the primary's.

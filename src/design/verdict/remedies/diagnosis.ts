@@ -1,4 +1,6 @@
 /** Measures why a design missed its targets and by how much, so that remedies can be chosen and sized. */
+
+import { sum, sumBy } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import {
   type Design,
@@ -113,9 +115,10 @@ function createDemandModel(
     if (demand === undefined) {
       // This placeholder ends the recursion if the calls form a cycle.
       demands.set(name, 0);
-      demand = design.calls
-        .filter(({ to }) => to === name)
-        .reduce((sum, call) => sum + getCallDemand(call), 0);
+      demand = sumBy(
+        design.calls.filter(({ to }) => to === name),
+        (call) => getCallDemand(call),
+      );
       demands.set(name, demand);
     }
     return demand;
@@ -125,10 +128,8 @@ function createDemandModel(
 
 /** The peak is a high percentile of the intervals instead of their maximum, which is mostly chance. */
 function measurePeakFactor({ clients, sampleTimesMs }: DesignRunMetrics): number {
-  const totals = sampleTimesMs.map((_, i) =>
-    clients.reduce((sum, { series }) => sum + (series.sent[i] ?? 0), 0),
-  );
-  const mean = totals.reduce((sum, n) => sum + n, 0) / totals.length;
+  const totals = sampleTimesMs.map((_, i) => sumBy(clients, ({ series }) => series.sent[i] ?? 0));
+  const mean = sum(totals) / totals.length;
   const factor = getPercentile(totals, 0.95) / mean;
   return factor > MAX_RANDOM_PEAK_FACTOR ? factor : 1;
 }

@@ -1,4 +1,6 @@
 /** Remedies that take work off the request path. */
+
+import { sumBy } from 'es-toolkit/math';
 import { type DesignCall, getDesignComponent } from '../../model/design.ts';
 import { isDurableAsyncWrite } from '../../model/write-paths.ts';
 import { createCall, createComponent, withCallsReplaced, withComponents } from '../../text/changes.ts';
@@ -83,11 +85,10 @@ function proposeQueues(
 /** Sizes the workers by Little's law, from the mean rate of messages and the time that each one takes. */
 function createWorkers({ design, getCallDemand }: Diagnosis, callee: string, calls: readonly DesignCall[]) {
   const { settings: defaults } = createComponent(design, 'workers', 'service');
-  const busyMs = [defaults.work, getDesignComponent(design, callee).settings.work].reduce<number>(
-    (sum, work) => sum + (typeof work === 'object' && 'mean' in work ? Number(work.mean) : 0),
-    0,
+  const busyMs = sumBy([defaults.work, getDesignComponent(design, callee).settings.work], (work) =>
+    typeof work === 'object' && 'mean' in work ? Number(work.mean) : 0,
   );
-  const rate = calls.reduce((sum, call) => sum + getCallDemand(call), 0);
+  const rate = sumBy(calls, getCallDemand);
   const needed = (rate * busyMs) / 1000 / Number(defaults.atOnce) / WORKER_UTILIZATION;
   const instances = Math.max(MIN_WORKERS, roundUp(needed));
   return createComponent(design, `${callee} workers`, 'service', { instances });

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import {
   type Button,
   buttons,
@@ -110,9 +111,10 @@ export function buildTargetAndCostBlocks({ targets: results, cost }: DesignRepor
     .map(({ component, what }) => ({
       component,
       what,
-      dollars: cost.lines
-        .filter((line) => line.component === component && line.what === what)
-        .reduce((sum, line) => sum + line.dollars, 0),
+      dollars: sumBy(
+        cost.lines.filter((line) => line.component === component && line.what === what),
+        (line) => line.dollars,
+      ),
     }))
     .sort((a, b) => b.dollars - a.dollars);
   if (mostExpensive)

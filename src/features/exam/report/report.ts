@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math';
 import {
   DiagramBuilder,
   type DiagramLayout,
@@ -28,10 +29,7 @@ export interface CompetencyReportView {
 const ROW_HEIGHT = 42;
 const PLOT = { left: 520, right: 1000, from: 100, to: 900 };
 const scoreToX = (points: number) =>
-  roundPx(
-    PLOT.left +
-      Math.min(1, Math.max(0, (points - PLOT.from) / (PLOT.to - PLOT.from))) * (PLOT.right - PLOT.left),
-  );
+  roundPx(PLOT.left + clamp((points - PLOT.from) / (PLOT.to - PLOT.from), 0, 1) * (PLOT.right - PLOT.left));
 
 /** Draws each interval as a bar. A bar is colored only if it lies entirely on one side of the pass mark. */
 export function layoutCompetencyReport({ headline, passScore, rows }: CompetencyReportView): DiagramLayout {

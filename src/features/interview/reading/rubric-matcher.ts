@@ -5,9 +5,9 @@
  * Measure any change with `npm run -s eval -- rubric`.
  */
 
+import { sum } from 'es-toolkit/math';
 import type { InterviewStageId, Problem, RubricPoint } from '../../../content/problems/index.ts';
 import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
-import { sum } from '../../../lib/math.ts';
 import type { MatchingMethod } from '../interview.ts';
 import { type Sentence, splitSentences } from './sentences.ts';
 import { type Comparison, computeScore, createTopicComparer } from './similarity.ts';

@@ -1,5 +1,6 @@
 /** Measures how accurate a learner's recall forecasts were, compared with simple baselines. */
 
+import { meanBy } from 'es-toolkit/math';
 import type { Learner } from '../../../infra/db/index.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
@@ -70,12 +71,10 @@ export async function computeForecastAccuracy(
         ({ predicted }) => predicted >= getElementOrThrow(CALIBRATION_BIN_EDGES, i) && predicted < end,
       );
       if (bin.length < MIN_BIN_SIZE) return [];
-      const computeMean = (getValue: (f: (typeof bin)[number]) => number) =>
-        bin.reduce((sum, f) => sum + getValue(f), 0) / bin.length;
       return [
         {
-          predicted: computeMean((f) => f.predicted),
-          observed: computeMean((f) => Number(f.recalled)),
+          predicted: meanBy(bin, (f) => f.predicted),
+          observed: meanBy(bin, (f) => Number(f.recalled)),
           sampleSize: bin.length,
         },
       ];

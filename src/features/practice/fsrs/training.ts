@@ -4,6 +4,7 @@
  * if it beats the default parameters.
  */
 import { setImmediate } from 'node:timers/promises';
+import { clamp } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
@@ -64,7 +65,7 @@ export function computeLogLoss(
   predictions: readonly Pick<RecallPrediction, 'predicted' | 'recalled'>[],
 ): number {
   const sum = predictions.reduce((total, { predicted, recalled }) => {
-    const p = Math.min(1 - 1e-6, Math.max(1e-6, recalled ? predicted : 1 - predicted));
+    const p = clamp(recalled ? predicted : 1 - predicted, 1e-6, 1 - 1e-6);
     return total - Math.log(p);
   }, 0);
   return predictions.length === 0 ? 0 : sum / predictions.length;

@@ -1,4 +1,6 @@
 /** The `g-counter` and `pn-counter` workloads, which differ only in whether a delta can be negative. */
+
+import { sum } from 'es-toolkit/math';
 import { z } from 'zod';
 import { ackOnlyReplySchema } from '../wire.ts';
 import {
@@ -84,7 +86,7 @@ function findWrongFinalCount(
   acknowledgedDeltas: readonly number[],
   unknownDeltas: readonly number[],
 ): WorkloadViolation | undefined {
-  const acknowledgedSum = acknowledgedDeltas.reduce((sum, delta) => sum + delta, 0);
+  const acknowledgedSum = sum(acknowledgedDeltas);
   const lowestSum = unknownDeltas.reduce((sum, delta) => sum + Math.min(0, delta), acknowledgedSum);
   // Bit n is set if `lowestSum + n` is possible. Leaving out a decrement raises the sum as an increment does.
   const possibleSums = unknownDeltas.reduce((bits, delta) => bits | (bits << BigInt(Math.abs(delta))), 1n);

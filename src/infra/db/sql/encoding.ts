@@ -1,5 +1,6 @@
 /** Both engines store the same values: a boolean is 0 or 1, and JSON is text. This file converts to and from them. */
 import type { Column } from 'drizzle-orm';
+import { clamp } from 'es-toolkit/math';
 
 /** Replaces U+0000 and lone surrogates, which Postgres cannot store, with the replacement character. */
 export const replaceUnstorableCharacters = (text: string): string => text.replace(/[\0\p{Cs}]/gu, '\uFFFD');
@@ -9,7 +10,7 @@ const toReal = (value: number): number | null => (Number.isNaN(value) ? null : v
 
 /** Postgres rejects a fraction or an overflow where it expects an integer, even in a comparison. */
 const toInteger = (value: number): number | null =>
-  toReal(Math.min(Math.max(Math.round(value), Number.MIN_SAFE_INTEGER), Number.MAX_SAFE_INTEGER));
+  toReal(clamp(Math.round(value), Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER));
 
 /** Conversions for drizzle's `customType`. pg returns a `bigint` as a string, so integers are parsed. */
 export const COLUMN_CODECS = {

@@ -1,5 +1,6 @@
 /** Positions the components of a timeline and draws their shared time axis. */
 
+import { clamp } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { DiagramBuilder, type DiagramLayout, formatLinePath, roundPx } from '../diagram-layout.ts';
 import { formatDecimal, formatTimelineDuration, measureTextWidth, truncateToWidth } from '../text-metrics.ts';
@@ -209,7 +210,7 @@ export function layoutTimeAxis(
   for (const us of ticks.at) {
     const text = ticks.label(us);
     const width = measureTextWidth(text, size);
-    const start = Math.min(Math.max(x(us) - width / 2, left), right - width);
+    const start = clamp(x(us) - width / 2, left, right - width);
     const isCovered =
       axisLabel && Math.abs(start + width / 2 - axisLabel.middle) < (width + axisLabel.width) / 2 + 8;
     if (start < nextFreeX || isCovered) continue;
@@ -245,7 +246,7 @@ export function layoutMeasuredSpan(
       ? x2 + 10
       : fitsBefore
         ? x1 - 10 - width
-        : Math.min(Math.max(middle - width / 2, left), right - width);
+        : clamp(middle - width / 2, left, right - width);
   // The rule is interrupted where the label lies on it.
   const rule = [
     [x1, Math.min(x2, start - 8)],

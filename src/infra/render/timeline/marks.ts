@@ -1,5 +1,6 @@
 /** Draws circled numbers at the events that a lesson explains step by step. */
 
+import { clamp } from 'es-toolkit/math';
 import type { TraceEvent } from '../../../sim/trace.ts';
 import {
   type DiagramBuilder,
@@ -165,6 +166,6 @@ const getDistance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
 
 const isTouching = (center: Point, box: PixelRect) =>
   getDistance(center, {
-    x: Math.min(Math.max(center.x, box.x), box.x + box.width),
-    y: Math.min(Math.max(center.y, box.y), box.y + box.height),
+    x: clamp(center.x, box.x, box.x + box.width),
+    y: clamp(center.y, box.y, box.y + box.height),
   }) < RADIUS_PX;

@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import {
   type DiagramBuilder,
@@ -114,7 +115,7 @@ export function createHighlightedAxisLabel(
   { x, left, right }: TimeScale,
 ): HighlightedAxisLabel {
   const width = measureTextWidth(text, 20, 600) + 20;
-  return { text, width, middle: Math.min(Math.max(x(at), left + width / 2), right - width / 2) };
+  return { text, width, middle: clamp(x(at), left + width / 2, right - width / 2) };
 }
 
 /** Marks a moment with a label on the time axis and a dotted line from the top of the lanes to `lineEnd`. */

@@ -1,5 +1,6 @@
 /** Draws metrics over time as line charts below the lanes. */
 
+import { clamp } from 'es-toolkit/math';
 import { formatThousands } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { capitalize } from '../../../lib/text.ts';
@@ -197,7 +198,7 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
   const peak = Math.max(...values);
   const visibleLimits = track.limits.filter((limit) => limit.value <= MAX_THRESHOLD_RATIO * peak);
   values.push(...visibleLimits.map((limit) => limit.value));
-  const ticks = computeValueTicks(values, Math.max(2, Math.min(5, Math.floor((y0 - y1) / 28))));
+  const ticks = computeValueTicks(values, clamp(Math.floor((y0 - y1) / 28), 2, 5));
   const [min, max] = [getElementOrThrow(ticks, 0), getElementOrThrow(ticks, -1)];
   const y = (value: number) => y0 - ((value - min) / (max - min)) * (y0 - y1);
   builder.lines.push({

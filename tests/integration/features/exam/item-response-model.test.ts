@@ -1,6 +1,6 @@
+import { mean } from 'es-toolkit/math';
 import { expect, it } from 'vitest';
 import {
-  computeMean,
   computeRootMeanSquare,
   getAbilityEstimateErrors,
   getMaxItemExposure,
@@ -73,7 +73,7 @@ it('reports an accurate standard error, follows the blueprint and limits item ex
   for (const { inPool, asked } of measureKindShares(pool, attempts))
     expect(Math.abs(asked - inPool)).toBeLessThan(5);
   const getPassRate = (group: typeof attempts) =>
-    computeMean(group.map(({ estimates }) => Number(estimates.at(-1)!.mean >= EXAM_RULES.passMark)));
+    mean(group.map(({ estimates }) => Number(estimates.at(-1)!.mean >= EXAM_RULES.passMark)));
   expect(getPassRate(attempts.filter(({ ability }) => ability >= 1.5))).toBeGreaterThan(0.9);
   expect(getPassRate(attempts.filter(({ ability }) => ability <= -0.5))).toBeLessThan(0.03);
   for (const { items } of attempts) {
@@ -101,7 +101,7 @@ it('calibrates difficulties from a strong cohort without underestimating them', 
     (item) => calibrated.get(item.id)!.difficulty - getTrueItemDifficulty(item, 1),
   );
   expect(computeRootMeanSquare(errorsAfter)).toBeLessThan(0.85 * computeRootMeanSquare(errorsBefore));
-  expect(Math.abs(computeMean(errorsAfter))).toBeLessThan(0.2);
+  expect(Math.abs(mean(errorsAfter))).toBeLessThan(0.2);
 });
 
 it('does not count a hinted answer or a recently seen solution as evidence of ability', () => {

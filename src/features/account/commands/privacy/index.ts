@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { sumBy } from 'es-toolkit/math';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
@@ -155,7 +156,7 @@ async function exportPersonalData(context: AccountContext): Promise<Reply> {
     return question === undefined ? [] : [{ card, question }];
   });
   const day = formatUtcDateTime(now()).slice(0, 10);
-  const rows = Object.values(tables).reduce((sum, list) => sum + list.length, 0);
+  const rows = sumBy(Object.values(tables), (list) => list.length);
   const blocks: MessageBlock[] = [
     text(
       `Here is all of your data: **${rows}** records${conversation.length > 0 ? `, plus **${conversation.length}** from the web app (your name and messages)` : ''}.`,

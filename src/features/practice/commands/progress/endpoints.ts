@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { z } from 'zod';
 import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
@@ -23,7 +24,7 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
         workload,
         getLearnerStudyDate(learner, at),
       );
-      const recalledCount = progress.topics.reduce((sum, { readiness, total }) => sum + readiness * total, 0);
+      const recalledCount = sumBy(progress.topics, ({ readiness, total }) => readiness * total);
       return {
         topics: progress.topics.map(({ topic, seen, total }, i) => ({
           ...getElementOrThrow(topics, i),
