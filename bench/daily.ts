@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Store } from '../src/app/store/index.ts';
 import { openStore } from '../src/app/store/index.ts';
-import type { Store } from '../src/app/store/store.ts';
 import { createBot } from '../src/bot/index.ts';
 import type { AppLogger, Outbox, PostedMessage } from '../src/chat/adapter.ts';
 import type { ChannelRef, Reply } from '../src/chat/index.ts';

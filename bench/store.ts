@@ -1,10 +1,13 @@
 import { closeSync, fsyncSync, mkdirSync, mkdtempSync, openSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
+import type { Store } from '../src/app/store/index.ts';
 import { openStore } from '../src/app/store/index.ts';
-import type { Store } from '../src/app/store/store.ts';
 import { createFsrsMemoryModel } from '../src/features/practice/fsrs/index.ts';
-import { getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from '../src/features/practice/store/ranking.ts';
+import {
+  getLeaderboardPeriodKey,
+  LEADERBOARD_PERIODS,
+} from '../src/features/practice/store/leaderboard-keys.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { getElementOrThrow } from '../src/lib/invariants.ts';
 import type { BenchmarkResult } from './result.ts';

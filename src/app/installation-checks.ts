@@ -8,7 +8,7 @@ import { toSqlitePath } from '../infra/db/open.ts';
 import { SqliteProcessLock } from '../infra/db/sqlite/process-lock.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../infra/ops/health.ts';
 import { ConfigError } from '../lib/config.ts';
-import type { Store } from './store/store.ts';
+import type { Store } from './store/index.ts';
 
 export const createPoolerCheck = (postgresUrl: string): InstallationCheck => ({
   component: 'database',

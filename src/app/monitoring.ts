@@ -9,7 +9,7 @@ import { createMonitoringRequestHandler } from '../infra/ops/index.ts';
 import { createLogger, createLogWriter } from '../infra/ops/log.ts';
 import { createPrometheusMetrics } from '../infra/ops/metrics.ts';
 import type { AppConfig } from '../lib/config.ts';
-import type { Store } from './store/store.ts';
+import type { Store } from './store/index.ts';
 
 /**
  * Creates the process's logger and routes uncaught errors to it. Node would otherwise print them unredacted.

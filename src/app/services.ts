@@ -19,7 +19,7 @@ import type { EmbeddingModel } from '../infra/embeddings/index.ts';
 import type { LanguageModel } from '../infra/llm/index.ts';
 import type { WorkerPool } from '../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../sim/run.ts';
-import type { Store } from './store/store.ts';
+import type { Store } from './store/index.ts';
 
 /** Everything that any command may ask for. A new feature adds its services interface here. */
 export type FeatureServices = AccountServices &

@@ -8,7 +8,7 @@ import { getDatabaseUnwritableReason } from '../chat/index.ts';
 import { assertLeaseHeld } from '../chat/lease.ts';
 import { retryOnDatabaseOutage } from '../chat/outage.ts';
 import { runWithWorkClaim } from '../chat/request-context.ts';
-import type { IncomingChatEventRepository } from '../infra/db/index.ts';
+import type { DeliveryRepository } from '../infra/db/index.ts';
 
 /**
  * How often to poll for earlier deliveries. One that takes over a second lets others pass, unless its process
@@ -36,7 +36,7 @@ export type ChatEventClaims = ReturnType<typeof createChatEventClaims>;
 export type ErrorReporter = (error: unknown, message: string) => void;
 
 export function createChatEventClaims(
-  deliveries: IncomingChatEventRepository,
+  deliveries: DeliveryRepository,
   { shared }: ClusterCoordination,
   reportError: ErrorReporter,
 ) {

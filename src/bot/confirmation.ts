@@ -8,13 +8,13 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { type Button, getAccountKey } from '../chat/index.ts';
-import type { IncomingChatEventRepository } from '../infra/db/index.ts';
+import type { DeliveryRepository } from '../infra/db/index.ts';
 import { type RequestContext, UserError } from './command.ts';
 
 const CONFIRMATION_TTL_MINUTES = 10;
 
 export interface ConfirmationServices {
-  readonly store: { readonly deliveries: Pick<IncomingChatEventRepository, 'isHandled' | 'markHandled'> };
+  readonly store: { readonly deliveries: Pick<DeliveryRepository, 'isHandled' | 'markHandled'> };
   now(): number;
 }
 

@@ -17,7 +17,7 @@ import {
   type Requester,
   runAsRequester,
 } from '../chat/request-context.ts';
-import type { IncomingChatEventRepository } from '../infra/db/index.ts';
+import type { DeliveryRepository } from '../infra/db/index.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
 import type { ButtonPressEvent } from './route.ts';
 
@@ -41,7 +41,7 @@ export interface LongRequestTracker {
 }
 
 export function createLongRequestTracker(
-  deliveries: Pick<IncomingChatEventRepository, 'isHandled' | 'markHandled'>,
+  deliveries: Pick<DeliveryRepository, 'isHandled' | 'markHandled'>,
   now: () => number,
   log: AppLogger,
   cluster: ClusterCoordination,

@@ -8,10 +8,10 @@ import type { Platform } from '../chat/index.ts';
 import { runWithWorkClaim } from '../chat/request-context.ts';
 import type { AppCluster } from '../infra/cluster/index.ts';
 import {
-  type IncomingChatEventRepository,
+  type DeliveryRepository,
   type PendingChatDelivery,
   UNCLAIMED_DELIVERY_OWNER,
-} from '../infra/db/index.ts';
+} from '../infra/db/repositories/deliveries.ts';
 import type { ChatEventClaims, ErrorReporter } from './claims.ts';
 
 /** Scans normally follow the death of a process. These periodic ones find work that an outage interrupted. */
@@ -26,7 +26,7 @@ export interface OrphanedChatEvent {
 }
 
 export interface OrphanRecoveryDependencies {
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly cluster: AppCluster;
   readonly claims: ChatEventClaims;
   readonly log: AppLogger;

@@ -1,6 +1,6 @@
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type {
-  IncomingChatEventRepository,
+  DeliveryRepository,
   LearnerRepository,
   ThreadBindingRepository,
   WorkspaceMembershipRepository,
@@ -10,7 +10,7 @@ import type { TimezoneStore } from './timezone-prompt.ts';
 /** The repositories that the bot framework itself uses. */
 export interface BotStore extends TimezoneStore {
   readonly learners: LearnerRepository;
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly threads: ThreadBindingRepository;
   readonly workspaces: WorkspaceMembershipRepository;
 }

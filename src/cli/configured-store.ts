@@ -1,5 +1,5 @@
+import type { Store } from '../app/store/index.ts';
 import { openStore } from '../app/store/index.ts';
-import type { Store } from '../app/store/store.ts';
 import { DatabaseOpenError } from '../infra/db/index.ts';
 import { readConfig } from '../lib/config.ts';
 import { UsageError } from './command-line.ts';

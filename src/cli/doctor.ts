@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import { isReachableFromOtherMachines, MISSING_WEB_TOKEN_MESSAGE } from '../../adapters/web/auth.ts';
 import { decodeCookieSecret } from '../../adapters/web/cookie-secret.ts';
-import type { Store } from '../app/store/store.ts';
+import type { Store } from '../app/store/index.ts';
 import {
   createHealthOkResult,
   createHealthWarningResult,

@@ -1,9 +1,10 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { Store } from '../app/store/store.ts';
+import type { Store } from '../app/store/index.ts';
 import type { OrphanedChatEvent } from '../bot/orphan-recovery.ts';
 import { formatUtcDateTime } from '../chat/index.ts';
 import { type DeadLetterJob, openPostgresQueue } from '../infra/cluster/postgres-queue.ts';
-import { isPostgresUrl, UNCLAIMED_DELIVERY_OWNER } from '../infra/db/index.ts';
+import { isPostgresUrl } from '../infra/db/index.ts';
+import { UNCLAIMED_DELIVERY_OWNER } from '../infra/db/repositories/deliveries.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
 import { UsageError, writeOutput } from './command-line.ts';
 import { readDatabaseUrl, withConfiguredStore } from './configured-store.ts';

@@ -1,7 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Store } from '../../src/app/store/store.ts';
-import type { PriorAnswerState } from '../../src/features/practice/store/answers.ts';
-import { getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from '../../src/features/practice/store/ranking.ts';
+import type { Store } from '../../src/app/store/index.ts';
+import {
+  getLeaderboardPeriodKey,
+  LEADERBOARD_PERIODS,
+} from '../../src/features/practice/store/leaderboard-keys.ts';
+import type { PriorAnswerState } from '../../src/features/practice/store/recording.ts';
 import {
   createAnswer,
   createCardState,

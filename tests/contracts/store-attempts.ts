@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../../src/features/exercises/store/attempts.ts';
+import {
+  type ExerciseAttempt,
+  MAX_SAVED_FAILED_RUNS,
+} from '../../src/features/exercises/store/exercise-attempts.ts';
 import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
 
 const createAttempt = (

@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import type { Review } from '../../src/features/practice/store/answers.ts';
-import type { ReplayedCardHistory } from '../../src/features/practice/store/memories.ts';
+import type { ReplayedCardHistory, Review } from '../../src/features/practice/store/reviews.ts';
 import {
   createAnswer,
   createCardState,

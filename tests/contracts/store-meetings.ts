@@ -1,11 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import type {
-  MeetingAttendee,
-  NewMeeting,
-  PracticePartner,
-} from '../../src/features/interview/store/meetings.ts';
+import type { MeetingAttendee, NewMeeting } from '../../src/features/interview/store/meetings.ts';
+import type { PracticePartner } from '../../src/features/interview/store/partners.ts';
 import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
 
 const CHANNEL = { platform: 'page', space: 'page', channel: 'general' } as const;

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import type { InterviewState } from '../../src/features/interview/interview.ts';
-import { COLLUSION_WINDOW, type PriorAnswerState } from '../../src/features/practice/store/answers.ts';
+import { COLLUSION_WINDOW, type PriorAnswerState } from '../../src/features/practice/store/recording.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
 import {
   createAnswer,

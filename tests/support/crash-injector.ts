@@ -1,4 +1,4 @@
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 
 class SimulatedCrashError extends Error {}
 

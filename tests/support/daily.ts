@@ -1,4 +1,4 @@
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, Platform, Reply } from '../../src/chat/index.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';

@@ -1,4 +1,4 @@
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import { EXAM_RULES } from '../../src/features/exam/item-selection.ts';
 
 export async function passExercise(store: Store, learner: number, exercise: string, selfRun = false) {

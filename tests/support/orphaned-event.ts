@@ -1,4 +1,4 @@
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import { type ChatEvent, getChatEventKey } from '../../src/chat/index.ts';
 
 /** Stores an event in the inbox as if its process had died before replying. */

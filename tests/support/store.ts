@@ -1,13 +1,15 @@
+import type { Store } from '../../src/app/store/index.ts';
 import { openStore } from '../../src/app/store/index.ts';
-import type { Store } from '../../src/app/store/store.ts';
 import type { ChatUser } from '../../src/chat/index.ts';
-import type { NewDailyPost, ScheduleSettings } from '../../src/features/daily/store/schedules.ts';
-import type {
-  AnswerGradeAndPoints,
-  FsrsCardState,
-  NewAnswer,
-} from '../../src/features/practice/store/answers.ts';
-import { getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from '../../src/features/practice/store/ranking.ts';
+import type { NewDailyPost } from '../../src/features/daily/store/daily-posts.ts';
+import type { ScheduleSettings } from '../../src/features/daily/store/schedules.ts';
+import type { FsrsCardState } from '../../src/features/practice/store/cards.ts';
+import {
+  getLeaderboardPeriodKey,
+  LEADERBOARD_PERIODS,
+} from '../../src/features/practice/store/leaderboard-keys.ts';
+import type { AnswerGradeAndPoints } from '../../src/features/practice/store/recording.ts';
+import type { NewAnswer } from '../../src/features/practice/store/reviews.ts';
 
 /** A database engine to run the store contract against. */
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { AppServices, FeatureServices } from '../../src/app/services.ts';
-import type { Store } from '../../src/app/store/store.ts';
+import type { Store } from '../../src/app/store/index.ts';
 import type { Command } from '../../src/bot/command.ts';
 import { createBot } from '../../src/bot/index.ts';
 import type { Bot, Outbox } from '../../src/chat/adapter.ts';

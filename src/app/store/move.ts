@@ -9,7 +9,7 @@ import { getDatabaseUnwritableReason } from '../../chat/index.ts';
 import { DatabaseOpenError, isPostgresUrl, redactDatabaseUrl } from '../../infra/db/index.ts';
 import { importAndDeleteLegacyWebFiles } from '../../infra/db/legacy-web-import.ts';
 import { openDatabase, toSqlitePath } from '../../infra/db/open.ts';
-import { createWebChatRepository } from '../../infra/db/repositories/page/index.ts';
+import { createWebChatRepository } from '../../infra/db/repositories/web-chat/index.ts';
 import { DATABASE_RETRY_ATTEMPTS, DATABASE_RETRY_DELAY_MS, getErrorCode } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow, hasRows, type Transaction } from '../../infra/db/sql/index.ts';
 import {

@@ -1,42 +1,60 @@
-import { accountLinkTables } from '../../features/account/store/links-tables.ts';
-import { pageViewTables } from '../../features/course/store/readings-tables.ts';
-import { dailyTables } from '../../features/daily/store/schedules-tables.ts';
-import { designTables } from '../../features/design/store/designs-tables.ts';
-import { examTables } from '../../features/exam/store/exams-tables.ts';
-import { exerciseAttemptTables } from '../../features/exercises/store/attempts-tables.ts';
-import { bugHuntSolutionTables } from '../../features/exercises/store/breaks-tables.ts';
-import { behavioralTables } from '../../features/interview/store/behavioral-tables.ts';
-import { interviewTables } from '../../features/interview/store/interviews-tables.ts';
-import { meetingTables } from '../../features/interview/store/meetings-tables.ts';
-import { answerTables } from '../../features/practice/store/answers-tables.ts';
-import { fsrsParameterTables } from '../../features/practice/store/memories-tables.ts';
-import { leaderboardTables } from '../../features/practice/store/ranking-tables.ts';
-import { questionReportTables } from '../../features/practice/store/reports-tables.ts';
-import { roundTables } from '../../features/rounds/store/rounds-tables.ts';
-import { runConfigTables } from '../../features/run-view/store/runs-tables.ts';
+import { accountLinkTables } from '../../features/account/store/account-links.ts';
+import { pageViewTables } from '../../features/course/store/page-views.ts';
+import { dailyAnswerTables } from '../../features/daily/store/daily-answers.ts';
+import { dailyPostTables } from '../../features/daily/store/daily-posts.ts';
+import { scheduleTables } from '../../features/daily/store/schedules.ts';
+import { designTables } from '../../features/design/store/designs.ts';
+import { certificateTables } from '../../features/exam/store/certificates.ts';
+import { examTables } from '../../features/exam/store/exams.ts';
+import { examNoticeTables } from '../../features/exam/store/notices.ts';
+import { bugHuntSolutionTables } from '../../features/exercises/store/bug-hunt-solutions.ts';
+import { exerciseAttemptTables } from '../../features/exercises/store/exercise-attempts.ts';
+import { behavioralTables } from '../../features/interview/store/behavioral-rounds.ts';
+import { interviewTables } from '../../features/interview/store/interviews.ts';
+import { meetingTables } from '../../features/interview/store/meetings.ts';
+import { partnerTables } from '../../features/interview/store/partners.ts';
+import { activityTables } from '../../features/practice/store/activity.ts';
+import { cardTables } from '../../features/practice/store/cards.ts';
+import { fsrsParameterTables } from '../../features/practice/store/fsrs-parameters.ts';
+import { questionReportTables } from '../../features/practice/store/question-reports.ts';
+import { reviewTables } from '../../features/practice/store/reviews.ts';
+import { sessionTables } from '../../features/practice/store/sessions.ts';
+import { leaderboardTables } from '../../features/practice/store/standings.ts';
+import { roundTables } from '../../features/rounds/store/rounds.ts';
+import { runConfigTables } from '../../features/run-view/store/runs.ts';
+import { deliveryTables } from '../../infra/db/repositories/deliveries.ts';
+import { slackInstallationTables } from '../../infra/db/repositories/installations.ts';
+import { learnerTables } from '../../infra/db/repositories/learners.ts';
+import { ratingTables } from '../../infra/db/repositories/ratings.ts';
+import { threadTables } from '../../infra/db/repositories/threads.ts';
+import { webChatTables } from '../../infra/db/repositories/web-chat/tables.ts';
+import { workspaceTables } from '../../infra/db/repositories/workspaces.ts';
 import { defineTables, type TableGroup } from '../../infra/db/sql/index.ts';
-import { conversationTables } from '../../infra/db/tables/conversations.ts';
-import { slackInstallationTables } from '../../infra/db/tables/installations.ts';
-import { webChatTables } from '../../infra/db/tables/page.ts';
-import { learnerTables } from '../../infra/db/tables/people.ts';
-import { ratingTables } from '../../infra/db/tables/ratings.ts';
-import { workspaceTables } from '../../infra/db/tables/workspaces.ts';
 
 const TABLE_GROUPS: readonly TableGroup[] = [
-  answerTables,
+  sessionTables,
+  reviewTables,
+  cardTables,
+  activityTables,
   behavioralTables,
   exerciseAttemptTables,
   bugHuntSolutionTables,
-  conversationTables,
-  dailyTables,
+  deliveryTables,
+  threadTables,
+  scheduleTables,
+  dailyPostTables,
+  dailyAnswerTables,
   designTables,
   examTables,
+  certificateTables,
+  examNoticeTables,
   slackInstallationTables,
   interviewTables,
   leaderboardTables,
   learnerTables,
   accountLinkTables,
   meetingTables,
+  partnerTables,
   fsrsParameterTables,
   ratingTables,
   pageViewTables,

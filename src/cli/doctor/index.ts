@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs';
 import { createCertificateKeyCheck, createPoolerCheck } from '../../app/installation-checks.ts';
+import type { Store } from '../../app/store/index.ts';
 import { createStore } from '../../app/store/index.ts';
-import type { Store } from '../../app/store/store.ts';
 import {
   createHealthOkResult,
   createHealthProblemResult,

@@ -3,24 +3,25 @@ import type { Outbox } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { WebChatStore } from '../../chat/web-store.ts';
 import type {
-  IncomingChatEventRepository,
+  DeliveryRepository,
   LearnerRepository,
   WorkspaceMembershipRepository,
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { DailyPostRepository, ScheduleRepository } from '../daily/index.ts';
+import type { DailyAnswerRepository, DailyPostRepository, ScheduleRepository } from '../daily/index.ts';
 import type {
   AnswerRepository,
   CardRepository,
   LearningService,
   QuestionReportRepository,
 } from '../practice/index.ts';
-import type { AccountLinkRepository } from './store/links.ts';
-import type { PrivacyRepository, WorkspaceExpiryRepository } from './store/privacy.ts';
+import type { AccountLinkRepository } from './store/account-links.ts';
+import type { PrivacyRepository } from './store/privacy.ts';
+import type { WorkspaceExpiryRepository } from './store/workspace-expiry.ts';
 
 /** The repositories that this feature uses. */
 interface AccountStore {
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly learners: LearnerRepository & PrivacyRepository;
   readonly workspaces: WorkspaceMembershipRepository & WorkspaceExpiryRepository;
   readonly links: AccountLinkRepository;
@@ -29,7 +30,7 @@ interface AccountStore {
   readonly cards: CardRepository;
   readonly reports: QuestionReportRepository;
   readonly schedules: ScheduleRepository;
-  readonly slots: DailyPostRepository;
+  readonly slots: DailyPostRepository & DailyAnswerRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

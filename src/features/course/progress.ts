@@ -13,7 +13,7 @@ import { formatCountWithNoun } from '../../lib/format.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isCardLearningOrRelearning, type ReviewCard } from '../practice/index.ts';
 import { learnActions } from './actions.ts';
-import type { LessonPageView } from './store/readings.ts';
+import type { LessonPageView } from './store/page-views.ts';
 
 export interface CourseProgress {
   readonly course: Curriculum;

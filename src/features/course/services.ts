@@ -3,7 +3,7 @@ import type { Learner } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
-import type { DesignsRepository } from '../design/index.ts';
+import type { DesignRepository } from '../design/index.ts';
 import type { ExerciseAttemptRepository } from '../exercises/index.ts';
 import type {
   CardRepository,
@@ -14,11 +14,11 @@ import type {
 } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 import type { CourseRecommendation } from './progress.ts';
-import type { PageViewRepository } from './store/readings.ts';
+import type { PageViewRepository } from './store/page-views.ts';
 
 /** The repositories that this feature uses. */
 interface CourseStore extends RunViewStore, SessionSummaryStore {
-  readonly designs: DesignsRepository;
+  readonly designs: DesignRepository;
   readonly readings: PageViewRepository;
   readonly attempts: ExerciseAttemptRepository;
   readonly cards: CardRepository;

@@ -13,7 +13,8 @@ import { dailyActions } from './actions.ts';
 import { type DailyPostingServices, getPostedQuestion, isQuietHoursInTimezone } from './post.ts';
 import { buildGroupMention, buildResultDmToggleButton, scoreDailyAnswers } from './present.ts';
 import { buildDailyResultAnnouncement, buildDiscussionThread, buildPersonalDailyResult } from './result.ts';
-import type { DailyPost, Schedule } from './store/schedules.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+import type { Schedule } from './store/schedules.ts';
 
 /**
  * A result is not announced later than this after closing. It must be shorter than the history that is

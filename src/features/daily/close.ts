@@ -20,7 +20,8 @@ import {
   getPostDedupeKey,
   getPostShuffleSeed,
 } from './present.ts';
-import type { DailyPost, Schedule } from './store/schedules.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+import type { Schedule } from './store/schedules.ts';
 
 const MINUTE_MS = 60_000;
 /** The attempts are limited because the message may have been deleted. */

@@ -8,7 +8,8 @@ import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
 import { createPostWorkQueues, createRateLimitedOutbox, type PostWorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
 import type { DailyStore } from './services.ts';
-import type { DailyPost, Schedule } from './store/schedules.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+import type { Schedule } from './store/schedules.ts';
 
 export interface DailyDispatcherServices extends DailyClosingServices {
   readonly log: AppLogger;

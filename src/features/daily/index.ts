@@ -21,4 +21,6 @@ export {
 } from './personal.ts';
 export { createDailyScheduler } from './scheduler.ts';
 export type { DailyServices } from './services.ts';
-export type { DailyPostRepository, Schedule, ScheduleRepository } from './store/schedules.ts';
+export type { DailyAnswerRepository } from './store/daily-answers.ts';
+export type { DailyPostRepository } from './store/daily-posts.ts';
+export type { Schedule, ScheduleRepository } from './store/schedules.ts';

@@ -2,7 +2,7 @@
 import type { Outbox } from '../../chat/adapter.ts';
 import { createRateLimiter } from '../../chat/rate-limiter.ts';
 import { getOrThrow } from '../../lib/invariants.ts';
-import type { DailyPost } from './store/schedules.ts';
+import type { DailyPost } from './store/daily-posts.ts';
 
 /** The fraction of a platform's rate limit that scheduled posts may use. */
 const RATE_LIMIT_FRACTION = 0.95;

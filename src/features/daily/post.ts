@@ -23,7 +23,8 @@ import { dailyActions } from './actions.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
 import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';
 import type { DailyStore } from './services.ts';
-import type { DailyPost, NewDailyPost, Schedule } from './store/schedules.ts';
+import type { DailyPost, NewDailyPost } from './store/daily-posts.ts';
+import type { Schedule } from './store/schedules.ts';
 import {
   computeClosingReminderTime,
   computePostClosingTime,

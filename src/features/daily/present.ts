@@ -30,7 +30,9 @@ import {
   splitMarkdownIntoBlocks,
 } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
-import type { DailyAnswerWithLearnerName, DailyPost, Schedule } from './store/schedules.ts';
+import type { DailyAnswerWithLearnerName } from './store/daily-answers.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+import type { Schedule } from './store/schedules.ts';
 
 /** No platform splits a message of this length, and it leaves room for footnotes. */
 const MAX_MESSAGE_LENGTH = 1800;

@@ -21,7 +21,7 @@ import {
   getPostShuffleSeed,
   type ScoredDailyAnswer,
 } from './present.ts';
-import type { DailyPost } from './store/schedules.ts';
+import type { DailyPost } from './store/daily-posts.ts';
 
 /**
  * With the prompt and the solution each limited to this length, a dozen names still fit in one editable

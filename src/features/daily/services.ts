@@ -2,18 +2,20 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
-import type { IncomingChatEventRepository, LearnerRepository } from '../../infra/db/index.ts';
+import type { DeliveryRepository, LearnerRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { CardRepository, LearningService, QuestionReportRepository } from '../practice/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
-import type { DailyPostRepository, ScheduleRepository } from './store/schedules.ts';
+import type { DailyAnswerRepository } from './store/daily-answers.ts';
+import type { DailyPostRepository } from './store/daily-posts.ts';
+import type { ScheduleRepository } from './store/schedules.ts';
 
 /** The repositories that this feature uses. */
 export interface DailyStore {
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly schedules: ScheduleRepository;
-  readonly slots: DailyPostRepository;
+  readonly slots: DailyPostRepository & DailyAnswerRepository;
   readonly learners: LearnerRepository;
   readonly cards: CardRepository;
   readonly reports: QuestionReportRepository;

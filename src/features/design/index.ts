@@ -22,4 +22,4 @@ export {
 } from './design-cache.ts';
 export { designJob } from './jobs.ts';
 export type { DesignServices } from './services.ts';
-export type { DesignsRepository } from './store/designs.ts';
+export type { DesignRepository } from './store/designs.ts';

@@ -3,11 +3,11 @@ import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { DesignLibrary } from '../../design/examples/library.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { DesignsRepository } from './store/designs.ts';
+import type { DesignRepository } from './store/designs.ts';
 
 /** The repositories that this feature uses. */
 interface DesignStore {
-  readonly designs: DesignsRepository;
+  readonly designs: DesignRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

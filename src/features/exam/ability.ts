@@ -8,7 +8,7 @@
  * deviation (Bock & Mislevy 1982, "Adaptive EAP estimation of ability"). All values are in logits.
  */
 import { sum } from 'es-toolkit/math';
-import type { IrtQuestionParameters } from './store/exams.ts';
+import type { IrtQuestionParameters } from './records.ts';
 
 export interface ScoredIrtResponse extends IrtQuestionParameters {
   readonly right: boolean;

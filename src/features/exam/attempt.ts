@@ -25,9 +25,9 @@ import {
   shouldEndExam,
 } from './item-selection.ts';
 import { buildExamItemPool, getGuessProbability, isQuestionUsableInExam } from './items.ts';
+import type { ExamAccount, ExamAttempt, PresentedExamItem } from './records.ts';
 import { getExamDeadline, getScoredResponses } from './result.ts';
 import type { ExamStore } from './services.ts';
-import type { ExamAccount, ExamAttempt, PresentedExamItem } from './store/exams.ts';
 
 interface ClockServices {
   readonly store: ExamStore;

@@ -5,8 +5,10 @@
  * heartbeat in the attempt. A gap between two heartbeats is an outage, whether the process, the database or the
  * connection to the platform was down. In a cluster, another process takes over the ticks, so there is no gap.
  */
+
+import type { ExamAttempt } from './records.ts';
 import { computeExamResult, getExamDeadline } from './result.ts';
-import type { ExamAttempt, ExamAttemptChange } from './store/exams.ts';
+import type { ExamAttemptChange } from './store/exams.ts';
 
 const MINUTE_MS = 60_000;
 

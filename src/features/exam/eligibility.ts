@@ -3,8 +3,8 @@
  * whole history, so the rules also cover attempts that were made on separate accounts before they were linked.
  */
 import { EXAM_RULES } from './item-selection.ts';
+import type { ExamAttempt, HeldCertificate } from './records.ts';
 import { computeExamResult } from './result.ts';
-import type { ExamAttempt, HeldCertificate } from './store/exams.ts';
 
 /** Returns when the waiting period after these attempts ends, in epoch milliseconds, or 0 if there is none. */
 export const getWaitingPeriodEnd = (attempts: readonly ExamAttempt[]): number =>

@@ -5,8 +5,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { isEarlyRetake } from './eligibility.ts';
 import { EXAM_RULES } from './item-selection.ts';
+import type { ExamAttempt } from './records.ts';
 import type { ExamStore } from './services.ts';
-import type { ExamAttempt } from './store/exams.ts';
 
 /**
  * This is three times the adult silent reading speed of 238 words per minute (Brysbaert 2019, "How many words

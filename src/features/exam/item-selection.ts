@@ -8,7 +8,7 @@ import { isGeneratedQuestionId } from '../../content/questions/index.ts';
 import { pickRandom } from '../../sim/random.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
-import type { ExamItemKind, PresentedExamItem } from './store/exams.ts';
+import type { ExamItemKind, PresentedExamItem } from './records.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -3,7 +3,7 @@
 import { getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import generatorSurvey from './generators.json' with { type: 'json' };
-import type { ExamItemKind, IrtQuestionParameters } from './store/exams.ts';
+import type { ExamItemKind, IrtQuestionParameters } from './records.ts';
 
 export interface ExamItem extends IrtQuestionParameters {
   /** The id of a question in the bank or of a question generator. */

@@ -6,8 +6,8 @@
 import { isWorkspaceAdmin } from '../../bot/access.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
+import type { CertificateRecord, ExamAttempt } from './records.ts';
 import type { ExamContext } from './services.ts';
-import type { CertificateRecord, ExamAttempt } from './store/exams.ts';
 
 /** Direct messages in Slack and the web app belong to a workspace, whereas Discord's belong to no server. */
 export const isUnmanagedPlace = ({ platform, direct, guest }: ChannelRef): boolean =>

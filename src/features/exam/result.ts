@@ -1,6 +1,6 @@
 import { type AbilityEstimate, estimateAbility, type ScoredIrtResponse, toScaledScore } from './ability.ts';
 import { EXAM_RULES } from './item-selection.ts';
-import type { ExamAttempt, PresentedExamItem } from './store/exams.ts';
+import type { ExamAttempt, PresentedExamItem } from './records.ts';
 
 export interface ExamResult extends AbilityEstimate {
   readonly answerCount: number;

@@ -2,22 +2,19 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
-import type {
-  IncomingChatEventRepository,
-  LearnerRepository,
-  RatingRepository,
-} from '../../infra/db/index.ts';
+import type { DeliveryRepository, LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
-import type { DesignsRepository } from '../design/index.ts';
+import type { DesignRepository } from '../design/index.ts';
 import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../exercises/index.ts';
 import type { AnswerRepository, LearningService } from '../practice/index.ts';
 import type { CertificateKeyStore } from './certificate/keys.ts';
-import type { CertificateRepository, ExamRepository } from './store/exams.ts';
+import type { CertificateRepository } from './store/certificates.ts';
+import type { ExamRepository } from './store/exams.ts';
 
 /** The repositories that this feature uses. */
 export interface ExamStore {
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly exams: ExamRepository;
   readonly certificates: CertificateRepository;
   readonly learners: LearnerRepository;
@@ -25,7 +22,7 @@ export interface ExamStore {
   readonly answers: AnswerRepository;
   readonly attempts: ExerciseAttemptRepository;
   readonly breaks: BugHuntSolutionRepository;
-  readonly designs: DesignsRepository;
+  readonly designs: DesignRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

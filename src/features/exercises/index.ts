@@ -10,5 +10,5 @@
  */
 
 export type { ExerciseServices } from './services.ts';
-export type { ExerciseAttemptRepository } from './store/attempts.ts';
-export type { BugHuntSolutionRepository } from './store/breaks.ts';
+export type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
+export type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';

@@ -10,7 +10,7 @@ import type { CodingExercise } from '../../grader/index.ts';
 import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { ExerciseStore } from './services.ts';
-import type { ExerciseAttempt, SubmissionReproCase } from './store/attempts.ts';
+import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
 
 /**
  * Points for a stage, per difficulty level, awarded once. A stage that never failed is worth three new

@@ -6,8 +6,8 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { AnswerRepository, CardRepository } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
-import type { ExerciseAttemptRepository } from './store/attempts.ts';
-import type { BugHuntSolutionRepository } from './store/breaks.ts';
+import type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
+import type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';
 
 /** The repositories that this feature uses. */
 export interface ExerciseStore extends RunViewStore {

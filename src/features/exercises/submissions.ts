@@ -12,7 +12,7 @@ import { JobTimeoutError } from '../../infra/workers/errors.ts';
 import { publishedSolutionJob } from './jobs.ts';
 import { type ScoredAttempt, saveAttemptAndAwardPoints } from './scoring.ts';
 import type { ExerciseContext, ExerciseServices } from './services.ts';
-import { MAX_SAVED_FAILED_RUNS } from './store/attempts.ts';
+import { MAX_SAVED_FAILED_RUNS } from './store/exercise-attempts.ts';
 
 type SubmissionOutcome = { readonly grade: SubmissionGrade } & (
   | { readonly status: 'recorded'; readonly scored: ScoredAttempt }

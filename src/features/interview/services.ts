@@ -5,7 +5,7 @@ import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { DesignLibrary } from '../../design/examples/library.ts';
 import type {
-  IncomingChatEventRepository,
+  DeliveryRepository,
   LearnerRepository,
   RatingRepository,
   ThreadBindingRepository,
@@ -14,16 +14,17 @@ import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
-import type { DesignsRepository } from '../design/index.ts';
+import type { DesignRepository } from '../design/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
-import type { BehavioralRoundRepository } from './store/behavioral.ts';
+import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
 import type { InterviewRepository } from './store/interviews.ts';
-import type { MeetingRepository, PartnerRepository } from './store/meetings.ts';
+import type { MeetingRepository } from './store/meetings.ts';
+import type { PartnerRepository } from './store/partners.ts';
 
 /** The repositories that this feature uses. */
 interface InterviewStore extends RunViewStore, TimezoneStore {
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
   readonly behavioralRounds: BehavioralRoundRepository;
   readonly meetings: MeetingRepository;
@@ -31,7 +32,7 @@ interface InterviewStore extends RunViewStore, TimezoneStore {
   readonly learners: LearnerRepository;
   readonly threads: ThreadBindingRepository;
   readonly ratings: RatingRepository;
-  readonly designs: DesignsRepository;
+  readonly designs: DesignRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

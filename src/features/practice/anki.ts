@@ -8,7 +8,7 @@
 import { getLocalDate } from '../../bot/learner-days.ts';
 import { getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
 import { stripMarkdown } from '../../lib/text.ts';
-import type { ReviewCard } from './store/answers.ts';
+import type { ReviewCard } from './store/cards.ts';
 
 /**
  * Anki names its Basic note type in the language in which it was first opened. It ignores unknown names and

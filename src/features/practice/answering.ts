@@ -21,7 +21,9 @@ import {
   isCollusionSuspected,
   measureResponseTimeMs,
 } from './scoring.ts';
-import type { FsrsCardState, FsrsGrade, PracticeSession, Review } from './store/answers.ts';
+import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
+import type { Review } from './store/reviews.ts';
+import type { PracticeSession } from './store/sessions.ts';
 
 export interface AnsweredQuizItem extends QuizItem {
   readonly review: Review;

@@ -21,13 +21,9 @@ import {
   selectQuestionGenerators,
   sortByForgettingRisk,
 } from './select.ts';
-import type {
-  PracticeSession,
-  PracticeSessionItem,
-  QuizFilter,
-  Review,
-  ReviewCard,
-} from './store/answers.ts';
+import type { ReviewCard } from './store/cards.ts';
+import type { Review } from './store/reviews.ts';
+import type { PracticeSession, PracticeSessionItem, QuizFilter } from './store/sessions.ts';
 
 /** A question as it is presented to a learner. */
 export interface PresentedQuestion {

@@ -43,11 +43,8 @@ export {
   renderQuizItem,
   renderRunUpToQuestionMoment,
 } from './show.ts';
-export type {
-  AnswerRepository,
-  CardRepository,
-  PracticeSessionRepository,
-  ReviewCard,
-} from './store/answers.ts';
-export type { QuestionReport, QuestionReportRepository } from './store/reports.ts';
+export type { AnswerRepository } from './store/answers.ts';
+export type { CardRepository, ReviewCard } from './store/cards.ts';
+export type { QuestionReport, QuestionReportRepository } from './store/question-reports.ts';
+export type { PracticeSessionRepository } from './store/sessions.ts';
 export { loadCurrentStreak } from './streak.ts';

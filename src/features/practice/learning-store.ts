@@ -1,9 +1,11 @@
 import type { LearnerRepository } from '../../infra/db/index.ts';
 import type { MissedQuestionRepositories } from './missed.ts';
-import type { AnswerRepository, CardRepository, PracticeSessionRepository } from './store/answers.ts';
-import type { FsrsParameterRepository } from './store/memories.ts';
-import type { LeaderboardRepository } from './store/ranking.ts';
-import type { QuestionReportRepository } from './store/reports.ts';
+import type { AnswerRepository } from './store/answers.ts';
+import type { CardRepository } from './store/cards.ts';
+import type { FsrsParameterRepository } from './store/fsrs-parameters.ts';
+import type { LeaderboardRepository } from './store/leaderboards.ts';
+import type { QuestionReportRepository } from './store/question-reports.ts';
+import type { PracticeSessionRepository } from './store/sessions.ts';
 
 /** The repositories behind asking, answering and spaced repetition. */
 export interface LearningStore extends MissedQuestionRepositories {

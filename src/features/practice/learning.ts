@@ -14,8 +14,7 @@ import { createFsrsTrainer } from './fsrs/training.ts';
 import { computeGroupProgress, type GroupProgress } from './group.ts';
 import type { LearningStore } from './learning-store.ts';
 import { computeLearnerProgress, type LearnerProgress } from './progress.ts';
-import type { Review } from './store/answers.ts';
-import type { ReplayedCardHistory } from './store/memories.ts';
+import type { ReplayedCardHistory, Review } from './store/reviews.ts';
 
 export type { AnsweredQuizItem } from './answering.ts';
 export type { QuizItem } from './asking.ts';

@@ -7,7 +7,7 @@ import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { formatCountWithNoun } from '../../lib/format.ts';
 import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
-import type { ReviewCard } from './store/answers.ts';
+import type { ReviewCard } from './store/cards.ts';
 
 /** The default daily limit, which takes about twenty minutes, and the highest that a learner can choose. */
 export const DAILY_REVIEW_LIMITS = { standard: 40, max: 500 };

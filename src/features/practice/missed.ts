@@ -1,4 +1,4 @@
-import type { CardRepository } from './store/answers.ts';
+import type { CardRepository } from './store/cards.ts';
 
 /**
  * Where missed questions are found. The interview and exercise features build on this one, so the two methods that are

@@ -28,7 +28,7 @@ import { quizActions } from './actions.ts';
 import type { AnsweredQuizItem, QuizItem } from './learning.ts';
 import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
 import type { SessionSummary } from './session-summary.ts';
-import type { FsrsGrade } from './store/answers.ts';
+import type { FsrsGrade } from './store/cards.ts';
 
 /** No platform splits a message of this length, and it leaves room for footnotes. */
 export const MAX_QUIZ_MESSAGE_LENGTH = 1800;

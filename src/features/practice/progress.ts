@@ -3,8 +3,8 @@ import type { Question, QuestionBank, QuestionTopic } from '../../content/questi
 import type { Learner } from '../../infra/db/index.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { LearningStore } from './learning-store.ts';
-import type { DailyActivity } from './store/answers.ts';
-import { getLeaderboardPeriodKey } from './store/ranking.ts';
+import type { DailyActivity } from './store/activity.ts';
+import { getLeaderboardPeriodKey } from './store/leaderboard-keys.ts';
 import { loadCurrentStreak, MAX_STREAK_DAYS, type Streak } from './streak.ts';
 
 export interface LearnerProgress {

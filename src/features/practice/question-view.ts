@@ -16,7 +16,7 @@ import type { QuizItem } from './learning.ts';
 import { GRADE_LABELS, isFlashcard, linkifySource } from './present.ts';
 import type { PracticeContext } from './services.ts';
 import { findQuestionRun } from './show.ts';
-import type { FsrsGrade } from './store/answers.ts';
+import type { FsrsGrade } from './store/cards.ts';
 
 /** A real draft is never empty, so an empty one records that a flashcard was turned over. */
 export const REVEALED_FLASHCARD_DRAFT = '';

@@ -6,7 +6,8 @@ import {
   type LearnerResponse,
   type Question,
 } from '../../content/questions/index.ts';
-import type { FsrsCardState, FsrsGrade, PriorAnswerState } from './store/answers.ts';
+import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
+import type { PriorAnswerState } from './store/recording.ts';
 
 const MINUTE_MS = 60_000;
 /** After this long the learner was probably away, so the response time says nothing about recall. */

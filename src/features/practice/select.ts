@@ -1,7 +1,8 @@
 import type { Question, QuestionGeneratorInfo } from '../../content/questions/index.ts';
 import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
-import type { QuizFilter, ReviewCard } from './store/answers.ts';
+import type { ReviewCard } from './store/cards.ts';
+import type { QuizFilter } from './store/sessions.ts';
 
 /**
  * Selects unseen questions in random order, followed by the seen ones that are most forgotten. No question

@@ -9,7 +9,9 @@ import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { LearningService } from './learning.ts';
 import { formatReviewBacklog, type ReviewWorkload } from './load.ts';
-import type { AnswerRepository, PracticeSession, Review } from './store/answers.ts';
+import type { AnswerRepository } from './store/answers.ts';
+import type { Review } from './store/reviews.ts';
+import type { PracticeSession } from './store/sessions.ts';
 import { loadCurrentStreak } from './streak.ts';
 
 export interface SessionSummary {

@@ -3,7 +3,8 @@
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner, StudyDaysOffSchedule } from '../../infra/db/index.ts';
 import { formatIsoDate } from '../../lib/time/index.ts';
-import type { AnswerRepository, DailyActivity } from './store/answers.ts';
+import type { DailyActivity } from './store/activity.ts';
+import type { AnswerRepository } from './store/answers.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

@@ -2,7 +2,7 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
-import type { IncomingChatEventRepository } from '../../infra/db/index.ts';
+import type { DeliveryRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
@@ -10,7 +10,7 @@ import type { RoundRepository } from './store/rounds.ts';
 
 /** The repositories that this feature uses. */
 interface RoundStore {
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
   readonly rounds: RoundRepository;
   readonly runs: RunConfigRepository;
 }

@@ -1,5 +1,5 @@
 import type { RequestContext } from '../../bot/command.ts';
-import type { IncomingChatEventRepository } from '../../infra/db/index.ts';
+import type { DeliveryRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import type { RunConfigRepository } from './store/runs.ts';
@@ -7,7 +7,7 @@ import type { RunConfigRepository } from './store/runs.ts';
 /** The repositories that this feature uses. */
 export interface RunViewStore {
   readonly runs: RunConfigRepository;
-  readonly deliveries: IncomingChatEventRepository;
+  readonly deliveries: DeliveryRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

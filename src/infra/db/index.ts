@@ -1,17 +1,19 @@
 /**
  * The database: one SQLite file by default, or Postgres. This folder has the query layer and the repositories that the
  * bot framework and every feature share (learners, the inbox, threads, ratings, and the adapters' own data). Each
- * feature keeps its interfaces, tables and repositories in its `store/` folder, and `src/app/store` assembles them.
+ * feature keeps its own in its `store/` folder, and `src/app/store` assembles them. One file holds a concept's types,
+ * tables and queries, and a repository's type is derived from its factory.
  *
  * The current time is always an argument, in epoch milliseconds. A write is on disk when its promise resolves. A
  * callback that is passed to a repository must be pure, because it may run more than once.
  */
 
-export * from './conversations.ts';
-export type * from './learners.ts';
-export type * from './ratings.ts';
+export type * from './repositories/deliveries.ts';
+export type * from './repositories/learners.ts';
+export type * from './repositories/ratings.ts';
+export type * from './repositories/threads.ts';
+export type * from './repositories/workspaces.ts';
 export * from './scope.ts';
-export type * from './workspaces.ts';
 
 /**
  * The database cannot be opened. The message is one line for the operator, worded to follow the name of the

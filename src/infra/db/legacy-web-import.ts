@@ -7,7 +7,7 @@ import type { StoredWebFile, WebChatStore } from '../../chat/web-store.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { DatabaseOpenError, isPostgresUrl } from './index.ts';
 import { toSqlitePath } from './open.ts';
-import { type WebMessageRow, webMessageFromRow } from './repositories/page/reading.ts';
+import { type WebMessageRow, webMessageFromRow } from './repositories/web-chat/reading.ts';
 
 const MESSAGES_PER_TRANSACTION = 500;
 

@@ -1,5 +1,14 @@
 import type { ChannelRef, ChatUser } from '../../chat/index.ts';
-import type { PlatformIdentity } from './learners.ts';
+
+/**
+ * A platform account. `realm` is the namespace of its id: empty for Discord, the workspace for Slack, and the
+ * installation for the web app.
+ */
+export interface PlatformIdentity {
+  readonly platform: ChatUser['platform'];
+  readonly realm: string;
+  readonly person: string;
+}
 
 /** Returns the `platform:workspace` key that scopes leaderboards and other per-workspace data. */
 export const getWorkspaceScope = ({ platform, space }: Pick<ChannelRef, 'platform' | 'space'>): string =>

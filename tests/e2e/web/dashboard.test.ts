@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Store } from '../../../src/app/store/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
-import type { Store } from '../../../src/app/store/store.ts';
 import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/questions/index.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
 import { createChatUser, DAY_MS } from '../../support/store.ts';

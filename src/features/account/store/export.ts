@@ -1,23 +1,23 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { and, eq, getTableColumns, getTableName, inArray, isNotNull } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
-import { selectLearner } from '../../../infra/db/repositories/learners.ts';
+import { deliveryTables } from '../../../infra/db/repositories/deliveries.ts';
+import { learnerTables, selectLearner } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
   type DatabaseConnection,
   getPrimaryKey,
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
-import { conversationTables } from '../../../infra/db/tables/conversations.ts';
-import { learnerTables } from '../../../infra/db/tables/people.ts';
-import { dailyTables } from '../../daily/store/schedules-tables.ts';
-import { examTables } from '../../exam/store/exams-tables.ts';
-import { selectExamHolds } from '../../exam/store/holds.ts';
-import { behavioralTables } from '../../interview/store/behavioral-tables.ts';
-import { interviewTables } from '../../interview/store/interviews-tables.ts';
-import { meetingTables } from '../../interview/store/meetings-tables.ts';
-import { answerTables } from '../../practice/store/answers-tables.ts';
-import { leaderboardTables } from '../../practice/store/ranking-tables.ts';
+import { dailyPostTables } from '../../daily/store/daily-posts.ts';
+import { scheduleTables } from '../../daily/store/schedules.ts';
+import { certificateTables } from '../../exam/store/certificates.ts';
+import { examTables, selectExamHolds } from '../../exam/store/exams.ts';
+import { behavioralTables } from '../../interview/store/behavioral-rounds.ts';
+import { interviewTables } from '../../interview/store/interviews.ts';
+import { meetingTables } from '../../interview/store/meetings.ts';
+import { sessionTables } from '../../practice/store/sessions.ts';
+import { leaderboardTables } from '../../practice/store/standings.ts';
 
 type RowsByTable = Record<string, readonly object[]>;
 
@@ -47,7 +47,7 @@ async function readOwnedRows(database: Database, table: PgTable, id: number): Pr
   const { after: _after, ...columns } = getTableColumns(table);
   const ownerColumn = columns.learner ?? columns.owner;
   // `inbox.owner` identifies a process, not a learner.
-  if (ownerColumn === undefined || table === conversationTables(database).inbox) return [];
+  if (ownerColumn === undefined || table === deliveryTables(database).inbox) return [];
   // Ordering by time puts rows that are added during the export on the last page.
   const order = [...(columns.at ? [columns.at] : []), ...getPrimaryKey(database, table)];
   const rows: object[] = [];
@@ -69,10 +69,12 @@ async function readOwnedRows(database: Database, table: PgTable, id: number): Pr
 
 /** Reads the rows that need a join to find, or that have to be redacted. */
 async function readRelatedRows(db: DatabaseConnection, id: number): Promise<RowsByTable> {
-  const { asks, sessions } = answerTables(db);
+  const { asks, sessions } = sessionTables(db);
   const { boards, standings } = leaderboardTables(db);
-  const { schedules, slots, uses } = dailyTables(db);
-  const { awards, certificates, sittings } = examTables(db);
+  const { schedules, uses } = scheduleTables(db);
+  const { slots } = dailyPostTables(db);
+  const { awards, certificates } = certificateTables(db);
+  const { sittings } = examTables(db);
   const { guests, meetings } = meetingTables(db);
   const { interviews, seats } = interviewTables(db);
   const { behavioralRounds, behavioralPartners } = behavioralTables(db);
@@ -150,7 +152,7 @@ async function readRelatedRows(db: DatabaseConnection, id: number): Promise<Rows
 
 /** Selects the events from any of the learner's accounts that have not been answered yet. */
 export function selectLearnerUnansweredEvents(db: DatabaseConnection, learner: number) {
-  const { inbox } = conversationTables(db);
+  const { inbox } = deliveryTables(db);
   const { identities } = learnerTables(db);
   return db
     .select({ key: inbox.key, at: inbox.at, incoming: inbox.incoming, answer: inbox.answer, way: inbox.way })

@@ -1,6 +1,13 @@
 import { and, eq, inArray, ne, sql } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
-import { type LearnerRow, selectLearner, updateLearner } from '../../../infra/db/repositories/learners.ts';
+import {
+  type LearnerRow,
+  learnerTables,
+  selectLearner,
+  updateLearner,
+} from '../../../infra/db/repositories/learners.ts';
+import { ratingTables } from '../../../infra/db/repositories/ratings.ts';
+import { threadTables } from '../../../infra/db/repositories/threads.ts';
 import {
   fetchFirstRow,
   getPrimaryKey,
@@ -8,30 +15,27 @@ import {
   pipelineQueries,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { conversationTables } from '../../../infra/db/tables/conversations.ts';
-import { learnerTables } from '../../../infra/db/tables/people.ts';
-import { ratingTables } from '../../../infra/db/tables/ratings.ts';
-import { markLearnerPostsForRerender } from '../../daily/store/replies-repository.ts';
-import { dailyTables } from '../../daily/store/schedules-tables.ts';
-import { designTables } from '../../design/store/designs-tables.ts';
-import { examTables } from '../../exam/store/exams-tables.ts';
-import { exerciseAttemptTables } from '../../exercises/store/attempts-tables.ts';
-import { mergeBugHuntSolutions } from '../../exercises/store/breaks-repository.ts';
-import { behavioralTables } from '../../interview/store/behavioral-tables.ts';
-import { interviewTables } from '../../interview/store/interviews-tables.ts';
-import { meetingTables } from '../../interview/store/meetings-tables.ts';
+import { dailyAnswerTables, markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
+import { scheduleTables } from '../../daily/store/schedules.ts';
+import { designTables } from '../../design/store/designs.ts';
+import { certificateTables } from '../../exam/store/certificates.ts';
+import { examTables } from '../../exam/store/exams.ts';
+import { examNoticeTables } from '../../exam/store/notices.ts';
+import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
+import { exerciseAttemptTables } from '../../exercises/store/exercise-attempts.ts';
+import { behavioralTables } from '../../interview/store/behavioral-rounds.ts';
+import { interviewTables } from '../../interview/store/interviews.ts';
+import { meetingTables } from '../../interview/store/meetings.ts';
+import { partnerTables } from '../../interview/store/partners.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
-import type { Review } from '../../practice/store/answers.ts';
-import { answerTables } from '../../practice/store/answers-tables.ts';
-import { deleteCard, saveCards } from '../../practice/store/cards-repository.ts';
-import type { ReplayedCardHistory } from '../../practice/store/memories.ts';
-import { fsrsParameterTables } from '../../practice/store/memories-tables.ts';
-import { questionReportTables } from '../../practice/store/reports-tables.ts';
-import { rowToReview } from '../../practice/store/reviews.ts';
+import { cardTables, deleteCard, saveCards } from '../../practice/store/cards.ts';
+import { fsrsParameterTables } from '../../practice/store/fsrs-parameters.ts';
+import { questionReportTables } from '../../practice/store/question-reports.ts';
+import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
+import { reviewTables, rowToReview } from '../../practice/store/reviews.ts';
+import { sessionTables } from '../../practice/store/sessions.ts';
 import { removeFromLeaderboards, restoreToLeaderboards } from '../../practice/store/standings.ts';
-import { markRoundResultsForRerender } from '../../rounds/store/rounds-repository.ts';
-import { roundTables } from '../../rounds/store/rounds-tables.ts';
-import { accountLinkTables } from './links-tables.ts';
+import { markRoundResultsForRerender, roundTables } from '../../rounds/store/rounds.ts';
 import { recomputeAnswerDates } from './recount.ts';
 
 /** The source learner is merged into the target and then deleted. */
@@ -84,9 +88,9 @@ export async function mergeLearners(
   await mergeSchedules(tx, pair);
   await rebuildDailyActivity(tx, targetId);
 
-  // FSRS parameters that were trained on part of the log do not fit the whole, and link codes have served their purpose.
-  for (const table of [fsrsParameterTables(tx).memories, accountLinkTables(tx).links])
-    await tx.delete(table).where(inArray(table.learner, ids));
+  // FSRS parameters that were trained on part of the log do not fit the whole.
+  const { memories } = fsrsParameterTables(tx);
+  await tx.delete(memories).where(inArray(memories.learner, ids));
   await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
   for (const id of ids) await removeFromLeaderboards(tx, id);
   await tx.delete(learners).where(eq(learners.id, sourceId));
@@ -99,12 +103,15 @@ export async function mergeLearners(
 function listReassignedTables(tx: Transaction): PgTable[] {
   const { interviews, utterances, seats } = interviewTables(tx);
   const { behavioralRounds, behavioralPartners } = behavioralTables(tx);
-  const { notices, partners, guests } = meetingTables(tx);
-  const { sittings, designTries, awards, examAccommodations, examNotices } = examTables(tx);
+  const { notices, guests } = meetingTables(tx);
+  const { partners } = partnerTables(tx);
+  const { sittings, designTries, examAccommodations } = examTables(tx);
+  const { awards } = certificateTables(tx);
+  const { examNotices } = examNoticeTables(tx);
   return [
     learnerTables(tx).identities,
-    answerTables(tx).sessions,
-    conversationTables(tx).threads,
+    sessionTables(tx).sessions,
+    threadTables(tx).threads,
     interviews,
     utterances,
     behavioralRounds,
@@ -123,7 +130,7 @@ function listReassignedTables(tx: Transaction): PgTable[] {
     ratingTables(tx).ratings,
     questionReportTables(tx).reports,
     designTables(tx).designs,
-    dailyTables(tx).replies,
+    dailyAnswerTables(tx).replies,
   ];
 }
 
@@ -156,7 +163,8 @@ const mergeSettings = (target: LearnerRow, source: LearnerRow): Partial<LearnerR
 });
 
 async function mergeReviewLogs(tx: Transaction, pair: LearnerPair, replay: Replay): Promise<void> {
-  const { reviews, cards } = answerTables(tx);
+  const { reviews } = reviewTables(tx);
+  const { cards } = cardTables(tx);
   const selectQuestions = (learner: number) =>
     tx.select({ question: reviews.question }).from(reviews).where(eq(reviews.learner, learner));
   const answeredByBoth = await selectQuestions(pair.targetId).intersect(selectQuestions(pair.sourceId));
@@ -173,7 +181,7 @@ async function replayQuestion(
   question: string,
   replay: Replay,
 ): Promise<void> {
-  const { reviews } = answerTables(tx);
+  const { reviews } = reviewTables(tx);
   const rows = await tx
     .select()
     .from(reviews)
@@ -190,7 +198,7 @@ async function replayQuestion(
 
 /** Keeps one personal schedule of each kind. A running one is preferred, and then the target's. */
 async function mergeSchedules(tx: Transaction, { targetId, sourceId }: LearnerPair): Promise<void> {
-  const { schedules } = dailyTables(tx);
+  const { schedules } = scheduleTables(tx);
   for (const kind of ['personal', 'reminder'] as const) {
     const belongsToEither = inArray(schedules.target, [`${kind} ${targetId}`, `${kind} ${sourceId}`]);
     const rows = await tx.select().from(schedules).where(belongsToEither).orderBy(schedules.owner);

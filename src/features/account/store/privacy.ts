@@ -1,26 +1,65 @@
-import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
-
-/** Deletes the data of workspaces that have removed the bot. `docs/guide/privacy.md` says what is kept. */
-export interface WorkspaceExpiryRepository {
-  /** Lists the workspaces that removed the bot at or before `cutoff` and have not added it again. */
-  listExpired(cutoff: number, now: number): Promise<readonly WorkspaceIdentity[]>;
-  /** Does nothing if the workspace is no longer expired. It is safe to repeat after an interruption. */
-  deleteExpired(workspace: WorkspaceIdentity, cutoff: number): Promise<void>;
-}
+import { eq } from 'drizzle-orm';
+import { deliveryTables } from '../../../infra/db/repositories/deliveries.ts';
+import {
+  learnerTables,
+  lockLearners,
+  selectLearner,
+  updateLearner,
+} from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  fetchFirstRow,
+  lockRowsForDelete,
+  type TableGroup,
+} from '../../../infra/db/sql/index.ts';
+import { markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
+import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
+import { removeFromLeaderboards, restoreToLeaderboards } from '../../practice/store/standings.ts';
+import { markRoundResultsForRerender } from '../../rounds/store/rounds.ts';
+import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
 
 /** Operations on a learner that reach into the tables of every feature. */
-export interface PrivacyRepository {
-  /** Removes the learner from every leaderboard, or restores their points from the answer log. */
-  setHidden(id: number, hidden: boolean): Promise<void>;
-  /** Returns every row stored about the learner, grouped by table. */
-  exportData(id: number): Promise<Readonly<Record<string, readonly object[]>>>;
-  /** Lists the events from any of the learner's accounts that are running or waiting for their turn. */
-  listUnansweredEventKeys(id: number): Promise<readonly string[]>;
-  /**
-   * Deletes all of the learner's rows, including leaderboard entries, and marks posts that name them for an
-   * update.
-   * @param requestEventKey The event that requested the erasure. It stays in the inbox until it has been
-   *   answered.
-   */
-  erase(id: number, requestEventKey?: string): Promise<void>;
+export type PrivacyRepository = ReturnType<typeof createPrivacyRepository>;
+
+/** @param allTables Every table in the database, so that an export cannot miss one. */
+export function createPrivacyRepository(database: Database, allTables: TableGroup) {
+  const { learners } = learnerTables(database);
+  const { inbox } = deliveryTables(database);
+  return {
+    /** Removes the learner from every leaderboard, or restores their points from the answer log. */
+    setHidden: (id: number, hidden: boolean): Promise<void> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [id]);
+        const learner = await fetchFirstRow(selectLearner(tx, { id }));
+        if (!learner || learner.hidden === hidden) return;
+        await updateLearner(tx, id, { hidden });
+        await markLearnerPostsForRerender(tx, id);
+        await markRoundResultsForRerender(tx, id);
+        await (hidden ? removeFromLeaderboards(tx, id) : restoreToLeaderboards(tx, id));
+      }),
+    /** Returns every row stored about the learner, grouped by table. */
+    exportData: (id: number): Promise<Readonly<Record<string, readonly object[]>>> =>
+      exportLearnerData(database, allTables, id),
+    /** Lists the events from any of the learner's accounts that are running or waiting for their turn. */
+    listUnansweredEventKeys: (id: number): Promise<readonly string[]> =>
+      database.read(async (db) => (await selectLearnerUnansweredEvents(db, id)).map(({ key }) => key)),
+    /**
+     * Deletes all of the learner's rows, including leaderboard entries, and marks posts that name them for an
+     * update.
+     * @param requestEventKey The event that requested the erasure. It stays in the inbox until it has been
+     *   answered.
+     */
+    erase: (id: number, requestEventKey?: string): Promise<void> =>
+      database.transaction(async (tx) => {
+        await lockRowsForDelete(tx, learners.id, [id]);
+        await markLearnerPostsForRerender(tx, id);
+        await markRoundResultsForRerender(tx, id);
+        for (const { key } of await selectLearnerUnansweredEvents(tx, id))
+          if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));
+        await holdExamWaitingPeriod(tx, id);
+        // The cascade would delete the standings but leave the learner counted in `tallies`.
+        await removeFromLeaderboards(tx, id);
+        await tx.delete(learners).where(eq(learners.id, id));
+      }),
+  };
 }

@@ -57,7 +57,7 @@ import {
   getPostShuffleSeed,
 } from '../present.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import type { DailyPost } from '../store/schedules.ts';
+import type { DailyPost } from '../store/daily-posts.ts';
 
 /** Reminders arrive by direct message, and so do private replies with an image on some platforms. */
 const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {

@@ -2,8 +2,28 @@
  * Storage for daily questions and reminders. A `day` is a local date such as `2026-11-22`, and times are
  * epoch milliseconds.
  */
+
+import { and, eq, isNotNull, lte, or, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser, Platform } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
+import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import {
+  buildBatchTableSql,
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  hasRows,
+  lockRows,
+  omitNulls,
+  placeholderFor,
+  prepareBatchQuery,
+  prepareQuery,
+  type RowOf,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
 
 /**
  * A schedule posts a channel's daily question, a learner's personal question or a reminder of due reviews.
@@ -63,162 +83,320 @@ export interface QuestionUsage {
   readonly last: string;
 }
 
-export interface ScheduleRepository {
-  /**
-   * Creates or replaces the single schedule of a channel, or of a learner and kind. Its posting history is
-   * kept.
-   */
-  save(settings: ScheduleSettings, next: number | undefined): Promise<Schedule>;
-  get(id: number): Promise<Schedule | undefined>;
-  findByChannel(place: ChannelRef): Promise<Schedule | undefined>;
-  findByOwner(owner: number, kind: 'personal' | 'reminder'): Promise<Schedule | undefined>;
-  /** Returns a workspace's channel schedules, except for stopped ones. */
-  listByWorkspace(platform: Platform, workspace: string): Promise<readonly Schedule[]>;
-  /** Returns the schedules that are due, most overdue first. */
-  listDue(platform: Platform, now: number, limit: number): Promise<readonly Schedule[]>;
-  /** Returns every schedule that is not stopped. */
-  listActive(): Promise<readonly Schedule[]>;
-  /**
-   * Sets due times in one transaction. `undefined` stops a schedule, and a stopped schedule stays stopped.
-   */
-  updateDueTimes(
-    updates: readonly { readonly id: number; readonly next: number | undefined }[],
-  ): Promise<void>;
-  /** Returns the channel schedules that are active or suspended. */
-  listChannelSchedules(platform: Platform): Promise<readonly Pick<Schedule, 'place' | 'suspended'>[]>;
-  /**
-   * Suspends all active schedules in a workspace, including personal ones, and returns how many there were.
-   */
-  suspend(workspace: WorkspaceIdentity, now: number): Promise<number>;
-  /**
-   * Resumes and returns a workspace's suspended schedules. They become due now, and missed posts are not made
-   * up.
-   */
-  resume(workspace: WorkspaceIdentity, now: number): Promise<readonly Schedule[]>;
-  /**
-   * Pauses a schedule until the date `until`, or ends the pause if it is `undefined`. Posts due before
-   * `since` are not made up.
-   */
-  pause(
-    id: number,
-    pause: {
-      readonly until: string | undefined;
-      readonly since: number;
-      readonly next: number | undefined;
+export const scheduleTables = defineTables((schema) => {
+  const { table, id, integer, text, json, boolean, primaryKey, index, uniqueIndex } = schema;
+  const { learners } = learnerTables(schema);
+
+  /** Messages that are sent at a local time: a channel's daily question, a personal one, or a review reminder. */
+  const schedules = table(
+    'schedules',
+    {
+      id: id(),
+      kind: text().$type<DailyQuestionOrReminderKind>().notNull(),
+      /** A unique key, such as `discord g1 c1` for a channel, or `personal 7` or `reminder 7` for a learner. */
+      target: text().notNull(),
+      platform: text().$type<ChannelRef['platform']>().notNull(),
+      space: text().notNull(),
+      place: json<ChannelRef>().notNull(),
+      /** The learner who receives the messages, or null for a channel's schedule. */
+      owner: defineLearnerForeignKey(schema),
+      /** The owner's account on the platform. */
+      person: json<ChatUser>(),
+      /** The learner who set up the schedule and is notified when the bot can no longer post. */
+      maker: integer().references(() => learners.id, { onDelete: 'set null' }),
+      /** The time of day, in minutes after local midnight. */
+      minute: integer().notNull(),
+      timezone: text().notNull(),
+      /** Weekdays run from 1 (Monday) to 7 (Sunday). */
+      weekdays: json<readonly number[]>().notNull(),
+      /** Dates to skip, such as `2026-12-25`, or `12-25` for every year. */
+      holidays: json<readonly string[]>().notNull(),
+      /** The local date on which the schedule resumes. */
+      pausedUntil: text(),
+      topic: text(),
+      lowest: integer().notNull(),
+      highest: integer().notNull(),
+      /** Whether questions get harder over the course of the week. */
+      rising: boolean().notNull(),
+      /** The percentage of questions that are generated from simulation runs. */
+      runs: integer().notNull(),
+      /** How many minutes a question stays open. Null keeps it open until the next post. */
+      closeAfter: integer(),
+      /** The ID of a role or user group to mention. */
+      mention: text(),
+      /** When the schedule was created or last changed. Posts that were due earlier are not made up. */
+      since: integer().notNull(),
+      /** When the next post is due, or null if the schedule is stopped. */
+      next: integer(),
+      /** A message that explains why the last post failed. */
+      flagged: text(),
+      /** When the schedule was stopped because the bot was removed from the workspace. */
+      suspended: integer(),
     },
-  ): Promise<void>;
-  /** Sets or clears the reason why posting failed. Returns false if it is unchanged. */
-  setLastError(id: number, reason: string | undefined): Promise<boolean>;
-  /** Returns the creator's account on the schedule's platform, or `undefined` if it no longer exists. */
-  findCreator(schedule: Schedule): Promise<ChatUser | undefined>;
-  /** Returns how often the schedule has posted each question. */
-  listQuestionUsage(id: number): Promise<readonly QuestionUsage[]>;
+    (t) => [
+      uniqueIndex('schedules_target').on(t.target),
+      index('schedules_next').on(t.platform, t.next),
+      index('schedules_space').on(t.platform, t.space),
+      index('schedules_owner').on(t.owner),
+    ],
+  );
+
+  /** Counts how often a schedule has asked each question, so that choosing the next one never scans `slots`. */
+  const uses = table(
+    'uses',
+    {
+      schedule: integer()
+        .notNull()
+        .references(() => schedules.id, { onDelete: 'cascade' }),
+      question: text().notNull(),
+      count: integer().notNull(),
+      last: text().notNull(),
+    },
+    (t) => [primaryKey(t.schedule, t.question)],
+  );
+
+  return { schedules, uses };
+});
+
+type ScheduleRow = RowOf<typeof scheduleTables, 'schedules'>;
+
+// A stopped schedule stays stopped. Stopping a suspended one also clears its suspension, so it is never resumed.
+const updateNextTimes = prepareBatchQuery((db) => {
+  const { schedules } = scheduleTables(db);
+  return db
+    .update(schedules)
+    .set({
+      next: sql`case when ${schedules.next} is not null then batch.next end`,
+      suspended: sql`case when batch.next is not null then ${schedules.suspended} end`,
+    })
+    .from(buildBatchTableSql(db, { id: schedules.id, next: schedules.next }))
+    .where(eq(schedules.id, sql`batch.id`));
+});
+
+/** Sets when each schedule is due next. If one is listed twice, its last entry wins. */
+export async function setScheduleDueTimes(
+  tx: Transaction,
+  changes: Parameters<ScheduleRepository['updateDueTimes']>[0],
+): Promise<void> {
+  const changesById = new Map(changes.map((change) => [change.id, change]));
+  await lockRows(tx, scheduleTables(tx).schedules.id, [...changesById.keys()]);
+  await updateNextTimes(tx, [...changesById.values()]);
 }
 
-export interface NewDailyPost {
-  readonly schedule: number;
-  readonly day: string;
-  readonly at: number;
-  readonly closes?: number;
-  /** When the closing reminder is due. It is absent if there is none or it has been sent. */
-  readonly calls?: number;
-  readonly question?: string;
-  /** The id of the question or generator whose usage count this post increments. */
-  readonly use?: string;
-  readonly made?: unknown;
-  readonly session?: number;
-  readonly lease: number;
+export type ScheduleRepository = ReturnType<typeof createScheduleRepository>;
+
+export function createScheduleRepository(database: Database) {
+  const { schedules, uses } = scheduleTables(database);
+  const { learners, identities } = learnerTables(database);
+  const isRunning = isNotNull(schedules.next);
+  const isForChannel = eq(schedules.kind, 'channel');
+  const isInWorkspace = ({ platform, space }: WorkspaceIdentity) =>
+    and(eq(schedules.platform, platform), eq(schedules.space, space));
+
+  const selectById = prepareQuery((db) => db.select().from(schedules).where(equalsPlaceholder(schedules.id)));
+  const selectByTarget = prepareQuery((db) =>
+    db.select().from(schedules).where(equalsPlaceholder(schedules.target)),
+  );
+  const selectDue = prepareQuery((db) =>
+    db
+      .select()
+      .from(schedules)
+      .where(
+        and(
+          equalsPlaceholder(schedules.platform),
+          lte(schedules.next, placeholderFor(schedules.next, 'now')),
+        ),
+      )
+      .orderBy(schedules.next, schedules.id)
+      .limit(sql.placeholder('limit')),
+  );
+  const selectUses = prepareQuery((db) =>
+    db
+      .select({ question: uses.question, count: uses.count, last: uses.last })
+      .from(uses)
+      .where(equalsPlaceholder(uses.schedule))
+      .orderBy(uses.question),
+  );
+  const selectCreator = prepareQuery((db) =>
+    db
+      .select({ id: identities.person, name: learners.name })
+      .from(schedules)
+      .innerJoin(learners, eq(learners.id, schedules.maker))
+      .innerJoin(
+        identities,
+        and(eq(identities.learner, learners.id), eq(identities.platform, schedules.platform)),
+      )
+      .where(equalsPlaceholder(schedules.id)),
+  );
+
+  const readSchedules = async (query: (db: DatabaseConnection) => PromiseLike<ScheduleRow[]>) =>
+    (await database.read(query)).map(toSchedule);
+  const findByTarget = (target: string) =>
+    fetchFirstRow(readSchedules((db) => selectByTarget(db, { target })));
+
+  return {
+    /**
+     * Creates or replaces the single schedule of a channel, or of a learner and kind. Its posting history is
+     * kept.
+     */
+    async save(settings: ScheduleSettings, next: number | undefined): Promise<Schedule> {
+      // Explicit nulls clear the values of the schedule that is being replaced.
+      const values = {
+        ...settings,
+        target: toTarget(settings),
+        platform: settings.place.platform,
+        space: settings.place.space,
+        owner: settings.owner ?? null,
+        person: settings.person ?? null,
+        maker: settings.maker ?? null,
+        pausedUntil: settings.pausedUntil ?? null,
+        topic: settings.topic ?? null,
+        closeAfter: settings.closeAfter ?? null,
+        mention: settings.mention ?? null,
+        next: next ?? null,
+        flagged: null,
+        suspended: null,
+      };
+      const row = await database.write((db) =>
+        fetchFirstRowOrThrow(
+          db
+            .insert(schedules)
+            .values(values)
+            .onConflictDoUpdate({ target: schedules.target, set: values })
+            .returning(),
+        ),
+      );
+      return toSchedule(row);
+    },
+    get: (id: number): Promise<Schedule | undefined> =>
+      fetchFirstRow(readSchedules((db) => selectById(db, { id }))),
+    findByChannel: (place: ChannelRef): Promise<Schedule | undefined> =>
+      findByTarget(toTarget({ kind: 'channel', place })),
+    findByOwner: (owner: number, kind: 'personal' | 'reminder'): Promise<Schedule | undefined> =>
+      findByTarget(`${kind} ${owner}`),
+    /** Returns a workspace's channel schedules, except for stopped ones. */
+    listByWorkspace: (platform: Platform, space: string): Promise<readonly Schedule[]> =>
+      readSchedules((db) =>
+        db
+          .select()
+          .from(schedules)
+          .where(and(isInWorkspace({ platform, space }), isForChannel, isRunning))
+          .orderBy(schedules.id),
+      ),
+    /** Returns the schedules that are due, most overdue first. */
+    listDue: (platform: Platform, now: number, limit: number): Promise<readonly Schedule[]> =>
+      readSchedules((db) => selectDue(db, { platform, now, limit })),
+    /** Returns every schedule that is not stopped. */
+    listActive: (): Promise<readonly Schedule[]> =>
+      readSchedules((db) => db.select().from(schedules).where(isRunning).orderBy(schedules.id)),
+    /**
+     * Sets due times in one transaction. `undefined` stops a schedule, and a stopped schedule stays stopped.
+     */
+    async updateDueTimes(
+      changes: readonly { readonly id: number; readonly next: number | undefined }[],
+    ): Promise<void> {
+      if (changes.length > 0) await database.transaction((tx) => setScheduleDueTimes(tx, changes));
+    },
+    /** Returns the channel schedules that are active or suspended. */
+    async listChannelSchedules(
+      platform: Platform,
+    ): Promise<readonly Pick<Schedule, 'place' | 'suspended'>[]> {
+      const rows = await database.read((db) =>
+        db
+          .select({ place: schedules.place, suspended: schedules.suspended })
+          .from(schedules)
+          .where(
+            and(
+              eq(schedules.platform, platform),
+              isForChannel,
+              or(isRunning, isNotNull(schedules.suspended)),
+            ),
+          )
+          .orderBy(schedules.id),
+      );
+      return rows.map(omitNulls);
+    },
+    /**
+     * Suspends all active schedules in a workspace, including personal ones, and returns how many there were.
+     */
+    async suspend(workspace: WorkspaceIdentity, now: number): Promise<number> {
+      const rows = await database.write((db) =>
+        db
+          .update(schedules)
+          .set({ next: null, suspended: now })
+          .where(and(isInWorkspace(workspace), isRunning))
+          .returning({ id: schedules.id }),
+      );
+      return rows.length;
+    },
+    /**
+     * Resumes and returns a workspace's suspended schedules. They become due now, and missed posts are not made
+     * up.
+     */
+    async resume(workspace: WorkspaceIdentity, now: number): Promise<readonly Schedule[]> {
+      const rows = await database.write((db) =>
+        db
+          .update(schedules)
+          .set({ next: now, since: now, suspended: null, flagged: null })
+          .where(and(isInWorkspace(workspace), isNotNull(schedules.suspended)))
+          .returning(),
+      );
+      return rows.map(toSchedule);
+    },
+    /**
+     * Pauses a schedule until the date `until`, or ends the pause if it is `undefined`. Posts due before
+     * `since` are not made up.
+     */
+    async pause(
+      id: number,
+      {
+        until,
+        since,
+        next,
+      }: {
+        readonly until: string | undefined;
+        readonly since: number;
+        readonly next: number | undefined;
+      },
+    ): Promise<void> {
+      await database.write((db) =>
+        db
+          .update(schedules)
+          .set({ pausedUntil: until ?? null, since, next: next ?? null })
+          .where(eq(schedules.id, id)),
+      );
+    },
+    /** Sets or clears the reason why posting failed. Returns false if it is unchanged. */
+    setLastError(id: number, reason: string | undefined): Promise<boolean> {
+      const flagged = reason ?? null;
+      const isDifferent = sql`${schedules.flagged} is distinct from ${sql.param(flagged, schedules.flagged)}`;
+      return database.write((db) =>
+        hasRows(
+          db
+            .update(schedules)
+            .set({ flagged })
+            .where(and(eq(schedules.id, id), isDifferent))
+            .returning({ id: schedules.id }),
+        ),
+      );
+    },
+    /** Returns the creator's account on the schedule's platform, or `undefined` if it no longer exists. */
+    async findCreator({ id, place: { platform, space } }: Schedule): Promise<ChatUser | undefined> {
+      const creator = await database.read((db) => fetchFirstRow(selectCreator(db, { id })));
+      return creator && { platform, space, ...creator };
+    },
+    /** Returns how often the schedule has posted each question. */
+    listQuestionUsage: (schedule: number): Promise<readonly QuestionUsage[]> =>
+      database.read((db) => selectUses(db, { schedule })),
+  };
 }
 
-/**
- * One scheduled post. It is claimed and then either posted or dropped. A channel's post is graded and
- * revealed when it closes.
- */
-export interface DailyPost extends Omit<NewDailyPost, 'use'> {
-  readonly id: number;
-  /** The number of attempts so far. */
-  readonly tries: number;
-  readonly message?: string;
-  readonly dropped?: string;
-  readonly graded?: number;
-  readonly shown?: number;
-  /** The id of the message that announces the result. */
-  readonly result?: string;
-  /** When the personal results had been sent to everyone who opted in. */
-  readonly told?: number;
+/** Returns the unique key that allows one schedule per channel, and one of each kind per learner. */
+function toTarget({ kind, place, owner }: Pick<ScheduleSettings, 'kind' | 'place' | 'owner'>): string {
+  if (kind !== 'channel') return `${kind} ${owner}`;
+  const { platform, space, channel, thread } = place;
+  return [platform, space, channel, ...(thread === undefined ? [] : [thread])].join(' ');
 }
 
-export interface DailyAnswer {
-  readonly slot: number;
-  readonly learner: number;
-  readonly given: unknown;
-  readonly at: number;
-  /** The date in the learner's own time zone. */
-  readonly day: string;
-  /** How many times the learner changed the answer. */
-  readonly changes: number;
-  readonly session?: number;
-}
-
-export interface DailyAnswerWithLearnerName extends DailyAnswer {
-  readonly name: string;
-  readonly hidden: boolean;
-}
-
-export interface DailyPostRepository {
-  /**
-   * Claims posts and updates their schedules' due times in one transaction. Each schedule and local date can
-   * be claimed only once, so the result contains only the new claims.
-   */
-  claim(
-    claims: readonly { readonly slot: NewDailyPost; readonly next: number | undefined }[],
-  ): Promise<readonly DailyPost[]>;
-  get(id: number): Promise<DailyPost | undefined>;
-  findByDay(schedule: number, day: string): Promise<DailyPost | undefined>;
-  /** Returns the claimed dates from `day` on. */
-  listClaimedDays(schedule: number, day: string): Promise<ReadonlySet<string>>;
-  /** Returns the last post that was sent before the given date. */
-  findPrevious(schedule: number, day: string): Promise<DailyPost | undefined>;
-  /** Returns the unsent claims whose lease has expired. */
-  listExpiredClaims(platform: Platform, now: number, limit: number): Promise<readonly DailyPost[]>;
-  /**
-   * Takes over or extends a claim and counts an attempt. Returns false if another process got there first.
-   */
-  renewLease(post: Pick<DailyPost, 'id' | 'lease'>, until: number): Promise<boolean>;
-  /** Records the message ids of sent posts in one transaction. */
-  markPosted(posts: readonly { readonly id: number; readonly message: string }[]): Promise<void>;
-  drop(id: number, reason: string): Promise<void>;
-  /** Deletes an unsent claim so that its date can be claimed again. */
-  release(id: number): Promise<void>;
-  /** Returns the posts whose closing time has passed but whose solution has not been revealed. */
-  closing(platform: Platform, now: number, limit: number): Promise<readonly DailyPost[]>;
-  /** Returns the open posts whose closing reminder is due. */
-  calling(platform: Platform, now: number, limit: number): Promise<readonly DailyPost[]>;
-  /** Claims the right to send the closing reminder. Returns false if another process already has. */
-  claimReminder(id: number): Promise<boolean>;
-  /**
-   * Returns the learners who have answered in this channel since the given date but have not answered this
-   * post.
-   */
-  listAbsentLearners(post: Pick<DailyPost, 'id' | 'schedule'>, since: string): Promise<readonly number[]>;
-  markAnnounced(id: number, done: { readonly result: string } | { readonly told: number }): Promise<void>;
-  markGraded(id: number, now: number): Promise<void>;
-  markRevealed(id: number, now: number): Promise<void>;
-  /**
-   * Saves or replaces a learner's answer. Returns `undefined` and changes nothing if the question has closed.
-   */
-  saveAnswer(answer: Omit<DailyAnswer, 'changes' | 'session'>, now: number): Promise<DailyAnswer | undefined>;
-  findAnswer(post: number, learner: number): Promise<DailyAnswer | undefined>;
-  /** Returns all answers in the order in which they were given. */
-  listAnswers(post: number): Promise<readonly DailyAnswerWithLearnerName[]>;
-  /** Returns all answers for grading and rejects any later ones, including those already in flight. */
-  sealAnswers(post: number): Promise<readonly DailyAnswerWithLearnerName[]>;
-  countAnswers(post: number): Promise<number>;
-  /** Records the session in which a learner's answer was graded. */
-  setGradingSession(post: number, learner: number, session: number): Promise<void>;
-  /**
-   * Marks every closed post that the learner answered to be rendered again. Call it before erasing or after
-   * hiding the learner.
-   */
-  invalidatePostsOfLearner(learner: number): Promise<void>;
-}
+const toSchedule = ({ target: _target, platform: _platform, space: _space, ...row }: ScheduleRow): Schedule =>
+  omitNulls(row);

@@ -1,24 +1,107 @@
-import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { and, desc, eq, gt, sql } from 'drizzle-orm';
+import { type DesignRunConfig, designRunConfigSchema } from '../../../design/model/run-config.ts';
+import { reserveUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
+import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  prepareQuery,
+} from '../../../infra/db/sql/index.ts';
+
+export const designTables = defineTables((schema) => {
+  const { table, integer, text, primaryKey, index } = schema;
+
+  /** One row per design and learner who ran it. Anyone with the ID can open it until all of them are erased. */
+  const designs = table(
+    'designs',
+    {
+      id: text().notNull(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      /** The design and its run options, as canonical JSON. */
+      recipe: text().notNull(),
+      at: integer().notNull(),
+    },
+    (t) => [primaryKey(t.learner, t.id), index('designs_id').on(t.id)],
+  );
+
+  return { designs };
+});
+
+/** The `at` of a design that the learner was offered but has not run. */
+const NEVER_RAN = 0;
+
+const parseDesign = (json: string): DesignRunConfig => designRunConfigSchema.parse(JSON.parse(json));
 
 /**
  * Stores run configs. A design is personal data, so it is removed when the last learner who ran it is
  * deleted.
  */
-export interface DesignsRepository {
-  /**
-   * Saves a run config and returns its short id. Equal configs get the same id.
-   *
-   * @param ranAtMs When the learner ran it. Omit it for a design that is only offered, such as a suggested fix.
-   */
-  save(runConfig: DesignRunConfig, learnerId: number, ranAtMs?: number): Promise<string>;
-  get(id: string): Promise<DesignRunConfig | undefined>;
-  /** Returns the designs that the learner has run and when each last ran, most recent first. */
-  listRuns(
-    learnerId: number,
-    limit: number,
-  ): Promise<{ readonly id: string; readonly text: string; readonly at: number }[]>;
-  /** Returns the design that the learner ran most recently. */
-  findLatest(
-    learnerId: number,
-  ): Promise<{ readonly id: string; readonly recipe: DesignRunConfig } | undefined>;
+export type DesignRepository = ReturnType<typeof createDesignRepository>;
+
+export function createDesignRepository(database: Database) {
+  const { designs } = designTables(database);
+  const columns = { id: designs.id, json: designs.recipe };
+  const selectById = prepareQuery((db) =>
+    db.select(columns).from(designs).where(equalsPlaceholder(designs.id)).limit(1),
+  );
+  const selectLatest = prepareQuery((db) =>
+    db
+      .select(columns)
+      .from(designs)
+      .where(and(equalsPlaceholder(designs.learner), gt(designs.at, NEVER_RAN)))
+      .orderBy(desc(designs.at), designs.id)
+      .limit(1),
+  );
+  const getJson = async (db: DatabaseConnection, id: string) =>
+    (await fetchFirstRow(selectById(db, { id })))?.json;
+
+  return {
+    /**
+     * Saves a run config and returns its short id. Equal configs get the same id.
+     *
+     * @param ranAtMs When the learner ran it. Omit it for a design that is only offered, such as a suggested fix.
+     */
+    save: (design: DesignRunConfig, learnerId: number, ranAtMs?: number): Promise<string> =>
+      database.transaction(async (tx) => {
+        const json = toCanonicalJson(design);
+        const id = await reserveUniqueContentHashId(tx, json, (candidate) => getJson(tx, candidate));
+        await tx
+          .insert(designs)
+          .values({ id, learner: learnerId, recipe: json, at: ranAtMs ?? NEVER_RAN })
+          .onConflictDoUpdate({
+            target: [designs.learner, designs.id],
+            set: { at: ranAtMs ?? sql`${designs.at}` },
+          });
+        return id;
+      }),
+    async get(id: string): Promise<DesignRunConfig | undefined> {
+      const json = await database.read((db) => getJson(db, id.toLowerCase()));
+      return json === undefined ? undefined : parseDesign(json);
+    },
+    /** Returns the designs that the learner has run and when each last ran, most recent first. */
+    async listRuns(
+      learnerId: number,
+      limit: number,
+    ): Promise<{ readonly id: string; readonly text: string; readonly at: number }[]> {
+      const rows = await database.read((db) =>
+        db
+          .select({ ...columns, at: designs.at })
+          .from(designs)
+          .where(and(eq(designs.learner, learnerId), gt(designs.at, NEVER_RAN)))
+          .orderBy(desc(designs.at), designs.id)
+          .limit(limit),
+      );
+      return rows.map(({ id, json, at }) => ({ id, text: parseDesign(json).text, at }));
+    },
+    /** Returns the design that the learner ran most recently. */
+    async findLatest(
+      learnerId: number,
+    ): Promise<{ readonly id: string; readonly recipe: DesignRunConfig } | undefined> {
+      const row = await database.read((db) => fetchFirstRow(selectLatest(db, { learner: learnerId })));
+      return row && { id: row.id, recipe: parseDesign(row.json) };
+    },
+  };
 }

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { UserError } from '../../../chat/user-error.ts';
-import type { CertificateRecord } from '../store/exams.ts';
+import type { CertificateRecord } from '../records.ts';
 import type { CertificateKeyStore } from './keys.ts';
 import {
   CREDENTIALS_CONTEXT_URL,

@@ -1,4 +1,4 @@
-import type { CertificateRepository } from '../store/exams.ts';
+import type { CertificateRepository } from '../store/certificates.ts';
 import type { CertificateKeyStore } from './keys.ts';
 import { createVerificationPageHandler } from './page.ts';
 import { createPublishedDocumentFinder } from './publication.ts';

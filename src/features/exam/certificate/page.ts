@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { html, raw } from 'hono/html';
 import { LRUCache } from 'lru-cache';
-import type { CertificateRepository } from '../store/exams.ts';
+import type { CertificateRepository } from '../store/certificates.ts';
 import {
   CERTIFICATE_CRITERIA,
   credentialSchema,

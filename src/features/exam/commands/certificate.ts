@@ -27,9 +27,9 @@ import {
 import { findQualifyingAttempt, getLastRevocationTime } from '../eligibility.ts';
 import { examImageJob } from '../jobs.ts';
 import { canManageCertificate } from '../oversight.ts';
+import type { CertificateRecord, ExamAttempt } from '../records.ts';
 import { evaluateCertificateRequirements, formatCertificateRequirement } from '../requirements.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import type { CertificateRecord, ExamAttempt } from '../store/exams.ts';
 import { loadCertificateByCode, requireCertificateKeyStore } from './verify.ts';
 
 /** The limit leaves room to correct a misspelled name. */

@@ -58,9 +58,9 @@ import { EXAM_CLOCK_RULES } from '../clock.ts';
 import { EXAM_RULES } from '../item-selection.ts';
 import { isUnmanagedPlace } from '../oversight.ts';
 import { resolveQuestionRef, toQuestionRef } from '../question-ref.ts';
+import type { ExamAttempt } from '../records.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import type { ExamAttempt } from '../store/exams.ts';
 import {
   buildResultBlocks,
   examStatusButton,

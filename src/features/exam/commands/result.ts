@@ -7,9 +7,9 @@ import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
 import { getWaitingPeriodEnd, isEarlyRetake } from '../eligibility.ts';
 import { EXAM_RULES } from '../item-selection.ts';
+import type { ExamAttempt } from '../records.ts';
 import { computeExamResult, getExamDeadline } from '../result.ts';
 import type { ExamServices, ExamStore } from '../services.ts';
-import type { ExamAttempt } from '../store/exams.ts';
 
 export const examStatusButton = { action: examActions.status.id(), label: 'View progress' };
 

@@ -18,10 +18,10 @@ import { syncAndFindLatestAttempt } from '../attempt.ts';
 import { type Competency, computeCompetencies, MIN_COMPETENCY_ANSWERS } from '../competency.ts';
 import { EXAM_RULES } from '../item-selection.ts';
 import { examImageJob } from '../jobs.ts';
+import type { HeldCertificate } from '../records.ts';
 import { evaluateCertificateRequirements, formatCertificateRequirement } from '../requirements.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamContext } from '../services.ts';
-import type { HeldCertificate } from '../store/exams.ts';
 import { describeExamResult, describeRetake, formatAddedTime } from './result.ts';
 
 const MAX_LISTED_CERTIFICATES = 3;

@@ -8,9 +8,10 @@ import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, formatTimeTag, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
 import { advanceExamClockOnTick } from '../clock.ts';
+import type { ExamAccount, ExamAttempt } from '../records.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamServices } from '../services.ts';
-import type { ExamAccount, ExamAttempt, ExamNotice } from '../store/exams.ts';
+import type { ExamNotice } from '../store/notices.ts';
 import {
   buildResultBlocks,
   describeRetake,

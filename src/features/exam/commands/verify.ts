@@ -8,8 +8,8 @@ import type { CertificateKeyStore } from '../certificate/keys.ts';
 import { formatIsoTimestampToSecond } from '../certificate/proof.ts';
 import { buildIssuerKeysAndRevocations } from '../certificate/publication.ts';
 import { createRevokedVerdict, MAX_CERTIFICATE_BYTES, verifyCertificateFile } from '../certificate/verify.ts';
+import type { CertificateRecord } from '../records.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import type { CertificateRecord } from '../store/exams.ts';
 
 export const ACCEPTED_CERTIFICATE_FILES: FileConstraints = {
   endings: ['.json', '.png'],

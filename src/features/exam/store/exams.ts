@@ -1,71 +1,38 @@
 /**
- * Storage for exam attempts, design submissions and certificates. Times are epoch milliseconds. A `scope`
+ * Storage for exam attempts, design submissions and waiting periods. Times are epoch milliseconds. A `scope`
  * identifies a server or workspace.
  */
-import type { ChatUser } from '../../../chat/index.ts';
 
-/** A platform account that can be sent a direct message. */
-export type ExamAccount = Pick<ChatUser, 'platform' | 'space' | 'id'>;
-
-/** A question's parameters in the item response model. */
-export interface IrtQuestionParameters {
-  /** The difficulty in logits. */
-  readonly difficulty: number;
-  /** The standard deviation of the difficulty, in logits. */
-  readonly doubt: number;
-  /** The probability of answering correctly by guessing. */
-  readonly guessing: number;
-  /** Defaults to 1. */
-  readonly discrimination?: number;
-}
-
-/** The kinds of question that an exam can ask: single choice, multiple select and numeric. */
-export type ExamItemKind = 'choice' | 'multi' | 'number';
-
-/**
- * A question presented in an attempt, stored as JSON. It includes the parameters used at the time, so a
- * result never changes afterward.
- */
-export interface PresentedExamItem extends IrtQuestionParameters {
-  /** The id of the question or of its generator. */
-  readonly id: string;
-  /** The id of the exact question shown. For a generated question it includes the run's seed. */
-  readonly put: string;
-  readonly topic: string;
-  readonly level: number;
-  /** Absent in attempts from before kinds were balanced. */
-  readonly kind?: ExamItemKind;
-  /** The number of words in the prompt and choices. */
-  readonly words: number;
-  readonly at: number;
-  readonly answer?: { readonly given: unknown; readonly right: boolean; readonly at: number };
-}
-
-export interface ExamAttempt {
-  readonly id: number;
-  readonly learner: number;
-  readonly scope: string;
-  readonly at: number;
-  readonly ended: number | null;
-  /** Only the last item can be unanswered. */
-  readonly items: readonly PresentedExamItem[];
-  /** The account that the candidate used last. It is null in attempts from before this was recorded. */
-  readonly account: ExamAccount | null;
-  /** Whether the attempt was started in a place without administrators, such as a Discord direct message. */
-  readonly unmanaged: boolean;
-  /** The last time at which the bot is known to have been reachable for the candidate, or null if unknown. */
-  readonly heartbeat: number | null;
-  /** The time that was added to make up for outages. */
-  readonly outageMs: number;
-  /** The time that an administrator added. */
-  readonly extraMs: number;
-  /** Whether the warning about the deadline has been queued. */
-  readonly warned: boolean;
-  /** Whether the attempt was cut short by an outage or a reset, and so has no result. */
-  readonly voided: boolean;
-  /** Why no waiting period follows this attempt, or null if one does. */
-  readonly waived: 'outage' | 'reset' | null;
-}
+import { createHash } from 'node:crypto';
+import { and, type Column, desc, eq, gte, inArray, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
+import {
+  defineLearnerForeignKey,
+  learnerTables,
+  lockLearners,
+} from '../../../infra/db/repositories/learners.ts';
+import {
+  bindSqlInteger,
+  chooseByDialect,
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  hasRows,
+  lockRows,
+  pipelineQueries,
+  prepareQuery,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
+import { dailyPostTables } from '../../daily/store/daily-posts.ts';
+import { scheduleTables } from '../../daily/store/schedules.ts';
+import { reviewTables } from '../../practice/store/reviews.ts';
+import { sessionTables } from '../../practice/store/sessions.ts';
+import { roundTables } from '../../rounds/store/rounds.ts';
+import { getWaitingPeriodEnd } from '../eligibility.ts';
+import type { ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
+import { type AttemptNoticeKind, type ExamNotice, examNoticeTables, queueExamNotice } from './notices.ts';
 
 export type ExamAttemptChange = Partial<
   Omit<ExamAttempt, 'id' | 'learner' | 'scope' | 'at' | 'unmanaged'>
@@ -73,22 +40,6 @@ export type ExamAttemptChange = Partial<
   /** A notice to queue for the candidate in the same transaction. */
   readonly notice?: AttemptNoticeKind;
 };
-
-type AttemptNoticeKind = 'warning' | 'result' | 'paused' | 'extended' | 'reset';
-
-/** A direct message that is waiting to be sent. */
-export interface ExamNotice {
-  readonly id: number;
-  readonly learner: number;
-  readonly subject:
-    | { readonly kind: AttemptNoticeKind; readonly attemptId: number }
-    | { readonly kind: 'revoked'; readonly code: string };
-  /** The learner's accounts. The message goes to the first one that accepts it. */
-  readonly recipients: readonly ExamAccount[];
-  readonly tries: number;
-  /** When the next try may begin. */
-  readonly due: number;
-}
 
 export interface ExamDesignSubmission {
   readonly learner: number;
@@ -100,116 +51,428 @@ export interface ExamDesignSubmission {
   readonly passed: boolean | null;
 }
 
-export interface ExamRepository {
-  /**
-   * Starts an attempt, with any extra time that the learner has been granted. If the learner has one that is
-   * running, or that was started after `since` and not waived, it returns that one instead.
-   */
-  startAttempt(
-    attempt: Pick<ExamAttempt, 'learner' | 'scope' | 'at'> &
-      Partial<Pick<ExamAttempt, 'account' | 'unmanaged'>>,
-    since: number,
-  ): Promise<ExamAttempt>;
-  /**
-   * Lifts an attempt's waiting period, voids the attempt if it is running, and queues a notice. Doing so
-   * again changes nothing.
-   */
-  resetAttempt(id: number, now: number): Promise<void>;
-  getAttempt(id: number): Promise<ExamAttempt | undefined>;
-  /**
-   * Reads and updates an attempt in one transaction. `decide` must be pure. An attempt that has ended is
-   * never changed.
-   */
-  updateAttempt(
-    id: number,
-    decide: (attempt: ExamAttempt) => ExamAttemptChange | undefined,
-  ): Promise<ExamAttempt>;
-  /** Returns the learner's attempts, newest first. */
-  listByLearner(learner: number): Promise<readonly ExamAttempt[]>;
-  /**
-   * Returns the attempts of all learners, newest first. `before` is an attempt id, for paging. `scope` selects
-   * the attempts of that workspace's members, wherever they were taken.
-   */
-  listRecent(
-    limit: number,
-    filter?: { readonly scope?: string; readonly before?: number },
-  ): Promise<readonly ExamAttempt[]>;
-  listUnfinished(): Promise<readonly ExamAttempt[]>;
-  /**
-   * Finds members of a workspace by learner id, or by name regardless of case. A member has answered a
-   * question or started an exam there, or has an account that belongs to the workspace.
-   */
-  findMembers(
-    scope: string,
-    match: { readonly id: number } | { readonly name: string },
-  ): Promise<readonly { readonly id: number; readonly name: string }[]>;
-  /** Sets the extra time for the learner's future attempts that this workspace manages. Zero removes it. */
-  setAccommodation(learner: number, scope: string, extraMs: number): Promise<void>;
-  /** Returns the end of a waiting period from before one of the learner's accounts was erased, or 0. */
-  getHoldEnd(learner: number): Promise<number>;
-  deleteExpiredHolds(now: number): Promise<void>;
-  /** Returns the notices that are due, oldest first. */
-  listDueNotices(now: number): Promise<readonly ExamNotice[]>;
-  /**
-   * Counts a try and postpones the next one.
-   * @returns False if another try has begun since the notice was read.
-   */
-  claimNotice(notice: ExamNotice, due: number): Promise<boolean>;
-  /** Moves on to the notice's next recipient, or deletes the notice if there is none. */
-  skipNoticeRecipient(notice: ExamNotice): Promise<void>;
-  deleteNotice(id: number): Promise<void>;
-  /**
-   * Returns the questions shown to the learner outside the exam since that time, answered or not, and those
-   * posted in the scope, including in rounds.
-   */
-  listSeenQuestions(learner: number, scope: string, since: number): Promise<readonly string[]>;
-  /** Saves a submission. If the learner already submitted one after `since`, it returns that one instead. */
-  submitDesign(design: Omit<ExamDesignSubmission, 'passed'>, since: number): Promise<ExamDesignSubmission>;
-  recordDesignResult(design: ExamDesignSubmission, passed: boolean): Promise<void>;
-  /** Returns the learner's submissions, newest first. */
-  listDesignSubmissions(learner: number): Promise<readonly ExamDesignSubmission[]>;
+export const examTables = defineTables((schema) => {
+  const { table, permanentId, integer, text, json, boolean, flag, index, primaryKey } = schema;
+
+  /** Attempts at the knowledge part of the exam. */
+  const sittings = table(
+    'sittings',
+    {
+      id: permanentId(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      scope: text().notNull(),
+      at: integer().notNull(),
+      ended: integer(),
+      items: json<readonly PresentedExamItem[]>().notNull(),
+      account: json<ExamAccount>(),
+      unmanaged: flag(),
+      heartbeat: integer(),
+      outageMs: integer().notNull().default(0),
+      extraMs: integer().notNull().default(0),
+      warned: flag(),
+      voided: flag(),
+      waived: text().$type<'outage' | 'reset'>(),
+    },
+    (t) => [
+      index('sittings_learner').on(t.learner),
+      index('sittings_scope').on(t.scope),
+      index('sittings_ended').on(t.ended),
+    ],
+  );
+
+  /** Submissions for the design part of the exam. */
+  const designTries = table(
+    'design_tries',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      at: integer().notNull(),
+      text: text().notNull(),
+      seed: integer().notNull(),
+      passed: boolean(),
+    },
+    (t) => [index('design_tries_learner').on(t.learner)],
+  );
+
+  /** The extra time that a workspace's administrators have granted to a learner for each attempt. */
+  const examAccommodations = table(
+    'exam_accommodations',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      scope: text().notNull(),
+      extraMs: integer().notNull(),
+    },
+    (t) => [primaryKey(t.learner, t.scope)],
+  );
+
+  /** Waiting periods that were running when their learner was erased. A row is deleted when its period ends. */
+  const examHolds = table('exam_holds', {
+    /** The SHA-256 hash of a platform account's id. */
+    accountHash: text().primaryKey(),
+    until: integer().notNull(),
+  });
+
+  return { sittings, designTries, examAccommodations, examHolds };
+});
+
+export type ExamRepository = ReturnType<typeof createExamRepository>;
+
+export function createExamRepository(database: Database) {
+  const { sittings, designTries, examAccommodations, examHolds } = examTables(database);
+  const { examNotices } = examNoticeTables(database);
+
+  const selectAttempt = prepareQuery((db) =>
+    db.select().from(sittings).where(equalsPlaceholder(sittings.id)),
+  );
+  const selectAttemptsByLearner = prepareQuery((db) =>
+    db
+      .select()
+      .from(sittings)
+      .where(equalsPlaceholder(sittings.learner))
+      .orderBy(desc(sittings.at), sittings.id),
+  );
+  const selectDesignsByLearner = prepareQuery((db) =>
+    db
+      .select()
+      .from(designTries)
+      .where(equalsPlaceholder(designTries.learner))
+      .orderBy(desc(designTries.at), sql`rowid`),
+  );
+
+  const changeAttempt: ExamRepository['updateAttempt'] = (id, decide) =>
+    database.transaction(async (tx) => {
+      await lockRows(tx, sittings.id, [id]);
+      const attempt = await fetchFirstRow(selectAttempt(tx, { id }));
+      if (!attempt) throw new Error(`Exam attempt ${id} does not exist`);
+      const decision = decide(attempt);
+      if (!decision) return attempt;
+      const { notice, ...changes } = decision;
+      await tx.update(sittings).set(changes).where(eq(sittings.id, id));
+      if (notice) await queueExamNotice(tx, attempt.learner, { kind: notice, attemptId: id }, attempt);
+      return { ...attempt, ...changes };
+    });
+
+  return {
+    /**
+     * Starts an attempt, with any extra time that the learner has been granted. If the learner has one that is
+     * running, or that was started after `since` and not waived, it returns that one instead.
+     */
+    startAttempt: (
+      attempt: Pick<ExamAttempt, 'learner' | 'scope' | 'at'> &
+        Partial<Pick<ExamAttempt, 'account' | 'unmanaged'>>,
+      since: number,
+    ): Promise<ExamAttempt> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [attempt.learner]);
+        const attempts = await selectAttemptsByLearner(tx, attempt);
+        const blocking =
+          attempts.find(({ ended }) => ended === null) ??
+          attempts.find(({ at, waived }) => at > since && !waived);
+        if (blocking) return blocking;
+        const granted = await tx
+          .select()
+          .from(examAccommodations)
+          .where(eq(examAccommodations.learner, attempt.learner));
+        const extraMs = Math.max(
+          0,
+          ...granted
+            .filter(({ scope }) => attempt.unmanaged || scope === attempt.scope)
+            .map((one) => one.extraMs),
+        );
+        return fetchFirstRowOrThrow(
+          tx
+            .insert(sittings)
+            .values({ ...attempt, items: [], heartbeat: attempt.at, extraMs })
+            .returning(),
+        );
+      }),
+    /**
+     * Reads and updates an attempt in one transaction. `decide` must be pure. An attempt that has ended is
+     * never changed.
+     */
+    updateAttempt: (
+      id: number,
+      decide: (attempt: ExamAttempt) => ExamAttemptChange | undefined,
+    ): Promise<ExamAttempt> =>
+      changeAttempt(id, (attempt) => (attempt.ended === null ? decide(attempt) : undefined)),
+    /**
+     * Lifts an attempt's waiting period, voids the attempt if it is running, and queues a notice. Doing so
+     * again changes nothing.
+     */
+    async resetAttempt(id: number, now: number): Promise<void> {
+      await changeAttempt(id, ({ ended, waived }) =>
+        waived
+          ? undefined
+          : { waived: 'reset', notice: 'reset', ...(ended === null && { ended: now, voided: true }) },
+      );
+    },
+    getAttempt: (id: number): Promise<ExamAttempt | undefined> =>
+      database.read((db) => fetchFirstRow(selectAttempt(db, { id }))),
+    /** Returns the learner's attempts, newest first. */
+    listByLearner: (learner: number): Promise<readonly ExamAttempt[]> =>
+      database.read((db) => selectAttemptsByLearner(db, { learner })),
+    /**
+     * Returns the attempts of all learners, newest first. `before` is an attempt id, for paging. `scope` selects
+     * the attempts of that workspace's members, wherever they were taken.
+     */
+    listRecent: (
+      limit: number,
+      { scope, before = Number.MAX_SAFE_INTEGER }: { readonly scope?: string; readonly before?: number } = {},
+    ): Promise<readonly ExamAttempt[]> =>
+      database.read((db) =>
+        db
+          .select()
+          .from(sittings)
+          .where(
+            and(
+              lt(sittings.id, bindSqlInteger(before)),
+              scope === undefined ? undefined : isMemberOf(db, scope, sittings.learner),
+            ),
+          )
+          .orderBy(desc(sittings.id))
+          .limit(limit),
+      ),
+    listUnfinished: (): Promise<readonly ExamAttempt[]> =>
+      database.read((db) =>
+        db.select().from(sittings).where(isNull(sittings.ended)).orderBy(sittings.at, sittings.id),
+      ),
+    /**
+     * Finds members of a workspace by learner id, or by name regardless of case. A member has answered a
+     * question or started an exam there, or has an account that belongs to the workspace.
+     */
+    findMembers: (
+      scope: string,
+      match: { readonly id: number } | { readonly name: string },
+    ): Promise<readonly { readonly id: number; readonly name: string }[]> =>
+      database.read((db) => {
+        const { learners } = learnerTables(db);
+        const isMatch =
+          'id' in match
+            ? eq(learners.id, bindSqlInteger(match.id))
+            : sql`lower(${learners.name}) = lower(${match.name})`;
+        return db
+          .select({ id: learners.id, name: learners.name })
+          .from(learners)
+          .where(and(isMatch, isMemberOf(db, scope, learners.id)))
+          .orderBy(learners.id);
+      }),
+    /** Sets the extra time for the learner's future attempts that this workspace manages. Zero removes it. */
+    async setAccommodation(learner: number, scope: string, extraMs: number): Promise<void> {
+      const key = [examAccommodations.learner, examAccommodations.scope];
+      await database.write(async (db) => {
+        if (extraMs > 0)
+          await db
+            .insert(examAccommodations)
+            .values({ learner, scope, extraMs })
+            .onConflictDoUpdate({ target: key, set: { extraMs } });
+        else
+          await db
+            .delete(examAccommodations)
+            .where(and(eq(examAccommodations.learner, learner), eq(examAccommodations.scope, scope)));
+      });
+    },
+    /** Returns the end of a waiting period from before one of the learner's accounts was erased, or 0. */
+    getHoldEnd: (learner: number): Promise<number> =>
+      database.read(async (db) =>
+        Math.max(0, ...(await selectExamHolds(db, learner)).map(({ until }) => until)),
+      ),
+    async deleteExpiredHolds(now: number): Promise<void> {
+      const isExpired = lte(examHolds.until, now);
+      // This runs every minute, and reading first keeps an idle bot from writing.
+      if (await database.read((db) => hasRows(db.select().from(examHolds).where(isExpired).limit(1))))
+        await database.write((db) => db.delete(examHolds).where(isExpired));
+    },
+    /** Returns the notices that are due, oldest first. */
+    listDueNotices: (now: number): Promise<readonly ExamNotice[]> =>
+      database.read((db) =>
+        db.select().from(examNotices).where(lte(examNotices.due, now)).orderBy(examNotices.id),
+      ),
+    /**
+     * Counts a try and postpones the next one.
+     * @returns False if another try has begun since the notice was read.
+     */
+    claimNotice: ({ id, tries }: ExamNotice, due: number): Promise<boolean> =>
+      database.write((db) =>
+        hasRows(
+          db
+            .update(examNotices)
+            .set({ tries: tries + 1, due })
+            .where(and(eq(examNotices.id, id), eq(examNotices.tries, tries)))
+            .returning({ id: examNotices.id }),
+        ),
+      ),
+    /** Moves on to the notice's next recipient, or deletes the notice if there is none. */
+    async skipNoticeRecipient({ id, recipients }: ExamNotice): Promise<void> {
+      await database.write(async (db) => {
+        if (recipients.length > 1)
+          await db
+            .update(examNotices)
+            .set({ recipients: recipients.slice(1), tries: 0, due: 0 })
+            .where(eq(examNotices.id, id));
+        else await db.delete(examNotices).where(eq(examNotices.id, id));
+      });
+    },
+    async deleteNotice(id: number): Promise<void> {
+      await database.write((db) => db.delete(examNotices).where(eq(examNotices.id, id)));
+    },
+    /**
+     * Returns the questions shown to the learner outside the exam since that time, answered or not, and those
+     * posted in the scope, including in rounds.
+     */
+    listSeenQuestions: (learner: number, scope: string, since: number): Promise<readonly string[]> =>
+      database.read(async (db) => {
+        const results = await pipelineQueries([
+          ...selectPracticeQuestions(db, learner, since),
+          ...selectDailyQuestions(db, learner, scope, since),
+          ...selectRoundQuestions(db, learner, scope, since),
+        ]);
+        return results.flat().flatMap((row) => row.question ?? []);
+      }),
+    /** Saves a submission. If the learner already submitted one after `since`, it returns that one instead. */
+    submitDesign: (
+      design: Omit<ExamDesignSubmission, 'passed'>,
+      since: number,
+    ): Promise<ExamDesignSubmission> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [design.learner]);
+        const recent = (await selectDesignsByLearner(tx, design)).find(({ at }) => at > since);
+        return recent ?? fetchFirstRowOrThrow(tx.insert(designTries).values(design).returning());
+      }),
+    async recordDesignResult({ learner, at }: ExamDesignSubmission, passed: boolean): Promise<void> {
+      await database.write((db) =>
+        db
+          .update(designTries)
+          .set({ passed })
+          .where(and(eq(designTries.learner, learner), eq(designTries.at, at))),
+      );
+    },
+    /** Returns the learner's submissions, newest first. */
+    listDesignSubmissions: (learner: number): Promise<readonly ExamDesignSubmission[]> =>
+      database.read((db) => selectDesignsByLearner(db, { learner })),
+  };
 }
 
-export interface CertificateRecord {
-  /** The certificate's position in the status lists. Serials start at 1 and are never reused. */
-  readonly serial: number;
-  readonly code: string;
-  readonly scope: string;
-  readonly at: number;
-  readonly revoked: number | null;
-  /**
-   * This and `credential` become null when the holder is erased. The other fields remain, because erasure
-   * would otherwise undo a revocation.
-   */
-  readonly learner: number | null;
-  /** The signed credential as JSON, or null until it is signed. */
-  readonly credential: string | null;
+/** Checks whether the learner in this column is a member of the workspace, as `findMembers` defines it. */
+function isMemberOf(db: DatabaseConnection, scope: string, learner: Column): SQL {
+  const { reviews } = reviewTables(db);
+  const { identities } = learnerTables(db);
+  const { sittings } = examTables(db);
+  return sql`(
+    exists (select 1 from ${identities} account
+      where account.learner = ${learner} and account.platform || ':' || account.realm = ${scope})
+    or exists (select 1 from ${sittings} attempt where attempt.learner = ${learner} and attempt.scope = ${scope})
+    or exists (select 1 from ${reviews} review where review.learner = ${learner} and review.scope = ${scope}))`;
 }
 
-export interface HeldCertificate extends CertificateRecord {
-  /** True if the holder revoked it themselves. */
-  readonly returned: boolean | null;
+type QuestionQuery = PromiseLike<{ question: string | null }[]>;
+
+/** Finds the questions that the learner was shown in a practice session or answered anywhere. */
+function selectPracticeQuestions(db: DatabaseConnection, learner: number, since: number): QuestionQuery[] {
+  const { sessions, asks } = sessionTables(db);
+  const { reviews } = reviewTables(db);
+  const question = chooseByDialect(db, {
+    sqlite: sql<string>`${sessions.questions} ->> ${asks.position}`,
+    postgres: sql<string>`${sessions.questions}::json ->> ${asks.position}::int`,
+  });
+  return [
+    db
+      .select({ question })
+      .from(sessions)
+      .innerJoin(asks, eq(asks.session, sessions.id))
+      .where(and(eq(sessions.learner, learner), gte(asks.at, since))),
+    db
+      .select({ question: reviews.question })
+      .from(reviews)
+      .where(and(eq(reviews.learner, learner), gte(reviews.at, since))),
+  ];
 }
 
-export interface CertificateRepository {
-  /**
-   * Creates an unsigned certificate. If the learner has one that is not revoked, it returns that one instead.
-   */
-  reserve(
-    learner: number,
-    certificate: Pick<CertificateRecord, 'code' | 'scope' | 'at'>,
-  ): Promise<CertificateRecord>;
-  /** Saves the signed credential, unless one has already been saved. */
-  saveCredential(code: string, credential: string): Promise<CertificateRecord>;
-  get(code: string): Promise<CertificateRecord | undefined>;
-  /** Returns the learner's certificates, newest first. */
-  listByLearner(learner: number): Promise<readonly HeldCertificate[]>;
-  /**
-   * Revokes a certificate. Revoking it again keeps the original date. Unless the holder `returned` it, this
-   * also revokes any other certificate that they hold through a linked account, and queues a notice.
-   */
-  revoke(code: string, now: number, returned: boolean): Promise<CertificateRecord | undefined>;
-  /** Returns whether a certificate that is not revoked was signed by none of these keys, given as `did:key` ids. */
-  hasAnySignedByOtherKey(keys: readonly string[]): Promise<boolean>;
-  listRevoked(): Promise<readonly Pick<CertificateRecord, 'serial' | 'code' | 'revoked'>[]>;
+/** Finds the daily questions that were sent to the learner or posted in any channel of the workspace. */
+function selectDailyQuestions(
+  db: DatabaseConnection,
+  learner: number,
+  scope: string,
+  since: number,
+): QuestionQuery[] {
+  const { schedules } = scheduleTables(db);
+  const { slots } = dailyPostTables(db);
+  const [platform, ...workspaceParts] = scope.split(':');
+  const isInWorkspace = and(
+    sql`${schedules.platform} = ${platform}`,
+    eq(schedules.space, workspaceParts.join(':')),
+    eq(schedules.kind, 'channel'),
+  );
+  return [eq(schedules.owner, learner), isInWorkspace].map((condition) =>
+    db
+      .select({ question: slots.question })
+      .from(schedules)
+      .innerJoin(slots, eq(slots.schedule, schedules.id))
+      .where(and(condition, gte(slots.at, since))),
+  );
+}
+
+/** Finds the rounds that the learner played, and all in the workspace, whose results show everyone the solution. */
+function selectRoundQuestions(
+  db: DatabaseConnection,
+  learner: number,
+  scope: string,
+  since: number,
+): QuestionQuery[] {
+  const { rounds, plays } = roundTables(db);
+  const question = chooseByDialect<SQL<string | null>>(db, {
+    sqlite: sql`${rounds.puzzle} ->> 'question'`,
+    postgres: sql`${rounds.puzzle}::json ->> 'question'`,
+  });
+  // A channel key starts with the platform and the workspace, each followed by a space. `!` is the next character.
+  const prefix = scope.replace(':', ' ');
+  const isInWorkspace = and(gte(rounds.channel, `${prefix} `), lt(rounds.channel, `${prefix}!`));
+  const wasPlayed = inArray(
+    rounds.id,
+    db.select({ id: plays.round }).from(plays).where(eq(plays.learner, learner)),
+  );
+  return [isInWorkspace, wasPlayed].map((condition) =>
+    db
+      .select({ question })
+      .from(rounds)
+      .where(and(condition, gte(rounds.at, since))),
+  );
+}
+
+async function hashAccounts(db: DatabaseConnection, learner: number): Promise<string[]> {
+  const { identities } = learnerTables(db);
+  const rows = await db.select().from(identities).where(eq(identities.learner, learner));
+  return rows.map(({ platform, realm, person }) =>
+    createHash('sha256')
+      .update(JSON.stringify([platform, realm, person]))
+      .digest('hex'),
+  );
+}
+
+/** Selects the holds on any of the learner's accounts. */
+export async function selectExamHolds(db: DatabaseConnection, learner: number) {
+  const { examHolds } = examTables(db);
+  return db
+    .select()
+    .from(examHolds)
+    .where(inArray(examHolds.accountHash, await hashAccounts(db, learner)))
+    .orderBy(examHolds.accountHash);
+}
+
+/**
+ * Keeps a waiting period running after `/privacy erase`, which would otherwise allow unlimited retakes. Only a
+ * hash of each account's id and the end of the period are kept, and only until then.
+ *
+ * Call this before deleting the learner. A period that has already ended is removed by the next tick.
+ */
+export async function holdExamWaitingPeriod(tx: Transaction, learner: number): Promise<void> {
+  const { sittings, examHolds } = examTables(tx);
+  const until = Math.max(
+    getWaitingPeriodEnd(await tx.select().from(sittings).where(eq(sittings.learner, learner))),
+    ...(await selectExamHolds(tx, learner)).map((hold) => hold.until),
+  );
+  if (until === 0) return;
+  for (const accountHash of await hashAccounts(tx, learner))
+    await tx
+      .insert(examHolds)
+      .values({ accountHash, until })
+      .onConflictDoUpdate({ target: examHolds.accountHash, set: { until } });
 }

@@ -1,8 +1,44 @@
 import { eq } from 'drizzle-orm';
-import type { Transaction } from '../../../infra/db/sql/index.ts';
-import { learnerTables } from '../../../infra/db/tables/people.ts';
-import type { ExamAccount, ExamNotice } from './exams.ts';
-import { examTables } from './exams-tables.ts';
+import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
+import type { ExamAccount } from '../records.ts';
+
+export type AttemptNoticeKind = 'warning' | 'result' | 'paused' | 'extended' | 'reset';
+
+/** A direct message that is waiting to be sent. */
+export interface ExamNotice {
+  readonly id: number;
+  readonly learner: number;
+  readonly subject:
+    | { readonly kind: AttemptNoticeKind; readonly attemptId: number }
+    | { readonly kind: 'revoked'; readonly code: string };
+  /** The learner's accounts. The message goes to the first one that accepts it. */
+  readonly recipients: readonly ExamAccount[];
+  readonly tries: number;
+  /** When the next try may begin. */
+  readonly due: number;
+}
+
+export const examNoticeTables = defineTables((schema) => {
+  const { table, permanentId, integer, json, index } = schema;
+
+  /** A transactional outbox. A notice is inserted with the change it announces, and deleted once it has been sent. */
+  const examNotices = table(
+    'exam_notices',
+    {
+      /** IDs are never reused, because they identify the messages that were sent. */
+      id: permanentId(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      subject: json<ExamNotice['subject']>().notNull(),
+      recipients: json<readonly ExamAccount[]>().notNull(),
+      tries: integer().notNull().default(0),
+      due: integer().notNull().default(0),
+    },
+    (t) => [index('exam_notices_learner').on(t.learner)],
+  );
+
+  return { examNotices };
+});
 
 /**
  * Queues a direct message to a learner, in the transaction that makes the change it announces.
@@ -32,5 +68,5 @@ export async function queueExamNotice(
     ].indexOf(true);
   const recipients = accounts.sort((a, b) => getRank(a) - getRank(b));
   if (recipients.length > 0)
-    await tx.insert(examTables(tx).examNotices).values({ learner, subject, recipients });
+    await tx.insert(examNoticeTables(tx).examNotices).values({ learner, subject, recipients });
 }

@@ -11,7 +11,7 @@ import { assertStageExists, FULL_RUN_COUNT } from '../../../grader/run-plan.ts';
 import { requireDefined } from '../../../lib/invariants.ts';
 import type { AttemptSummary, ExerciseApi, ExerciseDetails, ExerciseSummary, Solution } from '../api.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
-import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../store/attempts.ts';
+import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../store/exercise-attempts.ts';
 import { ERASED_DURING_GRADING_NOTICE, gradeAndRecordSubmission, loadFailedRun } from '../submissions.ts';
 import { buildGradeReport, replayFailingRun } from './grade-report.ts';
 import { type ExerciseProgress, loadAllProgress, loadExerciseProgress } from './progress.ts';

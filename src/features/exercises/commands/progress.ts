@@ -6,7 +6,7 @@ import { type CodingExercise, listExerciseIds, loadExercise } from '../../../gra
 import { formatApproximateDuration, formatCountWithNoun } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { ExerciseContext } from '../services.ts';
-import type { ExerciseAttempt } from '../store/attempts.ts';
+import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
 
 export interface ExerciseProgress {
   readonly exercise: CodingExercise;

@@ -32,7 +32,7 @@ import { formatVirtualTime } from '../../../sim/summary.ts';
 import { buildRunStepButtons, formatRunAltText } from '../../run-view/index.ts';
 import { exerciseActions } from '../actions.ts';
 import type { ScoredAttempt } from '../scoring.ts';
-import type { ExerciseAttempt } from '../store/attempts.ts';
+import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
 import { createHintButton, createLessonButton, createSubmitButton } from './view.ts';
 
 /** Earlier faults beyond this many are only counted. */

@@ -3,7 +3,7 @@
 import { assertCanReadChannel, isRequestFromChannel } from '../../../bot/access.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { BehavioralRound } from '../store/behavioral.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 
 type RoundInteraction = Pick<ActionInteraction<{ readonly roundId?: number | undefined }>, 'args' | 'values'>;
 /** An `onlooker` is in the round's channel but has not joined it. */

@@ -6,7 +6,7 @@ import { disambiguateName, escapeDisplayName } from '../../../chat/display-names
 import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { BehavioralRound } from '../store/behavioral.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   assertThreadIsFree,
   assertThreadIsNotReserved,

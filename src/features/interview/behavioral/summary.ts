@@ -7,7 +7,7 @@ import { formatCountWithNoun } from '../../../lib/format.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { InterviewContext } from '../services.ts';
-import type { BehavioralRound } from '../store/behavioral.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE } from './follow-ups.ts';
 import { findQuestion } from './question-bank.ts';

@@ -4,7 +4,7 @@ import { type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { EMPTY_REPLY, type MessageBlock, type Reply, reply, text } from '../../../chat/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { InterviewContext } from '../services.ts';
-import type { BehavioralRound } from '../store/behavioral.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { shareMoveInThread } from '../thread.ts';
 import { createRoundNotFoundError, getRoundRole } from './access.ts';
 import { isRoundOver, parseThreadSubject } from './round.ts';

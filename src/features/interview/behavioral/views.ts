@@ -12,7 +12,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import type { BehavioralRound } from '../store/behavioral.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { formatHowToAnswer } from '../thread.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';

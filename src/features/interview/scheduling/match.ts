@@ -12,7 +12,8 @@ import {
   localTimeToEpochMs,
   toLocalTimeMs,
 } from '../../../lib/time/index.ts';
-import type { LastMeetingTimeLookup, NewMeeting, PracticePartner } from '../store/meetings.ts';
+import type { LastMeetingTimeLookup, NewMeeting } from '../store/meetings.ts';
+import type { PracticePartner } from '../store/partners.ts';
 import { getHourOfWeek } from './availability.ts';
 
 const HOUR_MS = 3_600_000;

@@ -1,7 +1,30 @@
 /** Storage for mock interviews, including their state, transcript and final scorecard. */
+
+import { and, desc, eq, isNull, lt, max, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
+import {
+  defineLearnerForeignKey,
+  learnerTables,
+  lockLearners,
+} from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  hasRows,
+  lockRows,
+  omitNulls,
+  pipelineQueries,
+  placeholdersFor,
+  prepareQuery,
+  type RowOf,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
 import type { DesignDraft } from '../api.ts';
-import type { InterviewState } from '../interview.ts';
+import { type InterviewState, isInterviewOver } from '../interview.ts';
 import type {
   InterviewerBallot,
   InterviewParticipant,
@@ -10,6 +33,7 @@ import type {
   RubricLevelsByDimension,
 } from '../participants.ts';
 import type { Scorecard } from '../score.ts';
+import { upgradeInterviewState } from './upgrade-state.ts';
 
 export interface InterviewRecord {
   readonly id: number;
@@ -45,61 +69,306 @@ interface InterviewUpdate {
   readonly lines: readonly TranscriptLine[];
 }
 
-export interface InterviewRepository {
-  /**
-   * Creates an interview, or returns undefined if the learner already has an active one. A redelivered event
-   * returns the interview that it created before.
-   */
-  create(
-    interview: Omit<InterviewRecord, 'id'>,
+export const interviewTables = defineTables((schema) => {
+  const { table, id, integer, text, json, flag, primaryKey, index } = schema;
+
+  const interviews = table(
+    'interviews',
+    {
+      id: id(),
+      /** The candidate. */
+      learner: defineLearnerForeignKey(schema).notNull(),
+      place: json<ChannelRef>().notNull(),
+      state: json<InterviewState>().notNull(),
+      card: json<Scorecard>(),
+      /** This is derived from `state` and indexed, because a job looks for running interviews every minute. */
+      over: flag(),
+      /** The candidate's self-assessment, with one level per scoring dimension. */
+      self: json<RubricLevelsByDimension>(),
+      /** The design that the candidate is editing in the interview room. */
+      draft: json<DesignDraft>(),
+      at: integer().notNull(),
+    },
+    (t) => [index('interviews_learner').on(t.learner, t.at), index('interviews_open').on(t.over)],
+  );
+
+  const interviewReference = () =>
+    integer()
+      .notNull()
+      .references(() => interviews.id, { onDelete: 'cascade' });
+
+  /** The append-only transcript of each interview. */
+  const utterances = table(
+    'utterances',
+    {
+      interview: interviewReference(),
+      position: integer().notNull(),
+      /** The learner whose erasure deletes this line: its author, or the candidate if the bot wrote it. */
+      learner: defineLearnerForeignKey(schema).notNull(),
+      by: text().$type<'candidate' | 'interviewer'>().notNull(),
+      words: text().notNull(),
+      /** The key of the event that contained this line, or that this line answers. */
+      event: text().notNull(),
+      at: integer().notNull(),
+    },
+    (t) => [
+      primaryKey(t.interview, t.position),
+      index('utterances_learner').on(t.learner),
+      index('utterances_event').on(t.interview, t.event),
+    ],
+  );
+
+  /** The participants in a peer interview other than the candidate, with their scores. */
+  const seats = table(
+    'seats',
+    {
+      interview: interviewReference(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      role: text().$type<ParticipantRole>().notNull(),
+      dimensions: json<readonly number[]>().notNull(),
+      ballot: json<InterviewerBallot>(),
+      at: integer().notNull(),
+    },
+    (t) => [primaryKey(t.interview, t.learner), index('seats_learner').on(t.learner)],
+  );
+
+  return { interviews, utterances, seats };
+});
+
+type InterviewRow = RowOf<typeof interviewTables, 'interviews'>;
+
+const toInterview = ({ over: _over, ...row }: InterviewRow): InterviewRecord => ({
+  ...omitNulls(row),
+  state: upgradeInterviewState(row.state),
+});
+
+export type InterviewRepository = ReturnType<typeof createInterviewRepository>;
+
+export function createInterviewRepository(database: Database) {
+  const { interviews, utterances, seats } = interviewTables(database);
+  const { learners } = learnerTables(database);
+  const isRunning = eq(interviews.over, false);
+  const isSeat = (id: number, learner: number) => and(eq(seats.interview, id), eq(seats.learner, learner));
+
+  const selectById = prepareQuery((db) =>
+    db.select().from(interviews).where(equalsPlaceholder(interviews.id)),
+  );
+  const selectRunning = prepareQuery((db) =>
+    db
+      .select()
+      .from(interviews)
+      .where(and(equalsPlaceholder(interviews.learner), isRunning))
+      .orderBy(interviews.at, interviews.id),
+  );
+  const selectHistory = prepareQuery((db) =>
+    db
+      .select()
+      .from(interviews)
+      .where(equalsPlaceholder(interviews.learner))
+      .orderBy(desc(interviews.at), desc(interviews.id))
+      .limit(sql.placeholder('limit')),
+  );
+
+  const selectLines = (db: DatabaseConnection, condition?: SQL) =>
+    db
+      .select({ by: utterances.by, words: utterances.words, at: utterances.at, learner: utterances.learner })
+      .from(utterances)
+      .where(and(equalsPlaceholder(utterances.interview, 'id'), condition))
+      .orderBy(utterances.position);
+  const selectTranscript = prepareQuery(selectLines);
+  const selectLinesOfEvent = prepareQuery((db) => selectLines(db, equalsPlaceholder(utterances.event)));
+  const selectLastPosition = prepareQuery((db) =>
+    db
+      .select({ position: max(utterances.position) })
+      .from(utterances)
+      .where(equalsPlaceholder(utterances.interview, 'id')),
+  );
+  const insertLine = prepareQuery((db) =>
+    db
+      .insert(utterances)
+      .values(placeholdersFor(utterances, 'interview', 'position', 'learner', 'by', 'words', 'event', 'at')),
+  );
+
+  const selectParticipants = prepareQuery((db) =>
+    db
+      .select({
+        learner: seats.learner,
+        name: learners.name,
+        role: seats.role,
+        dimensions: seats.dimensions,
+        ballot: seats.ballot,
+      })
+      .from(seats)
+      .innerJoin(learners, eq(learners.id, seats.learner))
+      .where(equalsPlaceholder(seats.interview, 'id'))
+      .orderBy(seats.at, seats.learner),
+  );
+
+  const readInterviews = async (query: (db: DatabaseConnection) => PromiseLike<InterviewRow[]>) =>
+    (await database.read(query)).map(toInterview);
+
+  async function update(db: DatabaseConnection, id: number, changes: Partial<InterviewRow>): Promise<void> {
+    await db.update(interviews).set(changes).where(eq(interviews.id, id));
+  }
+
+  async function appendLines(
+    tx: Transaction,
+    interview: InterviewRecord,
     event: string,
     lines: readonly TranscriptLine[],
-  ): Promise<InterviewRecord | undefined>;
-  get(id: number): Promise<InterviewRecord | undefined>;
-  /** Returns the learner's unfinished interview, if any. */
-  findActive(learner: number): Promise<InterviewRecord | undefined>;
-  /**
-   * Saves a move's state and transcript lines in one transaction. A redelivered event changes nothing and
-   * returns the lines saved the first time. Returns undefined if the interview does not exist. If `decide`
-   * throws, nothing changes.
-   */
-  applyUpdate(
-    id: number,
-    event: string,
-    decide: (record: InterviewRecord) => InterviewUpdate,
-  ): Promise<{ readonly record: InterviewRecord; readonly lines: readonly TranscriptLine[] } | undefined>;
-  /** Moves the interview to another channel or thread. */
-  setChannel(id: number, place: ChannelRef): Promise<void>;
-  /** Returns everyone except the candidate, in the order they joined. */
-  listParticipants(id: number): Promise<readonly InterviewParticipant[]>;
-  /**
-   * Returns `full` if the role is at capacity, or `already` if the learner has joined before, in which case
-   * they keep their role.
-   */
-  addParticipant(
-    id: number,
-    learner: number,
-    role: ParticipantRole,
-    capacity: number,
-    now: number,
-  ): Promise<'seated' | 'already' | 'full'>;
-  /** Returns the learner's assignments in interviews before the given interview id, newest first. */
-  listPastAssignments(learner: number, before: number, limit: number): Promise<readonly RoleAssignment[]>;
-  /** Saves each participant's role and dimensions. */
-  saveAssignments(id: number, participants: readonly InterviewParticipant[]): Promise<void>;
-  /** Returns false if the learner has already voted or is not a participant. */
-  saveBallot(id: number, learner: number, ballot: InterviewerBallot): Promise<boolean>;
-  /** Saves the candidate's self-assessment, replacing any earlier one. */
-  saveSelfAssessment(id: number, assessment: Pick<InterviewRecord, 'self'>): Promise<void>;
-  /**
-   * Saves the candidate's draft if it is still at `baseRevision`, so that two editors cannot overwrite each other.
-   *
-   * @returns The draft that is stored afterward, or undefined if the interview does not exist.
-   */
-  saveDraft(id: number, text: string, baseRevision: number): Promise<DesignDraft | undefined>;
-  /** Returns the learner's interviews, newest first. */
-  listByLearner(learner: number, limit: number): Promise<readonly InterviewRecord[]>;
-  getTranscript(id: number): Promise<readonly TranscriptLine[]>;
-  /** Returns all unfinished interviews. */
-  listActive(): Promise<readonly InterviewRecord[]>;
+    lastPosition: number,
+  ): Promise<void> {
+    await pipelineQueries(
+      lines.map((line, index) =>
+        insertLine(tx, {
+          ...line,
+          interview: interview.id,
+          position: lastPosition + 1 + index,
+          event,
+          learner: line.learner ?? interview.learner,
+        }),
+      ),
+    );
+  }
+
+  return {
+    /**
+     * Creates an interview, or returns undefined if the learner already has an active one. A redelivered event
+     * returns the interview that it created before.
+     */
+    create: (
+      interview: Omit<InterviewRecord, 'id'>,
+      event: string,
+      openingLines: readonly TranscriptLine[],
+    ): Promise<InterviewRecord | undefined> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [interview.learner]);
+        const running = await fetchFirstRow(selectRunning(tx, interview));
+        if (running) {
+          const isRedelivery = await hasRows(selectLinesOfEvent(tx, { id: running.id, event }));
+          return isRedelivery ? toInterview(running) : undefined;
+        }
+        const { id } = await fetchFirstRowOrThrow(
+          tx.insert(interviews).values(interview).returning({ id: interviews.id }),
+        );
+        await appendLines(tx, { ...interview, id }, event, openingLines, 0);
+        return { ...interview, id };
+      }),
+    /**
+     * Saves a move's state and transcript lines in one transaction. A redelivered event changes nothing and
+     * returns the lines saved the first time. Returns undefined if the interview does not exist. If `decide`
+     * throws, nothing changes.
+     */
+    applyUpdate: (
+      id: number,
+      event: string,
+      decide: (record: InterviewRecord) => InterviewUpdate,
+    ): Promise<{ readonly record: InterviewRecord; readonly lines: readonly TranscriptLine[] } | undefined> =>
+      database.transaction(async (tx) => {
+        const [, row, existingLines, last] = await pipelineQueries([
+          lockRows(tx, interviews.id, [id]),
+          fetchFirstRow(selectById(tx, { id })),
+          selectLinesOfEvent(tx, { id, event }),
+          fetchFirstRowOrThrow(selectLastPosition(tx, { id })),
+        ]);
+        if (!row) return undefined;
+        const interview = toInterview(row);
+        if (existingLines.length > 0) return { record: interview, lines: existingLines };
+        const { state, card, lines } = decide(interview);
+        const changes = { state, ...(card && { card }) };
+        await update(tx, id, { ...changes, over: isInterviewOver(state) });
+        await appendLines(tx, interview, event, lines, last.position ?? 0);
+        return { record: { ...interview, ...changes }, lines };
+      }),
+    get: (id: number): Promise<InterviewRecord | undefined> =>
+      fetchFirstRow(readInterviews((db) => selectById(db, { id }))),
+    /** Returns the learner's unfinished interview, if any. */
+    findActive: (learner: number): Promise<InterviewRecord | undefined> =>
+      fetchFirstRow(readInterviews((db) => selectRunning(db, { learner }))),
+    /** Moves the interview to another channel or thread. */
+    setChannel: (id: number, place: ChannelRef): Promise<void> =>
+      database.write((db) => update(db, id, { place })),
+    /** Saves the candidate's self-assessment, replacing any earlier one. */
+    saveSelfAssessment: (id: number, selfAssessment: Pick<InterviewRecord, 'self'>): Promise<void> =>
+      database.write((db) => update(db, id, selfAssessment)),
+    /**
+     * Saves the candidate's draft if it is still at `baseRevision`, so that two editors cannot overwrite each other.
+     *
+     * @returns The draft that is stored afterward, or undefined if the interview does not exist.
+     */
+    saveDraft: (id: number, text: string, baseRevision: number): Promise<DesignDraft | undefined> =>
+      database.transaction(async (tx) => {
+        await lockRows(tx, interviews.id, [id]);
+        const row = await fetchFirstRow(selectById(tx, { id }));
+        if (!row) return undefined;
+        if (row.draft && row.draft.revision !== baseRevision) return row.draft;
+        const draft = { text, revision: (row.draft?.revision ?? 0) + 1 };
+        await update(tx, id, { draft });
+        return draft;
+      }),
+    /** Returns the learner's interviews, newest first. */
+    listByLearner: (learner: number, limit: number): Promise<readonly InterviewRecord[]> =>
+      readInterviews((db) => selectHistory(db, { learner, limit })),
+    getTranscript: (id: number): Promise<readonly TranscriptLine[]> =>
+      database.read((db) => selectTranscript(db, { id })),
+    /** Returns all unfinished interviews. */
+    listActive: (): Promise<readonly InterviewRecord[]> =>
+      readInterviews((db) =>
+        db.select().from(interviews).where(isRunning).orderBy(interviews.at, interviews.id),
+      ),
+    /** Returns everyone except the candidate, in the order they joined. */
+    listParticipants: async (id: number): Promise<readonly InterviewParticipant[]> =>
+      (await database.read((db) => selectParticipants(db, { id }))).map(omitNulls),
+    /** Returns the learner's assignments in interviews before the given interview id, newest first. */
+    listPastAssignments: (
+      learner: number,
+      beforeId: number,
+      limit: number,
+    ): Promise<readonly RoleAssignment[]> =>
+      database.read((db) =>
+        db
+          .select({ role: seats.role, dimensions: seats.dimensions })
+          .from(seats)
+          .where(and(eq(seats.learner, learner), lt(seats.interview, beforeId)))
+          .orderBy(desc(seats.interview))
+          .limit(limit),
+      ),
+    /**
+     * Returns `full` if the role is at capacity, or `already` if the learner has joined before, in which case
+     * they keep their role.
+     */
+    addParticipant: (
+      id: number,
+      learner: number,
+      role: ParticipantRole,
+      capacity: number,
+      at: number,
+    ): Promise<'seated' | 'already' | 'full'> =>
+      database.transaction(async (tx) => {
+        await lockRows(tx, interviews.id, [id]);
+        const participants = await selectParticipants(tx, { id });
+        if (participants.some((participant) => participant.learner === learner)) return 'already';
+        if (participants.filter((participant) => participant.role === role).length >= capacity) return 'full';
+        await tx.insert(seats).values({ interview: id, learner, role, dimensions: [], at });
+        return 'seated';
+      }),
+    /** Saves each participant's role and dimensions. */
+    saveAssignments: (id: number, assignments: readonly InterviewParticipant[]): Promise<void> =>
+      database.transaction(async (tx) => {
+        await lockRows(tx, interviews.id, [id]);
+        for (const { learner, role, dimensions } of assignments)
+          await tx.update(seats).set({ role, dimensions }).where(isSeat(id, learner));
+      }),
+    /** Returns false if the learner has already voted or is not a participant. */
+    saveBallot: (id: number, learner: number, ballot: InterviewerBallot): Promise<boolean> =>
+      database.write((db) =>
+        hasRows(
+          db
+            .update(seats)
+            .set({ ballot })
+            .where(and(isSeat(id, learner), isNull(seats.ballot)))
+            .returning({ learner: seats.learner }),
+        ),
+      ),
+  };
 }

@@ -1,34 +1,31 @@
 /** Storage for scheduled mock interviews: the partner queue, meetings and their pending notices. */
+
+import { and, desc, eq, getTableColumns, inArray, lt, lte, ne, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
-
-/** A learner who can be paired, with their latest preferences. */
-export interface PracticePartner {
-  readonly learner: number;
-  readonly person: ChatUser;
-  /** The channel in which they asked for a partner, where the meeting's thread may be opened. */
-  readonly place: ChannelRef;
-  /** The level is 3 for mid-level, 4 for senior and 5 for principal. */
-  readonly level: number;
-  /** The learner's IANA time zone. */
-  readonly timezone: string;
-  /** The local hours of the week at which they can start, where 0 is Monday 00:00. */
-  readonly free: readonly number[];
-  /** When they joined the queue, in epoch milliseconds. It is absent if they are not waiting. */
-  readonly since?: number;
-  /** True if their last meeting fell through, which gives them priority in matching. */
-  readonly first: boolean;
-}
-
-export interface PartnerRepository {
-  get(learner: number, workspace: WorkspaceIdentity): Promise<PracticePartner | undefined>;
-  /** Replaces the learner's preferences in that workspace. */
-  save(partner: Omit<PracticePartner, 'timezone'>): Promise<void>;
-  /** Returns the workspace's waiting partners in priority order. */
-  listWaiting(workspace: WorkspaceIdentity): Promise<readonly PracticePartner[]>;
-  /** Returns the workspaces in which at least two people are waiting. */
-  listMatchableWorkspaces(): Promise<readonly WorkspaceIdentity[]>;
-}
+import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import {
+  acquireNamedLock,
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  hasRows,
+  lockRows,
+  omitNulls,
+  pipelineQueries,
+  prepareQuery,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
+import {
+  buildPartnerWorkspaceFilter,
+  listWaitingPartners,
+  lockPartnerQueue,
+  type PracticePartner,
+  partnerTables,
+} from './partners.ts';
 
 /**
  * Why a meeting ended. `gone` means that a guest was erased, `missed` that someone did not show up, `away`
@@ -141,41 +138,304 @@ export interface MeetingChange
 /** Returns the time of two learners' latest meeting in epoch milliseconds, whether or not it took place. */
 export type LastMeetingTimeLookup = (learner: number, other: number) => number | undefined;
 
-export interface MeetingRepository {
-  /**
-   * Creates meetings from the workspace's queue in one transaction, removing the matched partners and queuing
-   * their notices. `decide` must be pure, because it may be called again.
-   */
-  createMatches(
+export const meetingTables = defineTables((schema) => {
+  const { table, permanentId, integer, text, json, boolean, flag, primaryKey, index } = schema;
+
+  const meetings = table(
+    'meetings',
+    {
+      id: permanentId(),
+      /** The key of the event that scheduled the meeting, or null if it came from automatic pairing. */
+      event: text().unique(),
+      kind: text().$type<Meeting['kind']>().notNull(),
+      place: json<ChannelRef>().notNull(),
+      problem: text(),
+      /** The agreed time is this local date plus `minute` minutes, in `timezone`. */
+      day: text().notNull(),
+      minute: integer().notNull(),
+      timezone: text().notNull(),
+      /** The agreed time as a timestamp. */
+      at: integer().notNull(),
+      made: integer().notNull(),
+      stage: text().$type<Meeting['stage']>().notNull().default('agreed'),
+      ended: text().$type<MeetingEndReason>(),
+      why: text(),
+      thread: json<ChannelRef>(),
+      opened: integer(),
+      seen: integer(),
+      rounds: json<readonly number[]>().notNull(),
+      revision: integer().notNull().default(0),
+    },
+    (t) => [index('meetings_stage').on(t.stage, t.at)],
+  );
+
+  const meetingReference = () =>
+    integer()
+      .notNull()
+      .references(() => meetings.id, { onDelete: 'cascade' });
+
+  const guests = table(
+    'guests',
+    {
+      meeting: meetingReference(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      person: json<ChatUser>().notNull(),
+      host: boolean().notNull(),
+      comes: boolean().notNull(),
+      /** Whether the guest has been invited and has not responded yet. */
+      invited: flag(),
+      came: integer(),
+    },
+    (t) => [primaryKey(t.meeting, t.learner), index('guests_learner').on(t.learner)],
+  );
+
+  /** A transactional outbox. A notice is inserted with the change it announces, and deleted once it has been sent. */
+  const notices = table(
+    'notices',
+    {
+      /** IDs are never reused, because they identify the messages that were sent. */
+      id: permanentId(),
+      meeting: meetingReference(),
+      /** The recipient, or null if the notice is for everyone. */
+      learner: defineLearnerForeignKey(schema),
+      about: text().$type<MeetingNoticeKind>().notNull(),
+      tries: integer().notNull().default(0),
+      /** When the lease of the process that is sending this notice expires. */
+      lease: integer().notNull(),
+    },
+    (t) => [index('notices_lease').on(t.lease), index('notices_meeting').on(t.meeting)],
+  );
+
+  return { meetings, guests, notices };
+});
+
+export type MeetingRepository = ReturnType<typeof createMeetingRepository>;
+
+export function createMeetingRepository(database: Database) {
+  const { meetings, guests, notices } = meetingTables(database);
+  const { partners } = partnerTables(database);
+  const { learners } = learnerTables(database);
+  const { meeting: _meeting, ...guestColumns } = getTableColumns(guests);
+  const isActive = ne(meetings.stage, 'over');
+
+  const selectById = prepareQuery((db) => db.select().from(meetings).where(equalsPlaceholder(meetings.id)));
+  const selectGuests = prepareQuery((db) =>
+    db
+      .select({ ...guestColumns, timezone: learners.timezone })
+      .from(guests)
+      .innerJoin(learners, eq(learners.id, guests.learner))
+      .where(equalsPlaceholder(guests.meeting))
+      .orderBy(desc(guests.host), sql`${guests}.rowid`),
+  );
+
+  async function loadGuests(
+    db: DatabaseConnection,
+    { event: _event, ...row }: typeof meetings.$inferSelect,
+  ): Promise<Meeting> {
+    const guestRows = await selectGuests(db, { meeting: row.id });
+    return {
+      ...omitNulls(row),
+      guests: guestRows.map((guest) => omitNulls({ ...guest, invited: guest.invited || null })),
+    };
+  }
+
+  async function getMeeting(db: DatabaseConnection, id: number): Promise<Meeting | undefined> {
+    const row = await fetchFirstRow(selectById(db, { id }));
+    return row && loadGuests(db, row);
+  }
+
+  async function listMeetings(db: DatabaseConnection, condition: SQL | undefined): Promise<Meeting[]> {
+    const rows = await db.select().from(meetings).where(condition).orderBy(meetings.at, meetings.id);
+    return pipelineQueries(rows.map((row) => loadGuests(db, row)));
+  }
+
+  async function insertMeeting(
+    tx: Transaction,
+    { guests: guestList, ...meeting }: NewMeeting,
+    event: string | null,
+  ): Promise<Meeting> {
+    const row = await fetchFirstRowOrThrow(
+      tx
+        .insert(meetings)
+        .values({ ...meeting, event, rounds: [] })
+        .returning(),
+    );
+    for (const guest of guestList) await upsertGuest(tx, row.id, guest);
+    return loadGuests(tx, row);
+  }
+
+  async function upsertGuest(
+    tx: Transaction,
+    meeting: number,
+    { came, timezone: _timezone, invited = false, ...guest }: MeetingAttendee,
+  ): Promise<void> {
+    const values = { ...guest, meeting, invited, came: came ?? null };
+    await tx
+      .insert(guests)
+      .values(values)
+      .onConflictDoUpdate({ target: [guests.meeting, guests.learner], set: values });
+  }
+
+  async function enqueueNotices(
+    tx: Transaction,
+    meeting: number,
+    now: number,
+    newNotices: readonly NewMeetingNotice[],
+  ): Promise<void> {
+    for (const notice of newNotices)
+      await tx
+        .insert(notices)
+        .values({ meeting, about: notice.about, learner: notice.to ?? null, lease: now });
+  }
+
+  async function updatePartners(
+    tx: Transaction,
     workspace: WorkspaceIdentity,
-    now: number,
-    decide: (
-      waiting: readonly PracticePartner[],
-      getLastMeetingTime: LastMeetingTimeLookup,
-    ) => readonly NewMeeting[],
-  ): Promise<readonly Meeting[]>;
-  /** Creates a meeting. A redelivered event returns the meeting that it created before. */
-  create(meeting: NewMeeting, event: string, notices: readonly NewMeetingNotice[]): Promise<Meeting>;
-  get(id: number): Promise<Meeting | undefined>;
-  /** Returns the learner's unfinished meetings, soonest first. */
-  listActiveByLearner(learner: number): Promise<readonly Meeting[]>;
-  /** Returns all unfinished meetings. */
-  listActive(): Promise<readonly Meeting[]>;
-  /**
-   * Reads and updates a meeting in one transaction, or returns undefined if it does not exist. `decide` may
-   * throw, or return undefined to leave it unchanged.
-   */
-  update(
-    id: number,
-    now: number,
-    decide: (meeting: Meeting) => MeetingChange | undefined,
-  ): Promise<Meeting | undefined>;
-  /** Deletes meetings that ended before that time. */
-  deleteEndedBefore(before: number): Promise<void>;
-  /** Returns the unleased notices of one meeting or of all meetings, in order. */
-  listDueNotices(now: number, meeting?: number): Promise<readonly MeetingNotice[]>;
-  /** Leases or postpones a notice until the given time. Returns false if another process leased it first. */
-  leaseNotice(notice: MeetingNotice, until: number): Promise<boolean>;
-  /** Removes a notice that was delivered or has run out of attempts. */
-  deleteNotice(notice: MeetingNotice): Promise<void>;
+    learnerIds: readonly number[],
+    changes: Partial<typeof partners.$inferSelect>,
+  ): Promise<void> {
+    await tx
+      .update(partners)
+      .set(changes)
+      .where(and(buildPartnerWorkspaceFilter(tx, workspace), inArray(partners.learner, learnerIds)));
+  }
+
+  /** Returns a function that gives the time at which a learner in the workspace was last paired with another learner. */
+  async function loadPairingHistory(
+    db: DatabaseConnection,
+    workspace: WorkspaceIdentity,
+  ): Promise<LastMeetingTimeLookup> {
+    const otherGuests = db.schema.alias(guests, 'other');
+    const pairs = await db
+      .select({ a: guests.learner, b: otherGuests.learner, at: meetings.at })
+      .from(partners)
+      .innerJoin(guests, eq(guests.learner, partners.learner))
+      .innerJoin(
+        otherGuests,
+        and(eq(otherGuests.meeting, guests.meeting), ne(otherGuests.learner, guests.learner)),
+      )
+      .innerJoin(meetings, and(eq(meetings.id, guests.meeting), eq(meetings.kind, 'pair')))
+      .where(buildPartnerWorkspaceFilter(db, workspace))
+      .orderBy(meetings.at);
+    const lastPairedAt = new Map(pairs.map(({ a, b, at }) => [`${a} ${b}`, at]));
+    return (a, b) => lastPairedAt.get(`${a} ${b}`);
+  }
+
+  return {
+    /**
+     * Creates meetings from the workspace's queue in one transaction, removing the matched partners and queuing
+     * their notices. `decide` must be pure, because it may be called again.
+     */
+    createMatches: (
+      workspace: WorkspaceIdentity,
+      now: number,
+      decide: (
+        waiting: readonly PracticePartner[],
+        getLastMeetingTime: LastMeetingTimeLookup,
+      ) => readonly NewMeeting[],
+    ): Promise<readonly Meeting[]> =>
+      database.transaction(async (tx) => {
+        await lockPartnerQueue(tx, workspace);
+        const [waiting, history] = await pipelineQueries([
+          listWaitingPartners(tx, workspace),
+          loadPairingHistory(tx, workspace),
+        ]);
+        const created: Meeting[] = [];
+        for (const proposal of decide(waiting, history)) {
+          const meeting = await insertMeeting(tx, proposal, null);
+          const learnerIds = meeting.guests.map(({ learner }) => learner);
+          await updatePartners(tx, workspace, learnerIds, { since: null, first: false });
+          await enqueueNotices(
+            tx,
+            meeting.id,
+            now,
+            learnerIds.map((to) => ({ about: 'agreed', to })),
+          );
+          created.push(meeting);
+        }
+        return created;
+      }),
+    /** Creates a meeting. A redelivered event returns the meeting that it created before. */
+    create: (
+      proposal: NewMeeting,
+      event: string,
+      newNotices: readonly NewMeetingNotice[],
+    ): Promise<Meeting> =>
+      database.transaction(async (tx) => {
+        await acquireNamedLock(tx, `meeting ${event}`);
+        const existing = await fetchFirstRow(listMeetings(tx, eq(meetings.event, event)));
+        if (existing) return existing;
+        const meeting = await insertMeeting(tx, proposal, event);
+        await enqueueNotices(tx, meeting.id, proposal.made, newNotices);
+        return meeting;
+      }),
+    get: (id: number): Promise<Meeting | undefined> => database.read((db) => getMeeting(db, id)),
+    /** Returns the learner's unfinished meetings, soonest first. */
+    listActiveByLearner: (learner: number): Promise<readonly Meeting[]> =>
+      database.read((db) => {
+        const meetingIds = db.select({ id: guests.meeting }).from(guests).where(eq(guests.learner, learner));
+        return listMeetings(db, and(inArray(meetings.id, meetingIds), isActive));
+      }),
+    /** Returns all unfinished meetings. */
+    listActive: (): Promise<readonly Meeting[]> => database.read((db) => listMeetings(db, isActive)),
+    /**
+     * Reads and updates a meeting in one transaction, or returns undefined if it does not exist. `decide` may
+     * throw, or return undefined to leave it unchanged.
+     */
+    update: (
+      id: number,
+      now: number,
+      decide: (meeting: Meeting) => MeetingChange | undefined,
+    ): Promise<Meeting | undefined> =>
+      database.transaction(async (tx) => {
+        await lockRows(tx, meetings.id, [id]);
+        const meeting = await getMeeting(tx, id);
+        const decision = meeting && decide(meeting);
+        if (!meeting || !decision) return meeting;
+        const {
+          guests: changedGuests = [],
+          notices: newNotices = [],
+          first: stoodUp = [],
+          ...changes
+        } = decision;
+        if (Object.keys(changes).length > 0)
+          await tx.update(meetings).set(changes).where(eq(meetings.id, id));
+        for (const guest of changedGuests) await upsertGuest(tx, id, guest);
+        // Unsent notices about a meeting that has ended would only be confusing.
+        if (changes.ended) await tx.delete(notices).where(eq(notices.meeting, id));
+        await enqueueNotices(tx, id, now, newNotices);
+        if (stoodUp.length > 0) await updatePartners(tx, meeting.place, stoodUp, { first: true });
+        return getMeeting(tx, id);
+      }),
+    /** Deletes meetings that ended before that time. */
+    async deleteEndedBefore(before: number): Promise<void> {
+      await database.write((db) =>
+        db.delete(meetings).where(and(eq(meetings.stage, 'over'), lt(meetings.at, before))),
+      );
+    },
+    /** Returns the unleased notices of one meeting or of all meetings, in order. */
+    async listDueNotices(now: number, meeting?: number): Promise<readonly MeetingNotice[]> {
+      const isDue = and(
+        lte(notices.lease, now),
+        meeting === undefined ? undefined : eq(notices.meeting, meeting),
+      );
+      const rows = await database.read((db) => db.select().from(notices).where(isDue).orderBy(notices.id));
+      return rows.map(({ learner, ...notice }) => omitNulls({ ...notice, to: learner }));
+    },
+    /** Leases or postpones a notice until the given time. Returns false if another process leased it first. */
+    leaseNotice: ({ id, lease, tries }: MeetingNotice, until: number): Promise<boolean> =>
+      database.write((db) =>
+        hasRows(
+          db
+            .update(notices)
+            .set({ lease: until, tries: tries + 1 })
+            .where(and(eq(notices.id, id), eq(notices.lease, lease)))
+            .returning({ id: notices.id }),
+        ),
+      ),
+    /** Removes a notice that was delivered or has run out of attempts. */
+    async deleteNotice({ id }: MeetingNotice): Promise<void> {
+      await database.write((db) => db.delete(notices).where(eq(notices.id, id)));
+    },
+  };
 }

@@ -4,8 +4,8 @@ import { meanBy } from 'es-toolkit/math';
 import type { Learner } from '../../../infra/db/index.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
-import type { Review } from '../store/answers.ts';
-import type { FsrsTrainingReport } from '../store/memories.ts';
+import type { FsrsTrainingReport } from '../store/fsrs-parameters.ts';
+import type { Review } from '../store/reviews.ts';
 import { createFsrsMemoryModel, DEFAULT_FSRS_LEARNING_STEPS, type FsrsMemoryModel } from './index.ts';
 import { computeLogLoss, MAX_TRAINING_REVIEWS, replayRecallPredictions } from './training.ts';
 

@@ -10,7 +10,8 @@
  */
 import { type CardInput, createEmptyCard, type FSRSParameters, fsrs } from 'ts-fsrs';
 import { createStudyCalendar } from '../../../bot/learner-days.ts';
-import type { FsrsCardState, FsrsGrade, Review } from '../store/answers.ts';
+import type { FsrsCardState, FsrsGrade } from '../store/cards.ts';
+import type { Review } from '../store/reviews.ts';
 
 export interface FsrsMemoryModel {
   /**

@@ -6,8 +6,7 @@ import { getLocalDate, getStudyDayStart } from '../../../bot/learner-days.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { LearningStore } from '../learning-store.ts';
-import type { Review } from '../store/answers.ts';
-import type { ReplayedCardHistory } from '../store/memories.ts';
+import type { ReplayedCardHistory, Review } from '../store/reviews.ts';
 import {
   createFsrsMemoryModel,
   DEFAULT_FSRS_LEARNING_STEPS,

@@ -1,6 +1,6 @@
 /** Merges two histories of the same question when accounts are linked. */
-import type { FsrsCardState, Review } from '../store/answers.ts';
-import type { ReplayedCardHistory } from '../store/memories.ts';
+import type { FsrsCardState } from '../store/cards.ts';
+import type { ReplayedCardHistory, Review } from '../store/reviews.ts';
 import { applyGradeToCard, type FsrsMemoryModel, isSupersededAnswer } from './index.ts';
 
 /**

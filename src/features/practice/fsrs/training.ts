@@ -8,8 +8,9 @@ import { clamp } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
-import type { FsrsCardState, Review } from '../store/answers.ts';
-import type { FsrsTrainingReport } from '../store/memories.ts';
+import type { FsrsCardState } from '../store/cards.ts';
+import type { FsrsTrainingReport } from '../store/fsrs-parameters.ts';
+import type { Review } from '../store/reviews.ts';
 import { createFsrsMemoryModel, DEFAULT_FSRS_LEARNING_STEPS, type FsrsMemoryModel } from './index.ts';
 
 /**

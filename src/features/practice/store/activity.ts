@@ -1,23 +1,56 @@
 /** Maintains each learner's totals per day. Callers hold the lock on the learner's row. */
 import { eq, sql } from 'drizzle-orm';
+import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   bindSqlInteger,
   buildBatchInsert,
   buildBatchTableSql,
+  defineTables,
   getUpsertIncomingValue,
   prepareBatchQuery,
   sqlGreatest,
   sqlLeast,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { answerTables } from './answers-tables.ts';
-import { DAY_MS } from './ranking.ts';
-import type { ReviewRow } from './reviews.ts';
+import { DAY_MS } from './leaderboard-keys.ts';
+import { type ReviewRow, reviewTables } from './reviews.ts';
+
+export interface DailyActivity {
+  readonly day: string;
+  readonly answers: number;
+  readonly right: number;
+  readonly points: number;
+  /** When the day's first answer was given. This and `last` are absent in rows from older versions. */
+  readonly first?: number;
+  readonly last?: number;
+}
+
+export const activityTables = defineTables((schema) => {
+  const { table, integer, text, primaryKey } = schema;
+
+  /** Each learner's totals per local date. */
+  const activity = table(
+    'activity',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      day: text().notNull(),
+      answers: integer().notNull(),
+      right: integer().notNull(),
+      points: integer().notNull(),
+      /** The times of the day's first and last answers. They are null in rows that older versions wrote. */
+      first: integer(),
+      last: integer(),
+    },
+    (t) => [primaryKey(t.learner, t.day)],
+  );
+
+  return { activity };
+});
 
 type CountedReview = Pick<ReviewRow, 'learner' | 'day' | 'at' | 'points' | 'score'>;
 
 const addToTotals = prepareBatchQuery((db) => {
-  const { activity } = answerTables(db);
+  const { activity } = activityTables(db);
   const { answers, right, points, first, last } = activity;
   return buildBatchInsert(db, activity).onConflictDoUpdate({
     target: [activity.learner, activity.day],
@@ -40,7 +73,7 @@ const addToTotals = prepareBatchQuery((db) => {
 });
 
 const updateReviewDates = prepareBatchQuery((db) => {
-  const { reviews } = answerTables(db);
+  const { reviews } = reviewTables(db);
   return db
     .update(reviews)
     .set({ day: sql`batch.day` })
@@ -94,7 +127,7 @@ export async function recomputeReviewDatesAndActivity(
   learner: number,
   toLocalDate: (at: number) => string,
 ): Promise<void> {
-  const { reviews } = answerTables(tx);
+  const { reviews } = reviewTables(tx);
   const rows = await tx
     .select({ id: reviews.id, at: reviews.at, oldDay: reviews.day })
     .from(reviews)

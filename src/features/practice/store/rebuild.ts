@@ -2,9 +2,9 @@
 import { count, sql } from 'drizzle-orm';
 import { buildBatchTableSql, fetchFirstRowOrThrow, type Transaction } from '../../../infra/db/sql/index.ts';
 import { rebuildDailyActivity } from './activity.ts';
-import { answerTables } from './answers-tables.ts';
-import { DAY_MS, getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from './ranking.ts';
-import { leaderboardTables } from './ranking-tables.ts';
+import { DAY_MS, getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from './leaderboard-keys.ts';
+import { reviewTables } from './reviews.ts';
+import { leaderboardTables } from './standings.ts';
 
 /** Sums each learner's points on each board. It needs the temporary table that `createBoardLookup` fills. */
 const SELECT_TOTALS = `select r.learner, b.board, sum(r.points) as points
@@ -31,7 +31,7 @@ export async function rebuildActivityAndLeaderboards(
     `insert into tallies (board, points, learners)
       select board, points, count(*) from standings group by 1, 2 order by 1, 2`,
   ]);
-  const answers = await fetchFirstRowOrThrow(tx.select({ total: count() }).from(answerTables(tx).reviews));
+  const answers = await fetchFirstRowOrThrow(tx.select({ total: count() }).from(reviewTables(tx).reviews));
   const standings = await fetchFirstRowOrThrow(
     tx.select({ total: count() }).from(leaderboardTables(tx).standings),
   );
@@ -82,7 +82,7 @@ async function createBoardLookup(tx: Transaction): Promise<void> {
   const periodRows = days.flatMap(({ day }) =>
     LEADERBOARD_PERIODS.map((period) => ({ day, period: getLeaderboardPeriodKey(period, day * DAY_MS) })),
   );
-  const periodColumns = { day: answerTables(tx).reviews.at, period: leaderboardTables(tx).boards.period };
+  const periodColumns = { day: reviewTables(tx).reviews.at, period: leaderboardTables(tx).boards.period };
   await tx.execute(
     sql`insert into periods select * from ${buildBatchTableSql(tx, periodColumns, periodRows)}`,
   );

@@ -3,6 +3,7 @@
  * A group of answers from different learners needs no more statements than a single answer, and the result is the same
  * as if they had been recorded one after another.
  */
+
 import { getTableColumns, sql } from 'drizzle-orm';
 import { lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -16,22 +17,47 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { addToDailyActivity } from './activity.ts';
-import {
-  type AnswerRepository,
-  COLLUSION_WINDOW,
-  type FsrsCardState,
-  type NewAnswer,
-  type PriorAnswerState,
-  type Review,
-} from './answers.ts';
-import { answerTables } from './answers-tables.ts';
-import { saveCards } from './cards-repository.ts';
-import { rowToReview, selectReview } from './reviews.ts';
+import { cardTables, type FsrsCardState, type FsrsGrade, saveCards } from './cards.ts';
+import { type NewAnswer, type Review, reviewTables, rowToReview, selectReview } from './reviews.ts';
 import { addPointsToLeaderboards, findLeaderboardIds } from './standings.ts';
 
+/** The history that grading depends on. It is read in the same transaction that records the answer. */
+export interface PriorAnswerState {
+  readonly card?: FsrsCardState;
+  /** True if the learner has never answered the question, counting answers that were undone. */
+  readonly isFirstAttempt: boolean;
+  /** True if the last answer to the question was undone. */
+  readonly wasUndone: boolean;
+  /**
+   * How many of the learner's recent answers, including this one, closely followed the same other learner. It
+   * is 0 if this answer follows nobody. See `COLLUSION_WINDOW`.
+   */
+  readonly followCount: number;
+}
+
+/**
+ * An answer "follows" the last learner in the same workspace who saw that question's solution within the past
+ * five minutes. The last twenty answers are counted. A channel's daily question is exempt, because its
+ * solution stays hidden until it closes.
+ */
+export const COLLUSION_WINDOW = { withinMs: 5 * 60_000, answerCount: 20 } as const;
+
+export interface AnswerGradeAndPoints {
+  readonly grade: FsrsGrade;
+  /** This is absent for something that earns points but is never reviewed, such as an exercise stage. */
+  readonly card?: FsrsCardState;
+  readonly points: number;
+  readonly predicted?: number;
+}
+
 /** An answer, and the function that decides its grade, card and points. */
-type Submission = Parameters<AnswerRepository['record']>;
-type RecordResult = Awaited<ReturnType<AnswerRepository['record']>>;
+export type AnswerSubmission = readonly [NewAnswer, (history: PriorAnswerState) => AnswerGradeAndPoints];
+
+export interface RecordResult {
+  readonly review: Review;
+  readonly fresh: boolean;
+}
+
 type PriorState = Omit<PriorAnswerState, 'followCount'>;
 
 interface NewReview {
@@ -50,7 +76,7 @@ const isNewReview = (outcome: Outcome) => typeof outcome !== 'number';
 /** Records a group of answers and returns a result for each, in the same order. */
 export async function recordAnswers(
   tx: Transaction,
-  submissions: readonly Submission[],
+  submissions: readonly AnswerSubmission[],
 ): Promise<RecordResult[]> {
   const answers = submissions.map(([answer]) => answer);
   const [firstBatch = [], ...laterBatches] = splitIntoIndependentBatches(submissions);
@@ -78,8 +104,8 @@ export async function recordAnswers(
 }
 
 /** Starts a new batch wherever a learner, event or session item repeats, because that answer must see the earlier one. */
-function splitIntoIndependentBatches(submissions: readonly Submission[]): Submission[][] {
-  let batch: Submission[] = [];
+function splitIntoIndependentBatches(submissions: readonly AnswerSubmission[]): AnswerSubmission[][] {
+  let batch: AnswerSubmission[] = [];
   const batches = [batch];
   const keysInBatch = new Set<number | string>();
   for (const submission of submissions) {
@@ -104,7 +130,7 @@ function getPriorStateFields(db: DatabaseConnection) {
     question: _question,
     topic: _topic,
     ...card
-  } = getTableColumns(answerTables(db).cards);
+  } = getTableColumns(cardTables(db).cards);
   // This is null if the question was never answered. `id + 0` keeps Postgres from scanning the log in key order.
   const wasLastUndone = sql`(select undone is not null from reviews
     where learner = batch.learner and question = batch.question order by id + 0 desc limit 1)`;
@@ -118,7 +144,7 @@ const toPriorState = (row: { card: FsrsCardState | null; wasLastUndone: boolean 
 });
 
 const selectPriorStates = prepareBatchQuery((db) => {
-  const { cards } = answerTables(db);
+  const { cards } = cardTables(db);
   return db
     .select(getPriorStateFields(db))
     .from(buildBatchTableSql(db, { learner: cards.learner, question: cards.question }))
@@ -138,7 +164,8 @@ const parseNumbers = (text: string): number[] => text.split(' ').map(Number);
 
 /** Selects everything that the outcome of each answer depends on. */
 const selectContexts = prepareBatchQuery((db) => {
-  const { cards, reviews } = answerTables(db);
+  const { cards } = cardTables(db);
+  const { reviews } = reviewTables(db);
   const { learner, question, event, session, position, scope, at } = reviews;
   return db
     .select({
@@ -165,7 +192,7 @@ const selectContexts = prepareBatchQuery((db) => {
     .leftJoin(cards, isCardOfBatchRow);
 });
 
-async function decideOutcomes(tx: Transaction, batch: readonly Submission[]): Promise<Outcome[]> {
+async function decideOutcomes(tx: Transaction, batch: readonly AnswerSubmission[]): Promise<Outcome[]> {
   const rows = await selectContexts(
     tx,
     batch.map(([answer], ordinal) => ({ ...answer, ordinal })),
@@ -220,7 +247,7 @@ const listAwards = (outcomes: readonly Outcome[]) =>
     .flatMap(({ review, isHidden }) => (review.points > 0 && !isHidden ? [review] : []));
 
 const insertReviews = prepareBatchQuery((db) => {
-  const { reviews } = answerTables(db);
+  const { reviews } = reviewTables(db);
   return buildBatchInsert(db, reviews).returning({ id: reviews.id, learner: reviews.learner });
 });
 

@@ -1,12 +1,125 @@
 /** Reads rows of the review log, from which all other practice data is derived. */
-import { equalsPlaceholder, omitNulls, prepareQuery, type RowOf } from '../../../infra/db/sql/index.ts';
-import type { Review } from './answers.ts';
-import { answerTables } from './answers-tables.ts';
 
-export type ReviewRow = RowOf<typeof answerTables, 'reviews'>;
+import { sql } from 'drizzle-orm';
+import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import {
+  defineTables,
+  equalsPlaceholder,
+  omitNulls,
+  prepareQuery,
+  type RowOf,
+} from '../../../infra/db/sql/index.ts';
+import type { FsrsCardState, FsrsGrade } from './cards.ts';
+
+export interface NewAnswer {
+  readonly learner: number;
+  readonly question: string;
+  readonly topic: string;
+  readonly level: number;
+  /** The key of the event that delivered the answer. */
+  readonly event: string;
+  /** Together with `position`, this identifies the session item. Each item has at most one answer. */
+  readonly session?: number;
+  readonly position?: number;
+  readonly mode: string;
+  /** The workspace whose leaderboard the answer counts for. */
+  readonly scope: string;
+  /** The channel, which has its own leaderboard. It is absent in a direct message. */
+  readonly channel?: string;
+  /** The date in the learner's own time zone. */
+  readonly day: string;
+  readonly at: number;
+  readonly took?: number;
+  readonly hinted: boolean;
+  readonly given: unknown;
+  readonly score: number;
+}
+
+export interface Review extends NewAnswer {
+  readonly id: number;
+  readonly grade: FsrsGrade;
+  readonly derived: FsrsGrade;
+  readonly predicted?: number;
+  readonly points: number;
+  readonly before?: FsrsCardState;
+  /** When the answer was undone. */
+  readonly undone?: number;
+}
+
+/** The state of one question after two learners' histories have been merged. */
+export interface ReplayedCardHistory {
+  readonly card?: FsrsCardState;
+  /** Every review that has not been undone. */
+  readonly reviews: readonly Pick<Review, 'id' | 'points' | 'before' | 'predicted'>[];
+}
+
+export const reviewTables = defineTables((schema) => {
+  const { table, id, integer, real, text, json, boolean, index, uniqueIndex } = schema;
+  const { learners } = learnerTables(schema);
+
+  /**
+   * The review log, with one row for every answer. Rows are deleted only with their learner, so FSRS parameters can be
+   * trained on them, grades can be undone, and the rollups (`cards`, `activity` and `standings`) can be rebuilt. The
+   * rollups are updated in the same transaction as the log.
+   */
+  const reviews = table(
+    'reviews',
+    {
+      id: id(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      question: text().notNull(),
+      topic: text().notNull(),
+      level: integer().notNull(),
+      /** The key of the event that contained the answer. It is unique, so a redelivered event counts once. */
+      event: text().notNull(),
+      session: integer(),
+      position: integer(),
+      mode: text().notNull(),
+      /** The workspace whose leaderboard the answer counts for, such as `discord:1234`. */
+      scope: text().notNull(),
+      /** The channel whose leaderboard the answer counts for. It is empty in a direct message. */
+      channel: text().notNull().default(''),
+      /** The learner's local date, such as `2026-11-22`. */
+      day: text().notNull(),
+      at: integer().notNull(),
+      /** The response time in milliseconds, or null where it would not be meaningful. */
+      took: integer(),
+      hinted: boolean().notNull(),
+      given: json<unknown>().notNull(),
+      /** The score ranges from 0 to 1. */
+      score: real().notNull(),
+      /** The FSRS grade, from 1 (again) to 4 (easy). */
+      grade: integer().$type<FsrsGrade>().notNull(),
+      /** The grade that was derived from the answer, before any correction. */
+      derived: integer().$type<FsrsGrade>().notNull(),
+      /** The predicted probability of recall just before the answer, or null for a new card. */
+      predicted: real(),
+      points: integer().notNull(),
+      /** The last other learner in the workspace who saw the solution shortly before. This detects copying. */
+      after: integer().references(() => learners.id, { onDelete: 'set null' }),
+      /** The card before this answer, or null if there was none. */
+      before: json<FsrsCardState>(),
+      /** When the answer was undone. */
+      undone: integer(),
+    },
+    (t) => [
+      uniqueIndex('reviews_event').on(t.event),
+      uniqueIndex('reviews_ask').on(t.session, t.position).where(sql`session is not null`),
+      index('reviews_card').on(t.learner, t.question),
+      // Including `after` lets the check for copying read a learner's latest answers from the index alone.
+      index('reviews_at').on(t.learner, t.at, t.after),
+      index('reviews_question').on(t.question, t.at),
+      index('reviews_after').on(t.after).where(sql`after is not null`),
+    ],
+  );
+
+  return { reviews };
+});
+
+export type ReviewRow = RowOf<typeof reviewTables, 'reviews'>;
 
 export const selectReview = prepareQuery((db) => {
-  const { reviews } = answerTables(db);
+  const { reviews } = reviewTables(db);
   return db.select().from(reviews).where(equalsPlaceholder(reviews.id));
 });
 

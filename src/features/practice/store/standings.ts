@@ -3,10 +3,12 @@
  * each number of points, so computing a rank never counts learners one by one. Callers hold the learner's lock.
  */
 import { and, eq, gt, isNull, lte, sql } from 'drizzle-orm';
+import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   buildBatchInsert,
   buildBatchTableSql,
   buildInBatchCondition,
+  defineTables,
   getUpsertIncomingValue,
   inlineSqlNumber,
   pipelineQueries,
@@ -14,15 +16,69 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { answerTables } from './answers-tables.ts';
 import {
   DAY_MS,
   getChannelLeaderboardScope,
   getLeaderboardPeriodKey,
   LEADERBOARD_PERIODS,
   type LeaderboardKey,
-} from './ranking.ts';
-import { leaderboardTables } from './ranking-tables.ts';
+} from './leaderboard-keys.ts';
+import { reviewTables } from './reviews.ts';
+
+export const leaderboardTables = defineTables((schema) => {
+  const { table, id, integer, text, primaryKey, index, uniqueIndex } = schema;
+
+  /** Gives each combination of scope, period and topic an ID, which keeps the rows of `standings` small. */
+  const boards = table(
+    'boards',
+    {
+      id: id(),
+      scope: text().notNull(),
+      /** The period is written as `2026-11-22`, `2026-W47`, `2026-Q4` or `all`. */
+      period: text().notNull(),
+      /** An empty topic stands for all topics. */
+      topic: text().notNull(),
+    },
+    (t) => [uniqueIndex('boards_key').on(t.scope, t.period, t.topic)],
+  );
+
+  // A board is deleted only together with its rows. Postgres gets no foreign key, because it would lock the board for every new row.
+  const boardReference = () => {
+    const column = integer().notNull();
+    return schema.dialect === 'sqlite' ? column.references(() => boards.id, { onDelete: 'cascade' }) : column;
+  };
+
+  /**
+   * Each learner's points on each board. An answer counts for at least eight boards, so the key stores a learner's rows
+   * next to each other, and fewer pages have to be synced. On SQLite, this table and `tallies` are WITHOUT ROWID, which
+   * was added to the migration by hand because drizzle cannot express it.
+   */
+  const standings = table(
+    'standings',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      board: boardReference(),
+      points: integer().notNull(),
+    },
+    (t) => [
+      primaryKey(t.learner, t.board),
+      index('standings_order').on(t.board, sql`points desc`, t.learner),
+    ],
+  );
+
+  /** A histogram of each board's points, so that a rank is a sum over a few rows however many learners there are. */
+  const tallies = table(
+    'tallies',
+    {
+      board: boardReference(),
+      points: integer().notNull(),
+      learners: integer().notNull(),
+    },
+    (t) => [primaryKey(t.board, t.points)],
+  );
+
+  return { boards, standings, tallies };
+});
 
 /** The properties of an answer that determine which boards it counts for. */
 interface PointSource {
@@ -39,9 +95,12 @@ interface Award extends PointSource {
 }
 
 type BoardName = Required<LeaderboardKey>;
+
 /** Maps the result of `toBoardKey` to the board's ID. */
 type BoardIds = ReadonlyMap<string, number>;
+
 type StandingRow = RowOf<typeof leaderboardTables, 'standings'>;
+
 type TallyRow = RowOf<typeof leaderboardTables, 'tallies'>;
 
 const toBoardKey = ({ scope, period, topic }: BoardName) => `${period} ${topic} ${scope}`;
@@ -128,7 +187,7 @@ export async function removeFromLeaderboards(tx: Transaction, learner: number): 
 
 /** Puts a learner back on every leaderboard, with the points in the review log. */
 export async function restoreToLeaderboards(tx: Transaction, learnerId: number): Promise<void> {
-  const { reviews } = answerTables(tx);
+  const { reviews } = reviewTables(tx);
   const { learner, scope, channel, topic, at, points } = reviews;
   const dailyTotals = await tx
     .select({

@@ -1,5 +1,7 @@
+/** The events that are being answered and those that have been handled. Both survive a restart. */
+
 import { and, eq, inArray, isNull, lt, or, sql } from 'drizzle-orm';
-import type { IncomingChatEventRepository, StoredChatDelivery } from '../index.ts';
+import type { ChatEvent, ChatUser } from '../../../chat/index.ts';
 import { toPlatformIdentity } from '../scope.ts';
 import {
   buildInsertSelectList,
@@ -7,6 +9,7 @@ import {
   createGroupCommit,
   type Database,
   type DatabaseConnection,
+  defineTables,
   equalsPlaceholder,
   fetchFirstRow,
   hasRows,
@@ -15,11 +18,72 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../sql/index.ts';
-import { conversationTables } from '../tables/conversations.ts';
+
+/** The placeholder owner of a delivery that is waiting for any process to claim it. */
+export const UNCLAIMED_DELIVERY_OWNER = 'queue';
+
+export interface PendingChatDelivery {
+  readonly key: string;
+  /** The key of the conversation within which replies are ordered. */
+  readonly conversation: string;
+  /** A process id, or `UNCLAIMED_DELIVERY_OWNER`. */
+  readonly owner: string;
+}
+
+export interface StoredChatDelivery extends PendingChatDelivery {
+  readonly event: ChatEvent;
+  /** Adapter-specific JSON data that is needed to send the reply. */
+  readonly replyContext: unknown;
+  readonly at: number;
+}
+
+export const deliveryTables = defineTables((schema) => {
+  const { table, integer, text, json, index } = schema;
+
+  /** The keys of events that have been handled, so that a redelivered event is recognized. */
+  const deliveries = table('deliveries', { key: text().primaryKey(), at: integer().notNull() }, (t) => [
+    index('deliveries_at').on(t.at),
+  ]);
+
+  /**
+   * Events that have not been answered yet. A row is written before the platform gets its acknowledgment and deleted
+   * after the reply is sent. It refers to a platform account, because a new user has no learner row at that point.
+   */
+  const inbox = table(
+    'inbox',
+    {
+      key: text().primaryKey(),
+      platform: text().$type<ChatUser['platform']>().notNull(),
+      /** Together with `platform` and `person`, this matches the key of `identities`. */
+      realm: text().notNull(),
+      person: text().notNull(),
+      at: integer().notNull(),
+      incoming: json<ChatEvent>().notNull(),
+      /** The adapter's reply address. It may contain a short-lived token, so it must not be shown or exported. */
+      way: json<unknown>().notNull(),
+      /** The reply as JSON, once it is ready. */
+      answer: text(),
+      /** The number of processes that died while they owned this event. */
+      ends: integer().notNull().default(0),
+      conversation: text().notNull().default(''),
+      /** The ID of the process that is handling the event. */
+      owner: text().notNull().default(''),
+      /** This is 1 once later events in the conversation no longer wait for this one. */
+      passed: integer().notNull().default(0),
+    },
+    (t) => [
+      index('inbox_person').on(t.platform, t.realm, t.person),
+      index('inbox_conversation').on(t.conversation),
+    ],
+  );
+
+  return { deliveries, inbox };
+});
 
 const DAY_MS = 86_400_000;
 const INBOX_RETENTION_MS = DAY_MS;
 const HANDLED_KEY_RETENTION_MS = 7 * DAY_MS;
+
 /** Deleting old keys costs more than adding one, so it happens only once per this many events, and in small batches. */
 const EVENTS_PER_CLEANUP = 500;
 const MAX_ROWS_PER_CLEANUP = 5_000;
@@ -27,12 +91,16 @@ const MAX_ROWS_PER_CLEANUP = 5_000;
 /** An event that was handled just before a power failure is handled again, as it would be after a crash. */
 const WITHOUT_FSYNC = { withoutFsync: true };
 
+/**
+ * Stores in-flight and handled deliveries, so that interrupted ones are recovered after a restart and
+ * duplicates are recognized. A delivery is marked as handled only after its work is done. Marks expire after
+ * a week, and no platform redelivers after a day.
+ */
+export type DeliveryRepository = ReturnType<typeof createDeliveryRepository>['deliveries'];
+
 /** @returns The repository, and a function that waits for its queued writes. */
-export function createIncomingChatEventRepository(database: Database): {
-  deliveries: IncomingChatEventRepository;
-  flush(): Promise<void>;
-} {
-  const { deliveries, inbox } = conversationTables(database);
+export function createDeliveryRepository(database: Database) {
+  const { deliveries, inbox } = deliveryTables(database);
   const isOwned = and(equalsPlaceholder(inbox.key), equalsPlaceholder(inbox.owner));
   const handledAt = sql<unknown>`(select at from ${deliveries} where key = ${placeholderFor(inbox.key)})`;
 
@@ -144,24 +212,41 @@ export function createIncomingChatEventRepository(database: Database): {
 
   let handledCount = 0;
 
-  const repository: IncomingChatEventRepository = {
-    saveAndClaim: (delivery) =>
+  const repository = {
+    /**
+     * Stores and claims a delivery before it is acknowledged. The owner may safely call this again.
+     * @returns The same keys as `listPredecessors`, or `undefined` if the delivery was already handled or
+     *   belongs to another process.
+     */
+    saveAndClaim: (delivery: StoredChatDelivery): Promise<readonly string[] | undefined> =>
       database.dialect === 'sqlite' ? claims.add(delivery) : database.write((db) => claim(db, delivery)),
-    listPredecessors: (key, conversation) =>
+    /**
+     * Returns, in order, the keys of earlier unanswered deliveries in the conversation that still block this
+     * one.
+     */
+    listPredecessors: (key: string, conversation: string): Promise<readonly string[]> =>
       database.read(async (db) =>
         listBlockingKeys(await selectConversationQueue(db, { key, conversation }), key),
       ),
-    async markNonBlocking(key) {
+    /** Lets later deliveries in the conversation proceed without waiting for this one. */
+    async markNonBlocking(key: string): Promise<void> {
       await database.write((db) => markPassed(db, { key }), WITHOUT_FSYNC);
     },
-    isHandled: (key) => database.read((db) => hasRows(selectHandled(db, { key }))),
-    isKnown: (key) =>
+    isHandled: (key: string): Promise<boolean> => database.read((db) => hasRows(selectHandled(db, { key }))),
+    /** Whether the delivery is either handled or waiting in the inbox. */
+    isKnown: (key: string): Promise<boolean> =>
       database.read(async (db) => {
         // The tables are read in the order in which an event passes through them, so it cannot be missed in between.
         const results = await pipelineQueries([selectAnswer(db, { key }), selectHandled(db, { key })]);
         return results.some((rows) => rows.length > 0);
       }),
-    async markHandled(key, at, answer) {
+    /**
+     * Marks a delivery as handled. The mark survives a process crash immediately, and a power failure shortly
+     * afterward.
+     * @param answer The serialized reply, which is stored in the delivery's inbox row, if any, and deleted with
+     *   it.
+     */
+    async markHandled(key: string, at: number, answer?: string): Promise<void> {
       if (answer === undefined) await database.write((db) => insertHandled(db, { key, at }), WITHOUT_FSYNC);
       else
         await database.transaction(
@@ -171,20 +256,33 @@ export function createIncomingChatEventRepository(database: Database): {
       if (handledCount++ % EVENTS_PER_CLEANUP === 0)
         await database.write((db) => deleteOldKeys(db, at), WITHOUT_FSYNC);
     },
-    async getStoredReply(key) {
+    /** Returns the first reply that was passed to `markHandled`. */
+    async getStoredReply(key: string): Promise<string | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectAnswer(db, { key })));
       return row?.answer ?? undefined;
     },
-    async recordCleanShutdown(owner) {
+    /**
+     * Records that a process is stopping on purpose, so that its exit does not count as a crash against its
+     * deliveries.
+     */
+    async recordCleanShutdown(owner: string): Promise<void> {
       // The process that takes over cannot tell a shutdown from a crash and always adds one, so this offsets it.
       await database.write((db) =>
         db.update(inbox).set({ ends: sql`ends - 1` }).where(eq(inbox.owner, owner)),
       );
     },
-    async removeAnswered(key, owner) {
+    /** Removes the delivery from the inbox if this owner still holds it. It is as durable as `markHandled`. */
+    async removeAnswered(key: string, owner: string): Promise<void> {
       await database.write((db) => deleteOwned(db, { key, owner }), WITHOUT_FSYNC);
     },
-    async listPending(platform, now) {
+    /**
+     * Lists a platform's unanswered deliveries in arrival order. Deliveries over a day old, on any platform,
+     * are deleted and counted in `dropped`.
+     */
+    async listPending(
+      platform: ChatUser['platform'],
+      now: number,
+    ): Promise<{ readonly rows: readonly PendingChatDelivery[]; readonly dropped: number }> {
       const cutoff = now - INBOX_RETENTION_MS;
       const allRows = await database.read((db) => selectUnanswered(db, { platform, cutoff }));
       const rows = allRows.filter(({ at }) => at >= cutoff);
@@ -192,7 +290,18 @@ export function createIncomingChatEventRepository(database: Database): {
       if (dropped > 0) await database.write((db) => db.delete(inbox).where(lt(inbox.at, cutoff)));
       return { rows, dropped };
     },
-    async transferOwnership(key, owner, newOwner, reason) {
+    /**
+     * Transfers a delivery and returns it with a crash count of at least 1, or returns `undefined` if `owner`
+     * does not own it.
+     * @param reason `ended` means that its process died, which is counted. `failed` means that its reply
+     *   failed, which unblocks later deliveries.
+     */
+    async transferOwnership(
+      key: string,
+      owner: string,
+      newOwner: string,
+      reason?: 'ended' | 'failed',
+    ): Promise<StoredChatDelivery | undefined> {
       const values = {
         key,
         owner,

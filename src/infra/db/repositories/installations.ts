@@ -1,7 +1,20 @@
 import { and, count, eq } from 'drizzle-orm';
 import type { SlackInstallation, SlackInstallationStore } from '../../../chat/installations.ts';
-import { type Database, equalsPlaceholder, fetchFirstRow, prepareQuery } from '../sql/index.ts';
-import { slackInstallationTables } from '../tables/installations.ts';
+import { type Database, defineTables, equalsPlaceholder, fetchFirstRow, prepareQuery } from '../sql/index.ts';
+
+export const slackInstallationTables = defineTables(({ table, integer, text }) => ({
+  /** The Slack workspaces that have installed the bot. `Installation` documents the columns. */
+  installations: table('installations', {
+    space: text().primaryKey(),
+    token: text().notNull(),
+    keyId: text('key_id').notNull(),
+    botUser: text('bot_user').notNull(),
+    bot: text().notNull(),
+    botName: text('bot_name').notNull(),
+    scopes: text().notNull(),
+    at: integer().notNull(),
+  }),
+}));
 
 export function createSlackInstallationStore(database: Database): SlackInstallationStore {
   const { installations } = slackInstallationTables(database);

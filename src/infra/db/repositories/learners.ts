@@ -1,11 +1,14 @@
-import { and, eq, getTableColumns } from 'drizzle-orm';
+/** Learners, their platform accounts and their settings. */
+
+import { and, eq, getTableColumns, sql } from 'drizzle-orm';
 import { sanitizeDisplayName } from '../../../chat/display-names.ts';
-import type { Learner, LearnerRepository, PlatformIdentity } from '../index.ts';
-import { toPlatformIdentity } from '../scope.ts';
+import type { ChatUser } from '../../../chat/index.ts';
+import { type PlatformIdentity, toPlatformIdentity } from '../scope.ts';
 import {
   acquireNamedLock,
   type Database,
   type DatabaseConnection,
+  defineTables,
   equalsPlaceholder,
   fetchFirstRow,
   fetchFirstRowOrThrow,
@@ -13,9 +16,115 @@ import {
   omitNulls,
   prepareQuery,
   type RowOf,
+  type SchemaBuilder,
   type Transaction,
 } from '../sql/index.ts';
-import { learnerTables } from '../tables/people.ts';
+
+export interface Learner {
+  readonly id: number;
+  readonly name: string;
+  /** An IANA time zone, if known. */
+  readonly timezone?: string;
+  /** Whether the learner has opted out of leaderboards. */
+  readonly hidden?: boolean;
+  /** The local date of the learner's job interview, such as `2027-03-14`. */
+  readonly interview?: string;
+  /** Weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
+  readonly easyDays?: readonly number[];
+  readonly rhythm?: StudyPreferences;
+}
+
+/** When and how much a learner wants to study. A missing field means that the default applies. */
+export interface StudyPreferences {
+  /** How many minutes after midnight still count as the previous day. */
+  readonly dayEnds?: number;
+  /** The maximum number of reviews per day. */
+  readonly limit?: number;
+  /**
+   * Rest schedules, oldest first. Each applies until the next begins, so a change neither repairs nor breaks
+   * a past streak.
+   */
+  readonly rests?: readonly StudyDaysOffSchedule[];
+  /** The id of the session after which the learner was offered a study plan. */
+  readonly offered?: number;
+  /**
+   * Whether the learner wants direct messages about a channel's daily question: their own result, and a
+   * reminder.
+   */
+  readonly messages?: boolean;
+  readonly goal?: StudyGoal;
+  /** When the learner has booked a solo mock interview for, in epoch milliseconds. */
+  readonly soloMockAt?: number;
+}
+
+/** What the study plan is built from, together with `Learner.interview`. */
+export interface StudyGoal {
+  /** The target level: 3 for SDE II, 4 for Senior and 5 for Principal. */
+  readonly level: 3 | 4 | 5;
+  readonly hoursPerWeek: number;
+  /** The learner's local date on which the plan began. */
+  readonly startedOn: string;
+}
+
+/** The days off that do not break a streak. */
+export interface StudyDaysOffSchedule {
+  /** The learner's local date on which this schedule takes effect. */
+  readonly from: string;
+  /** Weekdays from 1 (Monday) to 7 (Sunday). */
+  readonly weekdays: readonly number[];
+  /** Dates such as `2026-12-24`, or `12-25` for every year. */
+  readonly holidays: readonly string[];
+}
+
+/** Omitted fields are unchanged, and `null` resets a field to its default. */
+export type StudyPreferencesUpdate = { readonly [K in keyof StudyPreferences]: StudyPreferences[K] | null };
+
+export const learnerTables = defineTables(
+  ({ table, permanentId, integer, real, text, json, flag, primaryKey, index }) => {
+    const learners = table('learners', {
+      /** IDs are never reused, so a job that outlives its learner cannot affect a later one. */
+      id: permanentId(),
+      name: text().notNull(),
+      /** The IANA time zone that days and streaks follow. While it is null, dates are in UTC. */
+      timezone: text(),
+      /** A hidden learner appears on no leaderboard and has no rows in `standings`. */
+      hidden: flag(),
+      /** The local date of the interview that the learner is preparing for. */
+      interview: text(),
+      /** The target recall of the former review plan. It is no longer read, but still appears in exports. */
+      retention: real(),
+      /** The weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
+      easyDays: json<readonly number[]>().notNull().default(sql`'[]'`),
+      rhythm: json<StudyPreferences>(),
+      since: integer().notNull(),
+    });
+
+    /** Maps platform accounts to learners. A learner can have several accounts. */
+    const identities = table(
+      'identities',
+      {
+        platform: text().$type<ChatUser['platform']>().notNull(),
+        /** The scope in which `person` is unique. It is empty on Discord, whose user IDs are global. */
+        realm: text().notNull(),
+        person: text().notNull(),
+        learner: integer()
+          .notNull()
+          .references(() => learners.id, { onDelete: 'cascade' }),
+      },
+      (t) => [primaryKey(t.platform, t.realm, t.person), index('identities_learner').on(t.learner)],
+    );
+
+    return { learners, identities };
+  },
+);
+
+/** Builds a column that refers to a learner. Erasing the learner deletes the row. */
+export const defineLearnerForeignKey = (schema: SchemaBuilder) =>
+  schema.integer().references(() => learnerTables(schema).learners.id, { onDelete: 'cascade' });
+
+/** Builds the primary key of a table that has at most one row per learner. Erasing the learner deletes the row. */
+export const defineLearnerPrimaryKey = (schema: SchemaBuilder) =>
+  schema.id().references(() => learnerTables(schema).learners.id, { onDelete: 'cascade' });
 
 export type LearnerRow = RowOf<typeof learnerTables, 'learners'>;
 
@@ -37,7 +146,9 @@ export async function updateLearner(
 export const lockLearners = (tx: Transaction, ids: readonly number[]): Promise<void> =>
   lockRows(tx, learnerTables(tx).learners.id, ids);
 
-export function createLearnerRepository(database: Database): LearnerRepository {
+export type LearnerRepository = ReturnType<typeof createLearnerRepository>;
+
+export function createLearnerRepository(database: Database) {
   const { learners, identities } = learnerTables(database);
   const { platform, realm, person } = identities;
 
@@ -72,7 +183,11 @@ export function createLearnerRepository(database: Database): LearnerRepository {
     });
 
   return {
-    async getOrCreate(user, now, getTimeZone) {
+    /**
+     * Returns the user's learner and refreshes the display name. A new learner is created if needed, and only
+     * then is `getTimeZone` called.
+     */
+    async getOrCreate(user: ChatUser, now: number, getTimeZone?: () => string | undefined): Promise<Learner> {
       const identity = toPlatformIdentity(user);
       const name = sanitizeDisplayName(user.name);
       const row =
@@ -81,19 +196,27 @@ export function createLearnerRepository(database: Database): LearnerRepository {
       if (row.name !== name) await update(row.id, { name });
       return toLearner({ ...row, name });
     },
-    async find(user) {
+    /** Returns the user's learner without creating one. */
+    async find(user: Pick<ChatUser, 'platform' | 'space' | 'id'>): Promise<Learner | undefined> {
       const row = await findByIdentity(toPlatformIdentity(user));
       return row && toLearner(row);
     },
-    async get(id) {
+    async get(id: number): Promise<Learner | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectLearner(db, { id })));
       return row && toLearner(row);
     },
-    setTimezone: (id, timezone) => update(id, { timezone }),
-    async setStudyPlan(id, plan) {
+    setTimezone: (id: number, timezone: string): Promise<void> => update(id, { timezone }),
+    /** Omitted fields are unchanged, and `null` clears a field. */
+    async setStudyPlan(
+      id: number,
+      plan: {
+        readonly interview?: string | null;
+        readonly easyDays?: readonly number[];
+      },
+    ): Promise<void> {
       if (Object.keys(plan).length > 0) await update(id, plan);
     },
-    updatePreferences: (id, changes) =>
+    updatePreferences: (id: number, changes: StudyPreferencesUpdate): Promise<void> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [id]);
         const row = await fetchFirstRow(selectLearner(tx, { id }));
@@ -102,7 +225,9 @@ export function createLearnerRepository(database: Database): LearnerRepository {
         );
         await updateLearner(tx, id, { rhythm: omitNulls({ ...row?.rhythm, ...defined }) });
       }),
-    listIdentities: (learner) => database.read((db) => selectIdentities(db, { learner })),
+    /** Lists the platform accounts that are linked to a learner. */
+    listIdentities: (learner: number): Promise<readonly PlatformIdentity[]> =>
+      database.read((db) => selectIdentities(db, { learner })),
   };
 }
 

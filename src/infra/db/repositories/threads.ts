@@ -1,18 +1,54 @@
 import { and, eq, getTableColumns, gte, like } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
-import type { ThreadBindingRepository } from '../index.ts';
-import { type Database, equalsPlaceholder, fetchFirstRow, prepareQuery } from '../sql/index.ts';
-import { conversationTables } from '../tables/conversations.ts';
+import { type Database, defineTables, equalsPlaceholder, fetchFirstRow, prepareQuery } from '../sql/index.ts';
+import { defineLearnerForeignKey } from './learners.ts';
 
-export function createThreadOwnerRepository(database: Database): ThreadBindingRepository {
-  const { threads } = conversationTables(database);
+export interface ThreadCommandBinding {
+  readonly command: string;
+  /** A string that the command uses to identify what the thread is about. */
+  readonly about: string;
+  /** The learner who opened the thread. Erasing that learner deletes this record. */
+  readonly learner: number;
+  readonly at: number;
+}
+
+export const threadTables = defineTables((schema) => {
+  const { table, integer, text, index } = schema;
+
+  /** Records which command receives the messages of each thread. */
+  const threads = table(
+    'threads',
+    {
+      /** The platform, workspace, channel and thread, separated by spaces. */
+      place: text().primaryKey(),
+      command: text().notNull(),
+      /** The command's own identifier for the thread's subject. */
+      about: text().notNull(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      at: integer().notNull(),
+    },
+    (t) => [index('threads_learner').on(t.learner)],
+  );
+
+  return { threads };
+});
+
+/**
+ * Records which command listens in which thread (see `Command.onThreadMessage`). A direct conversation
+ * without threads counts as one thread.
+ */
+export type ThreadBindingRepository = ReturnType<typeof createThreadBindingRepository>;
+
+export function createThreadBindingRepository(database: Database) {
+  const { threads } = threadTables(database);
   const { place: _place, ...ownerColumns } = getTableColumns(threads);
   const selectOwner = prepareQuery((db) =>
     db.select(ownerColumns).from(threads).where(equalsPlaceholder(threads.place)),
   );
 
   return {
-    async assign(thread, owner) {
+    /** Assigns the thread to a command, replacing any previous owner. */
+    async assign(thread: ChannelRef, owner: ThreadCommandBinding): Promise<void> {
       await database.write((db) =>
         db
           .insert(threads)
@@ -20,9 +56,10 @@ export function createThreadOwnerRepository(database: Database): ThreadBindingRe
           .onConflictDoUpdate({ target: threads.place, set: owner }),
       );
     },
-    getOwner: (thread) =>
+    getOwner: (thread: ChannelRef): Promise<ThreadCommandBinding | undefined> =>
       database.read((db) => fetchFirstRow(selectOwner(db, { place: toThreadKey(thread) }))),
-    async listAssignedSince(platform, at) {
+    /** Lists the platform's threads that were assigned at or after this time. */
+    async listAssignedSince(platform: ChannelRef['platform'], at: number): Promise<readonly ChannelRef[]> {
       const rows = await database.read((db) =>
         db
           .select({ key: threads.place })
@@ -32,7 +69,8 @@ export function createThreadOwnerRepository(database: Database): ThreadBindingRe
       );
       return rows.map(({ key }) => parseThreadKey(platform, key));
     },
-    async release(thread) {
+    /** Stops any command from listening in the thread. */
+    async release(thread: ChannelRef): Promise<void> {
       await database.write((db) => db.delete(threads).where(eq(threads.place, toThreadKey(thread))));
     },
   };

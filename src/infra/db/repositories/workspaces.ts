@@ -1,14 +1,32 @@
 import { and, eq, isNull, sql } from 'drizzle-orm';
-import type { WorkspaceMembershipRepository } from '../index.ts';
-import type { Database } from '../sql/index.ts';
-import { workspaceTables } from '../tables/workspaces.ts';
+import type { Platform } from '../../../chat/index.ts';
+import type { WorkspaceIdentity } from '../scope.ts';
+import { type Database, defineTables } from '../sql/index.ts';
 
-export function createWorkspaceMembershipRepository(database: Database): WorkspaceMembershipRepository {
+export const workspaceTables = defineTables(({ table, integer, text, primaryKey }) => ({
+  /** The servers and workspaces that have added the bot. A row is deleted when its data expires. */
+  workspaces: table(
+    'workspaces',
+    {
+      platform: text().$type<Platform>().notNull(),
+      space: text().notNull(),
+      /** When the bot learned that it was removed, or null while it is a member. */
+      removed: integer(),
+    },
+    (t) => [primaryKey(t.platform, t.space)],
+  ),
+}));
+
+/** Records which servers and workspaces have the bot, and since when the others have been without it. */
+export type WorkspaceMembershipRepository = ReturnType<typeof createWorkspaceMembershipRepository>;
+
+export function createWorkspaceMembershipRepository(database: Database) {
   const { workspaces } = workspaceTables(database);
   const target = [workspaces.platform, workspaces.space];
   return {
     // A Discord shard has at most 2,500 servers, which fit in one statement on both engines.
-    async markAdded(added) {
+    /** Records that the bot is a member, which stops the workspaces' data from expiring. */
+    async markAdded(added: readonly WorkspaceIdentity[]): Promise<void> {
       if (added.length === 0) return;
       await database.write((db) =>
         db
@@ -17,7 +35,8 @@ export function createWorkspaceMembershipRepository(database: Database): Workspa
           .onConflictDoUpdate({ target, set: { removed: null } }),
       );
     },
-    async markRemoved({ platform, space }, now) {
+    /** Records a removal. If one is already recorded, its time is kept. */
+    async markRemoved({ platform, space }: WorkspaceIdentity, now: number): Promise<void> {
       await database.write((db) =>
         db
           .insert(workspaces)
@@ -25,7 +44,8 @@ export function createWorkspaceMembershipRepository(database: Database): Workspa
           .onConflictDoUpdate({ target, set: { removed: sql`coalesce(workspaces.removed, ${now})` } }),
       );
     },
-    listJoined: (platform) =>
+    /** Lists the platform's workspaces that had the bot when it last heard from them. */
+    listJoined: (platform: WorkspaceIdentity['platform']): Promise<readonly WorkspaceIdentity[]> =>
       database.read((db) =>
         db
           .select({ platform: workspaces.platform, space: workspaces.space })

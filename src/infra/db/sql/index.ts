@@ -3,15 +3,17 @@
  * SQLite and Postgres. Start with `database.ts`, then read `tables.ts` and `prepare.ts`.
  *
  * @example
- * export function createNoteRepository(database: Database): Notes {
+ * export type NoteRepository = ReturnType<typeof createNoteRepository>;
+ *
+ * export function createNoteRepository(database: Database) {
  *   const { notes } = noteTables(database);
- *   const selectNote = prepare((db) => db.select().from(notes).where(matches(notes.id)));
+ *   const selectNote = prepareQuery((db) => db.select().from(notes).where(equalsPlaceholder(notes.id)));
  *   return {
- *     get: (id) => database.read((db) => first(selectNote(db, { id }))),
- *     edit: (id, change) =>
+ *     get: (id: number) => database.read((db) => fetchFirstRow(selectNote(db, { id }))),
+ *     edit: (id: number, change: (text: string) => string) =>
  *       database.transaction(async (tx) => {
  *         await lockRows(tx, notes.id, [id]);
- *         const note = await first(selectNote(tx, { id }));
+ *         const note = await fetchFirstRow(selectNote(tx, { id }));
  *         if (note) await tx.update(notes).set({ text: change(note.text) }).where(eq(notes.id, id));
  *       }),
  *   };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createTokenKeyring } from '../../../../adapters/slack/tokens.ts';
+import type { Store } from '../../../../src/app/store/index.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
-import type { Store } from '../../../../src/app/store/store.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { buttons, reply, text } from '../../../../src/chat/index.ts';
 import { silentLog } from '../../../support/log.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Store } from '../../../../src/app/store/store.ts';
+import type { Store } from '../../../../src/app/store/index.ts';
 import { createBot } from '../../../../src/bot/index.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
 import {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Store } from '../../../../src/app/store/store.ts';
+import type { Store } from '../../../../src/app/store/index.ts';
 import { createBot } from '../../../../src/bot/index.ts';
 import type { ChatEvent, Reply } from '../../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';

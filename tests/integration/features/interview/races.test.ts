@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
-import type { Store } from '../../../../src/app/store/store.ts';
+import type { Store } from '../../../../src/app/store/index.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { applyInterviewMove } from '../../../../src/features/interview/state-machine.ts';

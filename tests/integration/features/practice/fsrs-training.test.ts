@@ -19,7 +19,8 @@ import {
   trainFsrsParameters,
 } from '../../../../src/features/practice/fsrs/training.ts';
 import { describeForecastAccuracy } from '../../../../src/features/practice/progress-view.ts';
-import type { FsrsCardState, FsrsGrade, Review } from '../../../../src/features/practice/store/answers.ts';
+import type { FsrsCardState, FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
+import type { Review } from '../../../../src/features/practice/store/reviews.ts';
 import { createRandomStream } from '../../../../src/sim/random.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Store } from '../../../../src/app/store/store.ts';
+import type { Store } from '../../../../src/app/store/index.ts';
 import { getLocalDate, getStudyDayStart } from '../../../../src/bot/learner-days.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import type { SingleChoiceQuestion } from '../../../../src/content/questions/kinds/choice.ts';
@@ -31,7 +31,7 @@ import {
 } from '../../../../src/features/practice/fsrs/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { computeEarnedPoints, deriveFsrsGrade } from '../../../../src/features/practice/scoring.ts';
-import type { FsrsGrade } from '../../../../src/features/practice/store/answers.ts';
+import type { FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
 import { computeStreak } from '../../../../src/features/practice/streak.ts';
 import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
 import type { SimulationRun } from '../../../../src/sim/scenario.ts';

@@ -7,7 +7,7 @@ import { migrate } from 'drizzle-orm/better-sqlite3/migrator';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { allTables } from '../../../../src/app/store/schema.ts';
-import { getLeaderboardPeriodKey } from '../../../../src/features/practice/store/ranking.ts';
+import { getLeaderboardPeriodKey } from '../../../../src/features/practice/store/leaderboard-keys.ts';
 import { postgresSchemaBuilder } from '../../../../src/infra/db/postgres/schema-builder.ts';
 import { readMigrations } from '../../../../src/infra/db/sql/migrations.ts';
 import { sqliteSchemaBuilder } from '../../../../src/infra/db/sqlite/schema-builder.ts';

@@ -16,10 +16,8 @@ import {
   scoreDailyAnswers,
 } from '../../../../src/features/daily/present.ts';
 import { buildDailyResultAnnouncement } from '../../../../src/features/daily/result.ts';
-import type {
-  DailyAnswerWithLearnerName,
-  DailyPost,
-} from '../../../../src/features/daily/store/schedules.ts';
+import type { DailyAnswerWithLearnerName } from '../../../../src/features/daily/store/daily-answers.ts';
+import type { DailyPost } from '../../../../src/features/daily/store/daily-posts.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
 import { generateRunQuestion } from '../../../../src/sim/question-generation.ts';
 import { createRandomStream } from '../../../../src/sim/random.ts';

@@ -7,11 +7,8 @@ import {
   toHoursOfWeek,
   toWeeklyAvailability,
 } from '../../../../src/features/interview/scheduling/index.ts';
-import type {
-  Meeting,
-  MeetingAttendee,
-  PracticePartner,
-} from '../../../../src/features/interview/store/meetings.ts';
+import type { Meeting, MeetingAttendee } from '../../../../src/features/interview/store/meetings.ts';
+import type { PracticePartner } from '../../../../src/features/interview/store/partners.ts';
 import {
   formatIsoDate,
   getIsoWeekday,

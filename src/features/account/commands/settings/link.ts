@@ -8,7 +8,7 @@ import { formatCommandForAllPlatforms, PLATFORM_TRAITS } from '../../../../chat/
 import { loadCurrentStreak } from '../../../practice/index.ts';
 import { settingsActions } from '../../actions.ts';
 import type { AccountContext } from '../../services.ts';
-import type { LinkCodeRejection } from '../../store/links.ts';
+import type { LinkCodeRejection } from '../../store/account-links.ts';
 
 /** Account linking: a short-lived code merges a learner's accounts on two platforms. */
 

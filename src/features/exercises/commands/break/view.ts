@@ -12,7 +12,7 @@ import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../..
 import { exerciseActions } from '../../actions.ts';
 import { type BreakItGame, listAvailableFaultMoves, MAX_BREAK_IT_MOVES } from '../../break-game.ts';
 import type { ExerciseContext } from '../../services.ts';
-import type { BugHuntSolutionScore } from '../../store/breaks.ts';
+import type { BugHuntSolutionScore } from '../../store/bug-hunt-solutions.ts';
 
 /** The number of rows on a leaderboard, and the longest alt text that every platform accepts. */
 const LEADERBOARD_SIZE = 10;

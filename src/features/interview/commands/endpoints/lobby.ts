@@ -10,7 +10,7 @@ import { getVerifiedScore } from '../../score.ts';
 import { formatScore } from '../../scorecard/view.ts';
 import type { InterviewContext } from '../../services.ts';
 import { INTERVIEW_STAGES } from '../../stages.ts';
-import type { BehavioralRound } from '../../store/behavioral.ts';
+import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 
 const MAX_LISTED_INTERVIEWS = 50;

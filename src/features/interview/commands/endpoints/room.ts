@@ -15,7 +15,7 @@ import { draftDesignFromComponents } from '../../lab/design-draft.ts';
 import type { InterviewContext } from '../../services.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../../stages.ts';
 import { assertCanMove } from '../../state-machine.ts';
-import type { BehavioralRound } from '../../store/behavioral.ts';
+import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 import { requireInterviewProblem } from '../../turn.ts';
 import { playMove } from '../moves.ts';

@@ -19,7 +19,8 @@ import { formatTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
 import type { MeetingIdArgs, MockInterviewActionArgs } from '../../actions.ts';
 import { mockInterviewActions } from '../../actions.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
-import type { Meeting, PracticePartner } from '../../store/meetings.ts';
+import type { Meeting } from '../../store/meetings.ts';
+import type { PracticePartner } from '../../store/partners.ts';
 import { deliverMeetingNotices } from '../deliver.ts';
 import {
   formatAvailability,

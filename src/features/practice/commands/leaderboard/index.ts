@@ -15,7 +15,7 @@ import {
   getLeaderboardPeriodKey,
   LEADERBOARD_PERIODS,
   type LeaderboardPeriod,
-} from '../../store/ranking.ts';
+} from '../../store/leaderboard-keys.ts';
 import { loadCurrentStreak } from '../../streak.ts';
 
 const MAX_ROWS = 10;

@@ -15,7 +15,8 @@ import {
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { buildSessionSummary } from '../../session-summary.ts';
 import { getQuestionRunActionId, renderFullQuestionRun, renderQuizItem } from '../../show.ts';
-import type { FsrsGrade, PracticeSessionItem } from '../../store/answers.ts';
+import type { FsrsGrade } from '../../store/cards.ts';
+import type { PracticeSessionItem } from '../../store/sessions.ts';
 import { buildWeeklyRatingPrompt } from './rating.ts';
 
 /**

@@ -30,7 +30,7 @@ import { buildAnswerGradingForm, parseAnswerGradingForm } from '../../forms.ts';
 import type { QuizItem } from '../../learning.ts';
 import { formatBlockquote, splitMarkdownIntoBlocks, toQuizItemArgs } from '../../present.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
-import { getChannelLeaderboardScope } from '../../store/ranking.ts';
+import { getChannelLeaderboardScope } from '../../store/leaderboard-keys.ts';
 import {
   createQuestionNotFoundError,
   createQuizItemHandler,

@@ -6,7 +6,7 @@ import { buildRatingPrompt, recordFeedbackRating } from '../../../../bot/rating.
 import type { MessageBlock, Reply } from '../../../../chat/index.ts';
 import { quizActions } from '../../actions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
-import type { PracticeSession } from '../../store/answers.ts';
+import type { PracticeSession } from '../../store/sessions.ts';
 
 const WEEK_MS = 7 * 86_400_000;
 

@@ -1,0 +1,127 @@
+import { and, eq, gt, lte } from 'drizzle-orm';
+import { defineLearnerForeignKey, defineLearnerPrimaryKey } from '../../../infra/db/repositories/learners.ts';
+import {
+  acquireNamedLock,
+  type Database,
+  defineTables,
+  fetchFirstRow,
+  hasRows,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
+import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
+import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
+import { mergeLearners } from './merge-learners.ts';
+
+/** A code is `unknown` (or expired), it is the learner's `own`, or the learner has made too many `guesses`. */
+export type LinkCodeRejection = 'unknown' | 'own' | 'guesses';
+
+export const accountLinkTables = defineTables((schema) => {
+  const { table, integer, text, index } = schema;
+
+  /** Short-lived codes that link two accounts to one learner. */
+  const links = table(
+    'links',
+    {
+      code: text().primaryKey(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      expires: integer().notNull(),
+    },
+    (t) => [index('links_learner').on(t.learner), index('links_expires').on(t.expires)],
+  );
+
+  /** Counts each learner's wrong codes since the first one, to limit guessing. */
+  const guesses = table('guesses', {
+    learner: defineLearnerPrimaryKey(schema),
+    count: integer().notNull(),
+    since: integer().notNull(),
+  });
+
+  return { links, guesses };
+});
+
+/** Only a few of the 33 million codes are valid at any time, so this many guesses per window are useless. */
+const MAX_GUESSES = 5;
+const GUESS_WINDOW_MS = 3_600_000;
+
+/** One lock covers all linking, because it is rare and a code's owner is known only after the code has been read. */
+const LOCK_NAME = 'links';
+
+export type AccountLinkRepository = ReturnType<typeof createAccountLinkRepository>;
+
+/** @param flushAnswers Waits for queued answers, which must be in the review log before a merge rewrites it. */
+export function createAccountLinkRepository(database: Database, flushAnswers: () => Promise<void>) {
+  const { links, guesses } = accountLinkTables(database);
+
+  async function lockAndFindOwner(
+    tx: Transaction,
+    learner: number,
+    code: string,
+    now: number,
+  ): Promise<number | LinkCodeRejection> {
+    await acquireNamedLock(tx, LOCK_NAME);
+    const isRecent = and(eq(guesses.learner, learner), gt(guesses.since, now - GUESS_WINDOW_MS));
+    const recent = (await fetchFirstRow(tx.select().from(guesses).where(isRecent))) ?? {
+      learner,
+      count: 0,
+      since: now,
+    };
+    if (recent.count >= MAX_GUESSES) return 'guesses';
+    const link = await fetchFirstRow(
+      tx
+        .select()
+        .from(links)
+        .where(and(eq(links.code, code), gt(links.expires, now))),
+    );
+    if (!link) {
+      const values = { ...recent, count: recent.count + 1 };
+      await tx.insert(guesses).values(values).onConflictDoUpdate({ target: guesses.learner, set: values });
+      return 'unknown';
+    }
+    return link.learner === learner ? 'own' : link.learner;
+  }
+
+  return {
+    /** Returns the id of the learner who created the code, without using it up. A wrong code counts as a guess. */
+    findCodeOwner: (learner: number, code: string, now: number): Promise<number | LinkCodeRejection> =>
+      database.transaction((tx) => lockAndFindOwner(tx, learner, code, now)),
+    /**
+     * Stores a link code in place of the learner's previous one. Returns false if another learner has the same
+     * code.
+     */
+    issueCode: (learner: number, code: string, expires: number, now: number): Promise<boolean> =>
+      database.transaction(async (tx) => {
+        await acquireNamedLock(tx, LOCK_NAME);
+        await tx.delete(links).where(lte(links.expires, now));
+        await tx.delete(links).where(eq(links.learner, learner));
+        return hasRows(tx.insert(links).values({ code, learner, expires }).onConflictDoNothing().returning());
+      }),
+    /**
+     * Merges the learner with the owner of the code in one transaction, including identities, answers, cards,
+     * streaks, leaderboard points and settings.
+     * @param replay A pure function that receives the reviews of a question that both have answered, oldest
+     *   first.
+     * @param toLocalDate Recomputes answer dates if only one of the two has set a time zone.
+     * @returns The merged learner's id, or the reason for failure.
+     */
+    async redeemCode(
+      learner: number,
+      code: string,
+      now: number,
+      replay: (log: readonly Review[]) => ReplayedCardHistory,
+      toLocalDate: (timezone: string, at: number) => string,
+    ): Promise<number | LinkCodeRejection> {
+      await flushAnswers();
+      return database.transaction(async (tx) => {
+        const owner = await lockAndFindOwner(tx, learner, code, now);
+        if (typeof owner === 'string') return owner;
+        // The older ID survives, because leaderboards break ties in favor of the learner who joined first.
+        const pair = { targetId: Math.min(learner, owner), sourceId: Math.max(learner, owner) };
+        if (!(await mergeLearners(tx, pair, replay, toLocalDate))) return 'unknown';
+        // The code has served its purpose. The other learner's code was deleted with that learner.
+        await tx.delete(links).where(eq(links.learner, pair.targetId));
+        await revokeUnearnedCertificates(tx, pair.targetId, now);
+        return pair.targetId;
+      });
+    },
+  };
+}

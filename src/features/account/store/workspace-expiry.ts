@@ -1,0 +1,158 @@
+import { randomUUID } from 'node:crypto';
+import { and, eq, getTableColumns, inArray, isNotNull, isNull, lte, or, sql } from 'drizzle-orm';
+import type { PgColumn } from 'drizzle-orm/pg-core';
+import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
+import { learnerTables } from '../../../infra/db/repositories/learners.ts';
+import { threadTables } from '../../../infra/db/repositories/threads.ts';
+import { workspaceTables } from '../../../infra/db/repositories/workspaces.ts';
+import { type Database, hasRows, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
+import { scheduleTables } from '../../daily/store/schedules.ts';
+import { meetingTables } from '../../interview/store/meetings.ts';
+import { partnerTables } from '../../interview/store/partners.ts';
+import { getChannelLeaderboardScope } from '../../practice/store/leaderboard-keys.ts';
+import { reviewTables } from '../../practice/store/reviews.ts';
+import { sessionTables } from '../../practice/store/sessions.ts';
+import { leaderboardTables } from '../../practice/store/standings.ts';
+import { roundTables } from '../../rounds/store/rounds.ts';
+import type { PrivacyRepository } from './privacy.ts';
+
+/** Deletes the data of workspaces that have removed the bot. `docs/guide/privacy.md` says what is kept. */
+export type WorkspaceExpiryRepository = ReturnType<typeof createWorkspaceExpiryRepository>;
+
+/** @param allTables Every table in the database, so that no reference to the workspace is missed. */
+export function createWorkspaceExpiryRepository(
+  database: Database,
+  allTables: TableGroup,
+  privacy: Pick<PrivacyRepository, 'erase'>,
+) {
+  const { workspaces } = workspaceTables(database);
+  const { identities } = learnerTables(database);
+  const { schedules } = scheduleTables(database);
+
+  return {
+    /** Lists the workspaces that removed the bot at or before `cutoff` and have not added it again. */
+    async listExpired(cutoff: number, now: number): Promise<readonly WorkspaceIdentity[]> {
+      // Earlier versions recorded a removal only by suspending its schedules. Its period starts when it is found.
+      const unrecorded = await database.read((db) =>
+        db
+          .selectDistinct({ platform: schedules.platform, space: schedules.space })
+          .from(schedules)
+          .leftJoin(
+            workspaces,
+            and(eq(workspaces.platform, schedules.platform), eq(workspaces.space, schedules.space)),
+          )
+          .where(and(isNotNull(schedules.suspended), isNull(workspaces.space))),
+      );
+      for (const workspace of unrecorded)
+        await database.write((db) =>
+          db
+            .insert(workspaces)
+            .values({ ...workspace, removed: now })
+            .onConflictDoNothing(),
+        );
+      return database.read((db) =>
+        db
+          .select({ platform: workspaces.platform, space: workspaces.space })
+          .from(workspaces)
+          .where(lte(workspaces.removed, cutoff))
+          .orderBy(workspaces.removed, workspaces.platform, workspaces.space),
+      );
+    },
+    /** Does nothing if the workspace is no longer expired. It is safe to repeat after an interruption. */
+    async deleteExpired(workspace: WorkspaceIdentity, cutoff: number): Promise<void> {
+      const { platform, space } = workspace;
+      const isExpired = and(
+        eq(workspaces.platform, platform),
+        eq(workspaces.space, space),
+        lte(workspaces.removed, cutoff),
+      );
+      // Discord accounts belong to no server, so this matches none of them.
+      const isLocalAccount = and(eq(identities.platform, platform), eq(identities.realm, space));
+      const hasNoOtherAccount = sql`not exists (select 1 from identities other
+        where other.learner = identities.learner and (other.platform <> ${platform} or other.realm <> ${space}))`;
+      const stranded = await database.read((db) =>
+        db
+          .selectDistinct({ id: identities.learner })
+          .from(identities)
+          .where(and(isLocalAccount, hasNoOtherAccount)),
+      );
+      // These learners can no longer reach the bot to erase their data themselves.
+      for (const { id } of stranded) {
+        if (!(await database.read((db) => hasRows(db.select().from(workspaces).where(isExpired))))) return;
+        await privacy.erase(id);
+      }
+      await database.transaction(
+        async (tx) => {
+          if (!(await hasRows(tx.delete(workspaces).where(isExpired).returning()))) return;
+          await deleteGroupData(tx, workspace);
+          await detachLearnerData(tx, workspace, allTables);
+          await tx.delete(identities).where(isLocalAccount);
+        },
+        { isLongRunning: true },
+      );
+    },
+  };
+}
+
+/** Unlike `like`, this is case-sensitive on both engines and has no wildcards. */
+const startsWith = (column: PgColumn, prefix: string) =>
+  sql`substr(${column}, 1, ${prefix.length}) = ${prefix}`;
+
+async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): Promise<void> {
+  const { platform, space } = workspace;
+  const scope = getWorkspaceScope(workspace);
+  const { schedules } = scheduleTables(tx);
+  const { partners } = partnerTables(tx);
+  const { meetings } = meetingTables(tx);
+  const { rounds } = roundTables(tx);
+  const { threads } = threadTables(tx);
+  const { boards, standings, tallies } = leaderboardTables(tx);
+
+  // A personal schedule on Discord sends direct messages, which do not depend on the server.
+  const isChannelSchedule = platform === 'discord' ? eq(schedules.kind, 'channel') : undefined;
+  await tx
+    .delete(schedules)
+    .where(and(eq(schedules.platform, platform), eq(schedules.space, space), isChannelSchedule));
+  await tx.delete(partners).where(and(eq(partners.platform, platform), eq(partners.space, space)));
+  await tx.delete(rounds).where(startsWith(rounds.channel, `${platform} ${space} `));
+  await tx.delete(threads).where(startsWith(threads.place, `${platform} ${space} `));
+  for (const { id, place } of await tx.select({ id: meetings.id, place: meetings.place }).from(meetings))
+    if (getWorkspaceScope(place) === scope) await tx.delete(meetings).where(eq(meetings.id, id));
+
+  const isOwnBoard = or(
+    eq(boards.scope, scope),
+    startsWith(boards.scope, getChannelLeaderboardScope(scope, '')),
+  );
+  for (const table of [standings, tallies])
+    await tx
+      .delete(table)
+      .where(inArray(table.board, tx.select({ id: boards.id }).from(boards).where(isOwnBoard)));
+  await tx.delete(boards).where(isOwnBoard);
+}
+
+/**
+ * Moves answers, exams, certificates and the like to a scope that belongs to no workspace. They stay with their
+ * learners, and rebuilding the leaderboards cannot bring the workspace's back.
+ */
+async function detachLearnerData(
+  tx: Transaction,
+  workspace: WorkspaceIdentity,
+  allTables: TableGroup,
+): Promise<void> {
+  const scope = getWorkspaceScope(workspace);
+  const { asks } = sessionTables(tx);
+  const { reviews } = reviewTables(tx);
+  // The scope is unique because it is part of some primary keys.
+  const detachedScope = `expired:${randomUUID()}`;
+  await tx
+    .update(asks)
+    .set({ shared: null })
+    .where(startsWith(asks.shared, getChannelLeaderboardScope(scope, '')));
+  await tx
+    .update(reviews)
+    .set({ scope: detachedScope, channel: '', after: null })
+    .where(eq(reviews.scope, scope));
+  for (const table of Object.values(allTables(tx)))
+    if (table !== reviews && 'scope' in getTableColumns(table))
+      await tx.execute(sql`update ${table} set scope = ${detachedScope} where scope = ${scope}`);
+}

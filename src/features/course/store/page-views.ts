@@ -1,0 +1,71 @@
+import { desc, getTableColumns } from 'drizzle-orm';
+import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  defineTables,
+  equalsPlaceholder,
+  getUpsertIncomingValue,
+  placeholdersFor,
+  prepareQuery,
+} from '../../../infra/db/sql/index.ts';
+
+export interface LessonPageView {
+  readonly lesson: string;
+  /** The page's id is derived from its title, so it stays valid when other pages are added. */
+  readonly page: string;
+  /** When the page was last opened, in epoch milliseconds. */
+  readonly at: number;
+}
+
+export const pageViewTables = defineTables((schema) => {
+  const { table, integer, text, primaryKey } = schema;
+
+  /** Records when each learner last opened each page of a lesson. */
+  const readings = table(
+    'readings',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      lesson: text().notNull(),
+      page: text().notNull(),
+      at: integer().notNull(),
+    },
+    (t) => [primaryKey(t.learner, t.lesson, t.page)],
+  );
+
+  return { readings };
+});
+
+/** Records which lesson pages each learner has opened. */
+export type PageViewRepository = ReturnType<typeof createPageViewRepository>;
+
+export function createPageViewRepository(database: Database) {
+  const { readings } = pageViewTables(database);
+  const { learner: _learner, ...readingColumns } = getTableColumns(readings);
+
+  const upsertReading = prepareQuery((db) =>
+    db
+      .insert(readings)
+      .values(placeholdersFor(readings, 'learner', 'lesson', 'page', 'at'))
+      .onConflictDoUpdate({
+        target: [readings.learner, readings.lesson, readings.page],
+        set: { at: getUpsertIncomingValue(readings.at) },
+      }),
+  );
+  const selectByLearner = prepareQuery((db) =>
+    db
+      .select(readingColumns)
+      .from(readings)
+      .where(equalsPlaceholder(readings.learner))
+      .orderBy(desc(readings.at), readings.lesson, readings.page),
+  );
+
+  return {
+    /** Each page is stored once, with the time when it was last opened. */
+    async save(learner: number, reading: LessonPageView): Promise<void> {
+      await database.write((db) => upsertReading(db, { learner, ...reading }));
+    },
+    /** Returns the most recently opened page first. */
+    listByLearner: (learner: number): Promise<readonly LessonPageView[]> =>
+      database.read((db) => selectByLearner(db, { learner })),
+  };
+}

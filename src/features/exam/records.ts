@@ -1,0 +1,89 @@
+/**
+ * Exam attempts and certificates, as the exam's rules and its store both see them. Times are epoch milliseconds. A
+ * `scope` identifies a server or workspace.
+ */
+import type { ChatUser } from '../../chat/index.ts';
+
+/** A platform account that can be sent a direct message. */
+export type ExamAccount = Pick<ChatUser, 'platform' | 'space' | 'id'>;
+
+/** A question's parameters in the item response model. */
+export interface IrtQuestionParameters {
+  /** The difficulty in logits. */
+  readonly difficulty: number;
+  /** The standard deviation of the difficulty, in logits. */
+  readonly doubt: number;
+  /** The probability of answering correctly by guessing. */
+  readonly guessing: number;
+  /** Defaults to 1. */
+  readonly discrimination?: number;
+}
+
+/** The kinds of question that an exam can ask: single choice, multiple select and numeric. */
+export type ExamItemKind = 'choice' | 'multi' | 'number';
+
+/**
+ * A question presented in an attempt, stored as JSON. It includes the parameters used at the time, so a
+ * result never changes afterward.
+ */
+export interface PresentedExamItem extends IrtQuestionParameters {
+  /** The id of the question or of its generator. */
+  readonly id: string;
+  /** The id of the exact question shown. For a generated question it includes the run's seed. */
+  readonly put: string;
+  readonly topic: string;
+  readonly level: number;
+  /** Absent in attempts from before kinds were balanced. */
+  readonly kind?: ExamItemKind;
+  /** The number of words in the prompt and choices. */
+  readonly words: number;
+  readonly at: number;
+  readonly answer?: { readonly given: unknown; readonly right: boolean; readonly at: number };
+}
+
+export interface ExamAttempt {
+  readonly id: number;
+  readonly learner: number;
+  readonly scope: string;
+  readonly at: number;
+  readonly ended: number | null;
+  /** Only the last item can be unanswered. */
+  readonly items: readonly PresentedExamItem[];
+  /** The account that the candidate used last. It is null in attempts from before this was recorded. */
+  readonly account: ExamAccount | null;
+  /** Whether the attempt was started in a place without administrators, such as a Discord direct message. */
+  readonly unmanaged: boolean;
+  /** The last time at which the bot is known to have been reachable for the candidate, or null if unknown. */
+  readonly heartbeat: number | null;
+  /** The time that was added to make up for outages. */
+  readonly outageMs: number;
+  /** The time that an administrator added. */
+  readonly extraMs: number;
+  /** Whether the warning about the deadline has been queued. */
+  readonly warned: boolean;
+  /** Whether the attempt was cut short by an outage or a reset, and so has no result. */
+  readonly voided: boolean;
+  /** Why no waiting period follows this attempt, or null if one does. */
+  readonly waived: 'outage' | 'reset' | null;
+}
+
+export interface CertificateRecord {
+  /** The certificate's position in the status lists. Serials start at 1 and are never reused. */
+  readonly serial: number;
+  readonly code: string;
+  readonly scope: string;
+  readonly at: number;
+  readonly revoked: number | null;
+  /**
+   * This and `credential` become null when the holder is erased. The other fields remain, because erasure
+   * would otherwise undo a revocation.
+   */
+  readonly learner: number | null;
+  /** The signed credential as JSON, or null until it is signed. */
+  readonly credential: string | null;
+}
+
+export interface HeldCertificate extends CertificateRecord {
+  /** True if the holder revoked it themselves. */
+  readonly returned: boolean | null;
+}

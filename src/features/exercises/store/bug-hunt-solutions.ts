@@ -1,0 +1,152 @@
+import { and, eq, lte, or, sql } from 'drizzle-orm';
+import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import {
+  bindSqlInteger,
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  getUpsertIncomingValue,
+  prepareQuery,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
+
+/** Fewer moves rank higher, and ties go to the earlier failure. */
+export interface BugHuntSolutionScore {
+  /** The number of faults and repairs that the learner chose. */
+  readonly moves: number;
+  /**
+   * The simulated time at which the property was violated. A stored time is converted to the task's first
+   * variant (see `getScoreOffsetUs`).
+   */
+  readonly failsAtUs: number;
+}
+
+export interface BugHuntSolution extends BugHuntSolutionScore {
+  readonly learner: number;
+  /** The leaderboard scope, which is derived from the channel where the game was played. */
+  readonly scope: string;
+  readonly task: string;
+  /** The moves with their times in microseconds, such as `pause.c1@67015 resume.c1@237909`. */
+  readonly answer: string;
+  /** When the solution was found, in epoch milliseconds. */
+  readonly at: number;
+}
+
+interface BreakLeaderboardRow extends BugHuntSolutionScore {
+  readonly learner: number;
+  readonly name: string;
+  /** Equal scores share a rank. */
+  readonly rank: number;
+}
+
+export const bugHuntSolutionTables = defineTables((schema) => {
+  const { table, integer, text, primaryKey, index } = schema;
+
+  /** Each learner's best solution to each "break it" challenge, per workspace. `Break` documents the columns. */
+  const breaks = table(
+    'breaks',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      scope: text().notNull(),
+      task: text().notNull(),
+      moves: integer().notNull(),
+      failsAtUs: integer().notNull(),
+      answer: text().notNull(),
+      at: integer().notNull(),
+    },
+    (t) => [
+      primaryKey(t.learner, t.task, t.scope),
+      index('breaks_board').on(t.scope, t.task, t.moves, t.failsAtUs),
+    ],
+  );
+
+  return { breaks };
+});
+
+/** Selects a learner's solutions by task, with the best one for each task first. */
+const selectByLearner = prepareQuery((db) => {
+  const { breaks } = bugHuntSolutionTables(db);
+  return db
+    .select()
+    .from(breaks)
+    .where(equalsPlaceholder(breaks.learner))
+    .orderBy(breaks.task, breaks.moves, breaks.failsAtUs, breaks.at, breaks.scope);
+});
+
+async function saveIfBetter(db: DatabaseConnection, solution: BugHuntSolution): Promise<void> {
+  const { breaks } = bugHuntSolutionTables(db);
+  await db
+    .insert(breaks)
+    .values(solution)
+    .onConflictDoUpdate({
+      target: [breaks.learner, breaks.task, breaks.scope],
+      set: solution,
+      setWhere: sql`(${getUpsertIncomingValue(breaks.moves)}, ${getUpsertIncomingValue(breaks.failsAtUs)}) < (${breaks.moves}, ${breaks.failsAtUs})`,
+    });
+}
+
+/** Copies one learner's solutions to another. Where both have solved a task, the better solution wins. */
+export async function mergeBugHuntSolutions(
+  tx: Transaction,
+  targetId: number,
+  sourceId: number,
+): Promise<void> {
+  for (const solution of await selectByLearner(tx, { learner: sourceId }))
+    await saveIfBetter(tx, { ...solution, learner: targetId });
+}
+
+/** Records who has exposed which hidden bug in `/exercise break`, and with what score. */
+export type BugHuntSolutionRepository = ReturnType<typeof createBugHuntSolutionRepository>;
+
+export function createBugHuntSolutionRepository(database: Database) {
+  const { breaks } = bugHuntSolutionTables(database);
+  const { learners } = learnerTables(database);
+  const { moves, failsAtUs } = breaks;
+
+  return {
+    /**
+     * Saves a learner's best solution to a task within a scope. A solution that is no better changes nothing.
+     */
+    saveIfBetter: (solution: BugHuntSolution): Promise<void> =>
+      database.write((db) => saveIfBetter(db, solution)),
+    /** Returns the learner's best solution to each task that they have solved in any scope. */
+    async listSolved(learner: number): Promise<readonly BugHuntSolution[]> {
+      const rows = await database.read((db) => selectByLearner(db, { learner }));
+      return rows.filter((row, index) => row.task !== rows[index - 1]?.task);
+    },
+    /**
+     * Returns the top `limit` rows plus the given learner's, best first, with ties in order of submission.
+     * Learners who chose to be hidden are left out.
+     */
+    getLeaderboard: (
+      scope: string,
+      task: string,
+      limit: number,
+      learner: number,
+    ): Promise<readonly BreakLeaderboardRow[]> =>
+      database.read(async (db) => {
+        const ranked = db
+          .select({
+            learner: breaks.learner,
+            name: learners.name,
+            moves,
+            failsAtUs,
+            rank: sql`rank() over (order by ${moves}, ${failsAtUs})`.mapWith(Number).as('rank'),
+            line: sql`row_number() over (order by ${moves}, ${failsAtUs}, ${breaks.at}, ${breaks.learner})`.as(
+              'line',
+            ),
+          })
+          .from(breaks)
+          .innerJoin(learners, eq(learners.id, breaks.learner))
+          .where(and(eq(breaks.scope, scope), eq(breaks.task, task), eq(learners.hidden, false)))
+          .as('ranked');
+        const rows = await db
+          .select()
+          .from(ranked)
+          .where(or(lte(ranked.line, bindSqlInteger(limit)), eq(ranked.learner, learner)))
+          .orderBy(sql`${ranked.line}`);
+        return rows.map(({ line: _line, ...standing }) => standing);
+      }),
+  };
+}

@@ -1,0 +1,170 @@
+/** Learners' submissions to coding exercises and their results. Times are epoch milliseconds. */
+
+import { and, desc, eq, getTableColumns, isNotNull, notInArray, sql } from 'drizzle-orm';
+import { reserveUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
+import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  prepareQuery,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
+import type { RunConfig } from '../../../sim/scenario.ts';
+
+/**
+ * Few runs are saved, because a source file can be 500 kB and is useful only while its author is debugging.
+ */
+export const MAX_SAVED_FAILED_RUNS = 5;
+
+export interface ExerciseAttempt {
+  /** A short id that cannot be guessed from another. Anyone who has it can step through the failing run. */
+  readonly id: string;
+  readonly learner: number;
+  readonly exercise: string;
+  /** The id of the chat event that delivered the submission. */
+  readonly event: string;
+  readonly at: number;
+  readonly language: string;
+  /**
+   * Whether it was graded on the learner's own machine. Such an attempt is labeled, and counts for neither
+   * leaderboards nor the exam.
+   */
+  readonly selfRun: boolean;
+  /**
+   * `error` means that the submission could not be graded. An internal error of the bot is not recorded as an
+   * attempt.
+   */
+  readonly verdict: 'pass' | 'fail' | 'error';
+  /** The ids of the stages that passed, in order. */
+  readonly done: readonly string[];
+  /** The property that was violated, if any. */
+  readonly property: string | null;
+  /** How many runs passed, out of the `seeds` that were run. */
+  readonly passed: number;
+  readonly seeds: number;
+  /** The ids of questions related to the failure, for the next review. */
+  readonly questions: readonly string[];
+}
+
+/** Everything needed to reproduce a failure. */
+export interface SubmissionReproCase {
+  readonly source: string;
+  readonly recipe: RunConfig;
+}
+
+export const exerciseAttemptTables = defineTables((schema) => {
+  const { table, integer, text, json, boolean, index, uniqueIndex } = schema;
+
+  /** Graded submissions to coding exercises. `Attempt` documents the columns. */
+  const attempts = table(
+    'attempts',
+    {
+      id: text().primaryKey(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      exercise: text().notNull(),
+      event: text().notNull(),
+      at: integer().notNull(),
+      language: text().notNull(),
+      selfRun: boolean().notNull(),
+      verdict: text().$type<ExerciseAttempt['verdict']>().notNull(),
+      done: json<readonly string[]>().notNull(),
+      property: text(),
+      passed: integer().notNull(),
+      seeds: integer().notNull(),
+      questions: json<readonly string[]>().notNull(),
+      /** This large column comes last so that SQLite can read the others without loading it. */
+      failed: json<SubmissionReproCase>(),
+    },
+    (t) => [uniqueIndex('attempts_event').on(t.event), index('attempts_learner').on(t.learner, t.at)],
+  );
+
+  return { attempts };
+});
+
+export type ExerciseAttemptRepository = ReturnType<typeof createExerciseAttemptRepository>;
+
+export function createExerciseAttemptRepository(database: Database) {
+  const { attempts } = exerciseAttemptTables(database);
+  const { failed: _failed, ...summaryColumns } = getTableColumns(attempts);
+  const insertionOrder = sql`rowid`;
+
+  const selectById = prepareQuery((db) => db.select().from(attempts).where(equalsPlaceholder(attempts.id)));
+  const selectByLearner = prepareQuery((db) =>
+    db
+      .select(summaryColumns)
+      .from(attempts)
+      .where(equalsPlaceholder(attempts.learner))
+      .orderBy(attempts.at, insertionOrder),
+  );
+  const selectFirstPasses = prepareQuery((db) =>
+    db
+      .select({ exercise: attempts.exercise, at: sql`min(${attempts.at})`.mapWith(Number) })
+      .from(attempts)
+      .where(
+        and(equalsPlaceholder(attempts.learner), eq(attempts.verdict, 'pass'), eq(attempts.selfRun, false)),
+      )
+      .groupBy(attempts.exercise)
+      .orderBy(attempts.exercise),
+  );
+
+  /** Drops the submitted source code from all but the learner's latest failed attempts at an exercise. */
+  async function pruneFailedRuns(tx: Transaction, learner: number, exercise: string): Promise<void> {
+    const hasFailedRun = and(
+      eq(attempts.learner, learner),
+      eq(attempts.exercise, exercise),
+      isNotNull(attempts.failed),
+    );
+    const latest = tx
+      .select({ id: attempts.id })
+      .from(attempts)
+      .where(hasFailedRun)
+      .orderBy(desc(insertionOrder))
+      .limit(MAX_SAVED_FAILED_RUNS);
+    await tx
+      .update(attempts)
+      .set({ failed: null })
+      .where(and(hasFailedRun, notInArray(attempts.id, latest)));
+  }
+
+  return {
+    /**
+     * Saves an attempt once per chat event. If the event already has an attempt, that attempt is returned
+     * unchanged.
+     */
+    save: (attempt: Omit<ExerciseAttempt, 'id'>, failed?: SubmissionReproCase): Promise<ExerciseAttempt> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [attempt.learner]);
+        const existing = await fetchFirstRow(
+          tx.select(summaryColumns).from(attempts).where(eq(attempts.event, attempt.event)),
+        );
+        if (existing) return existing;
+        // Attempts never share an ID, so any row that has the candidate counts as different content.
+        const id = await reserveUniqueContentHashId(
+          tx,
+          toCanonicalJson([attempt, failed]),
+          async (candidate) => (await fetchFirstRow(selectById(tx, { id: candidate })))?.id,
+        );
+        await tx.insert(attempts).values({ ...attempt, id, failed });
+        await pruneFailedRuns(tx, attempt.learner, attempt.exercise);
+        return { ...attempt, id };
+      }),
+    /** `failed` is present only for a learner's latest `MAX_SAVED_FAILED_RUNS` failures of an exercise. */
+    async get(
+      id: string,
+    ): Promise<(ExerciseAttempt & { readonly failed?: SubmissionReproCase }) | undefined> {
+      const row = await database.read((db) => fetchFirstRow(selectById(db, { id: id.toLowerCase() })));
+      return row && { ...row, failed: row.failed ?? undefined };
+    },
+    /** Returns the learner's attempts, oldest first. */
+    listByLearner: (learner: number): Promise<readonly ExerciseAttempt[]> =>
+      database.read((db) => selectByLearner(db, { learner })),
+    /**
+     * Returns the exercises that the bot itself graded as fully passed, each with the time of the first pass.
+     * Local grades are excluded.
+     */
+    listPassed: (learner: number): Promise<readonly Pick<ExerciseAttempt, 'exercise' | 'at'>[]> =>
+      database.read((db) => selectFirstPasses(db, { learner })),
+  };
+}

@@ -1,0 +1,169 @@
+import { and, desc, eq, gte, isNotNull, type SQL } from 'drizzle-orm';
+import type { ChannelRef } from '../../../chat/index.ts';
+import {
+  defineLearnerForeignKey,
+  learnerTables,
+  lockLearners,
+} from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  lockRows,
+} from '../../../infra/db/sql/index.ts';
+import { endRound, type RoundState } from '../behavioral/round.ts';
+
+export interface BehavioralRound {
+  readonly id: number;
+  /** The candidate. */
+  readonly learner: number;
+  readonly place: ChannelRef;
+  readonly state: RoundState;
+  /** When the round started, in epoch milliseconds. */
+  readonly at: number;
+  readonly partner?: { readonly learner: number; readonly name: string; readonly feedback: string | null };
+}
+
+export const behavioralTables = defineTables((schema) => {
+  const { table, id, integer, text, json, primaryKey, index } = schema;
+
+  const behavioralRounds = table(
+    'behavioral_rounds',
+    {
+      id: id(),
+      /** The candidate. */
+      learner: defineLearnerForeignKey(schema).notNull(),
+      place: json<ChannelRef>().notNull(),
+      state: json<RoundState>().notNull(),
+      /** This is copied from `state` to find the rounds that may still be running. It is null once a round has ended. */
+      activeAt: integer(),
+      at: integer().notNull(),
+    },
+    (t) => [
+      index('behavioral_rounds_learner').on(t.learner, t.at),
+      index('behavioral_rounds_active').on(t.activeAt),
+    ],
+  );
+
+  /** A partner has a row of their own, so that erasing them deletes their feedback but not the candidate's stories. */
+  const behavioralPartners = table(
+    'behavioral_partners',
+    {
+      round: integer()
+        .notNull()
+        .references(() => behavioralRounds.id, { onDelete: 'cascade' }),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      feedback: text(),
+      at: integer().notNull(),
+    },
+    (t) => [primaryKey(t.round), index('behavioral_partners_learner').on(t.learner)],
+  );
+
+  return { behavioralRounds, behavioralPartners };
+});
+
+const toStateColumns = (state: RoundState) => ({ state, activeAt: state.isEnded ? null : state.activeAt });
+
+export type BehavioralRoundRepository = ReturnType<typeof createBehavioralRoundRepository>;
+
+export function createBehavioralRoundRepository(database: Database) {
+  const { behavioralRounds: rounds, behavioralPartners: partners } = behavioralTables(database);
+  const { learners } = learnerTables(database);
+
+  async function selectRounds(db: DatabaseConnection, condition: SQL | undefined, limit?: number) {
+    const query = db
+      .select({
+        round: {
+          id: rounds.id,
+          learner: rounds.learner,
+          place: rounds.place,
+          state: rounds.state,
+          at: rounds.at,
+        },
+        learner: partners.learner,
+        name: learners.name,
+        feedback: partners.feedback,
+      })
+      .from(rounds)
+      .leftJoin(partners, eq(partners.round, rounds.id))
+      .leftJoin(learners, eq(learners.id, partners.learner))
+      .where(condition)
+      .orderBy(desc(rounds.at), desc(rounds.id));
+    return (await (limit === undefined ? query : query.limit(limit))).map(
+      ({ round, learner, name, feedback }): BehavioralRound =>
+        learner === null || name === null ? round : { ...round, partner: { learner, name, feedback } },
+    );
+  }
+
+  const saveState = (db: DatabaseConnection, id: number, state: RoundState) =>
+    db.update(rounds).set(toStateColumns(state)).where(eq(rounds.id, id));
+
+  return {
+    /**
+     * Creates a round and ends the candidate's earlier ones. If one of those was started by the event with this key, it
+     * is returned instead.
+     */
+    create: (round: Omit<BehavioralRound, 'id' | 'partner'>, eventKey: string): Promise<BehavioralRound> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [round.learner]);
+        const isUnfinished = and(eq(rounds.learner, round.learner), isNotNull(rounds.activeAt));
+        const earlierIds = (await selectRounds(tx, isUnfinished)).map(({ id }) => id);
+        // The rounds are read again under their locks, so that a message saved in the meantime is not overwritten.
+        if (earlierIds.length > 0) await lockRows(tx, rounds.id, earlierIds);
+        const earlier = await selectRounds(tx, isUnfinished);
+        const redelivered = earlier.find(({ state }) => state.handled.some(({ key }) => key === eventKey));
+        if (redelivered) return redelivered;
+        for (const { id, state } of earlier) await saveState(tx, id, endRound(state));
+        const { id } = await fetchFirstRowOrThrow(
+          tx
+            .insert(rounds)
+            .values({ ...round, ...toStateColumns(round.state) })
+            .returning({ id: rounds.id }),
+        );
+        return { ...round, id };
+      }),
+    get: (id: number): Promise<BehavioralRound | undefined> =>
+      database.read((db) => fetchFirstRow(selectRounds(db, eq(rounds.id, id)))),
+    /**
+     * Replaces a round's state while holding its lock, and removes the partner if the new state is solo.
+     *
+     * @param decide Must be pure, because the transaction may be retried.
+     * @returns The updated round with the result of `decide`, or undefined if the round no longer exists.
+     */
+    update: <Result extends { readonly state: RoundState }>(
+      id: number,
+      decide: (round: BehavioralRound) => Result,
+    ): Promise<{ readonly round: BehavioralRound; readonly result: Result } | undefined> =>
+      database.transaction(async (tx) => {
+        await lockRows(tx, rounds.id, [id]);
+        const round = await fetchFirstRow(selectRounds(tx, eq(rounds.id, id)));
+        if (!round) return undefined;
+        const result = decide(round);
+        const { state } = result;
+        await saveState(tx, id, state);
+        if (!state.isSolo || !round.partner) return { round: { ...round, state }, result };
+        await tx.delete(partners).where(eq(partners.round, id));
+        const { partner: _partner, ...soloRound } = round;
+        return { round: { ...soloRound, state }, result };
+      }),
+    async setChannel(id: number, place: ChannelRef): Promise<void> {
+      await database.write((db) => db.update(rounds).set({ place }).where(eq(rounds.id, id)));
+    },
+    /** Lists a candidate's rounds, newest first. */
+    listByLearner: (learner: number, limit: number): Promise<BehavioralRound[]> =>
+      database.read((db) => selectRounds(db, eq(rounds.learner, learner), limit)),
+    /** Lists the rounds that have not been ended and were last active at or after this time. */
+    listActiveSince: (at: number): Promise<BehavioralRound[]> =>
+      database.read((db) => selectRounds(db, gte(rounds.activeAt, at))),
+    /** Does nothing if the round already has a partner. */
+    async addPartner(round: number, learner: number, at: number): Promise<void> {
+      await database.write((db) => db.insert(partners).values({ round, learner, at }).onConflictDoNothing());
+    },
+    /** Replaces the partner's feedback. */
+    async saveFeedback(id: number, feedback: string): Promise<void> {
+      await database.write((db) => db.update(partners).set({ feedback }).where(eq(partners.round, id)));
+    },
+  };
+}

@@ -1,0 +1,93 @@
+import { and, desc, eq, sql } from 'drizzle-orm';
+import { learnerTables } from '../../../infra/db/repositories/learners.ts';
+import {
+  type Database,
+  type DatabaseConnection,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  prepareQuery,
+} from '../../../infra/db/sql/index.ts';
+import type { LeaderboardKey } from './leaderboard-keys.ts';
+import { rebuildActivityAndLeaderboards } from './rebuild.ts';
+import { leaderboardTables } from './standings.ts';
+
+interface LeaderboardRow {
+  readonly learner: number;
+  readonly name: string;
+  readonly points: number;
+  /** Equal points share a rank. Ties are listed in the order in which the learners joined. */
+  readonly rank: number;
+}
+
+const toBoardKey = ({ scope, period, topic = '' }: LeaderboardKey) => ({ scope, period, topic });
+
+export type LeaderboardRepository = ReturnType<typeof createLeaderboardRepository>;
+
+export function createLeaderboardRepository(database: Database) {
+  const { boards, standings, tallies } = leaderboardTables(database);
+  const { learners } = learnerTables(database);
+  const standingColumns = { learner: standings.learner, name: learners.name, points: standings.points };
+  const learnerCount = sql`coalesce(sum(${tallies.learners}), 0)`.mapWith(Number);
+
+  const selectBoardId = (db: DatabaseConnection) =>
+    db
+      .select({ id: boards.id })
+      .from(boards)
+      .where(
+        and(
+          equalsPlaceholder(boards.scope),
+          equalsPlaceholder(boards.period),
+          equalsPlaceholder(boards.topic),
+        ),
+      );
+  const selectTop = prepareQuery((db) =>
+    db
+      .select(standingColumns)
+      .from(standings)
+      .innerJoin(learners, eq(learners.id, standings.learner))
+      .where(eq(standings.board, selectBoardId(db)))
+      .orderBy(desc(standings.points), standings.learner)
+      .limit(sql.placeholder('limit')),
+  );
+  const selectStanding = prepareQuery((db) => {
+    const rank = sql`1 + (select ${learnerCount} from ${tallies}
+      where ${tallies.board} = ${standings.board} and ${tallies.points} > ${standings.points})`;
+    return db
+      .select({ ...standingColumns, rank: rank.mapWith(Number) })
+      .from(standings)
+      .innerJoin(learners, eq(learners.id, standings.learner))
+      .where(and(eq(standings.board, selectBoardId(db)), equalsPlaceholder(standings.learner)));
+  });
+  const selectSize = prepareQuery((db) =>
+    db
+      .select({ learnerCount })
+      .from(tallies)
+      .where(eq(tallies.board, selectBoardId(db))),
+  );
+
+  return {
+    async listTop(board: LeaderboardKey, limit: number): Promise<readonly LeaderboardRow[]> {
+      const rows = await database.read((db) => selectTop(db, { ...toBoardKey(board), limit }));
+      // Learners with equal points share a rank.
+      let rank = 0;
+      return rows.map((row, index) => {
+        if (row.points !== rows[index - 1]?.points) rank = index + 1;
+        return { ...row, rank };
+      });
+    },
+    findRow: (board: LeaderboardKey, learner: number): Promise<LeaderboardRow | undefined> =>
+      database.read((db) => fetchFirstRow(selectStanding(db, { ...toBoardKey(board), learner }))),
+    /** Counts the learners who have points. */
+    countLearners: (board: LeaderboardKey): Promise<number> =>
+      database.read(
+        async (db) => (await fetchFirstRowOrThrow(selectSize(db, toBoardKey(board)))).learnerCount,
+      ),
+    /**
+     * Rebuilds all leaderboards and daily activity from the answer log. Returns the numbers of answers and
+     * leaderboard rows.
+     */
+    rebuild: (): Promise<{ readonly answers: number; readonly standings: number }> =>
+      database.transaction(rebuildActivityAndLeaderboards, { isLongRunning: true }),
+  };
+}

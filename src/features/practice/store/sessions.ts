@@ -1,0 +1,178 @@
+import { and, eq, sql } from 'drizzle-orm';
+import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
+import {
+  buildInsertSelectList,
+  chooseByDialect,
+  type Database,
+  type DatabaseConnection,
+  defineTables,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  pipelineQueries,
+  placeholdersFor,
+  prepareQuery,
+} from '../../../infra/db/sql/index.ts';
+
+export type PracticeMode = 'quiz' | 'review' | 'drill' | 'daily';
+
+/** The criteria of a session. They are stored so that the learner can ask for more of the same. */
+export interface QuizFilter {
+  readonly topic?: string;
+  readonly level?: number;
+  readonly count?: number;
+  /** The run that the learner just saw, or the id of a lesson without one. Questions about it come first. */
+  readonly about?: { readonly scenario: string; readonly preset?: string };
+  /** Where questions come from. By default, both sources are used. */
+  readonly source?: 'bank' | 'runs';
+  /** The seed that ordered the options of a question posted to a channel. */
+  readonly shuffle?: string;
+  /** A button to show at the end of the session instead of the offer of more questions. */
+  readonly onward?: { readonly action: string; readonly label: string };
+}
+
+export interface PracticeSession {
+  readonly id: number;
+  readonly learner: number;
+  readonly mode: PracticeMode;
+  readonly questions: readonly string[];
+  readonly filter: QuizFilter;
+  readonly at: number;
+}
+
+/** A question within a session, once it has been shown. */
+export interface PracticeSessionItem {
+  readonly session: PracticeSession;
+  readonly position: number;
+  readonly question: string;
+  readonly at: number;
+  readonly hinted: boolean;
+  readonly draft?: string;
+  /** The channel whose members may read and mark the draft. */
+  readonly shared?: string;
+}
+
+export const sessionTables = defineTables((schema) => {
+  const { table, id, integer, text, json, flag, primaryKey, index } = schema;
+
+  /** A sequence of questions for one learner. It is stored so that its buttons keep working after a restart. */
+  const sessions = table(
+    'sessions',
+    {
+      id: id(),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      mode: text().$type<PracticeMode>().notNull(),
+      questions: json<readonly string[]>().notNull(),
+      filter: json<QuizFilter>().notNull(),
+      at: integer().notNull(),
+    },
+    (t) => [index('sessions_learner').on(t.learner)],
+  );
+
+  /** The questions of a session that have been shown. */
+  const asks = table(
+    'asks',
+    {
+      session: integer()
+        .notNull()
+        .references(() => sessions.id, { onDelete: 'cascade' }),
+      position: integer().notNull(),
+      at: integer().notNull(),
+      hinted: flag(),
+      /** A free-text answer that is waiting to be graded. */
+      draft: text(),
+      /** The channel whose members may read and grade the draft. */
+      shared: text(),
+    },
+    (t) => [primaryKey(t.session, t.position)],
+  );
+
+  return { sessions, asks };
+});
+
+export type PracticeSessionRepository = ReturnType<typeof createPracticeSessionRepository>;
+
+export function createPracticeSessionRepository(database: Database) {
+  const { sessions, asks } = sessionTables(database);
+
+  const insertSession = prepareQuery((db) =>
+    db
+      .insert(sessions)
+      .values(placeholdersFor(sessions, 'learner', 'mode', 'questions', 'filter', 'at'))
+      .returning(),
+  );
+  const selectItem = prepareQuery((db) =>
+    db
+      .select({ session: sessions, at: asks.at, hinted: asks.hinted, draft: asks.draft, shared: asks.shared })
+      .from(sessions)
+      .innerJoin(asks, and(equalsPlaceholder(asks.session), equalsPlaceholder(asks.position)))
+      .where(equalsPlaceholder(sessions.id, 'session')),
+  );
+  // This inserts nothing if the item has been shown before, or if the session has no question at that position.
+  const insertItem = prepareQuery((db) => {
+    const values = { session: sql`id`, ...placeholdersFor(asks, 'position', 'at') };
+    const questionCount = chooseByDialect(db, {
+      sqlite: sql`json_array_length(questions)`,
+      postgres: sql`json_array_length(questions::json)::bigint`,
+    });
+    return db
+      .insert(asks)
+      .select(
+        sql`select ${buildInsertSelectList(asks, values)} from ${sessions}
+          where ${equalsPlaceholder(sessions.id, 'session')} and ${values.position} < ${questionCount}`,
+      )
+      .onConflictDoNothing();
+  });
+
+  async function getItem(
+    db: DatabaseConnection,
+    session: number,
+    position: number,
+  ): Promise<PracticeSessionItem | undefined> {
+    const row = await fetchFirstRow(selectItem(db, { session, position }));
+    const question = row?.session.questions[position];
+    if (row === undefined || question === undefined) return undefined;
+    return { ...row, position, question, draft: row.draft ?? undefined, shared: row.shared ?? undefined };
+  }
+
+  async function updateItem(
+    session: number,
+    position: number,
+    changes: Partial<typeof asks.$inferInsert>,
+  ): Promise<void> {
+    await database.write((db) =>
+      db
+        .update(asks)
+        .set(changes)
+        .where(and(eq(asks.session, session), eq(asks.position, position))),
+    );
+  }
+
+  return {
+    open: (session: Omit<PracticeSession, 'id'>): Promise<PracticeSession> =>
+      database.write((db) => fetchFirstRowOrThrow(insertSession(db, session))),
+    /**
+     * Marks the question at a position as shown. Repeated calls return the same item, and a position past the
+     * end returns `undefined`.
+     */
+    async presentItem(
+      session: number,
+      position: number,
+      at: number,
+    ): Promise<PracticeSessionItem | undefined> {
+      if (!Number.isInteger(position) || position < 0) return undefined;
+      const [, item] = await database.write((db) =>
+        pipelineQueries([insertItem(db, { session, position, at }), getItem(db, session, position)]),
+      );
+      return item;
+    },
+    getItem: (session: number, position: number): Promise<PracticeSessionItem | undefined> =>
+      database.read((db) => getItem(db, session, position)),
+    markHinted: (session: number, position: number): Promise<void> =>
+      updateItem(session, position, { hinted: true }),
+    shareDraft: (session: number, position: number, shared: string): Promise<void> =>
+      updateItem(session, position, { shared }),
+    saveDraft: (session: number, position: number, draft: string): Promise<void> =>
+      updateItem(session, position, { draft }),
+  };
+}

@@ -1,0 +1,120 @@
+/** The change log that open browsers follow. Its entries are numbered in commit order, without gaps. */
+import { randomUUID } from 'node:crypto';
+import { gte, lt, sql } from 'drizzle-orm';
+import {
+  CHANGE_LOG_START,
+  type ChangeLogPosition,
+  type StoredWebMessage,
+  WEB_RETENTION_LIMITS,
+  type WebChatStore,
+} from '../../../../chat/web-store.ts';
+import {
+  acquireNamedLock,
+  type Database,
+  type DatabaseConnection,
+  fetchFirstRow,
+  omitNulls,
+  pipelineQueries,
+  placeholderFor,
+  placeholdersFor,
+  prepareQuery,
+  type RowOf,
+  type Transaction,
+} from '../../sql/index.ts';
+import { webChatTables } from './tables.ts';
+
+type LogRow = RowOf<typeof webChatTables, 'pageLog'>;
+export type NewWebChangeLogEntry = Pick<LogRow, 'event' | 'data'> & Partial<Omit<LogRow, 'n' | 'tag'>>;
+
+/** An entry with this audience is shown to everyone and refers to nobody. */
+export const PUBLIC_AUDIENCE = { channel: null, reader: null, spared: null, author: null } as const;
+
+const ENTRIES_PER_TRUNCATION = WEB_RETENTION_LIMITS.entries / 10;
+
+const selectHead = prepareQuery((db) => {
+  const { pageLog } = webChatTables(db);
+  return db
+    .select({ n: pageLog.n, tag: pageLog.tag })
+    .from(pageLog)
+    .where(sql`${pageLog.n} = (select max(n) from ${pageLog})`);
+});
+
+const selectEntriesFrom = prepareQuery((db) => {
+  const { pageLog } = webChatTables(db);
+  return db
+    .select()
+    .from(pageLog)
+    .where(gte(pageLog.n, placeholderFor(pageLog.n)))
+    .orderBy(pageLog.n);
+});
+
+const insertEntry = prepareQuery((db) => {
+  const { pageLog } = webChatTables(db);
+  return db
+    .insert(pageLog)
+    .values(placeholdersFor(pageLog, 'n', 'tag', 'event', 'channel', 'reader', 'spared', 'author', 'data'));
+});
+
+const getHead = async (db: DatabaseConnection): Promise<ChangeLogPosition> =>
+  (await fetchFirstRow(selectHead(db))) ?? CHANGE_LOG_START;
+
+/**
+ * Locks the log and returns the number of its newest entry. A sequence could not replace the lock, because its numbers
+ * commit in any order, and a browser that had read entry 8 would never see entry 7.
+ */
+export async function lockWebChangeLogAndGetHead(tx: Transaction): Promise<number> {
+  const [, head] = await pipelineQueries([acquireNamedLock(tx, 'page log'), getHead(tx)]);
+  return head.n;
+}
+
+/** Appends entries after the one numbered `head`. The caller must hold the log's lock. */
+export async function appendToWebChangeLog(
+  tx: Transaction,
+  head: number,
+  entries: readonly NewWebChangeLogEntry[],
+): Promise<void> {
+  const { pageLog } = webChatTables(tx);
+  for (const [index, entry] of entries.entries()) {
+    const n = head + 1 + index;
+    await insertEntry(tx, { ...PUBLIC_AUDIENCE, ...entry, n, tag: randomUUID().slice(0, 8) });
+    if (n % ENTRIES_PER_TRUNCATION === 0)
+      await tx.delete(pageLog).where(lt(pageLog.n, n - WEB_RETENTION_LIMITS.entries));
+  }
+}
+
+/** Empties the log and continues it after `head`, so that browsers notice they have missed changes and reload. */
+export async function resetWebChangeLog(tx: Transaction, head: number): Promise<void> {
+  await tx.delete(webChatTables(tx).pageLog);
+  await appendToWebChangeLog(tx, head, [{ event: 'blank', data: '' }]);
+}
+
+/** Returns the entry that shows a new or changed message to its audience, or only to `reader`. */
+export const toWebChangeLogEntry = (
+  message: StoredWebMessage,
+  reader = message.to,
+): NewWebChangeLogEntry => ({
+  event: 'message',
+  channel: message.channel,
+  reader,
+  author: message.from.id,
+  data: JSON.stringify(message),
+});
+
+export const createWebChangeLogMethods = (
+  database: Database,
+): Pick<WebChatStore, 'getLogHead' | 'readLogSince'> => ({
+  getLogHead: () => database.read(getHead),
+  async readLogSince(position) {
+    const rows = await database.read((db) => selectEntriesFrom(db, { n: position.n }));
+    const lastSeen = position.n === 0 ? CHANGE_LOG_START : rows.shift();
+    if (lastSeen?.n !== position.n || lastSeen.tag !== position.tag) return undefined;
+    if (rows[0] && rows[0].n !== position.n + 1) return undefined;
+    return rows.map(({ n, tag, event, data, channel, reader, spared }) => ({
+      n,
+      tag,
+      event,
+      data,
+      audience: omitNulls({ channel, to: reader, not: spared }),
+    }));
+  },
+});
