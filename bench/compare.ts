@@ -107,8 +107,8 @@ async function compareSpeed(baseline: string): Promise<BenchmarkResult[]> {
     for (let round = 0; round < SPEED_ROUNDS; round++) {
       // The two sides take turns going first, so that a change in the machine's load favors neither.
       const isBaselineFirst = round % 2 === 0;
-      const firstMs = await measureCpuMs(isBaselineFirst ? baseline : PROJECT_ROOT, 'simulate', command);
-      const secondMs = await measureCpuMs(isBaselineFirst ? PROJECT_ROOT : baseline, 'simulate', command);
+      const firstMs = await measureCpuMs(isBaselineFirst ? baseline : PROJECT_ROOT, command);
+      const secondMs = await measureCpuMs(isBaselineFirst ? PROJECT_ROOT : baseline, command);
       ratios.push(isBaselineFirst ? firstMs / secondMs : secondMs / firstMs);
     }
     const value = computeUpperMedian(ratios);
@@ -118,10 +118,10 @@ async function compareSpeed(baseline: string): Promise<BenchmarkResult[]> {
 }
 
 /** Runs the command twice and measures the second run, which excludes module loading and JIT warm-up. */
-export async function measureCpuMs(root: string, subcommand: Subcommand, command: string): Promise<number> {
-  const [, result] = await runBatch(root, subcommand, [command, command]);
+async function measureCpuMs(root: string, command: string): Promise<number> {
+  const [, result] = await runBatch(root, 'simulate', [command, command]);
   if (!result || result.exitCode === EXIT_BAD_INPUT)
-    throw new Error(`${root} rejects \`${subcommand} ${command}\`.`);
+    throw new Error(`${root} rejects \`simulate ${command}\`.`);
   return result.cpuMs;
 }
 

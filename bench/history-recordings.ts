@@ -9,9 +9,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { z } from 'zod';
-import { resolvePathFromCallerDirectory } from '../src/cli/command-line.ts';
 import { checkHistory, parseHistoryFile } from '../src/histories/index.ts';
 import type { HistoryOperation } from '../src/sim/history.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
@@ -42,7 +41,7 @@ export function benchmarkRecordings(): BenchmarkResult[] {
     readdirSync(folder)
       .filter((name) => /\.(?:jsonl|edn|log|txt)$/.test(name))
       .flatMap((name) => benchmarkFile(name, join(folder, name), command));
-  if (recordings) return benchmarkFolder(resolvePathFromCallerDirectory(recordings));
+  if (recordings) return benchmarkFolder(resolve(process.env.INIT_CWD ?? '.', recordings));
   const folder = mkdtempSync(join(tmpdir(), 'quorum-histories-'));
   try {
     for (const [name, options] of Object.entries(GENERATED_HISTORIES)) {

@@ -6,28 +6,16 @@ import type { BenchmarkResult } from './result.ts';
 
 /**
  * The benchmarks that `npm run bench [-- part]` can run. Results that depend on the machine are reported as
- * ratios within one run. `memory` and `load` take 20 minutes each, so they run only when named explicitly.
- * So does `grade-speed`, which is the first part of `grade`.
+ * ratios within one run. A benchmark belongs here only if it guards a figure that the documentation publishes.
  */
 const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   ask: async () => (await import('./lesson-search.ts')).benchmarkLessonSearch(),
   copies: async () => (await import('./copies.ts')).benchmarkCopyDetection(),
-  daily: async () => (await import('./daily.ts')).benchmarkDailyPosts(),
-  design: async () => [
-    ...(await (await import('./design.ts')).benchmarkDesignEngine()),
-    ...(await (await import('./design-scale.ts')).benchmarkDesignScale()),
-  ],
   'design-postgres': async () => (await import('./design-postgres.ts')).benchmarkDesignAgainstPostgres(),
   'design-sampling': async () => (await import('./design-sampling.ts')).benchmarkDesignSampling(),
-  draw: async () => (await import('./render.ts')).benchmarkRendering(),
   embeddings: async () => (await import('./embeddings.ts')).benchmarkEmbeddingModel(),
-  engines: async () => (await import('./database-engines.ts')).benchmarkDatabaseEngines(),
+  'grade-java': async () => (await import('./grade-java.ts')).benchmarkJavaGrading(),
   'grade-speed': async () => (await import('./grade-speed.ts')).benchmarkGradingSpeed(),
-  grade: async () => [
-    ...(await (await import('./grade-speed.ts')).benchmarkGradingSpeed()),
-    ...(await (await import('./grade-sandbox.ts')).benchmarkSandboxGrading()),
-    ...(await (await import('./grade-java.ts')).benchmarkJavaGrading()),
-  ],
   exam: async () => (await import('./exam.ts')).benchmarkAdaptiveExam(),
   'exam-variants': async () => [
     ...(await import('./exam-design.ts')).benchmarkExamDesignTasks(),
@@ -38,7 +26,6 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await (await import('./history.ts')).benchmarkHistoryChecker()),
     ...(await import('./transactions.ts')).benchmarkTransactionChecker(),
   ],
-  'install-size': async () => (await import('./install-size.ts')).benchmarkInstallSize(),
   interviews: async () => (await import('./interviews.ts')).benchmarkInterviewScoring(),
   isolation: async () => (await import('./isolation.ts')).benchmarkIsolationAgainstPostgres(),
   load: async () => {
@@ -51,34 +38,26 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   },
   ...LOAD_BENCHMARKS,
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
-  round: async () => (await import('./round.ts')).benchmarkRoundVoting(),
-  sim: async () => (await import('./sim.ts')).benchmarkSimulator(),
-  twins: async () => (await import('./mutants.ts')).benchmarkMutantDetection(),
   theory: async () => [
     ...(await (await import('./theory.ts')).benchmarkQueueingTheory()),
     ...(await import('./theory-designs.ts')).benchmarkDesignTheory(),
   ],
-  store: async () => (await import('./store.ts')).benchmarkStore(),
-  start: async () => (await import('./startup.ts')).benchmarkStartup(),
   web: async () => (await import('./web.ts')).benchmarkWebApp(),
-  slack: async () => (await import('./slack.ts')).benchmarkSlackStepping(),
-  workspaces: async () => (await import('./workspaces.ts')).benchmarkSlackWorkspaces(),
   matcher: async () => (await import('./matcher.ts')).benchmarkRubricMatcher(),
   memory: async () => (await import('./memory.ts')).benchmarkMemoryUse(),
 };
 
-const program = new Command('quorum bench')
+/** These take 20 minutes or more, or build an earlier commit, so they run only when they are named. */
+const SLOW_BENCHMARKS = /^(?:memory|load|grade-speed|design-sampling)/;
+
+const program = new Command('npm run bench --')
   .description('Runs benchmarks and prints a table and JSON. The exit status is 1 if a target is missed.')
   .argument('[parts...]', `any of ${Object.keys(benchmarks).join(', ')}`)
   .option('--json', 'print only the JSON')
   .action(async (names, { json }) => {
     for (const name of names) parseChoice(name, 'a part', Object.keys(benchmarks));
     const selected =
-      names.length > 0
-        ? names
-        : Object.keys(benchmarks).filter(
-            (name) => !/^(?:memory|load|grade-speed|design-sampling)/.test(name),
-          );
+      names.length > 0 ? names : Object.keys(benchmarks).filter((name) => !SLOW_BENCHMARKS.test(name));
     const rows: BenchmarkResult[] = [];
     for (const name of selected) {
       process.stderr.write(`${name} …\n`);

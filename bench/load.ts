@@ -5,9 +5,6 @@ export const LOAD_BENCHMARKS: Readonly<Record<string, () => Promise<BenchmarkRes
   'load-rate': async () => (await import('../tests/load/benchmarks.ts')).measureSustainedRate(),
   'load-starved': async () => (await import('../tests/load/cpu-starvation.ts')).measureCpuStarvation(),
   'load-servers': async () => (await import('../tests/load/benchmarks.ts')).measureServerScaling(),
-  'load-engines': async () => [
-    ...(await (await import('../tests/load/benchmarks.ts')).compareDatabaseEngines()),
-    ...(await (await import('./database-engines.ts')).benchmarkDatabaseEngines()),
-  ],
+  'load-engines': async () => (await import('../tests/load/benchmarks.ts')).compareDatabaseEngines(),
   'load-posts': async () => (await import('../tests/load/daily-posts.ts')).measureDailyPosts(),
 };

@@ -81,20 +81,6 @@ const SUBCOMMANDS_BY_GROUP: Readonly<Record<string, readonly Subcommand[]>> = {
     },
     { name: 'rebuild', summary: 'Recompute leaderboards and streaks', load: () => import('./rebuild.ts') },
   ],
-  'Develop:': [
-    { name: 'soak', summary: 'Run every scenario over many seeds', load: () => import('./soak.ts') },
-    { name: 'bench', summary: 'Run benchmarks', load: () => import('./bench.ts') },
-    {
-      name: 'facts',
-      summary: 'Check the simulated AWS limits for changes',
-      load: () => import('./facts.ts'),
-    },
-    {
-      name: 'audit',
-      summary: 'Check dependencies for security advisories',
-      load: () => import('./audit.ts'),
-    },
-  ],
 };
 
 /**

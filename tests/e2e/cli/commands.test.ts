@@ -26,7 +26,7 @@ describe('quorum', () => {
   it('has help for every subcommand that it lists', async () => {
     const { text } = await commands.run('--help');
     const names = text.match(/(?<=^ {2})[a-z][a-z-]+(?= {2})/gm) ?? [];
-    expect(names).toEqual(expect.arrayContaining(['start', 'simulate', 'migrate-store', 'bench']));
+    expect(names).toEqual(expect.arrayContaining(['start', 'simulate', 'migrate-store']));
     for (const name of names)
       expect(await commands.run(name, '--help')).toMatchObject({
         status: 0,

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../src/sim/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 /**
- * Every scenario keeps its guarantees over many seeds, with and without random faults. `quorum soak` runs the same checks
+ * Every scenario keeps its guarantees over many seeds, with and without random faults. `npm run soak` runs the same checks
  * over 1,000 seeds.
  */
 const SEEDS = chooseSweepSize({ quick: 5, full: 25 });

@@ -9,7 +9,7 @@ import {
   waitUntilTrue,
 } from '../../../support/slack/scripted-bot.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
-import { runSteppingBenchmark } from '../../../support/slack/stepping-benchmark.ts';
+import { stepThroughRuns } from '../../../support/slack/stepping.ts';
 import type { FakeSlackMessage } from '../../../support/slack/workspace.ts';
 
 /**
@@ -129,8 +129,7 @@ describe('Slack rate limits', () => {
   });
 
   it('are not reached by users stepping through runs', async () => {
-    // `npm run bench -- slack` measures how long these users wait.
-    const { limited, lost } = await runSteppingBenchmark(8, 2, 2000);
+    const { limited, lost } = await stepThroughRuns(8, 2, 2000);
     expect({ limited, lost }).toEqual({ limited: 0, lost: 0 });
   });
 

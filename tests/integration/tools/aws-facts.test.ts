@@ -5,14 +5,14 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { diffAwsSdkClientVersions } from '../../../src/cli/aws/client-changes.ts';
-import { downloadPackageFiles, fetchPackageVersions } from '../../../src/cli/aws/npm-packages.ts';
+import { diffAwsSdkClientVersions } from '../../../tools/facts/client-changes.ts';
+import { downloadPackageFiles, fetchPackageVersions } from '../../../tools/facts/npm-packages.ts';
 import {
   checkAwsConstants,
   formatAwsClientChanges,
   formatAwsFactsByReviewDate,
-} from '../../../src/cli/aws/report.ts';
-import { TRACKED_AWS_SERVICES } from '../../../src/cli/aws/services.ts';
+} from '../../../tools/facts/report.ts';
+import { TRACKED_AWS_SERVICES } from '../../../tools/facts/services.ts';
 
 /** Builds the files of one version of an SDK client, in the layout that AWS publishes. */
 const createClientFiles = (timeout: string, ...commands: string[]) => ({

@@ -3,18 +3,18 @@
  * was last reviewed.
  */
 
-import * as apiGateway from '../../sim/aws/api-gateway.ts';
-import * as cloudfront from '../../sim/aws/cloudfront.ts';
-import type { AwsPublishedValue } from '../../sim/aws/constant.ts';
-import * as dynamodb from '../../sim/aws/dynamodb.ts';
-import * as elasticache from '../../sim/aws/elasticache.ts';
-import * as kinesis from '../../sim/aws/kinesis.ts';
-import * as lambda from '../../sim/aws/lambda.ts';
-import * as balancer from '../../sim/aws/load-balancer.ts';
-import * as rds from '../../sim/aws/rds.ts';
-import * as s3 from '../../sim/aws/s3.ts';
-import * as sqs from '../../sim/aws/sqs.ts';
-import * as steps from '../../sim/aws/step-functions.ts';
+import * as apiGateway from '../../src/sim/aws/api-gateway.ts';
+import * as cloudfront from '../../src/sim/aws/cloudfront.ts';
+import type { AwsPublishedValue } from '../../src/sim/aws/constant.ts';
+import * as dynamodb from '../../src/sim/aws/dynamodb.ts';
+import * as elasticache from '../../src/sim/aws/elasticache.ts';
+import * as kinesis from '../../src/sim/aws/kinesis.ts';
+import * as lambda from '../../src/sim/aws/lambda.ts';
+import * as balancer from '../../src/sim/aws/load-balancer.ts';
+import * as rds from '../../src/sim/aws/rds.ts';
+import * as s3 from '../../src/sim/aws/s3.ts';
+import * as sqs from '../../src/sim/aws/sqs.ts';
+import * as steps from '../../src/sim/aws/step-functions.ts';
 
 export interface DocumentedAwsConstant {
   readonly constant: AwsPublishedValue;

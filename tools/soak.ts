@@ -1,35 +1,34 @@
-import type { Command } from '@commander-js/extra-typings';
-import { loadScenarios } from '../infra/content-loader.ts';
-import { generateRandomFaults, minimizeInjectedFaults } from '../sim/fuzz.ts';
-import { simulateSeeds } from '../sim/multi-seed.ts';
-import { simulate } from '../sim/run.ts';
-import { createRunConfig } from '../sim/run-config.ts';
-import type { RunConfig, Scenario } from '../sim/scenario.ts';
-import { createIntegerOption, EXIT_FAILURE, writeOutput } from './command-line.ts';
+import { Command } from '@commander-js/extra-typings';
+import { createIntegerOption, EXIT_FAILURE, runCliProgram, writeOutput } from '../src/cli/command-line.ts';
+import { loadScenarios } from '../src/infra/content-loader.ts';
+import { generateRandomFaults, minimizeInjectedFaults } from '../src/sim/fuzz.ts';
+import { simulateSeeds } from '../src/sim/multi-seed.ts';
+import { simulate } from '../src/sim/run.ts';
+import { createRunConfig } from '../src/sim/run-config.ts';
+import type { RunConfig, Scenario } from '../src/sim/scenario.ts';
 
 const DETAILS = `
 Runs every preset over many seeds, with and without random faults, and runs every buggy variant until a check
 catches it.
 Exit status: 0 success, 1 a guarantee was violated or a buggy variant was not caught, 2 bad input.`;
 
-export function configureCliCommand(command: Command): void {
-  command
-    .argument('[scenarios...]', 'the scenarios to run (default: all)')
-    .addOption(createIntegerOption('--seeds <n>', 'seeds per preset', 1, 1_000_000).default(1000))
-    .addHelpText('after', DETAILS)
-    .action(async (ids, { seeds }) => {
-      const simulations = await loadScenarios();
-      let failures = 0;
-      for (const id of ids.length > 0 ? ids : simulations.ids) {
-        const scenario = simulations.get(id);
-        for (const [name, preset] of Object.entries(scenario.presets))
-          if (!preset.mutant) failures += soakPreset(scenario, name, seeds);
-        for (const [name, mutant] of Object.entries(scenario.mutants))
-          if (!catchMutant(scenario, name, mutant.breaks, seeds)) failures++;
-      }
-      if (failures > 0) process.exitCode = EXIT_FAILURE;
-    });
-}
+const program = new Command('npm run soak --')
+  .description('Runs every scenario over many seeds.')
+  .argument('[scenarios...]', 'the scenarios to run (default: all)')
+  .addOption(createIntegerOption('--seeds <n>', 'seeds per preset', 1, 1_000_000).default(1000))
+  .addHelpText('after', DETAILS)
+  .action(async (ids, { seeds }) => {
+    const simulations = await loadScenarios();
+    let failures = 0;
+    for (const id of ids.length > 0 ? ids : simulations.ids) {
+      const scenario = simulations.get(id);
+      for (const [name, preset] of Object.entries(scenario.presets))
+        if (!preset.mutant) failures += soakPreset(scenario, name, seeds);
+      for (const [name, mutant] of Object.entries(scenario.mutants))
+        if (!catchMutant(scenario, name, mutant.breaks, seeds)) failures++;
+    }
+    if (failures > 0) process.exitCode = EXIT_FAILURE;
+  });
 
 /** Prints the preset's results and returns the number of failures. */
 function soakPreset(scenario: Scenario, preset: string, seeds: number): number {
@@ -84,3 +83,5 @@ function catchMutant(scenario: Scenario, mutant: string, property: string, seeds
   );
   return isCaught;
 }
+
+await runCliProgram(program);

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { requireDefined } from '../../lib/invariants.ts';
-import { UsageError } from '../command-line.ts';
-import { runNpm } from '../npm.ts';
+import { UsageError } from '../../src/cli/command-line.ts';
+import { runNpm } from '../../src/cli/npm.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import type { NpmPackageFiles } from './client-changes.ts';
 
 export interface PackageVersion {

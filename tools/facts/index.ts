@@ -1,14 +1,14 @@
-import type { Command } from '@commander-js/extra-typings';
-import { getElementOrThrow } from '../lib/invariants.ts';
-import { type MarkdownByPath, readCourseMarkdown } from './aws/content-search.ts';
-import { downloadPackageFiles, fetchPackageVersions } from './aws/npm-packages.ts';
-import { checkAwsConstants, formatAwsClientChanges, formatAwsFactsByReviewDate } from './aws/report.ts';
-import { TRACKED_AWS_SERVICES, type TrackedAwsService } from './aws/services.ts';
-import { EXIT_FAILURE, UsageError, writeOutput } from './command-line.ts';
+import { Command } from '@commander-js/extra-typings';
+import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../../src/cli/command-line.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { type MarkdownByPath, readCourseMarkdown } from './content-search.ts';
+import { downloadPackageFiles, fetchPackageVersions } from './npm-packages.ts';
+import { checkAwsConstants, formatAwsClientChanges, formatAwsFactsByReviewDate } from './report.ts';
+import { TRACKED_AWS_SERVICES, type TrackedAwsService } from './services.ts';
 
 const DETAILS = `
 Downloads the latest AWS SDK clients from npm and compares them with the constants in src/sim/aws. It shows the limits,
-operations, errors and enums that changed since the version last reviewed (src/cli/aws/services.ts), with the lessons and
+operations, errors and enums that changed since the version last reviewed (tools/facts/services.ts), with the lessons and
 questions that mention them. Prices and most quotas aren't in any client, so it reports only how old those are.
 
 Exit status: 0 success, 1 a constant no longer matches the client, 2 bad input.`;
@@ -17,25 +17,22 @@ Exit status: 0 success, 1 a constant no longer matches the client, 2 bad input.`
 const RELEVANT_FILES =
   /\/dist-types\/(?:models|commands)\/\w+\.d\.ts$|\/dist-es\/.*\/util-retry\/[\w-]+\.js$/;
 
-export function configureCliCommand(command: Command): void {
-  command
-    .argument('[services...]', 'the AWS services to check (default: all)')
-    .option('--since <YYYY-MM>', 'show changes since this month instead', parseMonth)
-    .option('--all', 'list every affected lesson, question, and value')
-    .addHelpText('after', DETAILS)
-    .action(async (names, options) => {
-      const content = readCourseMarkdown();
-      let staleCount = 0;
-      // Going one service at a time prints the first result early and reports a network failure only once.
-      for (const service of names.length > 0 ? names.map(findService) : TRACKED_AWS_SERVICES)
-        staleCount += await checkService(service, content, options);
-      if (names.length === 0)
-        writeOutput(
-          ['', ...formatAwsFactsByReviewDate(content, Date.now(), options.all === true)].join('\n'),
-        );
-      if (staleCount > 0) process.exitCode = EXIT_FAILURE;
-    });
-}
+const program = new Command('npm run facts --')
+  .description('Checks the simulated AWS limits for changes.')
+  .argument('[services...]', 'the AWS services to check (default: all)')
+  .option('--since <YYYY-MM>', 'show changes since this month instead', parseMonth)
+  .option('--all', 'list every affected lesson, question, and value')
+  .addHelpText('after', DETAILS)
+  .action(async (names, options) => {
+    const content = readCourseMarkdown();
+    let staleCount = 0;
+    // Going one service at a time prints the first result early and reports a network failure only once.
+    for (const service of names.length > 0 ? names.map(findService) : TRACKED_AWS_SERVICES)
+      staleCount += await checkService(service, content, options);
+    if (names.length === 0)
+      writeOutput(['', ...formatAwsFactsByReviewDate(content, Date.now(), options.all === true)].join('\n'));
+    if (staleCount > 0) process.exitCode = EXIT_FAILURE;
+  });
 
 function parseMonth(text: string): string {
   if (/^20\d\d-(0[1-9]|1[0-2])$/.test(text)) return text;
@@ -94,3 +91,5 @@ async function checkService(
   );
   return stale;
 }
+
+await runCliProgram(program);

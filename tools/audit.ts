@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command } from '@commander-js/extra-typings';
+import { Command } from '@commander-js/extra-typings';
 import { z } from 'zod';
-import { projectRoot } from '../infra/content-loader.ts';
-import { EXIT_FAILURE, UsageError, writeOutput } from './command-line.ts';
+import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../src/cli/command-line.ts';
+import { projectRoot } from '../src/infra/content-loader.ts';
 
 const DETAILS = `
 Compares npm's advisories for the lock file with those that SECURITY.md explains.
@@ -22,8 +22,10 @@ const reportSchema = z.object({
   vulnerabilities: z.record(z.string(), z.object({ via: z.array(advisorySchema.or(z.string())) })),
 });
 
-export function configureCliCommand(command: Command): void {
-  command.addHelpText('after', DETAILS).action(() => {
+const program = new Command('npm run audit --')
+  .description('Checks dependencies for security advisories.')
+  .addHelpText('after', DETAILS)
+  .action(() => {
     const advisories = fetchAdvisories();
     const policy = readFileSync(join(projectRoot, 'SECURITY.md'), 'utf8');
     const unexplained = advisories.filter(({ url }) => !policy.includes(`(${url})`));
@@ -32,7 +34,6 @@ export function configureCliCommand(command: Command): void {
     writeOutput(`Advisories: ${advisories.length}. Not explained in SECURITY.md: ${unexplained.length}.`);
     if (unexplained.length > 0) process.exitCode = EXIT_FAILURE;
   });
-}
 
 function fetchAdvisories(): z.infer<typeof advisorySchema>[] {
   const { stdout, stderr } = spawnSync(
@@ -52,3 +53,5 @@ function fetchAdvisories(): z.infer<typeof advisorySchema>[] {
     via.filter((source) => typeof source !== 'string'),
   );
 }
+
+await runCliProgram(program);

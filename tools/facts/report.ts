@@ -1,12 +1,12 @@
 /**
- * Formats the output of `quorum facts`: each change in an AWS client with the lessons it affects, and the age
+ * Formats the output of `npm run facts`: each change in an AWS client with the lessons it affects, and the age
  * of facts that no client documents.
  */
 
-import { formatCountWithNoun } from '../../lib/format.ts';
-import type { AwsPublishedValue } from '../../sim/aws/constant.ts';
-import { INSTANCE_PRICES } from '../../sim/aws/instance-prices.ts';
-import { AWS_PRICES } from '../../sim/aws/prices.ts';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import type { AwsPublishedValue } from '../../src/sim/aws/constant.ts';
+import { INSTANCE_PRICES } from '../../src/sim/aws/instance-prices.ts';
+import { AWS_PRICES } from '../../src/sim/aws/prices.ts';
 import {
   diffAwsSdkClientVersions,
   extractAwsSdkDocText,
