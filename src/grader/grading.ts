@@ -1,6 +1,5 @@
-import { getCurrentRequester, type Requester } from '../chat/request-context.ts';
-import { BusyError } from '../chat/user-error.ts';
 import type { TimelineView } from '../infra/render/timeline/view.ts';
+import { type AdmissionTicket, createAdmissionGate } from '../infra/workers/fair-sharing.ts';
 import { InvalidInputError } from '../lib/errors.ts';
 import type { Playback } from '../sim/playback.ts';
 import type { GradingProgress, RenderedGradingViolation, SubmissionGrade } from './grade.ts';
@@ -98,12 +97,11 @@ export const CHAT_GRADING_LIMITS: GradingLimits = {
   shrinkMs: 5000,
 };
 
-/**
- * Limits on concurrent submissions, in total and per network address. The second applies where anyone can
- * create a new identity.
- */
-const MAX_CONCURRENT_SUBMISSIONS = 12;
-const MAX_SUBMISSIONS_PER_ADDRESS = 4;
+const ADMISSION_LIMITS = {
+  maxConcurrent: 12,
+  maxPerAddress: 4,
+  overloadMessage: 'The grader is busy right now. Please try again in a minute.',
+};
 
 type TimelineRenderer = (view: TimelineView) => Promise<{ readonly bytes: Uint8Array }>;
 const renderInThisThread: TimelineRenderer = async (view) =>
@@ -129,12 +127,14 @@ export function createGradingService(
   // which handler hung.
   const hosts = new SubmissionProcessPool(limits.eventTimeoutMs / 2, localOptions);
   const threads = new GradingThreadPool(limits.threads + 1, limits.eventTimeoutMs, hosts);
-  const admitGrade = createAdmissionGate(
-    'Your previous submission is still being tested. Wait for it to finish, or cancel it.',
-  );
-  const admitReplay = createAdmissionGate(
-    'The previous step is still being rendered. Try again in a moment.',
-  );
+  const admitGrade = createAdmissionGate({
+    ...ADMISSION_LIMITS,
+    userBusyMessage: 'Your previous submission is still being tested. Wait for it to finish, or cancel it.',
+  });
+  const admitReplay = createAdmissionGate({
+    ...ADMISSION_LIMITS,
+    userBusyMessage: 'The previous step is still being rendered. Try again in a moment.',
+  });
   const renderFailure = async ({ view, ...story }: FailureStory): Promise<RenderedGradingViolation> => ({
     ...story,
     picture: (await render(view)).bytes,
@@ -142,12 +142,12 @@ export function createGradingService(
 
   const createHooks = (
     { exercise, source, language, command, onProgress }: GradeRequest,
-    requester: Requester,
+    ticket: AdmissionTicket,
   ): GradingTrialSchedulerHooks => {
     const code = { exercise, source, language, command };
     let spentMs = 0;
     const runTask = async (work: GradingOperation) => {
-      const result = await threads.run({ ...code, ...work }, requester);
+      const result = await threads.run({ ...code, ...work }, ticket);
       spentMs += result.targetMs;
       return result;
     };
@@ -186,18 +186,18 @@ export function createGradingService(
   return {
     limits,
     grade: (request) =>
-      admitGrade(async (requester, otherCount) => {
+      admitGrade(async (ticket, otherCount) => {
         const { id, grader } = await loadExercise(request.exercise);
         request.onStart?.(otherCount);
         const scheduler = new GradingTrialScheduler(
           id,
           planRuns(Object.keys(grader.stages), limits.seeds, request),
-          createHooks(request, requester),
+          createHooks(request, ticket),
           grader.optionalCheck,
         );
         await Promise.all(Array.from({ length: limits.threads }, () => scheduler.runUntilDone())).catch(
           (error) => {
-            if (!requester.signal?.aborted || scheduler.grade.verdict === 'pass') throw error;
+            if (!ticket.signal.aborted || scheduler.grade.verdict === 'pass') throw error;
           },
         );
         const { source, language } = request;
@@ -211,25 +211,21 @@ export function createGradingService(
             scheduler.passedRuns,
             CHAT_GRADING_LIMITS,
             (trials) =>
-              threads.runSandboxed({ exercise: id, source, language, kind: 'judge', trials }, requester),
+              threads.runSandboxed({ exercise: id, source, language, kind: 'judge', trials }, ticket),
           );
           if (warning) localOptions?.onWarning(warning);
         }
         return scheduler.grade;
       }),
     replay: (request) =>
-      admitReplay(async (requester) => {
-        const { story } = await threads.run({ ...request, kind: 'replay' }, requester);
+      admitReplay(async (ticket) => {
+        const { story } = await threads.run({ ...request, kind: 'replay' }, ticket);
         return story && renderFailure(story);
       }),
     recordPlayback: (code, run) =>
-      admitReplay(
-        async (requester) => (await threads.run({ ...code, kind: 'playback', run }, requester)).playback,
-      ),
+      admitReplay(async (ticket) => (await threads.run({ ...code, kind: 'playback', run }, ticket)).playback),
     trace: (code, run) =>
-      admitReplay(
-        async (requester) => (await threads.run({ ...code, kind: 'trace', run }, requester)).trace ?? [],
-      ),
+      admitReplay(async (ticket) => (await threads.run({ ...code, kind: 'trace', run }, ticket)).trace ?? []),
     getJavaUnavailableReason: () => hosts.getJavaUnavailableReason(),
     close: () => threads.close(),
   };
@@ -266,34 +262,5 @@ function createInterleavedRunner(
     if (!result.submissionError) return result;
     maxTrials = Math.min(maxTrials, trials.length / 3);
     return { targetMs: result.targetMs, seeds: [] };
-  };
-}
-
-/**
- * Admits one task per user at a time, and rejects a second one with `busyMessage`. Anything that a task
- * leaves running is aborted when it ends.
- */
-function createAdmissionGate(busyMessage: string) {
-  const active = new Set<Requester>();
-  return async <T>(work: (requester: Requester, otherCount: number) => Promise<T>): Promise<T> => {
-    const { fairnessKey, signal } = getCurrentRequester();
-    const sameAddress =
-      fairnessKey[0] === '' ? [] : [...active].filter((other) => other.fairnessKey[0] === fairnessKey[0]);
-    if (sameAddress.some((other) => other.fairnessKey[1] === fairnessKey[1]))
-      throw new BusyError(busyMessage);
-    if (active.size >= MAX_CONCURRENT_SUBMISSIONS || sameAddress.length >= MAX_SUBMISSIONS_PER_ADDRESS)
-      throw new BusyError('The grader is busy right now. Please try again in a minute.');
-    const controller = new AbortController();
-    const requester = {
-      fairnessKey,
-      signal: AbortSignal.any([controller.signal, ...(signal ? [signal] : [])]),
-    };
-    active.add(requester);
-    try {
-      return await work(requester, active.size - 1);
-    } finally {
-      controller.abort();
-      active.delete(requester);
-    }
   };
 }

@@ -1,9 +1,7 @@
 import { join } from 'node:path';
 import { Piscina } from 'piscina';
-import { FairQueue } from '../chat/fair-queue.ts';
-import { trackQueueDepth } from '../chat/metrics.ts';
-import type { Requester } from '../chat/request-context.ts';
 import { projectRoot } from '../infra/content-loader.ts';
+import { type AdmissionTicket, createFairSemaphore } from '../infra/workers/fair-sharing.ts';
 import type { SubmissionProcessPool } from './host-pool.ts';
 import type { SubmittedCode } from './language.ts';
 import { SubmittedProgramError } from './program.ts';
@@ -30,13 +28,12 @@ class NativeRunAbortedError extends Error {}
  * exhausts memory there moves to the sandbox, which either reports the line at fault or finishes the runs.
  */
 export class GradingThreadPool {
-  readonly #waiting = new FairQueue<() => void>();
+  readonly #runInTurn: ReturnType<typeof createFairSemaphore>;
   readonly #size: number;
   readonly #eventTimeoutMs: number;
   readonly #hosts: SubmissionProcessPool;
   /** The sources that have moved from the native engine to the sandbox. */
   readonly #abortedSources = new Set<string>();
-  #busyCount = 0;
   #pool: Piscina<GradingTaskWithHeartbeat, GradingTaskResult> | undefined;
 
   /**
@@ -46,17 +43,18 @@ export class GradingThreadPool {
   constructor(size: number, eventTimeoutMs: number, hosts: SubmissionProcessPool) {
     this.#hosts = hosts;
     this.#size = size;
+    this.#runInTurn = createFairSemaphore(size, 'grading');
     this.#eventTimeoutMs = eventTimeoutMs;
   }
 
   /** Rejects with the signal's reason or with an internal error. Submission errors are part of the result. */
-  async run(task: GradingTask, requester: Requester): Promise<GradingTaskResult> {
-    if (!this.runsNatively(task)) return this.runSandboxed(task, requester);
+  async run(task: GradingTask, ticket: AdmissionTicket): Promise<GradingTaskResult> {
+    if (!this.runsNatively(task)) return this.runSandboxed(task, ticket);
     try {
-      return await this.#runWhenFree({ ...task, isNative: true }, requester);
+      return await this.#runWhenFree({ ...task, isNative: true }, ticket);
     } catch (error) {
       if (!(error instanceof NativeRunAbortedError)) throw error;
-      const result = await this.runSandboxed(task, requester);
+      const result = await this.runSandboxed(task, ticket);
       // If the sandbox finds nothing wrong, a busy machine may be the cause, so later tasks stay native.
       if (result.submissionError || result.seeds?.some(({ verdict }) => verdict === 'error'))
         this.#abortedSources.add(task.source);
@@ -65,8 +63,8 @@ export class GradingThreadPool {
   }
 
   /** Works like `run`, but never uses the native engine. */
-  runSandboxed(task: GradingTask, requester: Requester): Promise<GradingTaskResult> {
-    return trackQueueDepth('grading', this.#runWhenFree({ ...task, isNative: false }, requester));
+  runSandboxed(task: GradingTask, ticket: AdmissionTicket): Promise<GradingTaskResult> {
+    return this.#runWhenFree({ ...task, isNative: false }, ticket);
   }
 
   runsNatively({ language = 'typescript', source }: SubmittedCode): boolean {
@@ -75,22 +73,17 @@ export class GradingThreadPool {
 
   async #runWhenFree(
     task: GradingTask & Pick<GradingTaskWithHeartbeat, 'isNative'>,
-    { fairnessKey, signal }: Requester,
+    ticket: AdmissionTicket,
   ): Promise<GradingTaskResult> {
-    if (this.#busyCount < this.#size) this.#busyCount++;
-    else await new Promise<void>((resolve) => this.#waiting.enqueue(fairnessKey, resolve));
     try {
-      signal?.throwIfAborted();
-      return await this.#hosts.withChannel(task, (channel) =>
-        this.#runWithWatchdog({ ...task, channel }, signal),
+      return await this.#runInTurn(ticket, () =>
+        this.#hosts.withChannel(task, (channel) =>
+          this.#runWithWatchdog({ ...task, channel }, ticket.signal),
+        ),
       );
     } catch (error) {
       if (!(error instanceof SubmittedProgramError)) throw error;
       return { targetMs: 0, submissionError: { detail: error.message, line: error.line } };
-    } finally {
-      const next = this.#waiting.dequeue();
-      if (next) next();
-      else this.#busyCount--;
     }
   }
 
@@ -101,7 +94,7 @@ export class GradingThreadPool {
 
   async #runWithWatchdog(
     task: GradingTask & Pick<GradingTaskWithHeartbeat, 'channel' | 'isNative'>,
-    signal: AbortSignal | undefined,
+    signal: AbortSignal,
   ): Promise<GradingTaskResult> {
     const heartbeat = new Int32Array(new SharedArrayBuffer(4));
     const watchdog = task.isNative
@@ -115,10 +108,10 @@ export class GradingThreadPool {
       this.#pool ??= this.#createPool();
       return await this.#pool.run(
         { ...task, heartbeat },
-        { signal: AbortSignal.any([watchdog.signal, ...(signal ? [signal] : [])]) },
+        { signal: AbortSignal.any([watchdog.signal, signal]) },
       );
     } catch (error) {
-      signal?.throwIfAborted();
+      signal.throwIfAborted();
       if (task.isNative && watchdog.signal.aborted) throw new NativeRunAbortedError();
       if (Atomics.load(heartbeat, 0) === 0)
         throw new Error('a grading thread failed to start', { cause: error });

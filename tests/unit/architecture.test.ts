@@ -75,6 +75,17 @@ describe('layers', () => {
     ).toEqual([]);
   });
 
+  // The same engines then serve chat, the command line and the browser, and can be tested without a learner.
+  it('the engines and the content know nothing of chat or the database', () => {
+    expect(
+      findImports(
+        (importer, imported) =>
+          /^src\/(design|grader|histories|content)\//.test(importer) &&
+          /^src\/(chat|infra\/(db|cluster))\//.test(imported),
+      ),
+    ).toEqual([]);
+  });
+
   // Files in a cycle cannot be understood one at a time, and their initialization order depends on the entry point.
   // To break a cycle, move what both sides need into a third file.
   it('files do not import each other in a cycle', () => {

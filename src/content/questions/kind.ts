@@ -2,7 +2,6 @@
  * The fields that all questions share, and the interface that each kind of question implements. Other code
  * never branches on the kind.
  */
-import type { FormField } from '../../chat/index.ts';
 import type { RunConfig } from '../../sim/scenario.ts';
 import type { NonEmptyListItems } from '../body.ts';
 import type { QuestionDesignSpec, QuestionRunSpec, RunExpectation } from './run-expectations.ts';
@@ -147,10 +146,21 @@ export interface SelectableQuestionHandler<Q extends QuestionBase, A> extends Qu
   getPartFeedback(question: Q, answer: A | undefined, displayOrder: readonly number[]): PartFeedback[];
 }
 
+/** Describes the text box into which an answer is typed. */
+interface AnswerField {
+  readonly kind: 'line' | 'paragraph';
+  readonly name: string;
+  readonly label: string;
+  readonly hint: string;
+  readonly required: true;
+  /** The most characters that the kind accepts. */
+  readonly maxLength?: number;
+}
+
 /** A kind that is answered by typing into a form with one field. */
 export interface WrittenQuestionHandler<Q extends QuestionBase, A> extends QuestionKindBase<Q, A> {
   readonly tap?: never;
-  getFormField(question: Q): FormField;
+  getFormField(question: Q): AnswerField;
   /** Returns the answer, or an error message if the input is invalid. */
   parseInput(question: Q, input: string): A | string;
   /** Present if a person must grade the answer by marking the points that it covers. */

@@ -15,7 +15,7 @@ import { createGradingTestApp } from '../../support/grading.ts';
 import { TestUser } from '../../support/test-app.ts';
 
 /**
- * Each file costs a second of compilation, so only `npm run bench -- grade` covers all references and
+ * Each file costs a second of compilation, so only `npm run bench -- grade-java` covers all references and
  * starters.
  */
 const site = await createGradingTestApp({ seeds: 3, threads: 1 });
@@ -61,7 +61,7 @@ it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and tim
     trials,
   } as const;
   const { seeds, submissionError } = await threads
-    .run(task, { fairnessKey: ['', ''] })
+    .run(task, { fairnessKey: ['', ''], signal: new AbortController().signal })
     .finally(() => threads.close());
   expect(submissionError).toBeUndefined();
   const judge = new SubmissionJudge(grader, await createSandboxedProgram(injectBug(reference), 5));
