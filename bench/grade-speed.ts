@@ -87,7 +87,7 @@ async function countBaselineEvents(baseline: string, source: string): Promise<nu
     tell: program.handleEvent.bind(program),
     end: program.endRun.bind(program),
   });
-  return sumOverRuns(grader.stages, (stage, seed) => judge.run(judge.recipe(stage, seed)).steps);
+  return sumOverRuns(grader.stages, (stage, seed) => judge.run(judge.runConfig(stage, seed)).steps);
 }
 
 /** For each buggy Raft, measures the time in the sandbox from cold worker threads to the first reported failure. */

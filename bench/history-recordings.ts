@@ -32,7 +32,7 @@ const GENERATED_HISTORIES: Record<string, Omit<SyntheticHistoryOptions, 'model' 
 
 const externalResultSchema = z.object({ linearizable: z.boolean().nullable(), ms: z.number() });
 const reportSchema = z.object({
-  culprit: z.object({ ops: z.array(z.number()), isMinimal: z.boolean() }),
+  counterexample: z.object({ ops: z.array(z.number()), isMinimal: z.boolean() }),
 });
 
 export function benchmarkRecordings(): BenchmarkResult[] {
@@ -80,13 +80,13 @@ function benchmarkFile(name: string, path: string, command: string | undefined):
   if (verdict.holds === false) {
     const explanation = verdict.explain(() => getElapsedMs() > MAX_COUNTEREXAMPLE_MS);
     const value = getElapsedMs();
-    const { culprit } = reportSchema.parse(explanation.buildReport(() => true).json);
+    const { counterexample } = reportSchema.parse(explanation.buildReport(() => true).json);
     rows.push({
-      name: `${name}: counterexample (${culprit.ops.length} operations, ${culprit.isMinimal ? '' : 'not '}minimal)`,
+      name: `${name}: counterexample (${counterexample.ops.length} operations, ${counterexample.isMinimal ? '' : 'not '}minimal)`,
       value,
       unit: 'ms of CPU time',
       target: `<= ${MAX_COUNTEREXAMPLE_MS}`,
-      ok: culprit.isMinimal && value <= MAX_COUNTEREXAMPLE_MS,
+      ok: counterexample.isMinimal && value <= MAX_COUNTEREXAMPLE_MS,
     });
   }
   if (!command) return rows;

@@ -11,7 +11,7 @@ export interface QueueingTheoryCase {
   readonly assumes: string;
   readonly scenario: Scenario;
   readonly preset: string;
-  readonly set: Readonly<Record<string, string>>;
+  readonly settings: Readonly<Record<string, string>>;
   readonly metric: string;
   readonly theory: number;
   /** The maximum error, relative to the theoretical value. */
@@ -42,7 +42,7 @@ export function compareWithTheory(theoryCase: QueueingTheoryCase, seed = 1): Que
   for (let i = 0; i < runs; i++) {
     const config = createRunConfig(theoryCase.scenario, theoryCase.preset, {
       seed: seed + i,
-      set: theoryCase.set,
+      settings: theoryCase.settings,
     });
     sum += measureRun(theoryCase.scenario, config)[theoryCase.metric] ?? Number.NaN;
   }

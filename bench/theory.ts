@@ -56,7 +56,7 @@ const createRedeliveryCase = (meanMs: number, visibilityMs: number) => ({
   scenario: sqs,
   preset: 'visibility-timeout',
   assumes: 'exponential processing times, no heartbeat, no dead-letter queue',
-  set: {
+  settings: {
     messages: '400',
     consumers: '5',
     arrivals: 'poisson:0.2',
@@ -73,7 +73,7 @@ const createNestedRetryCase = (layers: number, attempts: number, failure: number
   scenario: timeoutRetry,
   preset: 'nested-retries',
   assumes: 'calls to the last layer fail independently, no slow calls, no backoff',
-  set: {
+  settings: {
     layers: String(layers),
     attempts: String(attempts),
     errors: String(failure),
@@ -95,7 +95,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, no queue: rejection rate = Erlang B (8 Erlang, 10 permits)',
     assumes: 'Poisson calls, exponential times',
-    set: createQueueParams({ rate: 80, meanMs: 100, servers: 10, queue: 0, seconds: 10_000 }),
+    settings: createQueueParams({ rate: 80, meanMs: 100, servers: 10, queue: 0, seconds: 10_000 }),
     metric: 'rejected_share',
     theory: computeErlangB(8, 10),
     tolerance: 0.02,
@@ -104,7 +104,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, no queue: Erlang B is insensitive to the service time distribution',
     assumes: 'Poisson calls, a mix of short and long calls of the same mean',
-    set: createQueueParams({
+    settings: createQueueParams({
       rate: 80,
       meanMs: 100,
       servers: 10,
@@ -120,7 +120,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, long queue: probability of waiting = Erlang C (8 Erlang, 10 permits)',
     assumes: 'Poisson calls, exponential times, queue never full',
-    set: createQueueParams({ rate: 80, meanMs: 100, servers: 10, queue: 100_000, seconds: 10_000 }),
+    settings: createQueueParams({ rate: 80, meanMs: 100, servers: 10, queue: 100_000, seconds: 10_000 }),
     metric: 'waited_share',
     theory: computeErlangC(8, 10),
     tolerance: 0.03,
@@ -129,7 +129,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, long queue: mean wait (ms) of M/M/c',
     assumes: 'as above',
-    set: createQueueParams({ rate: 80, meanMs: 100, servers: 10, queue: 100_000, seconds: 10_000 }),
+    settings: createQueueParams({ rate: 80, meanMs: 100, servers: 10, queue: 100_000, seconds: 10_000 }),
     metric: 'wait_mean_ms',
     theory: computeMmcMeanWait(80, 0.1, 10) * 1000,
     tolerance: 0.06,
@@ -138,7 +138,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, M/M/10/16: rejection rate',
     assumes: 'Poisson calls, exponential times',
-    set: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
+    settings: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
     metric: 'rejected_share',
     theory: finiteQueue.rejected,
     tolerance: 0.04,
@@ -147,7 +147,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, M/M/10/16: probability of waiting',
     assumes: 'as above',
-    set: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
+    settings: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
     metric: 'waited_share',
     theory: finiteQueue.waited,
     tolerance: 0.02,
@@ -156,7 +156,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...bulkheadCase,
     name: 'bulkhead, M/M/10/16: mean number in the system',
     assumes: 'as above',
-    set: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
+    settings: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
     metric: 'mean_in_system',
     theory: finiteQueue.meanInSystem,
     tolerance: 0.01,
@@ -165,7 +165,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...lambdaCase,
     name: 'lambda at its limit: throttled = Erlang B (18 Erlang, limit 20)',
     assumes: 'Poisson requests, no cold starts, no scaling limit; any duration',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: 'poisson:60',
       duration: 'lognormal:5.578:0.5',
       concurrencyLimit: '20',
@@ -181,7 +181,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...lambdaCase,
     name: 'lambda: mean concurrency = rate × duration (Little)',
     assumes: 'no limit reached, no cold starts',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: 'poisson:60',
       duration: 'exp:300',
       simSeconds: '20000',
@@ -195,7 +195,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...lambdaCase,
     name: 'lambda, non-overlapping requests: cold start rate = exp(-rate × idle)',
     assumes: 'Poisson requests, fixed idle lifetime, load 0.0002 Erlang',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: 'poisson:0.02',
       duration: 'fixed:10',
       idleLifetime: 'fixed:60000',
@@ -210,7 +210,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...lambdaCase,
     name: 'lambda, most recently used first: cold start rate (2 Erlang, idle 5 s)',
     assumes: 'Poisson requests, exponential durations, fixed idle lifetime, cold starts take no time',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: 'poisson:2',
       duration: 'exp:1000',
       idleLifetime: 'fixed:5000',
@@ -225,7 +225,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...lambdaCase,
     name: 'lambda, most recently used first: cold start rate (20 Erlang, idle 60 s)',
     assumes: 'as above',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: 'poisson:20',
       duration: 'exp:1000',
       idleLifetime: 'fixed:60000',
@@ -240,7 +240,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     ...lambdaCase,
     name: 'lambda with a limit of 4: cold start rate of served requests',
     assumes: 'as above, M/M/4/4',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: 'poisson:2',
       duration: 'exp:1000',
       idleLifetime: 'fixed:3000',
@@ -258,7 +258,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     preset: 'burst-then-throttle',
     name: 'dynamodb: 300 writes/s on 100 provisioned, 300 s of burst capacity: burst duration = tokens / (rate - refill)',
     assumes: 'a full token bucket, Poisson writes of one unit',
-    set: {
+    settings: {
       arrivals: `poisson:${bucket.rate}`,
       keys: '500',
       itemSize: 'fixed:1',
@@ -276,7 +276,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     preset: 'scaling-rate',
     name: 'lambda: demand for 1,000 new environments/s, burst of 1,000, refill of 100/s: throttle rate',
     assumes: 'a full token bucket, requests that never end, no other limit',
-    set: createLambdaParams({
+    settings: createLambdaParams({
       arrivals: `poisson:${scaling.rate}`,
       duration: 'fixed:900000',
       concurrencyLimit: '100000',

@@ -2,8 +2,8 @@ variants:
   - name: serializable
     title: Serializable reads from a partitioned leader
     check: { model: register }
-    simulation: { scenario: raft, preset: stale-leader-read, set: { nodes: '3' } }
+    simulation: { scenario: raft, preset: stale-leader-read, settings: { nodes: '3' } }
   - name: linearizable
     title: Linearizable reads from a partitioned leader
     check: { model: register }
-    simulation: { scenario: raft, preset: stale-leader-read, set: { nodes: '3', reads: read-index } }
+    simulation: { scenario: raft, preset: stale-leader-read, settings: { nodes: '3', reads: read-index } }

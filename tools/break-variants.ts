@@ -41,12 +41,12 @@ function save(scenarioId: string): void {
 function addVariants(task: BreakItTask): void {
   const variants = listBreakItVariants(task)
     .filter((one, i) => i === 0 || replayBreakItAnswer(one, one.par.answer) === one.par.failsAtUs)
-    .map(({ recipe, par }) => ({ seed: recipe.seed, par }));
+    .map(({ runConfig, par }) => ({ seed: runConfig.seed, par }));
   variantsByTask.set(task, variants);
   if (variants.length >= VARIANT_COUNT) return;
   const candidates = CANDIDATE_SEEDS.filter((seed) => !variants.some((one) => one.seed === seed))
-    .map((seed) => ({ puzzle: { ...task, recipe: { ...task.recipe, seed } }, workingAnswers: 0 }))
-    .filter(({ puzzle }) => simulate(task.scenario, puzzle.recipe).verdicts.every(({ holds }) => holds));
+    .map((seed) => ({ puzzle: { ...task, runConfig: { ...task.runConfig, seed } }, workingAnswers: 0 }))
+    .filter(({ puzzle }) => simulate(task.scenario, puzzle.runConfig).verdicts.every(({ holds }) => holds));
   // The runs that the fewest known answers solve are tried first.
   const rankCandidates = (answer: string) => {
     for (const candidate of candidates)
@@ -59,7 +59,7 @@ function addVariants(task: BreakItTask): void {
     if (!puzzle) throw new Error(`Only ${variants.length} runs of ${task.id} can be solved at par.`);
     const { par } = findPar(puzzle);
     if (par?.moves !== task.par.moves || variants.some((one) => one.par.answer === par.answer)) continue;
-    variants.push({ seed: puzzle.recipe.seed, par });
+    variants.push({ seed: puzzle.runConfig.seed, par });
     save(task.scenario.id);
     rankCandidates(par.answer);
   }

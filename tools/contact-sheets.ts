@@ -43,10 +43,10 @@ async function renderAtChatWidth(request: string) {
   const scenario = scenarios.get(id);
   const config = createComparisonBaseConfig(scenario, preset, against, {
     ...(seed && { seed: Number(seed) }),
-    set,
+    settings: set,
   });
   const comparison = against === undefined ? undefined : chooseRunsToCompare(scenario, config, against);
-  const png = await renderTimeline(scenarios.run(comparison?.recipe ?? config), {
+  const png = await renderTimeline(scenarios.run(comparison?.runConfig ?? config), {
     format: 'png',
     theme: values.light ? 'light' : 'dark',
     marks,

@@ -34,9 +34,9 @@ const program = new Command('npm run soak --')
 function soakPreset(scenario: Scenario, preset: string, seeds: number): number {
   const config = { ...createRunConfig(scenario, preset), seed: 1 };
   const { verdicts } = simulateSeeds(scenario, config, seeds);
-  const violated = verdicts.filter((v) => v.kind !== 'sometimes' && v.promised && !v.holds);
+  const violated = verdicts.filter((v) => v.kind !== 'sometimes' && v.isGuaranteed && !v.holds);
   const formatCounts = (subset: typeof verdicts) => subset.map((v) => `${v.property} ${v.count}`).join(', ');
-  const expected = formatCounts(verdicts.filter((v) => !v.promised && !v.holds));
+  const expected = formatCounts(verdicts.filter((v) => !v.isGuaranteed && !v.holds));
   const observed = formatCounts(verdicts.filter((v) => v.kind === 'sometimes'));
   const unsafeRuns = scenario.faultModel ? fuzzPreset(scenario, config, seeds) : undefined;
   const fuzzResult =
@@ -57,12 +57,12 @@ function fuzzPreset(scenario: Scenario, config: RunConfig, seeds: number): numbe
   for (let seed = 1; seed <= seeds; seed++) {
     const withFaults = { ...config, seed, interventions: generateRandomFaults(scenario, config, seed) };
     const violation = simulate(scenario, withFaults, { traceLimit: 0 }).verdicts.find(
-      (v) => v.kind === 'always' && v.promised && !v.holds,
+      (v) => v.kind === 'always' && v.isGuaranteed && !v.holds,
     );
     if (!violation || unsafeRuns++ > 0) continue;
     writeOutput(`  ${scenario.id} ${config.preset}: ${violation.property}: ${violation.detail}`);
     writeOutput(
-      `  ${JSON.stringify(minimizeInjectedFaults(scenario, withFaults, violation.property).recipe)}`,
+      `  ${JSON.stringify(minimizeInjectedFaults(scenario, withFaults, violation.property).runConfig)}`,
     );
   }
   return unsafeRuns;
@@ -70,7 +70,7 @@ function fuzzPreset(scenario: Scenario, config: RunConfig, seeds: number): numbe
 
 /** Tries seeds until the mutant violates `property`, prints the result and returns whether it did. */
 function catchMutant(scenario: Scenario, mutant: string, property: string, seeds: number): boolean {
-  const config = createRunConfig(scenario, undefined, { twin: mutant });
+  const config = createRunConfig(scenario, undefined, { mutant });
   const isViolatedAt = (seed: number) =>
     simulate(scenario, { ...config, seed }, { traceLimit: 0 }).verdicts.some(
       (v) => v.property === property && !v.holds,

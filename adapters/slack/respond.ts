@@ -63,7 +63,7 @@ export async function postToResponseUrl(
       const responseText = (await response.text()).slice(0, 200);
       if (responseText.includes('invalid_blocks') && message.blocks.some((b) => b.type === 'image'))
         throw new SlackImageUnavailableError();
-      log.info({ status: response.status, says: responseText }, 'Slack rejected a response_url');
+      log.info({ status: response.status, responseText }, 'Slack rejected a response_url');
       return false;
     }
     if (++failures === MAX_SLACK_SEND_ATTEMPTS)

@@ -30,27 +30,27 @@ export default defineRuleMonitorGrader({
     slow: {
       title: 'One service slows down',
       description: 'Calls to reviews take six times as long, while catalog stays healthy.',
-      set: { slow: 1, slowService: 'uniform:200:280', sickFrom: 150, sickUntil: 1100 },
+      settings: { slow: 1, slowService: 'uniform:200:280', sickFrom: 150, sickUntil: 1100 },
     },
     errors: {
       title: 'One service fails',
       description: 'Most calls to reviews return an error.',
-      set: { errors: 0.7, sickFrom: 150, sickUntil: 900 },
+      settings: { errors: 0.7, sickFrom: 150, sickUntil: 900 },
     },
     bursts: {
       title: 'Bursty traffic',
       description: 'Both services are healthy, but bursts of requests briefly exceed their limits.',
-      set: { gap: 'mix:0.9*uniform:1:6+0.1*uniform:100:200', service: 'uniform:40:140' },
+      settings: { gap: 'mix:0.9*uniform:1:6+0.1*uniform:100:200', service: 'uniform:40:140' },
     },
     hangs: {
       title: 'One service hangs',
       description: 'The reviews service stops responding for a while.',
-      set: { hangs: 1, sickFrom: 150, sickUntil: 800 },
+      settings: { hangs: 1, sickFrom: 150, sickUntil: 800 },
     },
     late: {
       title: 'Late results',
       description: 'The reviews service responds after the calls have timed out.',
-      set: { slow: 0.8, sickFrom: 150 },
+      settings: { slow: 0.8, sickFrom: 150 },
     },
     churn: {
       title: 'Random slowdowns',

@@ -31,43 +31,43 @@ export default defineRuleMonitorGrader({
     hiccups: {
       title: 'Some calls hang',
       description: 'Some calls fail, hang, or return late, but there are too few calls to open the breaker.',
-      set: { requests: 9, hangs: 0.3, slow: 0.3, errors: 0.2, invalid: 0.1 },
+      settings: { requests: 9, hangs: 0.3, slow: 0.3, errors: 0.2, invalid: 0.1 },
     },
     calm: {
       title: 'No faults',
       description: 'Every call gets a response, although some arrive just before the timeout.',
-      set: { requests: 20, service: 'uniform:20:190' },
+      settings: { requests: 20, service: 'uniform:20:190' },
     },
     errors: {
       title: 'The service fails',
       description: 'Every call fails for two seconds.',
-      set: { errors: 1, sickFrom: 700, sickUntil: 2700 },
+      settings: { errors: 1, sickFrom: 700, sickUntil: 2700 },
     },
     hangs: {
       title: 'The service hangs',
       description: 'For two seconds, results arrive late or not at all.',
-      set: { hangs: 0.5, slow: 1, sickFrom: 700, sickUntil: 2700 },
+      settings: { hangs: 0.5, slow: 1, sickFrom: 700, sickUntil: 2700 },
     },
     flaky: {
       title: 'Intermittent failures',
       description: 'About half of the calls fail, and they are mixed in with successful ones.',
-      set: { errors: 0.35, slow: 0.2, invalid: 0.2 },
+      settings: { errors: 0.35, slow: 0.2, invalid: 0.2 },
     },
     'bad-requests': {
       title: 'Invalid requests',
       description: 'The service is healthy, but it rejects most requests as invalid.',
-      set: { requests: 30, invalid: 0.7 },
+      settings: { requests: 30, invalid: 0.7 },
     },
     pileup: {
       title: 'Slow calls pile up',
       description:
         'Many calls are still in flight when the breaker opens, and their results arrive much later.',
-      set: { requests: 140, gap: 'uniform:8:16', slow: 1, slowService: 'uniform:200:1600' },
+      settings: { requests: 140, gap: 'uniform:8:16', slow: 1, slowService: 'uniform:200:1600' },
     },
     'short-churn': {
       title: 'Random faults in a few calls',
       description: 'Results are lost, late, or duplicated, but there are too few calls to open the breaker.',
-      set: { requests: 9 },
+      settings: { requests: 9 },
     },
     churn: {
       title: 'Random outages',
@@ -105,8 +105,8 @@ export default defineRuleMonitorGrader({
     ...downstreamServicePresentation,
     states: {
       closed: { tone: 'strong' },
-      open: { tone: 'warm' },
-      'half-open': { tone: 'odd' },
+      open: { tone: 'warning' },
+      'half-open': { tone: 'accent' },
       ...downstreamServicePresentation.states,
     },
   },

@@ -75,12 +75,12 @@ export default defineGrader({
       weighted: {
         title: 'Servers with weights',
         description: 'Each lookup has enough keys to measure the balance.',
-        set: { keys: 400, minServers: 3, maxWeight: 3 },
+        settings: { keys: 400, minServers: 3, maxWeight: 3 },
       },
       replicated: {
         title: 'Three replicas per key',
         description: 'Some runs have fewer servers than replicas.',
-        set: { maxWeight: 2, replicas: true },
+        settings: { maxWeight: 2, replicas: true },
       },
     },
     roles: { client },

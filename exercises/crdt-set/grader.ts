@@ -97,13 +97,13 @@ export default defineGrader({
       'adds-split': {
         title: 'Adds during a partition',
         description: 'After the partition heals, every replica must have every item.',
-        set: { removes: 0 },
+        settings: { removes: 0 },
         faults: partitionFaults,
       },
       'adds-flaky': {
         title: 'Adds on an unreliable network',
         description: 'Updates that are lost must be resent.',
-        set: { ...flakyNetwork, removes: 0 },
+        settings: { ...flakyNetwork, removes: 0 },
         faults: lossFaults,
       },
       calm: { title: 'No faults', description: 'Items are added, removed, and added again.' },
@@ -115,7 +115,7 @@ export default defineGrader({
       flaky: {
         title: 'Unreliable network',
         description: 'Messages are reordered, so a remove can arrive before its add.',
-        set: flakyNetwork,
+        settings: flakyNetwork,
         faults: lossFaults,
       },
       reboots: {
@@ -131,7 +131,7 @@ export default defineGrader({
       'isolated-restart': {
         title: 'Replicas restart in isolation',
         description: 'Changes that came from peers must also be recovered from disk.',
-        set: { duration: 5500 },
+        settings: { duration: 5500 },
         faults: [
           { at: 4700, fault: 'partition', groups: NODES.map((id) => [id]) },
           ...planCrashAndRestart(4700, 10, NODES),
@@ -140,14 +140,14 @@ export default defineGrader({
       'adds-churn': {
         title: 'Adds with random network faults',
         description: CHURN_DESCRIPTION,
-        set: { removes: 0 },
+        settings: { removes: 0 },
       },
       churn: { title: 'Random network faults', description: CHURN_DESCRIPTION },
       'restart-churn': { title: 'Random restarts and network faults', description: CHURN_DESCRIPTION },
       'slow-disk-churn': {
         title: 'Random restarts with slow disks',
         description: 'A crash loses any write that has not completed.',
-        set: { fsync: 'uniform:1:15' },
+        settings: { fsync: 'uniform:1:15' },
       },
     },
     roles: { client },
@@ -167,7 +167,7 @@ export default defineGrader({
     metrics: {},
     presentation: {
       lanes: ['server'],
-      states: { has: { tone: 'second', legend: 'cart contents', verb: 'has' } },
+      states: { has: { tone: 'secondary', legend: 'cart contents', verb: 'has' } },
       messages: CLIENT_MESSAGE_STYLES,
       headline: createViolationHeadlineGetter('All replicas converge to the same cart'),
     },

@@ -20,7 +20,7 @@ import type { OperationValue } from '../../src/sim/trace.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<{
-  readonly did: 'read';
+  readonly eventType: 'read';
   readonly keys: readonly string[];
   readonly units: number;
 }>();
@@ -80,7 +80,7 @@ function handleRead(
   if (isSilent)
     return [
       state,
-      logEvent(`does not respond to a read of ${keys.join(', ')}`, { did: 'read', keys, units: 0 }),
+      logEvent(`does not respond to a read of ${keys.join(', ')}`, { eventType: 'read', keys, units: 0 }),
     ];
   const unitsPerItem = getItemReadUnits(call.consistent);
   const items: { key: string; value: OperationValue }[] = [];
@@ -110,7 +110,7 @@ function handleRead(
   return [
     state,
     logEvent(`receives a read of ${keys.join(', ')} (${consistencyText})${throttledText}`, {
-      did: 'read',
+      eventType: 'read',
       keys,
       units,
     }),

@@ -61,8 +61,8 @@ export class EventStoreRuleMonitor implements ExerciseRuleMonitor {
     if (event.kind === 'fault' && event.fault === 'restart')
       for (const node of event.nodes) this.#readVersionsAtCrash[node] = { ...this.#readVersions[node] };
     const eventData = matchEvent(event, 'read', 'append');
-    if (eventData?.did === 'append') this.#checkAppend(eventData);
-    if (eventData?.did !== 'read') return;
+    if (eventData?.eventType === 'append') this.#checkAppend(eventData);
+    if (eventData?.eventType !== 'read') return;
     const { by, stream, after, upTo, id } = eventData;
     this.#readVersions[by] = {
       ...this.#readVersions[by],
@@ -77,7 +77,13 @@ export class EventStoreRuleMonitor implements ExerciseRuleMonitor {
       );
   }
 
-  #checkAppend({ by, id, stream, amount, balance }: Extract<EventLogEventData, { did: 'append' }>): void {
+  #checkAppend({
+    by,
+    id,
+    stream,
+    amount,
+    balance,
+  }: Extract<EventLogEventData, { eventType: 'append' }>): void {
     const request = this.#requests.get(id);
     const description = `${by} appended ${amount} to ${stream}`;
     if (request?.key !== stream || request.value !== (request.f === 'withdraw' ? -amount : amount))

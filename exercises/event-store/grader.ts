@@ -48,7 +48,7 @@ export default defineRuleMonitorGrader({
     alone: {
       title: 'One request at a time',
       description: 'A single node serves accounts that already have events.',
-      set: { nodes: 1, requests: 15, gap: 'uniform:100:140' },
+      settings: { nodes: 1, requests: 15, gap: 'uniform:100:140' },
     },
     race: {
       title: 'Two writers',
@@ -57,7 +57,7 @@ export default defineRuleMonitorGrader({
     restarts: {
       title: 'Nodes restart',
       description: 'The nodes lose their in-memory state after the streams have grown long.',
-      set: { requests: 90 },
+      settings: { requests: 90 },
       faults: [
         ...[1800, 3000].flatMap((at) => planCrashAndRestart(at, 60, ['n1'])),
         ...planCrashAndRestart(2400, 60, ['n2']),
@@ -70,7 +70,7 @@ export default defineRuleMonitorGrader({
     'crash-churn': {
       title: 'Random crashes',
       description: 'Nodes crash at random, even during a disk write, and some messages are slow.',
-      set: { requests: 90 },
+      settings: { requests: 90 },
     },
   },
   churn: { churn: { ...CHURN, faults: [] }, 'crash-churn': CHURN },
@@ -109,7 +109,7 @@ export default defineRuleMonitorGrader({
     messages: {
       Read: { style: 'quiet', legend: 'read' },
       Events: { style: 'data', legend: 'events' },
-      Append: { style: 'ask', legend: 'append' },
+      Append: { style: 'request', legend: 'append' },
       Appended: { style: 'grant', legend: 'appended' },
       Conflict: { style: 'bad', legend: 'conflict' },
     },
@@ -120,7 +120,7 @@ export default defineRuleMonitorGrader({
         series: ACCOUNT_STREAMS.map((name, i) => ({
           name,
           legend: name,
-          tone: i === 0 ? 'strong' : 'second',
+          tone: i === 0 ? 'strong' : 'secondary',
           as: 'step',
         })),
       },

@@ -26,8 +26,8 @@ export const getStreamBalances = (streams: BalanceHistoryByStream, stream: strin
   requireDefined(streams[stream], `the stream ${stream}`);
 
 export type EventLogEventData =
-  | { did: 'read'; by: string; id: number; stream: string; after: number; upTo: number }
-  | { did: 'append'; by: string; id: number; stream: string; amount: number; balance: number };
+  | { eventType: 'read'; by: string; id: number; stream: string; after: number; upTo: number }
+  | { eventType: 'append'; by: string; id: number; stream: string; amount: number; balance: number };
 export const { logEvent, matchEvent } = createScenarioEventHelpers<EventLogEventData>();
 
 const protocol: Protocol<BalanceHistoryByStream, EventLogMessage, never, unknown, 'Read' | 'Append'> = {
@@ -56,7 +56,7 @@ const protocol: Protocol<BalanceHistoryByStream, EventLogMessage, never, unknown
       const label = events.length > 0 ? `${stream} v${after + 1} to v${upTo}` : `no new events in ${stream}`;
       return [
         streams,
-        logEvent(`reads ${label} for ${by}`, { did: 'read', by, id, stream, after, upTo }),
+        logEvent(`reads ${label} for ${by}`, { eventType: 'read', by, id, stream, after, upTo }),
         send(by, { type: 'Events', id, stream, events, more: upTo < balances.length - 1 }, label),
       ];
     },
@@ -72,7 +72,7 @@ const protocol: Protocol<BalanceHistoryByStream, EventLogMessage, never, unknown
         setStateLabel(balance < 0 ? 'overdrawn' : 'ok'),
         recordSample(stream, balance),
         logEvent(`appends ${amount} to ${stream} as v${version}, making the balance ${balance}`, {
-          did: 'append',
+          eventType: 'append',
           by,
           id,
           stream,

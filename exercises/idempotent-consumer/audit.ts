@@ -64,13 +64,14 @@ export class IdempotentConsumerRuleMonitor implements ExerciseRuleMonitor {
     if (!eventData) return;
     const { key, by } = eventData;
     const firstConsumer = this.#creditedBy.get(key);
-    if (eventData.did === 'begin' && world.isUp(by)) this.#workStartedAtUs.set(`${by} ${key}`, event.at);
-    if (eventData.did === 'delete' && !firstConsumer)
+    if (eventData.eventType === 'begin' && world.isUp(by))
+      this.#workStartedAtUs.set(`${by} ${key}`, event.at);
+    if (eventData.eventType === 'delete' && !firstConsumer)
       this.#report(
         'no payment is lost',
         `A message was deleted before it was processed: ${by} deleted ${key} before it was credited, so the queue cannot redeliver it`,
       );
-    if (eventData.did !== 'end') return;
+    if (eventData.eventType !== 'end') return;
     this.#workStartedAtUs.delete(`${by} ${key}`);
     if (!eventData.credited) return;
     if (firstConsumer)

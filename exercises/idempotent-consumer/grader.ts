@@ -51,12 +51,12 @@ export default defineRuleMonitorGrader({
     failures: {
       title: 'Credits fail',
       description: 'Some payments succeed only on the second attempt.',
-      set: { ...baseSettings, failure: 0.4 },
+      settings: { ...baseSettings, failure: 0.4 },
     },
     crashes: {
       title: 'Consumers crash',
       description: 'Consumers crash after crediting a payment but before deleting its message.',
-      set: baseSettings,
+      settings: baseSettings,
       faults: [
         ...planCrashAndRestart(1800, DOWNTIME_MS, ['c1']),
         ...planCrashAndRestart(4000, DOWNTIME_MS, ['c2']),
@@ -66,7 +66,7 @@ export default defineRuleMonitorGrader({
       title: 'The producer resends payments',
       description:
         'The producer gets no acknowledgment and retries, so both consumers receive the same payment at once.',
-      set: baseSettings,
+      settings: baseSettings,
       faults: [
         { at: 0, fault: 'cut', from: ['queue'], to: ['sender'] },
         { at: 2500, fault: 'heal' },
@@ -75,32 +75,32 @@ export default defineRuleMonitorGrader({
     poison: {
       title: 'Poison message',
       description: 'The second payment fails every time.',
-      set: { ...baseSettings, poison: 2 },
+      settings: { ...baseSettings, poison: 2 },
     },
     slow: {
       title: 'Slow processing',
       description: 'A credit takes longer than the visibility timeout.',
-      set: { ...baseSettings, messages: 3, work: 'uniform:40000:80000' },
+      settings: { ...baseSettings, messages: 3, work: 'uniform:40000:80000' },
     },
     'crash-churn': {
       title: 'Random crashes',
       description: 'Consumers crash at random and can restart before the table has responded.',
-      set: baseSettings,
+      settings: baseSettings,
     },
     churn: {
       title: 'Random crashes and resends',
       description: 'Consumers crash and the producer resends payments at random.',
-      set: baseSettings,
+      settings: baseSettings,
     },
     'poison-churn': {
       title: 'A poison message during random faults',
       description: 'One payment always fails, while consumers crash and the producer resends payments.',
-      set: baseSettings,
+      settings: baseSettings,
     },
     'slow-churn': {
       title: 'Random crashes during slow processing',
       description: 'Consumers crash at random while their credits are still running.',
-      set: { ...baseSettings, messages: 3, work: 'uniform:40000:80000' },
+      settings: { ...baseSettings, messages: 3, work: 'uniform:40000:80000' },
     },
   },
   churn: {
@@ -144,13 +144,13 @@ export default defineRuleMonitorGrader({
       ...lessonScenario.presentation.states,
       credited: { tone: 'good' },
       duplicate: { tone: 'faded' },
-      failed: { tone: 'odd' },
+      failed: { tone: 'accent' },
       twice: { tone: 'bad', legend: 'credited twice' },
     },
     messages: {
       ...lessonScenario.presentation.messages,
       Extend: { style: 'grant', legend: 'extend' },
-      Credit: { style: 'ask', legend: 'credit' },
+      Credit: { style: 'request', legend: 'credit' },
       Lookup: { style: 'quiet', legend: 'lookup' },
       ...Object.fromEntries(
         ['Credited', 'Duplicate', 'Failed', 'Found'].map((word) => [

@@ -13,8 +13,8 @@ import {
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<
-  | { did: 'delete' | 'begin'; key: string; by: string }
-  | { did: 'end'; key: string; by: string; credited: boolean }
+  | { eventType: 'delete' | 'begin'; key: string; by: string }
+  | { eventType: 'end'; key: string; by: string; credited: boolean }
 >();
 
 const baseQueue = createSqsQueueProtocol(DEFAULT_SQS_QUEUE_RULES);
@@ -39,7 +39,7 @@ const adaptedQueue: typeof baseQueue = {
         messages.find(({ id }) => id === message.id)?.body.key;
       const key = findPaymentKey(state);
       return key && !findPaymentKey(step[0])
-        ? [...step, logEvent(`deletes ${key} for ${by}`, { did: 'delete', key, by })]
+        ? [...step, logEvent(`deletes ${key} for ${by}`, { eventType: 'delete', key, by })]
         : step;
     },
   },
@@ -73,7 +73,7 @@ const ledgerProtocol: Protocol<LedgerState, LedgerMessage, 'commit', SqsParams, 
     ],
     Credit: (state, message, by, ctx) => [
       state,
-      logEvent(`starts crediting ${message.key} for ${by}`, { did: 'begin', key: message.key, by }),
+      logEvent(`starts crediting ${message.key} for ${by}`, { eventType: 'begin', key: message.key, by }),
       scheduleUncancelableTimer('commit', ctx.sampleUs(ctx.params.work), { ...message, by }),
     ],
   },
@@ -85,7 +85,7 @@ const ledgerProtocol: Protocol<LedgerState, LedgerMessage, 'commit', SqsParams, 
           state,
           setStateLabel(stateLabel, key),
           logEvent(`returns ${type} to ${by} for ${key}`, {
-            did: 'end',
+            eventType: 'end',
             key,
             by,
             credited: type === 'Credited',

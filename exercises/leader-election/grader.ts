@@ -68,7 +68,7 @@ export default defineGrader({
         title: 'Two competing candidates',
         description:
           'n4 and n5 cannot reach each other and repeatedly request votes from n1, n2, and n3, which keep restarting.',
-        set: { latency: 'uniform:10:150' },
+        settings: { latency: 'uniform:10:150' },
         faults: [
           { at: 0, fault: 'cut', from: ['n4'], to: ['n5'] },
           { at: 0, fault: 'cut', from: ['n5'], to: ['n4'] },
@@ -79,19 +79,19 @@ export default defineGrader({
         title: 'Delayed messages',
         description:
           'Network latency is about as long as the election timeout, so votes arrive after the next election has started.',
-        set: { latency: 'mix:0.3*uniform:5:50+0.7*uniform:300:900', duration: 20_000 },
+        settings: { latency: 'mix:0.3*uniform:5:50+0.7*uniform:300:900', duration: 20_000 },
       },
       isolated: ISOLATED_START_PRESET,
       split: SPLIT_ELECTION_PRESET,
       churn: {
         title: 'Random faults',
         description: 'Nodes crash, the network partitions, and votes are lost, duplicated, or delayed.',
-        set: { duration: 15_000 },
+        settings: { duration: 15_000 },
       },
       flaky: {
         title: 'Unreliable network',
         description: 'The network drops 20% of messages and duplicates some others.',
-        set: { loss: 0.2, duplicate: 0.1 },
+        settings: { loss: 0.2, duplicate: 0.1 },
       },
     },
     roles: {},
@@ -127,8 +127,8 @@ export default defineGrader({
       lanes: ['server'],
       states: {
         follower: { tone: 'quiet', legend: 'follower' },
-        candidate: { tone: 'warm', legend: 'candidate' },
-        leader: { tone: 'strong', legend: 'leader', stale: 'stale leader' },
+        candidate: { tone: 'warning', legend: 'candidate' },
+        leader: { tone: 'strong', legend: 'leader', staleLegend: 'stale leader' },
       },
       messages: {},
       headline: getElectionHeadline,

@@ -67,7 +67,7 @@ const createLossyChurn = (faults: readonly ChurnFault[]): ChurnModel => ({
 const describeChurn = (title: string, writes = false) => ({
   title,
   description: 'Each seed has a different random schedule of faults.',
-  set: { writes },
+  settings: { writes },
 });
 
 export default defineGrader({
@@ -95,7 +95,7 @@ export default defineGrader({
       flaky: {
         title: 'Unreliable network',
         description: 'Requests and responses are lost or delayed.',
-        set: flakyNetwork,
+        settings: flakyNetwork,
       },
       'lock-restarts': {
         title: 'The lock server restarts',
@@ -105,19 +105,19 @@ export default defineGrader({
       'late-write': {
         title: 'Write after the lease expires',
         description: 'A lock holder pauses between its read and its write.',
-        set: { writes: true },
+        settings: { writes: true },
         faults: pauseFaults,
       },
       'store-restarts': {
         title: 'The store restarts',
         description: 'The store must recover the counter and the highest token.',
-        set: { writes: true },
+        settings: { writes: true },
         faults: [...pauseFaults, ...planRollingReboots(380, 200, 4800, ['store'])],
       },
       'slow-write': {
         title: 'Delayed writes',
         description: 'Writes arrive after another client has acquired the lock.',
-        set: { ...flakyNetwork, writes: true },
+        settings: { ...flakyNetwork, writes: true },
       },
       'client-churn': describeChurn('Random client faults'),
       'lossy-client-churn': describeChurn('Random client and network faults'),
@@ -151,8 +151,8 @@ export default defineGrader({
       states: {
         waiting: { tone: 'quiet' },
         holder: { tone: 'strong', legend: 'believes it holds the lock' },
-        granted: { tone: 'warm' },
-        counter: { tone: 'second' },
+        granted: { tone: 'warning' },
+        counter: { tone: 'secondary' },
       },
       messages: CLIENT_MESSAGE_STYLES,
       headline: createViolationHeadlineGetter('The clients take turns holding the lock'),

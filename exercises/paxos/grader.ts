@@ -136,10 +136,10 @@ const createRecoveryChurn = (faults: readonly ChurnFault[]): ChurnModel => ({
   faults,
 });
 
-const describeChurn = (title: string, set: Readonly<Record<string, string | number>>) => ({
+const describeChurn = (title: string, settings: Readonly<Record<string, string | number>>) => ({
   title,
   description: 'Each seed has a different random schedule of faults.',
-  set,
+  settings,
 });
 
 export default defineGrader({
@@ -156,37 +156,37 @@ export default defineGrader({
       calm: {
         title: 'No faults',
         description: 'A later proposer learns the value that was already chosen.',
-        set: lowContention,
+        settings: lowContention,
       },
       'last-down': {
         title: 'n4 and n5 crash',
         description: 'The other three nodes must keep making progress.',
-        set: { ...lowContention, duration: 3500 },
+        settings: { ...lowContention, duration: 3500 },
         faults: [{ at: 300, fault: 'crash', nodes: ['n4', 'n5'] }],
       },
       'first-down': {
         title: 'n1 crashes',
         description: 'The other two nodes must keep making progress.',
-        set: { ...lowContention, nodes: 3 },
+        settings: { ...lowContention, nodes: 3 },
         faults: [{ at: 700, fault: 'crash', nodes: ['n1'] }],
       },
       'middle-down': {
         title: 'n2 and n3 crash',
         description: 'The solution cannot depend on any one node.',
-        set: lowContention,
+        settings: lowContention,
         faults: [{ at: 500, fault: 'crash', nodes: ['n2', 'n3'] }],
       },
       takeover: {
         title: 'The only proposer crashes',
         description: 'The next proposer must catch up with the ballots that n1 used.',
-        set: { clients: 1, keyMs: ONE_KEY_MS, duration: 6500 },
+        settings: { clients: 1, keyMs: ONE_KEY_MS, duration: 6500 },
         faults: [{ at: 4000, fault: 'crash', nodes: ['n1'] }],
       },
       'random-crashes': describeChurn('Random crashes', { ...lowContention, duration: 5000 }),
       blackout: {
         title: 'Every node is isolated',
         description: 'Every proposer’s ballot fails, and they all compete once the network heals.',
-        set: {
+        settings: {
           nodes: 5,
           clients: 5,
           latency: 'uniform:14:15',
@@ -211,7 +211,7 @@ export default defineGrader({
       duel: {
         title: 'Dueling proposers',
         description: 'Each proposer’s prepare phase preempts another proposer’s accept phase.',
-        set: { nodes: 5, latency: 'uniform:9:11', think: 'fixed:600', keyMs: 1500, duration: 3000 },
+        settings: { nodes: 5, latency: 'uniform:9:11', think: 'fixed:600', keyMs: 1500, duration: 3000 },
       },
       split: {
         title: 'Rolling partitions',
@@ -223,18 +223,18 @@ export default defineGrader({
       echoes: {
         title: 'Duplicates in a minority partition',
         description: 'Three responses from two nodes are not a majority.',
-        set: { nodes: 5, duplicate: 0.6, duration: 1500 },
+        settings: { nodes: 5, duplicate: 0.6, duration: 1500 },
         faults: planNetworkPartition(0, 1000, ['n1', 'n2']),
       },
       late: {
         title: 'Delayed responses',
         description: 'Responses arrive after the next ballot has started.',
-        set: { latency: 'uniform:20:250', think: 'uniform:30:200', duration: 6000, keyMs: 500 },
+        settings: { latency: 'uniform:20:250', think: 'uniform:30:200', duration: 6000, keyMs: 500 },
       },
       stragglers: {
         title: 'A few very late messages',
         description: 'Most messages are fast, but the rest arrive during a later ballot.',
-        set: {
+        settings: {
           clients: 5,
           think: 'uniform:1:5',
           keyMs: 100,
@@ -245,7 +245,13 @@ export default defineGrader({
         title: 'An acceptor misses a prepare message',
         description:
           'n3 accepts n2’s ballot without having promised it, just before n1’s lower ballot arrives.',
-        set: { clients: 2, latency: 'uniform:9:11', think: 'fixed:50', keyMs: ONE_KEY_MS, duration: 1000 },
+        settings: {
+          clients: 2,
+          latency: 'uniform:9:11',
+          think: 'fixed:50',
+          keyMs: ONE_KEY_MS,
+          duration: 1000,
+        },
         // Both proposers start at 51 ms, so these faults fall between their phases.
         faults: [
           { at: 0, fault: 'cut', from: ['n2'], to: ['n3'] },
@@ -257,12 +263,12 @@ export default defineGrader({
       flaky: {
         title: 'Unreliable network',
         description: 'Messages are lost, reordered, or duplicated.',
-        set: { nodes: 5, latency: unevenLatency, loss: 0.15, duplicate: 0.5, keyMs: 400 },
+        settings: { nodes: 5, latency: unevenLatency, loss: 0.15, duplicate: 0.5, keyMs: 400 },
       },
       'power-cut': {
         title: 'All nodes lose power',
         description: 'Chosen values must be recovered from disk.',
-        set: { ...lowContention, nodes: 3, duration: 5000 },
+        settings: { ...lowContention, nodes: 3, duration: 5000 },
         faults: [600, 1400, 2200].flatMap((at) => planCrashAndRestart(at, 30, THREE_NODES)),
       },
       'forgetful-middle': {
@@ -272,7 +278,7 @@ export default defineGrader({
           { at: 0, fault: 'partition', groups: [['n1'], ['n2']] },
           ...planRollingReboots(30, 50, 3000, ['n3']),
         ],
-        set: { duration: 3000, clients: 2, latency: 'uniform:5:30', think: 'uniform:1:20', keyMs: 200 },
+        settings: { duration: 3000, clients: 2, latency: 'uniform:5:30', think: 'uniform:1:20', keyMs: 200 },
       },
     },
     roles: { client: clientProtocol },
@@ -291,7 +297,11 @@ export default defineGrader({
     metrics: {},
     presentation: {
       lanes: ['server'],
-      states: { preparing: { tone: 'warm' }, proposing: { tone: 'second' }, chosen: { tone: 'strong' } },
+      states: {
+        preparing: { tone: 'warning' },
+        proposing: { tone: 'secondary' },
+        chosen: { tone: 'strong' },
+      },
       messages: CLIENT_MESSAGE_STYLES,
       headline: createViolationHeadlineGetter('One value is chosen for each key'),
     },

@@ -56,23 +56,23 @@ export default defineRuleMonitorGrader({
     lossy: {
       title: 'Lost events',
       description: 'Some pushed events never arrive, possibly including the last one.',
-      set: { loss: 0.15, duplicate: 0 },
+      settings: { loss: 0.15, duplicate: 0 },
     },
     writers: {
       title: 'Queries right after writes',
       description: 'Queries arrive before the events that they depend on.',
-      set: { writers: 0.5, loss: 0.1 },
+      settings: { writers: 0.5, loss: 0.1 },
     },
     'last-query': {
       title: 'A query waits alone',
       description: 'The last query has to wait for an event, and no other query follows it.',
-      set: { writers: 1, requests: 8 },
+      settings: { writers: 1, requests: 8 },
     },
     restarts: {
       title: 'The projection restarts',
       description:
         'The node loses its in-memory state and misses the events that are pushed while it is down.',
-      set: { writers: 0.2 },
+      settings: { writers: 0.2 },
       faults: [
         ...[480, 930].flatMap((at) => planCrashAndRestart(at, 40, ['view'])),
         ...planCrashAndRestart(1400, 200, ['view']),
@@ -89,12 +89,12 @@ export default defineRuleMonitorGrader({
     'writer-churn': {
       title: 'Queries during network faults',
       description: 'Queries wait for events that are lost or delayed at random.',
-      set: { writers: 0.5 },
+      settings: { writers: 0.5 },
     },
     'crash-churn': {
       title: 'Random crashes',
       description: 'The node crashes at random, even during a disk write, while the network fails.',
-      set: { writers: 0.4 },
+      settings: { writers: 0.4 },
     },
   },
   churn: {

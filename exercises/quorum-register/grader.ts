@@ -136,7 +136,7 @@ export default defineGrader({
       split: {
         title: 'Two nodes are partitioned',
         description: 'The minority side misses puts, so it must not respond on its own.',
-        set: { duplicate: 0.6 },
+        settings: { duplicate: 0.6 },
         faults: [
           ...planNetworkPartition(300, 600, ['n1', 'n2']),
           ...planNetworkPartition(1000, 600, ['n3', 'n4']),
@@ -160,19 +160,19 @@ export default defineGrader({
       uneven: {
         title: 'Reordered messages',
         description: 'A put reaches some nodes long before it reaches the others.',
-        set: unevenNetwork,
+        settings: unevenNetwork,
       },
       'half-written': {
         title: 'Partially replicated puts',
         description:
           'Messages from the writer’s node are delayed, so gets see a value that only a minority has.',
-        set: { latency: 'uniform:2:12', think: 40 },
+        settings: { latency: 'uniform:2:12', think: 40 },
         faults: [{ at: 0, fault: 'delay', nodes: ['n3'], delay: 'uniform:1:120' }],
       },
       stutter: {
         title: 'Intermittent connection',
         description: 'The first messages from n3 arrive, but the ones that follow are lost.',
-        set: { latency: 'uniform:4:6', think: 60, duration: 2000 },
+        settings: { latency: 'uniform:4:6', think: 60, duration: 2000 },
         faults: Array.from({ length: 80 }, (_, i): PlannedFault[] => [
           { at: i * 25 + 15, fault: 'cut', from: ['n3'], to: ['@rest'] },
           { at: i * 25 + 25, fault: 'heal' },
@@ -181,29 +181,29 @@ export default defineGrader({
       crowd: {
         title: 'Concurrent puts',
         description: 'Several puts see the same highest version.',
-        set: { writers: 4, think: 30, duration: 1500 },
+        settings: { writers: 4, think: 30, duration: 1500 },
       },
       skewed: {
         title: 'One clock runs fast',
         description: 'Puts on the node with the fast clock must not override later puts.',
-        set: { writers: 4 },
+        settings: { writers: 4 },
         faults: [{ at: 0, fault: 'clock', nodes: ['n1'], offsetMs: 0, driftPpm: 300_000 }],
       },
       flaky: {
         title: 'Unreliable network',
         description: 'Messages are lost and delayed, so writers miss each other’s puts.',
-        set: { ...unevenNetwork, writers: 4, loss: 0.05, duplicate: 0.2 },
+        settings: { ...unevenNetwork, writers: 4, loss: 0.05, duplicate: 0.2 },
       },
       'power-cut': {
         title: 'All nodes lose power',
         description: 'The value must be recovered from disk.',
-        set: { writers: 4 },
+        settings: { writers: 4 },
         faults: [500, 1300].flatMap((at) => planCrashAndRestart(at, 30, NODES)),
       },
       'slow-disks': {
         title: 'Power cuts with slow disks',
         description: 'An acknowledgment that does not wait for the disk arrives before the value is durable.',
-        set: { latency: 'uniform:1:3', think: 100 },
+        settings: { latency: 'uniform:1:3', think: 100 },
         // The writer's node has a fast disk, or its reply to the client would wait as long as the other writes.
         faults: [
           {
@@ -218,19 +218,19 @@ export default defineGrader({
       reboots: {
         title: 'Rolling restarts',
         description: 'Each node loses everything that it has not persisted.',
-        set: { writers: 4 },
+        settings: { writers: 4 },
         faults: planRollingReboots(300, 50, 1600, NODES),
       },
       churn: { title: 'Random network faults', description: CHURN_DESCRIPTION },
       'writer-churn': {
         title: 'Random network faults with several writers',
         description: CHURN_DESCRIPTION,
-        set: { writers: 4 },
+        settings: { writers: 4 },
       },
       'restart-churn': {
         title: 'Random restarts and network faults',
         description: CHURN_DESCRIPTION,
-        set: { writers: 4 },
+        settings: { writers: 4 },
       },
     },
     roles: { client },
@@ -249,7 +249,7 @@ export default defineGrader({
     metrics: {},
     presentation: {
       lanes: ['server'],
-      states: { holds: { tone: 'second', verb: 'stores' } },
+      states: { holds: { tone: 'secondary', verb: 'stores' } },
       messages: CLIENT_MESSAGE_STYLES,
       headline: createViolationHeadlineGetter('Five replicas behave like a single copy'),
     },

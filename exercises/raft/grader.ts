@@ -85,8 +85,8 @@ export default defineGrader({
       lanes: ['server'],
       states: {
         follower: { tone: 'quiet', legend: 'follower' },
-        candidate: { tone: 'warm', legend: 'candidate' },
-        leader: { tone: 'strong', legend: 'leader', stale: 'stale leader' },
+        candidate: { tone: 'warning', legend: 'candidate' },
+        leader: { tone: 'strong', legend: 'leader', staleLegend: 'stale leader' },
       },
       messages: CLIENT_MESSAGE_STYLES,
       headline: getElectionHeadline,

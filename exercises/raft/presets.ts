@@ -41,7 +41,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'Two competing candidates',
     description:
       'n4 and n5 cannot reach each other and repeatedly request votes from n1, n2, and n3, which keep restarting.',
-    set: { latency: 'uniform:10:150', clients: 0 },
+    settings: { latency: 'uniform:10:150', clients: 0 },
     faults: [
       { at: 0, fault: 'cut', from: ['n4'], to: ['n5'] },
       { at: 0, fault: 'cut', from: ['n5'], to: ['n4'] },
@@ -51,7 +51,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
   flaky: {
     title: 'Unreliable network',
     description: 'Messages are lost or duplicated, so clients retry requests that have already been applied.',
-    set: { loss: 0.15, duplicate: 0.1, clients: 5, keys: 1, think: 'uniform:20:100' },
+    settings: { loss: 0.15, duplicate: 0.1, clients: 5, keys: 1, think: 'uniform:20:100' },
   },
   'power-cut': {
     title: 'All nodes lose power',
@@ -67,7 +67,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'Replicated but not committed',
     description:
       'An entry from an earlier term reaches a majority and is still overwritten (Figure 8 in the paper).',
-    set: {
+    settings: {
       latency: 'uniform:5:8',
       duration: 10_500,
       readers: 1,
@@ -93,14 +93,14 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
   long: {
     title: 'Many writes',
     description: 'The log keeps growing, so applied entries must be compacted into a snapshot.',
-    set: { think: 'uniform:10:60', duration: 9000 },
+    settings: { think: 'uniform:10:60', duration: 9000 },
     faults: planRollingReboots(2000, 1100, 8000, SERVERS),
   },
   straggler: {
     title: 'A follower falls far behind',
     description:
       'The entries that the follower needs have been compacted. It must catch up before two other nodes crash.',
-    set: { think: 'uniform:10:60', duration: 9000 },
+    settings: { think: 'uniform:10:60', duration: 9000 },
     faults: [
       { at: 1000, fault: 'crash', nodes: ['n5'] },
       { at: 4000, fault: 'restart', nodes: ['n5'] },
@@ -110,15 +110,15 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
   'election-churn': {
     title: 'Random faults during elections',
     description: 'Nodes crash, the network partitions, and votes are lost, duplicated, or delayed.',
-    set: { clients: 0, duration: 15_000 },
+    settings: { clients: 0, duration: 15_000 },
   },
-  'split-election': { ...SPLIT_ELECTION_PRESET, set: { ...SPLIT_ELECTION_PRESET.set, clients: 0 } },
-  isolated: { ...ISOLATED_START_PRESET, set: { clients: 0 } },
+  'split-election': { ...SPLIT_ELECTION_PRESET, settings: { ...SPLIT_ELECTION_PRESET.settings, clients: 0 } },
+  isolated: { ...ISOLATED_START_PRESET, settings: { clients: 0 } },
   'late-messages': {
     title: 'Messages outlive their leader',
     description:
       'Old AppendEntries messages arrive after their leader has paused, and must not remove any entries.',
-    set: {
+    settings: {
       ...BUSY_CLIENTS,
       readBack: true,
       latency: 'mix:0.7*uniform:5:15+0.3*uniform:100:500',
@@ -132,7 +132,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
   'slow-disks': {
     title: 'Power fails during a write',
     description: 'Disks are slow, so an entry that is acknowledged before it is written can be lost.',
-    set: {
+    settings: {
       latency: 'uniform:5:8',
       fsync: 'uniform:30:40',
       clients: 2,
@@ -146,18 +146,18 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'Retries outlast a snapshot',
     description:
       'c4 and c5 get no responses, so they retry writes that were applied before the latest snapshot.',
-    set: { clients: 5, readers: 1, keys: 1, think: 'uniform:10:60', giveUp: 3000, duration: 9000 },
+    settings: { clients: 5, readers: 1, keys: 1, think: 'uniform:10:60', giveUp: 3000, duration: 9000 },
     faults: [{ at: 0, fault: 'cut', from: SERVERS, to: ['c4', 'c5'] }, ...planPowerFailures(1600, 5)],
   },
   'network-churn': {
     title: 'Random network faults',
     description: 'The network partitions, and messages are lost, duplicated, or delayed.',
-    set: { ...BUSY_CLIENTS, duration: 11_000 },
+    settings: { ...BUSY_CLIENTS, duration: 11_000 },
   },
   'repair-churn': {
     title: 'Every log must be repaired',
     description: 'After the partitions heal, two nodes crash, so the cluster needs all three of the others.',
-    set: { duration: 10_500 },
+    settings: { duration: 10_500 },
     faults: [
       { at: 5500, fault: 'heal' },
       { at: 6500, fault: 'crash', nodes: ['n1', 'n2'] },
@@ -166,17 +166,17 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
   'leader-churn': {
     title: 'Frequent leader changes',
     description: 'Each leader is partitioned soon after its election, so the logs keep diverging.',
-    set: { ...BUSY_CLIENTS, duration: 13_000 },
+    settings: { ...BUSY_CLIENTS, duration: 13_000 },
     faults: [{ at: 11_500, fault: 'heal' }],
   },
   'crash-churn': {
     title: 'Random crashes',
     description: 'Nodes crash at random, often while a disk write is still in progress.',
-    set: { ...BUSY_CLIENTS, duration: 11_000 },
+    settings: { ...BUSY_CLIENTS, duration: 11_000 },
   },
   'snapshot-churn': {
     title: 'Random faults with snapshots',
     description: 'Nodes restart or fall behind, so they often rebuild their state from a snapshot.',
-    set: { ...BUSY_CLIENTS, think: 'uniform:20:120', duration: 9000 },
+    settings: { ...BUSY_CLIENTS, think: 'uniform:20:120', duration: 9000 },
   },
 };

@@ -54,26 +54,30 @@ export default defineRuleMonitorGrader({
     bursts: {
       title: 'Bursts and pauses',
       description: 'Bursts of requests follow pauses that can be long enough to fill a bucket.',
-      set: { gap: BURSTY_GAP },
+      settings: { gap: BURSTY_GAP },
     },
     churn: { title: 'Random traffic', description: 'The rate and the pattern of the requests vary.' },
-    costs: { title: 'Mixed costs', description: 'Requests cost up to three tokens.', set: { maxCost: 3 } },
+    costs: {
+      title: 'Mixed costs',
+      description: 'Requests cost up to three tokens.',
+      settings: { maxCost: 3 },
+    },
     cluster: {
       title: 'Three gateways',
       description: 'Each request goes to a random gateway.',
-      set: CLUSTER,
+      settings: CLUSTER,
     },
     partition: {
       title: 'A gateway is cut off',
       description:
         'One gateway is partitioned from the others for a while, and the traffic continues afterward.',
-      set: { ...CLUSTER, requests: 90, gap: 'exp:20' },
+      settings: { ...CLUSTER, requests: 90, gap: 'exp:20' },
       faults: planNetworkPartition(100, 500, ['gw1']),
     },
     'partition-churn': {
       title: 'Random partitions',
       description: 'Gateways lose contact at random, in one or both directions.',
-      set: { ...CLUSTER, requests: 80 },
+      settings: { ...CLUSTER, requests: 80 },
     },
   },
   churn: {

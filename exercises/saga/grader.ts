@@ -72,23 +72,27 @@ export default defineRuleMonitorGrader({
     'no-courier': {
       title: 'No courier is available',
       description: 'The first order is rejected at the pivot step.',
-      set: { refuse: 'shipping' },
+      settings: { refuse: 'shipping' },
     },
     declined: {
       title: 'A card is declined',
       description: 'The first order is rejected at the payment step.',
-      set: { refuse: 'payment' },
+      settings: { refuse: 'payment' },
     },
-    'sold-out': { title: 'Sold out', description: 'Three orders compete for two items.', set: { items: 2 } },
+    'sold-out': {
+      title: 'Sold out',
+      description: 'Three orders compete for two items.',
+      settings: { items: 2 },
+    },
     lossy: {
       title: 'Lost messages',
       description: 'Commands, compensations, and responses are lost.',
-      set: { refuse: 'shipping', loss: 0.2 },
+      settings: { refuse: 'shipping', loss: 0.2 },
     },
     echoes: {
       title: 'Late and duplicate responses',
       description: 'Stale responses arrive after the order has moved to another step.',
-      set: {
+      settings: {
         refuse: 'shipping',
         loss: 0.05,
         duplicate: 0.4,
@@ -98,7 +102,7 @@ export default defineRuleMonitorGrader({
     'late-done': {
       title: 'A late response during compensation',
       description: 'A duplicate reports that a step is done while that step is being compensated.',
-      set: {
+      settings: {
         refuse: 'shipping',
         requests: 1,
         duplicate: 0.5,
@@ -118,7 +122,7 @@ export default defineRuleMonitorGrader({
     'stock-down': {
       title: 'The stock service is down',
       description: 'Orders wait three seconds for their last step or last compensation.',
-      set: { refuse: 'shipping' },
+      settings: { refuse: 'shipping' },
       faults: planCrashAndRestart(110, 3000, ['stock']),
     },
     crash: {
@@ -129,7 +133,7 @@ export default defineRuleMonitorGrader({
     crashes: {
       title: 'The orchestrator crashes repeatedly',
       description: 'The orchestrator crashes while it is compensating an order, and messages are lost.',
-      set: { refuse: 'shipping', loss: 0.1, requests: 5 },
+      settings: { refuse: 'shipping', loss: 0.1, requests: 5 },
       faults: [140, 220, 330].flatMap((at) => planCrashAndRestart(at, 30, ['saga'])),
     },
     orders: {

@@ -6,12 +6,12 @@ import { withMessageValidation } from '../../src/grader/service.ts';
 import { saveToDisk } from '../../src/sim/protocol.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
-const eventHelpers = createScenarioEventHelpers<{ did: 'receive'; command: SagaCommand }>();
+const eventHelpers = createScenarioEventHelpers<{ eventType: 'receive'; command: SagaCommand }>();
 export const { matchEvent } = eventHelpers;
 
 const logCommand = (command: SagaCommand) =>
   eventHelpers.logEvent(`receives ${command.type} for step ${command.step} of ${command.saga}`, {
-    did: 'receive',
+    eventType: 'receive',
     command,
   });
 

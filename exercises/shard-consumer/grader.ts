@@ -123,25 +123,25 @@ export default defineGrader({
       split: {
         title: 'A shard is split',
         description: 'The child shards receive records while the parent still has a backlog.',
-        set: { split: true },
+        settings: { split: true },
       },
       'split-dies': {
         title: 'The parent shard’s owner crashes',
         description: 'The child shards must wait until another worker finishes the parent.',
-        set: { split: true },
+        settings: { split: true },
         faults: crashOwnerAt(1200),
       },
       'split-flaky': {
         title: 'A shard split with lost calls',
         description: 'The parent’s last records may not have reached the sink.',
-        set: { split: true },
+        settings: { split: true },
         faults: lossFaults,
       },
       churn: { title: 'Random faults', description: CHURN_DESCRIPTION },
       'split-churn': {
         title: 'A shard split with random faults',
         description: CHURN_DESCRIPTION,
-        set: { split: true },
+        settings: { split: true },
       },
     },
     roles: { leases: shardLeaseTableProtocol, stream: shardStreamProtocol, sink: recordSinkProtocol },
@@ -168,14 +168,14 @@ export default defineGrader({
     presentation: {
       lanes: ['leases', 'worker', 'sink'],
       states: {
-        table: { tone: 'second', legend: 'lease owners' },
+        table: { tone: 'secondary', legend: 'lease owners' },
         reading: { tone: 'strong' },
         processed: { tone: 'good', verb: 'has processed' },
       },
       messages: {
         ...styleMessages('quiet', 'scan or renewal', 'Scan', 'Rows', 'Renew', 'Written'),
         ...styleMessages('quiet', 'read', 'GetRecords', 'Records'),
-        ...styleMessages('ask', 'take', 'Take'),
+        ...styleMessages('request', 'take', 'Take'),
         ...styleMessages('grant', 'checkpoint', 'Checkpoint'),
         ...styleMessages('data', 'records', 'Process'),
         ...styleMessages('reply', 'confirmed', 'Processed'),

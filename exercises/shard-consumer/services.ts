@@ -20,7 +20,7 @@ const recordSchema = z.object({ seq: z.int().min(1), data: z.number() });
 export type ShardRecord = z.infer<typeof recordSchema>;
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<{
-  readonly did: 'process';
+  readonly eventType: 'process';
   readonly worker: string;
   readonly shard: string;
   readonly records: readonly ShardRecord[];
@@ -124,7 +124,7 @@ export const recordSinkProtocol = withMessageValidation(
         return [
           null,
           setStateLabel('processed', label),
-          logEvent(`receives ${label} from ${worker}`, { did: 'process', worker, shard, records }),
+          logEvent(`receives ${label} from ${worker}`, { eventType: 'process', worker, shard, records }),
           send(worker, { type: 'Processed', shard, upTo }),
         ];
       },

@@ -95,7 +95,7 @@ const faultFreePresets = LEVELS.flatMap((level) =>
     const title = `${WORKLOAD_TITLES[workload]}, at ${level.replace('-', ' ')}`;
     const description =
       workload === 'random' ? 'Each seed has different transactions.' : `${SCHEDULES[workload]}.`;
-    return [getPresetName(level, workload), { title, description, set: { level, workload } }] as const;
+    return [getPresetName(level, workload), { title, description, settings: { level, workload } }] as const;
   }),
 );
 
@@ -103,7 +103,7 @@ const faultFreePresets = LEVELS.flatMap((level) =>
 const defineCrashPreset = (title: string, atMs: number) => ({
   title,
   description: 'The store restarts before the next transaction begins.',
-  set: { level: 'snapshot-isolation', workload: 'commit-then-read' },
+  settings: { level: 'snapshot-isolation', workload: 'commit-then-read' },
   faults: planCrashAndRestart(atMs, 4, [STORE_NODE_ID]),
 });
 

@@ -28,22 +28,22 @@ export default defineRuleMonitorGrader({
     flaky: {
       title: 'Some calls fail',
       description: 'Some calls return errors, some hang, and some are invalid.',
-      set: { errors: 0.3, hangs: 0.25, invalid: 0.3 },
+      settings: { errors: 0.3, hangs: 0.25, invalid: 0.3 },
     },
     herd: {
       title: 'All requests fail at once',
       description: 'Thirteen requests arrive while the service is down.',
-      set: { errors: 1, gap: 'uniform:0.5:2', service: 'uniform:20:25' },
+      settings: { errors: 1, gap: 'uniform:0.5:2', service: 'uniform:20:25' },
     },
     outage: {
       title: 'Outage after a healthy period',
       description: 'The service is healthy for two seconds and then fails every call.',
-      set: { requests: 80, errors: 1, hangs: 0.3, sickFrom: 2000 },
+      settings: { requests: 80, errors: 1, hangs: 0.3, sickFrom: 2000 },
     },
     lasting: {
       title: 'Sustained partial failure',
       description: 'The run needs more retries than the bucket holds, so successful calls must refill it.',
-      set: { requests: 130, errors: 0.3 },
+      settings: { requests: 130, errors: 0.3 },
     },
     'short-churn': {
       title: 'Random faults in a few requests',
@@ -52,7 +52,7 @@ export default defineRuleMonitorGrader({
     churn: {
       title: 'Random outages',
       description: 'The service fails and recovers at random, so the retry budget drains and refills.',
-      set: { requests: 100 },
+      settings: { requests: 100 },
     },
   },
   churn: {

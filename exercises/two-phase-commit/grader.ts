@@ -84,7 +84,7 @@ export default defineRuleMonitorGrader({
     'no-votes': {
       title: 'Some votes are no',
       description: 'About one vote in three is no.',
-      set: { noRate: 0.3 },
+      settings: { noRate: 0.3 },
     },
     concurrent: {
       title: 'Random transactions',
@@ -98,17 +98,17 @@ export default defineRuleMonitorGrader({
     lossy: {
       title: 'Lost messages',
       description: 'Votes, decisions, and acknowledgments are lost.',
-      set: { requests: 6, loss: 0.15 },
+      settings: { requests: 6, loss: 0.15 },
     },
     duplicates: {
       title: 'Late and duplicate votes',
       description: 'Some votes arrive twice before others arrive at all.',
-      set: { noRate: 0.2, duplicate: 0.5, latency: LONG_TAIL_LATENCY },
+      settings: { noRate: 0.2, duplicate: 0.5, latency: LONG_TAIL_LATENCY },
     },
     'slow-votes': {
       title: 'Slow votes',
       description: 'One participant asks for the decision while the vote of another is still on its way.',
-      set: { requests: 8, latency: 'mix:0.6*uniform:4:10+0.4*uniform:170:250' },
+      settings: { requests: 8, latency: 'mix:0.6*uniform:4:10+0.4*uniform:170:250' },
     },
     churn: {
       title: 'Random network faults',
@@ -117,7 +117,7 @@ export default defineRuleMonitorGrader({
     crash: {
       title: 'The coordinator crashes after deciding',
       description: 'One participant misses the decision, and then the coordinator crashes.',
-      set: { requests: 1, gap: 'fixed:10', latency: 'fixed:8' },
+      settings: { requests: 1, gap: 'fixed:10', latency: 'fixed:8' },
       faults: [
         { at: 22, fault: 'cut', from: [COORDINATOR_NODE_ID], to: ['p3'] },
         ...planCrashAndRestart(60, 100, [COORDINATOR_NODE_ID]),
@@ -127,7 +127,7 @@ export default defineRuleMonitorGrader({
     'crash-during-write': {
       title: 'The coordinator crashes during writes',
       description: 'The coordinator has a slow disk and crashes repeatedly, and messages are lost.',
-      set: { requests: 8, loss: 0.1, fsync: SLOW_DISK },
+      settings: { requests: 8, loss: 0.1, fsync: SLOW_DISK },
       faults: [90, 200, 310, 420].flatMap((at) => planCrashAndRestart(at, 5, [COORDINATOR_NODE_ID])),
     },
     'crash-churn': {
@@ -137,12 +137,12 @@ export default defineRuleMonitorGrader({
     'long-run': {
       title: 'Many transactions',
       description: 'Thirty transactions commit or abort, and some acknowledgments are lost.',
-      set: { requests: 30, noRate: 0.05, loss: 0.05 },
+      settings: { requests: 30, noRate: 0.05, loss: 0.05 },
     },
     'lost-acks': {
       title: 'Acknowledgments are lost',
       description: 'Many transactions commit, but no acknowledgment gets through for two seconds.',
-      set: BURST_PARAMS,
+      settings: BURST_PARAMS,
       faults: [
         { at: 190, fault: 'cut', from: PARTICIPANTS, to: [COORDINATOR_NODE_ID] },
         { at: 2200, fault: 'heal' },
@@ -151,7 +151,7 @@ export default defineRuleMonitorGrader({
     'crash-before-acks': {
       title: 'The coordinator crashes before the acknowledgments arrive',
       description: 'Many commits are unacknowledged when the coordinator crashes.',
-      set: BURST_PARAMS,
+      settings: BURST_PARAMS,
       faults: planCrashAndRestart(220, 150, [COORDINATOR_NODE_ID]),
     },
     'long-churn': {

@@ -38,11 +38,15 @@ const ACTION_TEXT = {
 };
 export type ParticipantAction = keyof typeof ACTION_TEXT;
 
-const eventHelpers = createScenarioEventHelpers<{ did: 'act'; action: ParticipantAction; tx: string }>();
+const eventHelpers = createScenarioEventHelpers<{
+  eventType: 'act';
+  action: ParticipantAction;
+  tx: string;
+}>();
 export const { matchEvent } = eventHelpers;
 
 const logAction = (action: ParticipantAction, tx: string) =>
-  eventHelpers.logEvent(`${ACTION_TEXT[action]} ${tx}`, { did: 'act', action, tx });
+  eventHelpers.logEvent(`${ACTION_TEXT[action]} ${tx}`, { eventType: 'act', action, tx });
 const sendToCoordinator = (type: MessageType, tx: string) =>
   send<Message>(COORDINATOR_NODE_ID, { type, tx }, tx);
 const scheduleInquiry = (tx: string) => scheduleUncancelableTimer('inquire', INQUIRY_INTERVAL_US, tx);

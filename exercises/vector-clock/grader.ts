@@ -158,7 +158,7 @@ export default defineGrader({
       flaky: {
         title: 'Unreliable network',
         description: 'Messages are lost, reordered, or duplicated.',
-        set: { latency: 'uniform:5:200', duplicate: 0.3 },
+        settings: { latency: 'uniform:5:200', duplicate: 0.3 },
         faults: planNetworkPartition(1200, 500, ['c']),
       },
       reboots: {
@@ -175,7 +175,7 @@ export default defineGrader({
       'slow-disk-churn': {
         title: 'Random restarts with slow disks',
         description: 'A crash loses any write that has not completed.',
-        set: { fsync: 'uniform:1:15' },
+        settings: { fsync: 'uniform:1:15' },
       },
     },
     roles: { client },
@@ -198,7 +198,7 @@ export default defineGrader({
     metrics: {},
     presentation: {
       lanes: ['server'],
-      states: { at: { tone: 'second', legend: 'logical clock' } },
+      states: { at: { tone: 'secondary', legend: 'logical clock' } },
       messages: CLIENT_MESSAGE_STYLES,
       headline: createViolationHeadlineGetter('The timestamps capture causal order'),
     },

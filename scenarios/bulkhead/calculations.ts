@@ -7,7 +7,7 @@ const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
   topic: 'operations',
   level: 2,
   preset: 'queue-bound',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     arrivals: `constant:${pickOne(100, 125, 200)}`,
     servers: pickOne(2, 3, 4),
     service: `fixed:${pickOne(50, 100)}`,
@@ -15,7 +15,7 @@ const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
     warmup: 1000,
     simSeconds: 4,
   }),
-  make({
+  generate({
     params: {
       arrivals: { rate },
       servers,
@@ -40,7 +40,7 @@ const queueWaitUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
   topic: 'operations',
   level: 3,
   preset: 'queue-bound',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     arrivals: `constant:${pickOne(170, 190, 230)}`,
     servers: pickOne(2, 4, 5),
     service: `fixed:${pickOne(50, 60, 80)}`,
@@ -48,7 +48,7 @@ const queueWaitUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
     warmup: 1000,
     simSeconds: 4,
   }),
-  make({
+  generate({
     params: {
       arrivals: { rate },
       servers,

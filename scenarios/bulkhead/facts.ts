@@ -3,8 +3,8 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** The structured data attached to this scenario's trace notes. */
 type BulkheadEventData =
   /** A dependency became slow. */
-  | { readonly did: 'slow' }
+  | { readonly eventType: 'slow' }
   /** The service started to reject calls to the `catalog` dependency. */
-  | { readonly did: 'refuse' };
+  | { readonly eventType: 'refuse' };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<BulkheadEventData>();

@@ -93,7 +93,7 @@ export function createBulkheadProtocol(
             effects.push(
               logEvent(
                 `starts rejecting calls to catalog; catalog holds ${service.countInFlight(CATALOG_DEPENDENCY_INDEX)} permits and reports holds ${service.countInFlight(REPORTS_DEPENDENCY_INDEX)}`,
-                { did: 'refuse' },
+                { eventType: 'refuse' },
               ),
             );
           else if (state.status === 'rejecting') effects.push(addTraceNote('accepts calls to catalog again'));
@@ -134,7 +134,7 @@ export const dependencyHealthDisplayProtocol: Protocol<
       logEvent(
         `slows down, and calls now take ${describeDurationDistribution(ctx.params.slowService.text)}`,
         {
-          did: 'slow',
+          eventType: 'slow',
         },
       ),
     ],

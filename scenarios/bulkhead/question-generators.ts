@@ -9,7 +9,7 @@ const sharedPoolQuestion: QuestionGenerator<BulkheadParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'shared-pool-collapse',
-  make(run) {
+  generate(run) {
     const [slow] = findEvents(run, 'slow');
     const [firstRejection] = findEvents(run, 'refuse');
     const rejectedShare = run.metrics.rejected_share ?? 0;
@@ -56,7 +56,7 @@ const littlesLawQuestion: QuestionGenerator<BulkheadParams> = {
   topic: 'patterns',
   level: 2,
   preset: 'isolated',
-  make(run) {
+  generate(run) {
     const params = run.params;
     const load = (params.arrivals.rate * params.service.mean) / 1000;
     const rejectedShare = run.metrics.rejected_share ?? 0;

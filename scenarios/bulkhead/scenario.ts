@@ -58,13 +58,13 @@ export default defineScenario({
       title: 'One slow dependency exhausts a shared pool',
       description:
         'Both dependencies share one pool of 30 permits. The slow calls hold all of them, so calls to the healthy service are rejected.',
-      set: { pool: 'shared' },
+      settings: { pool: 'shared' },
     },
     'queue-bound': {
       title: 'A traffic spike hits a bounded queue',
       description:
         'Excess calls are rejected immediately, so latency stays low for the rest. Compare with queue=5000.',
-      set: {
+      settings: {
         arrivals: 'burst:150:2.5:5',
         servers: 20,
         queue: 30,
@@ -220,11 +220,11 @@ export default defineScenario({
     lanes: ['service', 'dependency'],
     states: {
       serving: { tone: 'good', legend: 'serving' },
-      'rejecting some calls': { tone: 'warm', legend: 'rejecting some calls' },
-      'rejecting calls to reports': { tone: 'warm', legend: 'rejecting some calls' },
+      'rejecting some calls': { tone: 'warning', legend: 'rejecting some calls' },
+      'rejecting calls to reports': { tone: 'warning', legend: 'rejecting some calls' },
       rejecting: { tone: 'bad', legend: 'rejecting catalog calls', verb: 'is rejecting' },
       healthy: { tone: 'quiet', legend: 'healthy' },
-      slow: { tone: 'odd', legend: 'slow dependency' },
+      slow: { tone: 'accent', legend: 'slow dependency' },
     },
     messages: {},
     tracks: [
@@ -233,7 +233,7 @@ export default defineScenario({
         unit: 'calls in flight',
         series: [
           { name: 'catalog in use', legend: 'catalog', tone: 'strong', as: 'line' },
-          { name: 'reports in use', legend: 'reports', tone: 'odd', as: 'line' },
+          { name: 'reports in use', legend: 'reports', tone: 'accent', as: 'line' },
           { name: 'permits', legend: 'catalog’s limit', tone: 'quiet', as: 'step' },
           { name: 'shared permits', legend: 'shared limit', tone: 'quiet', as: 'step' },
         ],
@@ -244,7 +244,7 @@ export default defineScenario({
         series: [
           { name: 'catalog served', legend: 'catalog served', tone: 'good', as: 'area' },
           { name: 'catalog rejected', legend: 'catalog rejected', tone: 'bad', as: 'line' },
-          { name: 'reports rejected', legend: 'reports rejected', tone: 'odd', as: 'line' },
+          { name: 'reports rejected', legend: 'reports rejected', tone: 'accent', as: 'line' },
         ],
       },
       {
@@ -255,7 +255,7 @@ export default defineScenario({
       {
         title: 'queue depth',
         unit: 'calls',
-        series: [{ name: 'waiting', legend: 'queued for catalog', tone: 'second', as: 'area' }],
+        series: [{ name: 'waiting', legend: 'queued for catalog', tone: 'secondary', as: 'area' }],
         limit: { legend: 'queue capacity', param: 'queue' },
       },
     ],

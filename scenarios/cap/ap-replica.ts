@@ -215,7 +215,7 @@ function reportConflicts(
       const lost = `${key}=${version.value}`;
       effects.push(
         logEvent(`overwrites ${lost} with ${kept} from ${from}, which has a later timestamp`, {
-          did: 'drop',
+          eventType: 'drop',
           lost,
           kept,
           from,

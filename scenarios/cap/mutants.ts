@@ -28,7 +28,7 @@ export const capMutants: Readonly<Record<string, Mutant<typeof capParams>>> = {
     breaks: 'linearizable',
     roles: mutateCpReplica({ shouldWriteBack: false }),
     preset: 'cp-partition',
-    set: {
+    settings: {
       latency: 'mix:0.6*fixed:3+0.4*fixed:60',
       quorumTimeout: 140,
       clients: 5,

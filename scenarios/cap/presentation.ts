@@ -14,7 +14,7 @@ export function listCapHeadlineChecks({ params, metrics }: CapRun): string[] | u
 
 /** Finds the interval to highlight: a quorum write, a conflict, or the time to converge. */
 export function findCapHighlightSpan(run: CapRun) {
-  if (run.verdicts.some(({ holds, promised }) => promised && !holds)) return undefined;
+  if (run.verdicts.some(({ holds, isGuaranteed }) => isGuaranteed && !holds)) return undefined;
   if (run.params.mode === 'cp') return findTypicalWriteSpan(run);
   return findSiblingSpan(run) ?? findLostWriteSpan(run) ?? findConvergenceSpan(run);
 }
@@ -80,7 +80,7 @@ export function formatCapHeadline(run: CapRun): string {
     stale_reads = 0,
     put_ms = 0,
   } = run.metrics;
-  const violation = run.verdicts.find((v) => !v.holds && v.promised);
+  const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   if (violation)
     return violation.property === 'linearizable'
       ? 'Linearizability violated: a client reads a stale value'

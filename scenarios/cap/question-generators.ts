@@ -10,7 +10,7 @@ const minorityClientQuestion: QuestionGenerator<CapParams> = {
   topic: 'consistency',
   level: 2,
   preset: 'cp-partition',
-  make(run) {
+  generate(run) {
     const partition = getFaultEvents(run, 'partition')[0];
     const heal = getFaultEvents(run, 'heal')[0];
     if (!partition || !heal) return undefined;
@@ -61,7 +61,7 @@ const survivingWriteQuestion: QuestionGenerator<CapParams> = {
   topic: 'consistency',
   level: 3,
   preset: 'ap-partition',
-  make(run) {
+  generate(run) {
     const heal = getFaultEvents(run, 'heal')[0];
     if (!heal) return undefined;
     const dropped = findEvents(run, 'drop').find((event) => event.at >= heal.at);

@@ -72,28 +72,28 @@ export default defineScenario({
       title: 'CP: consistent during a partition',
       description:
         'A partition separates two replicas from the other three. The minority side rejects requests, so no client reads a stale value.',
-      set: { mode: 'cp' },
+      settings: { mode: 'cp' },
       faults: PARTITION_AND_HEAL,
     },
     'ap-partition': {
       title: 'AP: available during a partition',
       description:
         'Both sides of the partition keep serving requests and diverge. When it heals, last write wins discards some acknowledged writes.',
-      set: { mode: 'ap' },
+      settings: { mode: 'ap' },
       faults: PARTITION_AND_HEAL,
     },
     'heal-and-merge': {
       title: 'Merging conflicts after a partition',
       description:
         'Concurrent writes are kept as siblings. No data is lost, but a client has to resolve the conflict.',
-      set: { mode: 'ap', merge: 'siblings', settle: 450 },
+      settings: { mode: 'ap', merge: 'siblings', settle: 450 },
       faults: PARTITION_AND_HEAL,
     },
     'pacelc-latency': {
       title: 'PACELC: latency versus consistency',
       description:
         'Even without a partition, every operation waits for a cross-region majority. Compare the latency with mode=ap.',
-      set: { mode: 'cp', nodes: 3, latency: 'uniform:30:50', quorumTimeout: 300, clientTimeout: 400 },
+      settings: { mode: 'cp', nodes: 3, latency: 'uniform:30:50', quorumTimeout: 300, clientTimeout: 400 },
     },
   },
   roles: { quorum: createCpReplicaProtocol(), eventual: createApReplicaProtocol(), client: clientProtocol },
@@ -136,15 +136,15 @@ export default defineScenario({
     states: {
       serving: { tone: 'strong', legend: 'serving' },
       rejecting: { tone: 'bad', legend: 'no majority' },
-      siblings: { tone: 'odd', legend: 'siblings' },
+      siblings: { tone: 'accent', legend: 'siblings' },
     },
     messages: {
       Query: { style: 'quiet', legend: 'version query' },
       Version: { style: 'reply', legend: 'response' },
-      Store: { style: 'data', legend: 'replication', word: 'replicated write' },
+      Store: { style: 'data', legend: 'replication', noun: 'replicated write' },
       Stored: { style: 'reply', legend: 'response' },
-      Share: { style: 'data', legend: 'replication', word: 'sync message' },
-      Request: { style: 'ask', legend: 'client request' },
+      Share: { style: 'data', legend: 'replication', noun: 'sync message' },
+      Request: { style: 'request', legend: 'client request' },
       Answer: { style: 'reply', legend: 'response' },
       Refusal: { style: 'bad', legend: 'rejection' },
     },

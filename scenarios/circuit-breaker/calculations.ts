@@ -7,7 +7,7 @@ const callsBeforeOpening: NumericQuestionGenerator<CircuitBreakerParams> = {
   topic: 'patterns',
   level: 4,
   preset: 'trip-and-recover',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     arrivals: `constant:${pickOne(20, 30, 40)}`,
     window: pickOne(20, 30),
     failureThreshold: pickOne(0.3, 0.5, 0.8),
@@ -19,7 +19,7 @@ const callsBeforeOpening: NumericQuestionGenerator<CircuitBreakerParams> = {
     clientErrors: 0,
     simSeconds: 4.2,
   }),
-  make(run) {
+  generate(run) {
     const {
       arrivals: { rate },
       window,

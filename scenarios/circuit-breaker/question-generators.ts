@@ -10,7 +10,7 @@ const halfOpenQuestion: QuestionGenerator<CircuitBreakerParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'half-open-probes',
-  make(run) {
+  generate(run) {
     const changes = listBreakerTransitions(run);
     const i = changes.findIndex((event) => event.state === 'half-open');
     const halfOpen = changes[i];
@@ -58,7 +58,7 @@ const openBreakerQuestion: QuestionGenerator<CircuitBreakerParams> = {
   topic: 'patterns',
   level: 2,
   preset: 'trip-and-recover',
-  make(run) {
+  generate(run) {
     const open = listBreakerTransitions(run).find((event) => event.state === 'open');
     if (!open) return undefined;
     return {

@@ -49,7 +49,7 @@ export default defineScenario({
       title: 'A flapping dependency',
       description:
         'The dependency alternates between degraded and healthy, so the breaker keeps opening and closing. Compare with window=60 minimumCalls=60.',
-      set: {
+      settings: {
         flapEvery: 350,
         degradedUntil: 5000,
         openFor: 250,
@@ -63,13 +63,13 @@ export default defineScenario({
       title: 'Half-open probes during a long outage',
       description:
         'The outage lasts much longer than the open period. The breaker goes half-open repeatedly and sends only a few probes each time.',
-      set: { openFor: 350, degradedUntil: 4200, halfOpenCalls: 3 },
+      settings: { openFor: 350, degradedUntil: 4200, halfOpenCalls: 3 },
     },
     'slow-calls': {
       title: 'Slow calls also open the breaker',
       description:
         'The dependency returns no errors, but its latency is too high. The slow-call rate opens the breaker.',
-      set: {
+      settings: {
         degradedErrorRate: 0,
         degradedService: 'uniform:170:230',
         slowThreshold: 0.6,
@@ -81,7 +81,7 @@ export default defineScenario({
       title: 'Without a breaker',
       description:
         'The overloaded dependency keeps receiving every call. Its backlog causes timeouts long after the slowdown ends.',
-      set: {
+      settings: {
         breaker: 'off',
         degradedErrorRate: 0,
         degradedService: 'uniform:300:400',
@@ -94,7 +94,7 @@ export default defineScenario({
       title: 'The breaker opens on a healthy service',
       description:
         'A one-second traffic spike fills the caller’s bulkhead, and the breaker counts the rejected calls as failures. Compare with bulkheadRejections=ignored.',
-      set: {
+      settings: {
         bulkhead: 5,
         bulkheadRejections: 'counted',
         arrivals: 'burst:30:8:1',
@@ -136,14 +136,14 @@ export default defineScenario({
       breaks: 'probe limit respected',
       roles: { caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, limitsProbes: false }) },
       preset: 'half-open-probes',
-      set: { arrivals: 'poisson:150', degradedService: 'uniform:60:120', degradedErrorRate: 1 },
+      settings: { arrivals: 'poisson:150', degradedService: 'uniform:60:120', degradedErrorRate: 1 },
     },
     'ignores-timeouts': {
       description: 'timeouts are not counted as failures',
       breaks: 'opens at the threshold',
       roles: { caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, countsTimeouts: false }) },
       preset: 'no-breaker',
-      set: { breaker: 'on' },
+      settings: { breaker: 'on' },
     },
     'does-not-reject': {
       description: 'the breaker reports that it is open but still sends calls',
@@ -159,7 +159,7 @@ export default defineScenario({
         caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, releasesIgnoredProbes: false }),
       },
       preset: 'trip-and-recover',
-      set: { clientErrors: 0.3 },
+      settings: { clientErrors: 0.3 },
     },
     'counts-rejections': {
       description: 'each rejected call counts as a failure and restarts the open period',
@@ -212,10 +212,10 @@ export default defineScenario({
     states: {
       closed: { tone: 'good', legend: 'closed' },
       open: { tone: 'bad', legend: 'open' },
-      'half-open': { tone: 'warm', legend: 'half-open' },
+      'half-open': { tone: 'warning', legend: 'half-open' },
       'no breaker': { tone: 'faded', legend: 'no breaker' },
       healthy: { tone: 'quiet', legend: 'healthy' },
-      degraded: { tone: 'odd', legend: 'degraded' },
+      degraded: { tone: 'accent', legend: 'degraded' },
     },
     messages: { Call: { style: 'quiet', legend: 'request' }, Answer: { style: 'reply', legend: 'response' } },
     tracks: [
@@ -224,14 +224,14 @@ export default defineScenario({
         unit: 'per second',
         series: [
           { name: 'succeeded', legend: 'succeeded', tone: 'good', as: 'area' },
-          { name: 'rejected', legend: 'rejected', tone: 'warm', as: 'line' },
+          { name: 'rejected', legend: 'rejected', tone: 'warning', as: 'line' },
           { name: 'failed', legend: 'failed', tone: 'bad', as: 'line' },
         ],
       },
       {
         title: 'concurrency',
         unit: 'calls in flight',
-        series: [{ name: 'waiting', legend: 'in flight', tone: 'second', as: 'area' }],
+        series: [{ name: 'waiting', legend: 'in flight', tone: 'secondary', as: 'area' }],
       },
     ],
     headline: formatHeadline,

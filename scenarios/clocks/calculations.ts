@@ -24,7 +24,7 @@ const causalPastCalculation: NumericQuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 3,
   preset: 'vector',
-  make(run, rng) {
+  generate(run, rng) {
     const event = pickRandom(
       listEventsWithCauses(run).filter(({ stamp }) => stamp.every((n) => n > 0)),
       rng,
@@ -45,7 +45,7 @@ const commonPastCalculation: NumericQuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 4,
   preset: 'vector',
-  make(run, rng) {
+  generate(run, rng) {
     const events = listEventsWithCauses(run).filter(({ stamp }) => stamp.every((n) => n > 0));
     const pairs = events.flatMap((a, i) =>
       events
@@ -71,8 +71,8 @@ const commitWaitCalculation: NumericQuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 3,
   preset: 'commit-wait',
-  set: (among) => ({ uncertainty: among(6, 7, 8, 9, 10, 12, 14, 16) }),
-  make(run) {
+  chooseSettings: (among) => ({ uncertainty: among(6, 7, 8, 9, 10, 12, 14, 16) }),
+  generate(run) {
     const { uncertainty } = run.params;
     return {
       prompt: `As in Spanner, a server knows that the true time is within ±${uncertainty} ms of its clock. It uses the upper bound as a write’s commit timestamp. How many ms must it wait before acknowledging, so that any later write on any server gets a higher timestamp?`,

@@ -4,14 +4,14 @@ import type { ClockTimestamp } from './timestamps.ts';
 /** Structured data attached to the clocks scenario's trace events. */
 type ClocksEventData =
   /** A process timestamps an event or sends its timestamp. `shown` is the formatted timestamp. */
-  | { readonly did: 'stamp'; readonly stamp: ClockTimestamp; readonly shown: string }
+  | { readonly eventType: 'stamp'; readonly stamp: ClockTimestamp; readonly shown: string }
   /** A replica acknowledges a write but keeps this other version instead. */
-  | { readonly did: 'keep'; readonly value: number; readonly stamp: ClockTimestamp }
+  | { readonly eventType: 'keep'; readonly value: number; readonly stamp: ClockTimestamp }
   /** A replica acknowledges a write that was given this timestamp. */
-  | { readonly did: 'written'; readonly stamp: ClockTimestamp }
+  | { readonly eventType: 'written'; readonly stamp: ClockTimestamp }
   /** The lock service grants a lease. Grants are numbered from 1. */
-  | { readonly did: 'grant'; readonly grant: number; readonly to: string }
+  | { readonly eventType: 'grant'; readonly grant: number; readonly to: string }
   /** A node works under the lease with this grant number. */
-  | { readonly did: 'hold'; readonly grant: number };
+  | { readonly eventType: 'hold'; readonly grant: number };
 
 export const { toEventData, findEvents, matchEvent } = createScenarioEventHelpers<ClocksEventData>();

@@ -81,7 +81,7 @@ export const leaseServerProtocol: Protocol<
       setStateLabel(
         'lease granted',
         `${state.holder} #${state.grant}`,
-        toEventData({ did: 'grant', to: state.holder, grant: state.grant }),
+        toEventData({ eventType: 'grant', to: state.holder, grant: state.grant }),
       ),
       setTimer('over', ctx.params.lease * 1000),
     ];
@@ -97,7 +97,11 @@ export const leaseServerProtocol: Protocol<
         next,
         setTimer('over', durationUs),
         saveToDisk(next),
-        setStateLabel('lease granted', `${from} #${grant}`, toEventData({ did: 'grant', to: from, grant })),
+        setStateLabel(
+          'lease granted',
+          `${from} #${grant}`,
+          toEventData({ eventType: 'grant', to: from, grant }),
+        ),
         send(
           from,
           { type: 'Granted', requestId: message.requestId, grant, durationUs } as const,
@@ -234,7 +238,7 @@ export function createLeaseHolderProtocol(
           setStateLabel(
             'holds the lease',
             `#${message.grant}`,
-            toEventData({ did: 'hold', grant: message.grant }),
+            toEventData({ eventType: 'hold', grant: message.grant }),
           ),
           addTraceNote(`acquires lease #${message.grant}`),
           setTimer('end', remainingUs),
@@ -265,7 +269,7 @@ export function createLeaseHolderProtocol(
               setStateLabel(
                 'holds the lease',
                 `#${state.lease.grant}, ${offset < 0 ? '−' : '+'}${offsetText}`,
-                toEventData({ did: 'hold', grant: state.lease.grant }),
+                toEventData({ eventType: 'hold', grant: state.lease.grant }),
               ),
             );
         }

@@ -16,7 +16,7 @@ const round = (n: number | undefined) => Math.round(n ?? 0);
 export function formatClocksHeadline(run: SimulationRun<ClocksParams>): string {
   const { work, clock } = run.params;
   const { inversions = 0, concurrent_pairs = 0, skew_ms = 0, lost_writes = 0, overlap_ms = 0 } = run.metrics;
-  const violation = run.verdicts.find((v) => !v.holds && v.promised);
+  const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   if (work === 'lease') {
     if (overlap_ms > 0) return `A clock jump leaves two lease holders for ${round(overlap_ms)} ms`;
     if (violation) return `Check failed: ${violation.property}`;

@@ -69,7 +69,7 @@ export function createTimestampingProcessProtocol(
 ): Protocol<TimestampingProcessState, TimestampedMessage, 'act', ClocksParams> {
   const describeStamp = (stamp: ClockTimestamp, ctx: NodeContext<ClocksParams>) => {
     const text = formatClockTimestamp(stamp, ctx.params.clock);
-    return [text, toEventData({ did: 'stamp', stamp, shown: text })] as const;
+    return [text, toEventData({ eventType: 'stamp', stamp, shown: text })] as const;
   };
   const getClockAlgorithm = (ctx: NodeContext<ClocksParams>) =>
     rules.algorithm ?? CLOCK_ALGORITHMS[ctx.params.clock];

@@ -66,7 +66,7 @@ const lamportReceiveQuestion: QuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 2,
   preset: 'lamport',
-  make(run, rng) {
+  generate(run, rng) {
     const receipt = pickRandom(
       collectEvents(run).received.filter((r) => r.remoteStamp[0] > r.localStamp[0] + 1),
       rng,
@@ -110,7 +110,7 @@ const concurrentEventQuestion: QuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 3,
   preset: 'vector',
-  make(run, rng) {
+  generate(run, rng) {
     const { all } = collectEvents(run);
     const happensBefore = (a: CausalEvent, b: CausalEvent) => a !== b && (b.past.get(a.node) ?? 0) >= a.index;
     const candidates = all.flatMap((b) => {
@@ -158,7 +158,7 @@ const hybridReceiveQuestion: QuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 4,
   preset: 'hybrid',
-  make(run, rng) {
+  generate(run, rng) {
     const clocks = new WallClockReconstructor(run.actors.map((a) => a.id));
     const wallClockMsByTime = new Map<CausalEvent['at'], number>();
     const { received } = collectEvents(run);
@@ -225,7 +225,7 @@ const survivingWriteQuestion: QuestionGenerator<ClocksParams> = {
   topic: 'clocks',
   level: 3,
   preset: 'skew',
-  make(run) {
+  generate(run) {
     const { events } = run;
     const [lostWrite] = findEvents(run, 'keep');
     if (!lostWrite) return undefined;

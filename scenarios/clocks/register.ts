@@ -174,7 +174,7 @@ export function createLwwReplicaProtocol(
       client,
       { type: 'Written', op: version.op, stamp: version.stamp },
       formatStampLabel(version.stamp, ctx),
-      toEventData({ did: 'written', stamp: version.stamp }),
+      toEventData({ eventType: 'written', stamp: version.stamp }),
     );
     if (isWinner)
       return [next, persist(next), ...showStatus(next, ctx), reply, ...broadcastVersion(next, ctx)];
@@ -188,7 +188,7 @@ export function createLwwReplicaProtocol(
       setStateLabel(
         LOST_WRITE_LABEL,
         formatVersion(current, ctx),
-        toEventData({ did: 'keep', value: current.value, stamp: current.stamp }),
+        toEventData({ eventType: 'keep', value: current.value, stamp: current.stamp }),
       ),
       lossNote,
       reply,

@@ -198,7 +198,7 @@ export const sessionClientProtocol: Protocol<
       return [
         nextState,
         logEvent(`times out waiting for ${silentReplica} and retries on ${replica}`, {
-          did: 'ask another',
+          eventType: 'ask another',
           replica,
         }),
         ...effects,

@@ -231,7 +231,7 @@ export function createLazyReplicaProtocol(
         peer,
         { type: 'Update', write },
         formatWrite(write),
-        toEventData({ did: 'pass on', write: formatWrite(write), to: peer }),
+        toEventData({ eventType: 'pass on', write: formatWrite(write), to: peer }),
       ),
     ];
   };
@@ -254,7 +254,7 @@ export function createLazyReplicaProtocol(
             : `the session’s latest version of ${message.key}`;
         return [
           { ...state, blockedRequests: [...state.blockedRequests, { request: message, client: from }] },
-          logEvent(`blocks ${from}’s request until it receives ${missing}`, { did: 'let wait' }),
+          logEvent(`blocks ${from}’s request until it receives ${missing}`, { eventType: 'let wait' }),
         ];
       },
       Update(state, message, from, ctx) {
@@ -277,7 +277,7 @@ export function createLazyReplicaProtocol(
           ...(isDeferred
             ? [
                 logEvent(`buffers ${formatWrite(write)} until its causal dependencies arrive`, {
-                  did: 'hold back',
+                  eventType: 'hold back',
                   write: formatWrite(write),
                 }),
               ]

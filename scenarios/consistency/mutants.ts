@@ -34,7 +34,7 @@ export const consistencyMutants: Readonly<Record<string, Mutant<typeof consisten
     breaks: 'linearizable',
     roles: mutateMajorityReplica({ shouldWriteBack: false }),
     preset: 'linearizable',
-    set: {
+    settings: {
       latency: 'mix:0.6*fixed:3+0.4*fixed:60',
       think: 'uniform:1:10',
       operations: 12,
@@ -46,14 +46,14 @@ export const consistencyMutants: Readonly<Record<string, Mutant<typeof consisten
     breaks: 'sequential consistency',
     roles: mutateSequencedReplica({ shouldWaitForOrder: false }),
     preset: 'sequential',
-    set: { think: 'uniform:1:10', operations: 8 },
+    settings: { think: 'uniform:1:10', operations: 8 },
   },
   'ignores-session-position': {
     description: 'a replica serves a get even though it is behind what the client has already seen',
     breaks: 'sequential consistency',
     roles: mutateSequencedReplica({ shouldWaitForSession: false }),
     preset: 'sequential',
-    set: { roaming: 'all', think: 'uniform:1:10', operations: 8 },
+    settings: { roaming: 'all', think: 'uniform:1:10', operations: 8 },
   },
   'ignores-dependencies': {
     description: 'a replica applies each write on arrival, without waiting for its causal dependencies',
@@ -76,7 +76,7 @@ export const consistencyMutants: Readonly<Record<string, Mutant<typeof consisten
         Object.fromEntries(Object.entries(applied).filter(([id]) => id !== self)),
     }),
     preset: 'sequential-violated',
-    set: {
+    settings: {
       program: 'mixed',
       keys: 2,
       writers: 1,

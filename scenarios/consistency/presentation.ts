@@ -39,7 +39,7 @@ export function chooseConsistencyHighlight(run: ConsistencyRun): RunHighlight {
       checks: ['convergence'],
       span: findDivergenceSpan(run),
     };
-  const violatedGuarantee = run.verdicts.find((v) => !v.holds && v.promised);
+  const violatedGuarantee = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   if (violatedGuarantee) return { headline: `Guarantee violated: ${violatedGuarantee.property}` };
   const hasWaited = findEvents(run, 'let wait').length > 0;
   const isReplyProgram = run.params.program === 'reply';

@@ -36,31 +36,31 @@ export const consistencyPresets: Presets = {
     title: 'Linearizability: the store acts like a single copy',
     description:
       'Every operation contacts a majority. Once a put completes, every later get sees it, regardless of which replica serves the get.',
-    set: { level: 'linearizable', program: 'mixed' },
+    settings: { level: 'linearizable', program: 'mixed' },
   },
   'linearizable-violated': {
     title: 'Sequential but not linearizable: a stale read',
     description:
       'All replicas apply writes in the same order, but some lag behind. A get returns a value that was overwritten before the get started.',
-    set: { level: 'sequential', program: 'mixed' },
+    settings: { level: 'sequential', program: 'mixed' },
   },
   sequential: {
     title: 'Sequential consistency: one total order',
     description:
       'Each client sets its own flag and then reads the other’s. Because all operations fit one total order, at least one client sees the other’s flag.',
-    set: { level: 'sequential', program: 'flags', clients: 2, operations: 4 },
+    settings: { level: 'sequential', program: 'flags', clients: 2, operations: 4 },
   },
   'sequential-violated': {
     title: 'Causal but not sequential: each client misses the other’s flag',
     description:
       'The two puts are concurrent, so each replica may apply its own first. No total order can explain both gets.',
-    set: { level: 'causal', program: 'flags', clients: 2, operations: 4 },
+    settings: { level: 'causal', program: 'flags', clients: 2, operations: 4 },
   },
   causal: {
     title: 'Causal consistency: a reply never appears before its post',
     description:
       'The link from n1 to n3 is down, so the reply reaches n3 through n2 before the post does. n3 buffers the reply until the post arrives.',
-    set: { level: 'causal', program: 'reply', ...SHORT_LAG },
+    settings: { level: 'causal', program: 'reply', ...SHORT_LAG },
     faults: CUT_N1_TO_N3,
     seed: 4,
   },
@@ -68,7 +68,7 @@ export const consistencyPresets: Presets = {
     title: 'Eventual but not causal: a reply appears before its post',
     description:
       'The reply reaches n3 before the original post. c3 reads the reply, but the post is missing when c3 looks for it.',
-    set: { level: 'eventual', program: 'reply', ...SHORT_LAG },
+    settings: { level: 'eventual', program: 'reply', ...SHORT_LAG },
     faults: CUT_N1_TO_N3,
     seed: 4,
   },
@@ -76,7 +76,7 @@ export const consistencyPresets: Presets = {
     title: 'Read-your-writes across a failover',
     description:
       'c1’s replica crashes before replicating a put. The next replica sees from the session token that it is missing the put, and blocks the get until it catches up.',
-    set: { level: 'read-your-writes', program: 'own', clients: 2, clientTimeout: 50, duration: 1300 },
+    settings: { level: 'read-your-writes', program: 'own', clients: 2, clientTimeout: 50, duration: 1300 },
     faults: FAILOVER,
     seed: 2,
   },
@@ -84,7 +84,7 @@ export const consistencyPresets: Presets = {
     title: 'A client misses its own write after a failover',
     description:
       'Without a session token, the new replica responds immediately with stale data, so c1 does not see its own write.',
-    set: { level: 'eventual', program: 'own', clients: 2, clientTimeout: 50, duration: 1300 },
+    settings: { level: 'eventual', program: 'own', clients: 2, clientTimeout: 50, duration: 1300 },
     faults: FAILOVER,
     seed: 2,
   },
@@ -92,25 +92,25 @@ export const consistencyPresets: Presets = {
     title: 'Monotonic reads behind a load balancer',
     description:
       'Each of c2’s gets goes to a different replica. A replica that is behind the session blocks the get until it catches up.',
-    set: { level: 'monotonic-reads', ...LOAD_BALANCED },
+    settings: { level: 'monotonic-reads', ...LOAD_BALANCED },
   },
   'monotonic-reads-violated': {
     title: 'Non-monotonic reads behind a load balancer',
     description:
       'Without a session guarantee, c2 reads the new value from one replica and then the old value from the next.',
-    set: { level: 'eventual', ...LOAD_BALANCED },
+    settings: { level: 'eventual', ...LOAD_BALANCED },
   },
   eventual: {
     title: 'Eventual consistency: replicas diverge, then converge',
     description:
       'Every replica responds immediately from local data. The replicas differ for a while, and then converge on the write with the highest timestamp.',
-    set: { level: 'eventual', program: 'mixed', writes: 0.5 },
+    settings: { level: 'eventual', program: 'mixed', writes: 0.5 },
   },
   'eventual-violated': {
     title: 'Replicas that never converge',
     description:
       'Each replica keeps the write that arrives last instead of the one with the highest timestamp. The replicas still differ after every message has been delivered.',
-    set: { level: 'eventual', program: 'mixed', writes: 0.5 },
+    settings: { level: 'eventual', program: 'mixed', writes: 0.5 },
     mutant: 'last-to-arrive-wins',
   },
 };

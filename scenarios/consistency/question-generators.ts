@@ -29,7 +29,7 @@ const createStrongestModelQuestion = (id: string, preset: string): QuestionGener
   topic: 'consistency',
   level: 4,
   preset,
-  make(run) {
+  generate(run) {
     const last = getCompletedOperations(run).at(-1);
     if (!last) return undefined;
     const strongestModel = MODELS.find((model) => doesPropertyHold(run, model));
@@ -69,7 +69,7 @@ const failoverQuestion: QuestionGenerator<ConsistencyParams> = {
   topic: 'consistency',
   level: 3,
   preset: 'read-your-writes-violated',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const [retry] = findEvents(run, 'ask another');
     if (crash?.kind !== 'fault' || crash.fault !== 'crash' || !retry) return undefined;
@@ -127,7 +127,7 @@ const missingDependencyQuestion: QuestionGenerator<ConsistencyParams> = {
   topic: 'consistency',
   level: 3,
   preset: 'causal',
-  make(run) {
+  generate(run) {
     const [deferred] = findEvents(run, 'hold back');
     if (!deferred) return undefined;
     const { write } = deferred;

@@ -168,7 +168,7 @@ export function createSequencedReplicaProtocol(
           return [
             { ...state, blockedGets: [...state.blockedGets, { request: message, client: from }] },
             logEvent(`blocks ${from}’s read until it catches up with that client’s log position`, {
-              did: 'let wait',
+              eventType: 'let wait',
             }),
           ];
         }

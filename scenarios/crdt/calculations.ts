@@ -38,7 +38,7 @@ const gCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
   topic: 'state',
   level: 2,
   preset: 'g-counter',
-  make(run, rng) {
+  generate(run, rng) {
     const merge = pickOverlappingMerge(run, rng);
     if (!merge) return undefined;
     const remote = sum(merge.getSlots(merge.remote, 'inc'));
@@ -62,7 +62,7 @@ const pnCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
   topic: 'state',
   level: 3,
   preset: 'pn-counter',
-  make(run, rng) {
+  generate(run, rng) {
     const merge = pickOverlappingMerge(run, rng);
     if (!merge || merge.after === merge.before) return undefined;
     const { local, remote, getSlots } = merge;

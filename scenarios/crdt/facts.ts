@@ -5,7 +5,7 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
  * Structured data attached to a state event: the value that a replica shows after a local update or a merge.
  */
 interface CrdtEventData {
-  readonly did: 'show';
+  readonly eventType: 'show';
   readonly value: string;
 }
 

@@ -74,7 +74,7 @@ export const crdtMutants: Readonly<Record<string, Mutant<typeof crdtParams>>> = 
       merge: (local, remote) => removeByElementName(asOrSet(CRDT_DEFINITIONS['or-set'].merge(local, remote))),
     }),
     preset: 'or-set',
-    set: { collect: false },
+    settings: { collect: false },
   },
   'tombstone-too-early': {
     description: 'a replica garbage-collects a tombstone as soon as one other replica has it',
@@ -95,14 +95,14 @@ export const crdtMutants: Readonly<Record<string, Mutant<typeof crdtParams>>> = 
       },
     }),
     preset: 'lww-register',
-    set: { resolution: 100 },
+    settings: { resolution: 100 },
   },
   'sent-means-received': {
     description: 'a delta is assumed to be delivered once it is sent, so a lost delta is never resent',
     breaks: 'convergence',
     roles: mutateReplica({ assumesDelivery: true }),
     preset: 'g-counter',
-    set: { sync: 'delta' },
+    settings: { sync: 'delta' },
   },
   'gossips-once': {
     description: 'each replica gossips to each peer only once',

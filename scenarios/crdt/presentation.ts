@@ -16,7 +16,7 @@ export function formatCrdtHeadline(run: SimulationRun<CrdtParams>): string {
     lowest = 0,
     lost = 0,
   } = run.metrics;
-  const violation = run.verdicts.find((v) => !v.holds && v.promised);
+  const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   const valueByNode = getFinalValues(run);
   if (excess > 0) {
     const highest = Math.max(...[...valueByNode.values()].map(Number));

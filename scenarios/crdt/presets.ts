@@ -11,14 +11,14 @@ export const crdtPresets: Readonly<Record<string, ScenarioPreset<typeof crdtPara
     title: 'G-Counter: a grow-only counter',
     description:
       'Both sides of a partition keep incrementing the counter. The total is still correct even though messages are duplicated and reordered.',
-    set: { type: 'g-counter', duplicate: 0.2 },
+    settings: { type: 'g-counter', duplicate: 0.2 },
     faults: PARTITION_AND_HEAL,
   },
   'pn-counter': {
     title: 'PN-Counter: overselling inventory',
     description:
       'Each replica checks its local count before it sells an item. The merged count still goes negative, because a CRDT cannot enforce a global invariant.',
-    set: { type: 'pn-counter', floor: true },
+    settings: { type: 'pn-counter', floor: true },
     faults: PARTITION_AND_HEAL,
     seed: 5,
   },
@@ -26,7 +26,7 @@ export const crdtPresets: Readonly<Record<string, ScenarioPreset<typeof crdtPara
     title: 'OR-Set: an add wins over a concurrent remove',
     description:
       'One side of a partition removes an element while the other adds it again. The element survives the merge, because the remove only deleted the tags it had observed.',
-    set: { type: 'or-set' },
+    settings: { type: 'or-set' },
     faults: PARTITION_AND_HEAL,
     seed: 3,
   },
@@ -34,21 +34,21 @@ export const crdtPresets: Readonly<Record<string, ScenarioPreset<typeof crdtPara
     title: 'LWW-Register: converging by discarding writes',
     description:
       'Both sides of a partition acknowledge writes. After it heals, the replicas converge on one write and silently discard the other.',
-    set: { type: 'lww-register' },
+    settings: { type: 'lww-register' },
     faults: PARTITION_AND_HEAL,
   },
   'wrong-merge': {
     title: 'A merge function that is not idempotent',
     description:
       'This counter merges by adding instead of taking the maximum, so every duplicate message is counted again.',
-    set: { type: 'g-counter', sync: 'delta', gossip: 80, duplicate: 0.3, duration: 900, settle: 400 },
+    settings: { type: 'g-counter', sync: 'delta', gossip: 80, duplicate: 0.3, duration: 900, settle: 400 },
     mutant: 'sum-merge',
   },
   'replica-lost': {
     title: 'A replica restarts with an empty disk',
     description:
       'n2 loses its disk and rejoins with a new replica ID. The other replicas still have its old entry, so nothing is lost or double-counted.',
-    set: { type: 'g-counter', gossip: 70 },
+    settings: { type: 'g-counter', gossip: 70 },
     faults: [
       { at: 330, fault: 'crash', nodes: ['n2'] },
       { at: 430, fault: 'restart', nodes: ['n2'], wipe: true },

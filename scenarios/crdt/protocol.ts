@@ -127,7 +127,7 @@ export function createCrdtReplicaProtocol(
   const scheduleGossip = (ctx: Context) => setTimer('gossip', ctx.randomInt(500, 1500) * ctx.params.gossip);
   const showValue = (state: CrdtReplicaState, label: string, ctx: Context) => {
     const value = rules.getDefinition(ctx.params.type).value(state.data);
-    return setStateLabel(label, value, toEventData({ did: 'show', value }));
+    return setStateLabel(label, value, toEventData({ eventType: 'show', value }));
   };
   const shouldCollectTombstones = (ctx: Context) => ctx.params.type === 'or-set' && ctx.params.collect;
   const collectTombstones = (state: CrdtReplicaState, ctx: Context): CrdtReplicaState => {

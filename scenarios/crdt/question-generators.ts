@@ -29,7 +29,7 @@ const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
   topic: 'state',
   level: 2,
   preset: 'g-counter',
-  make(run, rng) {
+  generate(run, rng) {
     const { updates, merges } = extractCrdtUpdatesAndMerges(run);
     const getSlots = (seen: readonly number[]) => {
       const slots = new Map(run.actors.filter((a) => a.role === 'replica').map((a) => [a.id, 0]));
@@ -92,7 +92,7 @@ const addWinsQuestion: QuestionGenerator<CrdtParams> = {
   topic: 'state',
   level: 3,
   preset: 'or-set',
-  make(run, rng) {
+  generate(run, rng) {
     const { updates, merges } = extractCrdtUpdatesAndMerges(run);
     const hasElement = (value: string, element: string) => value.slice(1, -1).split(' ').includes(element);
     const areConcurrent = (a: TracedCrdtUpdate, b: TracedCrdtUpdate) =>
@@ -153,7 +153,7 @@ const survivingWriteQuestion: QuestionGenerator<CrdtParams> = {
   topic: 'state',
   level: 3,
   preset: 'lww-register',
-  make(run) {
+  generate(run) {
     const heal = getFaultEvents(run, 'heal')[0];
     if (!heal) return undefined;
     const lastWriteByNode = new Map<string, { value: string; since: number }>();

@@ -101,13 +101,13 @@ export default defineScenario({
     lanes: ['replica'],
     states: {
       [EMPTY_REPLICA_LABEL]: { tone: 'quiet', legend: 'empty' },
-      [LOCAL_UPDATE_LABEL]: { tone: 'second', legend: 'local update', verb: 'updates its value to' },
+      [LOCAL_UPDATE_LABEL]: { tone: 'secondary', legend: 'local update', verb: 'updates its value to' },
       [MERGED_STATE_LABEL]: { tone: 'strong', legend: 'merged state', verb: 'now has' },
     },
     messages: {
       State: { style: 'data', legend: 'gossip' },
       Digest: { style: 'quiet', legend: 'digest only' },
-      Request: { style: 'ask', legend: 'client request' },
+      Request: { style: 'request', legend: 'client request' },
       Answer: { style: 'reply', legend: 'response' },
       Refusal: { style: 'bad', legend: 'rejection' },
     },

@@ -38,12 +38,12 @@ export interface DnsActivePlanState {
 }
 
 type DnsRaceEventData =
-  | { readonly did: 'overwrite' }
-  | { readonly did: 'refuse'; readonly plan: number }
-  | { readonly did: 'check'; readonly plan: number }
-  | { readonly did: 'spare'; readonly plan: number }
-  | { readonly did: 'empty' }
-  | { readonly did: 'repair' };
+  | { readonly eventType: 'overwrite' }
+  | { readonly eventType: 'refuse'; readonly plan: number }
+  | { readonly eventType: 'check'; readonly plan: number }
+  | { readonly eventType: 'spare'; readonly plan: number }
+  | { readonly eventType: 'empty' }
+  | { readonly eventType: 'repair' };
 const { logEvent, ...eventQueries } = createScenarioEventHelpers<DnsRaceEventData>();
 export const { findEvents, matchEvent } = eventQueries;
 
@@ -111,7 +111,7 @@ export const dnsEnactorProtocol: Protocol<
       return [
         { plan, hasPendingDelay: false },
         setStateLabel(delayUs > 0 ? 'delayed' : 'applies', `plan ${plan}`),
-        logEvent(`checks that plan ${plan} is newer than plan ${record.plan}`, { did: 'check', plan }),
+        logEvent(`checks that plan ${plan} is newer than plan ${record.plan}`, { eventType: 'check', plan }),
         setTimer('write', ctx.sampleUs(ctx.params.work) + delayUs),
       ];
     },
@@ -181,7 +181,7 @@ export const createDnsServiceProtocol = (
       record.empty
         ? [
             ...writeRecord({ plan, empty: false }, ctx),
-            logEvent(`is manually restored to plan ${plan}`, { did: 'repair' }),
+            logEvent(`is manually restored to plan ${plan}`, { eventType: 'repair' }),
           ]
         : [record],
     Apply(record, { plan }, from, ctx) {
@@ -194,13 +194,13 @@ export const createDnsServiceProtocol = (
         return [
           record,
           logEvent(`rejects plan ${plan} because the newer plan ${record.plan} is active`, {
-            did: 'refuse',
+            eventType: 'refuse',
             plan,
           }),
         ];
       return [
         ...writeRecord({ plan, empty: false }, ctx, 'stale'),
-        logEvent(description, { did: 'overwrite' }),
+        logEvent(description, { eventType: 'overwrite' }),
         applied,
       ];
     },
@@ -209,12 +209,15 @@ export const createDnsServiceProtocol = (
       if (ctx.params.spareActive && ignoredSafeguard !== 'spareActive')
         return [
           record,
-          logEvent(`keeps plan ${record.plan} because it is active`, { did: 'spare', plan: record.plan }),
+          logEvent(`keeps plan ${record.plan} because it is active`, {
+            eventType: 'spare',
+            plan: record.plan,
+          }),
         ];
       return [
         ...writeRecord({ ...record, empty: true }, ctx),
         logEvent(`deletes the active plan ${record.plan} at ${from}’s request, leaving the record empty`, {
-          did: 'empty',
+          eventType: 'empty',
         }),
       ];
     },

@@ -3,22 +3,22 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** Structured data attached to this scenario's trace events. */
 type EventData =
   /** The store rejected a handler's append because the stream has a newer version. */
-  | { readonly did: 'conflict' }
+  | { readonly eventType: 'conflict' }
   /** An append timed out, so the handler reloads the stream to learn whether it was stored. */
-  | { readonly did: 'doubt' }
+  | { readonly eventType: 'doubt' }
   /** A handler found its own command in the stream. */
-  | { readonly did: 'find stored' }
+  | { readonly eventType: 'find stored' }
   /** A withdrawal was declined for insufficient funds. */
-  | { readonly did: 'decline' }
+  | { readonly eventType: 'decline' }
   /** A handler folded a whole stream without a snapshot. */
-  | { readonly did: 'fold all' }
+  | { readonly eventType: 'fold all' }
   /** A projection restarted and resumes after its checkpoint, which is a log position. */
-  | { readonly did: 'resume'; readonly checkpoint: number }
+  | { readonly eventType: 'resume'; readonly checkpoint: number }
   /** A projection ignored a duplicate event. */
-  | { readonly did: 'skip' }
+  | { readonly eventType: 'skip' }
   /** A projection dropped its view and replays from the first event. */
-  | { readonly did: 'rebuild' }
+  | { readonly eventType: 'rebuild' }
   /** A projection finished rebuilding its view. */
-  | { readonly did: 'rebuilt' };
+  | { readonly eventType: 'rebuilt' };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();

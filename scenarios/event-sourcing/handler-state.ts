@@ -215,7 +215,7 @@ export function createStreamLoadedTraceNotes(
   const snapshot = formatStreamVersion({ stream: account, version: active.base.version });
   return [
     active.base.version === 0
-      ? logEvent(`replays all ${count} events for ${account}`, { did: 'fold all' })
+      ? logEvent(`replays all ${count} events for ${account}`, { eventType: 'fold all' })
       : addTraceNote(`loads snapshot ${snapshot} and replays ${formatCountWithNoun(count, 'event')}`),
   ];
 }

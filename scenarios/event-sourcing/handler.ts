@@ -78,7 +78,7 @@ export function createCommandHandlerProtocol(
         ctx,
         logEvent(
           `finds that ${command.id} was already stored as ${formatStreamVersion({ stream: command.account, version: processed.version })}`,
-          { did: 'find stored' },
+          { eventType: 'find stored' },
         ),
         sendCommandResult(active, processed.type, processed.version, processed.position),
       );
@@ -89,7 +89,7 @@ export function createCommandHandlerProtocol(
       ? [
           next,
           logEvent(`declines the ${formatCentsAsEuros(command.cents)} withdrawal because ${balanceText}`, {
-            did: 'decline',
+            eventType: 'decline',
           }),
           ...effects,
         ]
@@ -225,13 +225,13 @@ export function createCommandHandlerProtocol(
           return [
             retryStep[0],
             logEvent('gets a version conflict and retries the same event without revalidating it', {
-              did: 'conflict',
+              eventType: 'conflict',
             }),
             ...retryStep.slice(1),
           ] as unknown as CommandHandlerTransition;
         }
         const reason = `gets a version conflict, reloads ${active.command.account}, and revalidates the command`;
-        return retryCommand(state, active, ctx, logEvent(reason, { did: 'conflict' }));
+        return retryCommand(state, active, ctx, logEvent(reason, { eventType: 'conflict' }));
       },
     },
     onTimer: {
@@ -249,7 +249,7 @@ export function createCommandHandlerProtocol(
         const reason =
           active.phase === 'append'
             ? logEvent('times out on the append and rereads the stream to see if it was stored', {
-                did: 'doubt',
+                eventType: 'doubt',
               })
             : addTraceNote('times out and retries the read');
         return retryCommand(state, active, ctx, reason);

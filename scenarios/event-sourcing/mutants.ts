@@ -80,7 +80,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
     breaks: 'projections catch up',
     roles: { projection: createProjectionProtocol({ ...DEFAULT_PROJECTION_RULES, resubscribes: false }) },
     preset: 'append-and-project',
-    set: { loss: 0.15 },
+    settings: { loss: 0.15 },
   },
   'snapshot-off-by-one': {
     description: 'a snapshot is labeled with a version that is one too low',
@@ -102,14 +102,14 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
     breaks: 'no side effects on replay',
     roles: { mailer: createProjectionProtocol({ ...MAILER_RULES, suppressesMailOnReplay: false }) },
     preset: 'replay',
-    set: { idempotencyKeyTtl: 60 },
+    settings: { idempotencyKeyTtl: 60 },
   },
   'new-key-per-retry': {
     description: 'each email retry uses a new idempotency key, so the provider cannot detect duplicates',
     breaks: 'no duplicate emails',
     roles: { mailer: createProjectionProtocol({ ...MAILER_RULES, idempotencyKey: 'fresh' }) },
     preset: 'replay',
-    set: { loss: 0.2 },
+    settings: { loss: 0.2 },
   },
   'reads-the-clock': {
     description: 'the projection timestamps rows with its own clock instead of the event time',
@@ -136,7 +136,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
       projection: createProjectionProtocol({ ...DEFAULT_PROJECTION_RULES, waitsForMinVersion: false }),
     },
     preset: 'projection-lag',
-    set: { wait: true },
+    settings: { wait: true },
   },
 };
 

@@ -15,35 +15,35 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
   states: {
     idle: { tone: 'quiet' },
     loading: { tone: 'strong', legend: 'handling a command', verb: 'loads' },
-    reloading: { tone: 'second', legend: 'reloading to retry', verb: 'reloads' },
+    reloading: { tone: 'secondary', legend: 'reloading to retry', verb: 'reloads' },
     validating: { tone: 'strong', legend: 'handling a command', verb: 'validates against' },
-    upcasting: { tone: 'odd', legend: 'upcasting old events', verb: 'upcasts' },
+    upcasting: { tone: 'accent', legend: 'upcasting old events', verb: 'upcasts' },
     appending: { tone: 'strong', legend: 'handling a command', verb: 'appends' },
     log: { tone: 'faded', legend: 'stored data', verb: 'has stored' },
     empty: { tone: 'quiet', legend: 'idle' },
     snapshot: { tone: 'faded', legend: 'stored data', verb: 'has a snapshot of' },
     current: { tone: 'good', legend: 'up to date', verb: 'is up to date at' },
-    behind: { tone: 'warm', legend: 'catching up', verb: 'is behind, at event' },
-    replaying: { tone: 'warm', legend: 'catching up', verb: 'is replaying, at event' },
+    behind: { tone: 'warning', legend: 'catching up', verb: 'is behind, at event' },
+    replaying: { tone: 'warning', legend: 'catching up', verb: 'is replaying, at event' },
     sent: { tone: 'faded', legend: 'stored data', verb: 'has sent' },
   },
   messages: {
-    Command: { style: 'ask', legend: 'request', word: 'command' },
-    Result: { style: 'reply', legend: 'response', word: 'command result' },
+    Command: { style: 'request', legend: 'request', noun: 'command' },
+    Result: { style: 'reply', legend: 'response', noun: 'command result' },
     Busy: { style: 'reply', legend: 'response' },
-    Get: { style: 'ask', legend: 'request', word: 'snapshot request' },
-    Cached: { style: 'reply', legend: 'response', word: 'snapshot response' },
-    Put: { style: 'ask', legend: 'request', word: 'snapshot' },
-    Read: { style: 'ask', legend: 'request', word: 'stream read' },
+    Get: { style: 'request', legend: 'request', noun: 'snapshot request' },
+    Cached: { style: 'reply', legend: 'response', noun: 'snapshot response' },
+    Put: { style: 'request', legend: 'request', noun: 'snapshot' },
+    Read: { style: 'request', legend: 'request', noun: 'stream read' },
     Stream: { style: 'reply', legend: 'response' },
-    Append: { style: 'ask', legend: 'request', word: 'append' },
-    Appended: { style: 'reply', legend: 'response', word: 'append acknowledgment' },
+    Append: { style: 'request', legend: 'request', noun: 'append' },
+    Appended: { style: 'reply', legend: 'response', noun: 'append acknowledgment' },
     Conflict: { style: 'bad', legend: 'version conflict' },
-    Subscribe: { style: 'ask', legend: 'request', word: 'subscription request' },
-    Events: { style: 'data', legend: 'events', word: 'event delivery' },
-    Query: { style: 'ask', legend: 'request', word: 'query' },
-    View: { style: 'reply', legend: 'response', word: 'query result' },
-    Mail: { style: 'ask', legend: 'request', word: 'email request' },
+    Subscribe: { style: 'request', legend: 'request', noun: 'subscription request' },
+    Events: { style: 'data', legend: 'events', noun: 'event delivery' },
+    Query: { style: 'request', legend: 'request', noun: 'query' },
+    View: { style: 'reply', legend: 'response', noun: 'query result' },
+    Mail: { style: 'request', legend: 'request', noun: 'email request' },
     Mailed: { style: 'reply', legend: 'response' },
   },
   tracks: [
@@ -53,7 +53,7 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
       limit: { legend: 'minimum', value: 0 },
       series: [
         { name: 'event store', legend: 'event store', tone: 'strong', as: 'step' },
-        { name: READ_MODEL_SERIES, legend: 'read model', tone: 'warm', as: 'step' },
+        { name: READ_MODEL_SERIES, legend: 'read model', tone: 'warning', as: 'step' },
       ],
     },
   ],
@@ -67,7 +67,7 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
 /** The headline for each violated property, in order of priority. */
 const VIOLATION_HEADLINES: readonly (readonly [
   property: string,
-  says: (run: SimulationRun<EventSourcingParams>) => string,
+  formatHeadline: (run: SimulationRun<EventSourcingParams>) => string,
 ])[] = [
   [
     'no overdrafts',
@@ -180,7 +180,7 @@ function findHighlightSpan(run: SimulationRun<EventSourcingParams>) {
       `for ${conflict.node} to retry after a conflict`,
     );
   }
-  if (run.verdicts.some((v) => v.promised && !v.holds)) return undefined;
+  if (run.verdicts.some((v) => v.isGuaranteed && !v.holds)) return undefined;
   const written = listSamples(run, 'event store')[1];
   return createSpan(
     written,

@@ -93,12 +93,12 @@ export function createProjectionProtocol(
       ...(isDuplicate
         ? [
             shouldSkip
-              ? logEvent(`skips duplicate event ${formatStreamVersion(event)}`, { did: 'skip' })
+              ? logEvent(`skips duplicate event ${formatStreamVersion(event)}`, { eventType: 'skip' })
               : addTraceNote(`applies ${formatStreamVersion(event)} a second time`),
           ]
         : []),
       ...(previous.replayTo > 0 && state.replayTo === 0
-        ? [logEvent(describeFinishedReplay(previous.replayTo, disk, rules), { did: 'rebuilt' })]
+        ? [logEvent(describeFinishedReplay(previous.replayTo, disk, rules), { eventType: 'rebuilt' })]
         : []),
       showProjectionStatus(state),
       ...recordBalanceChartSample(disk, ctx),
@@ -183,7 +183,7 @@ export function createProjectionProtocol(
           ? []
           : [
               logEvent(`resumes from its checkpoint at position ${disk.checkpoint}`, {
-                did: 'resume',
+                eventType: 'resume',
                 checkpoint: disk.checkpoint,
               }),
             ]),
@@ -290,7 +290,7 @@ export function createProjectionProtocol(
           // is in progress.
           cancelTimer('apply'),
           saveToDisk(disk),
-          logEvent('deletes its view and replays from the first event', { did: 'rebuild' }),
+          logEvent('deletes its view and replays from the first event', { eventType: 'rebuild' }),
           showProjectionStatus(next),
           ...recordBalanceChartSample(disk, ctx),
           subscribeToEventStore(0),

@@ -23,7 +23,7 @@ const afterConflictQuestion: QuestionGenerator<EventSourcingParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'concurrency-conflict',
-  make(run) {
+  generate(run) {
     const [declined] = findEvents(run, 'decline');
     const conflict = findEvents(run, 'conflict').findLast((e) => e.node === declined?.node);
     if (!declined || !conflict || declined.at < conflict.at) return undefined;
@@ -68,7 +68,7 @@ const staleReadQuestion: QuestionGenerator<EventSourcingParams> = {
   topic: 'patterns',
   level: 2,
   preset: 'projection-lag',
-  make(run) {
+  generate(run) {
     const read = run.events.find((e): e is TraceEventOf<'invoke'> => e.kind === 'invoke' && e.f === 'read');
     const answer = run.events.find(
       (e): e is TraceEventOf<'return'> => e.kind === 'return' && e.op === read?.op,
@@ -115,7 +115,7 @@ const afterCrashQuestion: QuestionGenerator<EventSourcingParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'projection-crash',
-  make(run) {
+  generate(run) {
     const resume = findEvents(run, 'resume').find((e) => e.node === BALANCE_PROJECTION_NODE);
     const duplicates = findEvents(run, 'skip').filter(
       (e) => e.node === BALANCE_PROJECTION_NODE && e.at > (resume?.at ?? 0),

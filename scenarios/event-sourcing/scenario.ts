@@ -67,26 +67,26 @@ export default defineScenario({
       title: 'Optimistic concurrency conflict',
       description:
         'Three concurrent withdrawals compete for a balance that covers only two. The store rejects stale appends, and those handlers reload and revalidate.',
-      set: { clients: 3, handlers: 3, operations: 1, gap: 4, withdraw: 1, amount: 'fixed:40' },
+      settings: { clients: 3, handlers: 3, operations: 1, gap: 4, withdraw: 1, amount: 'fixed:40' },
     },
     replay: {
       title: 'Rebuilding the read side by replay',
       description:
         'Both projections restart from position 0. The rebuilt view is identical, and no receipt is emailed twice.',
-      set: { mailer: true, rebuildAt: 480, clients: 1, handlers: 1, operations: 3, history: 3 },
+      settings: { mailer: true, rebuildAt: 480, clients: 1, handlers: 1, operations: 3, history: 3 },
     },
     snapshot: {
       title: 'A snapshot avoids replaying 40 events',
       description:
         'The first command reads the whole stream, and later ones start from a snapshot. When the cache crashes, commands get slower but stay correct.',
-      set: { history: 40, snapshotEvery: 2, readEvent: 1, operations: 3 },
+      settings: { history: 40, snapshotEvery: 2, readEvent: 1, operations: 3 },
       faults: [{ at: 420, fault: 'crash', nodes: ['snapshots'] }],
     },
     'projection-lag': {
       title: 'Projection lag hides a client’s own withdrawal',
       description:
         'The projection is slow, and the client reads without waiting for its own version. Compare with wait=on.',
-      set: {
+      settings: {
         wait: false,
         apply: 'fixed:70',
         clients: 1,
@@ -100,13 +100,13 @@ export default defineScenario({
       title: 'Upcasting events from an old schema',
       description:
         'The stream was written in schema v1. Its events are upcast when they are read and are never rewritten.',
-      set: { history: 6, oldHistory: true, clients: 2, operations: 2 },
+      settings: { history: 6, oldHistory: true, clients: 2, operations: 2 },
     },
     'projection-crash': {
       title: 'A projection crashes between checkpoints',
       description:
         'The projection resumes from its checkpoint, receives events that it already applied, and skips them.',
-      set: { operations: 3, checkpointEvery: 5, apply: 'fixed:16' },
+      settings: { operations: 3, checkpointEvery: 5, apply: 'fixed:16' },
       faults: [
         { at: 316, fault: 'crash', nodes: ['balances'] },
         { at: 480, fault: 'restart', nodes: ['balances'] },
@@ -116,7 +116,7 @@ export default defineScenario({
       title: 'An append with an unknown outcome',
       description:
         'One response is lost, and then the store crashes during an append. Each time, the handler rereads the stream to see whether the event was stored.',
-      set: { disk: 'uniform:10:20', gap: 200, handlers: 2, operations: 1 },
+      settings: { disk: 'uniform:10:20', gap: 200, handlers: 2, operations: 1 },
       faults: [
         { at: 45, fault: 'cut', from: ['store'], to: ['h1'] },
         { at: 110, fault: 'heal' },

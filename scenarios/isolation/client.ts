@@ -142,7 +142,7 @@ export const clientProtocol: Protocol<ClientState, IsolationMessage, Timer, Isol
         scheduleTurn(ctx),
         saveToDisk(next),
         ...(isRetry
-          ? [logEvent(`retries as ${getTransactionName(ctx.nodeId, state.attempt)}`, { did: 'retry' })]
+          ? [logEvent(`retries as ${getTransactionName(ctx.nodeId, state.attempt)}`, { eventType: 'retry' })]
           : []),
         ...(state.results.length === 0 ? [setStateLabel('open')] : []),
         ...sendQuery(state, pending, ctx),

@@ -53,7 +53,7 @@ function listStatementEntries(run: Run): TranscriptEntry[] {
       node,
       text: statement && hasWaited ? `The waiting ${statement.kind.toUpperCase()}` : sql,
     };
-    if (event.did === 'wait') return { ...entry, result: `waits for ${event.holder}`, tone: 'warm' };
+    if (event.eventType === 'wait') return { ...entry, result: `waits for ${event.holder}`, tone: 'warning' };
     const { result } = event;
     if (result.error) return { ...entry, result: formatResult(result), tone: 'bad' };
     if (statement?.kind === 'commit') return { ...entry, tone: 'good' };
@@ -98,15 +98,15 @@ export const presentation: ScenarioDisplayConfig<IsolationParams> = {
     idle: { tone: 'quiet' },
     up: { tone: 'quiet', legend: 'idle' },
     open: { tone: 'strong', legend: 'in a transaction' },
-    waiting: { tone: 'warm' },
+    waiting: { tone: 'warning' },
     committed: { tone: 'good' },
     'rolled back': { tone: 'faded' },
     aborted: { tone: 'bad' },
-    'in doubt': { tone: 'odd' },
+    'in doubt': { tone: 'accent' },
   },
   messages: {
-    Query: { style: 'quiet', legend: 'statement or result', word: 'statement' },
-    Result: { style: 'quiet', legend: 'statement or result', word: 'result' },
+    Query: { style: 'quiet', legend: 'statement or result', noun: 'statement' },
+    Result: { style: 'quiet', legend: 'statement or result', noun: 'result' },
     Disconnect: { style: 'bad', legend: 'connection reset' },
   },
   headline: formatHeadline,

@@ -12,75 +12,75 @@ export const presets: Record<string, ScenarioPreset<Params>> = {
     title: 'Two doctors go off call',
     description:
       'Each transaction checks that two doctors are on call and then takes a different one off call.',
-    set: { workload: 'on-call', level: 'repeatable-read' },
+    settings: { workload: 'on-call', level: 'repeatable-read' },
   },
   'dirty-read': {
     title: 'Reading a deposit that is rolled back',
     description: 'T2 reads a balance while T1 is changing it, and T1 then rolls back.',
-    set: { workload: 'canceled-deposit', level: 'read-uncommitted' },
+    settings: { workload: 'canceled-deposit', level: 'read-uncommitted' },
   },
   'non-repeatable-read': {
     title: 'A price changes during checkout',
     description: 'T1 reads a price twice, and T2 commits a new price in between.',
-    set: { workload: 'price-change' },
+    settings: { workload: 'price-change' },
   },
   'read-skew': {
     title: 'An audit during a transfer',
     description: 'T1 adds up two accounts while T2 moves money from one to the other.',
-    set: { workload: 'audit' },
+    settings: { workload: 'audit' },
   },
   'lost-update': {
     title: 'Two sales read the same stock',
     description: 'Each transaction reads the stock, subtracts one and writes the result back.',
-    set: { workload: 'sale' },
+    settings: { workload: 'sale' },
   },
   phantom: {
     title: 'A new row appears in a search',
     description: 'T1 searches for large orders twice, and T2 inserts one in between.',
-    set: { workload: 'order-report' },
+    settings: { workload: 'order-report' },
   },
   'double-booking': {
     title: 'Two guests book the same room',
     description:
       'Each transaction finds no booking for the room and inserts one, so there is no row to lock.',
-    set: { workload: 'booking', level: 'repeatable-read' },
+    settings: { workload: 'booking', level: 'repeatable-read' },
   },
   'read-only-anomaly': {
     title: 'A report on a closed batch',
     description:
       'T1 adds a sale to the open batch, T2 closes that batch, and T3 reports its total before T1 commits.',
-    set: { workload: 'batch', level: 'repeatable-read' },
+    settings: { workload: 'batch', level: 'repeatable-read' },
   },
   deadlock: {
     title: 'Two transfers in opposite directions',
     description: 'Each transfer locks one account and then needs the account that the other has locked.',
-    set: { workload: 'transfers' },
+    settings: { workload: 'transfers' },
   },
   'select-for-update': {
     title: 'Fix: lock the row when reading it',
     description: 'Each sale reads the stock with SELECT FOR UPDATE, so the second has to wait for the first.',
-    set: { workload: 'locked-sale' },
+    settings: { workload: 'locked-sale' },
   },
   'optimistic-version': {
     title: 'Fix: check a version number',
     description: 'Each sale writes only if the version is the one that it read, and otherwise starts over.',
-    set: { workload: 'versioned-sale', retries: 1 },
+    settings: { workload: 'versioned-sale', retries: 1 },
   },
   'atomic-update': {
     title: 'Fix: check and change in one statement',
     description: 'Two customers want the last TV, and each runs one conditional UPDATE.',
-    set: { workload: 'last-item' },
+    settings: { workload: 'last-item' },
   },
   'unique-constraint': {
     title: 'Fix: a unique constraint',
     description: 'Both guests find the room free, but the room is the table’s primary key.',
-    set: { workload: 'unique-booking' },
+    settings: { workload: 'unique-booking' },
   },
   'serializable-retry': {
     title: 'Fix: serializable with a retry',
     description:
       'Two doctors try to go off call at the serializable level, and an aborted transaction starts over.',
-    set: { workload: 'on-call', level: 'serializable', retries: 1 },
+    settings: { workload: 'on-call', level: 'serializable', retries: 1 },
   },
 };
 
@@ -92,14 +92,14 @@ export const mutants: Record<string, Mutant<Params>> = {
     breaks: CHECKS.level,
     roles: removeRule('transaction-snapshot'),
     preset: 'read-skew',
-    set: { level: 'repeatable-read' },
+    settings: { level: 'repeatable-read' },
   },
   'last-updater-wins': {
     description: 'a transaction may overwrite a row that has changed since its snapshot',
     breaks: CHECKS.level,
     roles: removeRule('first-updater-wins'),
     preset: 'lost-update',
-    set: { level: 'repeatable-read' },
+    settings: { level: 'repeatable-read' },
   },
   'no-row-locks': {
     description: 'nobody waits for a row that another transaction has locked',
@@ -124,7 +124,7 @@ export const mutants: Record<string, Mutant<Params>> = {
     breaks: CHECKS.serializable,
     roles: removeRule('predicate-locks'),
     preset: 'double-booking',
-    set: { level: 'serializable' },
+    settings: { level: 'serializable' },
   },
   'no-deadlock-detection': {
     description: 'the database never looks for a cycle of waits',

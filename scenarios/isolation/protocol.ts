@@ -31,10 +31,10 @@ interface StatementEvent {
 }
 
 type IsolationEvent =
-  | ({ readonly did: 'wait'; readonly holder: string } & StatementEvent)
-  | ({ readonly did: 'result'; readonly result: StatementResult } & StatementEvent)
+  | ({ readonly eventType: 'wait'; readonly holder: string } & StatementEvent)
+  | ({ readonly eventType: 'result'; readonly result: StatementResult } & StatementEvent)
   /** The committed rows, at startup and after each commit. */
-  | { readonly did: 'table'; readonly rows: readonly Row[] }
-  | { readonly did: 'retry' };
+  | { readonly eventType: 'table'; readonly rows: readonly Row[] }
+  | { readonly eventType: 'retry' };
 
 export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<IsolationEvent>();

@@ -3,7 +3,7 @@ import type { IsolationParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 import { formatResult, formatSql, type StatementResult } from './sql.ts';
 
-interface PredictionSpec extends Omit<QuestionGenerator<IsolationParams>, 'make' | 'topic'> {
+interface PredictionSpec extends Omit<QuestionGenerator<IsolationParams>, 'generate' | 'topic'> {
   /** The client and the position of the result to predict among that client's results, counted from 0. */
   readonly client: string;
   readonly resultIndex: number;
@@ -22,7 +22,7 @@ const askForResult = ({
 }: PredictionSpec): QuestionGenerator<IsolationParams> => ({
   ...generator,
   topic: 'consistency',
-  make(run) {
+  generate(run) {
     const results = findEvents(run, 'result');
     const target = results.filter((event) => event.client === client)[resultIndex];
     if (!target?.statement) return undefined;

@@ -40,7 +40,7 @@ type Step = HandlerResult<ServerState, IsolationMessage, Timer>;
 type TimerData = readonly [name: string, progress: number];
 
 const labelTable = (db: Database): Effect =>
-  setStateLabel('up', '', toEventData({ did: 'table', rows: listCommittedRows(db) }));
+  setStateLabel('up', '', toEventData({ eventType: 'table', rows: listCommittedRows(db) }));
 
 /** `before` is the database as it was before the engine ran. */
 function reportEvent(event: EngineEvent, before: Database, { params }: Context): Effect[] {
@@ -59,7 +59,7 @@ function reportEvent(event: EngineEvent, before: Database, { params }: Context):
     const { holder, rowId, number } = event.wait;
     return [
       logEvent(`makes ${name} wait for ${holder}, which has locked row ${rowId}`, {
-        did: 'wait',
+        eventType: 'wait',
         holder,
         ...details,
       }),
@@ -67,7 +67,7 @@ function reportEvent(event: EngineEvent, before: Database, { params }: Context):
     ];
   }
   const { result, reason } = event;
-  const data = toEventData({ did: 'result', result, ...details });
+  const data = toEventData({ eventType: 'result', result, ...details });
   const explanation = `aborts ${name} because ${reason}`;
   if (wasIdle) return [addTraceNote(explanation, data)];
   const index = executions.length - 1;
@@ -123,7 +123,7 @@ export function createServerProtocol(
         labelTable(db),
         ...interrupted.map(({ name, client }) =>
           logEvent(`aborts ${name} during recovery because it had not committed`, {
-            did: 'result',
+            eventType: 'result',
             client,
             transaction: name,
             hasWaited: false,

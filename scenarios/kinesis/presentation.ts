@@ -7,7 +7,7 @@ import { pickRoundRobin } from '../../src/sim/selection.ts';
 
 /** Chart colors, assigned to shards in rotation. */
 
-const TONES = ['strong', 'warm', 'odd', 'second', 'good', 'bad'] as const;
+const TONES = ['strong', 'warning', 'accent', 'secondary', 'good', 'bad'] as const;
 /** A run has at most eight initial shards plus the two children of one split. */
 const MAX_SHARDS = 10;
 export const createChartSeriesPerShard = (
@@ -25,7 +25,7 @@ export const iteratorAgeChart: MetricChartDefinition = {
   title: 'iterator age',
   unit: 's',
   series: [
-    { name: 'age', legend: 'age of last record read', tone: 'second', as: 'area' },
+    { name: 'age', legend: 'age of last record read', tone: 'secondary', as: 'area' },
     ...createChartSeriesPerShard(
       (id) => `age ${id}`,
       (i) => `shard${i}`,
@@ -40,7 +40,7 @@ export const openShardCountChart: MetricChartDefinition = {
 };
 
 export const kinesisPollingMessageStyles = {
-  GetRecords: { style: 'quiet', legend: 'request', word: 'GetRecords' },
+  GetRecords: { style: 'quiet', legend: 'request', noun: 'GetRecords' },
   Records: { style: 'data', legend: 'records' },
   Exceeded: { style: 'bad', legend: 'throttled' },
 } as const satisfies ScenarioDisplayConfig<never>['messages'];

@@ -9,7 +9,7 @@
   lesson: >-
     A fencing token is only as reliable as the counter behind it. The counter must be durable before a token is
     issued, which is why lock services derive it from a replicated log.
-  twin: token-forgotten
+  mutant: token-forgotten
   kinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 45914, answer: 'reboot.l1@31838' }
 
@@ -24,7 +24,7 @@
   lesson: >-
     Checking the lease is not enough, because the process can pause right after the check. Only storage can stop
     a stale holder, by tracking the highest fencing token it has seen and rejecting lower ones.
-  twin: token-not-checked
-  set: { gap: 'uniform:25:35', compute: 'uniform:4:8', duration: 420 }
+  mutant: token-not-checked
+  settings: { gap: 'uniform:25:35', compute: 'uniform:4:8', duration: 420 }
   kinds: [pause, resume]
   par: { moves: 2, failsAtUs: 251241, answer: 'pause.c1@67015 resume.c1@243748' }

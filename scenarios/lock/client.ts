@@ -119,7 +119,7 @@ export function createLockClientProtocol(
       const server = getElementOrThrow(getServers(ctx), state.server);
       return [
         next,
-        logEvent('finishes its work and releases the lock', { did: 'release' }),
+        logEvent('finishes its work and releases the lock', { eventType: 'release' }),
         send<LockMessage>(server, { type: 'Release', requestId, token }),
         ...effects,
       ];
@@ -298,7 +298,7 @@ export function createLockClientProtocol(
         if (!state.lease) return [state];
         if (readClock(ctx) < state.lease.expiresAtUs) return [state, ...scheduleExpiry(state, ctx)];
         const explanation = `stops because its lease (token ${state.lease.token}) has expired according to its own clock`;
-        return loseLease(state, logEvent(explanation, { did: 'lapse' }), ctx);
+        return loseLease(state, logEvent(explanation, { eventType: 'lapse' }), ctx);
       },
       compute(state, ctx) {
         if (state.update?.step !== 'computing') return [state];
@@ -309,7 +309,7 @@ export function createLockClientProtocol(
             ? loseLease(
                 next,
                 logEvent('skips its write because the lease is about to expire', {
-                  did: 'hold back',
+                  eventType: 'hold back',
                 }),
                 ctx,
               )
@@ -330,7 +330,7 @@ export function createLockClientProtocol(
           ...(isExpired
             ? [
                 logEvent(`writes with token ${update.token}, unaware that its lease has expired`, {
-                  did: 'write late',
+                  eventType: 'write late',
                   token: update.token,
                   read: update.value,
                 }),

@@ -42,7 +42,7 @@ export function commitLockChangeAndRespond(
       effects.push(
         setStateLabel('held', `token ${lock.token}, ${lock.holder}`),
         logEvent(`takes over and waits for ${lock.holder}’s lease (token ${lock.token}) to expire`, {
-          did: 'wait out',
+          eventType: 'wait out',
         }),
       );
   } else if (request.action === 'release') {
@@ -55,7 +55,7 @@ export function commitLockChangeAndRespond(
       ...(request.action === 'acquire'
         ? [
             logEvent(`grants the lock to ${request.from} with token ${lock.token}`, {
-              did: 'grant',
+              eventType: 'grant',
               token: lock.token,
             }),
           ]
@@ -140,7 +140,7 @@ function handleRequest(
       const [next, ...effects] = commitLockChangeAndRespond(state, role, lock, request, rules, ctx);
       return [
         next,
-        logEvent(`renews ${request.from}’s lease from memory`, { did: 'renew from memory' }),
+        logEvent(`renews ${request.from}’s lease from memory`, { eventType: 'renew from memory' }),
         ...effects,
       ];
     }

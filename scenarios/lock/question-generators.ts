@@ -20,7 +20,7 @@ const lateWriteFenced: QuestionGenerator<LockParams> = {
   topic: 'clocks',
   level: 2,
   preset: 'fencing-token',
-  make(run) {
+  generate(run) {
     const late = findLateWrite(run);
     const [fenced] = findEvents(run, 'fence');
     if (!late || !fenced) return undefined;
@@ -61,7 +61,7 @@ const lostUpdate: QuestionGenerator<LockParams> = {
   topic: 'clocks',
   level: 3,
   preset: 'lease-expired-in-pause',
-  make(run) {
+  generate(run) {
     const late = findLateWrite(run);
     if (!late) return undefined;
     const { first } = late.overlap;
@@ -106,7 +106,7 @@ const partitionedHolder: QuestionGenerator<LockParams> = {
   topic: 'clocks',
   level: 3,
   preset: 'majority',
-  make(run) {
+  generate(run) {
     const partition = getFaultEvents(run, 'partition')[0];
     const heal = getFaultEvents(run, 'heal')[0];
     if (!partition || !heal) return undefined;

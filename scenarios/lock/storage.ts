@@ -79,7 +79,7 @@ export function createFencedStorageProtocol(
             logEvent(
               `rejects ${from}’s write with token ${token} because it has seen token ${state.disk.highestToken}`,
               {
-                did: 'fence',
+                eventType: 'fence',
                 seen: state.disk.highestToken,
               },
             ),

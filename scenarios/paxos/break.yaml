@@ -10,6 +10,6 @@
   lesson: >-
     A chosen value exists only in the state of a majority of acceptors. An acceptor must write promises and
     accepted values to disk before responding. If it loses its disk, it must not rejoin under the same identity.
-  twin: no-durable-state
+  mutant: no-durable-state
   kinds: [reboot]
   par: { moves: 2, failsAtUs: 226176, answer: 'reboot.a3@33328 reboot.a1@52341' }

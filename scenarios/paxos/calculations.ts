@@ -8,11 +8,11 @@ const timeToChoose: NumericQuestionGenerator<PaxosParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'basic',
-  set: (pick) => ({
+  chooseSettings: (pick) => ({
     latency: `fixed:${pick(9, 11, 12, 14, 15, 18, 20)}`,
     fsync: `fixed:${pick(2, 3, 4, 5, 7)}`,
   }),
-  make(run) {
+  generate(run) {
     const [latencyMs, fsyncMs] = [run.params.latency.mean, run.params.fsync.mean];
     const prepare = getEventsOfKind(run, 'send').find((e) => e.type === 'Prepare');
     const [success] = findEvents(run, 'succeed');

@@ -5,7 +5,7 @@ import type { PaxosProposerState } from './state.ts';
 type EventData =
   /** Phase 2 begins with the value that the promises allow. */
   | {
-      readonly did: 'propose';
+      readonly eventType: 'propose';
       readonly ballot: number;
       readonly value: string;
       /** The value that the proposer originally wanted. */
@@ -14,18 +14,18 @@ type EventData =
     }
   /** A ballot is abandoned. `promised` is the higher ballot that preempted it, or null after a timeout. */
   | {
-      readonly did: 'lose';
+      readonly eventType: 'lose';
       readonly ballot: number;
       readonly phase: PaxosProposerState['phase'];
       readonly promised: number | null;
     }
   /** A proposer learns that its ballot succeeded. */
-  | { readonly did: 'succeed'; readonly value: string }
+  | { readonly eventType: 'succeed'; readonly value: string }
   /** A new leader proposes no-ops for the slots in which no acceptor reported a value. */
-  | { readonly did: 'fill'; readonly slots: readonly number[] }
+  | { readonly eventType: 'fill'; readonly slots: readonly number[] }
   /** A slot is chosen before slot `due`, which is the next one to be applied. */
-  | { readonly did: 'choose early'; readonly slot: number; readonly due: number }
+  | { readonly eventType: 'choose early'; readonly slot: number; readonly due: number }
   /** A learner applies several slots at once. */
-  | { readonly did: 'apply'; readonly from: number; readonly to: number };
+  | { readonly eventType: 'apply'; readonly from: number; readonly to: number };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();

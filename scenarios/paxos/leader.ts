@@ -256,7 +256,7 @@ function becomeLeader(
       ? [addTraceNote(`re-proposes the values reported for ${formatSlotList(adopted)}`)]
       : []),
     ...(gaps.length > 0
-      ? [logEvent(`fills ${formatSlotList(gaps)} with a no-op`, { did: 'fill', slots: gaps })]
+      ? [logEvent(`fills ${formatSlotList(gaps)} with a no-op`, { eventType: 'fill', slots: gaps })]
       : []),
     cancelTimer('election'),
     ...Object.entries(inFlight).flatMap(([slot, proposal]) =>
@@ -335,7 +335,7 @@ function onAccepted(
   if (getNextSlotToApply(next.replica) < slot)
     effects.push(
       logEvent(`sees that slot ${slot} is chosen before slot ${getNextSlotToApply(next.replica)}`, {
-        did: 'choose early',
+        eventType: 'choose early',
         slot,
         due: getNextSlotToApply(next.replica),
       }),

@@ -138,7 +138,7 @@ function learnDecisions(
   const newlyApplied = replica.applied.length - state.replica.applied.length;
   if (newlyApplied > 1) {
     const [from, to] = [getNextSlotToApply(state.replica), replica.applied.length];
-    effects.push(logEvent(`applies slots ${from} to ${to} in order`, { did: 'apply', from, to }));
+    effects.push(logEvent(`applies slots ${from} to ${to} in order`, { eventType: 'apply', from, to }));
   }
   if (!isBehind(next))
     effects.push(setStateLabel('learning', `slot ${getNextSlotToApply(replica)} next`), cancelTimer('ask'));

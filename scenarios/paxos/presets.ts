@@ -9,13 +9,13 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'Basic Paxos with one proposer',
     description:
       'A quorum promises in the first round trip and accepts in the second. The value is chosen before any node knows it.',
-    set: { learners: 2 },
+    settings: { learners: 2 },
   },
   dueling: {
     title: 'Dueling proposers (livelock)',
     description:
       'Each proposer’s Prepare preempts the other’s Accept, so no value is ever chosen. Compare with backoff=random.',
-    set: {
+    settings: {
       proposers: 2,
       backoff: 'none',
       gap: 25,
@@ -29,7 +29,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'A chosen value survives acceptor crashes',
     description:
       'A is chosen without a3. Then a1 crashes and a2 restarts, so p2 can learn about A only from what a2 wrote to disk.',
-    set: { proposers: 2, gap: 190, duration: 340 },
+    settings: { proposers: 2, gap: 190, duration: 340 },
     faults: [
       { at: 0, fault: 'crash', nodes: ['a3'] },
       { at: 80, fault: 'crash', nodes: ['a1'] },
@@ -41,7 +41,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'A learner catches up',
     description:
       'l2 misses several slots during a partition. It has to fetch them before it can apply any later slot.',
-    set: { ...MULTI_PAXOS, proposers: 1, learners: 2, duration: 800 },
+    settings: { ...MULTI_PAXOS, proposers: 1, learners: 2, duration: 800 },
     faults: [
       { at: 200, fault: 'partition', groups: [['l2'], ['@rest', 'c1', 'c2', 'c3']] },
       { at: 480, fault: 'heal' },
@@ -51,7 +51,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'Multi-Paxos: a replicated log',
     description:
       'The leader runs phase 1 once, then needs one round trip per slot. Its successor recovers in-flight slots and fills the gaps.',
-    set: { ...MULTI_PAXOS, latency: 'uniform:5:20', think: 'uniform:20:110' },
+    settings: { ...MULTI_PAXOS, latency: 'uniform:5:20', think: 'uniform:20:110' },
     faults: [
       { at: 315, fault: 'loss', rate: 0.65 },
       { at: 365, fault: 'crash', nodes: ['@leader'] },
@@ -63,7 +63,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     title: 'Flexible Paxos: quorums of two and four',
     description:
       'The leader keeps working after three of five acceptors fail. When it also fails, an election has to wait for two of them to recover.',
-    set: {
+    settings: {
       ...MULTI_PAXOS,
       acceptors: 5,
       phase1: 4,

@@ -97,7 +97,7 @@ export function createPaxosProposer(
         return [
           { ...state, acceptedBy: accepted, phase: 'done' },
           setStateLabel('done', id),
-          logEvent(`completes ballot ${state.ballot}, and ${outcome}`, { did: 'succeed', value: id }),
+          logEvent(`completes ballot ${state.ballot}, and ${outcome}`, { eventType: 'succeed', value: id }),
           cancelTimer('round'),
         ];
       },
@@ -163,7 +163,7 @@ function startPhase2(
       isAdopted
         ? `must propose ${command.id} instead of ${state.ownCommand.id}, because an acceptor in its quorum already accepted ${command.id}`
         : `proposes ${command.id} with ballot ${ballot}`,
-      { did: 'propose', ballot, value: command.id, own: state.ownCommand.id, promises: state.promises },
+      { eventType: 'propose', ballot, value: command.id, own: state.ownCommand.id, promises: state.promises },
     ),
     setTimer('round', Math.round(ctx.params.timeout * 1000)),
     ...sendToAcceptors(
@@ -186,7 +186,7 @@ function abandonBallot(
   reason: string,
   promised: number | null,
 ): PaxosTransition<PaxosProposerState, Timer> {
-  const fact = { did: 'lose', ballot: state.ballot, phase: state.phase, promised } as const;
+  const eventData = { eventType: 'lose', ballot: state.ballot, phase: state.phase, promised } as const;
   const next: PaxosProposerState = {
     ...state,
     phase: 'waiting',
@@ -194,7 +194,7 @@ function abandonBallot(
   };
   if (ctx.params.backoff === 'none') {
     const [retried, ...effects] = startPhase1(next, ctx, rules);
-    return [retried, logEvent(reason, fact), ...effects];
+    return [retried, logEvent(reason, eventData), ...effects];
   }
   const backoffUs = rules.chooseBackoffUs(
     ctx.sampleUs(ctx.params.wait) * 2 ** Math.min(state.abandonedBallots, 5),
@@ -202,7 +202,7 @@ function abandonBallot(
   return [
     next,
     setStateLabel('waits', `${Math.round(backoffUs / 1000)} ms`),
-    logEvent(`${reason} and backs off for ${Math.round(backoffUs / 1000)} ms`, fact),
+    logEvent(`${reason} and backs off for ${Math.round(backoffUs / 1000)} ms`, eventData),
     cancelTimer('round'),
     setTimer('begin', backoffUs),
   ];

@@ -10,7 +10,7 @@ const adoptValue: QuestionGenerator<PaxosParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'acceptor-crash',
-  make(run) {
+  generate(run) {
     const adoption = findAdoptedProposal(run);
     const report = adoption?.promises.find((p) => p.vote?.command.id === adoption.value);
     const emptyPromise = adoption?.promises.find((p) => !p.vote);
@@ -54,7 +54,7 @@ const lateAccept: QuestionGenerator<PaxosParams> = {
   topic: 'consensus',
   level: 2,
   preset: 'dueling',
-  make(run, rng) {
+  generate(run, rng) {
     const refusals = findEvents(run, 'lose').filter((n) => n.phase === 'accept' && n.promised !== null);
     const preempted = refusals[Math.floor(rng() * Math.min(6, refusals.length))];
     const accept = findEvents(run, 'propose').find((n) => n.ballot === preempted?.ballot);
@@ -98,7 +98,7 @@ const applyOrder: QuestionGenerator<PaxosParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'multi',
-  make(run) {
+  generate(run) {
     const [earlyChoice] = findEvents(run, 'choose early');
     if (!earlyChoice || earlyChoice.due < 2) return undefined;
     const { slot, due } = earlyChoice;

@@ -134,7 +134,9 @@ export function installTransferredState(
     ),
   );
   step.effects.push(
-    logEvent(`installs checkpoint #${seq} from ${from}, which a quorum has signed`, { did: 'catch up' }),
+    logEvent(`installs checkpoint #${seq} from ${from}, which a quorum has signed`, {
+      eventType: 'catch up',
+    }),
   );
   const next: PbftReplicaState = {
     ...state,

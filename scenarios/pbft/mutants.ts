@@ -28,28 +28,28 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     breaks: 'agreement',
     roles: mutateRules({ hasCommitPhase: false }),
     preset: 'view-change',
-    set: { loss: 0.3, duration: 2000 },
+    settings: { loss: 0.3, duration: 2000 },
   },
   'forgets-prepared': {
     description: 'ViewChange messages leave out prepared certificates',
     breaks: 'agreement',
     roles: mutateRules({ selectCertificates: () => [] }),
     preset: 'view-change',
-    set: { loss: 0.2, duration: 2000 },
+    settings: { loss: 0.2, duration: 2000 },
   },
   'no-view-change-quorum': {
     description: 'a new primary starts its view without a quorum of ViewChange messages',
     breaks: 'agreement',
     roles: mutateRules({ getViewChangeQuorum: () => 1 }),
     preset: 'normal',
-    set: { loss: 0.2, latency: 'exp:25', clients: 4, timeout: 60, retry: 60, duration: 3000 },
+    settings: { loss: 0.2, latency: 'exp:25', clients: 4, timeout: 60, retry: 60, duration: 3000 },
   },
   'accepts-old-views': {
     description: 'messages from an older view are counted in the current view',
     breaks: 'unique prepared certificates',
     roles: mutateRules({ checksView: false }),
     preset: 'normal',
-    set: {
+    settings: {
       loss: 0.1,
       latency: 'mix:0.8*uniform:5:11+0.2*exp:150',
       clients: 4,
@@ -69,14 +69,14 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     breaks: 'liveness',
     roles: mutateRules({ suspectsPrimary: false }),
     preset: 'silent-primary',
-    set: { duration: 2000 },
+    settings: { duration: 2000 },
   },
   'no-retransmission': {
     description: 'replicas never retransmit lost messages',
     breaks: 'liveness',
     roles: mutateRules({ retransmits: false }),
     preset: 'normal',
-    set: { duration: 2000, faults: 'byzantine:r3/silent:0,cut:r0>r1.r2.r3:100,heal::400' },
+    settings: { duration: 2000, faults: 'byzantine:r3/silent:0,cut:r0>r1.r2.r3:100,heal::400' },
   },
   'trusts-new-views': {
     description: 'backups do not verify a new primary’s proposals against the ViewChange messages',
@@ -89,7 +89,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     breaks: 'exactly-once execution',
     roles: mutateRules({ deduplicatesRequests: false }),
     preset: 'normal',
-    set: { loss: 0.2, duration: 1000 },
+    settings: { loss: 0.2, duration: 1000 },
   },
   'trusts-first-reply': {
     description: 'a client trusts the first reply it receives',

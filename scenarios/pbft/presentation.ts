@@ -21,7 +21,7 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
 };
 
 interface Timeline {
-  readonly byzantine: (Timed<'fault'> & { behaviour: string }) | undefined;
+  readonly byzantine: (Timed<'fault'> & { behavior: string }) | undefined;
   readonly crash: Timed<'fault'> | undefined;
   /** The first honest replica to become primary after view 0. */
   readonly successor: Timed<'state'> | undefined;
@@ -33,7 +33,7 @@ function buildTimeline(run: SimulationRun<PbftParams>): Timeline {
   const byzantineNodes = faults.flatMap((e) => (e.fault === 'byzantine' ? e.nodes : []));
   return {
     byzantine: faults.find(
-      (e): e is Timed<'fault'> & { fault: 'byzantine'; behaviour: string; nodes: string[] } =>
+      (e): e is Timed<'fault'> & { fault: 'byzantine'; behavior: string; nodes: string[] } =>
         e.fault === 'byzantine',
     ),
     crash: faults.find((e) => e.fault === 'crash'),
@@ -59,9 +59,9 @@ export function formatPbftHeadline(run: SimulationRun<PbftParams>): string {
   if (violation) return VIOLATION_HEADLINES[violation.property] ?? `Check failed: ${violation.property}`;
   const faultyNodes = byzantine?.nodes.join(', ');
   if (byzantine && successor) {
-    if (byzantine.behaviour === 'silent')
+    if (byzantine.behavior === 'silent')
       return `${faultyNodes} stops responding; a view change makes ${successor.node} primary`;
-    if (byzantine.behaviour === 'equivocate')
+    if (byzantine.behavior === 'equivocate')
       return `${faultyNodes} equivocates, but no conflicting request is executed`;
     return `${faultyNodes} is caught lying, and ${successor.node} becomes the primary`;
   }

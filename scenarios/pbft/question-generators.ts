@@ -22,7 +22,7 @@ const prepared: QuestionGenerator<PbftParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'normal',
-  make(run, rng) {
+  generate(run, rng) {
     const deliveries = listDeliveries(run);
     const seq = 1 + Math.floor(rng() * 3);
     const seqLabel = `#${seq}`;
@@ -78,7 +78,7 @@ const successor: QuestionGenerator<PbftParams> = {
   topic: 'consensus',
   level: 2,
   preset: 'silent-primary',
-  make(run) {
+  generate(run) {
     const viewChange = findEvents(run, 'ask for view').find((e) => e.view === 1 && e.node !== 'r0');
     const newView = findEvents(run, 'lead').find((e) => e.view === 1);
     if (!viewChange || !newView) return undefined;
@@ -120,7 +120,7 @@ const carriedOver: QuestionGenerator<PbftParams> = {
   topic: 'consensus',
   level: 4,
   preset: 'view-change',
-  make(run) {
+  generate(run) {
     const viewChanges = findEvents(run, 'ask for view').filter((e) => e.view === 1);
     const newView = findEvents(run, 'lead').find((e) => e.view === 1);
     const maxPrepared = Math.max(0, ...viewChanges.map((c) => c.prepared));

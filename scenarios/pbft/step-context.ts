@@ -14,7 +14,7 @@ export const multicastToReplicas = (
   step: PbftStepContext,
   message: PbftMessage,
   label?: string,
-  fact?: TraceEventData,
+  eventData?: TraceEventData,
 ): void => {
-  step.effects.push(...broadcast(step.ctx.peers, message, label, fact));
+  step.effects.push(...broadcast(step.ctx.peers, message, label, eventData));
 };

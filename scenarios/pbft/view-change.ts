@@ -62,7 +62,7 @@ export function startViewChange(
     setStateLabel('changing', `view ${view}`),
     logEvent(
       `${reason} and requests view ${view}${prepared.length > 0 ? ` with ${formatCountWithNoun(prepared.length, 'prepared request')}` : ''}`,
-      { did: 'ask for view', view, prepared: prepared.length },
+      { eventType: 'ask for view', view, prepared: prepared.length },
     ),
   );
   const next: PbftReplicaState = {
@@ -172,7 +172,7 @@ function sendNewView(
     logEvent(
       `becomes the primary of view ${view}${reproposedCount > 0 ? ` and re-proposes ${formatCountWithNoun(reproposedCount, 'request')}` : ''}`,
       {
-        did: 'lead',
+        eventType: 'lead',
         view,
         again: reproposedCount,
       },
@@ -265,7 +265,7 @@ function enterView(
     setStateLabel(
       isNewPrimary ? 'primary' : 'backup',
       `view ${message.view}`,
-      toEventData({ did: 'be', view: message.view }),
+      toEventData({ eventType: 'be', view: message.view }),
     ),
     cancelTimer('resend'),
   );

@@ -24,8 +24,8 @@ const pendingAcksCalculation: NumericQuestionGenerator<QuorumParams> = {
   topic: 'consistency',
   level: 1,
   preset: 'r1w1',
-  set: (among) => ({ n: among(5, 6, 7, 8, 9), w: among(2, 3, 4), r: among(2, 3) }),
-  make(run) {
+  chooseSettings: (among) => ({ n: among(5, 6, 7, 8, 9), w: among(2, 3, 4), r: among(2, 3) }),
+  generate(run) {
     const { n, r, w } = run.params;
     const [write] = getCompletedOperations(run);
     return (
@@ -44,7 +44,7 @@ const writeThenReadLatencyCalculation: NumericQuestionGenerator<QuorumParams> = 
   topic: 'consistency',
   level: 2,
   preset: 'r1w1',
-  set: (among) => ({
+  chooseSettings: (among) => ({
     n: 5,
     w: among(2, 3, 4),
     r: among(2, 3, 4),
@@ -52,7 +52,7 @@ const writeThenReadLatencyCalculation: NumericQuestionGenerator<QuorumParams> = 
     readLatency: 'uniform:5:60',
     readAfter: 0,
   }),
-  make(run) {
+  generate(run) {
     const { n, r, w } = run.params;
     const [write, read] = getCompletedOperations(run);
     if (!write || !read) return undefined;
@@ -75,14 +75,14 @@ const staleWindowCalculation: NumericQuestionGenerator<QuorumParams> = {
   topic: 'consistency',
   level: 4,
   preset: 'r1w1',
-  set: (among) => ({
+  chooseSettings: (among) => ({
     n: among(6, 7),
     w: among(1, 2),
     r: among(2, 3),
     writeLatency: 'uniform:5:150',
     ackLatency: `fixed:${among(4, 6, 8)}`,
   }),
-  make(run) {
+  generate(run) {
     const { n, r, w, ackLatency } = run.params;
     const [write] = getCompletedOperations(run);
     if (!write) return undefined;

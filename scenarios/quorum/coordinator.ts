@@ -122,7 +122,7 @@ export function createQuorumCoordinatorProtocol(
       logEvent(
         `finds ${formatQuorumKeyValue(version)} on ${formatShare(ctx.params.n, holders.length)} replicas and writes it back before returning`,
         {
-          did: 'write back',
+          eventType: 'write back',
         },
       ),
       ...broadcast<QuorumMessage>(
@@ -174,7 +174,7 @@ export function createQuorumCoordinatorProtocol(
       },
       logEvent(
         `reads ${formatQuorumKeyValue(version)}, ${r === 1 ? 'the first response' : `the newest of the first ${r} responses`}`,
-        { did: 'read' },
+        { eventType: 'read' },
       ),
       recordReturn(op.id, 'ok', version.value),
       ...repairStaleReplicas(op.replies, ctx),

@@ -45,7 +45,7 @@ export const quorumMutants: Readonly<Record<string, Mutant<typeof quorumParams>>
     breaks: 'monotonic replica versions',
     roles: mutateReplicas({ shouldCompareStamps: false }),
     preset: 'r2w2',
-    set: { writes: 3, writeEvery: 5 },
+    settings: { writes: 3, writeEvery: 5 },
   },
   'repairs-with-old-version': {
     description: 'read repair sends the oldest version instead of the newest',
@@ -58,7 +58,7 @@ export const quorumMutants: Readonly<Record<string, Mutant<typeof quorumParams>>
     breaks: 'no lost writes',
     roles: mutateReplicas({ shouldKeepHintUntilTaken: false }),
     preset: 'sloppy',
-    set: { handoff: 40 },
+    settings: { handoff: 40 },
   },
   'acks-from-memory': {
     description: 'a replica acknowledges a write without saving it to disk',
@@ -78,6 +78,6 @@ export const quorumMutants: Readonly<Record<string, Mutant<typeof quorumParams>>
     breaks: 'no lost writes',
     roles: mutateCoordinator({ getStampQuorum: () => 1 }),
     preset: 'read-version-first',
-    set: { writes: 6, writeEvery: 5, writeLatency: 'exp:40' },
+    settings: { writes: 6, writeEvery: 5, writeLatency: 'exp:40' },
   },
 };

@@ -20,7 +20,7 @@ const firstReplyQuestion: QuestionGenerator<QuorumParams> = {
   topic: 'consistency',
   level: 2,
   preset: 'r1w1',
-  make(run) {
+  generate(run) {
     const timeline = findWriteAndRead(run);
     if (!timeline) return undefined;
     const { read, result } = timeline;
@@ -73,7 +73,7 @@ const smallestReadQuorumQuestion: QuestionGenerator<QuorumParams> = {
   topic: 'consistency',
   level: 2,
   preset: 'r1w1',
-  make(run, rng) {
+  generate(run, rng) {
     const timeline = findWriteAndRead(run);
     if (!timeline) return undefined;
     const { n } = run.params;
@@ -103,7 +103,7 @@ const fastClockQuestion: QuestionGenerator<QuorumParams> = {
   topic: 'clocks',
   level: 4,
   preset: 'last-writer-wins-loss',
-  make(run) {
+  generate(run) {
     const timeline = findWriteAndRead(run);
     const clock = getEventsOfKind(run, 'fault').find((e) => e.fault === 'clock');
     if (!timeline || clock?.fault !== 'clock') return undefined;
@@ -141,7 +141,7 @@ const sloppyQuorumQuestion: QuestionGenerator<QuorumParams> = {
   topic: 'consistency',
   level: 3,
   preset: 'sloppy',
-  make(run) {
+  generate(run) {
     const timeline = findWriteAndRead(run);
     const heal = getEventsOfKind(run, 'fault').find((e) => e.fault === 'heal');
     if (!timeline || !heal || heal.at > timeline.read.at) return undefined;

@@ -113,11 +113,11 @@ export default defineScenario({
   presentation: {
     lanes: ['client', 'replica', 'standin'],
     states: {
-      storing: { tone: 'strong', legend: 'latest version', stale: 'stale version', verb: 'now has' },
+      storing: { tone: 'strong', legend: 'latest version', staleLegend: 'stale version', verb: 'now has' },
     },
     messages: {
       Write: { style: 'data', legend: 'write' },
-      Hint: { style: 'data', legend: 'write', word: 'hinted write' },
+      Hint: { style: 'data', legend: 'write', noun: 'hinted write' },
       Ack: { style: 'quiet', legend: 'ack' },
       Read: { style: 'reply', legend: 'read' },
       Reply: { style: 'grant', legend: 'response' },

@@ -9,10 +9,10 @@
   lesson: >-
     Any two quorums must overlap, so a majority of four is three. That is why four servers tolerate no more
     failures than three.
-  twin: half-is-enough
+  mutant: half-is-enough
   preset: election
   seed: 2
-  set: { nodes: 4, clients: 0, duration: 600 }
+  settings: { nodes: 4, clients: 0, duration: 600 }
   kinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 216474, answer: 'isolate.n1.n4@170672' }
 
@@ -27,9 +27,9 @@
   lesson: >-
     Overlapping majorities only help if each voter remembers its vote. Raft writes the term and the vote to disk
     before responding.
-  twin: forgets-vote
+  mutant: forgets-vote
   seed: 3
-  set: { nodes: 3, clients: 0, duration: 260 }
+  settings: { nodes: 3, clients: 0, duration: 260 }
   kinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 175159, answer: 'reboot.n2@159329' }
 
@@ -44,7 +44,7 @@
   lesson: >-
     Entries flow only from the leader, so elections have to protect them. A server rejects a candidate whose log
     is behind its own, and every majority includes a server that has the committed entry.
-  twin: no-election-restriction
-  set: { nodes: 3, clients: 1, duration: 800 }
+  mutant: no-election-restriction
+  settings: { nodes: 3, clients: 1, duration: 800 }
   kinds: [isolate, heal]
   par: { moves: 2, failsAtUs: 455482, answer: 'isolate.n2@196834 isolate.n1@284899' }

@@ -7,8 +7,8 @@ const votesNeeded: NumericQuestionGenerator<RaftParams> = {
   topic: 'consensus',
   level: 1,
   preset: 'election',
-  set: (pick) => ({ nodes: pick(3, 4, 5, 6, 7, 8, 9), clients: 0, duration: 400 }),
-  make(run) {
+  chooseSettings: (pick) => ({ nodes: pick(3, 4, 5, 6, 7, 8, 9), clients: 0, duration: 400 }),
+  generate(run) {
     const states = getEventsOfKind(run, 'state');
     const [candidate, rival] = states.filter((e) => e.state === 'candidate');
     const elected = states.find((e) => e.state === 'leader');

@@ -53,7 +53,7 @@ function startPreVote(state: RaftServerState, ctx: RaftContext, rules: RaftRules
     ...(state.role.kind === 'candidate' && !state.role.isPreVote
       ? [setStateLabel('follower', `term ${state.disk.currentTerm}`)]
       : []),
-    logEvent(`requests pre-votes for term ${term}`, { did: 'canvass' }),
+    logEvent(`requests pre-votes for term ${term}`, { eventType: 'canvass' }),
     resetRaftElectionTimer(ctx, rules),
     ...broadcast(getOtherMembers(state, ctx), request, `T${term}?`),
   ];
@@ -75,7 +75,7 @@ function startElection(state: RaftServerState, ctx: RaftContext, rules: RaftRule
     lastLogTerm: log.lastTerm,
   };
   const requests = broadcast(getOtherMembers(state, ctx), request, `T${term}`);
-  const announcement = logEvent(`starts an election for term ${term}`, { did: 'stand', term });
+  const announcement = logEvent(`starts an election for term ${term}`, { eventType: 'stand', term });
   return [
     next,
     setStateLabel('candidate', `term ${term}`),
@@ -130,7 +130,7 @@ export function handleRaftRequestVote(
   // The vote is traced together with the response, because a vote that a crash kept off the disk was never
   // cast.
   const grantEffects = [
-    logEvent(`votes for ${from} in term ${currentTerm}`, { did: 'vote', for: from, term: currentTerm }),
+    logEvent(`votes for ${from} in term ${currentTerm}`, { eventType: 'vote', for: from, term: currentTerm }),
     response,
   ];
   return [
@@ -234,7 +234,7 @@ function becomeLeader(state: RaftServerState, ctx: RaftContext, rules: RaftRules
   };
   const effects: RaftEffects = [
     setStateLabel('leader', `term ${currentTerm}`),
-    logEvent(`wins the election for term ${currentTerm}`, { did: 'lead', term: currentTerm }),
+    logEvent(`wins the election for term ${currentTerm}`, { eventType: 'lead', term: currentTerm }),
     cancelTimer('election'),
     setTimer('quorum', ctx.sampleUs(ctx.params.electionTimeout)),
   ];

@@ -3,19 +3,19 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** Structured data attached to Raft's trace events. */
 type EventData =
   /** A server starts a pre-vote, without incrementing its term. */
-  | { readonly did: 'canvass' }
-  | { readonly did: 'stand'; readonly term: number }
-  | { readonly did: 'vote'; readonly for: string; readonly term: number }
-  | { readonly did: 'lead'; readonly term: number }
+  | { readonly eventType: 'canvass' }
+  | { readonly eventType: 'stand'; readonly term: number }
+  | { readonly eventType: 'vote'; readonly for: string; readonly term: number }
+  | { readonly eventType: 'lead'; readonly term: number }
   /**
    * A follower deletes entries that conflict with the leader's. `index` and `term` identify the first of
    * them.
    */
-  | { readonly did: 'truncate'; readonly index: number; readonly term: number }
-  | { readonly did: 'install snapshot' }
+  | { readonly eventType: 'truncate'; readonly index: number; readonly term: number }
+  | { readonly eventType: 'install snapshot' }
   /** A membership change is committed. */
-  | { readonly did: 'change members'; readonly members: number }
+  | { readonly eventType: 'change members'; readonly members: number }
   /** A leader appends a membership change to its log. */
-  | { readonly did: 'propose members'; readonly members: readonly string[] };
+  | { readonly eventType: 'propose members'; readonly members: readonly string[] };
 
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();

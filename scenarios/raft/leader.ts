@@ -377,7 +377,10 @@ function proposeMembership(
   );
   return [
     next,
-    logEvent(`proposes ${members.length} members: ${members.join(' ')}`, { did: 'propose members', members }),
+    logEvent(`proposes ${members.length} members: ${members.join(' ')}`, {
+      eventType: 'propose members',
+      members,
+    }),
     ...effects,
   ];
 }
@@ -400,7 +403,7 @@ function finishMembershipChange(
     logEvent(
       `${isOwnChange ? 'commits the membership change' : 'sees that the membership change is committed'} (${members.length} members)`,
       {
-        did: 'change members',
+        eventType: 'change members',
         members: members.length,
       },
     ),

@@ -26,28 +26,28 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     breaks: 'election safety',
     roles: mutateRules({ addVote: (votes, voter) => [...votes, voter] }),
     preset: 'split-vote',
-    set: { duplicate: 0.5 },
+    settings: { duplicate: 0.5 },
   },
   'half-is-enough': {
     description: 'exactly half of the servers counts as a majority',
     breaks: 'election safety',
     roles: mutateRules({ getQuorumSize: (members) => Math.max(1, Math.floor(members / 2)) }),
     preset: 'split-vote',
-    set: { nodes: 4 },
+    settings: { nodes: 4 },
   },
   'fixed-election-timeout': {
     description: 'the election timeout is not randomized',
     breaks: 'eventual leader election',
     roles: mutateRules({ chooseElectionTimeout: (_randomUs, minTimeoutUs) => minTimeoutUs }),
     preset: 'split-vote',
-    set: { latency: 'fixed:10', duration: 5000 },
+    settings: { latency: 'fixed:10', duration: 5000 },
   },
   'no-election-restriction': {
     description: 'a server votes without checking that the candidate’s log is up to date',
     breaks: 'leader completeness',
     roles: mutateRules({ isLogUpToDate: () => true }),
     preset: 'pre-vote',
-    set: { preVote: false },
+    settings: { preVote: false },
   },
   'commits-old-term-entries': {
     description: 'a leader commits an entry from an earlier term as soon as a majority stores it (Figure 8)',
@@ -60,7 +60,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     breaks: 'committed entries are durable',
     roles: mutateRules({ persistsBeforeReplying: false }),
     preset: 'power-outage',
-    set: { fsync: 'fixed:40' },
+    settings: { fsync: 'fixed:40' },
   },
   'no-consistency-check': {
     description: 'a follower appends entries without checking that the previous entry matches',
@@ -84,14 +84,14 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
       mergeEntries: (log, prevLogIndex, entries) =>
         prevLogIndex < log.base.index ? log : log.truncateAfter(prevLogIndex).append(entries),
     }),
-    set: { nodes: 3, latency: 'uniform:1:45', think: 'uniform:5:20', clients: 4 },
+    settings: { nodes: 3, latency: 'uniform:1:45', think: 'uniform:5:20', clients: 4 },
   },
   'accepts-stale-leaders': {
     description: 'a follower accepts entries from a leader with a stale term',
     breaks: 'committed entries are durable',
     roles: mutateRules({ isStaleTerm: () => false }),
     preset: 'partition',
-    set: { electionTimeout: 'uniform:150:450' },
+    settings: { electionTimeout: 'uniform:150:450' },
   },
   'commits-unmatched-entries': {
     description:
@@ -99,21 +99,21 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     breaks: 'state machine safety',
     roles: mutateRules({ getFollowerCommitIndex: (leaderCommit) => leaderCommit }),
     preset: 'log-repair',
-    set: { batch: 1, backtrack: 'term' },
+    settings: { batch: 1, backtrack: 'term' },
   },
   'no-sessions': {
     description: 'retried commands are not deduplicated, so they run twice',
     breaks: 'exactly-once execution',
     roles: mutateRules({ isDuplicateCommand: () => false }),
     preset: 'leader-crash',
-    set: { loss: 0.1, retry: 60 },
+    settings: { loss: 0.1, retry: 60 },
   },
   'snapshot-without-sessions': {
     description: 'snapshots leave out the client sessions that are used to detect duplicates',
     breaks: 'exactly-once execution',
     roles: mutateRules({ restoreSnapshot: (machine) => ({ ...machine, sessions: {} }) }),
     preset: 'snapshot',
-    set: { loss: 0.1, retry: 40, clients: 4 },
+    settings: { loss: 0.1, retry: 40, clients: 4 },
   },
   'reads-before-no-op': {
     description: 'a new leader serves reads before it has committed an entry in its own term',
@@ -125,7 +125,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     description: 'a leader does not step down after its removal is committed',
     breaks: 'removed leader steps down',
     roles: mutateRules({ shouldStepDown: () => false }),
-    set: { change: 'remove-leader' },
+    settings: { change: 'remove-leader' },
   },
   'votes-during-lease': {
     description: 'a server grants a vote while the current leader’s lease may still be valid',

@@ -66,11 +66,12 @@ export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElection
   let leaderLoss: LeaderLoss | undefined;
   const injectedTimes = new Set(run.runConfig.interventions.map(({ atUs }) => atUs));
   for (const event of run.events) {
-    const fact = matchEvent(event, 'stand', 'lead');
-    if (fact?.did === 'lead') leaderships.push(fact);
-    if (fact?.did === 'stand') {
-      const candidates = candidatesByTerm.get(fact.term) ?? [];
-      if (!candidates.includes(fact.node)) candidatesByTerm.set(fact.term, [...candidates, fact.node]);
+    const eventData = matchEvent(event, 'stand', 'lead');
+    if (eventData?.eventType === 'lead') leaderships.push(eventData);
+    if (eventData?.eventType === 'stand') {
+      const candidates = candidatesByTerm.get(eventData.term) ?? [];
+      if (!candidates.includes(eventData.node))
+        candidatesByTerm.set(eventData.term, [...candidates, eventData.node]);
     }
     if (event.kind !== 'fault' || (leaderLoss && !injectedTimes.has(event.at))) continue;
     const last = findLatestLeadership(leaderships);
@@ -179,7 +180,7 @@ function summarizeLeaderLoss(
           ? 'No new leader has been elected since the crash'
           : 'The partitioned leader cannot commit any writes',
     };
-  const { preset, twin: mutant } = run.runConfig;
+  const { preset, mutant } = run.runConfig;
   const waitsForNoOp = preset === 'fresh-leader-read' && !mutant && run.params.reads !== 'local';
   const firstRead = waitsForNoOp ? findFirstReadAfterElection(run, successor) : undefined;
   const lastLeaseRead = run.params.reads === 'lease' ? findLastLeaseRead(run, loss, successor) : undefined;

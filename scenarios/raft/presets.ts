@@ -14,7 +14,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 11,
     description:
       'Several servers become candidates at once and none gets a majority. Randomized timeouts break the tie in the next term.',
-    set: { electionTimeout: 'uniform:150:165' },
+    settings: { electionTimeout: 'uniform:150:165' },
   },
   'leader-crash': {
     title: 'The leader crashes',
@@ -41,7 +41,14 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 7,
     description:
       'A partitioned leader appends entries that it cannot replicate. A later leader backtracks to where the logs diverge and overwrites those entries.',
-    set: { duration: 1300, think: 'uniform:10:40', clientTimeout: 120, retry: 120, writes: 0.9, clients: 3 },
+    settings: {
+      duration: 1300,
+      think: 'uniform:10:40',
+      clientTimeout: 120,
+      retry: 120,
+      writes: 0.9,
+      clients: 3,
+    },
     faults: [
       {
         at: 360,
@@ -60,7 +67,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 4,
     description:
       'An entry from an earlier term reaches three of five servers and is still overwritten. It would have been safe only after an entry from the current term committed.',
-    set: { duration: 1450, batch: 1, think: 'uniform:20:60', clientTimeout: 150, writes: 1 },
+    settings: { duration: 1450, batch: 1, think: 'uniform:20:60', clientTimeout: 150, writes: 1 },
     faults: [
       { at: 350, fault: 'partition', groups: [['@leader', '@follower'], ['@rest']] },
       { at: 400, fault: 'crash', nodes: ['@leader'] },
@@ -75,7 +82,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 26,
     description:
       'The leader serves reads without checking with a quorum, so a client on its side of the partition reads a stale value.',
-    set: { reads: 'local', think: 'uniform:10:50', clientTimeout: 130, readers: 1, writes: 0.7 },
+    settings: { reads: 'local', think: 'uniform:10:50', clientTimeout: 130, readers: 1, writes: 0.7 },
     faults: [
       {
         at: 400,
@@ -92,7 +99,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 2,
     description:
       'Pre-vote keeps an isolated server from incrementing its term, so it rejoins without forcing a new election.',
-    set: { preVote: true, duration: 1200 },
+    settings: { preVote: true, duration: 1200 },
     faults: [
       { at: 350, fault: 'partition', groups: [['@follower'], ['@rest']] },
       { at: 800, fault: 'heal' },
@@ -103,7 +110,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 2,
     description:
       'Two servers join one at a time, and each catches up before it can vote. The quorum size grows from two to three.',
-    set: { nodes: 3, spare: 2, change: 'grow', duration: 1400 },
+    settings: { nodes: 3, spare: 2, change: 'grow', duration: 1400 },
     faults: [
       { at: 1000, fault: 'partition', groups: [['@leader', '@follower'], ['@rest']] },
       { at: 1300, fault: 'heal' },
@@ -114,7 +121,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 9,
     description:
       'The leader compacts its log while a follower is unavailable. The missing entries are gone, so it sends a snapshot instead.',
-    set: { snapshotEvery: 5, duration: 1200, think: 'uniform:20:60', writes: 0.9 },
+    settings: { snapshotEvery: 5, duration: 1200, think: 'uniform:20:60', writes: 0.9 },
     faults: [
       { at: 300, fault: 'crash', nodes: ['@follower'] },
       { at: 850, fault: 'restart', nodes: ['@crashed'] },
@@ -125,14 +132,14 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 8,
     description:
       'Each server starts with a log of a different length. Servers do not vote for a candidate whose log is behind their own.',
-    set: { logs: 'distinct' },
+    settings: { logs: 'distinct' },
   },
   'voter-restart': {
     title: 'Voters restart during an election',
     seed: 19,
     description:
       'A server votes, crashes and restarts right away. Its vote is on disk, so it does not vote twice in the same term.',
-    set: { electionTimeout: 'uniform:150:165', voteDelay: 'fixed:0' },
+    settings: { electionTimeout: 'uniform:150:165', voteDelay: 'fixed:0' },
     faults: [
       { at: 0, fault: 'crash', nodes: ['@voter'] },
       { at: 1, fault: 'restart', nodes: ['@crashed'] },
@@ -145,7 +152,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 33,
     description:
       'A new leader has every committed entry but does not know which ones are committed. Reads wait until it commits a no-op.',
-    set: { nodes: 3, batch: 1, heartbeat: 80, think: 'uniform:5:30', clients: 4, readers: 2, writes: 1 },
+    settings: { nodes: 3, batch: 1, heartbeat: 80, think: 'uniform:5:30', clients: 4, readers: 2, writes: 1 },
     faults: [
       { at: 330, fault: 'partition', groups: [['@follower'], ['@rest']] },
       { at: 480, fault: 'heal' },
@@ -157,7 +164,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 2,
     description:
       'Every server crashes at once. Acknowledged writes survive because a majority had already written them to disk.',
-    set: { duration: 1400, nodes: 3 },
+    settings: { duration: 1400, nodes: 3 },
     faults: [
       { at: 450, fault: 'crash', nodes: ['n1', 'n2', 'n3'] },
       { at: 600, fault: 'restart', nodes: ['n1', 'n2', 'n3'] },
@@ -168,7 +175,7 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 17,
     description:
       'The leader is partitioned along with a client. Servers that recently heard from the leader reject vote requests, so its reads stay up to date.',
-    set: {
+    settings: {
       reads: 'lease',
       nodes: 3,
       electionTimeout: 'uniform:150:200',
@@ -203,7 +210,14 @@ export const presets: Readonly<Record<string, ScenarioPreset<typeof params>>> = 
     seed: 74,
     description:
       'Lease reads skip the quorum round trip. This lease outlasts the election timeout, so the old leader serves stale reads.',
-    set: { reads: 'lease', lease: 3, think: 'uniform:10:50', clientTimeout: 130, readers: 1, writes: 0.7 },
+    settings: {
+      reads: 'lease',
+      lease: 3,
+      think: 'uniform:10:50',
+      clientTimeout: 130,
+      readers: 1,
+      writes: 0.7,
+    },
     faults: [
       {
         at: 400,

@@ -16,7 +16,7 @@ const whoWins: QuestionGenerator<RaftParams> = {
   topic: 'consensus',
   level: 2,
   preset: 'split-vote',
-  make(run) {
+  generate(run) {
     const { leaderships, candidatesByTerm } = getElectionHistory(run);
     const [term, candidates] = [...candidatesByTerm][0] ?? [];
     if (term === undefined || candidates === undefined || candidates.length < 2) return undefined;
@@ -77,7 +77,7 @@ const cutOffWrite: QuestionGenerator<RaftParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'partition',
-  make(run) {
+  generate(run) {
     const partition = getFaultEvents(run, 'partition')[0];
     const { leaderLoss } = getElectionHistory(run);
     if (!partition || !leaderLoss) return undefined;
@@ -127,7 +127,7 @@ const afterHealing: QuestionGenerator<RaftParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'partition',
-  make(run) {
+  generate(run) {
     const heal = getFaultEvents(run, 'heal')[0];
     const { leaderLoss, successor, leaderships } = getElectionHistory(run);
     if (!heal || !leaderLoss || !successor || successor.at > heal.at) return undefined;
@@ -173,7 +173,7 @@ const whoCannotWin: QuestionGenerator<RaftParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'distinct-logs',
-  make(run, rng) {
+  generate(run, rng) {
     const firstCandidacy = run.events.find((e) => e.kind === 'state' && e.state === 'candidate');
     const { nodes } = run.params;
     if (!firstCandidacy || nodes < 4) return undefined;

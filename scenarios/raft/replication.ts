@@ -181,7 +181,7 @@ export function handleRaftAppendEntries(
           : `entries ${index} to ${log.lastIndex} (starting in term ${conflictTerm}), which conflict`;
       afterPersist.push(
         logEvent(`truncates ${description} with the leader’s log`, {
-          did: 'truncate',
+          eventType: 'truncate',
           index,
           term: conflictTerm,
         }),
@@ -254,7 +254,7 @@ export function handleRaftInstallSnapshot(
     next = createRaftState(disk, next.role, snapshot.index, machine, next.leaderContactUs, next.seen);
     afterPersist.push(
       logEvent(`installs the leader’s snapshot, which covers entries up to ${snapshot.index}`, {
-        did: 'install snapshot',
+        eventType: 'install snapshot',
       }),
     );
   }

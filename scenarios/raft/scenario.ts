@@ -172,13 +172,13 @@ export default defineScenario({
     lanes: ['server'],
     states: {
       follower: { tone: 'quiet', legend: 'follower' },
-      candidate: { tone: 'warm', legend: 'candidate' },
-      leader: { tone: 'strong', legend: 'leader', stale: 'stale leader' },
+      candidate: { tone: 'warning', legend: 'candidate' },
+      leader: { tone: 'strong', legend: 'leader', staleLegend: 'stale leader' },
     },
     messages: {
-      RequestVote: { style: 'ask', legend: 'RequestVote' },
+      RequestVote: { style: 'request', legend: 'RequestVote' },
       RequestVoteResponse: { style: 'grant', legend: 'vote' },
-      PreVote: { style: 'ask', legend: 'pre-vote request' },
+      PreVote: { style: 'request', legend: 'pre-vote request' },
       PreVoteResponse: { style: 'grant', legend: 'pre-vote' },
       AppendEntries: { style: 'data', legend: 'AppendEntries' },
       Heartbeat: { style: 'quiet', legend: 'heartbeat' },

@@ -42,10 +42,10 @@ export function createMetricsCollector(): MetricsCollector {
     eventKinds: ['send'],
     event(event) {
       const data = matchEvent(event, 'request', 'allow', 'reject');
-      if (data?.did === 'request') counts.sent++;
+      if (data?.eventType === 'request') counts.sent++;
       else if (data?.isFallback) counts.fallbacks++;
-      if (data?.did === 'reject') counts.rejected++;
-      if (data?.did === 'allow') {
+      if (data?.eventType === 'reject') counts.rejected++;
+      if (data?.eventType === 'allow') {
         allowedAtUs.push(data.at);
         maxDelayUs = Math.max(maxDelayUs, data.delayUs);
       }

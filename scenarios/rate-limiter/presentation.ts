@@ -17,19 +17,19 @@ export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams> =
   lanes: ['client', 'gateway', 'store'],
   states: {
     'using the store': { tone: 'quiet', legend: 'using the store' },
-    'failing open': { tone: 'warm', legend: 'failing open' },
+    'failing open': { tone: 'warning', legend: 'failing open' },
     'failing closed': { tone: 'bad', legend: 'failing closed' },
-    'limiting locally': { tone: 'second', legend: 'limiting locally' },
+    'limiting locally': { tone: 'secondary', legend: 'limiting locally' },
   },
   messages: {
     Request: { style: 'reply', legend: 'request' },
     Allowed: { style: 'decide', legend: 'allowed' },
     Rejected: { style: 'bad', legend: 'rejected (429)' },
-    Check: { style: 'quiet', legend: 'store call', word: 'check' },
-    Decision: { style: 'quiet', legend: 'store call', word: 'decision' },
-    Get: { style: 'quiet', legend: 'store call', word: 'read' },
-    Value: { style: 'quiet', legend: 'store call', word: 'count' },
-    Set: { style: 'quiet', legend: 'store call', word: 'write' },
+    Check: { style: 'quiet', legend: 'store call', noun: 'check' },
+    Decision: { style: 'quiet', legend: 'store call', noun: 'decision' },
+    Get: { style: 'quiet', legend: 'store call', noun: 'read' },
+    Value: { style: 'quiet', legend: 'store call', noun: 'count' },
+    Set: { style: 'quiet', legend: 'store call', noun: 'write' },
   },
   tracks: [
     {
@@ -44,17 +44,17 @@ export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams> =
     {
       title: 'tokens in the bucket',
       unit: 'tokens',
-      series: [{ name: 'tokens', legend: 'tokens', tone: 'second', as: 'area' }],
+      series: [{ name: 'tokens', legend: 'tokens', tone: 'secondary', as: 'area' }],
     },
     {
       title: 'requests in the queue',
       unit: 'requests',
-      series: [{ name: 'queued', legend: 'queued', tone: 'second', as: 'area' }],
+      series: [{ name: 'queued', legend: 'queued', tone: 'secondary', as: 'area' }],
     },
     {
       title: 'the limiter’s count',
       unit: 'requests',
-      series: [{ name: 'counted', legend: 'count', tone: 'second', as: 'area' }],
+      series: [{ name: 'counted', legend: 'count', tone: 'secondary', as: 'area' }],
     },
   ],
   headline: formatHeadline,

@@ -81,7 +81,7 @@ export const rateLimiterProperties: Record<string, CorrectnessProperty<RateLimit
           const response = matchEvent(event, 'allow', 'reject');
           if (!response) return undefined;
           const fits = allowed.findExcess(event.at) === undefined;
-          if (response.did === 'allow') allowed.add(event.at);
+          if (response.eventType === 'allow') allowed.add(event.at);
           else if (fits)
             return `${response.node} rejected request ${response.id} at ${formatUsAsMs(event.at)}, although it was within the limit`;
           return undefined;
@@ -99,7 +99,7 @@ export const rateLimiterProperties: Record<string, CorrectnessProperty<RateLimit
         eventKinds: ['send'],
         event(event) {
           const data = matchEvent(event, 'request', 'allow', 'reject');
-          if (data?.did === 'request') waitingIds.add(data.id);
+          if (data?.eventType === 'request') waitingIds.add(data.id);
           else if (data) waitingIds.delete(data.id);
           return undefined;
         },

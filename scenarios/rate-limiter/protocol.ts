@@ -33,9 +33,9 @@ import {
 import { type RateLimiterParams, WINDOW_US } from './params.ts';
 
 const eventHelpers = createScenarioEventHelpers<
-  | { did: 'request'; id: number }
-  | { did: 'allow'; id: number; delayUs: number; isFallback: boolean }
-  | { did: 'reject'; id: number; isFallback: boolean }
+  | { eventType: 'request'; id: number }
+  | { eventType: 'allow'; id: number; delayUs: number; isFallback: boolean }
+  | { eventType: 'reject'; id: number; isFallback: boolean }
 >();
 export const { findEvents, matchEvent } = eventHelpers;
 const { toEventData } = eventHelpers;
@@ -101,7 +101,7 @@ export const clientProtocol: RoleProtocol<ClientState, 'send' | 'expire', 'Allow
       const gateway = pickRoundRobin(ctx.nodesWithRole('gateway'), id - 1);
       return [
         ...changeRecentCount({ ...state, nextId: id + 1 }, 'sent', 1),
-        send(gateway, { type: 'Request', id }, '', toEventData({ did: 'request', id })),
+        send(gateway, { type: 'Request', id }, '', toEventData({ eventType: 'request', id })),
         ...scheduleNextRequest(state, ctx),
       ];
     },
@@ -156,7 +156,7 @@ function respond(state: GatewayState, id: number, decision: LimiterDecision, ctx
   const { isAllowed, delayUs } = decision;
   const isFallback = state.isFallingBack;
   if (isAllowed) {
-    const data = toEventData({ did: 'allow', id, delayUs, isFallback });
+    const data = toEventData({ eventType: 'allow', id, delayUs, isFallback });
     const response = send<Message>('client', { type: 'Allowed', id }, '', data);
     return [state, delayUs > 0 ? scheduleUncancelableTimer('release', delayUs, response) : response];
   }
@@ -164,7 +164,7 @@ function respond(state: GatewayState, id: number, decision: LimiterDecision, ctx
   return [
     { ...state, lastRejectionUs: ctx.uptimeUs },
     ...(isNewEpisode ? [addTraceNote(`starts rejecting at request ${id}`)] : []),
-    send('client', { type: 'Rejected', id }, '', toEventData({ did: 'reject', id, isFallback })),
+    send('client', { type: 'Rejected', id }, '', toEventData({ eventType: 'reject', id, isFallback })),
   ];
 }
 

@@ -8,17 +8,17 @@ const nextRequestQuestion: QuestionGenerator<RateLimiterParams> = {
   topic: 'networking',
   level: 3,
   preset: 'no-burst',
-  make(run, random) {
+  generate(run, random) {
     const responses = findEvents(run, 'allow', 'reject');
     const index = Math.floor((0.4 + random() / 2) * responses.length);
     const response = responses[index];
-    const lastAllowed = responses.slice(0, index).findLast(({ did }) => did === 'allow');
+    const lastAllowed = responses.slice(0, index).findLast(({ eventType }) => eventType === 'allow');
     if (!response || !lastAllowed) return undefined;
     const { limit } = run.params;
     const refillMs = 1000 / limit;
     const gapMs = Math.round((response.at - lastAllowed.at) / 1000);
     if (gapMs === refillMs) return undefined;
-    const isAllowed = response.did === 'allow';
+    const isAllowed = response.eventType === 'allow';
     const why = `A token takes ${refillMs} ms to refill, and ${gapMs} ms have passed.`;
     return {
       until: response.at - 1,
@@ -47,13 +47,13 @@ const secondBurstQuestion: NumericQuestionGenerator<RateLimiterParams> = {
   topic: 'networking',
   level: 3,
   preset: 'token-bucket',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     limit: pickOne(2, 4, 6),
     capacity: pickOne(8, 10, 12),
     traffic: `15@200+15@${200 + pickOne(500, 1000, 1500, 2500)}`,
     simSeconds: 3,
   }),
-  make(run) {
+  generate(run) {
     const { limit, capacity } = run.params;
     const requests = findEvents(run, 'request');
     const burstSize = requests.length / 2;
@@ -76,12 +76,12 @@ const localCountersQuestion: NumericQuestionGenerator<RateLimiterParams> = {
   topic: 'networking',
   level: 2,
   preset: 'local-counters',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     gateways: pickOne(2, 4, 5),
     limit: pickOne(6, 8, 12, 15),
     traffic: `constant:${pickOne(40, 100)}`,
   }),
-  make(run) {
+  generate(run) {
     const { gateways, limit, traffic } = run.params;
     const answer = Math.min(traffic.rate, gateways * limit);
     return {

@@ -46,49 +46,49 @@ export default defineScenario({
       title: 'A limit with no room for bursts',
       description:
         'The client averages exactly its limit, but its requests arrive at random and the bucket holds one token. Compare with capacity=10.',
-      set: { capacity: 1, traffic: 'poisson:10', simSeconds: 4 },
+      settings: { capacity: 1, traffic: 'poisson:10', simSeconds: 4 },
     },
     'leaky-bucket': {
       title: 'A leaky bucket smooths bursts',
       description:
         'The bucket queues a burst and releases one request every 100 ms. Compare with algorithm=token-bucket.',
-      set: { algorithm: 'leaky-bucket', capacity: 6, traffic: '20@200', simSeconds: 0.5 },
+      settings: { algorithm: 'leaky-bucket', capacity: 6, traffic: '20@200', simSeconds: 0.5 },
     },
     'fixed-window': {
       title: 'Bursts around a window boundary',
       description:
         'The count resets between two bursts, so nearly twice the limit gets through. Compare with algorithm=sliding-log.',
-      set: { algorithm: 'fixed-window', ...BOUNDARY_BURSTS },
+      settings: { algorithm: 'fixed-window', ...BOUNDARY_BURSTS },
     },
     'sliding-log': {
       title: 'A log is exact',
       description:
         'The limiter remembers when it allowed each request, so no second has more than the limit.',
-      set: { algorithm: 'sliding-log', ...BOUNDARY_BURSTS },
+      settings: { algorithm: 'sliding-log', ...BOUNDARY_BURSTS },
     },
     'sliding-counter': {
       title: 'Two counters estimate the last second',
       description:
         'The estimate assumes that the previous window’s requests were evenly spaced. They came late, so a few too many get through.',
-      set: { algorithm: 'sliding-counter', ...BOUNDARY_BURSTS, traffic: '1@100+20@800+20@1300' },
+      settings: { algorithm: 'sliding-counter', ...BOUNDARY_BURSTS, traffic: '1@100+20@800+20@1300' },
     },
     'local-counters': {
       title: 'Each gateway counts by itself',
       description:
         'Each of three gateways enforces the whole limit, so the client gets three times as much. Compare with counters=shared.',
-      set: THREE_GATEWAYS,
+      settings: THREE_GATEWAYS,
     },
     'shared-counter': {
       title: 'Gateways share a counter',
       description:
         'The store decides on every request in one atomic step, so the limit holds across gateways.',
-      set: { ...THREE_GATEWAYS, counters: 'shared' },
+      settings: { ...THREE_GATEWAYS, counters: 'shared' },
     },
     'store-outage': {
       title: 'The shared store goes down',
       description:
         'The gateways fail open, so the API stays up but has no limit until the store returns. Compare with fallback=local.',
-      set: { ...THREE_GATEWAYS, gateways: 2, counters: 'shared', traffic: 'poisson:25', simSeconds: 4 },
+      settings: { ...THREE_GATEWAYS, gateways: 2, counters: 'shared', traffic: 'poisson:25', simSeconds: 4 },
       faults: [
         { at: 1200, fault: 'crash', nodes: ['store'] },
         { at: 2700, fault: 'restart', nodes: ['store'] },
@@ -119,28 +119,28 @@ export default defineScenario({
       breaks: 'stays within the limit',
       roles: createLimiterRoles({ capsTokens: false }),
       preset: 'token-bucket',
-      set: { traffic: '40@2000' },
+      settings: { traffic: '40@2000' },
     },
     'drops-partial-tokens': {
       description: 'each request rounds the refill down to whole tokens, so a busy client never earns one',
       breaks: 'no needless rejections',
       roles: createLimiterRoles({ keepsPartialTokens: false }),
       preset: 'token-bucket',
-      set: { traffic: 'constant:20' },
+      settings: { traffic: 'constant:20' },
     },
     'counts-rejections': {
       description: 'rejected requests count toward the limit, so a client that keeps trying is locked out',
       breaks: 'no needless rejections',
       roles: createLimiterRoles({ countsRejections: true }),
       preset: 'sliding-log',
-      set: { traffic: 'constant:20', simSeconds: 3 },
+      settings: { traffic: 'constant:20', simSeconds: 3 },
     },
     'read-then-write': {
       description: 'gateways read and write the shared count in separate steps, so they lose updates',
       breaks: 'stays within the limit',
       roles: createLimiterRoles({ updatesAtomically: false }),
       preset: 'shared-counter',
-      set: { traffic: '20@10', latency: 5, simSeconds: 0.1 },
+      settings: { traffic: '20@10', latency: 5, simSeconds: 0.1 },
     },
     'no-store-timeout': {
       description: 'gateways wait for the store forever, so its outage becomes the API’s outage',

@@ -132,7 +132,7 @@ export function createAppServerProtocol(
                 logEvent(
                   `resumes committing ${from === RDS_PROXY_NODE ? 'through the proxy' : `on ${from}`}`,
                   {
-                    did: 'recover',
+                    eventType: 'recover',
                   },
                 ),
               ]),
@@ -198,7 +198,7 @@ export function createAppServerProtocol(
             connection.to,
             { type: 'Write', op, transactionCount: count, key: '', value: op },
             formatCountWithNoun(count, 'commit'),
-            toEventData({ did: 'ask', n: count }),
+            toEventData({ eventType: 'ask', n: count }),
           ),
           scheduleUncancelableTimer('timeout', getCallerTimeoutMs(params) * US_PER_MS, op),
         ];

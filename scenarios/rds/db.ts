@@ -202,7 +202,9 @@ export function createDbInstanceProtocol(
         const next = { ...adoptInSyncSet(state, message), isSynchronous };
         const syncNote = isSynchronous
           ? addTraceNote(`resumes synchronous replication now that ${peer} has caught up`)
-          : logEvent(`continues without ${peer}, which is no longer a failover target`, { did: 'go alone' });
+          : logEvent(`continues without ${peer}, which is no longer a failover target`, {
+              eventType: 'go alone',
+            });
         if (state.role !== 'primary')
           return [next, saveToDisk(getDbInstanceStateToPersist(next, ctx.params))];
         const [advanced, ...effects] = acknowledgeDurableWrites(next, ctx, rules);

@@ -41,7 +41,7 @@ export const endpointDnsProtocol: Protocol<
         ...(hasWriterChanged
           ? [
               setStateLabel(`→ ${message.record.writer}`),
-              logEvent(`now resolves the endpoint to ${message.record.writer}`, { did: 'repoint' }),
+              logEvent(`now resolves the endpoint to ${message.record.writer}`, { eventType: 'repoint' }),
             ]
           : []),
         confirmation,

@@ -131,7 +131,7 @@ export function startWriterPromotion(
   return [
     next,
     setStateLabel('failing over', writer),
-    logEvent(reason, { did: 'fail over' }),
+    logEvent(reason, { eventType: 'fail over' }),
     saveToDisk(next.disk),
     ...sendPromotionRequest(next.disk),
   ];
@@ -157,7 +157,7 @@ export function startFailover(
           logEvent(
             `loses contact with ${writer} but cannot fail over because ${standby} is missing commits`,
             {
-              did: 'wait',
+              eventType: 'wait',
             },
           ),
           setTimer('watch', params.deadAfter * US_PER_MS),

@@ -27,14 +27,14 @@ export const mutants: Readonly<Record<string, Mutant<typeof rdsParams>>> = {
     breaks: 'no acknowledged commit is lost',
     roles: mutateInstances({ waitsForReplicas: false }),
     preset: 'cluster-failover',
-    set: { loss: 0.3 },
+    settings: { loss: 0.3 },
   },
   'promotes-any-reader': {
     description: 'the first reader to respond is promoted, even if it is behind',
     breaks: 'no acknowledged commit is lost',
     roles: mutateControlPlane({ promotesMostUpToDate: false }),
     preset: 'cluster-failover',
-    set: { loss: 0.3 },
+    settings: { loss: 0.3 },
   },
   'write-quorum-of-three': {
     description: 'Aurora uses a write quorum of three, which a read quorum of three can miss',
@@ -53,7 +53,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof rdsParams>>> = {
     breaks: 'the standby serves no reads',
     roles: mutateInstances({ standbyRejectsReads: false }),
     preset: 'multi-az-failover',
-    set: { clientTtl: 600 },
+    settings: { clientTtl: 600 },
   },
   'skips-a-record': {
     description: 'a replica skips a log record that it could not apply',
@@ -66,7 +66,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof rdsParams>>> = {
     breaks: 'read-your-writes',
     roles: mutateInstances({ appliesLogBeforeOpening: false }),
     preset: 'cluster-failover',
-    set: { reads: 'writer', apply: 'fixed:40' },
+    settings: { reads: 'writer', apply: 'fixed:40' },
   },
   'caches-dns-forever': {
     description: 'the driver resolves the endpoint once and caches the address forever',
@@ -76,14 +76,14 @@ export const mutants: Readonly<Record<string, Mutant<typeof rdsParams>>> = {
       client: createDbClientProtocol({ ...DEFAULT_DB_DRIVER_RULES, refreshesDns: false }),
     },
     preset: 'cached-dns',
-    set: { clientTtl: -1 },
+    settings: { clientTtl: -1 },
   },
   'skips-dns-update': {
     description: 'the DNS record is not updated after a failover',
     breaks: 'clients reconnect',
     roles: mutateControlPlane({ updatesDns: false }),
     preset: 'cached-dns',
-    set: { clientTtl: -1 },
+    settings: { clientTtl: -1 },
   },
   'never-fails-over': {
     description: 'RDS never fails over when the primary goes down',

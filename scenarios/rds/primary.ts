@@ -106,7 +106,7 @@ export function acknowledgeDurableWrites(
     ? []
     : [
         ...showInstanceRole(next, ctx),
-        logEvent(`starts accepting writes as generation ${state.disk.generation}`, { did: 'open' }),
+        logEvent(`starts accepting writes as generation ${state.disk.generation}`, { eventType: 'open' }),
         send(RDS_CONTROL_PLANE_NODE, { type: 'Promoted', generation: state.disk.generation }, 'open'),
       ];
   if (ctx.params.link > 0) return [next, ...responses, ...openingEffects];
@@ -301,7 +301,7 @@ export function stepDownAsPrimary(
     ),
     hasSeenNewerPrimary
       ? addTraceNote('learns of a newer primary and stops serving')
-      : logEvent('fences itself because its lease from RDS has expired', { did: 'fence' }),
+      : logEvent('fences itself because its lease from RDS has expired', { eventType: 'fence' }),
     ...state.pending.map((w) =>
       send<RdsMessage>(w.from, { type: 'Refused', op: w.op, isInDoubt: true }, 'unsure'),
     ),

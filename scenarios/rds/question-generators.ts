@@ -34,7 +34,7 @@ const standbyDataLossQuestion: QuestionGenerator<RdsParams> = {
   topic: 'aws',
   level: 2,
   preset: 'multi-az-failover',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const [open] = findEvents(run, 'open');
     if (!crash || !open || run.metrics.lost_commits !== 0) return undefined;
@@ -81,7 +81,7 @@ const replicaDataLossQuestion: QuestionGenerator<RdsParams> = {
   topic: 'aws',
   level: 3,
   preset: 'promote-replica-loss',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const lost = run.metrics.lost_commits ?? 0;
     const outage = listLongestOutagePerApp(run)[0];
@@ -132,7 +132,7 @@ const staleReadQuestion: QuestionGenerator<RdsParams> = {
   topic: 'aws',
   level: 2,
   preset: 'replica-lag',
-  make(run) {
+  generate(run) {
     let lastWrite: { value: number; at: number } | undefined;
     for (const { call: event, end } of getCompletedOperations(run)) {
       if (end.outcome !== 'ok') continue;
@@ -183,7 +183,7 @@ const cachedDnsQuestion: QuestionGenerator<RdsParams> = {
   topic: 'aws',
   level: 3,
   preset: 'cached-dns',
-  make(run) {
+  generate(run) {
     const [dnsUpdate] = findEvents(run, 'repoint');
     const recovery = findEvents(run, 'recover').find((n) => n.node === 'app2');
     const { ttl, clientTtl } = run.params;

@@ -158,7 +158,7 @@ export function createS3LinearizabilityMonitor(): PropertyMonitor {
     const found = checkLinearizability(
       all.map((access) => access.op),
       createSequentialSpec('map'),
-    ).culprit;
+    ).counterexample;
     counterexample = found && explainCounterexample(found, all);
     return counterexample?.detail;
   };

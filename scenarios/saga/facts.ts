@@ -9,8 +9,8 @@ interface HandledRequest extends Pick<LocalTransactionResult, 'outcome' | 'isFir
 /** Structured data attached to this scenario's trace events. */
 type EventData =
   /** A service handled a request to run a step. */
-  | ({ readonly did: 'run step' } & HandledRequest)
+  | ({ readonly eventType: 'run step' } & HandledRequest)
   /** A service handled a request to compensate a step. */
-  | ({ readonly did: 'compensate step' } & HandledRequest);
+  | ({ readonly eventType: 'compensate step' } & HandledRequest);
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();

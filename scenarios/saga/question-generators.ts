@@ -13,7 +13,7 @@ const afterRefusal: QuestionGenerator<SagaParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'orchestrated-compensate',
-  make(run) {
+  generate(run) {
     const refused = listSends(run, 'Refused')[0];
     const undo = listSends(run, 'Undo')[0];
     if (!refused || !undo || undo.at < refused.at) return undefined;
@@ -62,7 +62,7 @@ const whenStuck: QuestionGenerator<SagaParams> = {
   topic: 'patterns',
   level: 4,
   preset: 'stuck-compensation',
-  make(run) {
+  generate(run) {
     const stuck = run.events.find((e) => e.kind === 'state' && e.state === 'stuck');
     if (!stuck) return undefined;
     const attempts = listSends(run, 'Undo').length;
@@ -103,7 +103,7 @@ const duplicates: QuestionGenerator<SagaParams> = {
   topic: 'patterns',
   level: 2,
   preset: 'duplicate-message',
-  make(run) {
+  generate(run) {
     const copies = run.events.filter(
       (e): e is TraceEventOfKind<'send'> => e.kind === 'send' && e.type === 'Do' && e.to === 'payment',
     );

@@ -60,31 +60,31 @@ export default defineScenario({
       title: 'Shipping fails and the order is compensated',
       description:
         'Two steps have already committed when the shipping service rejects the order. They are compensated in reverse order.',
-      set: { refuse: 'shipping' },
+      settings: { refuse: 'shipping' },
     },
     'stuck-compensation': {
       title: 'A compensation gets stuck',
       description:
         'The payment service crashes before the refund. When its retries run out, the orchestrator escalates to an operator instead of reporting success.',
-      set: { refuse: 'shipping' },
+      settings: { refuse: 'shipping' },
       faults: [{ at: 0, fault: 'crash', nodes: ['@refunding'] }],
     },
     choreographed: {
       title: 'Choreography: a saga with no orchestrator',
       description:
         'Each service reacts to events, which the outbox and the broker resend until they are acknowledged. No single service knows the whole workflow.',
-      set: { style: 'choreographed', refuse: 'payment' },
+      settings: { style: 'choreographed', refuse: 'payment' },
     },
     'duplicate-message': {
       title: 'Duplicate messages',
       description: 'Every request carries an idempotency key (order, step), so a duplicate has no effect.',
-      set: { duplicate: 0.6, refuse: 'shipping' },
+      settings: { duplicate: 0.6, refuse: 'shipping' },
     },
     'dirty-read': {
       title: 'Dirty read: sagas lack isolation',
       description:
         'Order o1 reserves the last item and later releases it. In between, o2 is rejected as out of stock. Compare with lock=on.',
-      set: { orders: 2, items: 1, refuse: 'shipping', gap: 35 },
+      settings: { orders: 2, items: 1, refuse: 'shipping', gap: 35 },
     },
     'orchestrator-crash': {
       title: 'The orchestrator crashes mid-saga',
@@ -99,7 +99,7 @@ export default defineScenario({
       title: 'A compensation arrives before its step',
       description:
         'A delayed step times out and is compensated. When the original request finally arrives, a tombstone blocks it.',
-      set: { attempts: 1, timeout: 30 },
+      settings: { attempts: 1, timeout: 30 },
       faults: [{ at: 0, fault: 'reorder', rate: 0.5, byMs: 160 }],
       seed: 2,
     },
@@ -214,7 +214,7 @@ export default defineScenario({
         member: createChoreographedServiceProtocol({ ...CORRECT_CHOREOGRAPHY_RULES, usesOutbox: false }),
       },
       preset: 'choreographed',
-      set: { loss: 0.2 },
+      settings: { loss: 0.2 },
     },
     'missing-compensation': {
       description: 'no service handles the CardRefused event',
@@ -237,7 +237,7 @@ export default defineScenario({
         }),
       },
       preset: 'dirty-read',
-      set: { lock: true },
+      settings: { lock: true },
     },
   },
   metrics,
@@ -251,25 +251,25 @@ export default defineScenario({
       ...Object.fromEntries(
         SAGA_STEPS.flatMap((_, i) => [
           [`T${i + 1}`, { tone: 'strong' as const, legend: 'in progress', verb: `starts T${i + 1}` }],
-          [`C${i + 1}`, { tone: 'warm' as const, legend: 'compensation', verb: `starts C${i + 1}` }],
+          [`C${i + 1}`, { tone: 'warning' as const, legend: 'compensation', verb: `starts C${i + 1}` }],
         ]),
       ),
       running: { tone: 'strong', legend: 'in progress', verb: 'is running' },
       stuck: { tone: 'bad', legend: 'rejected or stuck' },
       done: { tone: 'good', legend: 'committed', verb: 'has completed' },
-      compensated: { tone: 'warm', legend: 'compensation', verb: 'has compensated' },
+      compensated: { tone: 'warning', legend: 'compensation', verb: 'has compensated' },
       working: { tone: 'strong', legend: 'in progress', verb: 'is working on' },
       committed: { tone: 'good', legend: 'committed', verb: 'has committed' },
       rejected: { tone: 'bad', legend: 'rejected or stuck', verb: 'has rejected' },
-      tombstone: { tone: 'odd', legend: 'tombstone', verb: 'has a tombstone for' },
+      tombstone: { tone: 'accent', legend: 'tombstone', verb: 'has a tombstone for' },
       escalated: { tone: 'bad', legend: 'rejected or stuck', verb: 'has escalated' },
     },
     messages: {
-      Place: { style: 'ask', legend: 'request' },
+      Place: { style: 'request', legend: 'request' },
       Accepted: { style: 'reply', legend: 'response' },
-      Ask: { style: 'ask', legend: 'request', word: 'status request' },
-      Outcome: { style: 'reply', legend: 'response', word: 'order result' },
-      Do: { style: 'ask', legend: 'request' },
+      Ask: { style: 'request', legend: 'request', noun: 'status request' },
+      Outcome: { style: 'reply', legend: 'response', noun: 'order result' },
+      Do: { style: 'request', legend: 'request' },
       Done: { style: 'reply', legend: 'response' },
       Refused: { style: 'reply', legend: 'response' },
       Busy: { style: 'reply', legend: 'response' },
@@ -277,8 +277,8 @@ export default defineScenario({
       Undone: { style: 'reply', legend: 'response' },
       Event: { style: 'data', legend: 'event' },
       Publish: { style: 'data', legend: 'event' },
-      Stored: { style: 'reply', legend: 'response', word: 'ack' },
-      Ack: { style: 'reply', legend: 'response', word: 'ack' },
+      Stored: { style: 'reply', legend: 'response', noun: 'ack' },
+      Ack: { style: 'reply', legend: 'response', noun: 'ack' },
     },
     headline: formatHeadline,
     span: (run) =>

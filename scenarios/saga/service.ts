@@ -57,7 +57,7 @@ export const logLocalTransaction = (
   work: Omit<Work, 'from'>,
 ): ProtocolEffect<never, never> =>
   logEvent(describeLocalTransaction(result, work), {
-    did: work.kind === 'do' ? 'run step' : 'compensate step',
+    eventType: work.kind === 'do' ? 'run step' : 'compensate step',
     saga: work.saga,
     step: work.step,
     outcome: result.outcome,

@@ -98,7 +98,7 @@ export function createSqsConsumerProtocol(
           setStateLabel(
             receives > 1 ? 'redelivered' : status,
             body.key,
-            toEventData({ did: 'hold', key: body.key }),
+            toEventData({ eventType: 'hold', key: body.key }),
           ),
           ...(rules.deletesAfterProcessing ? [] : [sendDelete(job, ctx)]),
           cancelTimer('poll'),
@@ -134,7 +134,7 @@ export function createSqsConsumerProtocol(
         if (poison || hasFailed) {
           const [next, ...effects] = startPoll(ctx);
           const failureNote = poison
-            ? logEvent(`cannot process ${key} and leaves it on the queue`, { did: 'poisoned', key })
+            ? logEvent(`cannot process ${key} and leaves it on the queue`, { eventType: 'poisoned', key })
             : addTraceNote(`fails to process ${key}`);
           return [next, failureNote, ...effects];
         }
@@ -168,10 +168,10 @@ export function createSqsConsumerProtocol(
               setStateLabel(
                 'overdue',
                 state.job.body.key,
-                toEventData({ did: 'hold', key: state.job.body.key }),
+                toEventData({ eventType: 'hold', key: state.job.body.key }),
               ),
               logEvent(`is still processing ${state.job.body.key} when its visibility timeout expires`, {
-                did: 'overrun',
+                eventType: 'overrun',
                 key: state.job.body.key,
               }),
             ]

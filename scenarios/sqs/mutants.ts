@@ -34,7 +34,7 @@ export const mutants: Record<string, Mutant<typeof sqsParams>> = {
     breaks: 'FIFO deduplication',
     roles: { queue: createSqsQueueProtocol({ ...DEFAULT_SQS_QUEUE_RULES, deduplicates: false }) },
     preset: 'fifo-groups',
-    set: { loss: 0.2 },
+    settings: { loss: 0.2 },
   },
   'receive-count-off-by-one': {
     description: 'maxReceiveCount does not count the first receive',
@@ -64,6 +64,6 @@ export const mutants: Record<string, Mutant<typeof sqsParams>> = {
       }),
     },
     preset: 'visibility-timeout',
-    set: { idempotent: true },
+    settings: { idempotent: true },
   },
 };

@@ -6,21 +6,21 @@ export const sqsPresets: Record<string, ScenarioPreset<typeof sqsParams>> = {
     title: 'Processing outlasts the visibility timeout',
     description:
       'The timeout expires while a consumer is still working, so a second consumer gets the message and the side effect happens twice.',
-    set: { messages: 4, consumers: 3, work: 'exp:18000' },
+    settings: { messages: 4, consumers: 3, work: 'exp:18000' },
     seed: 35,
   },
   duplicate: {
     title: 'A deleted message is delivered again',
     description:
       'Every consumer is fast and healthy, but one SQS server misses a delete. Delivery is at least once, so duplicates can always occur.',
-    set: { messages: 6, work: 'uniform:2000:6000', copies: 0.25, visibility: 15_000 },
+    settings: { messages: 6, work: 'uniform:2000:6000', copies: 0.25, visibility: 15_000 },
     seed: 3,
   },
   'fifo-groups': {
     title: 'Head-of-line blocking in a FIFO group',
     description:
       'A consumer crashes while processing a message. Its group is blocked until the visibility timeout expires, but other groups continue.',
-    set: {
+    settings: {
       kind: 'fifo',
       messages: 8,
       groups: 2,
@@ -37,13 +37,13 @@ export const sqsPresets: Record<string, ScenarioPreset<typeof sqsParams>> = {
     title: 'A poison message',
     description:
       'The message fails on every attempt. After maxReceiveCount receives, SQS moves it to the dead-letter queue.',
-    set: { messages: 4, poison: 2, work: 'uniform:3000:8000', idempotent: true },
+    settings: { messages: 4, poison: 2, work: 'uniform:3000:8000', idempotent: true },
   },
   'slow-consumer': {
     title: 'The backlog outlasts the burst',
     description:
       'A short burst leaves a backlog that takes much longer to drain. Monitor the age of the oldest message rather than the queue depth.',
-    set: {
+    settings: {
       messages: 24,
       arrivals: 'burst:0.3:8:8',
       consumers: 2,
@@ -55,7 +55,7 @@ export const sqsPresets: Record<string, ScenarioPreset<typeof sqsParams>> = {
     title: 'One tenant floods the queue',
     description:
       'Tenant A sends 20 messages at once, but the fair queue delivers other tenants’ messages first. Compare with fair=off.',
-    set: {
+    settings: {
       messages: 12,
       arrivals: 'poisson:0.7',
       consumers: 4,

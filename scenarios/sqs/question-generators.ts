@@ -10,7 +10,7 @@ const slowConsumerQuestion: QuestionGenerator<SqsParams> = {
   topic: 'aws',
   level: 2,
   preset: 'visibility-timeout',
-  make(run) {
+  generate(run) {
     const [overrun] = findEvents(run, 'overrun');
     if (!overrun) return undefined;
     const { node, key } = overrun;
@@ -51,7 +51,7 @@ const poisonMessageQuestion: QuestionGenerator<SqsParams> = {
   topic: 'aws',
   level: 2,
   preset: 'dead-letter',
-  make(run) {
+  generate(run) {
     const [failed] = findEvents(run, 'poisoned');
     const [moved] = findEvents(run, 'dead letter');
     if (!failed || moved?.key !== failed.key || moved.receives < 2) return undefined;
@@ -93,7 +93,7 @@ const blockedGroupQuestion: QuestionGenerator<SqsParams> = {
   topic: 'aws',
   level: 3,
   preset: 'fifo-groups',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     if (crash?.kind !== 'fault') return undefined;
     const crashedConsumer = crash.nodes[0];

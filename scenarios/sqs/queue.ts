@@ -120,7 +120,7 @@ export function createSqsQueueProtocol(
         deadLetters.push(released);
         effects.push(
           logEvent(`moves ${name} to the dead-letter queue after ${message.receives} receives`, {
-            did: 'dead letter',
+            eventType: 'dead letter',
             key: name,
             receives: message.receives,
           }),
@@ -131,7 +131,7 @@ export function createSqsQueueProtocol(
           message.hasStaleCopy
             ? addTraceNote(`makes ${name} visible again because one replica missed the delete`)
             : logEvent(`makes ${name} visible again because ${message.holder} did not delete it in time`, {
-                did: 'reappear',
+                eventType: 'reappear',
                 key: name,
                 holder: message.holder,
               }),
@@ -191,7 +191,7 @@ export function createSqsQueueProtocol(
             poll.consumer,
             { type: 'Delivery', serial: poll.serial, id: message.id, receipt, receives, body: message.body },
             receives > 1 ? `${message.body.key} (receive ${receives})` : message.body.key,
-            toEventData({ did: 'deliver', key: message.body.key }),
+            toEventData({ eventType: 'deliver', key: message.body.key }),
           ),
         );
       } else if (poll.until <= ctx.uptimeUs) {

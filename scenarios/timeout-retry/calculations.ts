@@ -8,7 +8,7 @@ const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams> = {
   topic: 'patterns',
   level: 2,
   preset: 'nested-retries',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     layers: pickOne(2, 3, 4),
     attempts: pickOne(2, 3, 4),
     errors: 1,
@@ -17,7 +17,7 @@ const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams> = {
     triggerUntil: 0,
     simSeconds: 2.9,
   }),
-  make({ params: { layers, attempts }, metrics }) {
+  generate({ params: { layers, attempts }, metrics }) {
     if (attempts ** layers === attempts * layers) return undefined;
     return {
       prompt: `A request passes through ${layers} layers of callers to a service that fails every call. Each layer makes ${attempts} attempts in total before it reports a failure. How many calls reach the service for one request?`,
@@ -33,7 +33,7 @@ const callRateUnderRetryBudget: NumericQuestionGenerator<TimeoutRetryParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'retry-budget',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     arrivals: `constant:${pickOne(100, 120, 160, 200, 240)}`,
     budget: pickOne(0.1, 0.2, 0.25),
     attempts: pickOne(3, 4, 5),
@@ -42,7 +42,7 @@ const callRateUnderRetryBudget: NumericQuestionGenerator<TimeoutRetryParams> = {
     triggerUntil: 0,
     simSeconds: 2,
   }),
-  make: ({
+  generate: ({
     params: {
       arrivals: { rate },
       attempts,
@@ -63,7 +63,7 @@ const backlogDrainTime: NumericQuestionGenerator<TimeoutRetryParams> = {
   topic: 'operations',
   level: 4,
   preset: 'no-timeout',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     arrivals: `constant:${pickOne(30, 35, 40)}`,
     servers: 1,
     service: 'fixed:20',
@@ -72,7 +72,7 @@ const backlogDrainTime: NumericQuestionGenerator<TimeoutRetryParams> = {
     triggerUntil: pickOne(5000, 6000, 7000),
     simSeconds: 27,
   }),
-  make(run) {
+  generate(run) {
     const {
       arrivals: { rate },
       service,

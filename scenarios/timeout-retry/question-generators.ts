@@ -6,7 +6,7 @@ const metastableFailureQuestion: QuestionGenerator<TimeoutRetryParams> = {
   topic: 'patterns',
   level: 4,
   preset: 'metastable',
-  make(run) {
+  generate(run) {
     const verdict = run.verdicts.find((v) => v.property === 'recovery after the slowdown');
     if (!verdict) return undefined;
     const recovers = verdict.holds;
@@ -51,7 +51,7 @@ const attemptCountQuestion: QuestionGenerator<TimeoutRetryParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'backoff-no-jitter',
-  make(run) {
+  generate(run) {
     const calls = run.metrics.calls;
     if (calls === undefined) return undefined;
     const clientCount = run.params.clients;

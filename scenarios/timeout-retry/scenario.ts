@@ -62,19 +62,19 @@ export default defineScenario({
       title: 'No timeout',
       description:
         'The service slows down and callers wait indefinitely. No request fails, but the queue grows and latency spikes.',
-      set: { timeout: 0, attempts: 1 },
+      settings: { timeout: 0, attempts: 1 },
     },
     storm: {
       title: 'A retry storm',
       description:
         'Clients make three attempts with no backoff, so a slowdown triples the load just when the service has the least capacity.',
-      set: { attempts: 3 },
+      settings: { attempts: 3 },
     },
     'backoff-no-jitter': {
       title: 'Exponential backoff without jitter',
       description:
         'Clients that conflict back off for the same time and then conflict again. Compare with full-jitter.',
-      set: {
+      settings: {
         workload: 'contended',
         clients: 10,
         backoff: 'exponential',
@@ -88,7 +88,7 @@ export default defineScenario({
       title: 'Full jitter spreads out retries',
       description:
         'Each client waits a random fraction of the backoff delay. The clients make fewer attempts and finish sooner.',
-      set: {
+      settings: {
         workload: 'contended',
         clients: 10,
         backoff: 'full-jitter',
@@ -102,25 +102,31 @@ export default defineScenario({
       title: 'A retry budget limits amplification',
       description:
         'Retries are limited to 10% of requests, so they cannot multiply the load when everything is failing. Compare with storm.',
-      set: { attempts: 3, budget: 0.1, deadline: true },
+      settings: { attempts: 3, budget: 0.1, deadline: true },
     },
     'deadline-propagation': {
       title: 'Deadline propagation avoids wasted work',
       description:
         'Each request carries its deadline. The service drops expired requests and spends its capacity on those that can still succeed.',
-      set: { attempts: 3, deadline: true, backoff: 'full-jitter', base: 100, slowdown: 2 },
+      settings: { attempts: 3, deadline: true, backoff: 'full-jitter', base: 100, slowdown: 2 },
     },
     'nested-retries': {
       title: 'Retry amplification across three layers',
       description:
         'Each layer makes three attempts, so one user request can cause up to 27 calls to the bottom service. Compare with layers=1.',
-      set: { layers: 3, attempts: 3, timeout: 250, simSeconds: 15 },
+      settings: { layers: 3, attempts: 3, timeout: 250, simSeconds: 15 },
     },
     metastable: {
       title: 'Metastable failure: the overload outlasts its trigger',
       description:
         'A three-second slowdown starts the overload. Long after it ends, retries keep the queue full of requests that have already timed out.',
-      set: { attempts: 4, arrivals: 'poisson:160', simSeconds: 25, triggerFrom: 4000, triggerUntil: 7000 },
+      settings: {
+        attempts: 4,
+        arrivals: 'poisson:160',
+        simSeconds: 25,
+        triggerFrom: 4000,
+        triggerUntil: 7000,
+      },
     },
   },
   roles: {
@@ -164,21 +170,21 @@ export default defineScenario({
       breaks: 'expired requests are dropped',
       roles: { service: createRetryLoadProtocol({ ...CORRECT_RETRY_RULES, dropsExpired: false }) },
       preset: 'deadline-propagation',
-      set: { slowdown: 4 },
+      settings: { slowdown: 4 },
     },
     'retries-forever': {
       description: 'clients ignore the maximum number of attempts',
       breaks: 'bounded retries',
       roles: { service: createRetryLoadProtocol({ ...CORRECT_RETRY_RULES, boundsAttempts: false }) },
       preset: 'storm',
-      set: { backoff: 'full-jitter', base: 200 },
+      settings: { backoff: 'full-jitter', base: 200 },
     },
     'no-cap': {
       description: 'the backoff delay keeps doubling, with no cap',
       breaks: 'correct backoff',
       roles: { service: createRetryLoadProtocol({ ...CORRECT_RETRY_RULES, capsBackoff: false }) },
       preset: 'storm',
-      set: { backoff: 'exponential', base: 50, cap: 60, attempts: 5 },
+      settings: { backoff: 'exponential', base: 50, cap: 60, attempts: 5 },
     },
     'counts-late-responses': {
       description: 'a response that arrives after the timeout is still counted',
@@ -202,16 +208,16 @@ export default defineScenario({
     lanes: ['service', 'backend', 'table'],
     states: {
       healthy: { tone: 'good', legend: 'healthy' },
-      degraded: { tone: 'warm', legend: 'degraded' },
+      degraded: { tone: 'warning', legend: 'degraded' },
       overloaded: { tone: 'bad', legend: 'overloaded' },
       serving: { tone: 'quiet', legend: 'serving' },
       normal: { tone: 'quiet' },
-      slow: { tone: 'odd', legend: 'slow' },
+      slow: { tone: 'accent', legend: 'slow' },
     },
     messages: {
       Read: { style: 'quiet', legend: 'read' },
       Row: { style: 'reply', legend: 'current value' },
-      Write: { style: 'ask', legend: 'write' },
+      Write: { style: 'request', legend: 'write' },
       Written: { style: 'decide', legend: 'success' },
       Conflict: { style: 'bad', legend: 'conflict' },
     },
@@ -220,7 +226,7 @@ export default defineScenario({
         title: 'calls',
         unit: 'per second',
         series: [
-          { name: 'attempts', legend: 'attempts', tone: 'warm', as: 'line' },
+          { name: 'attempts', legend: 'attempts', tone: 'warning', as: 'line' },
           { name: 'requests', legend: 'requests', tone: 'strong', as: 'line' },
           { name: 'goodput', legend: 'goodput', tone: 'good', as: 'area' },
         ],
@@ -228,7 +234,7 @@ export default defineScenario({
       {
         title: 'queue depth',
         unit: 'attempts',
-        series: [{ name: 'queue', legend: 'queued at the service', tone: 'second', as: 'area' }],
+        series: [{ name: 'queue', legend: 'queued at the service', tone: 'secondary', as: 'area' }],
       },
       {
         title: 'caller latency, including timeouts',

@@ -98,7 +98,7 @@ const readRow = (state: CommitParticipantState): number =>
   );
 
 export const setBranchStatusLabel = (status: TransactionBranchStatus, tx: string) =>
-  setStateLabel(status, tx, toEventData({ did: 'stand', tx, as: status }));
+  setStateLabel(status, tx, toEventData({ eventType: 'stand', tx, as: status }));
 
 export const isParticipantState = (state: unknown): state is CommitParticipantState =>
   typeof state === 'object' && state !== null && 'branches' in state;

@@ -10,7 +10,7 @@
   lesson: >-
     A participant that voted yes cannot commit or abort on its own. It has to wait while holding its locks,
     which is why two-phase commit is a blocking protocol.
-  twin: commits-on-timeout
+  mutant: commits-on-timeout
   kinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 129592, answer: 'isolate.p1@55831' }
 
@@ -25,6 +25,6 @@
   lesson: >-
     A transaction commits when the decision reaches the coordinator’s disk, not when the last vote arrives. The
     coordinator must not announce it any earlier.
-  twin: responds-too-soon
+  mutant: responds-too-soon
   kinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 143947, answer: 'reboot.coordinator@78064' }

@@ -7,8 +7,8 @@ const messageCount: NumericQuestionGenerator<TwoPhaseCommitParams> = {
   topic: 'consensus',
   level: 2,
   preset: 'commit',
-  set: (pick) => ({ participants: pick(2, 3, 4, 5, 6, 7), readers: 0 }),
-  make(run) {
+  chooseSettings: (pick) => ({ participants: pick(2, 3, 4, 5, 6, 7), readers: 0 }),
+  generate(run) {
     const { participants } = run.params;
     const sent = getEventsOfKind(run, 'send');
     const first = sent.findIndex((e) => e.type === 'Prepare');
@@ -28,13 +28,13 @@ const forcedWrites: NumericQuestionGenerator<TwoPhaseCommitParams> = {
   topic: 'consensus',
   level: 4,
   preset: 'commit',
-  set: (pick) => ({
+  chooseSettings: (pick) => ({
     participants: pick(2, 3, 4, 5, 6),
     transactions: pick(2, 3, 4),
     readers: 0,
     duration: 700,
   }),
-  make(run) {
+  generate(run) {
     const { participants, transactions } = run.params;
     return {
       prompt: `${transactions} transactions commit one after another using two-phase commit with presumed abort. Each one writes to ${participants} databases, and the coordinator is a separate node. How many log records must be forced to disk in total?`,

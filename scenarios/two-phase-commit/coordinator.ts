@@ -339,7 +339,10 @@ export function createCommitCoordinatorProtocol(
           return [replaceTransaction(state, tx, { ...transaction, responded })];
         return [
           forget(state, tx),
-          logEvent(`has all the acknowledgments for ${tx} and discards its record`, { did: 'forget', tx }),
+          logEvent(`has all the acknowledgments for ${tx} and discards its record`, {
+            eventType: 'forget',
+            tx,
+          }),
         ];
       },
       Inquire(state, { tx }, from) {

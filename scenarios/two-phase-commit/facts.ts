@@ -4,18 +4,18 @@ export type TransactionBranchStatus = 'in doubt' | 'committed' | 'aborted';
 
 /** Structured data attached to two-phase commit's trace events. `tx` is the transaction id. */
 type EventData =
-  | { readonly did: 'vote'; readonly tx: string; readonly yes: boolean }
+  | { readonly eventType: 'vote'; readonly tx: string; readonly yes: boolean }
   /** A transaction waits for a row that another one has locked. */
-  | { readonly did: 'wait'; readonly tx: string; readonly holder: string | null }
+  | { readonly eventType: 'wait'; readonly tx: string; readonly holder: string | null }
   /** An in-doubt participant asks for the decision again. */
-  | { readonly did: 'inquire'; readonly tx: string }
+  | { readonly eventType: 'inquire'; readonly tx: string }
   /** A participant recovers from a crash and is still in doubt. */
-  | { readonly did: 'recover in doubt' }
+  | { readonly eventType: 'recover in doubt' }
   /** A participant that has not voted aborts unilaterally. */
-  | { readonly did: 'abort alone' }
+  | { readonly eventType: 'abort alone' }
   /** The coordinator has received every acknowledgment and forgets the transaction. */
-  | { readonly did: 'forget'; readonly tx: string }
+  | { readonly eventType: 'forget'; readonly tx: string }
   /** Marks a state change with the participant's status in a transaction. */
-  | { readonly did: 'stand'; readonly tx: string; readonly as: TransactionBranchStatus };
+  | { readonly eventType: 'stand'; readonly tx: string; readonly as: TransactionBranchStatus };
 
 export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();

@@ -65,7 +65,7 @@ export function createCommitParticipantProtocol(
         logEvent(
           `recovers its yes vote for ${inDoubtTx} from its log, relocks the row and is still in doubt`,
           {
-            did: 'recover in doubt',
+            eventType: 'recover in doubt',
           },
         ),
         ...askForCommitDecision(inDoubtTx, ctx),
@@ -87,7 +87,7 @@ export function createCommitParticipantProtocol(
             ? []
             : [
                 logEvent(`blocks ${tx} because ${state.lockHolder} holds the row lock`, {
-                  did: 'wait',
+                  eventType: 'wait',
                   tx,
                   holder: state.lockHolder,
                 }),
@@ -118,7 +118,7 @@ export function createCommitParticipantProtocol(
               : abortTransactionBranch(state, tx, ctx);
           return voteNo(
             next,
-            logEvent(`cannot commit ${tx} and votes no`, { did: 'vote', tx, yes: false }),
+            logEvent(`cannot commit ${tx} and votes no`, { eventType: 'vote', tx, yes: false }),
             ...effects,
           );
         }
@@ -189,7 +189,7 @@ export function createCommitParticipantProtocol(
         return [
           next,
           logEvent(`never received a prepare request for ${tx} and aborts unilaterally`, {
-            did: 'abort alone',
+            eventType: 'abort alone',
           }),
           ...effects,
         ];
@@ -207,7 +207,7 @@ export function createCommitParticipantProtocol(
         }
         return [
           state,
-          logEvent(`is still in doubt about ${tx} and asks for the decision`, { did: 'inquire', tx }),
+          logEvent(`is still in doubt about ${tx} and asks for the decision`, { eventType: 'inquire', tx }),
           ...askForCommitDecision(tx, ctx),
         ];
       },
@@ -222,7 +222,7 @@ export function createCommitParticipantProtocol(
             setBranchStage(next, tx, 'prepared'),
             setBranchStatusLabel('in doubt', tx),
             logEvent(`votes yes on ${tx} and must now wait for the decision`, {
-              did: 'vote',
+              eventType: 'vote',
               tx,
               yes: true,
             }),

@@ -13,7 +13,7 @@ const commitPoint: QuestionGenerator<TwoPhaseCommitParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'commit',
-  make(run) {
+  generate(run) {
     const decided = listStateEvents(run).find(
       (e) => e.node === COORDINATOR_NODE_ID && e.state === 'committed',
     );
@@ -64,7 +64,7 @@ const inDoubt: QuestionGenerator<TwoPhaseCommitParams> = {
   topic: 'consensus',
   level: 3,
   preset: 'coordinator-crash',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const inquiry = crash && findEvents(run, 'inquire').find((n) => n.at > crash.at);
     if (!inquiry) return undefined;
@@ -106,7 +106,7 @@ const mayAbort: QuestionGenerator<TwoPhaseCommitParams> = {
   topic: 'consensus',
   level: 2,
   preset: 'participant-timeout',
-  make(run) {
+  generate(run) {
     const [unilateralAbort] = findEvents(run, 'abort alone');
     const votes = findEvents(run, 'vote').filter(
       (v) => v.yes && unilateralAbort !== undefined && v.at < unilateralAbort.at,

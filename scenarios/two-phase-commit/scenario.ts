@@ -72,13 +72,13 @@ export default defineScenario({
       title: 'One participant votes no',
       description:
         'A single no vote aborts the transaction, and the others release their locks. With presumed abort, no forced write is needed.',
-      set: { noVoter: 2 },
+      settings: { noVoter: 2 },
     },
     'coordinator-crash': {
       title: 'The coordinator crashes while logging its decision',
       description:
         'All participants have voted yes, but none knows the outcome. They hold their locks until the coordinator recovers.',
-      set: { duration: 740, disk: 'uniform:6:9' },
+      settings: { duration: 740, disk: 'uniform:6:9' },
       faults: [
         { at: 0, fault: 'crash', nodes: ['@undecided'] },
         { at: 340, fault: 'restart', nodes: [COORDINATOR_NODE_ID] },
@@ -88,7 +88,7 @@ export default defineScenario({
       title: 'A prepare request is lost',
       description:
         'One participant never receives the prepare request, so it can abort on its own. The others voted yes and have to wait.',
-      set: { duration: 460 },
+      settings: { duration: 460 },
       faults: [
         { at: 0, fault: 'cut', from: [COORDINATOR_NODE_ID], to: ['@unasked'] },
         { at: 190, fault: 'heal' },
@@ -98,7 +98,7 @@ export default defineScenario({
       title: 'A participant crashes after voting yes',
       description:
         'The participant restarts, finds its vote in the log, reacquires its lock and asks for the decision.',
-      set: { duration: 520 },
+      settings: { duration: 520 },
       faults: [
         { at: 0, fault: 'crash', nodes: ['@doubtful'] },
         { at: 150, fault: 'restart', nodes: ['@crashed'] },
@@ -108,7 +108,7 @@ export default defineScenario({
       title: 'Cooperative termination',
       description:
         'The coordinator crashes after its decision reaches all but one participant. That participant gets the decision from its peers.',
-      set: { cooperative: true, duration: 640 },
+      settings: { cooperative: true, duration: 640 },
       faults: [
         { at: 0, fault: 'cut', from: [COORDINATOR_NODE_ID], to: ['@doubtful'] },
         { at: 1, fault: 'crash', nodes: ['@decided'] },
@@ -120,7 +120,7 @@ export default defineScenario({
       title: 'Distributed deadlock',
       description:
         'Two transactions each lock a row that the other needs, in different databases. No database sees the whole cycle, so a timeout has to break it.',
-      set: { clients: 2, readers: 0, transactions: 2, think: 'uniform:10:16', duration: 560 },
+      settings: { clients: 2, readers: 0, transactions: 2, think: 'uniform:10:16', duration: 560 },
       seed: 4,
     },
   },
@@ -239,7 +239,7 @@ export default defineScenario({
         }),
       },
       preset: 'cooperative-termination',
-      set: { cooperative: false },
+      settings: { cooperative: false },
     },
     'missing-vote-counts-as-yes': {
       description: 'the coordinator counts a missing vote as a yes',
@@ -296,24 +296,24 @@ export default defineScenario({
       working: { tone: 'quiet', legend: 'idle or working', verb: 'is working on' },
       voting: { tone: 'strong', legend: 'deciding', verb: 'is collecting votes on' },
       deciding: { tone: 'strong', legend: 'deciding', verb: 'is deciding' },
-      'in doubt': { tone: 'warm', legend: 'in doubt (locked)', verb: 'is in doubt about' },
+      'in doubt': { tone: 'warning', legend: 'in doubt (locked)', verb: 'is in doubt about' },
       committed: { tone: 'good', legend: 'committed', verb: 'has committed' },
       aborted: { tone: 'bad', legend: 'aborted', verb: 'has aborted' },
     },
     messages: {
-      Work: { style: 'quiet', legend: 'other messages', word: 'work request' },
-      Worked: { style: 'quiet', legend: 'other messages', word: 'work result' },
-      Prepare: { style: 'ask', legend: 'prepare, vote', word: 'prepare' },
-      Yes: { style: 'ask', legend: 'prepare, vote', word: 'yes vote' },
-      No: { style: 'ask', legend: 'prepare, vote', word: 'no vote' },
-      Commit: { style: 'decide', legend: 'decision', word: 'commit' },
-      Abort: { style: 'decide', legend: 'decision', word: 'abort' },
-      Ack: { style: 'quiet', legend: 'other messages', word: 'ack' },
-      Inquire: { style: 'quiet', legend: 'other messages', word: 'decision request' },
-      Unsure: { style: 'quiet', legend: 'other messages', word: 'in-doubt response' },
-      Request: { style: 'quiet', legend: 'other messages', word: 'client request' },
-      Answer: { style: 'quiet', legend: 'other messages', word: 'response' },
-      Refusal: { style: 'quiet', legend: 'other messages', word: 'rejection' },
+      Work: { style: 'quiet', legend: 'other messages', noun: 'work request' },
+      Worked: { style: 'quiet', legend: 'other messages', noun: 'work result' },
+      Prepare: { style: 'request', legend: 'prepare, vote', noun: 'prepare' },
+      Yes: { style: 'request', legend: 'prepare, vote', noun: 'yes vote' },
+      No: { style: 'request', legend: 'prepare, vote', noun: 'no vote' },
+      Commit: { style: 'decide', legend: 'decision', noun: 'commit' },
+      Abort: { style: 'decide', legend: 'decision', noun: 'abort' },
+      Ack: { style: 'quiet', legend: 'other messages', noun: 'ack' },
+      Inquire: { style: 'quiet', legend: 'other messages', noun: 'decision request' },
+      Unsure: { style: 'quiet', legend: 'other messages', noun: 'in-doubt response' },
+      Request: { style: 'quiet', legend: 'other messages', noun: 'client request' },
+      Answer: { style: 'quiet', legend: 'other messages', noun: 'response' },
+      Refusal: { style: 'quiet', legend: 'other messages', noun: 'rejection' },
     },
     headline: formatHeadline,
     span: findHighlightSpan,

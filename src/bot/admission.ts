@@ -107,13 +107,13 @@ export function withAdmissionControl(
       async notifyUser(sendMessage) {
         if (notified.has(key)) return true;
         if (busyReplies.findExceededLimit(event, limits.total)) {
-          recordMeasurement({ of: 'untold', platform });
+          recordMeasurement({ of: 'rejected without notice', platform });
           return false;
         }
         notified.set(key, limit);
         await busyReplies.track(event, notifyUnlessDuplicate(sendMessage)).catch((error) => {
           notified.delete(key);
-          recordMeasurement({ of: 'untold', platform });
+          recordMeasurement({ of: 'rejected without notice', platform });
           throw error;
         });
         return true;

@@ -25,7 +25,7 @@ export type OperationalMeasurement =
   | { readonly of: 'queue'; readonly queue: (typeof MONITORED_QUEUES)[number]; readonly change: 1 | -1 }
   | { readonly of: 'turned away'; readonly platform: Platform; readonly limit: OverloadScope }
   /** An event was rejected because of overload, and the user could not be notified. */
-  | { readonly of: 'untold'; readonly platform: Platform }
+  | { readonly of: 'rejected without notice'; readonly platform: Platform }
   | { readonly of: 'run'; readonly kind: string; readonly outcome: 'done' | 'too_long' | 'not_done' }
   | { readonly of: 'picture'; readonly source: 'drawn' | 'cache' }
   | { readonly of: 'call'; readonly platform: Platform; readonly error?: CallError }

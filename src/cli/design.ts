@@ -85,7 +85,7 @@ export function configureCliCommand(command: Command): void {
     .command('run')
     .description('Run a design under load and report its SLOs, bottleneck, and suggested fixes')
     .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => runAndReport({ do: 'run', recipe: loadConfig(name), fixes: true }, design.opts()));
+    .action((name) => runAndReport({ do: 'run', runConfig: loadConfig(name), fixes: true }, design.opts()));
   design
     .command('check')
     .description('Review a design for problems without running it')
@@ -111,7 +111,10 @@ export function configureCliCommand(command: Command): void {
         duration,
         options.at,
       );
-      return runAndReport({ do: 'run', recipe: { ...config, trouble: [fault] }, fixes: true }, design.opts());
+      return runAndReport(
+        { do: 'run', runConfig: { ...config, trouble: [fault] }, fixes: true },
+        design.opts(),
+      );
     });
   design
     .command('compare')
@@ -126,13 +129,13 @@ export function configureCliCommand(command: Command): void {
       else if (otherName === undefined && set !== undefined)
         against = { ...config, text: applyDesignSettingOverrides(config.text, set) };
       else throw new UsageError('compare needs two designs, or one design and --set.');
-      return runAndReport({ do: 'compare', recipe: config, against }, design.opts());
+      return runAndReport({ do: 'compare', runConfig: config, against }, design.opts());
     });
   design
     .command('limit')
     .description('Find the maximum throughput at which a design meets its SLOs')
     .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => runAndReport({ do: 'limit', recipe: loadConfig(name) }, design.opts()));
+    .action((name) => runAndReport({ do: 'limit', runConfig: loadConfig(name) }, design.opts()));
   design
     .command('show')
     .description('Print a design as text, with what was assumed, and as a Mermaid diagram')

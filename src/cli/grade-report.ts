@@ -67,7 +67,7 @@ export function formatGradeAsJson(report: GradeReport): string {
   const { failure, ...grade } = report.grade;
   return JSON.stringify({
     ...grade,
-    ...(failure && { recipe: failure.recipe, repeats: failure.repeats, diagnosis: failure.diagnosis }),
+    ...(failure && { runConfig: failure.runConfig, repeats: failure.repeats, diagnosis: failure.diagnosis }),
     ...(grade.line !== undefined && locateSourceLine(code.source, grade.line)),
     ...(grade.stack && { stack: getStack(report) }),
     ...(trace.length > 0 && { trace: getShownTrace(report) }),

@@ -21,8 +21,8 @@ export function serializeRunConfig(config: SimulationRun['runConfig'], scenario:
     scenario: scenario.id,
     preset: config.preset,
     seed: config.seed,
-    ...(config.twin && { twin: config.twin }),
-    set: config.set,
+    ...(config.mutant && { mutant: config.mutant }),
+    settings: config.settings,
   };
 }
 
@@ -62,7 +62,7 @@ export function formatMultiSeedReport(scenario: Scenario, preset: string, batch:
         ? `${v.holds ? '✓' : '–'} sometimes ${v.property}: seen in ${formatShare(v.count, v.runs)}${v.seed === undefined ? '' : `, first at seed ${v.seed}`}`
         : v.holds
           ? `✓ ${v.property}: passed in ${formatCountWithNoun(v.runs, 'run')}`
-          : `✗ ${v.property}: failed in ${formatShare(v.count, v.runs)}${v.promised ? '' : ' (not guaranteed)'}, first at seed ${v.seed}: ${v.detail}`,
+          : `✗ ${v.property}: failed in ${formatShare(v.count, v.runs)}${v.isGuaranteed ? '' : ' (not guaranteed)'}, first at seed ${v.seed}: ${v.detail}`,
     ),
     ...Object.entries(batch.metrics).map(
       ([name, stats]) =>

@@ -42,7 +42,7 @@ export function describeScenario(scenario: Scenario, format: string): string {
   const presets = Object.keys(scenario.presets);
   if (format === 'json')
     return JSON.stringify(
-      { id, title, summary, sources, presets, params, properties, metrics, twins: mutants },
+      { id, title, summary, sources, presets, params, properties, metrics, mutants },
       null,
       1,
     );

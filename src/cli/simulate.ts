@@ -126,7 +126,7 @@ export function configureCliCommand(command: Command): void {
       const variant = options.variant ?? options.twin;
       const config = createComparisonBaseConfig(scenario, options.preset, options.against, {
         seed: options.seed,
-        set: parseRunSettingPairs([
+        settings: parseRunSettingPairs([
           ...(options.set ?? []),
           ...(variant === undefined ? [] : [`variant=${variant}`]),
         ]),
@@ -157,7 +157,7 @@ async function runExploration(scenario: Scenario, config: RunConfig, options: Op
   const result = exploreStateSpace(scenario, config, bounds, createProgressReporter(states, 'states'));
   const seconds = (performance.now() - startedAt) / 1000;
   // The counterexample is replayed from its configuration, so that it is shown like any other run.
-  const run = result.violation && simulate(scenario, result.violation.recipe, RUN_OPTIONS);
+  const run = result.violation && simulate(scenario, result.violation.runConfig, RUN_OPTIONS);
   if (format === 'json') {
     const report = { ...serializeRunConfig(config, scenario), bounds, ...result, seconds };
     writeOutput(JSON.stringify({ ...report, ...(run && { run: serializeRun(run) }) }), out);
@@ -192,7 +192,7 @@ async function runOnce(scenario: Scenario, config: RunConfig, options: Options):
     options.against === undefined
       ? undefined
       : chooseRunsToCompare(scenario, config, options.against, RUN_OPTIONS);
-  const run = simulate(scenario, comparison?.recipe ?? config, RUN_OPTIONS);
+  const run = simulate(scenario, comparison?.runConfig ?? config, RUN_OPTIONS);
   const otherRun = comparison && simulate(scenario, comparison.against, RUN_OPTIONS);
   if (format === 'json')
     writeOutput(
@@ -219,9 +219,9 @@ async function runOnce(scenario: Scenario, config: RunConfig, options: Options):
 
 /** Violating a property that the preset doesn't guarantee is the point of the lesson, not a failure. */
 function hasViolatedGuarantee(
-  verdicts: readonly Pick<AggregateVerdict, 'kind' | 'promised' | 'holds'>[],
+  verdicts: readonly Pick<AggregateVerdict, 'kind' | 'isGuaranteed' | 'holds'>[],
 ): boolean {
-  return verdicts.some((verdict) => verdict.kind !== 'sometimes' && verdict.promised && !verdict.holds);
+  return verdicts.some((verdict) => verdict.kind !== 'sometimes' && verdict.isGuaranteed && !verdict.holds);
 }
 
 async function renderImage(

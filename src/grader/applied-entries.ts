@@ -10,7 +10,7 @@ import type { AppliedEntry } from './program.ts';
 
 /** The entries that a node applied in one handler call. There is at least one. */
 interface ApplyEvent {
-  readonly did: 'applyEntries';
+  readonly eventType: 'applyEntries';
   readonly entries: readonly AppliedEntry[];
   /** The node's term if it was the leader at the end of the call. */
   readonly leaderTerm: number | undefined;
@@ -32,7 +32,7 @@ export function logAppliedEntries(entries: readonly AppliedEntry[], leaderTerm: 
     entries.length === 1
       ? `applies index ${first.index}: ${formatCommand(first)}`
       : `applies indexes ${first.index} to ${getElementOrThrow(entries, -1).index}`;
-  return logEvent(text, { did: 'applyEntries', entries, leaderTerm });
+  return logEvent(text, { eventType: 'applyEntries', entries, leaderTerm });
 }
 
 /** @throws SubmittedProgramError if the command is nested too deeply to process safely. */

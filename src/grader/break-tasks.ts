@@ -37,21 +37,21 @@ const breakTaskSchema = z.strictObject({
   hint: z.string().max(300),
   /** Shown once the task is solved. It explains what to say about the bug in an interview. */
   lesson: z.string().max(400),
-  twin: z.string(),
+  mutant: z.string(),
   /**
-   * `preset`, `seed` and `set` default to the mutant's own configuration. The preset's scheduled faults are
+   * `preset`, `seed` and `settings` default to the mutant's own configuration. The preset's scheduled faults are
    * left out.
    */
   preset: z.string().optional(),
   seed: z.int().optional(),
-  set: z.record(z.string(), z.coerce.string()).optional(),
+  settings: z.record(z.string(), z.coerce.string()).optional(),
   kinds: z.array(z.enum(FAULT_OPTION_KINDS)).min(1),
   par: parSchema,
 });
 
 export interface BreakItTask
   extends FaultPuzzle,
-    Omit<z.infer<typeof breakTaskSchema>, 'kinds' | 'preset' | 'seed' | 'set'> {
+    Omit<z.infer<typeof breakTaskSchema>, 'kinds' | 'preset' | 'seed' | 'settings'> {
   /**
    * Every variant of the task, starting with the run in `break.yaml`. All of them have the same number of
    * moves as their par.
@@ -94,7 +94,7 @@ export function getBreakItTask(scenarios: ScenarioRegistry, input: string): Brea
 
 /** Returns each variant as a task that can be played. */
 export const listBreakItVariants = (task: BreakItTask): BreakItTask[] =>
-  task.variants.map(({ seed, par }) => ({ ...task, par, recipe: { ...task.recipe, seed } }));
+  task.variants.map(({ seed, par }) => ({ ...task, par, runConfig: { ...task.runConfig, seed } }));
 
 /**
  * Returns the learner's variant of a task. Variants are dealt like cards, with a new shuffle for each task
@@ -128,18 +128,18 @@ function loadTasks(scenario: Scenario): BreakItTask[] {
   const otherVariants = existsSync(variantsFile)
     ? parseYamlContent(readFileSync(variantsFile, 'utf8'), variantFileSchema, variantsFile)
     : {};
-  return tasks.map(({ preset, seed, set, ...task }) => {
-    const mutant = scenario.mutants[task.twin];
+  return tasks.map(({ preset, seed, settings, ...task }) => {
+    const mutant = scenario.mutants[task.mutant];
     if (!mutant)
       throw new Error(
-        `${file}: unknown mutant ${task.twin}. Available mutants: ${Object.keys(scenario.mutants).join(', ')}.`,
+        `${file}: unknown mutant ${task.mutant}. Available mutants: ${Object.keys(scenario.mutants).join(', ')}.`,
       );
     const faultFreeConfig = createRunConfig(scenario, preset, {
-      twin: task.twin,
+      mutant: task.mutant,
       seed,
-      set: { ...set, faults: 'none' },
+      settings: { ...settings, faults: 'none' },
     });
     const variants = [{ seed: faultFreeConfig.seed, par: task.par }, ...(otherVariants[task.id] ?? [])];
-    return { ...task, scenario, recipe: faultFreeConfig, property: mutant.breaks, variants };
+    return { ...task, scenario, runConfig: faultFreeConfig, property: mutant.breaks, variants };
   });
 }

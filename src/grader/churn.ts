@@ -135,9 +135,9 @@ const ENABLED_KIND_SHARE = 0.7;
 export function generateChurn(
   { params = {}, windowMs: [fromMs, untilMs], intervalMs, faults: allKinds }: ChurnModel,
   seed: number,
-): { readonly set: Record<string, string>; readonly faults: PlannedFault[] } {
+): { readonly settings: Record<string, string>; readonly faults: PlannedFault[] } {
   const random = createRandomStream(seed, 'churn');
-  const set = Object.fromEntries(
+  const settings = Object.fromEntries(
     Object.entries(params).map(([name, values]) => [
       name,
       String(requireDefined(pickRandom(values, random), 'a parameter value')),
@@ -154,5 +154,5 @@ export function generateChurn(
     const { durationMs, plan } = requireDefined(pickRandom(kinds, random), 'a kind of fault');
     faults.push(...plan(atMs, Math.min(pickInteger(durationMs, random), untilMs - atMs), random));
   }
-  return { set, faults: faults.sort((a, b) => a.at - b.at) };
+  return { settings, faults: faults.sort((a, b) => a.at - b.at) };
 }

@@ -56,7 +56,7 @@ export const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 export const SPLIT_ELECTION_PRESET = {
   title: 'Both sides of a partition hold an election',
   description: 'Votes are duplicated, but the side with two nodes must never elect a leader.',
-  set: { duplicate: 0.5 },
+  settings: { duplicate: 0.5 },
   faults: SERVERS.slice(0, 4).flatMap((node, i) => [
     ...planCrashAndRestart(1500 * i, 5, SERVERS),
     ...planNetworkPartition(1500 * i, 800, [node, 'n5']),

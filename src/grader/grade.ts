@@ -69,7 +69,7 @@ export interface GradingPropertyViolation extends Partial<RenderedGradingViolati
   readonly property: string;
   readonly detail: string;
   /** The run config, shrunk to the fewest faults that still cause the violation. */
-  readonly recipe?: RunConfig;
+  readonly runConfig?: RunConfig;
   /** False if the submission behaves differently when given the same events again. */
   readonly repeats?: boolean;
   readonly diagnosis?: FailureDiagnosis | undefined;
@@ -85,6 +85,6 @@ export interface RenderedGradingViolation extends Omit<FailureStory, 'view'> {
  * error. Returns undefined for a pass, or for an error that belongs to no run, such as a syntax error.
  */
 export function getFailingRun({ stage, seed, failure }: SubmissionGrade): TracedRun | undefined {
-  if (failure?.recipe) return { recipe: failure.recipe, property: failure.property };
+  if (failure?.runConfig) return { runConfig: failure.runConfig, property: failure.property };
   return seed === null ? undefined : { stage, seed };
 }

@@ -163,7 +163,7 @@ export function createGradingService(
           : `Your solution reached the limit of ${limits.budgetMs / 1000} s of CPU time before finishing. No checks had failed. To speed it up, send fewer or smaller messages and persist less data. You can also run \`npm run grade\` locally, which has no limit.`,
       async explainFailure(failed) {
         const {
-          recipe: runConfig,
+          runConfig,
           story,
           repeats,
           diagnosis = failed.diagnosis,
@@ -174,7 +174,7 @@ export function createGradingService(
           seed,
           property,
           detail: livelock ? `${detail.replace(/\.$/, '')}. ${describeRepeatedActivity(livelock)}` : detail,
-          recipe: runConfig,
+          runConfig,
           repeats,
           diagnosis,
           ...(story && (await renderFailure(story).catch(ignoreRenderOverload))),

@@ -35,7 +35,7 @@ export type SeedGradingResult = { readonly seed: number } & (
       readonly detail: string;
       /** The simulated time of the violation, in microseconds. */
       readonly at: number;
-      readonly recipe: RunConfig;
+      readonly runConfig: RunConfig;
       readonly stage: string;
       readonly diagnosis?: FailureDiagnosis | undefined;
       /** Set if the nodes were busy but made no progress. */
@@ -107,11 +107,11 @@ export class SubmissionJudge {
     const { scenario, stages, churn } = this.grader;
     const { presets } = requireDefined(stages[stage], 'the stage');
     const preset = getElementOrThrow(presets, (seed - 1) % presets.length);
-    const { set, faults: randomFaults = [] } = churn?.[preset] ? generateChurn(churn[preset], seed) : {};
+    const { settings, faults: randomFaults = [] } = churn?.[preset] ? generateChurn(churn[preset], seed) : {};
     const { faults: plannedFaults = [] } = requireDefined(scenario.presets[preset], 'the preset');
     return createRunConfig(scenario, preset, {
       seed,
-      set: { ...set, faults: 'none' },
+      settings: { ...settings, faults: 'none' },
       interventions: [...plannedFaults, ...randomFaults].map(
         ({ at, ...fault }): InjectedFault => ({ atUs: Math.round(at * 1000), ...fault }),
       ),
@@ -159,7 +159,7 @@ export class SubmissionJudge {
         property,
         detail,
         at: violation.at ?? 0,
-        recipe: runConfig,
+        runConfig,
         stage,
         diagnosis,
         ...(violation.kind === 'eventually' && activity.isBusy() && { livelock: activity.findRepeated() }),
@@ -318,7 +318,7 @@ export class SubmissionJudge {
    * budget is spent or `shouldStop` returns true.
    */
   shrink(
-    { recipe: runConfig, at, property }: Extract<SeedGradingResult, { verdict: 'fail' }>,
+    { runConfig, at, property }: Extract<SeedGradingResult, { verdict: 'fail' }>,
     shouldStop = () => false,
   ): RunConfig {
     let steps = 0;

@@ -49,7 +49,7 @@ export function assignMessageStyles({
     if (event.kind === 'send' && !Object.hasOwn(knownStyles, event.type))
       counts.set(event.type, (counts.get(event.type) ?? 0) + 1);
   const total = sum([...counts.values()]);
-  const bright: MessageStyle[] = ['ask', 'grant', 'data', 'decide'];
+  const bright: MessageStyle[] = ['request', 'grant', 'data', 'decide'];
   const quiet: MessageStyle[] = counts.size > 2 ? ['quiet', 'reply'] : [];
   const mostFrequent = [...counts].sort(([, a], [, b]) => b - a).slice(0, 2);
   const isBackgroundTraffic = (type: string) =>

@@ -77,7 +77,7 @@ const EMPTY_DISK: DiskImage = { image: null, values: 0 };
  * while its own copy is still being written, and that is harmless as long as a crash also undoes the report.
  */
 const isExternalEffect = (effect: ProtocolEffect<ProtocolMessage>): boolean =>
-  effect.do === 'save' || effect.do === 'send' || (effect.do === 'note' && effect.fact !== undefined);
+  effect.do === 'save' || effect.do === 'send' || (effect.do === 'note' && effect.eventData !== undefined);
 
 const isApplyAction = (action: SubmissionNodeAction) => action.do === 'apply';
 

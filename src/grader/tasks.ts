@@ -36,7 +36,7 @@ export interface GradingStageSeed {
 export type TracedRun = Pick<GradingStageSeed, 'stage' | 'seed'> | Omit<FailureReplayRequest, 'step'>;
 
 export interface FailureReplayRequest {
-  readonly recipe: RunConfig;
+  readonly runConfig: RunConfig;
   /** The property that the run violates. */
   readonly property: string;
   /** The index of the trace event to focus on. */
@@ -70,7 +70,7 @@ export interface GradingTaskResult {
   /** An error in the submission that is not tied to a particular run. */
   readonly submissionError?: { readonly detail: string; readonly line?: number };
   /** The run config, shrunk to the fewest faults that still cause the violation. */
-  readonly recipe?: RunConfig;
+  readonly runConfig?: RunConfig;
   /** Absent if the run no longer violates the property. */
   readonly story?: FailureStory;
   readonly playback?: Playback;

@@ -99,21 +99,25 @@ async function performTask(
   }
   if (task.kind === 'trace' || task.kind === 'playback') {
     const { run } = task;
-    const { recipe, property } =
-      'recipe' in run ? run : { recipe: judge.createRunConfig(run.stage, run.seed), property: undefined };
-    if (task.kind === 'trace') return { trace: judge.trace(recipe, property) };
+    const { runConfig, property } =
+      'runConfig' in run
+        ? run
+        : { runConfig: judge.createRunConfig(run.stage, run.seed), property: undefined };
+    if (task.kind === 'trace') return { trace: judge.trace(runConfig, property) };
     const { recordFailurePlayback } = await import('./failure-playback.ts');
-    return { playback: recordFailurePlayback(judge, recipe, property) };
+    return { playback: recordFailurePlayback(judge, runConfig, property) };
   }
   const { buildFailureStory } = await import('./story.ts');
   if (task.kind === 'replay')
-    return { story: buildFailureStory(judge.grader, judge.run(task.recipe, true), task.property, task.step) };
+    return {
+      story: buildFailureStory(judge.grader, judge.run(task.runConfig, true), task.property, task.step),
+    };
   const runConfig = judge.shrink(task.failed, () => stopwatch.hasExceeded(task.shrinkMs));
   const { property, stage } = task.failed;
   const run = judge.run(runConfig, true);
   const story = buildFailureStory(judge.grader, run, property);
   return {
-    recipe: runConfig,
+    runConfig,
     story,
     diagnosis: judge.diagnose(run, property, stage),
     repeats: story !== undefined && judge.isDeterministic(runConfig),

@@ -44,7 +44,7 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
       holds === undefined ? `Undecided: ${result.gaveUp}.` : holds ? 'Linearizable.' : 'Not linearizable.',
     explain(isOutOfTime) {
       const found = result.findCounterexample?.(isOutOfTime);
-      const culprit = found && {
+      const counterexample = found && {
         ...found,
         detail:
           options.model === 'mutex'
@@ -61,7 +61,7 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
             json: {
               linearizable: holds ?? null,
               sequential: sequential ?? null,
-              culprit: culprit ?? null,
+              counterexample: counterexample ?? null,
               ...(lostWrites.length > 0 && { lostWrites }),
             },
             lines: [
@@ -71,7 +71,7 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
                     `Writes were lost ${formatCountWithNoun(lostWrites.length - MAX_LISTED_LOSSES, 'more time')}.`,
                   ]
                 : []),
-              ...(culprit ? formatCounterexample(file, culprit) : []),
+              ...(counterexample ? formatCounterexample(file, counterexample) : []),
               `Sequentially consistent: ${sequential === undefined ? 'undecided' : sequential ? 'yes' : 'no'}.`,
             ],
           };
@@ -83,11 +83,11 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
           const [loss] = lostWrites;
           const marked = loss
             ? { ops: [...loss.ops, loss.revealedBy], keys: [loss.key], detail: loss.detail }
-            : culprit;
+            : counterexample;
           return layoutTimeline(
             buildRecordingTimeline(
               file.recording,
-              { holds, ...(marked && { culprit: marked }) },
+              { holds, ...(marked && { counterexample: marked }) },
               {
                 ...diagramOptions,
                 ...(loss && {

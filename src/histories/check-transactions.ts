@@ -63,10 +63,18 @@ export function checkTransactionHistory(file: HistoryFile, options: TransactionC
       layoutDiagram(diagramOptions) {
         // Lanes show the order of the statements, and make the run comparable with one that has no cycle.
         if (worst && hasNames && roles.length > 0) {
-          const culprit = { ops: worst.transactions.map(({ id }) => id), keys: [], detail: worst.detail };
+          const counterexample = {
+            ops: worst.transactions.map(({ id }) => id),
+            keys: [],
+            detail: worst.detail,
+          };
           const labels = { headline: formatAnomalyTitle(worst), property: isolation };
           return layoutTimeline(
-            buildRecordingTimeline(file.recording, { holds, culprit }, { ...diagramOptions, ...labels }),
+            buildRecordingTimeline(
+              file.recording,
+              { holds, counterexample },
+              { ...diagramOptions, ...labels },
+            ),
           );
         }
         const shown = worst ?? allowedAnomalies[0];

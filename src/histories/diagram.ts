@@ -44,26 +44,28 @@ const ROLE_STYLES: ReadonlyMap<string, StateStyle> = new Map([
   ['replica', 'quiet'],
   ['standby', 'quiet'],
   ['read', 'strong'],
-  ['write', 'warm'],
+  ['write', 'warning'],
   ['committed', 'good'],
   ['aborted', 'bad'],
 ]);
 
 /**
- * Builds the timeline of a recording. `result.culprit.ops` must hold the `op` numbers of this recording's operations.
+ * Builds the timeline of a recording. `result.counterexample.ops` must hold the `op` numbers of this recording's operations.
  * It is a pure function. Render the view with `timelineViewRenderJob`, or with `renderTimelineView` outside the bot.
  */
 export function buildRecordingTimeline(
   recording: Recording,
-  { holds, culprit }: ConsistencyResult,
+  { holds, counterexample }: ConsistencyResult,
   { headline, property = 'linearizable', window: requested, labeledOps }: RecordingTimelineOptions = {},
 ): TimelineView {
   const { metadata, operations } = recording;
-  const culpritNumbers = new Set(culprit?.ops);
-  const culprits = operations.filter(({ op }) => culpritNumbers.has(op)).sort((a, b) => a.invoke - b.invoke);
+  const counterexampleNumbers = new Set(counterexample?.ops);
+  const counterexampleOps = operations
+    .filter(({ op }) => counterexampleNumbers.has(op))
+    .sort((a, b) => a.invoke - b.invoke);
   const labeled = labeledOps
-    ? culprits.filter(({ op }) => labeledOps.includes(op))
-    : culprits.slice(-MAX_LABELED_OPERATIONS);
+    ? counterexampleOps.filter(({ op }) => labeledOps.includes(op))
+    : counterexampleOps.slice(-MAX_LABELED_OPERATIONS);
   const extent = measureExtent(recording);
   const period = requested === 'all' ? extent : (requested ?? zoomIn(recording, labeled, extent));
   const scale = metadata.timeUnit ? MICROSECONDS_PER_TIME_UNIT[metadata.timeUnit] : 1;
@@ -84,7 +86,7 @@ export function buildRecordingTimeline(
       (op.return ?? op.invoke) >= period.from &&
       !(op.f === 'txn' && nodes.includes(op.process)),
   );
-  const processes = buildRows(visible, labeled, culpritNumbers, frame);
+  const processes = buildRows(visible, labeled, counterexampleNumbers, frame);
   const drawn = processes.flatMap((row) => row.operations);
   const states = lanes
     .flatMap(({ bars }) => bars)
@@ -108,7 +110,7 @@ export function buildRecordingTimeline(
     lanes,
     faults: buildFaults(recording, nodes, frame),
     processes,
-    ...(culprit && { blame: sanitizeLabel(culprit.detail, 240) }),
+    ...(counterexample && { blame: sanitizeLabel(counterexample.detail, 240) }),
     messages: [],
     violations: [],
     tracks: [],
@@ -123,9 +125,9 @@ export function buildRecordingTimeline(
       ...(drawn.length < visible.length
         ? [`Showing ${drawn.length} of the ${visible.length} operations in this period`]
         : []),
-      ...(labeled.length < culprits.length
+      ...(labeled.length < counterexampleOps.length
         ? [
-            `Labeling ${labeledOps ? '' : 'the last '}${labeled.length} of the counterexample’s ${culprits.length} operations`,
+            `Labeling ${labeledOps ? '' : 'the last '}${labeled.length} of the counterexample’s ${counterexampleOps.length} operations`,
           ]
         : []),
     ],
@@ -141,7 +143,7 @@ interface Frame extends TimeWindow {
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 function buildBadge(holds: boolean | undefined, property: string): VerdictBadgeView {
-  if (holds === undefined) return { text: 'undecided', tone: 'warm' };
+  if (holds === undefined) return { text: 'undecided', tone: 'warning' };
   return holds ? { text: property, tone: 'good' } : { text: `not ${property}`, tone: 'bad' };
 }
 
@@ -179,7 +181,7 @@ function buildLane({ roles }: Recording, node: string, frame: Frame): NodeLaneVi
     const period = { from: frame.toAxis(at), to: frame.toAxis(changes[i + 1]?.at ?? frame.to), legend };
     if (role === 'crashed' || role === 'paused')
       return { ...period, kind: role, tone: 'bad', labels: [role] };
-    const tone = ROLE_STYLES.get(role) ?? 'second';
+    const tone = ROLE_STYLES.get(role) ?? 'secondary';
     return { ...period, kind: 'state', tone, labels: getBarLabels(legend, sanitizeLabel(detail, 80)) };
   });
   return { node: sanitizeLabel(node, 40), bars: bars.filter(({ from, to }) => from < to) };
@@ -216,7 +218,7 @@ interface Row {
 function buildRows(
   visible: readonly HistoryOperation[],
   labeled: readonly HistoryOperation[],
-  culpritNumbers: ReadonlySet<number>,
+  counterexampleNumbers: ReadonlySet<number>,
   frame: Frame,
 ): ClientRowView[] {
   const [start, end] = [frame.toAxis(frame.from), frame.toAxis(frame.to)];
@@ -244,7 +246,7 @@ function buildRows(
     const view = {
       ...toOperationView(op, frame),
       labels: labeled.length > 0 ? [] : [formatLabel(op)],
-      blamed: culpritNumbers.has(op.op),
+      blamed: counterexampleNumbers.has(op.op),
     };
     const row = rows.find(({ process }) => process === op.process);
     if (row && isFree(row, view)) row.operations.push(view);

@@ -10,7 +10,7 @@ const findingSchema = z.object({ detail: z.string() });
 const reportSchema = z.object({
   lostWrites: z.array(findingSchema).default([]),
   anomalies: z.array(findingSchema).default([]),
-  culprit: findingSchema.nullish(),
+  counterexample: findingSchema.nullish(),
 });
 
 export const recordingJobHandlers: readonly JobHandler[] = [
@@ -18,8 +18,10 @@ export const recordingJobHandlers: readonly JobHandler[] = [
     const file = parseHistoryFile(readRecordingText(recording.id));
     const { summary, explain } = checkHistory(file, recording.check);
     const explanation = explain(isExhausted);
-    const { lostWrites, anomalies, culprit } = reportSchema.parse(explanation.buildReport(isExhausted).json);
-    const finding = lostWrites[0] ?? anomalies[0] ?? culprit;
+    const { lostWrites, anomalies, counterexample } = reportSchema.parse(
+      explanation.buildReport(isExhausted).json,
+    );
+    const finding = lostWrites[0] ?? anomalies[0] ?? counterexample;
     const verdict = finding ? `${summary} ${finding.detail}` : summary;
     const source = describeRecordingSource(file.recording.metadata);
     const svg = await renderLayoutSvg(explanation.layoutDiagram({ window: 'all' }), theme);

@@ -26,12 +26,12 @@ export interface ExperimentVariant {
   readonly anomaly: Anomaly;
   /** Whether the product allows the anomaly in this configuration. If it doesn't, finding one is a failure. */
   readonly isAnomalyExpected: boolean;
-  /** The matching simulation. `set` holds parameters as they are typed after `--set`. */
+  /** The matching simulation. `settings` holds parameters as they are typed after `--set`. */
   readonly simulation: {
     readonly scenario: string;
     readonly preset: string;
     readonly seed?: number;
-    readonly set?: Readonly<Record<string, string>>;
+    readonly settings?: Readonly<Record<string, string>>;
   };
   /**
    * Starts the servers, calls `lab.startRecording()`, runs the workload, injects the fault and returns the recorder.

@@ -22,7 +22,7 @@ import type { TraceEventOfKind } from './trace.ts';
 
 /** Two run configs to show together, with the first one on top. */
 export interface ComparedRunConfigs {
-  readonly recipe: RunConfig;
+  readonly runConfig: RunConfig;
   readonly against: RunConfig;
   /** For a mutant, explains to the user what it took to make the difference appear. */
   readonly explanation?: string;
@@ -41,16 +41,16 @@ export function chooseRunsToCompare(
 ): ComparedRunConfigs {
   const target = against.trim();
   if (target.includes('=')) {
-    const set = { ...runConfig.set, ...parseRunSettingPairs(target.split(/\s+/)) };
+    const settings = { ...runConfig.settings, ...parseRunSettingPairs(target.split(/\s+/)) };
     return {
-      recipe: runConfig,
-      against: createRunConfig(scenario, runConfig.preset, { twin: NO_MUTANT, ...runConfig, set }),
+      runConfig,
+      against: createRunConfig(scenario, runConfig.preset, { mutant: NO_MUTANT, ...runConfig, settings }),
     };
   }
   if (Object.hasOwn(scenario.presets, resolveAlias(scenario, 'presets', target)))
     return {
-      recipe: runConfig,
-      against: createRunConfig(scenario, target, { seed: runConfig.seed, set: runConfig.set }),
+      runConfig,
+      against: createRunConfig(scenario, target, { seed: runConfig.seed, settings: runConfig.settings }),
     };
   if (isMutantName(scenario, target))
     return findRunPairExposingMutant(scenario, runConfig, resolveAlias(scenario, 'mutants', target), options);
@@ -80,12 +80,12 @@ export function findRunPairExposingMutant(
   const runWithoutTrace: RunFunction = (runConfig) =>
     simulate(scenario, runConfig, { ...options, traceLimit: 0 });
   const requested = pairWithMutant(requestedConfig, mutant);
-  const [original, mutated] = [runWithoutTrace(requested.recipe), runWithoutTrace(requested.against)];
+  const [original, mutated] = [runWithoutTrace(requested.runConfig), runWithoutTrace(requested.against)];
   const differing = original.verdicts.filter(
     (v) => v.holds && findVerdict(mutated, v.property)?.holds === false,
   );
   // A property that is not guaranteed may hold by luck, which says nothing about the removed rule.
-  const evidence = differing.find((v) => v.property === breaks) ?? differing.find((v) => v.promised);
+  const evidence = differing.find((v) => v.property === breaks) ?? differing.find((v) => v.isGuaranteed);
   if (evidence)
     return {
       ...requested,
@@ -94,7 +94,7 @@ export function findRunPairExposingMutant(
   const [originalVerdict, mutantVerdict] = [findVerdict(original, breaks), findVerdict(mutated, breaks)];
   const noDifferenceText = `Seed ${requestedConfig.seed} of \`${requestedConfig.preset}\` doesn't expose the bug: ${describeSameOutcome(breaks, originalVerdict, mutantVerdict)}.`;
 
-  const mutantDefault = pairWithMutant(createRunConfig(scenario, undefined, { twin: mutant }), mutant);
+  const mutantDefault = pairWithMutant(createRunConfig(scenario, undefined, { mutant }), mutant);
   const isMutantDefault = JSON.stringify(mutantDefault) === JSON.stringify(requested);
   // Whether a property is checked depends on the parameters, so another seed cannot change that.
   const reseeded =
@@ -104,7 +104,7 @@ export function findRunPairExposingMutant(
   if (reseeded.comparison)
     return {
       ...reseeded.comparison,
-      explanation: `${noDifferenceText} Seed ${reseeded.comparison.recipe.seed} of the same preset does, so it is shown instead.`,
+      explanation: `${noDifferenceText} Seed ${reseeded.comparison.runConfig.seed} of the same preset does, so it is shown instead.`,
     };
   const fallback = searchSeeds(runWithoutTrace, mutantDefault, breaks, DEFAULT_SEARCH_BUDGET);
   if (!fallback.comparison)
@@ -129,8 +129,8 @@ type RunFunction = (runConfig: RunConfig) => SimulationRun;
 
 /** Pairs the correct protocol (first) with the mutant (second). */
 function pairWithMutant(requestedConfig: RunConfig, mutant: string): ComparedRunConfigs {
-  const { twin: _, ...runConfig } = requestedConfig;
-  return { recipe: runConfig, against: { ...runConfig, twin: mutant } };
+  const { mutant: _, ...runConfig } = requestedConfig;
+  return { runConfig, against: { ...runConfig, mutant } };
 }
 
 const findVerdict = (run: SimulationRun, property: string): PropertyVerdict | undefined =>
@@ -142,7 +142,7 @@ const findVerdict = (run: SimulationRun, property: string): PropertyVerdict | un
  */
 function searchSeeds(
   runWithoutTrace: RunFunction,
-  { recipe: runConfig, against }: ComparedRunConfigs,
+  { runConfig, against }: ComparedRunConfigs,
   breaks: string,
   budget: { readonly runs: number; readonly steps: number },
 ): { readonly comparison?: ComparedRunConfigs; readonly runs: number } {
@@ -158,7 +158,7 @@ function searchSeeds(
     const original = runWithoutTrace({ ...runConfig, seed });
     steps += original.steps;
     if (findVerdict(original, breaks)?.holds)
-      return { comparison: { recipe: { ...runConfig, seed }, against: { ...against, seed } }, runs };
+      return { comparison: { runConfig: { ...runConfig, seed }, against: { ...against, seed } }, runs };
   }
   return { runs };
 }
@@ -195,7 +195,7 @@ function describeConfig(
   const configText = [
     `\`${runConfig.preset}\` (${getPreset(scenario, runConfig.preset).title})`,
     `seed ${runConfig.seed}`,
-    ...Object.entries(runConfig.set).map(([name, value]) => `${name}=${value}`),
+    ...Object.entries(runConfig.settings).map(([name, value]) => `${name}=${value}`),
   ].join(', ');
   return [configText, ...faultTexts, ...(faults.length > faultTexts.length ? ['…'] : [])].join('; ');
 }

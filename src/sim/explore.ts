@@ -48,7 +48,7 @@ export interface ModelCheckResult {
   readonly whole: boolean;
   readonly ended: string;
   readonly properties: readonly string[];
-  readonly violation?: { readonly property: string; readonly detail: string; readonly recipe: RunConfig };
+  readonly violation?: { readonly property: string; readonly detail: string; readonly runConfig: RunConfig };
 }
 
 /**
@@ -99,7 +99,7 @@ class Explorer {
     this.#bounds = bounds;
     this.#onProgress = onProgress;
     const { params, actors } = validateAndResolveRunConfig(scenario, runConfig);
-    this.#nodes = new NodeTransitionCache(scenario, runConfig.twin, actors, params);
+    this.#nodes = new NodeTransitionCache(scenario, runConfig.mutant, actors, params);
     this.#ghosts = new PropertyGhostStateTracker(scenario, actors, params);
     this.#inFlightOffset = RECORDS + actors.length;
     const booted = actors.map((_, i) => this.#nodes.boot(i));
@@ -180,7 +180,7 @@ class Explorer {
     const ghost = this.#ghosts.applyMove(states.data[state + GHOST]!, move);
     if (typeof ghost !== 'number') {
       const runConfig = { ...this.#runConfig, schedule: this.#buildSchedule(state, moveCode) };
-      this.#stop = { ended: 'a violation was found', violation: { ...ghost, recipe: runConfig } };
+      this.#stop = { ended: 'a violation was found', violation: { ...ghost, runConfig } };
       return;
     }
     const { sent } = move;

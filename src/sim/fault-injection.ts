@@ -56,9 +56,9 @@ export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: Faul
     case 'byzantine':
       for (const node of nodes)
         node.byzantineBehavior =
-          fault.behaviour === 'silent'
+          fault.behavior === 'silent'
             ? () => undefined
-            : kernel.options.scenario.byzantineBehaviors?.[fault.behaviour];
+            : kernel.options.scenario.byzantineBehaviors?.[fault.behavior];
       break;
     default:
       kernel.transport.links.applyFault(fault);

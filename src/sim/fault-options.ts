@@ -17,8 +17,8 @@ type NodeIds = readonly string[];
 interface FaultOptionSpec {
   readonly verb: string;
   title(nodeNames: string): string;
-  /** Describes the consequence in at most 75 characters (Slack's limit). Rounds store it under this name. */
-  readonly means: string;
+  /** Describes the consequence in at most 75 characters (Slack's limit). */
+  readonly description: string;
   /** Lists each set of nodes that the fault can apply to now. A network-wide fault has one empty set. */
   listTargets(cluster: ClusterStatus): readonly NodeIds[];
   faults(nodes: NodeIds): readonly Omit<InjectedFault, 'atUs'>[];
@@ -43,42 +43,42 @@ const FAULT_OPTION_SPECS = {
   restart: {
     verb: 'restart',
     title: (nodeNames) => `Restart ${nodeNames}`,
-    means: 'Recovers its state from disk',
+    description: 'Recovers its state from disk',
     listTargets: ({ down }) => toSingletons(down),
     faults: (nodes) => [{ fault: 'restart', nodes }],
   },
   wipe: {
     verb: 'restart',
     title: (nodeNames) => `Restart ${nodeNames} with an empty disk`,
-    means: 'Comes back with all of its data lost',
+    description: 'Comes back with all of its data lost',
     listTargets: ({ down }) => toSingletons(down),
     faults: (nodes) => [{ fault: 'restart', nodes, wipe: true }],
   },
   resume: {
     verb: 'resume',
     title: (nodeNames) => `Resume ${nodeNames}`,
-    means: 'Continues where it left off, unaware that time has passed',
+    description: 'Continues where it left off, unaware that time has passed',
     listTargets: ({ paused }) => toSingletons(paused),
     faults: (nodes) => [{ fault: 'resume', nodes }],
   },
   heal: {
     verb: 'heal',
     title: () => 'Heal the partition',
-    means: 'Reconnects all nodes. Dropped messages are not redelivered.',
+    description: 'Reconnects all nodes. Dropped messages are not redelivered.',
     listTargets: ({ isPartitioned }) => (isPartitioned ? [[]] : []),
     faults: () => [{ fault: 'heal' }],
   },
   crash: {
     verb: 'crash',
     title: (nodeNames) => `Crash ${nodeNames}`,
-    means: 'Loses its in-memory state and stops until you or the preset restart it',
+    description: 'Loses its in-memory state and stops until you or the preset restart it',
     listTargets: (cluster) => toSingletons(listRunningNodes(cluster)),
     faults: (nodes) => [{ fault: 'crash', nodes }],
   },
   reboot: {
     verb: 'reboot',
     title: (nodeNames) => `Reboot ${nodeNames}`,
-    means: 'Loses its in-memory state and restarts immediately',
+    description: 'Loses its in-memory state and restarts immediately',
     listTargets: (cluster) => toSingletons(listRunningNodes(cluster)),
     faults: (nodes) => [
       { fault: 'crash', nodes },
@@ -88,7 +88,7 @@ const FAULT_OPTION_SPECS = {
   pause: {
     verb: 'pause',
     title: (nodeNames) => `Pause ${nodeNames}`,
-    means: 'Freezes until you resume it, like a long garbage collection pause',
+    description: 'Freezes until you resume it, like a long garbage collection pause',
     listTargets: (cluster) =>
       toSingletons(listRunningNodes(cluster).filter((node) => !cluster.paused.has(node))),
     faults: (nodes) => [{ fault: 'pause', nodes }],
@@ -96,14 +96,14 @@ const FAULT_OPTION_SPECS = {
   isolate: {
     verb: 'isolate',
     title: (nodeNames) => `Isolate ${nodeNames}`,
-    means: 'Partitions the network, replacing any existing partition',
+    description: 'Partitions the network, replacing any existing partition',
     listTargets: listPartitionSides,
     faults: (nodes) => [{ fault: 'partition', groups: [nodes, ['@rest']] }],
   },
   lose: {
     verb: 'drop messages',
     title: () => 'Drop 20% of messages',
-    means: 'Drops messages at random on every link from now on',
+    description: 'Drops messages at random on every link from now on',
     listTargets: ({ isLossy }) => (isLossy ? [] : [[]]),
     faults: () => [{ fault: 'loss', rate: 0.2 }],
   },
@@ -122,7 +122,7 @@ export interface FaultOption {
   readonly verb: string;
   /** The menu label, such as `Crash n2 (leader, term 1)`. */
   readonly title: string;
-  readonly means: string;
+  readonly description: string;
   /** The faults to append to the run config. */
   readonly interventions: readonly InjectedFault[];
 }
@@ -141,14 +141,14 @@ export function listInjectableFaults(
     cluster.roles.has(node) ? `${node} (${cluster.roles.get(node)})` : node;
   return FAULT_OPTION_KINDS.filter((kind) => kinds.includes(kind))
     .flatMap((kind) => {
-      const { verb, title, means, listTargets, faults }: FaultOptionSpec = FAULT_OPTION_SPECS[kind];
+      const { verb, title, description, listTargets, faults }: FaultOptionSpec = FAULT_OPTION_SPECS[kind];
       return listTargets(cluster).map((nodes) => ({
         id: [kind, ...nodes].join('.'),
         kind,
         atUs,
         title: title(nodes.length > 2 ? nodes.join(', ') : nodes.map(labelNode).join(' and ')),
         verb,
-        means,
+        description,
         interventions: faults(nodes).map((fault) => ({ atUs, ...fault })),
       }));
     })

@@ -116,7 +116,7 @@ function parseFault(text: string, scenario: Scenario, actors: readonly Actor[]):
       const behaviorNames = ['silent', ...Object.keys(scenario.byzantineBehaviors ?? {})];
       if (!behaviorNames.includes(behavior))
         reject(`the behavior must be one of ${behaviorNames.join(', ')}`);
-      return { at, fault: 'byzantine', nodes: parseNodes(nodeList), behaviour: behavior };
+      return { at, fault: 'byzantine', nodes: parseNodes(nodeList), behavior };
     }
     default: {
       const hint = findClosestMatch(name, FAULT_NAMES);
@@ -164,7 +164,7 @@ function formatFault({ at, fault, ...fields }: PlannedFault): string {
         return `${nodes}${jump < 0 ? '' : '+'}${jump}${fields.driftPpm ? `x${fields.driftPpm}` : ''}`;
       }
       case 'byzantine':
-        return `${nodes}/${fields.behaviour}`;
+        return `${nodes}/${fields.behavior}`;
       default:
         return nodes;
     }

@@ -95,7 +95,7 @@ export function minimizeInjectedFaults(
   runConfig: RunConfig,
   property: string,
   maxRuns = 400,
-): { recipe: RunConfig; tried: number } {
+): { runConfig: RunConfig; tried: number } {
   let tried = 0;
   const stillFails = (interventions: readonly InjectedFault[]) => {
     if (tried >= maxRuns) return false;
@@ -104,7 +104,7 @@ export function minimizeInjectedFaults(
     return verdicts.some((v) => v.property === property && !v.holds);
   };
   const interventions = findMinimalFailingSubset(runConfig.interventions, stillFails);
-  return { recipe: { ...runConfig, interventions }, tried };
+  return { runConfig: { ...runConfig, interventions }, tried };
 }
 
 /**

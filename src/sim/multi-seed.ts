@@ -22,7 +22,7 @@ export interface AggregateVerdict {
    */
   readonly holds: boolean;
   readonly detail: string;
-  readonly promised: boolean;
+  readonly isGuaranteed: boolean;
   /** The number of runs in which the property was checked. */
   readonly runs: number;
   /** The number of runs that violated the property or, for a `sometimes` property, exhibited it. */
@@ -57,10 +57,10 @@ export function simulateSeeds(
     const seed = runConfig.seed + i;
     const run = simulate(scenario, { ...runConfig, seed }, { ...options, traceLimit: 0 });
     if (run.cut !== undefined) stopped++;
-    for (const { property, kind, holds, detail, promised } of run.verdicts) {
+    for (const { property, kind, holds, detail, isGuaranteed } of run.verdicts) {
       let tally = tallies.get(property);
       if (!tally) {
-        tally = { property, kind, holds: true, detail, promised, runs: 0, count: 0 };
+        tally = { property, kind, holds: true, detail, isGuaranteed, runs: 0, count: 0 };
         tallies.set(property, tally);
       }
       tally.runs++;
@@ -71,7 +71,7 @@ export function simulateSeeds(
       let tally = tallies.get(property);
       if (!tally) {
         const detail = scenario.properties[property]?.description ?? '';
-        tally = { property, kind: 'sometimes', holds: false, detail, promised: true, runs: 0, count: 0 };
+        tally = { property, kind: 'sometimes', holds: false, detail, isGuaranteed: true, runs: 0, count: 0 };
         tallies.set(property, tally);
       }
       tally.runs++;

@@ -60,7 +60,7 @@ export class MessageTransport {
     from: SimulatedNode,
     to: SimulatedNode,
     message: ProtocolMessage,
-    { label, fact }: SendEffect,
+    { label, eventData }: SendEffect,
     latency: number,
     lost: boolean,
     copyOf: number | undefined,
@@ -78,7 +78,7 @@ export class MessageTransport {
         to: to.nodeId,
         type: message.type,
         label: label ?? '',
-        ...(fact && { fact }),
+        ...(eventData && { eventData }),
       };
       this.#recorder.emit(copyOf === undefined ? sent : { ...sent, copyOf });
     }

@@ -4,10 +4,10 @@ import type { PropertyVerdict, SimulationRun } from './scenario.ts';
 
 /** Returns the failed checks, starting with those that the configuration guarantees. */
 export const listFailedChecks = (verdicts: readonly PropertyVerdict[]): PropertyVerdict[] =>
-  verdicts.filter(({ holds }) => !holds).sort((a, b) => Number(b.promised) - Number(a.promised));
+  verdicts.filter(({ holds }) => !holds).sort((a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed));
 
-export const formatFailedCheck = ({ property, promised }: PropertyVerdict): string =>
-  `${promised ? 'Failed' : 'Not guaranteed'}: ${property}`;
+export const formatFailedCheck = ({ property, isGuaranteed }: PropertyVerdict): string =>
+  `${isGuaranteed ? 'Failed' : 'Not guaranteed'}: ${property}`;
 
 export const formatAllChecksPassed = (count: number): string =>
   count === 1 ? 'The check passed' : count === 2 ? 'Both checks passed' : `All ${count} checks passed`;

@@ -111,7 +111,7 @@ export type ProtocolEffect<M extends ProtocolMessage = ProtocolMessage, T extend
       readonly to: string;
       readonly message: M;
       readonly label: string | undefined;
-      readonly fact: TraceEventData | undefined;
+      readonly eventData: TraceEventData | undefined;
     }
   /**
    * Starts or restarts the named timer, of which only one runs at a time. `us` is measured on the node's own
@@ -129,9 +129,9 @@ export type ProtocolEffect<M extends ProtocolMessage = ProtocolMessage, T extend
       readonly do: 'become';
       readonly state: string;
       readonly detail: string;
-      readonly fact: TraceEventData | undefined;
+      readonly eventData: TraceEventData | undefined;
     }
-  | { readonly do: 'note'; readonly text: string; readonly fact: TraceEventData | undefined }
+  | { readonly do: 'note'; readonly text: string; readonly eventData: TraceEventData | undefined }
   | { readonly do: 'sample'; readonly series: string; readonly value: number }
   | {
       readonly do: 'invoke';
@@ -156,7 +156,7 @@ export const send = <M extends ProtocolMessage>(
   message: M,
   label?: string,
   eventData?: TraceEventData,
-): ProtocolEffect<M, never> => ({ do: 'send', to, message, label, fact: eventData });
+): ProtocolEffect<M, never> => ({ do: 'send', to, message, label, eventData });
 export const broadcast = <M extends ProtocolMessage>(
   to: readonly string[],
   message: M,
@@ -211,7 +211,7 @@ export const setStateLabel = (
   do: 'become',
   state,
   detail,
-  fact: eventData,
+  eventData,
 });
 /**
  * Adds a sentence to the run's narrative, in the third person and without the node's name, such as `stands
@@ -221,7 +221,7 @@ export const setStateLabel = (
 export const addTraceNote = (text: string, eventData?: TraceEventData): ProtocolEffect<never, never> => ({
   do: 'note',
   text,
-  fact: eventData,
+  eventData,
 });
 export const recordSample = (series: string, value: number): ProtocolEffect<never, never> => ({
   do: 'sample',

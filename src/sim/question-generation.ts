@@ -18,7 +18,7 @@ export interface GeneratedQuestion {
    * The run, and the time in µs up to which it is shown before the question. It is omitted if none of the run
    * may be shown.
    */
-  readonly moment?: { readonly recipe: RunConfig; readonly until?: number };
+  readonly moment?: { readonly runConfig: RunConfig; readonly until?: number };
   readonly prompt: string;
   /** Exactly one choice is correct, and the order is random. The list is empty for a numeric question. */
   readonly choices: readonly { readonly text: string; readonly right: boolean; readonly why: string }[];
@@ -43,7 +43,7 @@ export function generateRunQuestion(
   const generator = scenario.questionGenerators?.find((g) => g.id === generatorId);
   if (generator === undefined) return undefined;
   const runConfig = createRunConfig(scenario, generator.preset, { seed });
-  const result = generator.make(
+  const result = generator.generate(
     simulate(scenario, runConfig, options),
     createRandomStream(seed, `ask ${generatorId}`),
   );
@@ -57,7 +57,7 @@ export function generateRunQuestion(
     sources: scenario.sources,
     ...question,
     choices,
-    moment: { recipe: runConfig, until },
+    moment: { runConfig, until },
   };
 }
 
@@ -72,12 +72,14 @@ export function simulateAndEvaluateCalculation(
 ) {
   const random = createRandomStream(seed, `ask ${calculation.id}`);
   const sampledParams = Object.entries(
-    calculation.set?.((...values) => requireDefined(pickRandom(values, random), 'a parameter value')) ?? {},
+    calculation.chooseSettings?.((...values) =>
+      requireDefined(pickRandom(values, random), 'a parameter value'),
+    ) ?? {},
   );
-  const set = Object.fromEntries(sampledParams.map(([name, value]) => [name, String(value)]));
-  const runConfig = createRunConfig(scenario, calculation.preset, { seed, set });
-  const result = calculation.make(simulate(scenario, runConfig, options), random);
-  return result && { ...result, recipe: runConfig };
+  const settings = Object.fromEntries(sampledParams.map(([name, value]) => [name, String(value)]));
+  const runConfig = createRunConfig(scenario, calculation.preset, { seed, settings });
+  const result = calculation.generate(simulate(scenario, runConfig, options), random);
+  return result && { ...result, runConfig };
 }
 
 const roundToTenths = (value: number) => Math.round(value * 10) / 10;
@@ -90,7 +92,7 @@ function generateNumericQuestion(
 ): GeneratedQuestion | undefined {
   const result = simulateAndEvaluateCalculation(scenario, calculation, seed, options);
   if (result?.measured === undefined) return undefined;
-  const { recipe: runConfig, prompt, answer, measured, unit = '', tolerance = 0, explanation } = result;
+  const { runConfig, prompt, answer, measured, unit = '', tolerance = 0, explanation } = result;
   if (!(Math.abs(roundToTenths(measured) - roundToTenths(answer)) <= roundToTenths(tolerance)))
     return undefined;
   const formatQuantity = (value: number) => `${roundToTenths(value)} ${unit}`.trim();
@@ -98,7 +100,7 @@ function generateNumericQuestion(
     topic: calculation.topic,
     level: calculation.level,
     sources: scenario.sources,
-    moment: { recipe: runConfig },
+    moment: { runConfig },
     prompt,
     choices: [],
     answer: `${formatQuantity(answer)} ± ${formatQuantity(tolerance)}`,

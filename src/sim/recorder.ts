@@ -98,11 +98,11 @@ export class TraceRecorder {
             node,
             state: effect.state,
             detail: effect.detail,
-            ...(effect.fact && { fact: effect.fact }),
+            ...(effect.eventData && { eventData: effect.eventData }),
           });
         break;
       case 'note':
-        if (this.isNeeded.note) this.emit({ at, kind: 'note', node, text: effect.text, ...effect.fact });
+        if (this.isNeeded.note) this.emit({ at, kind: 'note', node, text: effect.text, ...effect.eventData });
         break;
       case 'sample':
         if (this.isNeeded.sample)

@@ -45,11 +45,11 @@ export function createComparisonBaseConfig(
   scenario: Scenario,
   preset: string | undefined,
   against: string | undefined,
-  overrides: Pick<Partial<RunConfig>, 'seed' | 'set'>,
+  overrides: Pick<Partial<RunConfig>, 'seed' | 'settings'>,
 ): RunConfig {
   const isMutantOnly =
     preset === undefined && against !== undefined && isMutantName(scenario, against.trim());
-  return createRunConfig(scenario, preset, { ...overrides, ...(isMutantOnly && { twin: against.trim() }) });
+  return createRunConfig(scenario, preset, { ...overrides, ...(isMutantOnly && { mutant: against.trim() }) });
 }
 
 export const isMutantName = (scenario: Scenario, name: string): boolean =>
@@ -71,14 +71,14 @@ const getOwnValue = <T>(record: Readonly<Record<string, T>> | undefined, key: st
 
 /** Replaces the former names in a config, which may have been saved before a rename. */
 export function resolveConfigAliases(scenario: Scenario, runConfig: RunConfig): RunConfig {
-  const { preset, twin, set } = runConfig;
+  const { preset, mutant, settings } = runConfig;
   return {
     ...runConfig,
     preset: resolveAlias(scenario, 'presets', preset),
-    set: Object.fromEntries(
-      Object.entries(set).map(([name, value]) => resolveSettingAliases(scenario, name, value)),
+    settings: Object.fromEntries(
+      Object.entries(settings).map(([name, value]) => resolveSettingAliases(scenario, name, value)),
     ),
-    ...(twin !== undefined && { twin: resolveAlias(scenario, 'mutants', twin) }),
+    ...(mutant !== undefined && { mutant: resolveAlias(scenario, 'mutants', mutant) }),
   };
 }
 
@@ -98,8 +98,8 @@ export function createRunConfig(
   preset?: string,
   overrides: Partial<Omit<RunConfig, 'scenario' | 'preset'>> = {},
 ): RunConfig {
-  const { variant, twin, inject, faults, ...set } = overrides.set ?? {};
-  const requestedMutant = variant ?? twin ?? overrides.twin;
+  const { variant, twin, inject, faults, ...settings } = overrides.settings ?? {};
+  const requestedMutant = variant ?? twin ?? overrides.mutant;
   const mutantDefaults =
     preset === undefined && requestedMutant !== NO_MUTANT ? getMutant(scenario, requestedMutant) : undefined;
   const name = preset ?? mutantDefaults?.preset ?? getElementOrThrow(Object.keys(scenario.presets), 0);
@@ -109,13 +109,13 @@ export function createRunConfig(
     scenario: scenario.id,
     preset: name,
     seed: overrides.seed ?? mutantDefaults?.seed ?? found.seed ?? 1,
-    set: {
-      ...stringifyRunSettings(mutantDefaults?.set),
-      ...set,
+    settings: {
+      ...stringifyRunSettings(mutantDefaults?.settings),
+      ...settings,
       ...(faults !== undefined && { faults: faults.replaceAll(' ', '') }),
     },
     interventions: overrides.interventions ?? [],
-    ...(mutant !== undefined && mutant !== NO_MUTANT && { twin: mutant }),
+    ...(mutant !== undefined && mutant !== NO_MUTANT && { mutant }),
   });
   if (inject === undefined) return config;
   const { actors } = validateAndResolveRunConfig(scenario, config);
@@ -155,10 +155,10 @@ export function validateAndResolveRunConfig(
   const preset = getPreset(scenario, runConfig.preset);
   if (!Number.isSafeInteger(runConfig.seed) || runConfig.seed < 0)
     throw createInvalidSeedError(String(runConfig.seed));
-  getMutant(scenario, runConfig.twin);
-  const { faults: faultText, ...set } = resolveConfigAliases(scenario, runConfig).set;
+  getMutant(scenario, runConfig.mutant);
+  const { faults: faultText, ...set } = resolveConfigAliases(scenario, runConfig).settings;
   for (const name of Object.keys(set)) assertParamExists(scenario, name);
-  const settings = { ...stringifyRunSettings(preset.set), ...set };
+  const settings = { ...stringifyRunSettings(preset.settings), ...set };
   const params = Object.fromEntries(
     Object.entries(scenario.params).map(([name, param]) => [
       name,
@@ -207,7 +207,10 @@ export const createInvalidSeedError = (seed: string): InvalidInputError =>
 export function listEffectiveSettings(scenario: Scenario, runConfig: RunConfig): Record<string, string> {
   const { params } = validateAndResolveRunConfig(scenario, runConfig);
   const activeNames = scenario.listActiveParams?.(params);
-  const settings = { ...stringifyRunSettings(getPreset(scenario, runConfig.preset).set), ...runConfig.set };
+  const settings = {
+    ...stringifyRunSettings(getPreset(scenario, runConfig.preset).settings),
+    ...runConfig.settings,
+  };
   return Object.fromEntries(
     Object.entries(scenario.params)
       .filter(([name]) => activeNames?.includes(name) ?? true)
@@ -278,7 +281,7 @@ interface RunArguments {
   /** Omitted when the named mutant implies its own preset. */
   readonly preset?: string;
   readonly seed: number;
-  readonly set: readonly (readonly [name: string, value: string])[];
+  readonly settings: readonly (readonly [name: string, value: string])[];
   readonly against?: string;
 }
 
@@ -293,13 +296,13 @@ export function formatSimulateCommandArgs(
 ): string | undefined {
   const args = toRunArguments(scenario, runConfig, against);
   if (args === undefined) return undefined;
-  const { preset, seed, set } = args;
+  const { preset, seed, settings } = args;
   return [
     scenario.id,
     ...(preset === undefined ? [] : [`preset=${preset}`]),
     `seed=${seed}`,
     // Spaces in values are insignificant, and a typed command is split on them.
-    ...set.map(([name, value]) => `${name}=${value.replaceAll(' ', '')}`),
+    ...settings.map(([name, value]) => `${name}=${value.replaceAll(' ', '')}`),
     ...(args.against === undefined
       ? []
       : [`against=${args.against.includes(' ') ? `"${args.against}"` : args.against}`]),
@@ -322,7 +325,7 @@ export function formatRunShellCommand(
     scenario.id,
     ...(args.preset === undefined ? [] : [`--preset ${args.preset}`]),
     `--seed ${args.seed}`,
-    ...args.set.map(([name, value]) => `--set ${quoteForShell(`${name}=${value}`)}`),
+    ...args.settings.map(([name, value]) => `--set ${quoteForShell(`${name}=${value}`)}`),
     ...(args.against === undefined ? [] : [`--against ${quoteForShell(args.against)}`]),
   ].join(' ');
 }
@@ -333,25 +336,25 @@ function toRunArguments(
   against: RunConfig | undefined,
 ): RunArguments | undefined {
   if (runConfig.schedule || against?.schedule) return undefined;
-  const isPresetVariant = runConfig.twin === scenario.presets[runConfig.preset]?.mutant;
+  const isPresetVariant = runConfig.mutant === scenario.presets[runConfig.preset]?.mutant;
   const versus = against && describeConfigDifference(runConfig, against);
-  const namedMutant = versus ?? (isPresetVariant ? undefined : runConfig.twin);
+  const namedMutant = versus ?? (isPresetVariant ? undefined : runConfig.mutant);
   const isMutantDefault = isMutantDefaultConfig(scenario, namedMutant, runConfig);
   return {
     ...(!isMutantDefault && { preset: runConfig.preset }),
     seed: runConfig.seed,
-    set: listRunSettings(isMutantDefault ? { ...runConfig, set: {} } : runConfig, isPresetVariant),
+    settings: listRunSettings(isMutantDefault ? { ...runConfig, settings: {} } : runConfig, isPresetVariant),
     ...(versus !== undefined && { against: versus }),
   };
 }
 
 /** Lists a config's parameters, its variant unless the preset implies it, and its injected faults. */
 export const listRunSettings = (
-  { set, twin, interventions }: RunConfig,
+  { settings, mutant, interventions }: RunConfig,
   isPresetVariant: boolean,
 ): (readonly [name: string, value: string])[] => [
-  ...Object.entries(set),
-  ...(isPresetVariant ? [] : [['variant', twin ?? NO_MUTANT] as const]),
+  ...Object.entries(settings),
+  ...(isPresetVariant ? [] : [['variant', mutant ?? NO_MUTANT] as const]),
   ...toInjectSetting(interventions),
 ];
 
@@ -362,20 +365,23 @@ export const listRunSettings = (
 function isMutantDefaultConfig(
   scenario: Scenario,
   mutant: string | undefined,
-  { preset, set }: RunConfig,
+  { preset, settings }: RunConfig,
 ): boolean {
   if (mutant === undefined || !Object.hasOwn(scenario.mutants, mutant)) return false;
-  const defaultConfig = createRunConfig(scenario, undefined, { twin: mutant });
-  return defaultConfig.preset === preset && JSON.stringify(defaultConfig.set) === JSON.stringify(set);
+  const defaultConfig = createRunConfig(scenario, undefined, { mutant });
+  return (
+    defaultConfig.preset === preset && JSON.stringify(defaultConfig.settings) === JSON.stringify(settings)
+  );
 }
 
 /** Returns the `against` argument that turns the first config into the second. */
 function describeConfigDifference(a: RunConfig, b: RunConfig): string {
   if (a.preset !== b.preset) return b.preset;
-  const set = Object.entries(b.set).filter(([name, value]) => a.set[name] !== value);
+  const set = Object.entries(b.settings).filter(([name, value]) => a.settings[name] !== value);
   const addedFaults = toInjectSetting(b.interventions.slice(a.interventions.length));
-  if (b.twin !== undefined && b.twin !== a.twin && set.length + addedFaults.length === 0) return b.twin;
-  const mutantSetting = a.twin === b.twin ? [] : [['variant', b.twin ?? NO_MUTANT] as const];
+  if (b.mutant !== undefined && b.mutant !== a.mutant && set.length + addedFaults.length === 0)
+    return b.mutant;
+  const mutantSetting = a.mutant === b.mutant ? [] : [['variant', b.mutant ?? NO_MUTANT] as const];
   const args = [...set, ...mutantSetting, ...addedFaults].map(
     ([name, value]) => `${name}=${value.replaceAll(' ', '')}`,
   );

@@ -16,7 +16,7 @@ interface RunPathOptions {
  * A schedule found by the model checker cannot be expressed, so do not link to a config that has one.
  */
 export function formatRunPath(config: RunConfig, { atUs, presets }: RunPathOptions = {}): string {
-  const isPresetVariant = presets !== undefined && config.twin === presets[config.preset]?.mutant;
+  const isPresetVariant = presets !== undefined && config.mutant === presets[config.preset]?.mutant;
   const settings = [
     ['preset', config.preset],
     ['seed', String(config.seed)],

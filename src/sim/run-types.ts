@@ -18,7 +18,7 @@ export interface PlannedFault {
   readonly wipe?: boolean;
   readonly offsetMs?: number;
   readonly driftPpm?: number;
-  readonly behaviour?: string;
+  readonly behavior?: string;
 }
 
 export interface PropertyVerdict {
@@ -31,7 +31,7 @@ export interface PropertyVerdict {
    * Whether the property is guaranteed. It is false if this configuration does not guarantee it or the preset
    * runs a mutant, so that a violation is expected.
    */
-  readonly promised: boolean;
+  readonly isGuaranteed: boolean;
   /** The time of the first violation, in µs. */
   readonly at?: number;
   /** The numbers of the operations in the counterexample. */
@@ -39,17 +39,17 @@ export interface PropertyVerdict {
 }
 
 /**
- * Everything needed to reproduce a run. Only this is stored, and the rest is recomputed on demand. Its field
- * names are part of the stored JSON.
+ * Everything needed to reproduce a run. Only this is stored, and the rest is recomputed on demand. If you rename a
+ * field, convert the stored name in `legacy-run-config.ts`.
  */
 export interface RunConfig {
   readonly scenario: string;
   readonly preset: string;
   readonly seed: number;
   /** Parameter values that override the preset's, as the user typed them. */
-  readonly set: Readonly<Record<string, string>>;
+  readonly settings: Readonly<Record<string, string>>;
   /** The name of the mutant to run instead of the correct protocol. */
-  readonly twin?: string;
+  readonly mutant?: string;
   /** The faults injected in addition to the preset's. */
   readonly interventions: readonly InjectedFault[];
   /**

@@ -78,7 +78,7 @@ export function* simulateIncrementally(
   if (options.observer) watchers.push({ monitor: options.observer, violation: undefined });
   const kernel = new SimulationKernel({
     scenario,
-    roles: { ...scenario.roles, ...getMutant(scenario, runConfig.twin)?.roles },
+    roles: { ...scenario.roles, ...getMutant(scenario, runConfig.mutant)?.roles },
     params,
     seed: runConfig.seed,
     actors,
@@ -100,7 +100,7 @@ export function* simulateIncrementally(
     : suggestSettingToShortenRun(scenario, params, kernel.now / until);
   // A preset that runs a mutant exists to demonstrate the violation.
   const isMutantPreset =
-    runConfig.twin !== undefined && runConfig.twin === getPreset(scenario, runConfig.preset).mutant;
+    runConfig.mutant !== undefined && runConfig.mutant === getPreset(scenario, runConfig.preset).mutant;
   const verdicts: PropertyVerdict[] = [];
   const seen: Record<string, boolean> = {};
   for (const { name, property, monitor, ...watched } of properties) {
@@ -115,7 +115,7 @@ export function* simulateIncrementally(
         holds: violation === undefined,
         detail: violation?.text ?? property.description,
         kind: property.kind,
-        promised: !isMutantPreset && (property.isGuaranteed?.(params, faults) ?? true),
+        isGuaranteed: !isMutantPreset && (property.isGuaranteed?.(params, faults) ?? true),
         ...(violation && { at: violation.at }),
         ...(ops && { ops }),
       });

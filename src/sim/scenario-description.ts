@@ -23,9 +23,9 @@ interface PresetSummary {
 }
 
 export interface ScenarioDescription extends ScenarioCatalogEntry {
-  /** `set` holds the parameter values that differ from the defaults, as a user would type them. */
+  /** `settings` holds the parameter values that differ from the defaults, as a user would type them. */
   readonly presets: Readonly<
-    Record<string, PresetSummary & { readonly set: Readonly<Record<string, string>> }>
+    Record<string, PresetSummary & { readonly settings: Readonly<Record<string, string>> }>
   >;
   readonly params: Readonly<Record<string, Omit<ParamDefinition<unknown>, 'parse'>>>;
   /** The buggy variants. `breaks` names the property that each one violates. */
@@ -58,7 +58,7 @@ export const describeScenario = (scenario: Scenario): ScenarioDescription => ({
   ...createCatalogEntry(scenario),
   presets: mapValues(scenario.presets, (preset) => ({
     ...summarizePreset(preset),
-    set: stringifyRunSettings(preset.set),
+    settings: stringifyRunSettings(preset.settings),
   })),
   params: mapValues(scenario.params, ({ parse: _parse, ...definition }) => definition),
   mutants: mapValues(scenario.mutants, ({ description, breaks }) => ({ description, breaks })),

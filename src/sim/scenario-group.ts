@@ -95,7 +95,10 @@ export function mergeVariantsIntoScenario(info: GroupInfo, variants: readonly Sc
 /** Returns the variant's presets, each with the parameter values that select the variant. */
 const getVariantPresets = ({ presets, when }: ScenarioVariant): Scenario['presets'] =>
   Object.fromEntries(
-    Object.entries(presets).map(([name, preset]) => [name, { ...preset, set: { ...when, ...preset.set } }]),
+    Object.entries(presets).map(([name, preset]) => [
+      name,
+      { ...preset, settings: { ...when, ...preset.settings } },
+    ]),
   );
 
 /**

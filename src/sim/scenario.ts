@@ -118,7 +118,7 @@ export interface ScenarioPreset<P extends AnyParamDefinitions> {
   readonly title: string;
   /** One sentence that tells the learner what to look for. */
   readonly description: string;
-  readonly set?: Partial<Record<keyof P & string, string | number | boolean>>;
+  readonly settings?: Partial<Record<keyof P & string, string | number | boolean>>;
   readonly faults?: readonly PlannedFault[];
   /** The seed to use if the learner gives none. The default is 1. */
   readonly seed?: number;
@@ -136,12 +136,12 @@ export interface Mutant<P extends AnyParamDefinitions> {
   /** The protocols that replace the roles with the same names. */
   readonly roles: Readonly<Record<string, AnyProtocol>>;
   /**
-   * With `set` and `seed`, a configuration in which the correct protocol satisfies the property and the
+   * With `settings` and `seed`, a configuration in which the correct protocol satisfies the property and the
    * mutant violates it, with this seed or one of the first few. The default is the first preset. `faults`
    * uses the text syntax that users type.
    */
   readonly preset?: string;
-  readonly set?: Partial<Record<(keyof P & string) | 'faults', string | number | boolean>>;
+  readonly settings?: Partial<Record<(keyof P & string) | 'faults', string | number | boolean>>;
   readonly seed?: number;
 }
 
@@ -171,27 +171,30 @@ export interface MetricsCollector extends Omit<PropertyMonitor, 'end'> {
 }
 
 /** The semantic style of a state. The renderer maps it to colors and marks. */
-export type StateStyle = 'quiet' | 'warm' | 'strong' | 'faded' | 'good' | 'bad' | 'odd' | 'second';
-export type MessageStyle = 'quiet' | 'reply' | 'ask' | 'grant' | 'data' | 'decide' | 'bad';
+export type StateStyle = 'quiet' | 'warning' | 'strong' | 'faded' | 'good' | 'bad' | 'accent' | 'secondary';
+export type MessageStyle = 'quiet' | 'reply' | 'request' | 'grant' | 'data' | 'decide' | 'bad';
 
 export interface ScenarioDisplayConfig<P> {
   /** The roles whose actors get a lane in the diagram, in order. Other roles' operations are drawn below. */
   readonly lanes: readonly string[];
   /**
-   * Maps a state name to its style and legend text. Unlisted states are `quiet`. `stale` labels a node that
+   * Maps a state name to its style and legend text. Unlisted states are `quiet`. `staleLegend` labels a node that
    * is still in this state after another entered it with a higher number in its detail (`leader, term 1` once
    * there is a term 2). `verb` is the word that the narrative uses for a state that is not an adjective:
-   * `holds` gives `stock holds o1` instead of `stock is now holds, o1`. `short` labels a bar that is too narrow
+   * `holds` gives `stock holds o1` instead of `stock is now holds, o1`. `shortLabel` labels a bar that is too narrow
    * for the state and its detail, where an automatic abbreviation would be unclear.
    */
   readonly states: Readonly<
-    Record<string, { tone: StateStyle; legend?: string; stale?: string; verb?: string; short?: string }>
+    Record<
+      string,
+      { tone: StateStyle; legend?: string; staleLegend?: string; verb?: string; shortLabel?: string }
+    >
   >;
   /**
-   * Maps a message type to its style and legend text. `word` names it in the narrative when several types
+   * Maps a message type to its style and legend text. `noun` names it in the narrative when several types
    * share a legend entry.
    */
-  readonly messages: Readonly<Record<string, { style: MessageStyle; legend: string; word?: string }>>;
+  readonly messages: Readonly<Record<string, { style: MessageStyle; legend: string; noun?: string }>>;
   /** The charts of `sample` events, drawn below the lanes. */
   readonly tracks?: readonly MetricChartDefinition[];
   /** Lists the nodes' actions as a table, which is drawn below the lanes. */
@@ -239,7 +242,7 @@ export interface QuestionGenerator<P> {
   readonly level: 1 | 2 | 3 | 4 | 5;
   readonly preset: string;
   /** Returns undefined if this seed's run has no suitable moment. */
-  make(
+  generate(
     run: SimulationRun<P>,
     random: () => number,
   ):
@@ -254,10 +257,10 @@ export interface QuestionGenerator<P> {
 }
 
 /** Generates a numeric question, which is asked only if the calculation and the run agree. */
-export interface NumericQuestionGenerator<P> extends Omit<QuestionGenerator<P>, 'make'> {
+export interface NumericQuestionGenerator<P> extends Omit<QuestionGenerator<P>, 'generate'> {
   /** Chooses random parameter values for each run. */
-  set?(pickOne: (...values: number[]) => number): Partial<Record<keyof P, string | number>>;
-  make(run: SimulationRun<P>, random: () => number): CalculatedVsMeasuredResult | undefined;
+  chooseSettings?(pickOne: (...values: number[]) => number): Partial<Record<keyof P, string | number>>;
+  generate(run: SimulationRun<P>, random: () => number): CalculatedVsMeasuredResult | undefined;
 }
 
 export type RenamableKind = 'presets' | 'mutants' | 'params';

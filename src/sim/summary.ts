@@ -155,7 +155,7 @@ export const formatTitledHeadline = ({ title, headline }: Pick<RunSummary, 'titl
 /** Formats a verdict as `linearizable: passed`, or describes the violation. */
 export function formatVerdict(verdict: PropertyVerdict): string {
   if (verdict.holds) return `${verdict.property}: passed`;
-  return `${verdict.property}: failed${verdict.promised ? '' : ' (not guaranteed)'} — ${verdict.detail}`;
+  return `${verdict.property}: failed${verdict.isGuaranteed ? '' : ' (not guaranteed)'} — ${verdict.detail}`;
 }
 
 /**
@@ -181,11 +181,11 @@ function formatNodeAndMessageCounts(run: SimulationRun): string {
 
 export function formatRunConfigLine(run: SimulationRun): string {
   const { runConfig } = run;
-  const changed = Object.entries(runConfig.set).map(([name, value]) => `${name}=${value}`);
+  const changed = Object.entries(runConfig.settings).map(([name, value]) => `${name}=${value}`);
   return [
     `seed ${runConfig.seed}`,
     formatNodeAndMessageCounts(run),
-    ...(runConfig.twin ? [`buggy variant: ${runConfig.twin}`] : []),
+    ...(runConfig.mutant ? [`buggy variant: ${runConfig.mutant}`] : []),
     ...changed,
     ...(runConfig.interventions.length > 0
       ? [`${formatCountWithNoun(runConfig.interventions.length, 'fault')} injected`]
@@ -277,7 +277,7 @@ export class TraceNarrator {
 
   #describeMessage(sent: TraceEventOfKind<'send'>): string {
     const look = this.#run.scenario.presentation.messages[sent.type];
-    const name = look?.word ?? look?.legend ?? sent.type;
+    const name = look?.noun ?? look?.legend ?? sent.type;
     return sent.label ? `${name} (${sent.label})` : name;
   }
 }
@@ -324,7 +324,7 @@ export function describeFaultEvent(fault: ResolvedFault): string {
     case 'clock':
       return `the clock on ${nodeNames} ${fault.offsetMs ? `jumps by ${fault.offsetMs} ms` : ''}${fault.offsetMs && fault.driftPpm ? ' and ' : ''}${fault.driftPpm ? `drifts by ${fault.driftPpm} ppm` : ''}`;
     case 'byzantine':
-      return `${nodeNames} become${fault.nodes.length === 1 ? 's' : ''} Byzantine (${fault.behaviour})`;
+      return `${nodeNames} become${fault.nodes.length === 1 ? 's' : ''} Byzantine (${fault.behavior})`;
   }
 }
 

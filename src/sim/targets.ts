@@ -67,7 +67,7 @@ export function resolveFaultTargets(
     case 'clock':
       return { fault: 'clock', nodes, offsetMs: planned.offsetMs ?? 0, driftPpm: planned.driftPpm ?? 0 };
     case 'byzantine':
-      return { fault: 'byzantine', nodes, behaviour: planned.behaviour ?? 'silent' };
+      return { fault: 'byzantine', nodes, behavior: planned.behavior ?? 'silent' };
   }
 }
 

@@ -94,7 +94,7 @@ export function createHistoryConsistencyMonitor(
   const { isReadOnly } = createSequentialSpec(model);
   let counterexample: Counterexample | undefined;
   const checkHistory = () => {
-    counterexample = checkConsistency([...ops.values()], model, consistency).culprit;
+    counterexample = checkConsistency([...ops.values()], model, consistency).counterexample;
     return counterexample?.detail;
   };
   return {
@@ -147,7 +147,7 @@ export function getViolationHeadline(
   run: { readonly verdicts: readonly PropertyVerdict[] },
   headlines: Readonly<Record<string, string>>,
 ): string | undefined {
-  const violation = run.verdicts.find((v) => !v.holds && v.promised);
+  const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   return violation && (headlines[violation.property] ?? `Check failed: ${violation.property}`);
 }
 
@@ -166,32 +166,32 @@ export type RecordedScenarioEvent<F extends TraceEventData> = F extends TraceEve
  */
 function extractEventData(event: TraceEvent): RecordedScenarioEvent<TraceEventData> | undefined {
   if (event.kind === 'note')
-    return event.did === undefined ? undefined : (event as RecordedScenarioEvent<TraceEventData>);
+    return event.eventType === undefined ? undefined : (event as RecordedScenarioEvent<TraceEventData>);
   if (event.kind === 'send')
-    return event.fact && { ...event.fact, at: event.at, node: event.from, text: event.label };
+    return event.eventData && { ...event.eventData, at: event.at, node: event.from, text: event.label };
   if (event.kind === 'state')
-    return event.fact && { ...event.fact, at: event.at, node: event.node, text: event.detail };
+    return event.eventData && { ...event.eventData, at: event.at, node: event.node, text: event.detail };
   return undefined;
 }
 
 /**
  * Creates helpers that record and query a scenario's structured events, typed by the scenario's own union.
  * @example
- * type ElectionEvent = { did: 'vote'; for: string; term: number } | { did: 'stand'; term: number };
+ * type ElectionEvent = { eventType: 'vote'; for: string; term: number } | { eventType: 'stand'; term: number };
  * export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<ElectionEvent>();
- * logEvent(`votes for ${id}`, { did: 'vote', for: id, term }); // In a handler.
- * send(to, vote, `${term}`, toEventData({ did: 'vote', for: id, term })); // With a message.
+ * logEvent(`votes for ${id}`, { eventType: 'vote', for: id, term }); // In a handler.
+ * send(to, vote, `${term}`, toEventData({ eventType: 'vote', for: id, term })); // With a message.
  * findEvents(run, 'vote').at(-1)?.term; // In a headline.
  */
 export const createScenarioEventHelpers = <F extends TraceEventData>() => {
   /** Returns the event's data if it has one of the given types. Monitors and metrics collectors use this. */
-  const matchEvent = <D extends F['did']>(
+  const matchEvent = <D extends F['eventType']>(
     event: TraceEvent,
     ...types: readonly D[]
-  ): RecordedScenarioEvent<Extract<F, { did: D }>> | undefined => {
+  ): RecordedScenarioEvent<Extract<F, { eventType: D }>> | undefined => {
     const found = extractEventData(event);
-    return found && (types as readonly string[]).includes(found.did)
-      ? (found as unknown as RecordedScenarioEvent<Extract<F, { did: D }>>)
+    return found && (types as readonly string[]).includes(found.eventType)
+      ? (found as unknown as RecordedScenarioEvent<Extract<F, { eventType: D }>>)
       : undefined;
   };
   return {
@@ -200,7 +200,7 @@ export const createScenarioEventHelpers = <F extends TraceEventData>() => {
     toEventData: (data: F): F => data,
     matchEvent,
     /** Returns the run's events of the given types, in order. */
-    findEvents: <D extends F['did']>(run: Trace, ...types: readonly D[]) =>
+    findEvents: <D extends F['eventType']>(run: Trace, ...types: readonly D[]) =>
       run.events.flatMap((event) => matchEvent(event, ...types) ?? []),
   };
 };

@@ -15,7 +15,7 @@ export type TraceEvent = { readonly at: number } & (
       readonly type: string;
       readonly label: string;
       /** The label's information as structured data (see trace-queries.ts). */
-      readonly fact?: { readonly did: string };
+      readonly eventData?: { readonly eventType: string };
       /** The id of the original message, if the network created this one as a duplicate. */
       readonly copyOf?: number;
     }
@@ -27,7 +27,7 @@ export type TraceEvent = { readonly at: number } & (
       readonly state: string;
       readonly detail: string;
       /** The detail's information as structured data. */
-      readonly fact?: { readonly did: string };
+      readonly eventData?: { readonly eventType: string };
     }
   | ({ readonly kind: 'fault' } & ResolvedFault)
   | {
@@ -45,10 +45,10 @@ export type TraceEvent = { readonly at: number } & (
       readonly value: OperationValue;
     }
   /**
-   * A note carries its structured data alongside its text, with `did` as the event type (see
+   * A note carries its structured data alongside its text, with `eventType` as its type (see
    * trace-queries.ts).
    */
-  | { readonly kind: 'note'; readonly node: string; readonly text: string; readonly did?: string }
+  | { readonly kind: 'note'; readonly node: string; readonly text: string; readonly eventType?: string }
   | { readonly kind: 'sample'; readonly series: string; readonly value: number }
 );
 
@@ -117,17 +117,17 @@ export type ResolvedFault =
    * From now on, the node's messages pass through the scenario's Byzantine behavior with this name. `silent`
    * is always available.
    */
-  | { readonly fault: 'byzantine'; readonly nodes: readonly string[]; readonly behaviour: string };
+  | { readonly fault: 'byzantine'; readonly nodes: readonly string[]; readonly behavior: string };
 
 export type FaultName = ResolvedFault['fault'];
 
 /**
- * Structured data attached to a note, a message, or a state label. `did` is the event type, and the other
- * fields are its details. Headlines, metrics, and questions read this data, so the text can be reworded
+ * Structured data attached to a note, a message, or a state label. The fields other than
+ * `eventType` are its details. Headlines, metrics, and questions read this data, so the text can be reworded
  * freely.
  */
 export interface TraceEventData {
-  readonly did: string;
+  readonly eventType: string;
   // These names are reserved for the note's own fields.
   readonly at?: never;
   readonly kind?: never;

@@ -18,5 +18,5 @@ export interface TranscriptEntry {
   /** What came of the action, in a few words. */
   readonly result?: string;
   /** The color of the result, or of the text if there is no result. */
-  readonly tone?: 'strong' | 'warm' | 'good' | 'bad';
+  readonly tone?: 'strong' | 'warning' | 'good' | 'bad';
 }

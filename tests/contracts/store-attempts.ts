@@ -27,7 +27,7 @@ const createAttempt = (
 });
 const failed = {
   source: 'my own code',
-  recipe: { scenario: 'raft', preset: 'calm', seed: 1, set: {}, interventions: [] },
+  runConfig: { scenario: 'raft', preset: 'calm', seed: 1, settings: {}, interventions: [] },
 };
 
 export function describeAttemptsContract(getFixture: () => StoreFixture): void {

@@ -30,7 +30,7 @@ const createRunConfig = (overrides: Partial<RunConfig> = {}): RunConfig => ({
   scenario: 'raft',
   preset: 'leader-crash',
   seed: 7,
-  set: { nodes: '5', loss: '0.1' },
+  settings: { nodes: '5', loss: '0.1' },
   interventions: [],
   ...overrides,
 });
@@ -83,7 +83,7 @@ export function describeStoreContract(subject: StoreUnderTest): void {
         const id = await store.runs.save(createRunConfig(), TEST_NOON_MS);
         expect(id).toMatch(/^[0-9a-z]{7,}$/);
         expect(
-          await store.runs.save(createRunConfig({ set: { loss: '0.1', nodes: '5' } }), TEST_NOON_MS + 1),
+          await store.runs.save(createRunConfig({ settings: { loss: '0.1', nodes: '5' } }), TEST_NOON_MS + 1),
         ).toBe(id);
         expect(await store.runs.save(createRunConfig({ seed: 8 }), TEST_NOON_MS)).not.toBe(id);
         const reopened = await fixture.reopen();
@@ -108,7 +108,7 @@ export function describeStoreContract(subject: StoreUnderTest): void {
         expect(await reopened.designs.get(id.toUpperCase())).toEqual(designConfig);
         expect(await reopened.designs.findLatest(ana.id)).toEqual({
           id: other,
-          recipe: { ...designConfig, seed: 2 },
+          runConfig: { ...designConfig, seed: 2 },
         });
         expect((await reopened.learners.exportData(ana.id)).designs).toHaveLength(2);
         await reopened.learners.erase(ana.id);

@@ -54,20 +54,24 @@ function runGoldenCommand(command: string, scenarios: ScenarioRegistry): string[
     options: {
       preset: { type: 'string' },
       seed: { type: 'string' },
-      twin: { type: 'string' },
+      variant: { type: 'string' },
       set: { type: 'string', multiple: true, default: [] },
       show: { type: 'string', default: 'notes,faults,states,operations' },
     },
   });
-  const { preset, seed, twin, show } = values;
-  const set = Object.fromEntries(
+  const { preset, seed, variant: mutant, show } = values;
+  const settings = Object.fromEntries(
     values.set.map((o) => [o.slice(0, o.indexOf('=')), o.slice(o.indexOf('=') + 1)]),
   );
   const id = positionals[0] ?? '';
   const scenario = scenarios.get(id);
   const run = simulate(
     scenario,
-    createRunConfig(scenario, preset, { set, ...(seed && { seed: Number(seed) }), ...(twin && { twin }) }),
+    createRunConfig(scenario, preset, {
+      settings,
+      ...(seed && { seed: Number(seed) }),
+      ...(mutant && { mutant }),
+    }),
   );
   const kinds = new Set(show.split(',').flatMap((name) => EVENT_KINDS[name] ?? []));
   const narrator = new TraceNarrator(run);

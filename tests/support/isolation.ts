@@ -45,7 +45,7 @@ export interface Observation {
 export const POSTGRES_LEVELS = ['read-committed', 'repeatable-read', 'serializable'] as const;
 
 export const getPresetInterleaving = (name: string, level: IsolationLevel): Interleaving => {
-  const { workload, retries = 0 } = scenario.presets[name]?.set ?? {};
+  const { workload, retries = 0 } = scenario.presets[name]?.settings ?? {};
   return { name, level, workload: WORKLOADS[workload as keyof typeof WORKLOADS], retries: Number(retries) };
 };
 
@@ -98,15 +98,15 @@ const formatFinished = (client: string, sql: string, result: StatementResult) =>
 export function observeSimulation({ workload, level, retries }: Interleaving) {
   const params = { ...scenario.params, workload: { ...isolationParams.workload, parse: () => workload } };
   const custom = { ...scenario, params, durationMs: () => 200_000 };
-  const set = { level, retries: String(retries), idleTimeout: '0' };
-  const run = simulate(custom, createRunConfig(custom, undefined, { set }));
+  const settings = { level, retries: String(retries), idleTimeout: '0' };
+  const run = simulate(custom, createRunConfig(custom, undefined, { settings }));
   // A statement that is new to the database either finishes or waits. Every other event is a consequence of one.
   const turns: { client: string; finished: string[]; waiting: string[] }[] = [];
   const waiting = new Set<string>();
   for (const event of findEvents(run, 'wait', 'result')) {
     if (!event.hasWaited) turns.push({ client: event.client, finished: [], waiting: [] });
     const turn = getElementOrThrow(turns, -1);
-    if (event.did === 'wait') waiting.add(event.client);
+    if (event.eventType === 'wait') waiting.add(event.client);
     else {
       waiting.delete(event.client);
       const sql = formatSql(requireDefined(event.statement, 'the statement'), workload.table);

@@ -5,11 +5,11 @@ import { createVerdict, TraceBuilder } from './trace.ts';
 export const raftPresentation: Partial<ScenarioDisplayConfig<unknown>> = {
   states: {
     follower: { tone: 'quiet' },
-    candidate: { tone: 'warm' },
-    leader: { tone: 'strong', stale: 'stale leader' },
+    candidate: { tone: 'warning' },
+    leader: { tone: 'strong', staleLegend: 'stale leader' },
   },
   messages: {
-    RequestVote: { style: 'ask', legend: 'vote request' },
+    RequestVote: { style: 'request', legend: 'vote request' },
     Vote: { style: 'grant', legend: 'vote' },
     Append: { style: 'data', legend: 'append' },
     Heartbeat: { style: 'quiet', legend: 'heartbeat' },
@@ -172,7 +172,7 @@ export function createAllFaultsRun(): SimulationRun {
   trace.fault(300, { fault: 'pause', nodes: ['n3'] }).fault(520, { fault: 'resume', nodes: ['n3'] });
   trace.fault(100, { fault: 'slow-disk', nodes: ['n2'], delay: 'fixed:20' });
   trace.fault(560, { fault: 'loss', nodes: [], rate: 0.1 }).fault(820, { fault: 'loss', nodes: [], rate: 0 });
-  trace.fault(850, { fault: 'byzantine', nodes: ['n4'], behaviour: 'equivocate' });
+  trace.fault(850, { fault: 'byzantine', nodes: ['n4'], behavior: 'equivocate' });
   addLeaderTerm(trace, nodes, 'n2', 2, 600, 980, (node, at) => node !== 'n1' || at > 700);
   trace.message(612, 'n2', 'n4', 'Append', 6, { why: 'loss' });
   trace.message(880, 'n4', 'n3', 'Append', 4, { why: 'silenced' });
@@ -196,7 +196,7 @@ export function createAllFaultsRun(): SimulationRun {
           unit: 'executions',
           series: [
             { name: 'running', legend: 'running', tone: 'strong', as: 'step' },
-            { name: 'queue', legend: 'queued', tone: 'warm', as: 'area' },
+            { name: 'queue', legend: 'queued', tone: 'warning', as: 'area' },
           ],
           limit: { legend: 'limit', param: 'concurrency' },
         },
@@ -204,7 +204,7 @@ export function createAllFaultsRun(): SimulationRun {
       headline: () => 'Everything at once',
     },
     verdicts: [
-      createVerdict('linearizable', false, { at: 640_000, promised: false }),
+      createVerdict('linearizable', false, { at: 640_000, isGuaranteed: false }),
       createVerdict('progress', true, { kind: 'eventually' }),
     ],
   });

@@ -117,7 +117,7 @@ export class TraceBuilder {
       },
     } as unknown as Scenario;
     return {
-      runConfig: { scenario: 'made-up', preset: 'usual', seed: 7, set: {}, interventions: [] },
+      runConfig: { scenario: 'made-up', preset: 'usual', seed: 7, settings: {}, interventions: [] },
       scenario,
       params: options.params ?? {},
       durationUs: options.lengthMs * 1000,
@@ -144,6 +144,6 @@ export const createVerdict = (
   holds,
   detail: holds ? 'checked' : 'found',
   kind: 'always',
-  promised: true,
+  isGuaranteed: true,
   ...overrides,
 });

@@ -74,14 +74,19 @@ export class FakeWorkers implements WorkerPool {
 export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
   return workers
-    .stub(runTimelineImageJob, ({ recipe, ...options }) => ({
+    .stub(runTimelineImageJob, ({ runConfig, ...options }) => ({
       picture,
-      summary: summarizeRun(scenarios.run(recipe), options),
+      summary: summarizeRun(scenarios.run(runConfig), options),
     }))
-    .stub(timelineAnimationJob, ({ recipe }) => ({ picture, summary: summarizeRun(scenarios.run(recipe)) }))
-    .stub(simulationSummaryJob, ({ recipe, ...options }) => summarizeRun(scenarios.run(recipe), options))
-    .stub(chooseRunsToCompareJob, ({ recipe, against }) =>
-      chooseRunsToCompare(scenarios.get(recipe.scenario), recipe, against),
+    .stub(timelineAnimationJob, ({ runConfig }) => ({
+      picture,
+      summary: summarizeRun(scenarios.run(runConfig)),
+    }))
+    .stub(simulationSummaryJob, ({ runConfig, ...options }) =>
+      summarizeRun(scenarios.run(runConfig), options),
+    )
+    .stub(chooseRunsToCompareJob, ({ runConfig, against }) =>
+      chooseRunsToCompare(scenarios.get(runConfig.scenario), runConfig, against),
     )
     .stub(roundPuzzleJob, (request) => generateRoundPuzzle(request, scenarios))
     .stub(roundImageJob, (scene) => ({ picture, alt: buildRoundImageView(scene, scenarios, {}).alt }))

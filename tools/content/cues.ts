@@ -22,7 +22,7 @@ export const toMultipleChoiceItems = (questions: readonly Question[]): MultipleC
   questions.flatMap((question) => {
     if (!('options' in question)) return [];
     const { id, kind, prompt, options, run: runReference } = question;
-    const run = `${runReference?.preset ?? ''} ${runReference?.twin ?? ''}`.trim();
+    const run = `${runReference?.preset ?? ''} ${runReference?.mutant ?? ''}`.trim();
     return [{ id, kind, prompt, run, options: options.map(({ text, right }) => ({ text, right })) }];
   });
 

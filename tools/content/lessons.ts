@@ -79,11 +79,11 @@ function findDesignProblems({ design }: LessonPage): string[] {
 function findRunProblems({ runs, diagram }: LessonPage, context: SimulationContext): string[] {
   return runs.flatMap((command) => {
     try {
-      const { recipe: runConfig, against } = parseSimulateCommandLine(command, context);
+      const { runConfig, against } = parseSimulateCommandLine(command, context);
       const scenario = context.scenarios.get(runConfig.scenario);
       validateAndResolveRunConfig(scenario, runConfig);
       const shownConfig =
-        against === undefined ? runConfig : chooseRunsToCompare(scenario, runConfig, against).recipe;
+        against === undefined ? runConfig : chooseRunsToCompare(scenario, runConfig, against).runConfig;
       if (command === diagram?.command && diagram.marks)
         resolveMarks(context.scenarios.run(shownConfig), diagram.marks);
       return [];

@@ -43,14 +43,14 @@ export function findQuestionProofProblems(question: Question, scenarios: Scenari
   try {
     const problems = findUnmetExpectations(shows, runQuestionProof(question, scenarios));
     if (
-      run?.twin &&
+      run?.mutant &&
       findUnmetExpectations(
         shows,
-        runQuestionProof({ ...question, run: { ...run, twin: undefined } }, scenarios),
+        runQuestionProof({ ...question, run: { ...run, mutant: undefined } }, scenarios),
       ).length === 0
     )
       problems.push(
-        `the run gives the same results without the buggy variant ${run.twin}, so it doesn't demonstrate the bug`,
+        `the run gives the same results without the buggy variant ${run.mutant}, so it doesn't demonstrate the bug`,
       );
     return problems.map((problem) => `${file}: ${problem}`);
   } catch (error) {

@@ -34,7 +34,7 @@ const scanQuestion: QuestionGenerator<EvictionParams> = {
   topic: 'storage',
   level: 3,
   preset: 'scan',
-  make(run) {
+  generate(run) {
     const getHitRatio = (policy: Policy) => run.metrics[`${policy}_hit_ratio`] ?? 0;
     const best = POLICIES.reduce((a, b) => (getHitRatio(b) > getHitRatio(a) ? b : a));
     const victims = {
@@ -71,13 +71,13 @@ export const evictionVariant = defineVariant({
       title: 'A scan pollutes the cache',
       description:
         'A batch job reads many keys once each. They push popular keys out of the LRU cache, but LFU evicts them first.',
-      set: { workload: 'scan' },
+      settings: { workload: 'scan' },
     },
     'popularity-shift': {
       title: 'LFU holds on to yesterday’s keys',
       description:
         'Users move on to new keys. LRU adapts at once, but LFU without aging keeps the old keys because of their high counts.',
-      set: { workload: 'shift' },
+      settings: { workload: 'shift' },
     },
   },
   roles: { policies: createEvictionProtocol() },
@@ -164,8 +164,8 @@ export const evictionVariant = defineVariant({
     states: {
       'warming up': { tone: 'quiet', legend: 'warming up' },
       steady: { tone: 'good', legend: 'steady traffic' },
-      scan: { tone: 'warm', legend: 'batch job running', verb: 'is serving a scan' },
-      'new keys': { tone: 'warm', legend: 'new keys are popular', verb: 'is serving new keys' },
+      scan: { tone: 'warning', legend: 'batch job running', verb: 'is serving a scan' },
+      'new keys': { tone: 'warning', legend: 'new keys are popular', verb: 'is serving new keys' },
     },
     messages: {},
     tracks: [
@@ -175,8 +175,8 @@ export const evictionVariant = defineVariant({
         series: [
           { name: 'lru', legend: POLICY_NAMES.lru, tone: 'strong' },
           { name: 'lfu', legend: POLICY_NAMES.lfu, tone: 'good' },
-          { name: 'sampled', legend: POLICY_NAMES.sampled, tone: 'odd' },
-          { name: 'random', legend: POLICY_NAMES.random, tone: 'warm' },
+          { name: 'sampled', legend: POLICY_NAMES.sampled, tone: 'accent' },
+          { name: 'random', legend: POLICY_NAMES.random, tone: 'warning' },
         ],
       },
     ],

@@ -51,7 +51,7 @@ export const createCacheProtocol = (
         return [
           state,
           logEvent(`rejects $${price} from ${from}, whose lease is no longer valid`, {
-            did: 'reject',
+            eventType: 'reject',
             price,
           }),
         ];
@@ -61,7 +61,7 @@ export const createCacheProtocol = (
         ...(isUnchanged
           ? []
           : [
-              logEvent(`stores $${price} from ${from}`, { did: 'fill', price }),
+              logEvent(`stores $${price} from ${from}`, { eventType: 'fill', price }),
               setStateLabel('holds', `$${price}`),
             ]),
         cancelTimer('lease'),
@@ -73,7 +73,7 @@ export const createCacheProtocol = (
       const revokesLease = state.lease !== undefined && !keepsLease;
       return [
         keepsLease ? { lease: state.lease } : {},
-        logEvent(`deletes the key${revokesLease ? ' and revokes the lease' : ''}`, { did: 'delete' }),
+        logEvent(`deletes the key${revokesLease ? ' and revokes the lease' : ''}`, { eventType: 'delete' }),
         ...(keepsLease ? [] : [setStateLabel('empty'), cancelTimer('lease')]),
         cancelTimer('ttl'),
         send(from, { type: 'Deleted' }),
@@ -83,12 +83,12 @@ export const createCacheProtocol = (
   onTimer: {
     ttl: ({ entry }) => [
       { entry: entry && { ...entry, isExpired: true } },
-      logEvent('expires the entry', { did: 'expire' }),
+      logEvent('expires the entry', { eventType: 'expire' }),
       setStateLabel('expired'),
     ],
     lease: ({ entry }) => [
       { entry },
-      logEvent('expires the unused lease', { did: 'expire-lease' }),
+      logEvent('expires the unused lease', { eventType: 'expire-lease' }),
       setStateLabel(entry ? 'expired' : 'empty'),
     ],
   },

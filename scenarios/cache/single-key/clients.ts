@@ -65,7 +65,7 @@ function answerReads(
     { ...state, reads },
     ...answered.flatMap(({ id, startUs }) => [
       logEvent(`answers with ${isExpired ? 'the expired ' : ''}$${price}`, {
-        did: 'answer',
+        eventType: 'answer',
         price,
         latencyUs: uptimeUs - startUs,
         isExpired,

@@ -49,14 +49,14 @@ export const databaseProtocol: Protocol<
   onMessage: {
     Query: ({ price, runningQueries }, { request, lease }, from, { params }) => [
       { price, runningQueries: runningQueries + 1 },
-      logEvent(`starts a query for ${from}`, { did: 'query' }),
+      logEvent(`starts a query for ${from}`, { eventType: 'query' }),
       ...showLoad(runningQueries, runningQueries + 1, params),
       scheduleUncancelableTimer('finish', params.queryTime * US_PER_MS, { from, request, lease }),
     ],
     Update: (state, _, from) => [
       { ...state, price: NEW_PRICE },
       saveToDisk(NEW_PRICE),
-      logEvent(`commits $${NEW_PRICE}`, { did: 'commit' }),
+      logEvent(`commits $${NEW_PRICE}`, { eventType: 'commit' }),
       setStateLabel('updated', `$${NEW_PRICE}`),
       send(from, { type: 'Updated' }),
     ],

@@ -16,19 +16,19 @@ export type CacheMessage =
   | { readonly type: 'Deleted' };
 
 type CacheEventData =
-  | { readonly did: 'fill'; readonly price: number }
-  | { readonly did: 'reject'; readonly price: number }
+  | { readonly eventType: 'fill'; readonly price: number }
+  | { readonly eventType: 'reject'; readonly price: number }
   | {
-      readonly did: 'answer';
+      readonly eventType: 'answer';
       readonly price: number;
       readonly latencyUs: number;
       readonly isExpired: boolean;
     }
-  | { readonly did: 'query' }
-  | { readonly did: 'commit' }
-  | { readonly did: 'delete' }
-  | { readonly did: 'expire' }
-  | { readonly did: 'expire-lease' };
+  | { readonly eventType: 'query' }
+  | { readonly eventType: 'commit' }
+  | { readonly eventType: 'delete' }
+  | { readonly eventType: 'expire' }
+  | { readonly eventType: 'expire-lease' };
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<CacheEventData>();
 
 export const CACHE_NODE_ID = 'cache';

@@ -9,7 +9,7 @@ export const nextReadQuestion: QuestionGenerator<SingleKeyParams> = {
   topic: 'storage',
   level: 3,
   preset: 'stale-set',
-  make(run) {
+  generate(run) {
     const [fill] = findEvents(run, 'fill');
     const [deletion] = findEvents(run, 'delete');
     const [, nextAnswer] = findEvents(run, 'answer');
@@ -48,8 +48,12 @@ export const stampedeSizeCalculation: NumericQuestionGenerator<SingleKeyParams> 
   topic: 'storage',
   level: 2,
   preset: 'stampede',
-  set: (pickOne) => ({ requests: 160, interval: pickOne(4, 5, 8), queryTime: pickOne(400, 480, 600) }),
-  make({ params: { interval, queryTime }, metrics }) {
+  chooseSettings: (pickOne) => ({
+    requests: 160,
+    interval: pickOne(4, 5, 8),
+    queryTime: pickOne(400, 480, 600),
+  }),
+  generate({ params: { interval, queryTime }, metrics }) {
     const rate = 1000 / interval;
     const answer = queryTime / interval;
     return {

@@ -28,48 +28,48 @@ export const singleKeyVariant = defineVariant({
     'cache-aside': {
       title: 'A miss and then a hit',
       description: 'The first reader loads the value and fills the cache, so the second needs no query.',
-      set: { ...FEW_READS, requests: 2, interval: 70, queryTime: 30 },
+      settings: { ...FEW_READS, requests: 2, interval: 70, queryTime: 30 },
     },
     coalescing: {
       title: 'Fix: request coalescing',
       description:
         'Concurrent misses on one server share a query, so the database gets one query from each server.',
-      set: { protection: 'coalescing' },
+      settings: { protection: 'coalescing' },
     },
     lease: {
       title: 'Fix: a lease',
       description: 'The cache lets one reader load the value and tells the others to wait and retry.',
-      set: { protection: 'lease' },
+      settings: { protection: 'lease' },
     },
     'stale-while-revalidate': {
       title: 'Fix: serve the expired value during the refresh',
       description: 'One reader refreshes the entry, and the others get the expired value without waiting.',
-      set: { protection: 'stale-while-revalidate' },
+      settings: { protection: 'stale-while-revalidate' },
     },
     'lease-holder-crash': {
       title: 'The lease holder crashes',
       description: 'The other readers wait until the lease expires, and then one of them loads the value.',
-      set: { protection: 'lease', servers: 3, requests: 3 },
+      settings: { protection: 'lease', servers: 3, requests: 3 },
       faults: [{ at: 60, fault: 'crash', nodes: ['app1'] }],
     },
     'stale-set': {
       title: 'A slow reader caches an old value',
       description:
         'app1 reads the old price and stalls. Its fill arrives after the writer’s delete, so the old price stays cached.',
-      set: RACE,
+      settings: RACE,
       seed: RACE_SEED,
     },
     'stale-set-lease': {
       title: 'Fix: the delete revokes the lease',
       description: 'app1 still stalls, but the cache rejects its late fill, and app2 loads the new price.',
-      set: { ...RACE, protection: 'lease' },
+      settings: { ...RACE, protection: 'lease' },
       seed: RACE_SEED,
     },
     'delete-first': {
       title: 'Deleting before the commit',
       description:
         'A reader refills the cache between the delete and the commit. Its lease is valid, so the old price stays cached.',
-      set: {
+      settings: {
         ...FEW_READS,
         interval: 70,
         writeAt: 55,
@@ -81,7 +81,7 @@ export const singleKeyVariant = defineVariant({
     'lost-invalidation': {
       title: 'The writer crashes before it invalidates',
       description: 'The database has the new price, but the cache serves the old one until its TTL expires.',
-      set: { ...FEW_READS, requests: 4, interval: 80, writeAt: 55, ttl: 170, protection: 'lease' },
+      settings: { ...FEW_READS, requests: 4, interval: 80, writeAt: 55, ttl: 170, protection: 'lease' },
       faults: [{ at: 60.5, fault: 'crash', nodes: ['writer'] }],
     },
   },

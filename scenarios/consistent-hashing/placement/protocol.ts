@@ -27,7 +27,7 @@ const RECOVERED_HIT_RATE = 0.95;
 const SECTOR_COUNT = 180;
 
 const { logEvent, ...eventQueries } = createScenarioEventHelpers<
-  { readonly did: 'change' } | { readonly did: 'recover' }
+  { readonly eventType: 'change' } | { readonly eventType: 'recover' }
 >();
 export const { findEvents } = eventQueries;
 
@@ -117,7 +117,7 @@ export function createClusterProtocol(
           logEvent(
             `${action}, which moves ${formatThousands(coldKeys.size)} of ${formatThousands(params.keys)} keys`,
             {
-              did: 'change',
+              eventType: 'change',
             },
           ),
           recordSample('hit_rate', 100),
@@ -134,7 +134,7 @@ export function createClusterProtocol(
         if (!state.isRecovering || hitRate < RECOVERED_HIT_RATE) return [state, ...effects];
         return [
           { ...state, isRecovering: false },
-          logEvent('reaches a hit rate of 95%', { did: 'recover' }),
+          logEvent('reaches a hit rate of 95%', { eventType: 'recover' }),
           ...effects,
         ];
       },

@@ -9,7 +9,7 @@ const hotKeyQuestion: QuestionGenerator<PlacementParams> = {
   topic: 'storage',
   level: 3,
   preset: 'hot-key',
-  make({ params: { servers, skew, keys }, metrics }) {
+  generate({ params: { servers, skew, keys }, metrics }) {
     const [hottest = 0] = skew.shares(keys);
     const before = (metrics.peak_to_mean_before ?? 0) / servers;
     const after = (metrics.peak_to_mean ?? 0) / (servers + 1);
@@ -52,8 +52,8 @@ const moduloKeysMoved: NumericQuestionGenerator<PlacementParams> = {
   topic: 'storage',
   level: 2,
   preset: 'modulo',
-  set: (pickOne) => ({ servers: pickOne(2, 3, 4, 5, 7, 9) }),
-  make: ({ params: { servers }, metrics }) => ({
+  chooseSettings: (pickOne) => ({ servers: pickOne(2, 3, 4, 5, 7, 9) }),
+  generate: ({ params: { servers }, metrics }) => ({
     prompt: `A cache assigns each key to server hash(key) mod ${servers}. You add a server and switch to mod ${servers + 1}. What percentage of the keys changes server?`,
     answer: (100 * servers) / (servers + 1),
     unit: '%',
@@ -68,8 +68,8 @@ const ringKeysMoved: NumericQuestionGenerator<PlacementParams> = {
   topic: 'storage',
   level: 2,
   preset: 'virtual-nodes',
-  set: (pickOne) => ({ servers: pickOne(2, 3, 4, 5, 7), vnodes: 1000, keys: 20_000 }),
-  make: ({ params: { servers, vnodes }, metrics }) => ({
+  chooseSettings: (pickOne) => ({ servers: pickOne(2, 3, 4, 5, 7), vnodes: 1000, keys: 20_000 }),
+  generate: ({ params: { servers, vnodes }, metrics }) => ({
     prompt: `A consistent hashing ring has ${servers} servers with ${vnodes} virtual nodes each. You add another one like them. What percentage of the keys changes server, on average?`,
     answer: 100 / (servers + 1),
     unit: '%',

@@ -38,13 +38,13 @@ export const placementVariant = defineVariant({
     ring: {
       title: 'A ring with one point per server',
       description: 'The new server takes part of one neighbor’s range, but the ranges are uneven.',
-      set: { vnodes: 1 },
+      settings: { vnodes: 1 },
       seed: READABLE_RING_SEED,
     },
     modulo: {
       title: 'Hash mod n',
       description: 'Adding a fifth server moves most keys and empties the cache. Compare with virtual-nodes.',
-      set: { algorithm: 'modulo' },
+      settings: { algorithm: 'modulo' },
     },
     'virtual-nodes': {
       title: 'A ring with virtual nodes',
@@ -53,18 +53,18 @@ export const placementVariant = defineVariant({
     'server-fails': {
       title: 'A failure without virtual nodes',
       description: 'One neighbor inherits all of the failed server’s keys. Compare with vnodes=160.',
-      set: { servers: 5, vnodes: 1, change: 'remove' },
+      settings: { servers: 5, vnodes: 1, change: 'remove' },
       seed: READABLE_RING_SEED,
     },
     'hash-slots': {
       title: 'A fixed number of hash slots',
       description: 'Each of three servers hands a quarter of its slots to a fourth, as in a Valkey cluster.',
-      set: { algorithm: 'slots', servers: 3 },
+      settings: { algorithm: 'slots', servers: 3 },
     },
     'hot-key': {
       title: 'A hot key',
       description: 'One key gets 40% of the requests, so adding a server barely helps the one that owns it.',
-      set: { skew: 'hot:0.4' },
+      settings: { skew: 'hot:0.4' },
     },
   },
   roles: { cluster: createClusterProtocol() },
@@ -99,7 +99,7 @@ export const placementVariant = defineVariant({
       breaks: 'minimal movement',
       roles: { cluster: createClusterProtocol('named-by-position') },
       preset: 'virtual-nodes',
-      set: { servers: 5, change: 'remove' },
+      settings: { servers: 5, change: 'remove' },
     },
     'fixed-ring-size': {
       description: 'the ring has a fixed number of points, so every server loses some when another joins',

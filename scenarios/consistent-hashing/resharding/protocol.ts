@@ -48,11 +48,11 @@ type ReshardingMessage =
   | { readonly type: 'ShardMap' };
 
 const { logEvent, ...eventQueries } = createScenarioEventHelpers<
-  | { readonly did: 'copy' }
-  | { readonly did: 'block' }
-  | { readonly did: 'hand-off'; readonly changedKeys: number }
-  | { readonly did: 'own' }
-  | { readonly did: 'redirect' }
+  | { readonly eventType: 'copy' }
+  | { readonly eventType: 'block' }
+  | { readonly eventType: 'hand-off'; readonly changedKeys: number }
+  | { readonly eventType: 'own' }
+  | { readonly eventType: 'redirect' }
 >();
 export const { findEvents, matchEvent } = eventQueries;
 
@@ -78,7 +78,7 @@ function handleRequest<S extends ShardState>(
   const { serial, f, key, value } = request;
   let state = { ...previous, attempts };
   if (!state.isServing) {
-    const notes = owner ? [logEvent(`redirects ${client} to ${owner}`, { did: 'redirect' })] : [];
+    const notes = owner ? [logEvent(`redirects ${client} to ${owner}`, { eventType: 'redirect' })] : [];
     return [state, saveToDisk(state), ...notes, sendRejection(client, request, owner)];
   }
   if (f === 'put' && serial > (state.lastWrites[client] ?? -1))
@@ -125,7 +125,9 @@ export function createOldOwnerProtocol(
   }
 
   const logBlock = (before: OldOwnerState, after: OldOwnerState) =>
-    before.isServing && !after.isServing ? [logEvent('blocks requests for the range', { did: 'block' })] : [];
+    before.isServing && !after.isServing
+      ? [logEvent('blocks requests for the range', { eventType: 'block' })]
+      : [];
 
   return {
     start(_, disk) {
@@ -157,7 +159,7 @@ export function createOldOwnerProtocol(
           ...logBlock(previous, state),
           labelOldOwner(state),
           logEvent(`hands off the range with ${formatCountWithNoun(changedKeys, 'changed key')}`, {
-            did: 'hand-off',
+            eventType: 'hand-off',
             changedKeys,
           }),
           ...effects,
@@ -179,7 +181,7 @@ export function createOldOwnerProtocol(
         return [
           state,
           saveToDisk(state),
-          logEvent(`starts copying a snapshot to ${NEW_OWNER}`, { did: 'copy' }),
+          logEvent(`starts copying a snapshot to ${NEW_OWNER}`, { eventType: 'copy' }),
           ...logBlock(previous, state),
           labelOldOwner(state),
           setTimer('send', params.copy * US_PER_MS),
@@ -216,7 +218,7 @@ export const newOwnerProtocol: Protocol<
         state,
         saveToDisk(state),
         setStateLabel('owner'),
-        logEvent('takes over the range', { did: 'own' }),
+        logEvent('takes over the range', { eventType: 'own' }),
         acknowledgment,
         // Some client always misses an update of the shard map. Here it is c2.
         send('c1', { type: 'ShardMap' }),

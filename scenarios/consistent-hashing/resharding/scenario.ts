@@ -62,7 +62,7 @@ const cutoverQuestion: QuestionGenerator<ReshardingParams> = {
   topic: 'storage',
   level: 4,
   preset: 'live-resharding',
-  make(run) {
+  generate(run) {
     const [handoff] = findEvents(run, 'hand-off');
     if (!handoff || handoff.changedKeys === 0) return undefined;
     return {
@@ -109,7 +109,7 @@ export const reshardingVariant = defineVariant({
     'stop-and-copy': {
       title: 'Blocking requests for the whole copy',
       description: 'No changes need to catch up, but the outage grows with the size of the range.',
-      set: { strategy: 'stop-and-copy' },
+      settings: { strategy: 'stop-and-copy' },
       seed: HANDOFF_SEED,
     },
   },
@@ -191,17 +191,17 @@ export const reshardingVariant = defineVariant({
     states: {
       owner: { tone: 'good', legend: 'serving' },
       copying: { tone: 'strong', legend: 'serving and copying' },
-      blocked: { tone: 'warm', legend: 'blocked' },
+      blocked: { tone: 'warning', legend: 'blocked' },
       moved: { tone: 'quiet', legend: 'not the owner' },
       standby: { tone: 'quiet', legend: 'not the owner' },
     },
     messages: {
-      Request: { style: 'reply', legend: 'client', word: 'request' },
-      Answer: { style: 'reply', legend: 'client', word: 'response' },
-      Refusal: { style: 'reply', legend: 'client', word: 'rejection' },
-      ShardMap: { style: 'reply', legend: 'client', word: 'shard map' },
-      Snapshot: { style: 'data', legend: 'snapshot or handoff', word: 'snapshot' },
-      Handoff: { style: 'data', legend: 'snapshot or handoff', word: 'handoff' },
+      Request: { style: 'reply', legend: 'client', noun: 'request' },
+      Answer: { style: 'reply', legend: 'client', noun: 'response' },
+      Refusal: { style: 'reply', legend: 'client', noun: 'rejection' },
+      ShardMap: { style: 'reply', legend: 'client', noun: 'shard map' },
+      Snapshot: { style: 'data', legend: 'snapshot or handoff', noun: 'snapshot' },
+      Handoff: { style: 'data', legend: 'snapshot or handoff', noun: 'handoff' },
       Copied: { style: 'grant', legend: 'acknowledgment' },
       Owned: { style: 'grant', legend: 'acknowledgment' },
     },

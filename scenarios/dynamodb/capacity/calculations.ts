@@ -9,12 +9,12 @@ const writeUnitsCalculation: NumericQuestionGenerator<TableCapacityParams> = {
   topic: 'aws',
   level: 2,
   preset: 'key-distribution',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     ...STEADY_LOAD,
     arrivals: `constant:${pickOne(20, 30, 40, 50, 70)}`,
     itemSize: `fixed:${pickOne(0.4, 1.2, 2.3, 3.4, 5.1)}`,
   }),
-  make({
+  generate({
     params: {
       arrivals: { rate },
       itemSize: { mean: sizeKb },
@@ -37,13 +37,13 @@ const readUnitsCalculation: NumericQuestionGenerator<TableCapacityParams> = {
   topic: 'aws',
   level: 3,
   preset: 'key-distribution',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     ...STEADY_LOAD,
     writeShare: 0,
     arrivals: `constant:${pickOne(20, 30, 40, 60, 70)}`,
     itemSize: `fixed:${pickOne(1, 9, 10, 13, 17, 21)}`,
   }),
-  make: ({
+  generate: ({
     params: {
       arrivals: { rate },
       itemSize: { mean: sizeKb },
@@ -63,7 +63,7 @@ const hotItemLimitCalculation: NumericQuestionGenerator<TableCapacityParams> = {
   topic: 'aws',
   level: 4,
   preset: 'hot-partition',
-  set: (pickOne) => ({
+  chooseSettings: (pickOne) => ({
     keys: 1,
     skew: 'uniform',
     writes: 'transactional',
@@ -75,7 +75,7 @@ const hotItemLimitCalculation: NumericQuestionGenerator<TableCapacityParams> = {
     warmup: 10_000,
     simSeconds: 14,
   }),
-  make({
+  generate({
     params: {
       arrivals: { rate },
       itemSize: { mean: sizeKb },

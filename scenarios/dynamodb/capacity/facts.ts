@@ -3,11 +3,11 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** The structured data attached to the table's trace notes. */
 type CapacityEventData =
   /** A partition was split so that a hot item has the partition `to` to itself. */
-  | { readonly did: 'isolate'; readonly from: string; readonly to: string }
+  | { readonly eventType: 'isolate'; readonly from: string; readonly to: string }
   /** The table started to use burst capacity to serve more than its provisioned throughput. */
-  | { readonly did: 'burst' }
+  | { readonly eventType: 'burst' }
   /** The burst capacity ran out after the given number of seconds. */
-  | { readonly did: 'exhaust'; readonly seconds: number }
-  | { readonly did: 'throttle' };
+  | { readonly eventType: 'exhaust'; readonly seconds: number }
+  | { readonly eventType: 'throttle' };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<CapacityEventData>();

@@ -9,7 +9,7 @@ import { findEvents } from './facts.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';
 
-const PARTITION_STYLES: readonly StateStyle[] = ['strong', 'second', 'good', 'odd', 'warm', 'bad'];
+const PARTITION_STYLES: readonly StateStyle[] = ['strong', 'secondary', 'good', 'accent', 'warning', 'bad'];
 
 const createUnitTracks = (kind: 'read' | 'write'): MetricChartDefinition[] => [
   {
@@ -45,9 +45,9 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
     title: 'burst capacity',
     unit: 'seconds',
     series: [
-      { name: 'write saved', legend: 'write burst capacity', tone: 'second', as: 'area' },
-      { name: 'read saved', legend: 'read burst capacity', tone: 'odd', as: 'line' },
-      { name: 'index saved', legend: 'index burst capacity', tone: 'second', as: 'area' },
+      { name: 'write saved', legend: 'write burst capacity', tone: 'secondary', as: 'area' },
+      { name: 'read saved', legend: 'read burst capacity', tone: 'accent', as: 'line' },
+      { name: 'index saved', legend: 'index burst capacity', tone: 'secondary', as: 'area' },
     ],
     limit: { legend: 'maximum', param: 'burstSeconds' },
   },
@@ -56,13 +56,13 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
     unit: 'units per second',
     series: [
       { name: 'refused hot', legend: 'hottest key', tone: 'bad', as: 'line' },
-      { name: 'refused others', legend: 'all other keys', tone: 'warm', as: 'line' },
+      { name: 'refused others', legend: 'all other keys', tone: 'warning', as: 'line' },
     ],
   },
   {
     title: 'index',
     unit: 'units per second',
-    series: [{ name: 'index applied', legend: 'updates applied', tone: 'second', as: 'area' }],
+    series: [{ name: 'index applied', legend: 'updates applied', tone: 'secondary', as: 'area' }],
     limit: { legend: 'index capacity', param: 'indexCapacity' },
   },
   {
@@ -79,7 +79,7 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
   {
     title: 'index backlog',
     unit: 'units',
-    series: [{ name: 'index waits', legend: 'pending updates', tone: 'odd', as: 'area' }],
+    series: [{ name: 'index waits', legend: 'pending updates', tone: 'accent', as: 'area' }],
     limit: { legend: 'backpressure threshold', param: 'indexBuffer' },
   },
 ];
@@ -87,7 +87,7 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
 export const capacityStateStyles: ScenarioDisplayConfig<TableCapacityParams>['states'] = {
   serving: { tone: 'good', legend: 'serving' },
   throttling: { tone: 'bad', legend: 'throttling' },
-  full: { tone: 'warm', legend: 'at limit' },
+  full: { tone: 'warning', legend: 'at limit' },
   unused: { tone: 'quiet', legend: 'not created yet' },
 };
 

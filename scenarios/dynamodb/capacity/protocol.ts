@@ -246,7 +246,11 @@ function reportSplits(
     if (!hasManySplits)
       effects.push(
         isolatedKey
-          ? logEvent(`splits ${from} and isolates ${isolatedKey} on ${to}`, { did: 'isolate', from, to })
+          ? logEvent(`splits ${from} and isolates ${isolatedKey} on ${to}`, {
+              eventType: 'isolate',
+              from,
+              to,
+            })
           : addTraceNote(`splits ${from} and moves half of its load to ${to}`),
       );
     if (lanes.includes(to)) {
@@ -341,7 +345,7 @@ function reportStatusChange(
   }[reason];
   return [
     setStateLabel('throttling', AWS_THROTTLING_REASON_NAMES[reason]),
-    logEvent(`starts throttling because ${text}`, { did: 'throttle' }),
+    logEvent(`starts throttling because ${text}`, { eventType: 'throttle' }),
   ];
 }
 
@@ -363,7 +367,7 @@ function trackBurstUsage(state: TableCapacityState, table: DynamoDbTableModel, p
       logEvent(
         `exceeds its provisioned capacity and starts using ${Math.round(burstSeconds)} s of burst capacity`,
         {
-          did: 'burst',
+          eventType: 'burst',
         },
       ),
     );
@@ -372,7 +376,7 @@ function trackBurstUsage(state: TableCapacityState, table: DynamoDbTableModel, p
     const lastedSeconds = Math.round((table.now - burstStartedAt) / 1e6);
     effects.push(
       logEvent(`runs out of burst capacity after ${lastedSeconds} s`, {
-        did: 'exhaust',
+        eventType: 'exhaust',
         seconds: lastedSeconds,
       }),
     );

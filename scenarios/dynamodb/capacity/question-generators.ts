@@ -26,7 +26,7 @@ const hotKeyQuestion: QuestionGenerator<TableCapacityParams> = {
   topic: 'aws',
   level: 3,
   preset: 'hot-partition',
-  make(run) {
+  generate(run) {
     const params = run.params;
     const [split] = findEvents(run, 'isolate');
     if (!split) return undefined;
@@ -73,7 +73,7 @@ const burstDurationQuestion: QuestionGenerator<TableCapacityParams> = {
   topic: 'aws',
   level: 2,
   preset: 'burst-then-throttle',
-  make(run) {
+  generate(run) {
     const params = run.params;
     const [burstStart] = findEvents(run, 'burst');
     const [burstEnd] = findEvents(run, 'exhaust');
@@ -122,7 +122,7 @@ const indexBackPressureQuestion: QuestionGenerator<TableCapacityParams> = {
   topic: 'aws',
   level: 4,
   preset: 'gsi-backpressure',
-  make(run) {
+  generate(run) {
     const params = run.params;
     const [firstThrottle] = findEvents(run, 'throttle');
     const throttledShare = run.metrics.throttled_share ?? 0;

@@ -64,7 +64,7 @@ export const tableCapacityScenario = defineVariant({
       title: 'Skewed keys create a hot partition',
       description:
         'A few keys get most of the traffic, so their partition throttles while the table has spare capacity. Compare with skew=uniform.',
-      set: {
+      settings: {
         arrivals: 'poisson:1600',
         itemSize: 'fixed:2',
         keys: 500,
@@ -78,7 +78,7 @@ export const tableCapacityScenario = defineVariant({
       title: 'A single hot key',
       description:
         'Half of all writes go to one key. Adaptive capacity and a split help only the other keys. Compare with suffixes=10.',
-      set: {
+      settings: {
         arrivals: 'poisson:600',
         itemSize: 'fixed:5',
         keys: 500,
@@ -94,7 +94,7 @@ export const tableCapacityScenario = defineVariant({
       title: 'Burst capacity runs out',
       description:
         'Five minutes of burst capacity absorb a spike to three times the provisioned rate. When it runs out, throttling begins.',
-      set: {
+      settings: {
         arrivals: 'burst:50:6:240',
         keys: 500,
         writeCapacity: 100,
@@ -106,7 +106,7 @@ export const tableCapacityScenario = defineVariant({
       title: 'On-demand scaling takes time',
       description:
         'A new table handles 4,000 writes per second. A larger spike is throttled until partitions split. Compare with warmWrites=8000.',
-      set: {
+      settings: {
         mode: 'on-demand',
         arrivals: 'burst:150:4:120',
         itemSize: 'fixed:10',
@@ -119,7 +119,7 @@ export const tableCapacityScenario = defineVariant({
       title: 'GSI backpressure throttles the table',
       description:
         'The table has spare capacity but its index does not, so writes to the table are throttled. Compare with indexCapacity=1000.',
-      set: {
+      settings: {
         arrivals: 'poisson:600',
         keys: 500,
         writeCapacity: 1000,
@@ -133,7 +133,7 @@ export const tableCapacityScenario = defineVariant({
       title: 'A hot key in a GSI',
       description:
         'The GSI is keyed by status and 80% of items are open, so one index partition gets hot. Compare with indexKeys=500 indexSkew=uniform.',
-      set: {
+      settings: {
         arrivals: 'poisson:450',
         itemSize: 'fixed:4',
         keys: 500,
@@ -181,7 +181,7 @@ export const tableCapacityScenario = defineVariant({
       breaks: 'no unnecessary throttling',
       roles: mutateTable({ sharesCapacity: false }),
       preset: 'key-distribution',
-      set: { writeCapacity: 2500, arrivals: 'poisson:1000' },
+      settings: { writeCapacity: 2500, arrivals: 'poisson:1000' },
     },
     'charges-throttled-requests': {
       description: 'a request consumes table capacity even if its partition then throttles it',
@@ -206,14 +206,14 @@ export const tableCapacityScenario = defineVariant({
       breaks: 'capacity units are rounded up',
       roles: mutateTable({ roundsUp: false }),
       preset: 'key-distribution',
-      set: { itemSize: 'uniform:0.5:3' },
+      settings: { itemSize: 'uniform:0.5:3' },
     },
     'ignores-quota': {
       description: 'the table quota is not enforced',
       breaks: 'table quota respected',
       roles: mutateTable({ enforcesQuota: false }),
       preset: 'on-demand-spike',
-      set: {
+      settings: {
         tableQuota: 12_000,
         arrivals: 'poisson:1800',
         warmWrites: 12_000,

@@ -5,7 +5,7 @@ import { getCompletedOperations } from '../../../src/sim/trace-queries.ts';
 /** This file has the timeline styles and helpers that the DynamoDB replication scenarios share. */
 
 export const dynamoDbApiMessageStyles = {
-  Request: { style: 'ask', legend: 'request' },
+  Request: { style: 'request', legend: 'request' },
   Answer: { style: 'reply', legend: 'response' },
   Refusal: { style: 'bad', legend: 'rejected' },
 } as const satisfies ScenarioDisplayConfig<never>['messages'];

@@ -87,7 +87,7 @@ export function createRumorNodeProtocol(
       next,
       saveToDisk(stored),
       showItem(stored),
-      logEvent(`receives ${formatItem(item)} from ${from}`, { did: 'hear', ...item }),
+      logEvent(`receives ${formatItem(item)} from ${from}`, { eventType: 'hear', ...item }),
     ];
   };
 
@@ -111,7 +111,7 @@ export function createRumorNodeProtocol(
           saveToDisk(stored),
           showItem(stored),
           value === null
-            ? logEvent('deletes the item', { did: 'delete', version: item.version })
+            ? logEvent('deletes the item', { eventType: 'delete', version: item.version })
             : addTraceNote(`writes ${formatItem(item)}`),
           send<RumorMessage>(from, { type: 'Done', op }),
         ];

@@ -8,7 +8,7 @@ const nextRoundQuestion: QuestionGenerator<RumorParams> = {
   topic: 'state',
   level: 2,
   preset: 'spread',
-  make(run) {
+  generate(run) {
     const { nodes, interval } = run.params;
     const infections = listRumorArrivalTimes(run);
     for (let round = 2; round < 8; round++) {

@@ -34,20 +34,20 @@ export const rumorScenarioVariant = defineVariant({
       title: 'Push-pull gossip',
       description:
         'Uninformed nodes also ask their peers for updates, so the last few get the rumor quickly and the long tail disappears.',
-      set: { exchange: 'push-pull' },
+      settings: { exchange: 'push-pull' },
     },
     'interest-lost': {
       title: 'The rumor dies out',
       description:
         'After a redundant push, a node stops gossiping half the time. This saves messages, but some nodes never get the update.',
-      set: { interest: 2, nodes: 10 },
+      settings: { interest: 2, nodes: 10 },
       seed: 8,
     },
     'death-certificate': {
       title: 'A tombstone keeps an item deleted',
       description:
         'A node is partitioned while the item is deleted. It rejoins with the old value, but the tombstone (death certificate) overrides it.',
-      set: { story: 'delete', exchange: 'push-pull', nodes: 8, gap: 360, duration: 3200 },
+      settings: { story: 'delete', exchange: 'push-pull', nodes: 8, gap: 360, duration: 3200 },
       faults: [
         { at: 330, fault: 'partition', groups: [['@last'], ['@rest']] },
         { at: 720, fault: 'heal' },
@@ -77,7 +77,7 @@ export const rumorScenarioVariant = defineVariant({
       breaks: 'no resurrected values',
       roles: { node: createRumorNodeProtocol({ ...DEFAULT_RUMOR_NODE_RULES, shouldCompareVersions: false }) },
       preset: 'push-pull',
-      set: { story: 'rewrite', gap: 150 },
+      settings: { story: 'rewrite', gap: 150 },
     },
     'no-death-certificate': {
       description: 'a delete removes the item without leaving a tombstone',
@@ -92,14 +92,14 @@ export const rumorScenarioVariant = defineVariant({
         node: createRumorNodeProtocol({ ...DEFAULT_RUMOR_NODE_RULES, shouldKeepVersionWithValue: false }),
       },
       preset: 'spread',
-      set: { exchange: 'pull' },
+      settings: { exchange: 'pull' },
     },
     'never-forwards': {
       description: 'only the first node spreads the rumor, and the others never forward it',
       breaks: 'eventual delivery',
       roles: { node: createRumorNodeProtocol({ ...DEFAULT_RUMOR_NODE_RULES, shouldForward: false }) },
       preset: 'spread',
-      set: { nodes: 30, duration: 3000 },
+      settings: { nodes: 30, duration: 3000 },
     },
   },
   metrics: rumorMetrics,
@@ -109,18 +109,18 @@ export const rumorScenarioVariant = defineVariant({
     states: {
       uninformed: { tone: 'quiet', legend: 'uninformed' },
       informed: { tone: 'strong', legend: 'informed' },
-      updated: { tone: 'second', legend: 'has the newer value', verb: 'now has' },
-      deleted: { tone: 'odd', legend: 'tombstone', verb: 'has a tombstone for' },
+      updated: { tone: 'secondary', legend: 'has the newer value', verb: 'now has' },
+      deleted: { tone: 'accent', legend: 'tombstone', verb: 'has a tombstone for' },
       inactive: { tone: 'faded', legend: 'stopped gossiping' },
     },
     messages: {
-      Write: { style: 'quiet', legend: 'request or ack', word: 'write' },
-      Done: { style: 'quiet', legend: 'request or ack', word: 'ack' },
-      Push: { style: 'data', legend: 'update', word: 'push' },
-      Pull: { style: 'quiet', legend: 'request or ack', word: 'pull request' },
-      Swap: { style: 'quiet', legend: 'request or ack', word: 'push-pull request' },
-      News: { style: 'data', legend: 'update', word: 'update' },
-      Known: { style: 'quiet', legend: 'request or ack', word: 'duplicate notice' },
+      Write: { style: 'quiet', legend: 'request or ack', noun: 'write' },
+      Done: { style: 'quiet', legend: 'request or ack', noun: 'ack' },
+      Push: { style: 'data', legend: 'update', noun: 'push' },
+      Pull: { style: 'quiet', legend: 'request or ack', noun: 'pull request' },
+      Swap: { style: 'quiet', legend: 'request or ack', noun: 'push-pull request' },
+      News: { style: 'data', legend: 'update', noun: 'update' },
+      Known: { style: 'quiet', legend: 'request or ack', noun: 'duplicate notice' },
     },
     tracks: [
       {
@@ -137,7 +137,7 @@ export const rumorScenarioVariant = defineVariant({
           {
             name: 'gone',
             legend: 'have the tombstone',
-            tone: 'odd',
+            tone: 'accent',
             as: 'step',
             states: ['deleted'],
           },

@@ -8,7 +8,7 @@ type SwimEventData =
    * probe or timeout.
    */
   | {
-      readonly did: 'believe';
+      readonly eventType: 'believe';
       readonly member: string;
       readonly status: SwimMembershipUpdate['status'];
       readonly from: string | null;
@@ -16,6 +16,6 @@ type SwimEventData =
   /**
    * A member learns that it is considered suspect or dead and refutes this with a higher incarnation number.
    */
-  | { readonly did: 'refute'; readonly incarnation: number };
+  | { readonly eventType: 'refute'; readonly incarnation: number };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<SwimEventData>();

@@ -162,7 +162,7 @@ export function applyAndQueueMembershipUpdate(
     next,
     ...(previousStatus === status
       ? []
-      : [logEvent(`${descriptions[status]}${source}`, { did: 'believe', member, status, from })]),
+      : [logEvent(`${descriptions[status]}${source}`, { eventType: 'believe', member, status, from })]),
     ...(status === 'suspect' && rules.shouldConfirmDeath
       ? [
           scheduleUncancelableTimer<SwimTimer>(
@@ -228,7 +228,7 @@ function receiveUpdate(
       logEvent(
         `learns that it has been marked as ${update.status} and refutes the claim with incarnation ${incarnation}`,
         {
-          did: 'refute',
+          eventType: 'refute',
           incarnation,
         },
       ),

@@ -10,7 +10,7 @@ const failedProbeQuestion: QuestionGenerator<SwimParams> = {
   topic: 'state',
   level: 2,
   preset: 'failure-suspicion',
-  make(run) {
+  generate(run) {
     const suspicion = findEvents(run, 'believe').find(
       (event) => event.status === 'suspect' && event.from === null,
     );
@@ -53,7 +53,7 @@ const refutationQuestion: QuestionGenerator<SwimParams> = {
   topic: 'state',
   level: 3,
   preset: 'no-flapping',
-  make(run) {
+  generate(run) {
     const [refute] = findEvents(run, 'refute');
     const resume = getFaultEvents(run, 'resume').findLast(
       (event) => refute !== undefined && event.at <= refute.at,

@@ -26,14 +26,14 @@ export const swimScenarioVariant = defineVariant({
       title: 'SWIM: a member crashes',
       description:
         'Direct and indirect probes fail, so the member is suspected. The suspicion spreads by gossip, and the member is declared dead.',
-      set: { nodes: 6, duration: 6000 },
+      settings: { nodes: 6, duration: 6000 },
       faults: [{ at: 400, fault: 'crash', nodes: ['@last'] }],
     },
     flapping: {
       title: 'A paused member, without suspicion',
       description:
         'A member pauses twice. Each time, it is declared dead right away and then rejoins, so the membership flaps.',
-      set: { nodes: 6, duration: 5200, suspicion: false },
+      settings: { nodes: 6, duration: 5200, suspicion: false },
       faults: [
         { at: 400, fault: 'pause', nodes: ['@last'] },
         { at: 590, fault: 'resume', nodes: ['@last'] },
@@ -46,7 +46,7 @@ export const swimScenarioVariant = defineVariant({
       title: 'A paused member, with suspicion',
       description:
         'The paused member is suspected. It resumes and refutes the suspicion with a higher incarnation number before it is declared dead.',
-      set: { nodes: 6, duration: 5200 },
+      settings: { nodes: 6, duration: 5200 },
       faults: [
         { at: 400, fault: 'pause', nodes: ['@last'] },
         { at: 590, fault: 'resume', nodes: ['@last'] },
@@ -59,7 +59,7 @@ export const swimScenarioVariant = defineVariant({
       title: 'A slow member suspects healthy peers',
       description:
         'One member’s messages are delayed, so its probes time out and it suspects healthy nodes. Compare with lifeguard=on.',
-      set: { nodes: 6, duration: 1600 },
+      settings: { nodes: 6, duration: 1600 },
       faults: [{ at: 400, fault: 'delay', nodes: ['@last'], delay: 'fixed:60' }],
     },
   },
@@ -101,20 +101,20 @@ export const swimScenarioVariant = defineVariant({
     lanes: ['member'],
     states: {
       'seeing all alive': { tone: 'quiet', legend: 'sees all as alive' },
-      suspects: { tone: 'warm', legend: 'suspects a peer', verb: 'now suspects' },
+      suspects: { tone: 'warning', legend: 'suspects a peer', verb: 'now suspects' },
       dead: { tone: 'bad', legend: 'lists a peer as dead', verb: 'lists as dead:' },
     },
     messages: {
       Ping: { style: 'quiet', legend: 'probe' },
       Ack: { style: 'reply', legend: 'ack' },
-      Ask: { style: 'ask', legend: 'indirect probe', word: 'indirect probe request' },
+      Ask: { style: 'request', legend: 'indirect probe', noun: 'indirect probe request' },
     },
     tracks: [
       {
         title: 'Membership views',
         unit: 'members',
         series: [
-          { name: 'suspect', legend: 'suspect a peer', tone: 'warm', as: 'step', states: ['suspects'] },
+          { name: 'suspect', legend: 'suspect a peer', tone: 'warning', as: 'step', states: ['suspects'] },
           { name: 'dead', legend: 'list a peer as dead', tone: 'bad', as: 'step', states: ['dead'] },
         ],
       },

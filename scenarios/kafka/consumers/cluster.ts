@@ -70,7 +70,7 @@ function startRebalance(state: ClusterState, ctx: Context): Result {
     const target = targets[partition];
     const isKept = ctx.params.rebalance === 'cooperative' && owner?.member === target;
     if (!owner || isKept || owner.revokedIn !== undefined) return { ...old, target };
-    effects.push(logEvent(`revokes p${partition} from ${owner.member}`, { did: 'revoke', partition }));
+    effects.push(logEvent(`revokes p${partition} from ${owner.member}`, { eventType: 'revoke', partition }));
     return { ...old, target, owner: { ...owner, revokedIn: version } };
   });
   if (effects.length > 0) effects.push(setStateLabel('rebalancing'));
@@ -95,7 +95,7 @@ function assignReleased(state: ClusterState, ctx: Context, rules: GroupRules): R
     const offset = rules.resumesFromCommit || state.version <= 1 ? old.committed : old.records.length;
     effects.push(
       logEvent(`assigns p${partition} to ${member} from offset ${offset}`, {
-        did: 'assign',
+        eventType: 'assign',
         member,
         partition,
         offset,
@@ -176,7 +176,7 @@ export function createClusterProtocol(
         );
         return [
           next,
-          ...(isJoining ? [logEvent(`adds ${from} to the group`, { did: 'join', member: from })] : []),
+          ...(isJoining ? [logEvent(`adds ${from} to the group`, { eventType: 'join', member: from })] : []),
           ...(version < next.version
             ? [send<GroupMessage>(from, { type: 'Assignment', session, version: next.version, positions })]
             : []),
@@ -198,7 +198,7 @@ export function createClusterProtocol(
           return [
             state,
             logEvent(`rejects ${from}’s commit, because it no longer owns p${partition}`, {
-              did: 'reject commit',
+              eventType: 'reject commit',
               member: from,
             }),
             send(from, { type: 'CommitFailed', id }),
@@ -224,7 +224,7 @@ export function createClusterProtocol(
         return [
           assigned,
           ...expired.map((member) =>
-            logEvent(`removes ${member} after its session times out`, { did: 'expire', member }),
+            logEvent(`removes ${member} after its session times out`, { eventType: 'expire', member }),
           ),
           ...revocations,
           ...assignments,

@@ -94,7 +94,7 @@ function finishRecord(state: ConsumerState, ctx: Context): Result {
   const afterBatch = ctx.params.commit === 'after' ? commit : poll;
   const [after, ...effects] = next.batch.length > 0 ? startNextRecord(next, ctx) : afterBatch(next, ctx);
   const text = `processes offset ${record.offset} of p${record.partition} (${record.key})`;
-  return [after, logEvent(text, { did: 'process', ...record }), ...effects];
+  return [after, logEvent(text, { eventType: 'process', ...record }), ...effects];
 }
 
 /** Polls, processes and commits in one loop, while a background timer sends heartbeats. */

@@ -67,10 +67,15 @@ export const GROUP_RULES = {
 export type GroupRules = Readonly<typeof GROUP_RULES>;
 
 type GroupEvent =
-  | ({ readonly did: 'process' } & TopicRecord)
-  | { readonly did: 'join' | 'expire'; readonly member: string }
-  | { readonly did: 'revoke'; readonly partition: number }
-  | { readonly did: 'assign'; readonly member: string; readonly partition: number; readonly offset: number }
-  | { readonly did: 'reject commit'; readonly member: string };
+  | ({ readonly eventType: 'process' } & TopicRecord)
+  | { readonly eventType: 'join' | 'expire'; readonly member: string }
+  | { readonly eventType: 'revoke'; readonly partition: number }
+  | {
+      readonly eventType: 'assign';
+      readonly member: string;
+      readonly partition: number;
+      readonly offset: number;
+    }
+  | { readonly eventType: 'reject commit'; readonly member: string };
 
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<GroupEvent>();

@@ -8,7 +8,7 @@ const zombieBatch: QuestionGenerator<ConsumerParams> = {
   topic: 'patterns',
   level: 4,
   preset: 'zombie-consumer',
-  make(run) {
+  generate(run) {
     const [resume] = getFaultEvents(run, 'resume');
     const [rejection] = findEvents(run, 'reject commit');
     const late = findEvents(run, 'process').find(
@@ -54,13 +54,13 @@ const createResumeOffsetCalculation = (
   topic: 'patterns',
   level: 3,
   preset: `commit-${commit}`,
-  set: (pick) => ({
+  chooseSettings: (pick) => ({
     maxPollRecords: pick(3, 4, 5),
     work: pick(4, 6, 8, 10, 15, 20),
     records: 60,
     interval: 1,
   }),
-  make(run) {
+  generate(run) {
     const [crash] = getFaultEvents(run, 'crash');
     if (!crash) return undefined;
     const last = findEvents(run, 'process').findLast(({ node }) => crash.nodes.includes(node));

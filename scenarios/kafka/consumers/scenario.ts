@@ -35,21 +35,21 @@ export const consumersVariant = defineVariant({
       title: 'Committing after processing',
       description:
         'c1 crashes in the middle of a batch. c2 resumes from the last committed offset and repeats what c1 had done since.',
-      set: BACKLOG,
+      settings: BACKLOG,
       faults: CRASH_IN_BATCH,
     },
     'commit-before': {
       title: 'Committing before processing',
       description:
         'c1 commits a batch and crashes in the middle of it. c2 resumes after that batch, so the rest of it is never processed.',
-      set: { ...BACKLOG, commit: 'before' },
+      settings: { ...BACKLOG, commit: 'before' },
       faults: CRASH_IN_BATCH,
     },
     'zombie-consumer': {
       title: 'A zombie consumer',
       description:
         'c1 freezes and loses its partition. When it resumes, Kafka rejects its commit but can’t stop it from finishing its batch.',
-      set: { ...BACKLOG, duration: 1300 },
+      settings: { ...BACKLOG, duration: 1300 },
       faults: [
         { at: 200, fault: 'pause', nodes: ['c1'] },
         { at: 1000, fault: 'resume', nodes: ['c1'] },
@@ -59,19 +59,19 @@ export const consumersVariant = defineVariant({
       title: 'An eager rebalance',
       description:
         'c3 joins the group. Every consumer gives up all of its partitions, although only one has to move.',
-      set: { ...SCALE_OUT, rebalance: 'eager' },
+      settings: { ...SCALE_OUT, rebalance: 'eager' },
     },
     'cooperative-rebalance': {
       title: 'A cooperative rebalance',
       description:
         'c3 joins the group. Only the partition that moves is paused, and the others are read as usual.',
-      set: SCALE_OUT,
+      settings: SCALE_OUT,
     },
     'add-partition': {
       title: 'Adding a partition breaks ordering',
       description:
         'Keys hash to different partitions after one is added. Their new records overtake the old ones that are still waiting.',
-      set: { partitions: 1, records: 12, interval: 20, addPartitionAfter: 8, work: 60, duration: 900 },
+      settings: { partitions: 1, records: 12, interval: 20, addPartitionAfter: 8, work: 60, duration: 900 },
     },
   },
   roles: { cluster: createClusterProtocol(GROUP_RULES), consumer: consumerProtocol },
@@ -95,7 +95,7 @@ export const consumersVariant = defineVariant({
       breaks: 'one owner per partition',
       roles: mutateCluster({ waitsForRevocation: false }),
       preset: 'cooperative-rebalance',
-      set: { work: 120 },
+      settings: { work: 120 },
     },
     'resumes-from-latest': {
       description: 'a partition’s new owner starts at the end of the log instead of the committed offset',
@@ -108,7 +108,7 @@ export const consumersVariant = defineVariant({
       breaks: 'every partition gets an owner',
       roles: mutateCluster({ expiresSessions: false }),
       preset: 'commit-after',
-      set: { duration: 2000 },
+      settings: { duration: 2000 },
     },
   },
   metrics: groupMetrics,

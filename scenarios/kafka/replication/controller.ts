@@ -50,9 +50,11 @@ function publish(state: ControllerState, leader: string | null, isr: readonly st
     leader === old.leader
       ? addTraceNote(`sets the ISR to ${isr.join(', ')}`)
       : leader === null
-        ? logEvent('takes the partition offline, because no in-sync replica is alive', { did: 'go offline' })
+        ? logEvent('takes the partition offline, because no in-sync replica is alive', {
+            eventType: 'go offline',
+          })
         : logEvent(`elects ${leader}, which is ${isUnclean ? 'not ' : ''}in the ISR`, {
-            did: 'elect',
+            eventType: 'elect',
             leader,
             isUnclean,
           });

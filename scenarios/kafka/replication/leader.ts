@@ -93,7 +93,7 @@ const isUnderMinIsr = (state: BrokerState, ctx: BrokerContext, rules: Replicatio
   rules.enforcesMinIsr && state.metadata.isr.length < ctx.params.minInsyncReplicas;
 
 const acknowledge = (producer: string, record: number): Effect =>
-  send(producer, { type: 'Ack', record }, `r${record}`, toEventData({ did: 'acknowledge', record }));
+  send(producer, { type: 'Ack', record }, `r${record}`, toEventData({ eventType: 'acknowledge', record }));
 
 /** Advances the high watermark to what every in-sync replica has, and acknowledges the writes below it. */
 export function commit(state: LeaderState, ctx: BrokerContext, rules: ReplicationRules): BrokerResult {
@@ -141,7 +141,7 @@ export function handleProduce(
     return [
       state,
       logEvent(`rejects r${record}: ${state.metadata.isr.length} in sync, ${minInsyncReplicas} required`, {
-        did: 'reject',
+        eventType: 'reject',
         record,
       }),
       send(producer, { type: 'Rejected', record }, `r${record}`),
@@ -152,7 +152,9 @@ export function handleProduce(
   let next = state;
   const effects: Effect[] = [];
   if (offset >= 0) {
-    effects.push(logEvent(`already has r${record} and skips the append`, { did: 'deduplicate', record }));
+    effects.push(
+      logEvent(`already has r${record} and skips the append`, { eventType: 'deduplicate', record }),
+    );
   } else {
     offset = state.log.length;
     next = { ...state, log: [...state.log, { record, epoch: state.metadata.epoch }] };
@@ -229,7 +231,7 @@ export function reviewIsr(state: LeaderState, ctx: BrokerContext, rules: Replica
     leaving.length > 0
       ? [
           logEvent(`asks to remove ${leaving.join(', ')} from the ISR for lagging`, {
-            did: 'shrink',
+            eventType: 'shrink',
             followers: leaving,
           }),
         ]

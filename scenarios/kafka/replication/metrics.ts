@@ -77,9 +77,9 @@ export function createReplicationMetricsCollector(params: ReplicationParams): Me
         slowestUs = Math.max(slowestUs, event.at - call.at);
       }
       const found = matchEvent(event, 'reject', 'go offline', 'elect');
-      if (found?.did === 'reject') rejected++;
-      if (found?.did === 'go offline') offlineSinceUs = event.at;
-      if (found?.did === 'elect') {
+      if (found?.eventType === 'reject') rejected++;
+      if (found?.eventType === 'go offline') offlineSinceUs = event.at;
+      if (found?.eventType === 'elect') {
         offlineUs += event.at - (offlineSinceUs ?? event.at);
         offlineSinceUs = undefined;
         if (!election || audit.listMissing().length === 0)

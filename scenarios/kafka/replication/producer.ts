@@ -81,7 +81,7 @@ export const producerProtocol = withDurableState<
       if (state.op !== null)
         return [
           state,
-          logEvent(`retries r${record}`, { did: 'retry', record }),
+          logEvent(`retries r${record}`, { eventType: 'retry', record }),
           ...sendRecord(state),
           refresh,
           retryLater,

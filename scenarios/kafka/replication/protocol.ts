@@ -80,14 +80,14 @@ export const REPLICATION_RULES = {
 export type ReplicationRules = Readonly<typeof REPLICATION_RULES>;
 
 type ReplicationEvent =
-  | { readonly did: 'elect'; readonly leader: string; readonly isUnclean: boolean }
-  | { readonly did: 'go offline' }
+  | { readonly eventType: 'elect'; readonly leader: string; readonly isUnclean: boolean }
+  | { readonly eventType: 'go offline' }
   /** The leader asks to remove followers that have fallen behind. */
-  | { readonly did: 'shrink'; readonly followers: readonly string[] }
-  | { readonly did: 'acknowledge'; readonly record: number }
-  | { readonly did: 'reject'; readonly record: number }
-  | { readonly did: 'retry'; readonly record: number }
-  | { readonly did: 'deduplicate'; readonly record: number };
+  | { readonly eventType: 'shrink'; readonly followers: readonly string[] }
+  | { readonly eventType: 'acknowledge'; readonly record: number }
+  | { readonly eventType: 'reject'; readonly record: number }
+  | { readonly eventType: 'retry'; readonly record: number }
+  | { readonly eventType: 'deduplicate'; readonly record: number };
 
 export const { logEvent, toEventData, findEvents, matchEvent } =
   createScenarioEventHelpers<ReplicationEvent>();

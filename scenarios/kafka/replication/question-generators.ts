@@ -8,7 +8,7 @@ const unreplicatedRecords: QuestionGenerator<ReplicationParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'acks-1',
-  make(run) {
+  generate(run) {
     const [cut] = getFaultEvents(run, 'cut');
     const [crash] = getFaultEvents(run, 'crash');
     const [election] = findEvents(run, 'elect');
@@ -53,7 +53,7 @@ const stalledFollower: QuestionGenerator<ReplicationParams> = {
   topic: 'patterns',
   level: 4,
   preset: 'slow-follower',
-  make(run) {
+  generate(run) {
     const [cut] = getFaultEvents(run, 'cut');
     const [shrink] = findEvents(run, 'shrink');
     const ack = findEvents(run, 'acknowledge').find(({ at }) => cut && at > cut.at + 60_000);
@@ -95,8 +95,8 @@ const recordsAtRisk: NumericQuestionGenerator<ReplicationParams> = {
   topic: 'patterns',
   level: 3,
   preset: 'acks-1',
-  set: (pick) => ({ interval: pick(25, 30, 34, 40, 50), records: 20 }),
-  make(run) {
+  chooseSettings: (pick) => ({ interval: pick(25, 30, 34, 40, 50), records: 20 }),
+  generate(run) {
     const [cut] = getFaultEvents(run, 'cut');
     const [crash] = getFaultEvents(run, 'crash');
     if (!cut || !crash) return undefined;

@@ -51,7 +51,7 @@ export const replicationVariant = defineVariant({
       title: 'The leader crashes with acks=1',
       description:
         'The leader acknowledges records that its followers don’t have yet and then crashes. The new leader never sees them.',
-      set: { acks: '1' },
+      settings: { acks: '1' },
       faults: LEADER_CRASH,
     },
     'slow-follower': {
@@ -67,7 +67,7 @@ export const replicationVariant = defineVariant({
       title: 'Too few in-sync replicas',
       description:
         'Both followers crash. With min.insync.replicas=2, the leader rejects writes until one of them has caught up.',
-      set: { duration: 1250 },
+      settings: { duration: 1250 },
       faults: [
         { at: 270, fault: 'crash', nodes: ['b2', 'b3'] },
         { at: 780, fault: 'restart', nodes: ['b2'] },
@@ -77,27 +77,27 @@ export const replicationVariant = defineVariant({
       title: 'An unclean leader election',
       description:
         'The last in-sync replica crashes, and a stale one takes over. Writes resume, but committed records are lost despite acks=all.',
-      set: { ...LAST_REPLICA_SETTINGS, uncleanElection: true },
+      settings: { ...LAST_REPLICA_SETTINGS, uncleanElection: true },
       faults: LAST_REPLICA_CRASH,
     },
     'offline-partition': {
       title: 'Waiting for an in-sync replica',
       description:
         'The last in-sync replica crashes. Two brokers are running, but the partition stays offline until that replica returns.',
-      set: LAST_REPLICA_SETTINGS,
+      settings: LAST_REPLICA_SETTINGS,
       faults: LAST_REPLICA_CRASH,
     },
     'duplicate-retry': {
       title: 'A retry creates a duplicate',
       description: 'The acknowledgment of r3 is lost. The producer retries, and the leader appends r3 again.',
-      set: { idempotence: false, records: 4, duration: 650 },
+      settings: { idempotence: false, records: 4, duration: 650 },
       faults: LOST_ACK,
     },
     'idempotent-producer': {
       title: 'An idempotent producer',
       description:
         'The acknowledgment of r3 is lost. The leader recognizes the retry’s sequence number and acknowledges it without appending.',
-      set: { records: 4, duration: 650 },
+      settings: { records: 4, duration: 650 },
       faults: LOST_ACK,
     },
   },
@@ -155,14 +155,14 @@ export const replicationVariant = defineVariant({
       breaks: 'no acknowledged record is lost',
       roles: mutateBroker({ keepsLogOnRestart: false }),
       preset: 'acks-all',
-      set: { faults: 'crash:b1.b2:260,restart:b2:290' },
+      settings: { faults: 'crash:b1.b2:260,restart:b2:290' },
     },
     'never-expands-isr': {
       description: 'a follower that has caught up is never added back to the ISR',
       breaks: 'the ISR recovers',
       roles: mutateBroker({ expandsIsr: false }),
       preset: 'slow-follower',
-      set: { duration: 1900 },
+      settings: { duration: 1900 },
     },
   },
   metrics: replicationMetrics,

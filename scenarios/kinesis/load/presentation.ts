@@ -18,7 +18,7 @@ const tracks: readonly MetricChartDefinition[] = [
       { name: 'accepted', legend: 'accepted', tone: 'good', as: 'area' },
       { name: 'offered', legend: 'offered', tone: 'strong' },
       { name: 'could take', legend: 'stream capacity', tone: 'quiet', as: 'step' },
-      { name: 'worked off', legend: 'processed', tone: 'warm', as: 'step' },
+      { name: 'worked off', legend: 'processed', tone: 'warning', as: 'step' },
     ],
   },
   {
@@ -38,21 +38,21 @@ const tracks: readonly MetricChartDefinition[] = [
   {
     title: 'producer backlog',
     unit: 'records',
-    series: [{ name: 'held back', legend: 'waiting for a retry', tone: 'warm', as: 'area' }],
+    series: [{ name: 'held back', legend: 'waiting for a retry', tone: 'warning', as: 'area' }],
   },
   {
     title: 'longest delay in each batch',
     unit: 'ms',
     series: [
       { name: 'polled delay', legend: 'polling', tone: 'strong' },
-      { name: 'pushed delay', legend: 'enhanced fan-out', tone: 'odd' },
+      { name: 'pushed delay', legend: 'enhanced fan-out', tone: 'accent' },
     ],
   },
   iteratorAgeChart,
   {
     title: 'iterator age',
     unit: 'h',
-    series: [{ name: 'age in hours', legend: 'age of last record read', tone: 'second', as: 'area' }],
+    series: [{ name: 'age in hours', legend: 'age of last record read', tone: 'secondary', as: 'area' }],
     limit: { legend: 'retention', param: 'retentionPeriodHours' },
   },
   {
@@ -70,15 +70,15 @@ export const kinesisLoadPresentation: ScenarioDisplayConfig<KinesisLoadParams> =
     accepting: { tone: 'good', legend: 'accepting writes' },
     throttling: { tone: 'bad', legend: 'throttling' },
     polling: { tone: 'strong', legend: 'polling' },
-    subscribed: { tone: 'odd', legend: 'subscribed' },
-    slow: { tone: 'warm', legend: 'slow' },
+    subscribed: { tone: 'accent', legend: 'subscribed' },
+    slow: { tone: 'warning', legend: 'slow' },
   },
   messages: {
     PutRecords: { style: 'decide', legend: 'PutRecords' },
     PutRecordsResult: { style: 'reply', legend: 'response' },
     PartialFailure: { style: 'bad', legend: 'throttled' },
     ...kinesisPollingMessageStyles,
-    Subscribe: { style: 'quiet', legend: 'request', word: 'SubscribeToShard' },
+    Subscribe: { style: 'quiet', legend: 'request', noun: 'SubscribeToShard' },
     Push: { style: 'grant', legend: 'pushed records' },
   },
   tracks,

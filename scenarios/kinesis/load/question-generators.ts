@@ -9,7 +9,7 @@ const hotShardSplitQuestion: QuestionGenerator<KinesisLoadParams> = {
   topic: 'aws',
   level: 4,
   preset: 'hot-shard',
-  make(run) {
+  generate(run) {
     const [split] = findEvents(run, 'split');
     const { hot_key_before: before, hot_key_after: after } = run.metrics;
     if (!split || before === undefined || after === undefined) return undefined;

@@ -62,13 +62,13 @@ export const kinesisLoadVariant = defineVariant({
       title: 'A traffic spike overloads one shard',
       description:
         'A shard accepts 1,000 records per second. Producers retry the throttled records, which increases latency. Compare with shards=4.',
-      set: { consumers: 0 },
+      settings: { consumers: 0 },
     },
     'hot-shard': {
       title: 'A hot key creates a hot shard',
       description:
         'The stream is half idle, yet a third of writes are throttled because one key exceeds the shard limit. The split at 15 s does not help.',
-      set: {
+      settings: {
         arrivals: 'poisson:2000',
         skew: 'hot:0.75',
         shards: 4,
@@ -83,7 +83,7 @@ export const kinesisLoadVariant = defineVariant({
       title: 'Polling vs. enhanced fan-out',
       description:
         'Five applications share five GetRecords calls per second. A sixth uses enhanced fan-out, so Kinesis pushes records to it.',
-      set: {
+      settings: {
         arrivals: 'poisson:2.5',
         keys: 50,
         recordMaxBufferedTime: 5,
@@ -98,7 +98,7 @@ export const kinesisLoadVariant = defineVariant({
       title: 'A slow consumer falls 24 hours behind',
       description:
         'The consumer slows down at 4 h. Once its iterator age reaches the retention period, records expire before they are read.',
-      set: {
+      settings: {
         arrivals: 'poisson:0.5',
         keys: 50,
         recordMaxBufferedTime: 300_000,
@@ -139,7 +139,7 @@ export const kinesisLoadVariant = defineVariant({
       breaks: 'shard read limit respected',
       roles: createStreamRoles({ countsReads: false }),
       preset: 'enhanced-fan-out',
-      set: { idleTimeBetweenReadsInMillis: 200 },
+      settings: { idleTimeBetweenReadsInMillis: 200 },
     },
     'ignores-partial-failures': {
       description: 'producers treat any PutRecords response as a success and ignore failed records',
@@ -164,7 +164,7 @@ export const kinesisLoadVariant = defineVariant({
       breaks: 'hash ranges partition the key space',
       roles: createStreamRoles({ closesBothParents: false }),
       preset: 'hot-shard',
-      set: { reshard: 'merge' },
+      settings: { reshard: 'merge' },
     },
   },
   metrics: kinesisLoadMetrics,

@@ -185,7 +185,7 @@ export function createKinesisStreamProtocol(
           state,
           operation === 'split'
             ? logEvent(`splits ${parents.join()} evenly into ${children.join(' and ')}`, {
-                did: 'split',
+                eventType: 'split',
                 parent: parents.join(),
               })
             : addTraceNote(`merges ${parents.join(' and ')} into ${children.join()}`),

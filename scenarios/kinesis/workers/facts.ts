@@ -3,14 +3,14 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** Structured data that the stream and the workers attach to trace events. */
 type EventData =
   /** A shard closed and two child shards took over its hash key range. */
-  | { readonly did: 'split'; readonly parent: string }
+  | { readonly eventType: 'split'; readonly parent: string }
   /** A worker read a shard to its end. */
-  | { readonly did: 'shard end' }
+  | { readonly eventType: 'shard end' }
   /** A worker took a lease and resumes after its checkpoint. */
-  | { readonly did: 'take lease'; readonly shard: string; readonly checkpoint: number }
+  | { readonly eventType: 'take lease'; readonly shard: string; readonly checkpoint: number }
   /**
    * The stream sent records to a worker. `last` is the number of the last record, or 0 if there were none.
    */
-  | { readonly did: 'give'; readonly last: number };
+  | { readonly eventType: 'give'; readonly last: number };
 
 export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();

@@ -11,7 +11,7 @@ const resumePositionQuestion: QuestionGenerator<KclParams> = {
   topic: 'aws',
   level: 3,
   preset: 'worker-crash-lease',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const takeover = findEvents(run, 'take lease').find((e) => crash && e.at > crash.at);
     const deliveries = findEvents(run, 'give').filter((e) => crash && e.at < crash.at);
@@ -56,7 +56,7 @@ const childShardQuestion: QuestionGenerator<KclParams> = {
   topic: 'aws',
   level: 3,
   preset: 'split',
-  make(run) {
+  generate(run) {
     const [split] = findEvents(run, 'split');
     const end = findEvents(run, 'shard end').find((e) => split && e.at > split.at);
     const unread = run.metrics.parent_unread ?? 0;

@@ -26,7 +26,7 @@ export const kclWorkersVariant = defineVariant({
       title: 'Splitting a shard',
       description:
         'shard0 is split while the workers are behind. New records go to the child shards, but the parent must be fully read first.',
-      set: {
+      settings: {
         arrivals: 'poisson:3',
         keys: 6,
         shards: 1,
@@ -44,7 +44,7 @@ export const kclWorkersVariant = defineVariant({
       title: 'Merging two shards',
       description:
         'Two adjacent shards are merged. The child shard gets a lease only after both parents have been fully read.',
-      set: {
+      settings: {
         arrivals: 'poisson:2',
         keys: 6,
         skew: 'zipf:1',
@@ -63,7 +63,7 @@ export const kclWorkersVariant = defineVariant({
       title: 'Lease failover after a worker crash',
       description:
         'The lease owner crashes between checkpoints. When the lease expires, another worker takes over and reprocesses from the checkpoint.',
-      set: {
+      settings: {
         arrivals: 'poisson:1.5',
         keys: 4,
         work: 'fixed:400',
@@ -77,7 +77,7 @@ export const kclWorkersVariant = defineVariant({
       title: 'A zombie worker',
       description:
         'A paused worker resumes after losing its lease. Its lease write is rejected, but it still finishes its batch, which causes duplicates.',
-      set: {
+      settings: {
         arrivals: 'poisson:1.5',
         keys: 4,
         work: 'fixed:400',
@@ -158,7 +158,7 @@ export const kclWorkersVariant = defineVariant({
       breaks: 'every record is processed',
       roles: mutateWorker({ createsChildren: false }),
       preset: 'split',
-      set: { simSeconds: 60 },
+      settings: { simSeconds: 60 },
     },
     'split-with-a-gap': {
       description: 'a split leaves a gap between the child shards’ hash key ranges',
@@ -188,15 +188,15 @@ export const kclWorkersVariant = defineVariant({
     },
     messages: {
       ...kinesisPollingMessageStyles,
-      PutRecord: { style: 'quiet', legend: 'request', word: 'PutRecord' },
+      PutRecord: { style: 'quiet', legend: 'request', noun: 'PutRecord' },
       Stored: { style: 'reply', legend: 'response' },
-      ListShards: { style: 'quiet', legend: 'request', word: 'ListShards' },
+      ListShards: { style: 'quiet', legend: 'request', noun: 'ListShards' },
       Shards: { style: 'reply', legend: 'response' },
-      Scan: { style: 'quiet', legend: 'request', word: 'lease table scan' },
+      Scan: { style: 'quiet', legend: 'request', noun: 'lease table scan' },
       Rows: { style: 'reply', legend: 'response' },
-      Create: { style: 'decide', legend: 'lease acquisition', word: 'lease creation' },
+      Create: { style: 'decide', legend: 'lease acquisition', noun: 'lease creation' },
       Take: { style: 'decide', legend: 'lease acquisition' },
-      Renew: { style: 'quiet', legend: 'request', word: 'lease renewal' },
+      Renew: { style: 'quiet', legend: 'request', noun: 'lease renewal' },
       Checkpoint: { style: 'grant', legend: 'checkpoint' },
       Written: { style: 'reply', legend: 'response' },
       Refused: { style: 'bad', legend: 'rejected' },

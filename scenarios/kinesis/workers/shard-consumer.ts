@@ -179,7 +179,7 @@ export function handleLeaseWriteConfirmation(
     const next = dropOwnedLease(state, lease.shard);
     return [
       next,
-      logEvent(`reaches the end of ${lease.shard} (SHARD_END)`, { did: 'shard end' }),
+      logEvent(`reaches the end of ${lease.shard} (SHARD_END)`, { eventType: 'shard end' }),
       showKclWorkerStatus(next),
       send('leases', { type: 'Scan' }, ''),
     ];

@@ -153,7 +153,7 @@ export function createKclSourceStreamProtocol(
               children: end ? children : [],
             },
             label,
-            toEventData({ did: 'give', last: records.length > 0 ? until : 0 }),
+            toEventData({ eventType: 'give', last: records.length > 0 ? until : 0 }),
           ),
         ];
       },
@@ -177,7 +177,7 @@ export function createKclSourceStreamProtocol(
           operation === 'split'
             ? logEvent(
                 `splits ${formatShardIds(closed)} into ${formatShardIds(children)} with ${countUnread(closed)} records still unread`,
-                { did: 'split', parent: first },
+                { eventType: 'split', parent: first },
               )
             : addTraceNote(
                 `merges ${formatShardIds(closed)} into ${formatShardIds(children)} with ${countUnread(closed)} records still unread`,

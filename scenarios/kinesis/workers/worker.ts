@@ -104,7 +104,7 @@ export function createKclWorkerProtocol(
           return [
             updated,
             logEvent(`takes the lease on ${message.row.shard} and starts at #${message.row.checkpoint + 1}`, {
-              did: 'take lease',
+              eventType: 'take lease',
               shard: message.row.shard,
               checkpoint: message.row.checkpoint,
             }),

@@ -3,8 +3,8 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** Structured data that Lambda's event queue attaches to trace events. */
 type EventData =
   /** An asynchronous event will be retried. `errors` counts its function errors so far. */
-  | { readonly did: 'retry'; readonly event: number; readonly errors: number }
+  | { readonly eventType: 'retry'; readonly event: number; readonly errors: number }
   /** Lambda stopped retrying an asynchronous event. `came` is its arrival time in µs. */
-  | { readonly did: 'give up'; readonly event: number; readonly came: number };
+  | { readonly eventType: 'give up'; readonly event: number; readonly came: number };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();

@@ -10,7 +10,7 @@ const exhaustedRetriesQuestion: QuestionGenerator<AsyncInvocationParams> = {
   topic: 'aws',
   level: 3,
   preset: 'async-retries-dlq',
-  make(run) {
+  generate(run) {
     const first = findEvents(run, 'retry').find((e) => e.errors === 1);
     const end = findEvents(run, 'give up').find((e) => e.event === first?.event);
     if (!first || !end) return undefined;

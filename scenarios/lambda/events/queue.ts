@@ -110,7 +110,7 @@ export function createAsyncEventQueueProtocol(
         isDeadLettered
           ? `sends e${event.id} to the dead-letter queue after ${reason}`
           : `discards e${event.id} after ${reason}, so the event is lost`,
-        { did: 'give up', event: event.id, came: event.at },
+        { eventType: 'give up', event: event.id, came: event.at },
       ),
       ...(isDeadLettered ? [send('dlq', { type: 'Dead', event: event.id } as const, `e${event.id}`)] : []),
       ...showQueueStatus(next),
@@ -132,7 +132,7 @@ export function createAsyncEventQueueProtocol(
       logEvent(
         `will retry e${event.id} in ${delayMs >= 1000 ? `${Math.round(delayMs / 1000)} s` : `${delayMs} ms`} (${reason})`,
         {
-          did: 'retry',
+          eventType: 'retry',
           event: event.id,
           errors: event.errors,
         },

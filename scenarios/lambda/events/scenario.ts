@@ -23,7 +23,7 @@ export const asyncInvocationVariant = defineVariant({
       title: 'Async retries and the dead-letter queue',
       description:
         'Lambda retries the bad event after one minute and again after two more, then dead-letters it. Other events are not blocked.',
-      set: {
+      settings: {
         arrivals: 'constant:0.05',
         duration: 'uniform:4000:9000',
         coldStart: 'uniform:700:1300',
@@ -71,21 +71,21 @@ export const asyncInvocationVariant = defineVariant({
       throttling: { tone: 'bad', legend: 'throttling' },
       ready: { tone: 'quiet', legend: '' },
       empty: { tone: 'quiet', legend: '' },
-      retrying: { tone: 'warm', legend: 'waiting to retry' },
-      holds: { tone: 'odd', legend: 'dead-lettered', verb: 'holds' },
+      retrying: { tone: 'warning', legend: 'waiting to retry' },
+      holds: { tone: 'accent', legend: 'dead-lettered', verb: 'holds' },
     },
     messages: {
-      Run: { style: 'ask', legend: 'event' },
+      Run: { style: 'request', legend: 'event' },
       Ok: { style: 'reply', legend: 'success' },
-      Error: { style: 'bad', legend: 'error or 429', word: 'function error' },
-      Refused: { style: 'bad', legend: 'error or 429', word: 'throttling error' },
-      Dead: { style: 'decide', legend: 'sent to the DLQ', word: 'dead letter' },
+      Error: { style: 'bad', legend: 'error or 429', noun: 'function error' },
+      Refused: { style: 'bad', legend: 'error or 429', noun: 'throttling error' },
+      Dead: { style: 'decide', legend: 'sent to the DLQ', noun: 'dead letter' },
     },
     tracks: [
       {
         title: 'queued events',
         unit: 'events',
-        series: [{ name: 'queued', legend: 'waiting', tone: 'second', as: 'step' }],
+        series: [{ name: 'queued', legend: 'waiting', tone: 'secondary', as: 'step' }],
       },
     ],
     headline: formatAsyncInvocationHeadline,

@@ -3,6 +3,6 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** Structured data that the event source mapping attaches to trace events. */
 type EventData =
   /** The records numbered `from` through `to` were discarded. */
-  { readonly did: 'discard'; readonly from: number; readonly to: number };
+  { readonly eventType: 'discard'; readonly from: number; readonly to: number };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();

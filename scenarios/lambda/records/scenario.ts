@@ -26,7 +26,7 @@ export const eventSourceMappingVariant = defineVariant({
       title: 'A poison record blocks a shard',
       description:
         'Lambda keeps retrying the batch, so that shard falls behind while the others keep up. Try bisect=on streamRetries=3.',
-      set: {
+      settings: {
         arrivals: 'poisson:6',
         duration: 'uniform:150:350',
         batchSize: 10,
@@ -77,7 +77,7 @@ export const eventSourceMappingVariant = defineVariant({
       empty: { tone: 'quiet', legend: '' },
       'caught up': { tone: 'good', legend: 'caught up' },
       blocked: { tone: 'bad', legend: 'blocked' },
-      holds: { tone: 'odd', legend: 'dead-lettered', verb: 'holds' },
+      holds: { tone: 'accent', legend: 'dead-lettered', verb: 'holds' },
     },
     messages: {
       Ok: { style: 'reply', legend: 'success' },
@@ -92,7 +92,7 @@ export const eventSourceMappingVariant = defineVariant({
         series: Array.from({ length: 6 }, (_, i) => ({
           name: `age shard${i + 1}`,
           legend: `shard${i + 1}`,
-          tone: (['bad', 'good', 'second', 'strong', 'odd', 'warm'] as const)[i] ?? 'quiet',
+          tone: (['bad', 'good', 'secondary', 'strong', 'accent', 'warning'] as const)[i] ?? 'quiet',
           as: 'line' as const,
         })),
       },

@@ -162,7 +162,7 @@ export function createShardPollerProtocol(
       batch.to > batch.from ? `records #${batch.from}–${batch.to}` : `record #${batch.from}`;
     return advanceCheckpoint(next, batch.to, ctx, [
       logEvent(`${hasDestination ? 'discards' : 'permanently drops'} ${description} (${reason})`, {
-        did: 'discard',
+        eventType: 'discard',
         from: batch.from,
         to: batch.to,
       }),

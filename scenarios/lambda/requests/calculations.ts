@@ -6,14 +6,14 @@ const concurrencyCalculation: NumericQuestionGenerator<LambdaFunctionParams> = {
   topic: 'aws',
   level: 2,
   preset: 'cold-start',
-  set: (pick) => ({
+  chooseSettings: (pick) => ({
     arrivals: `constant:${pick(20, 30, 40, 60)}`,
     duration: `fixed:${pick(200, 300, 500, 800, 1500)}`,
     coldStart: 'fixed:100',
     warmup: 3000,
     simSeconds: 6,
   }),
-  make: ({
+  generate: ({
     params: {
       arrivals: { rate },
       duration,

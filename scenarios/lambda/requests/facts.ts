@@ -4,10 +4,10 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** Structured data attached to the trace events of synchronous invocation. */
 type EventData =
   /** Throttling started. `why` names the limit, and `inUse` counts the busy environments. */
-  | { readonly did: 'throttle'; readonly why: LambdaThrottleReason | undefined; readonly inUse: number }
+  | { readonly eventType: 'throttle'; readonly why: LambdaThrottleReason | undefined; readonly inUse: number }
   /** An execution environment did not respond in time. */
-  | { readonly did: 'time out'; readonly request: number; readonly env: number }
+  | { readonly eventType: 'time out'; readonly request: number; readonly env: number }
   /** An execution environment is handling a request. */
-  | { readonly did: 'serve'; readonly request: number; readonly cold: boolean };
+  | { readonly eventType: 'serve'; readonly request: number; readonly cold: boolean };
 
 export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();

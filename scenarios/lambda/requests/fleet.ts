@@ -222,7 +222,7 @@ export function createLambdaFleetProtocol(
               logEvent(
                 `hits the ${fleet.throttleReason} and starts throttling, with ${fleet.peak} environments in use`,
                 {
-                  did: 'throttle',
+                  eventType: 'throttle',
                   why: fleet.throttleReason,
                   inUse: fleet.peak,
                 },

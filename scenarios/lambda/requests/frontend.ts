@@ -216,7 +216,7 @@ export function createLambdaFrontendProtocol(
         return [
           { account: frontend },
           logEvent(`times out request ${request} because env${env + 1} never responded`, {
-            did: 'time out',
+            eventType: 'time out',
             request,
             env: env + 1,
           }),
@@ -260,7 +260,7 @@ export const executionEnvironmentProtocol: Protocol<
             setStateLabel(
               'INIT',
               `r${message.request}`,
-              toEventData({ did: 'serve', request: message.request, cold: true }),
+              toEventData({ eventType: 'serve', request: message.request, cold: true }),
             ),
             setTimer('ready', message.initUs),
           ]
@@ -269,7 +269,7 @@ export const executionEnvironmentProtocol: Protocol<
             setStateLabel(
               'running',
               `r${message.request}`,
-              toEventData({ did: 'serve', request: message.request, cold: false }),
+              toEventData({ eventType: 'serve', request: message.request, cold: false }),
             ),
             setTimer('done', message.workUs),
           ];
@@ -281,7 +281,7 @@ export const executionEnvironmentProtocol: Protocol<
       setStateLabel(
         'running',
         `r${state.request}`,
-        toEventData({ did: 'serve', request: state.request, cold: false }),
+        toEventData({ eventType: 'serve', request: state.request, cold: false }),
       ),
       setTimer('done', state.workUs),
     ],

@@ -9,7 +9,7 @@ const coldStartQuestion: QuestionGenerator<LambdaFunctionParams> = {
   topic: 'aws',
   level: 2,
   preset: 'cold-start',
-  make(run, rng) {
+  generate(run, rng) {
     const starts = findEvents(run, 'serve');
     // Count each request once. A cold start emits both `INIT` and `running` for the same request.
     const firstStarts = starts.filter(
@@ -63,7 +63,7 @@ const throttlingCauseQuestion: QuestionGenerator<LambdaFunctionParams> = {
   topic: 'aws',
   level: 4,
   preset: 'scaling-rate',
-  make(run) {
+  generate(run) {
     const [throttle] = findEvents(run, 'throttle');
     if (!throttle) return undefined;
     const { inUse } = throttle;

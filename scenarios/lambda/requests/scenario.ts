@@ -36,7 +36,7 @@ export const syncInvocationVariant = defineVariant({
       title: 'When cold starts happen',
       description:
         'Each lane is an execution environment. A cold start happens when none is idle, and idle environments are eventually shut down.',
-      set: {
+      settings: {
         arrivals: 'poisson:1.4',
         duration: 'exp:600',
         coldStart: 'uniform:700:1300',
@@ -48,7 +48,7 @@ export const syncInvocationVariant = defineVariant({
       title: 'A spike hits the concurrency limit',
       description:
         'Traffic quadruples and needs more than 1,000 environments. Lambda throttles the excess requests instead of queuing them.',
-      set: {
+      settings: {
         arrivals: 'burst:2000:4:10',
         duration: 'exp:200',
         coldStart: 'lognormal:5.7:0.4',
@@ -59,7 +59,7 @@ export const syncInvocationVariant = defineVariant({
       title: 'A spike outpaces the scaling rate',
       description:
         'The account allows 10,000 concurrent executions, but a function can add only 1,000 environments every ten seconds.',
-      set: {
+      settings: {
         arrivals: 'burst:500:8:30',
         duration: 'exp:1000',
         coldStart: 'lognormal:5.7:0.4',
@@ -71,7 +71,7 @@ export const syncInvocationVariant = defineVariant({
       title: 'Provisioned concurrency and spillover',
       description:
         'Provisioned environments absorb the spike immediately. Requests that spill over can still have cold starts.',
-      set: {
+      settings: {
         arrivals: 'burst:40:10:10',
         duration: 'exp:250',
         coldStart: 'uniform:800:1600',
@@ -84,7 +84,7 @@ export const syncInvocationVariant = defineVariant({
       title: 'A noisy neighbor in the same account',
       description:
         'Our function has a reserved concurrency of 200, so only the other function is throttled. Compare with reserved=-1.',
-      set: {
+      settings: {
         arrivals: 'poisson:100',
         neighborRate: 1500,
         duration: 'exp:1000',
@@ -162,16 +162,16 @@ export const syncInvocationVariant = defineVariant({
     lanes: ['front', 'fleet', 'env'],
     states: {
       none: { tone: 'quiet', legend: 'no environment' },
-      INIT: { tone: 'warm', legend: 'cold start (INIT)' },
+      INIT: { tone: 'warning', legend: 'cold start (INIT)' },
       running: { tone: 'strong', legend: 'running' },
       idle: { tone: 'faded', legend: 'warm and idle' },
       serving: { tone: 'good', legend: 'serving' },
-      'warming up': { tone: 'warm', legend: 'cold start (INIT)' },
+      'warming up': { tone: 'warning', legend: 'cold start (INIT)' },
       throttling: { tone: 'bad', legend: 'throttling' },
       ready: { tone: 'quiet', legend: '' },
     },
     messages: {
-      Invoke: { style: 'ask', legend: 'request' },
+      Invoke: { style: 'request', legend: 'request' },
       Result: { style: 'reply', legend: 'response' },
     },
     tracks: [
@@ -182,7 +182,7 @@ export const syncInvocationVariant = defineVariant({
           { name: 'served', legend: 'served', tone: 'good', as: 'area' },
           { name: 'offered', legend: 'offered', tone: 'strong', as: 'line' },
           { name: 'throttled', legend: 'throttled (429)', tone: 'bad', as: 'line' },
-          { name: 'neighbor throttled', legend: 'other function throttled', tone: 'odd', as: 'line' },
+          { name: 'neighbor throttled', legend: 'other function throttled', tone: 'accent', as: 'line' },
         ],
       },
       {
@@ -190,15 +190,15 @@ export const syncInvocationVariant = defineVariant({
         unit: 'in flight',
         series: [
           { name: 'in use', legend: 'in use', tone: 'strong', as: 'area' },
-          { name: 'environments', legend: 'environments', tone: 'second', as: 'step' },
-          { name: 'neighbour', legend: 'other function', tone: 'odd', as: 'line' },
+          { name: 'environments', legend: 'environments', tone: 'secondary', as: 'step' },
+          { name: 'neighbour', legend: 'other function', tone: 'accent', as: 'line' },
         ],
         limit: { legend: 'concurrency limit', param: 'concurrencyLimit' },
       },
       {
         title: 'cold starts',
         unit: 'per second',
-        series: [{ name: 'cold starts', legend: 'cold starts', tone: 'warm', as: 'area' }],
+        series: [{ name: 'cold starts', legend: 'cold starts', tone: 'warning', as: 'area' }],
       },
       {
         // Cold starts show up in the tail percentile long before they affect the median.

@@ -272,7 +272,7 @@ export function createMultipartBucketProtocol(
           state,
           next,
           logEvent(`assembles ${upload.key}, and all ${sumPartsMib(parts)} MiB become readable`, {
-            did: 'complete',
+            eventType: 'complete',
             key: upload.key,
           }),
           completedReply,
@@ -304,7 +304,7 @@ export function createMultipartBucketProtocol(
           state,
           next,
           logEvent(`aborts the upload of ${upload.key} under its lifecycle rule and frees ${mib} MiB`, {
-            did: 'abort',
+            eventType: 'abort',
             mib,
           }),
         );

@@ -3,9 +3,9 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** The structured data attached to the trace notes of the bucket and the uploaders. */
 type MultipartEventData =
   /** A part is being uploaded again. */
-  | { readonly did: 'repeat' }
-  | { readonly did: 'complete'; readonly key: string }
+  | { readonly eventType: 'repeat' }
+  | { readonly eventType: 'complete'; readonly key: string }
   /** The lifecycle rule aborted an upload and freed `mib` MiB of parts. */
-  | { readonly did: 'abort'; readonly mib: number };
+  | { readonly eventType: 'abort'; readonly mib: number };
 
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<MultipartEventData>();

@@ -10,7 +10,7 @@ const abandonedPartsQuestion: QuestionGenerator<MultipartParams> = {
   topic: 'aws',
   level: 2,
   preset: 'multipart',
-  make(run) {
+  generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const [abort] = findEvents(run, 'abort');
     if (!crash || !abort) return undefined;

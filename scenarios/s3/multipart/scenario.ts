@@ -30,7 +30,7 @@ export const multipartUploadScenario = defineVariant({
       title: 'Completed and abandoned multipart uploads',
       description:
         'Parts arrive in any order, and the object appears atomically. A crashed upload’s parts are billed until a lifecycle rule aborts it.',
-      set: {
+      settings: {
         clients: 1,
         think: 'uniform:150:400',
         latency: 'uniform:5:15',
@@ -79,7 +79,7 @@ export const multipartUploadScenario = defineVariant({
         vault: createMultipartBucketProtocol({ ...CORRECT_MULTIPART_RULES, requiresAllParts: false }),
       },
       preset: 'multipart',
-      set: { eager: true },
+      settings: { eager: true },
     },
     'ignores-lifecycle-rule': {
       description: 'the lifecycle rule never runs',
@@ -96,23 +96,23 @@ export const multipartUploadScenario = defineVariant({
     lanes: ['uploader', 'vault'],
     states: {
       idle: { tone: 'quiet', legend: 'idle' },
-      uploading: { tone: 'warm', legend: 'uploading' },
-      completing: { tone: 'warm', legend: 'uploading' },
+      uploading: { tone: 'warning', legend: 'uploading' },
+      completing: { tone: 'warning', legend: 'uploading' },
       done: { tone: 'good', legend: 'complete' },
       gone: { tone: 'quiet', legend: 'idle' },
-      storing: { tone: 'warm', legend: 'uploading', verb: 'is storing' },
+      storing: { tone: 'warning', legend: 'uploading', verb: 'is storing' },
       empty: { tone: 'quiet', legend: 'idle' },
       'no leftover parts': { tone: 'good', legend: 'complete' },
     },
     messages: {
       Get: { style: 'quiet', legend: 'read' },
       Found: { style: 'reply', legend: 'response' },
-      Create: { style: 'ask', legend: 'request', word: 'CreateMultipartUpload' },
+      Create: { style: 'request', legend: 'request', noun: 'CreateMultipartUpload' },
       Created: { style: 'reply', legend: 'response' },
       Part: { style: 'data', legend: 'part' },
       PartDone: { style: 'reply', legend: 'response' },
       PartFailed: { style: 'bad', legend: 'error' },
-      Complete: { style: 'ask', legend: 'request', word: 'CompleteMultipartUpload' },
+      Complete: { style: 'request', legend: 'request', noun: 'CompleteMultipartUpload' },
       Completed: { style: 'reply', legend: 'response' },
       Invalid: { style: 'bad', legend: 'error' },
       NoUpload: { style: 'bad', legend: 'error' },
@@ -122,7 +122,7 @@ export const multipartUploadScenario = defineVariant({
         title: 'storage',
         unit: 'MiB',
         series: [
-          { name: 'billed', legend: 'incomplete parts', tone: 'warm', as: 'area' },
+          { name: 'billed', legend: 'incomplete parts', tone: 'warning', as: 'area' },
           { name: 'visible', legend: 'readable objects', tone: 'good', as: 'step' },
         ],
       },

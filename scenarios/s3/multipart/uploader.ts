@@ -156,7 +156,7 @@ export const multipartUploaderProtocol: Protocol<
         return [
           state,
           logEvent(`retries part #${message.partNumber} of ${getUploaderObjectKey(ctx.nodeId)}`, {
-            did: 'repeat',
+            eventType: 'repeat',
           }),
           ...uploadPart(state, message.partNumber, ctx),
         ];

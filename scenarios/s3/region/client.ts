@@ -105,7 +105,7 @@ export const s3ClientProtocol: Protocol<
           to,
           request,
           value === null ? `${f} ${key}` : `put ${key}=${value}`,
-          request.type === 'Read' ? toEventData({ did: 'read', f: request.f }) : undefined,
+          request.type === 'Read' ? toEventData({ eventType: 'read', f: request.f }) : undefined,
         ),
         setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
       ];

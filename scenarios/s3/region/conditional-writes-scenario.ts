@@ -34,7 +34,7 @@ export const conditionalWritesScenario = defineVariant({
       title: 'Compare-and-set with conditional writes',
       description:
         'Two writers append lines to one object. The slower one gets a 412, rereads the object and retries. Compare with condition=off.',
-      set: {
+      settings: {
         fronts: 1,
         clients: 1,
         think: 'uniform:120:350',
@@ -91,8 +91,8 @@ export const conditionalWritesScenario = defineVariant({
     states: {
       ...s3RegionStateStyles,
       idle: { tone: 'quiet', legend: 'idle' },
-      reading: { tone: 'faded', legend: 'reading', short: 'read' },
-      uploading: { tone: 'warm', legend: 'uploading' },
+      reading: { tone: 'faded', legend: 'reading', shortLabel: 'read' },
+      uploading: { tone: 'warning', legend: 'uploading' },
     },
     messages: s3RegionMessageStyles,
     headline: formatConditionalWriteHeadline,

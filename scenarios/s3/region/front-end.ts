@@ -169,7 +169,7 @@ export function createS3FrontEndProtocol(
         METADATA_INDEX_NODE_ID,
         { type: 'Store', id, key, value, condition },
         describeWrite(request),
-        toEventData({ did: 'store', held: condition }),
+        toEventData({ eventType: 'store', held: condition }),
       ),
     ];
   };
@@ -230,7 +230,7 @@ export function createS3FrontEndProtocol(
         return [
           next,
           logEvent(`learns from the witness that its cached ${copy} is stale and reads the index`, {
-            did: 'behind',
+            eventType: 'behind',
           }),
           ...effects,
         ];

@@ -150,9 +150,9 @@ const noLostUpdate: CorrectnessProperty<S3RegionParams> = {
   },
 };
 
-const monitorOccurrence = (did: 'behind' | 'precondition failed' | 'conflict'): PropertyMonitor => ({
+const monitorOccurrence = (eventType: 'behind' | 'precondition failed' | 'conflict'): PropertyMonitor => ({
   eventKinds: ['note'],
-  event: (event) => matchEvent(event, did)?.text,
+  event: (event) => matchEvent(event, eventType)?.text,
 });
 
 /** The consistency properties of objects within one Region. */

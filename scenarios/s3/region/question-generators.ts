@@ -24,7 +24,7 @@ export const staleCacheReadQuestion: QuestionGenerator<S3RegionParams> = {
   topic: 'aws',
   level: 2,
   preset: 'eventual-before-2020',
-  make(run, rng) {
+  generate(run, rng) {
     const candidates = run.events.flatMap((event) => {
       const read = matchEvent(event, 'read');
       if (event.kind !== 'send' || !read || read.f === 'list') return [];
@@ -80,7 +80,7 @@ export const failedPreconditionQuestion: QuestionGenerator<S3RegionParams> = {
   topic: 'aws',
   level: 3,
   preset: 'conditional-write',
-  make(run) {
+  generate(run) {
     const [note] = findEvents(run, 'precondition failed');
     if (!note) return undefined;
     const put = findEvents(run, 'put').findLast((event) => event.node === note.node && event.at < note.at);

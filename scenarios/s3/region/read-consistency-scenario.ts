@@ -33,7 +33,7 @@ export const readConsistencyScenario = defineVariant({
       title: 'S3 before December 2020',
       description:
         'With eventual consistency, the same clients see a cached 404, a stale read after an overwrite, and a deleted key in a listing.',
-      set: { consistency: 'eventual' },
+      settings: { consistency: 'eventual' },
       seed: 6,
     },
   },
@@ -70,7 +70,7 @@ export const readConsistencyScenario = defineVariant({
       breaks: 'read-after-create consistency',
       roles: { front: createS3FrontEndProtocol({ ...CORRECT_S3_FRONT_END_RULES, loadsMisses: false }) },
       preset: 'eventual-before-2020',
-      set: { objects: 3 },
+      settings: { objects: 3 },
     },
     'no-cache-propagation': {
       description: 'changes never propagate to the other front ends',

@@ -9,26 +9,26 @@ export const s3RegionProtocols = {
 };
 
 export const s3RegionStateStyles: ScenarioDisplayConfig<never>['states'] = {
-  cache: { tone: 'second', legend: 'front-end cache', verb: 'has cached' },
+  cache: { tone: 'secondary', legend: 'front-end cache', verb: 'has cached' },
   witness: { tone: 'good', legend: 'witness', verb: 'has recorded' },
   index: { tone: 'strong', legend: 'metadata index', verb: 'has' },
 };
 
 export const s3RegionMessageStyles: ScenarioDisplayConfig<never>['messages'] = {
   Read: { style: 'quiet', legend: 'read' },
-  Write: { style: 'ask', legend: 'write' },
+  Write: { style: 'request', legend: 'write' },
   Reply: { style: 'reply', legend: 'response' },
-  Refused: { style: 'bad', legend: 'rejected (412 or 409)', word: '412 or 409' },
+  Refused: { style: 'bad', legend: 'rejected (412 or 409)', noun: '412 or 409' },
   Load: { style: 'quiet', legend: 'read' },
   Loaded: { style: 'reply', legend: 'response' },
   List: { style: 'quiet', legend: 'read' },
   Listed: { style: 'reply', legend: 'response' },
-  Store: { style: 'ask', legend: 'write' },
+  Store: { style: 'request', legend: 'write' },
   Stored: { style: 'reply', legend: 'response' },
-  Check: { style: 'grant', legend: 'witness request', word: 'freshness check' },
+  Check: { style: 'grant', legend: 'witness request', noun: 'freshness check' },
   Checked: { style: 'reply', legend: 'response' },
-  Wrote: { style: 'grant', legend: 'witness request', word: 'write notification' },
+  Wrote: { style: 'grant', legend: 'witness request', noun: 'write notification' },
   Noted: { style: 'reply', legend: 'response' },
-  Hello: { style: 'grant', legend: 'witness request', word: 'witness registration' },
+  Hello: { style: 'grant', legend: 'witness request', noun: 'witness registration' },
   Changed: { style: 'data', legend: 'async update' },
 };

@@ -71,7 +71,7 @@ export function createConditionalWriterProtocol(
         pickFrontEnd(ctx),
         { type: 'Read', serial, f: 'get', key: SHARED_LOG_OBJECT_KEY },
         `get ${SHARED_LOG_OBJECT_KEY}`,
-        toEventData({ did: 'read', f: 'get' }),
+        toEventData({ eventType: 'read', f: 'get' }),
       ),
       setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
     ];
@@ -87,7 +87,7 @@ export function createConditionalWriterProtocol(
         pickFrontEnd(ctx),
         { type: 'Write', serial, key: SHARED_LOG_OBJECT_KEY, value: content + state.line, condition },
         `put +${state.line} ${header}`,
-        toEventData({ did: 'put', held: condition }),
+        toEventData({ eventType: 'put', held: condition }),
       ),
       setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
     ];
@@ -139,7 +139,7 @@ export function createConditionalWriterProtocol(
           return [
             next,
             logEvent(`finds its own ${state.line} in the object, so the PUT that timed out had succeeded`, {
-              did: 'recognize',
+              eventType: 'recognize',
             }),
             ...effects,
           ];
@@ -158,10 +158,10 @@ export function createConditionalWriterProtocol(
         const rejectionNote =
           message.status === 412
             ? logEvent(`gets a 412 for ${line} because the object changed after it was read`, {
-                did: 'precondition failed',
+                eventType: 'precondition failed',
               })
             : logEvent(`gets a 409 for ${line} because another write to the object is in progress`, {
-                did: 'conflict',
+                eventType: 'conflict',
               });
         return [rereading, rejectionNote, ...effects];
       },
@@ -216,7 +216,7 @@ export const sharedObjectReaderProtocol: Protocol<
           to,
           { type: 'Read', serial: op, f: 'get', key: SHARED_LOG_OBJECT_KEY },
           `get ${SHARED_LOG_OBJECT_KEY}`,
-          toEventData({ did: 'read', f: 'get' }),
+          toEventData({ eventType: 'read', f: 'get' }),
         ),
         setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
       ];

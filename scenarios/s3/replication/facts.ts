@@ -3,6 +3,6 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** The structured data attached to the Regions' trace notes. */
 type ReplicationEventData =
   /** A version missed the Replication Time Control threshold for the first time in this run. */
-  { readonly did: 'overdue' };
+  { readonly eventType: 'overdue' };
 
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<ReplicationEventData>();

@@ -264,7 +264,7 @@ export function createReplicatedBucketProtocol(
             ? [
                 logEvent(
                   `misses the RTC threshold: ${version.key}=${version.value} is still not replicated after ${formatRoundedDuration(ctx.uptimeUs - version.writtenAt)}`,
-                  { did: 'overdue' },
+                  { eventType: 'overdue' },
                 ),
               ]
             : [];

@@ -26,7 +26,7 @@ export const crossRegionReplicationScenario = defineVariant({
       title: 'Cross-Region replication and data loss',
       description:
         'Replication is asynchronous, so reads in the replica Region can be stale and a Region failure loses the latest writes.',
-      set: {
+      settings: {
         clients: 2,
         objects: 2,
         think: 'uniform:50000:75000',
@@ -42,7 +42,7 @@ export const crossRegionReplicationScenario = defineVariant({
       title: 'Replication stalls during a partition',
       description:
         'A network partition pushes replication lag past the 15-minute Replication Time Control threshold. Then the replica catches up.',
-      set: {
+      settings: {
         clients: 2,
         objects: 2,
         think: 'uniform:70000:110000',
@@ -92,11 +92,11 @@ export const crossRegionReplicationScenario = defineVariant({
     lanes: ['site'],
     states: {
       replicated: { tone: 'good', legend: 'fully replicated' },
-      pending: { tone: 'warm', legend: 'replication pending' },
+      pending: { tone: 'warning', legend: 'replication pending' },
       replica: { tone: 'strong', legend: 'replica', verb: 'has' },
     },
     messages: {
-      Put: { style: 'ask', legend: 'write' },
+      Put: { style: 'request', legend: 'write' },
       Get: { style: 'quiet', legend: 'read' },
       Done: { style: 'reply', legend: 'response' },
       Found: { style: 'reply', legend: 'response' },
@@ -107,7 +107,7 @@ export const crossRegionReplicationScenario = defineVariant({
       {
         title: 'replication lag',
         unit: 's',
-        series: [{ name: 'oldest', legend: 'oldest pending version', tone: 'warm', as: 'area' }],
+        series: [{ name: 'oldest', legend: 'oldest pending version', tone: 'warning', as: 'area' }],
         limit: { legend: 'replication target', param: 'rtcThreshold' },
       },
     ],

@@ -24,7 +24,7 @@ export interface QuestionBase {
    * The run that the question was generated from. While the question is open, it is shown up to `until` (in
    * microseconds) or not at all. Afterward it is shown in full.
    */
-  readonly moment?: { readonly recipe: RunConfig; readonly until?: number };
+  readonly moment?: { readonly runConfig: RunConfig; readonly until?: number };
   /** The id of the question that this one replaces. */
   readonly replaces?: string;
   /** The source file, relative to the project root. */

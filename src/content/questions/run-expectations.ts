@@ -9,8 +9,8 @@ export interface QuestionRunSpec {
   readonly scenario: string;
   readonly preset: string;
   readonly seed?: number;
-  readonly twin?: string;
-  readonly set: Readonly<Record<string, string>>;
+  readonly mutant?: string;
+  readonly settings: Readonly<Record<string, string>>;
 }
 
 /** A design simulation: the design's source text and a fault to inject, such as `slow:bank`. */
@@ -36,7 +36,7 @@ const COMPARISON_OPERATORS = ['<=', '>=', '<', '>', '='] as const;
 type ComparisonOperator = (typeof COMPARISON_OPERATORS)[number];
 
 /**
- * Parses a value such as `raft/figure-8 seed=3 nodes=5 twin=forgetful`: a scenario and preset, followed by an
+ * Parses a value such as `raft/figure-8 seed=3 nodes=5 mutant=forgetful`: a scenario and preset, followed by an
  * optional seed, parameter overrides and mutant. The default seed is the preset's.
  */
 export function parseQuestionRunSpec(source: string): QuestionRunSpec {
@@ -46,7 +46,7 @@ export function parseQuestionRunSpec(source: string): QuestionRunSpec {
     throw new Error(
       `run: must begin with a scenario and a preset, such as raft/figure-8 seed=3; got \`${head}\``,
     );
-  const set: Record<string, string> = {};
+  const settings: Record<string, string> = {};
   let seed: number | undefined;
   let mutant: string | undefined;
   for (const word of rest) {
@@ -59,15 +59,15 @@ export function parseQuestionRunSpec(source: string): QuestionRunSpec {
       seed = Number(value);
       if (value === '' || !Number.isSafeInteger(seed) || seed < 0)
         throw new Error(`run: seed must be a non-negative integer; got \`${value}\``);
-    } else if (name === 'twin') mutant = value;
-    else set[name] = value;
+    } else if (name === 'mutant') mutant = value;
+    else settings[name] = value;
   }
   return {
     scenario,
     preset,
-    set,
+    settings,
     ...(seed !== undefined && { seed }),
-    ...(mutant !== undefined && { twin: mutant }),
+    ...(mutant !== undefined && { mutant }),
   };
 }
 
@@ -76,13 +76,13 @@ export function parseQuestionRunSpec(source: string): QuestionRunSpec {
  * @throws InvalidInputError if the scenario or the preset does not exist.
  */
 export function resolveQuestionRunConfig(
-  { scenario, preset, seed, twin: mutant, set }: QuestionRunSpec,
+  { scenario, preset, seed, mutant, settings }: QuestionRunSpec,
   scenarios: ScenarioRegistry,
 ): RunConfig {
   return createRunConfig(scenarios.get(scenario), preset, {
-    set,
+    settings,
     ...(seed !== undefined && { seed }),
-    ...(mutant !== undefined && { twin: mutant }),
+    ...(mutant !== undefined && { mutant }),
   });
 }
 

@@ -8,5 +8,5 @@ export interface RecordingSummary {
   readonly scenario: string;
   readonly preset: string;
   /** The settings in which the matching simulation differs from its preset. */
-  readonly set: Readonly<Record<string, string>>;
+  readonly settings: Readonly<Record<string, string>>;
 }

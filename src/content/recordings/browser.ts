@@ -7,10 +7,10 @@ import type { RecordingSummary } from './api.ts';
 /** Returns one recording of each experiment that matches the run's preset: the variant closest to the run's settings. */
 export function findMatchingRecordings(
   recordings: readonly RecordingSummary[],
-  { scenario, preset, set }: RunConfig,
+  { scenario, preset, settings }: RunConfig,
 ): RecordingSummary[] {
   const score = (recording: RecordingSummary) =>
-    sumBy(Object.entries(recording.set), ([name, value]) => (set[name] === value ? 1 : -1));
+    sumBy(Object.entries(recording.settings), ([name, value]) => (settings[name] === value ? 1 : -1));
   return recordings
     .filter((recording) => recording.scenario === scenario && recording.preset === preset)
     .sort((a, b) => score(b) - score(a))

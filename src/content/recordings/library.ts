@@ -17,7 +17,7 @@ const variantSchema = z.strictObject({
     scenario: z.string(),
     preset: z.string(),
     seed: z.int().exactOptional(),
-    set: z.record(z.string(), z.string()).exactOptional(),
+    settings: z.record(z.string(), z.string()).exactOptional(),
   }),
 });
 const experimentSchema = z.strictObject({ variants: z.array(variantSchema).min(1).max(5) });

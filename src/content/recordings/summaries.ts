@@ -7,12 +7,12 @@ import { loadRecordingLibrary } from './library.ts';
 export function listRecordingSummaries(scenarios: ScenarioRegistry): RecordingSummary[] {
   return loadRecordingLibrary()
     .recordings.filter(({ simulation }) => scenarios.ids.includes(simulation.scenario))
-    .map(({ id, experiment, title, product, simulation: { scenario, preset, set = {} } }) => {
+    .map(({ id, experiment, title, product, simulation: { scenario, preset, settings = {} } }) => {
       const { presets, params } = scenarios.get(scenario);
-      const presetSettings = stringifyRunSettings(presets[preset]?.set);
-      const changes = Object.entries(set).filter(
+      const presetSettings = stringifyRunSettings(presets[preset]?.settings);
+      const changes = Object.entries(settings).filter(
         ([name, value]) => value !== (presetSettings[name] ?? params[name]?.default),
       );
-      return { id, experiment, title, product, scenario, preset, set: Object.fromEntries(changes) };
+      return { id, experiment, title, product, scenario, preset, settings: Object.fromEntries(changes) };
     });
 }

@@ -36,7 +36,7 @@ export function simulateAndBuildDesignView(
   limits: Pick<DesignRunOptions, 'shouldAbort' | 'shouldStopSearch'> = {},
 ): DesignLabResponse {
   if (request.do === 'compare') {
-    const configs = [request.recipe, request.against];
+    const configs = [request.runConfig, request.against];
     // Both runs must last equally long, or they would not see the same arrivals.
     const durations = configs.map(
       (one) =>
@@ -48,16 +48,16 @@ export function simulateAndBuildDesignView(
     );
     const seconds = Math.min(...durations);
     return buildComparisonResponse(
-      simulateAndEvaluateDesign({ ...request.recipe, seconds }, limits),
+      simulateAndEvaluateDesign({ ...request.runConfig, seconds }, limits),
       simulateAndEvaluateDesign({ ...request.against, seconds }, limits),
     );
   }
   const run =
     request.do === 'limit'
-      ? runDesignLoadTest(request.recipe, limits)
+      ? runDesignLoadTest(request.runConfig, limits)
       : request.do === 'weakest'
-        ? runDesignWithWorstFault(request.recipe, request.upTo, limits.shouldAbort)
-        : simulateAndEvaluateDesign(request.recipe, { shouldFindFixes: request.fixes, ...limits });
+        ? runDesignWithWorstFault(request.runConfig, request.upTo, limits.shouldAbort)
+        : simulateAndEvaluateDesign(request.runConfig, { shouldFindFixes: request.fixes, ...limits });
   const fullView =
     (request.do === 'run' && buildFailedLossView(run, limits)) ||
     buildDesignRunView(run.design, run.trial.runs[0], toAnnotations(run));
@@ -170,16 +170,16 @@ const toComparisonSide = (run: EvaluatedDesignRun, caption: string): DesignCompa
 });
 
 /** A design without an availability SLO can meet its SLOs while failing many requests, which is not a success. */
-function chooseBadgeTone({ status }: DesignVerdict, run: DesignRunMetrics): 'good' | 'warm' | 'bad' {
+function chooseBadgeTone({ status }: DesignVerdict, run: DesignRunMetrics): 'good' | 'warning' | 'bad' {
   if (status === 'missed') return 'bad';
-  return status === 'undetermined' || computeSuccessRate(run) < 0.99 ? 'warm' : 'good';
+  return status === 'undetermined' || computeSuccessRate(run) < 0.99 ? 'warning' : 'good';
 }
 
 const toAnnotations = ({ summary, report, trial }: EvaluatedDesignRun): DesignDiagramFindings => ({
   headline: summary.headline,
   subtitle: `${report.title} · ${report.load}`,
   ...(summary.verdict && {
-    badge: { tone: chooseBadgeTone(summary.verdict, trial.runs[0]), text: summary.verdict.says },
+    badge: { tone: chooseBadgeTone(summary.verdict, trial.runs[0]), text: summary.verdict.description },
   }),
   ...(summary.analysis && !summary.isBacklogAbsorbed
     ? {

@@ -19,7 +19,7 @@ import {
 /** A change that met every target under every seed. The field names appear in the JSON output. */
 export interface DesignFix {
   /** What to change, such as `orders: 0 → 2 replicas`. */
-  readonly says: string;
+  readonly description: string;
   /** The full text of the changed design. */
   readonly text: string;
   /** What the change gives up, in a few words. */
@@ -36,7 +36,7 @@ export interface DesignFixSearchResult {
 
 /** Returns text such as `orders: 0 → 2 replicas (+$232 per month). Trade-off: replica reads lag behind writes.` */
 export const formatDesignFix = (fix: DesignFix): string =>
-  `${fix.says} (${formatFixCost(fix)}). Trade-off: ${fix.tradeOff}.`;
+  `${fix.description} (${formatFixCost(fix)}). Trade-off: ${fix.tradeOff}.`;
 
 export function formatFixCost({ extraDollars }: DesignFix): string {
   const dollars = formatDollars(Math.round(Math.abs(extraDollars)));
@@ -122,7 +122,7 @@ const describeFix = (
   text: string,
   original: MultiSeedDesignTrial,
 ): DesignFix => ({
-  says: changes.map(({ description }) => description).join('; '),
+  description: changes.map(({ description }) => description).join('; '),
   text,
   tradeOff: [...new Set(changes.map(({ tradeOff }) => tradeOff))].join('; '),
   extraDollars: computeExtraDollars(original, trial),

@@ -39,13 +39,13 @@ export type DesignLabRequest =
   /**
    * Runs and evaluates the design. With `fixes`, it also searches for changes that meet any missed targets.
    */
-  | { readonly do: 'run'; readonly recipe: DesignRunConfig; readonly fixes: boolean }
+  | { readonly do: 'run'; readonly runConfig: DesignRunConfig; readonly fixes: boolean }
   /** Runs both designs on the same arrivals. */
-  | { readonly do: 'compare'; readonly recipe: DesignRunConfig; readonly against: DesignRunConfig }
+  | { readonly do: 'compare'; readonly runConfig: DesignRunConfig; readonly against: DesignRunConfig }
   /** Injects the most damaging fault. With `upTo`, the run ends just before the fault. */
-  | { readonly do: 'weakest'; readonly recipe: DesignRunConfig; readonly upTo: boolean }
+  | { readonly do: 'weakest'; readonly runConfig: DesignRunConfig; readonly upTo: boolean }
   /** Finds the load at which the first target is missed. */
-  | { readonly do: 'limit'; readonly recipe: DesignRunConfig };
+  | { readonly do: 'limit'; readonly runConfig: DesignRunConfig };
 
 /**
  * The user-facing results for one design. This is the output of `design --format json`, so its field names
@@ -204,8 +204,8 @@ const buildEvaluatedRun = (
     title: design.title,
     headline: summary.headline,
     ...(summary.verdict && { verdict: summary.verdict }),
-    targets: trial.targetResults.map(({ says, verdict, reason, found, measured }) => ({
-      says,
+    targets: trial.targetResults.map(({ description, verdict, reason, found, measured }) => ({
+      description,
       verdict,
       ...(reason !== undefined && { reason }),
       found,
@@ -306,7 +306,7 @@ export function runDesignLoadTest(
       : {
           ...result.summary,
           headline: qualifyHeadline(finding, result.doubt),
-          verdict: { status: 'undetermined', holds: false, says: 'limit undetermined' },
+          verdict: { status: 'undetermined', holds: false, description: 'limit undetermined' },
         };
   return buildEvaluatedRun(checked, trial, summary, {
     load,

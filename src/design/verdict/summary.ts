@@ -40,7 +40,7 @@ export interface DesignVerdict {
   /** Whether every target was met. */
   readonly holds: boolean;
   /** A label such as `1 of 2 SLOs missed`. */
-  readonly says: string;
+  readonly description: string;
 }
 
 export function summarizeDesignTrial({
@@ -77,14 +77,14 @@ function summarizeTargets(results: readonly DesignTargetResult[]): DesignVerdict
     return {
       status: 'missed',
       holds: false,
-      says: `${missed} of ${total} missed${undetermined > 0 ? `, ${undetermined} undetermined` : ''}`,
+      description: `${missed} of ${total} missed${undetermined > 0 ? `, ${undetermined} undetermined` : ''}`,
     };
   if (undetermined > 0)
-    return { status: 'undetermined', holds: false, says: `${undetermined} of ${total} undetermined` };
+    return { status: 'undetermined', holds: false, description: `${undetermined} of ${total} undetermined` };
   return {
     status: 'met',
     holds: true,
-    says: ALL_MET_LABELS[results.length] ?? `all ${results.length} SLOs met`,
+    description: ALL_MET_LABELS[results.length] ?? `all ${results.length} SLOs met`,
   };
 }
 
@@ -294,7 +294,7 @@ function describeHealthyRun(
 function explainMissWithoutBottleneck(
   design: Design,
   run: DesignRunMetrics,
-  { target, says, found, verdict, isInDoubt, measured }: DesignTargetResult,
+  { target, description, found, verdict, isInDoubt, measured }: DesignTargetResult,
 ): string {
   const isLatency = target.what === 'latency' || target.what === 'mean-latency';
   const [slowest] = computeOwnLatencyByComponent(design, run);
@@ -302,7 +302,7 @@ function explainMissWithoutBottleneck(
     return `Latency is too high, although no component is saturated. The slowest is ${slowest.name}, at ${formatDesignDuration(slowest.ms)} per request${describeTailAmplification(getDesignComponent(design, slowest.name))}`;
   const outcome = verdict === 'missed' || isInDoubt ? `was missed: ${found}` : 'was missed in some runs';
   const cause = isLatency || target.what === 'answered' ? describeMainErrorSource(run) : '';
-  return `${says} ${outcome}${cause}`;
+  return `${description} ${outcome}${cause}`;
 }
 
 const describeTailAmplification = ({ kind, settings: { shards } }: DesignComponent): string =>

@@ -217,7 +217,7 @@ function checkLoss(target: FailureTarget, lossName: string, trial: MultiSeedDesi
     found:
       missed === undefined
         ? `${outage}, and availability was ${formatFractionAsPercent(computeSuccessRate(run))} afterward`
-        : `${outage}, but then the design missed its ${missed.says}: ${missed.found}`,
+        : `${outage}, but then the design missed its ${missed.description}: ${missed.found}`,
   };
 }
 

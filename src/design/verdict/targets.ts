@@ -27,7 +27,7 @@ import { computeFreshnessMs } from './messaging.ts';
 export interface DesignTargetResult {
   readonly target: DesignTarget;
   /** A description of the target, such as `Latency SLO (p99 < 300 ms)`. */
-  readonly says: string;
+  readonly description: string;
   readonly verdict: DesignTargetVerdict;
   /** Why the verdict is `undetermined`, as a clause without a final period. It is absent otherwise. */
   readonly reason?: string;
@@ -52,7 +52,7 @@ interface MeasuredValue {
 /** The part of a result that users see. Its field names appear in the JSON output. */
 export type DesignTargetReport = Pick<
   DesignTargetResult,
-  'says' | 'verdict' | 'reason' | 'found' | 'measured'
+  'description' | 'verdict' | 'reason' | 'found' | 'measured'
 >;
 
 /**
@@ -64,8 +64,8 @@ type DesignTargetVerdict = 'met' | 'missed' | 'undetermined';
 const VERDICT_SYMBOLS = { met: '✓', missed: '✗', undetermined: '?' } as const;
 
 /** Returns text such as `✗ Availability SLO (99%): 79% of requests succeeded`. */
-export const formatTargetResult = ({ verdict, says, found, reason }: DesignTargetReport): string =>
-  `${VERDICT_SYMBOLS[verdict]} ${says}: ${found}${reason === undefined ? '' : `. Undetermined because ${reason}.`}`;
+export const formatTargetResult = ({ verdict, description, found, reason }: DesignTargetReport): string =>
+  `${VERDICT_SYMBOLS[verdict]} ${description}: ${found}${reason === undefined ? '' : `. Undetermined because ${reason}.`}`;
 
 /** Whether a target was met in one run, and a description of the measured value. */
 export interface TargetCheck {
@@ -119,7 +119,7 @@ export function combineTargetChecks(
       : undefined);
   return {
     target,
-    says: describeDesignTarget(target),
+    description: describeDesignTarget(target),
     verdict: reason !== undefined ? 'undetermined' : passCount === 0 ? 'missed' : 'met',
     ...(reason !== undefined && { reason }),
     found,

@@ -74,7 +74,7 @@ export function buildArticle(lesson: Lesson, context: CourseContext): LessonArti
 const listRuns = (page: LessonPage, context: CourseContext): ArticleRun[] =>
   page.runs.flatMap((command, i) => {
     if (!page.markdown.includes(`\`${command}\``)) return [];
-    const { recipe: config, against } = parseSimulateCommandLine(command, context);
+    const { runConfig: config, against } = parseSimulateCommandLine(command, context);
     return against === undefined ? { command, config } : { command, figureId: getRunFigureId(page, i) };
   });
 

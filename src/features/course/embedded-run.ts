@@ -54,10 +54,10 @@ export function parseSimulateCommandLine(
   const scenario = scenarios.get(id);
   const runConfig = createComparisonBaseConfig(scenario, preset, against, {
     ...(seed && { seed: Number(seed) }),
-    set: parseRunSettingPairs(tokenizeArguments(set)),
+    settings: parseRunSettingPairs(tokenizeArguments(set)),
   });
   return {
-    recipe: runConfig,
+    runConfig,
     against,
     title: requireDefined(scenario.presets[runConfig.preset], 'the preset').title,
   };
@@ -81,17 +81,17 @@ export async function drawLessonSimulation(
   const comparison =
     request.against === undefined
       ? undefined
-      : await workers.run(chooseRunsToCompareJob, { recipe: request.recipe, against: request.against });
-  const { recipe: runConfig } = comparison ?? request;
+      : await workers.run(chooseRunsToCompareJob, { runConfig: request.runConfig, against: request.against });
+  const { runConfig } = comparison ?? request;
   const otherSummary =
-    comparison && (await workers.run(simulationSummaryJob, { recipe: comparison.against }));
+    comparison && (await workers.run(simulationSummaryJob, { runConfig: comparison.against }));
   // A comparison marks the first difference between the two runs instead.
   const step =
     comparison || typeof focus !== 'string'
       ? undefined
-      : findMostRelevantEventIndex(await workers.run(simulationSummaryJob, { recipe: runConfig }), focus);
+      : findMostRelevantEventIndex(await workers.run(simulationSummaryJob, { runConfig }), focus);
   const { picture, summary } = await workers.run(runTimelineImageJob, {
-    recipe: runConfig,
+    runConfig,
     step,
     pointed: true,
     ...(typeof focus !== 'string' && { marks: focus.marks }),
@@ -109,7 +109,7 @@ export async function drawLessonDesign(design: LessonDesign, { workers }: Course
   const runConfig = buildQuestionDesignRunConfig(design);
   return {
     runConfig,
-    ...(await workers.run(designJob, { do: 'run', recipe: runConfig, fixes: false, theme })),
+    ...(await workers.run(designJob, { do: 'run', runConfig, fixes: false, theme })),
   };
 }
 
@@ -185,5 +185,5 @@ function formatOutcome({ headline, verdicts }: RunSummary): string {
   const [failed] = listFailedChecks(verdicts);
   if (!failed) return result;
   const check = formatFailedCheck({ ...failed, property: truncateAtWord(failed.property, 50) });
-  return `${result}\n${failed.promised ? '✗' : '△'} ${check}`;
+  return `${result}\n${failed.isGuaranteed ? '✗' : '△'} ${check}`;
 }

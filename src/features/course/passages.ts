@@ -103,13 +103,20 @@ function readPresetHeadlines(scenario: string): Map<string, string> {
   const pages = existsSync(folder)
     ? readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'))
     : [];
-  const matches = pages.join('\n').matchAll(/^simulate (?!.*--(?:twin|set)).*--preset (\S+).*\n----\n(.+)/gm);
+  const matches = pages
+    .join('\n')
+    .matchAll(/^simulate (?!.*--(?:variant|set)).*--preset (\S+).*\n----\n(.+)/gm);
   return new Map([...matches].map(([, preset = '', headline = '']) => [preset, headline]));
 }
 
 function createExplanationPassage(question: Question, lesson: Lesson): LessonPassage {
   const { id, run, explanation: markdown } = question;
-  const options = Object.entries({ preset: run?.preset, seed: run?.seed, ...run?.set, against: run?.twin })
+  const options = Object.entries({
+    preset: run?.preset,
+    seed: run?.seed,
+    ...run?.settings,
+    against: run?.mutant,
+  })
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${name}=${value}`);
   return {

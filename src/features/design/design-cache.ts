@@ -16,7 +16,7 @@ export const getCachedDesign = (id: string): DesignRunConfig | undefined => rece
 
 /** Mirrors the caches of other processes, because the click that opens a form can reach any of them. */
 export const subscribeToDesignCacheUpdates = (cluster: ClusterCoordination) =>
-  cluster.subscribe<{ id: string; recipe?: DesignRunConfig }>('design', ({ id, recipe: runConfig }) =>
+  cluster.subscribe<{ id: string; runConfig?: DesignRunConfig }>('design', ({ id, runConfig }) =>
     recentDesigns.set(id, runConfig),
   );
 
@@ -26,7 +26,7 @@ function cacheDesign(
   cluster: ClusterCoordination | undefined,
 ): void {
   recentDesigns.set(id, runConfig);
-  void cluster?.publish('design', { id, recipe: runConfig });
+  void cluster?.publish('design', { id, runConfig });
 }
 
 /**

@@ -29,7 +29,7 @@ export interface BreakItGame {
 }
 
 export function startBreakItGame(task: BreakItTask): BreakItGame {
-  const run = simulate(task.scenario, task.recipe);
+  const run = simulate(task.scenario, task.runConfig);
   return { task, moves: [], encodedMoves: 'm', run, moments: listSteppableRunMoments(run) };
 }
 

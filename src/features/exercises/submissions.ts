@@ -41,12 +41,12 @@ export async function gradeAndRecordSubmission(
   const learner = await context.store.learners.find(context.person);
   // A merge keeps the older id, so a newer one belongs to someone who started over.
   if (!learner || learner.id > context.learner.id) return { status: 'erased', grade };
-  const runConfig = grade.failure?.recipe;
+  const runConfig = grade.failure?.runConfig;
   const scored = await saveAttemptAndAwardPoints(
     exercise,
     { ...grade, language, selfRun: false },
     { ...context, learner },
-    runConfig && { source, recipe: runConfig },
+    runConfig && { source, runConfig },
   );
   return { status: 'recorded', grade, scored };
 }
@@ -80,12 +80,12 @@ export async function loadFailedRun(id: string, { store, grading }: ExerciseServ
     throw new UserError(
       'This server can no longer run Java. Use `npm run grade` to reproduce the run locally.',
     );
-  if (!Object.hasOwn(exercise.grader.scenario.presets, failed.recipe.preset))
+  if (!Object.hasOwn(exercise.grader.scenario.presets, failed.runConfig.preset))
     throw new UserError(NOT_REPRODUCIBLE_MESSAGE);
   return {
     exercise,
     attempt,
     code: { exercise: exercise.id, source: failed.source, language },
-    run: { recipe: failed.recipe, property },
+    run: { runConfig: failed.runConfig, property },
   };
 }

@@ -59,7 +59,7 @@ export function findQuestionRun(
   scenarios: ScenarioRegistry,
 ): RunConfig | undefined {
   try {
-    return moment?.recipe ?? (run && resolveQuestionRunConfig(run, scenarios));
+    return moment?.runConfig ?? (run && resolveQuestionRunConfig(run, scenarios));
   } catch (error) {
     if (error instanceof InvalidInputError) return undefined;
     throw error;
@@ -77,9 +77,9 @@ export async function renderRunUpToQuestionMoment(
   caption?: string,
 ): Promise<MessageBlock[]> {
   if (moment?.until === undefined) return [];
-  const { recipe: runConfig, until } = moment;
+  const { runConfig, until } = moment;
   const { picture, summary } = await workers.run(runTimelineImageJob, {
-    recipe: runConfig,
+    runConfig,
     until,
     ...(caption && { caption }),
     theme,
@@ -105,10 +105,10 @@ export async function renderFullQuestionRun(
   { workers, theme }: RenderServices,
 ): Promise<MessageBlock[]> {
   if (moment === undefined) return [];
-  const { recipe: runConfig } = moment;
+  const { runConfig } = moment;
   try {
     const { picture, summary } = await workers.run(runTimelineImageJob, {
-      recipe: runConfig,
+      runConfig,
       theme,
     });
     return [

@@ -28,7 +28,7 @@ export function createWorstFaultPuzzle(
     if (preset.mutant) continue;
     const runConfig = createRunConfig(scenario, name, {
       seed: pickShortSeed(random),
-      set: preset.faults ? { faults: 'none' } : {},
+      settings: preset.faults ? { faults: 'none' } : {},
     });
     const baseline = simulate(scenario, runConfig, { ...limits, stepLimit: MAX_STEPS });
     const until =
@@ -40,7 +40,7 @@ export function createWorstFaultPuzzle(
     return {
       kind: 'duel',
       about: scenario.id,
-      scene: { recipe: runConfig, until },
+      scene: { runConfig, until },
       prompt: `**${scenario.title}**${formatSettings(baseline)} is healthy at ${formatVirtualTime(until)}. Each player picks **one fault** to inject into their own copy of this run. The longest outage wins, measured by how long a client retries without success. Violating a safety property beats any outage.`,
       options,
       explanation: `Without a fault, the longest client wait is ${formatVirtualTime(findLongestClientOutage(baseline, until).us)}. The run ends at ${formatVirtualTime(baseline.durationUs)}. The best of the ${options.length} faults was **${getElementOrThrow(best, 0).text}** (${getElementOrThrow(best, 0).outcome}).`,
@@ -64,7 +64,9 @@ function chooseFaultTime(run: SimulationRun): number | undefined {
 
 /** Lists the options that the preset overrides, because they determine the effect of a fault. */
 function formatSettings({ scenario, runConfig }: SimulationRun): string {
-  const settings = Object.entries(requireDefined(scenario.presets[runConfig.preset], 'the preset').set ?? {})
+  const settings = Object.entries(
+    requireDefined(scenario.presets[runConfig.preset], 'the preset').settings ?? {},
+  )
     .filter(([name]) => scenario.params[name]?.choices)
     .map(([name, value]) => `${name}: ${value === true ? 'on' : value === false ? 'off' : value}`);
   return settings.length > 0 ? ` (${settings.join(', ')})` : '';
@@ -81,23 +83,23 @@ function scoreFaultOptions(baseline: SimulationRun, at: number, limits: Simulati
   const runs = faultOptions.map((faultOption) => {
     const run = simulate(baseline.scenario, withInjectedFault(baseline.runConfig, faultOption), limits);
     const violation = run.verdicts.find((v) => v.kind === 'always' && !v.holds);
-    return { move: faultOption, recipe: run.runConfig, violation, ...findLongestClientOutage(run, at) };
+    return { move: faultOption, runConfig: run.runConfig, violation, ...findLongestClientOutage(run, at) };
   });
   // A wait of up to twice the healthy run's longest wait is not an outage.
   const outageThresholdUs = 2 * findLongestClientOutage(baseline, at).us;
   const longest = Math.max(...runs.map(({ us }) => us));
   const maxOutageCredit = runs.some(({ violation }) => violation) ? 0.8 : 1;
-  return runs.map(({ move: faultOption, recipe: runConfig, violation, us, endUs }) => ({
+  return runs.map(({ move: faultOption, runConfig, violation, us, endUs }) => ({
     text: faultOption.title,
     move: faultOption,
     worth: violation ? 1 : us > outageThresholdUs ? (maxOutageCredit * us) / longest : 0,
     outcome: violation
-      ? `violates “${violation.property}”${violation.promised ? '' : ', which this configuration doesn’t guarantee'}`
+      ? `violates “${violation.property}”${violation.isGuaranteed ? '' : ', which this configuration doesn’t guarantee'}`
       : us > outageThresholdUs
         ? `causes an outage of ${formatVirtualTime(us)}`
         : 'no outage',
     scene: {
-      recipe: runConfig,
+      runConfig,
       headline: faultOption.title,
       to: baseline.durationUs,
       ...(!violation &&

@@ -38,7 +38,7 @@ export function createMissingRulePuzzle(
   )) {
     const exposingConfig = findRunPairExposingMutant(
       scenario,
-      createRunConfig(scenario, undefined, { twin: mutant }),
+      createRunConfig(scenario, undefined, { mutant }),
       mutant,
       limits,
     ).against;
@@ -47,7 +47,7 @@ export function createMissingRulePuzzle(
     if (!run || distractors.length < 2) continue;
     const violationTime = getViolationTime(run, breaks);
     const scene = {
-      recipe: run.runConfig,
+      runConfig: run.runConfig,
       ...(violationTime < run.durationUs && {
         to: Math.min(run.durationUs, Math.ceil(violationTime * TIME_AXIS_FACTOR)),
       }),
@@ -100,7 +100,7 @@ function findEarliestViolation(
   const { breaks } = requireMutant(scenario, exposingConfig);
   const presets = Object.keys(scenario.presets).map((name) => ({
     ...createRunConfig(scenario, name),
-    twin: exposingConfig.twin,
+    mutant: exposingConfig.mutant,
   }));
   const reseedConfigs = () =>
     [exposingConfig, ...presets].map((candidate) => ({ ...candidate, seed: pickShortSeed(random) }));
@@ -117,14 +117,14 @@ function findEarliestViolation(
     tried++;
     const verdict = findVerdict(mutantRun, breaks);
     // A property that is not guaranteed in this config may hold only by luck.
-    if (verdict?.holds !== false || (run && !verdict.promised)) continue;
+    if (verdict?.holds !== false || (run && !verdict.isGuaranteed)) continue;
     if (
       run &&
       (getViolationTime(mutantRun, breaks) - getViolationTime(run, breaks) || mutantRun.steps - run.steps) >=
         0
     )
       continue;
-    const { twin: _, ...correctConfig } = runConfig;
+    const { mutant: _, ...correctConfig } = runConfig;
     if (findVerdict(runSimulation(correctConfig), breaks)?.holds) run = mutantRun;
   }
   return { run, tried };
@@ -153,12 +153,12 @@ function findDistractors(
       !actors.some(({ role }) => role in roles)
     )
       continue;
-    if (findVerdict(runSimulation({ ...runConfig, twin: mutant }), actual.breaks)?.holds)
+    if (findVerdict(runSimulation({ ...runConfig, mutant }), actual.breaks)?.holds)
       distractors.push(description);
   }
   return distractors;
 }
 
-function requireMutant(scenario: Scenario, { twin }: RunConfig) {
-  return requireDefined(getMutant(scenario, twin), 'the mutant of the run');
+function requireMutant(scenario: Scenario, { mutant }: RunConfig) {
+  return requireDefined(getMutant(scenario, mutant), 'the mutant of the run');
 }

@@ -80,11 +80,11 @@ export function simulateIncident(
  */
 function observeScenario(
   { scenario, preset, target, system }: NonNullable<IncidentDefinition['run']>,
-  set: Record<string, string>,
+  settings: Record<string, string>,
   scenarios: ScenarioRegistry,
   limits: SimulationOptions,
 ): IncidentSimulationResult {
-  const run = scenarios.run(createRunConfig(scenarios.get(scenario), preset, { set }), limits);
+  const run = scenarios.run(createRunConfig(scenarios.get(scenario), preset, { settings }), limits);
   const graphs = (run.scenario.presentation.tracks ?? []).map(({ title, unit, series }) => ({
     title,
     unit,
@@ -153,9 +153,9 @@ function observeDesign(
   const components = design.components.filter(({ kind }) => kind !== 'client');
   return {
     system: `${components.map(({ name, kind }) => `**${name}** (${formatComponentKind(kind)})`).join(', ')}. Calls: ${run.calls.map(({ from, to }) => `${from} → ${to}`).join(', ')}.`,
-    target: targetResults.map(({ says }) => says).join('; '),
+    target: targetResults.map(({ description }) => description).join('; '),
     meetsTarget: targetResults.every(({ verdict }) => verdict === 'met'),
-    summary: `Target: ${targetResults.map(({ says, found }) => `${says}; ${found}`).join('. ')}`,
+    summary: `Target: ${targetResults.map(({ description, found }) => `${description}; ${found}`).join('. ')}`,
     trigger: faults.map(describeDesignFault).join(' '),
     graphs: buildCustomerGraphs(run),
     evidence,
@@ -199,7 +199,7 @@ function buildCustomerGraphs(run: DesignRunMetrics): IncidentMetricChart[] {
       title: 'Requests',
       unit: 'per second',
       series: [
-        toSeries(run, 'sent', toRatePerSecond(run, sent), 'warm'),
+        toSeries(run, 'sent', toRatePerSecond(run, sent), 'warning'),
         toSeries(run, 'succeeded', toRatePerSecond(run, answered)),
       ],
     },

@@ -27,7 +27,7 @@ export function createPredictionPuzzle(
         text,
         worth: Number(right),
         outcome: why,
-        scene: { recipe: moment.recipe },
+        scene: { runConfig: moment.runConfig },
       }));
       const question = `${formatQuestionGeneratorId(scenario.id, id)}#${seed}`;
       return { kind: 'next', about: scenario.id, question, scene: moment, prompt, options, explanation };

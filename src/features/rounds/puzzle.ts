@@ -61,7 +61,7 @@ interface IncidentClue {
 export type RoundImageSpec = RunImageSpec | IncidentImageSpec;
 
 export interface RunImageSpec {
-  readonly recipe: RunConfig;
+  readonly runConfig: RunConfig;
   /** Events after this time, in microseconds, are hidden. */
   readonly until?: number;
   /** `headline`, `to` (the end of the time axis in microseconds) and `span` override the run's own values. */

@@ -25,8 +25,8 @@ export const buildRoundImageView = (
   scenarios: ScenarioRegistry,
   limits: SimulationOptions,
 ): SceneView =>
-  'recipe' in scene
-    ? buildRunView(scenarios.run(scene.recipe, limits), scene)
+  'runConfig' in scene
+    ? buildRunView(scenarios.run(scene.runConfig, limits), scene)
     : buildIncidentView(scene, scenarios, limits);
 
 function buildRunView(run: SimulationRun, { until, headline, to, span, secret }: RunImageSpec): SceneView {

@@ -12,7 +12,7 @@ import type { RunViewContext } from './services.ts';
 const endSentence = (sentence: string) => sentence.replace(/\.?$/, '.');
 
 const formatFailure = (verdict: PropertyVerdict) =>
-  `${verdict.promised ? '✗' : '△'} **${formatFailedCheck(verdict)}** — ${endSentence(verdict.detail)}`;
+  `${verdict.isGuaranteed ? '✗' : '△'} **${formatFailedCheck(verdict)}** — ${endSentence(verdict.detail)}`;
 
 /** Explains each failed check and counts the ones that passed. */
 export function formatCheckResults({ verdicts, warning }: RunSummary): string {
@@ -47,12 +47,12 @@ export function formatMutantCheckResults(original: RunSummary, mutant: RunSummar
 
 /** Lists every check of a run with its result and its definition. */
 export async function showRunChecks(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
-  const { title, verdicts } = await context.workers.run(simulationSummaryJob, { recipe: runConfig });
+  const { title, verdicts } = await context.workers.run(simulationSummaryJob, { runConfig });
   const { properties } = context.scenarios.get(runConfig.scenario);
-  const formatCheck = ({ property, holds, promised }: PropertyVerdict) => {
+  const formatCheck = ({ property, holds, isGuaranteed }: PropertyVerdict) => {
     const [sign, result] = holds
       ? ['✓', 'passed']
-      : promised
+      : isGuaranteed
         ? ['✗', 'failed']
         : ['△', 'failed, but not guaranteed here'];
     const description = properties[property]?.description ?? property;

@@ -31,10 +31,10 @@ export function buildFaultPicker(
     kind: 'select',
     action: toActionId(i),
     placeholder: `At ${formatVirtualTime(getElementOrThrow(list, 0).atUs)}: ${[...new Set(list.map(({ verb }) => verb))].join(', ')}`,
-    options: list.map(({ id, title, means }) => ({
+    options: list.map(({ id, title, description }) => ({
       value: id,
       label: truncateAtWord(title, SELECT_MENU_LIMITS.label),
-      description: means,
+      description,
     })),
   }));
 }

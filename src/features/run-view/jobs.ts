@@ -9,7 +9,7 @@ import type { RunConfig } from '../../sim/scenario.ts';
 import type { RunSummary } from '../../sim/summary.ts';
 
 export interface TimelineJobInput extends TimelineOptions {
-  readonly recipe: RunConfig;
+  readonly runConfig: RunConfig;
 }
 
 export interface RenderedRun {
@@ -18,7 +18,7 @@ export interface RenderedRun {
 }
 
 /** Every view of a run costs about the same. A comparison has no key, because either of its runs may be the slow one. */
-function getRunKey({ recipe: runConfig, against }: TimelineJobInput): string | undefined {
+function getRunKey({ runConfig, against }: TimelineJobInput): string | undefined {
   return against ? undefined : JSON.stringify(runConfig);
 }
 
@@ -33,7 +33,7 @@ export const runTimelineImageJob: WorkerJobDescriptor<TimelineJobInput, Rendered
 
 /** Renders the timeline as a GIF that reveals it from left to right and pauses at notable events. */
 export const timelineAnimationJob: WorkerJobDescriptor<
-  Pick<TimelineJobInput, 'recipe' | 'theme'>,
+  Pick<TimelineJobInput, 'runConfig' | 'theme'>,
   RenderedRun
 > = {
   name: 'animation',
@@ -52,7 +52,7 @@ export const simulationSummaryJob: WorkerJobDescriptor<TimelineJobInput, RunSumm
 
 /** Finds the two runs to show side by side. `against` names the second run as the user typed it. */
 export const chooseRunsToCompareJob: WorkerJobDescriptor<
-  { readonly recipe: RunConfig; readonly against: string },
+  { readonly runConfig: RunConfig; readonly against: string },
   ComparedRunConfigs
 > = {
   name: 'compare',

@@ -65,7 +65,7 @@ async function offerShorterRun(
   if (!(error instanceof JobTimeoutError) || error.suggestedSetting === undefined) throw error;
   const shorterConfig = {
     ...runConfig,
-    set: { ...runConfig.set, ...parseRunSettingPairs([error.suggestedSetting]) },
+    settings: { ...runConfig.settings, ...parseRunSettingPairs([error.suggestedSetting]) },
   };
   const id = await context.store.runs.save(shorterConfig, context.now());
   return privateReply(
@@ -79,7 +79,7 @@ async function buildRunReply(
   context: RunViewContext,
   view: RunViewOptions,
 ): Promise<Reply> {
-  const { picture, summary } = await context.workers.run(runTimelineImageJob, { recipe: runConfig, ...view });
+  const { picture, summary } = await context.workers.run(runTimelineImageJob, { runConfig, ...view });
   // The config is saved only after it has run, so an invalid one never gets an id.
   const id = await context.store.runs.save(runConfig, context.now());
   const blocks: MessageBlock[] = [
@@ -111,21 +111,21 @@ async function buildRunReply(
  * conditions.
  */
 export async function showRunComparison(
-  { recipe: runConfig, against, explanation }: ComparedRunConfigs,
+  { runConfig, against, explanation }: ComparedRunConfigs,
   context: RunViewContext,
 ): Promise<Reply> {
   const { picture, summary: above } = await context.workers.run(runTimelineImageJob, {
-    recipe: runConfig,
+    runConfig,
     against,
   });
-  const below = await context.workers.run(simulationSummaryJob, { recipe: against });
+  const below = await context.workers.run(simulationSummaryJob, { runConfig: against });
   const ids = [runConfig, against].map((run) => context.store.runs.save(run, context.now()));
   const [upper = '', lower = ''] = await Promise.all(ids);
   const { mutants } = context.scenarios.get(runConfig.scenario);
-  const mutant = explanation === undefined ? undefined : mutants[against.twin ?? ''];
+  const mutant = explanation === undefined ? undefined : mutants[against.mutant ?? ''];
   const paragraphs = mutant
     ? [
-        `The bottom run uses the buggy variant \`${against.twin}\`. ${capitalize(mutant.description).replace(/\.$/, '')}.\n${formatMutantCheckResults(above, below)}`,
+        `The bottom run uses the buggy variant \`${against.mutant}\`. ${capitalize(mutant.description).replace(/\.$/, '')}.\n${formatMutantCheckResults(above, below)}`,
         explanation,
       ]
     : [
@@ -174,7 +174,7 @@ function formatReproduceCommand(
 }
 
 async function buildAnimationReply(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
-  const { picture, summary } = await context.workers.run(timelineAnimationJob, { recipe: runConfig });
+  const { picture, summary } = await context.workers.run(timelineAnimationJob, { runConfig });
   const id = await context.store.runs.save(runConfig, context.now());
   // The headline would spoil the ending, which the last frame reveals.
   const title = `${summary.title}: watch the run`;

@@ -33,7 +33,7 @@ export function createRunJobHandlers(simulations: ScenarioRegistry): JobHandler[
   }
 
   return [
-    defineJobHandler(runTimelineImageJob, async ({ recipe: runConfig, against, ...options }, budget) => {
+    defineJobHandler(runTimelineImageJob, async ({ runConfig, against, ...options }, budget) => {
       const run = getRun(runConfig, budget);
       const svg = await renderTimelineSvg(run, {
         ...options,
@@ -41,14 +41,14 @@ export function createRunJobHandlers(simulations: ScenarioRegistry): JobHandler[
       });
       return { picture: await convertSvgToPng(svg), summary: summarizeRun(run, options) };
     }),
-    defineJobHandler(timelineAnimationJob, async ({ recipe: runConfig, ...options }, budget) => {
+    defineJobHandler(timelineAnimationJob, async ({ runConfig, ...options }, budget) => {
       const run = getRun(runConfig, budget);
       return { picture: await renderTimelineGif(run, options), summary: summarizeRun(run) };
     }),
-    defineJobHandler(simulationSummaryJob, ({ recipe: runConfig, ...options }, budget) =>
+    defineJobHandler(simulationSummaryJob, ({ runConfig, ...options }, budget) =>
       summarizeRun(getRun(runConfig, budget), options),
     ),
-    defineJobHandler(chooseRunsToCompareJob, ({ recipe: runConfig, against }, budget) =>
+    defineJobHandler(chooseRunsToCompareJob, ({ runConfig, against }, budget) =>
       chooseRunsToCompare(simulations.get(runConfig.scenario), runConfig, against, {
         shouldAbort: budget.isExhausted,
       }),

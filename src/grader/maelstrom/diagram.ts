@@ -142,7 +142,7 @@ function toSimulationRun(
       durationMs: () => durationUs / 1000,
       presentation,
     }),
-    runConfig: { scenario: id, preset: '', seed: settings.seed, set: {}, interventions: [] },
+    runConfig: { scenario: id, preset: '', seed: settings.seed, settings: {}, interventions: [] },
     params: {},
     durationUs,
     events,

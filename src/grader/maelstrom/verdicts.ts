@@ -60,7 +60,7 @@ export function checkMaelstromRun(recording: MaelstromRecording): MaelstromResul
         holds: !violation,
         detail: violation?.detail ?? description,
         kind,
-        promised: true,
+        isGuaranteed: true,
         ops: violation?.offendingOps.map(({ op }) => op),
       }),
     );
@@ -107,7 +107,7 @@ function createEfficiencyVerdict(targets: readonly EfficiencyTargetResult[]): Pr
   const detail = holds
     ? 'The run meets every target of the challenge.'
     : `The run is not efficient enough: ${missed.map((target) => target.detail).join(', ')}.`;
-  return { property: 'efficiency', holds, detail, kind: 'eventually', promised: true };
+  return { property: 'efficiency', holds, detail, kind: 'eventually', isGuaranteed: true };
 }
 
 function createCommonChecks({

@@ -20,7 +20,7 @@ type ResultMessage = { readonly type: 'Result'; readonly id: number; readonly st
 type DependencyMessage = { readonly type: 'Call'; readonly id: number } | ResultMessage;
 
 const eventHelpers = createScenarioEventHelpers<
-  { did: 'called'; id: number } | { did: 'result'; id: number; status: DownstreamCallStatus }
+  { eventType: 'called'; id: number } | { eventType: 'result'; id: number; status: DownstreamCallStatus }
 >();
 export const { matchEvent: matchDependencyEvent } = eventHelpers;
 
@@ -73,7 +73,10 @@ const protocol: Protocol<boolean, DependencyMessage, 'turn' | 'done' | 'resend',
   onMessage: {
     Call(isUnhealthy, { id }, from, ctx) {
       const params = ctx.params;
-      const callEvent = eventHelpers.logEvent(`receives a call for request ${id}`, { did: 'called', id });
+      const callEvent = eventHelpers.logEvent(`receives a call for request ${id}`, {
+        eventType: 'called',
+        id,
+      });
       if (isUnhealthy && ctx.random() < params.hangs) return [isUnhealthy, callEvent];
       const latencyUs = ctx.sampleUs(
         isUnhealthy && ctx.random() < params.slow ? params.slowService : params.service,
@@ -94,7 +97,7 @@ const protocol: Protocol<boolean, DependencyMessage, 'turn' | 'done' | 'resend',
       const isDuplicated = ctx.params.duplicates > 0 && ctx.random() < ctx.params.duplicates;
       return [
         isUnhealthy,
-        eventHelpers.logEvent(`returns ${status} for request ${id}`, { did: 'result', id, status }),
+        eventHelpers.logEvent(`returns ${status} for request ${id}`, { eventType: 'result', id, status }),
         send(from, { type: 'Result', id, status }, status),
         ...(isDuplicated
           ? [scheduleUncancelableTimer('resend', ctx.randomInt(1, MAX_DUPLICATE_DELAY_US), data)]
@@ -116,5 +119,5 @@ export const downstreamServiceProtocol = withMessageValidation(protocol, { Call:
 
 export const downstreamServicePresentation = {
   states: { healthy: { tone: 'good' }, degraded: { tone: 'bad' } },
-  messages: { Call: { style: 'ask', legend: 'call' }, Result: { style: 'reply', legend: 'result' } },
+  messages: { Call: { style: 'request', legend: 'call' }, Result: { style: 'reply', legend: 'result' } },
 } as const;

@@ -78,7 +78,7 @@ export class ForwardedRequestTracker {
       this.open.add(request);
     }
     const eventData = matchDependencyEvent(event, 'called', 'result');
-    if (eventData?.did === 'called') return this.#recordCall(eventData.id, eventData.node, at);
+    if (eventData?.eventType === 'called') return this.#recordCall(eventData.id, eventData.node, at);
     const call = eventData && this.all.get(eventData.id)?.calls.at(-1);
     if (call) call.result = { at: at + ROUND_TRIP_US, status: eventData.status };
     return undefined;

@@ -155,7 +155,7 @@ function recordMeasurement(
       return instruments.depth.labels(measurement.queue).inc(measurement.change);
     case 'turned away':
       return instruments.rejected.labels(measurement.platform, measurement.limit).inc();
-    case 'untold':
+    case 'rejected without notice':
       return instruments.rejectedSilently.labels(measurement.platform).inc();
     case 'run':
       return instruments.runs.labels(measurement.kind, measurement.outcome).inc();

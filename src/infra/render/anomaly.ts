@@ -65,7 +65,7 @@ export function layoutTransactionAnomaly(
     subtitle: sanitizeLabel(subtitle),
     badge: anomaly.rulesOut.includes(isolation)
       ? { text: `violates ${isolation}`, tone: 'bad' }
-      : { text: `allowed by ${isolation}`, tone: 'warm' },
+      : { text: `allowed by ${isolation}`, tone: 'warning' },
   });
   const top = layoutParagraph(builder, anomaly.detail, DIAGRAM_MARGIN_PX, TITLE_BOTTOM_PX + 10) + 20;
   const transactions = anomaly.transactions.slice(0, MAX_CARDS);
@@ -195,7 +195,7 @@ function layoutCard(
         y: top + 1,
         width: width - 20,
         height: LINE_HEIGHT_PX - 2,
-        fill: 'warm',
+        fill: 'warning',
         fillOpacity: 0.25,
         radius: 6,
       });

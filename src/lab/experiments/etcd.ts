@@ -24,7 +24,7 @@ export const etcdExperiment: Experiment = {
       check: { model: 'register' },
       anomaly: 'a stale read',
       isAnomalyExpected: true,
-      simulation: { scenario: 'raft', preset: 'stale-leader-read', set: { nodes: '3' } },
+      simulation: { scenario: 'raft', preset: 'stale-leader-read', settings: { nodes: '3' } },
       run: (lab) => partitionLeader(lab, { serializable: true }),
     },
     {
@@ -33,7 +33,11 @@ export const etcdExperiment: Experiment = {
       check: { model: 'register' },
       anomaly: 'a stale read',
       isAnomalyExpected: false,
-      simulation: { scenario: 'raft', preset: 'stale-leader-read', set: { nodes: '3', reads: 'read-index' } },
+      simulation: {
+        scenario: 'raft',
+        preset: 'stale-leader-read',
+        settings: { nodes: '3', reads: 'read-index' },
+      },
       run: (lab) => partitionLeader(lab, { serializable: false }),
     },
   ],

@@ -24,7 +24,7 @@ export const postgresWriteSkewExperiment: Experiment = {
     check: { model: 'rw-register', isolation: 'serializable', initial: 'on' },
     anomaly: 'write skew',
     isAnomalyExpected: level !== 'serializable',
-    simulation: { scenario: 'isolation', preset: 'write-skew', set: { level } },
+    simulation: { scenario: 'isolation', preset: 'write-skew', settings: { level } },
     run: (lab) => takeDoctorsOffCall(lab, level.replace('-', ' ')),
   })),
 };

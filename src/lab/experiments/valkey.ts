@@ -31,7 +31,7 @@ export const valkeyExperiment: Experiment = {
       simulation: {
         scenario: 'rds',
         preset: 'promote-split-brain',
-        set: { faults: 'partition:db1.app2|@rest:20000' },
+        settings: { faults: 'partition:db1.app2|@rest:20000' },
       },
       run: partitionPrimary,
     },

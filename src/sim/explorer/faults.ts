@@ -18,7 +18,7 @@ import { summarizeRun } from '../summary.ts';
 /** A run of a mutant in which the property holds until the user injects the right faults. */
 export interface FaultPuzzle {
   readonly scenario: Scenario;
-  readonly recipe: RunConfig;
+  readonly runConfig: RunConfig;
   readonly property: string;
   readonly kinds: readonly FaultOptionKind[];
 }
@@ -55,7 +55,7 @@ export function findViolationCausedByMutant(
     verdicts.find((v) => v.property === property && !v.holds);
   const found = findViolation(run);
   if (!found) return undefined;
-  const { twin: _, ...correctConfig } = run.runConfig;
+  const { mutant: _, ...correctConfig } = run.runConfig;
   return findViolation(simulate(scenario, correctConfig, { traceLimit: 0 }))
     ? undefined
     : { ...found, at: found.at ?? run.durationUs };
@@ -90,6 +90,6 @@ export function findShortestFaultSequence(puzzle: FaultPuzzle, maxFaults: number
         searchFrom(withInjectedFault(runConfig, move), [...moves, move], remaining - 1);
     }
   };
-  for (let depth = 0; depth <= maxFaults && !answer; depth++) searchFrom(puzzle.recipe, [], depth);
+  for (let depth = 0; depth <= maxFaults && !answer; depth++) searchFrom(puzzle.runConfig, [], depth);
   return { ...(answer && { answer }), runs };
 }

@@ -174,5 +174,5 @@ const isInitial = (op: HistoryOperation, initial: OperationValue) =>
 const toVersionKey = (op: HistoryOperation) => `${op.key}\n${JSON.stringify(op.value)}`;
 const createViolation = (ops: readonly HistoryOperation[], detail: string): ConsistencyResult => ({
   holds: false,
-  culprit: { ops: ops.map((op) => op.op), keys: [...new Set(ops.map((op) => op.key))], detail },
+  counterexample: { ops: ops.map((op) => op.op), keys: [...new Set(ops.map((op) => op.key))], detail },
 });

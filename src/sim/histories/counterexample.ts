@@ -68,7 +68,7 @@ export function createLazyConsistencyViolation(
   return {
     holds: false,
     findCounterexample,
-    get culprit() {
+    get counterexample() {
       let remainingChecks = MAX_TIME_CHECKS;
       counterexample ??= findCounterexample(() => remainingChecks-- <= 0);
       return counterexample;

@@ -27,10 +27,10 @@ export interface ConsistencyResult {
    * On a violation, a counterexample. It is computed on first access within a fixed amount of work, so the
    * same history always gives the same one.
    */
-  readonly culprit?: Counterexample;
+  readonly counterexample?: Counterexample;
   /**
    * On a violation of linearizability or sequential consistency, shrinks the history until the counterexample
-   * is minimal or the time is up. Use it instead of `culprit` when a person is waiting.
+   * is minimal or the time is up. Use it instead of `counterexample` when a person is waiting.
    */
   readonly findCounterexample?: (isOutOfTime: TimeBudget) => Counterexample;
   /** The reason that the check was abandoned. */

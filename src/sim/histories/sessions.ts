@@ -35,7 +35,7 @@ export function checkSessionGuarantee(
   const violatingOps = [...new Set(violation.ops)].sort((a, b) => a.invoke - b.invoke || a.op - b.op);
   return {
     holds: false,
-    culprit: {
+    counterexample: {
       ops: violatingOps.map((op) => op.op),
       keys: [...new Set(violatingOps.map((op) => op.key))],
       detail: violation.detail,

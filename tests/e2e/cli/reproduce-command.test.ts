@@ -35,9 +35,9 @@ function createRecordingContext() {
     chatEvent: {},
     scenarios,
     store: { runs: { save: async () => '9f3k2x7q', get: async () => undefined } },
-    workers: createFakeWorkers(scenarios).stub(runTimelineImageJob, ({ recipe, against }) => {
-      renderedConfigs.push(toCanonicalJson([recipe, against]));
-      return { picture: PIXEL_PICTURE, summary: summarizeRun(scenarios.run(recipe)) };
+    workers: createFakeWorkers(scenarios).stub(runTimelineImageJob, ({ runConfig, against }) => {
+      renderedConfigs.push(toCanonicalJson([runConfig, against]));
+      return { picture: PIXEL_PICTURE, summary: summarizeRun(scenarios.run(runConfig)) };
     }),
   } as unknown as RequestContext & AppServices;
   return { drawn: renderedConfigs, context };
@@ -63,7 +63,7 @@ describe('a printed command', () => {
     ],
     [
       'a fault plan entered as text',
-      createRunConfig(raft, 'election', { set: { faults: 'crash:n1:300, heal::400' } }),
+      createRunConfig(raft, 'election', { settings: { faults: 'crash:n1:300, heal::400' } }),
       'partition',
     ],
     ['a preset that runs a mutant', createRunConfig(scenarios.get('crdt'), 'wrong-merge'), undefined],
@@ -106,7 +106,7 @@ describe('a printed command', () => {
         const [, preset, , ...set] = formatSimulateCommandArgs(scenario, config)!.split(' ');
         const reproduced = createRunConfig(scenario, preset!.slice('preset='.length), {
           seed,
-          set: Object.fromEntries(
+          settings: Object.fromEntries(
             set.map((setting) => [
               setting.slice(0, setting.indexOf('=')),
               setting.slice(setting.indexOf('=') + 1),

@@ -92,7 +92,7 @@ async function reserveFirstVariant(taskId: string): Promise<void> {
   for (;;) {
     const user = { platform: 'page', space: 'page', id: randomUUID(), name: 'Someone' } as const;
     const { id } = await store.learners.getOrCreate(user, 0);
-    if (getLearnerBreakItVariant(task, id + 1).recipe.seed === task.recipe.seed) return;
+    if (getLearnerBreakItVariant(task, id + 1).runConfig.seed === task.runConfig.seed) return;
   }
 }
 

@@ -64,8 +64,8 @@ test('the worker keeps running a loaded scenario offline, and rejects bad settin
     await runInBrowser([
       { scenario: 'raft' },
       { scenario: 'raft', preset: 'leader-crush' },
-      { scenario: 'raft', set: { nodes: '9000' } },
-      { scenario: 'raft', set: { inject: 'crash:n99:1' } },
+      { scenario: 'raft', settings: { nodes: '9000' } },
+      { scenario: 'raft', settings: { inject: 'crash:n99:1' } },
     ]),
   ).toEqual([
     onlineHash,

@@ -178,8 +178,8 @@ shop: service, 6 instances, 8 ms
 seats: database, 10 connections, 20 ms, 0% reads
 p99 < 500 ms; availability 99.9%
 ${rest}`;
-    const recipe = { text, seed: 1, trouble: [] };
-    return simulateAndBuildDesignView({ do: 'run', recipe, fixes: false }).view as DesignRunView;
+    const runConfig = { text, seed: 1, trouble: [] };
+    return simulateAndBuildDesignView({ do: 'run', runConfig, fixes: false }).view as DesignRunView;
   };
 
   it('marks the moment that the headline is about', () => {
@@ -336,7 +336,7 @@ it('draws the loss that a design did not withstand instead of its healthy run', 
   const text = 'users: client, 20/s; db: database, no standby; users -> db; survives losing a zone';
   const { view } = simulateAndBuildDesignView({
     do: 'run',
-    recipe: { text, seed: 1, trouble: [] },
+    runConfig: { text, seed: 1, trouble: [] },
     fixes: false,
   });
   expect(view.headline).toContain('after losing zone a');

@@ -85,7 +85,7 @@ it('runs forty components and reports the bottleneck within the diagram and alt 
     .replace('limit 20/s', 'limit 5/s');
   const { view, alt, reports } = simulateAndBuildDesignView({
     do: 'run',
-    recipe: { text, seed: 1, trouble: [], seconds: 8 },
+    runConfig: { text, seed: 1, trouble: [], seconds: 8 },
     fixes: false,
   });
   expect(reports[0]!.headline).toMatch(/^Bottleneck: Card network\./);

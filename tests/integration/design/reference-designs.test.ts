@@ -19,7 +19,7 @@ const chooseSeconds = (design: Design): number =>
 /** Every verdict is far from its threshold, so one seed is enough. */
 const evaluateTargets = (design: Design) =>
   runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: chooseSeconds(design) }).targetResults.map(
-    ({ says, verdict, found, reason }) => ({ says, verdict, found, reason }),
+    ({ description, verdict, found, reason }) => ({ description, verdict, found, reason }),
   );
 
 describe.each(references)('the designs of $id', ({ peakRate, problem, first, working }) => {

@@ -24,8 +24,9 @@ function measureScenario(
   const sums: Record<string, number> = {};
   for (let seed = 1; seed <= runs; seed++)
     for (const [name, value] of Object.entries(
-      simulate(definition, createRunConfig(definition, preset, { seed, set: overrides }), { traceLimit: 0 })
-        .metrics,
+      simulate(definition, createRunConfig(definition, preset, { seed, settings: overrides }), {
+        traceLimit: 0,
+      }).metrics,
     ))
       sums[name] = (sums[name] ?? 0) + value / runs;
   return sums;

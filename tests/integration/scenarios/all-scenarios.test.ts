@@ -38,7 +38,7 @@ describe('scenarios', () => {
         { ...createRunConfig(scenario, name), seed: 1 },
         getSeedCount(scenario, name),
       );
-      const violations = runs.verdicts.filter((v) => v.kind !== 'sometimes' && v.promised && !v.holds);
+      const violations = runs.verdicts.filter((v) => v.kind !== 'sometimes' && v.isGuaranteed && !v.holds);
       expect(violations.map((v) => `${v.property}, seed ${v.seed}: ${v.detail}`)).toEqual([]);
       expect(runs.stopped).toBe(0);
     },
@@ -55,12 +55,12 @@ describe('scenarios', () => {
           interventions: generateRandomFaults(scenario, baseConfig, seed),
         };
         const violations = simulate(scenario, faultyConfig, { traceLimit: 0 }).verdicts.filter(
-          (v) => v.kind === 'always' && v.promised && !v.holds,
+          (v) => v.kind === 'always' && v.isGuaranteed && !v.holds,
         );
         const first = violations[0];
         if (first)
           expect.fail(
-            `${first.property}: ${first.detail}\n${JSON.stringify(minimizeInjectedFaults(scenario, faultyConfig, first.property).recipe)}`,
+            `${first.property}: ${first.detail}\n${JSON.stringify(minimizeInjectedFaults(scenario, faultyConfig, first.property).runConfig)}`,
           );
       }
     },
@@ -79,7 +79,7 @@ describe('scenarios', () => {
     let questionCount = 0;
     for (let seed = 1; seed <= 30 && questionCount < QUESTIONS_PER_GENERATOR; seed++) {
       const run = simulate(scenario, { ...createRunConfig(scenario, generator.preset), seed });
-      const question = generator.make(run, () => 0.5);
+      const question = generator.generate(run, () => 0.5);
       if (!question) continue;
       questionCount++;
       expect(question.choices.filter((c) => c.right)).toHaveLength(1);

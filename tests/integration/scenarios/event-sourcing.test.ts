@@ -33,16 +33,16 @@ function checkRuns(configs: Iterable<RunConfig>) {
 }
 
 /** Yields the base run with each node crashed at each event time, both permanently and with a restart. */
-function* generateCrashConfigs(preset: string, set: Record<string, string>): Generator<RunConfig> {
-  const base = simulate(eventSourcing, createRunConfig(eventSourcing, preset, { set }));
+function* generateCrashConfigs(preset: string, settings: Record<string, string>): Generator<RunConfig> {
+  const base = simulate(eventSourcing, createRunConfig(eventSourcing, preset, { settings }));
   const end = eventSourcing.presentation.window?.(base)?.to ?? base.durationUs;
   const nodes = base.actors.filter((a) => eventSourcing.presentation.lanes.includes(a.role)).map((a) => a.id);
   for (const atUs of new Set(base.events.map((e) => e.at)))
     for (const node of atUs <= end ? nodes : []) {
       const crash: InjectedFault = { atUs, fault: 'crash', nodes: [node] };
-      yield createRunConfig(eventSourcing, preset, { set, interventions: [crash] });
+      yield createRunConfig(eventSourcing, preset, { settings, interventions: [crash] });
       const restart: InjectedFault = { atUs: atUs + 90_000, fault: 'restart', nodes: [node] };
-      yield createRunConfig(eventSourcing, preset, { set, interventions: [crash, restart] });
+      yield createRunConfig(eventSourcing, preset, { settings, interventions: [crash, restart] });
     }
 }
 
@@ -57,8 +57,8 @@ describe('a crash at any point loses no event, applies none twice, and violates 
     ['replay', UNRELIABLE_NETWORK],
     ['snapshot', { history: '12', operations: '2', faults: 'none' }],
     ['store-crash', { ...UNRELIABLE_NETWORK, gap: '5' }],
-  ])('%s %j', (preset, set) => {
-    expect(checkRuns(generateCrashConfigs(preset, set as Record<string, string>))).toBeGreaterThan(300);
+  ])('%s %j', (preset, settings) => {
+    expect(checkRuns(generateCrashConfigs(preset, settings as Record<string, string>))).toBeGreaterThan(300);
   });
 
   it('tolerates random faults from its fault model, with several streams, snapshots, replays, and slow disks', () => {
@@ -67,7 +67,7 @@ describe('a crash at any point loses no event, applies none twice, and violates 
     const pick = (...list: readonly string[]): string => list[Math.floor(rng() * list.length)] as string;
     function* generateRandomConfigs(): Generator<RunConfig> {
       for (let seed = 1; seed <= seeds; seed++) {
-        const set = {
+        const settings = {
           mailer: pick('on', 'off'),
           snapshotEvery: pick('0', '1', '3'),
           clients: pick('2', '4'),
@@ -84,7 +84,7 @@ describe('a crash at any point loses no event, applies none twice, and violates 
           loss: pick('0', '0.15'),
           duplicate: '0.2',
         };
-        const baseConfig = createRunConfig(eventSourcing, 'append-and-project', { seed, set });
+        const baseConfig = createRunConfig(eventSourcing, 'append-and-project', { seed, settings });
         yield { ...baseConfig, interventions: generateRandomFaults(eventSourcing, baseConfig, seed, 8) };
       }
     }
@@ -110,7 +110,7 @@ describe('exhaustive exploration', () => {
   it('two concurrent commands, one crash, and one duplicate violate no guaranteed property', () => {
     const result = exploreStateSpace(
       eventSourcing,
-      createRunConfig(eventSourcing, 'append-and-project', { set: TINY }),
+      createRunConfig(eventSourcing, 'append-and-project', { settings: TINY }),
       {
         timers: 4,
         crashes: 1,
@@ -130,23 +130,23 @@ describe('exhaustive exploration', () => {
     ['double-applies', 'projections match the log', { timers: 2, crashes: 1 }],
     ['checkpoint-first', 'safe checkpoints', { timers: 2 }],
     ['no-command-deduplication', 'idempotent commands', { timers: 1, duplicates: 1 }],
-  ])('finds a shortest counterexample for mutant %s: %s', (twin, property, bounds) => {
-    const amount = twin === 'no-command-deduplication' ? 'fixed:20' : 'fixed:60';
-    const apply = twin === 'checkpoint-first' ? 'fixed:1' : 'fixed:0';
-    const set = { ...TINY, amount, apply };
-    const config = { ...createRunConfig(eventSourcing, 'append-and-project', { set }), twin };
+  ])('finds a shortest counterexample for mutant %s: %s', (mutant, property, bounds) => {
+    const amount = mutant === 'no-command-deduplication' ? 'fixed:20' : 'fixed:60';
+    const apply = mutant === 'checkpoint-first' ? 'fixed:1' : 'fixed:0';
+    const settings = { ...TINY, amount, apply };
+    const config = { ...createRunConfig(eventSourcing, 'append-and-project', { settings }), mutant };
     const { violation } = exploreStateSpace(eventSourcing, config, { depth: 16, ...bounds });
     expect(violation?.property).toBe(property);
     // The counterexample is an ordinary run config, so running it reproduces the violation.
-    expect(listViolatedGuarantees(simulate(eventSourcing, violation?.recipe as RunConfig)).join()).toContain(
-      property,
-    );
+    expect(
+      listViolatedGuarantees(simulate(eventSourcing, violation?.runConfig as RunConfig)).join(),
+    ).toContain(property);
   });
 });
 
 describe('the domain', () => {
-  const resolveParams = (set: Record<string, string>) =>
-    validateAndResolveRunConfig(eventSourcing, createRunConfig(eventSourcing, undefined, { set }))
+  const resolveParams = (settings: Record<string, string>) =>
+    validateAndResolveRunConfig(eventSourcing, createRunConfig(eventSourcing, undefined, { settings }))
       .params as unknown as EventSourcingParams;
   const fold = (log: readonly StoredAccountEvent[], from: AccountAggregate = EMPTY_ACCOUNT) =>
     log.map(upcastEvent).reduce(applyAccountEvent, from);
@@ -173,9 +173,9 @@ describe('the domain', () => {
   });
 
   it.each([1, 2, 7, 60])('%i events in schema v1 fold to the same state as in schema v2', (history) => {
-    const set = { history: String(history), readEvent: '0' };
+    const settings = { history: String(history), readEvent: '0' };
     const [old, current] = ['on', 'off'].map((oldHistory) =>
-      createInitialEventLog(resolveParams({ ...set, oldHistory })),
+      createInitialEventLog(resolveParams({ ...settings, oldHistory })),
     );
     expect(old?.every((e) => e.schema === 1)).toBe(true);
     expect(fold(old ?? [])).toEqual(fold(current ?? []));
@@ -184,9 +184,11 @@ describe('the domain', () => {
 });
 
 describe('presets', () => {
-  const getMetrics = (preset: string, set: Record<string, string> = {}, twin?: string) =>
-    simulate(eventSourcing, { ...createRunConfig(eventSourcing, preset, { set }), ...(twin && { twin }) })
-      .metrics;
+  const getMetrics = (preset: string, settings: Record<string, string> = {}, mutant?: string) =>
+    simulate(eventSourcing, {
+      ...createRunConfig(eventSourcing, preset, { settings }),
+      ...(mutant && { mutant }),
+    }).metrics;
 
   it('conflicting commands are retried, and the third withdrawal is declined', () => {
     expect(getMetrics('concurrency-conflict')).toMatchObject({
@@ -232,7 +234,7 @@ describe('invalid parameters', () => {
     expect(() =>
       simulate(
         eventSourcing,
-        createRunConfig(eventSourcing, undefined, { set: set as Record<string, string> }),
+        createRunConfig(eventSourcing, undefined, { settings: set as Record<string, string> }),
       ),
     ).toThrow(message);
   });

@@ -9,8 +9,9 @@ import { chooseSweepSize } from '../../support/sweep.ts';
 const RUNS = chooseSweepSize({ quick: 40, full: 150 });
 const COMPARISON_RUNS = chooseSweepSize({ quick: 20, full: 80 });
 
-const measureMean = (preset: string, set: Record<string, string>, metric: string, runs = RUNS) =>
-  simulateSeeds(gossip, { ...createRunConfig(gossip, preset, { set }), seed: 1 }, runs).metrics[metric]!.mean;
+const measureMean = (preset: string, settings: Record<string, string>, metric: string, runs = RUNS) =>
+  simulateSeeds(gossip, { ...createRunConfig(gossip, preset, { settings }), seed: 1 }, runs).metrics[metric]!
+    .mean;
 
 describe('rumor spreading matches theory', () => {
   // The additive constant lies between −1.1 and 2.8 (Doerr & Künnemann 2014). For these sizes it is about 1.
@@ -59,7 +60,7 @@ describe('SWIM', () => {
 
   it('without faults, each node sends one ping and one ack per period', () => {
     const faultFree = {
-      ...createRunConfig(gossip, 'failure-suspicion', { set: { faults: 'none' } }),
+      ...createRunConfig(gossip, 'failure-suspicion', { settings: { faults: 'none' } }),
       seed: 1,
     };
     expect(simulateSeeds(gossip, faultFree, 30).metrics.messages_per_node).toMatchObject({
@@ -77,8 +78,9 @@ describe('SWIM', () => {
   it('suspicion keeps a briefly paused member from being declared dead', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const countFalsePositives = (suspicion: string) =>
-        simulate(gossip, createRunConfig(gossip, 'flapping', { seed, set: { suspicion } }), { traceLimit: 0 })
-          .metrics.false_positives;
+        simulate(gossip, createRunConfig(gossip, 'flapping', { seed, settings: { suspicion } }), {
+          traceLimit: 0,
+        }).metrics.false_positives;
       expect(countFalsePositives('on')).toBe(0);
     }
     expect(measureMean('flapping', {}, 'false_positives', 20)).toBeGreaterThan(1);
@@ -86,10 +88,10 @@ describe('SWIM', () => {
 
   it('every member eventually sees a live member as alive, however old the suspicion', () => {
     const faults = 'pause:n1:1000,partition:n3.n4.n5|n1.n2.n6:1040,resume:n1:1860,heal::2200';
-    const set = { duration: '20000', faults };
+    const settings = { duration: '20000', faults };
     const runs = simulateSeeds(
       gossip,
-      { ...createRunConfig(gossip, 'failure-suspicion', { set }), seed: 1 },
+      { ...createRunConfig(gossip, 'failure-suspicion', { settings }), seed: 1 },
       15,
     );
     const convergence = runs.verdicts.find((v) => v.property === 'membership convergence');

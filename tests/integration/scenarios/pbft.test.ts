@@ -23,7 +23,7 @@ describe('pbft', () => {
   ])(
     '%i replicas send n-1, (n-1)², n(n-1) and n messages per request and reply after five delays',
     (n, f) => {
-      const set = {
+      const settings = {
         replicas: String(n),
         f: String(f),
         clients: '1',
@@ -32,7 +32,7 @@ describe('pbft', () => {
         think: 'fixed:100',
         duration: '1490',
       };
-      const { metrics } = simulate(pbft, createRunConfig(pbft, 'normal', { set }), { traceLimit: 0 });
+      const { metrics } = simulate(pbft, createRunConfig(pbft, 'normal', { settings }), { traceLimit: 0 });
       const requests = metrics.executed!;
       expect(requests).toBeGreaterThan(5);
       expect(metrics).toMatchObject({
@@ -60,7 +60,10 @@ describe('pbft', () => {
     (testCase) => {
       const faults = `byzantine:${testCase.node}/${testCase.behavior}:0`;
       for (let seed = 1; seed <= chooseSweepSize({ quick: 4, full: 12 }); seed++) {
-        const config = { ...createRunConfig(pbft, 'normal', { set: { faults, duration: '2500' } }), seed };
+        const config = {
+          ...createRunConfig(pbft, 'normal', { settings: { faults, duration: '2500' } }),
+          seed,
+        };
         const run = simulate(pbft, config, { traceLimit: 0 });
         expect(listViolatedGuarantees(run)).toEqual([]);
         expect(run.metrics.ops_ok).toBeGreaterThan(10);
@@ -79,8 +82,8 @@ describe('pbft', () => {
       ['lie', 'equivocate'],
     ]) {
       const faults = pair.map((behavior, i) => `byzantine:r${i}/${behavior}:0`).join();
-      const set = { replicas: '7', f: '2', faults, duration: '4000' };
-      const run = simulate(pbft, createRunConfig(pbft, 'normal', { set }));
+      const settings = { replicas: '7', f: '2', faults, duration: '4000' };
+      const run = simulate(pbft, createRunConfig(pbft, 'normal', { settings }));
       expect(listViolatedGuarantees(run)).toEqual([]);
       expect(run.metrics.ops_ok).toBeGreaterThan(10);
       expect(run.events).toContainEqual(
@@ -101,8 +104,8 @@ describe('pbft', () => {
       'byzantine:r0/silent:119,cut:r0>r1.r2:312,heal::661,loss:0.3:54,loss:0:500',
     ],
   ])('recovers after the network heals, with one Byzantine replica: %s', (_description, seed, faults) => {
-    const set = { duration: '6000', faults };
-    const run = simulate(pbft, { ...createRunConfig(pbft, 'normal', { set }), seed }, { traceLimit: 0 });
+    const settings = { duration: '6000', faults };
+    const run = simulate(pbft, { ...createRunConfig(pbft, 'normal', { settings }), seed }, { traceLimit: 0 });
     expect(listViolatedGuarantees(run)).toEqual([]);
   });
 
@@ -141,27 +144,27 @@ describe('pbft', () => {
       };
     };
     const scenario = { ...pbft, byzantineBehaviors: { forge } };
-    const set = { faults: 'byzantine:r3/forge:0,crash:r0:100,restart:r0:500', duration: '2500' };
-    const run = simulate(scenario, createRunConfig(scenario, 'normal', { set }));
+    const settings = { faults: 'byzantine:r3/forge:0,crash:r0:100,restart:r0:500', duration: '2500' };
+    const run = simulate(scenario, createRunConfig(scenario, 'normal', { settings }));
     expect(listViolatedGuarantees(run)).toEqual([]);
     expect(run.metrics.view_changes).toBeGreaterThan(0);
   });
 
   it('brings a replica that missed a stable checkpoint up to date', () => {
-    const set = {
+    const settings = {
       checkpoint: '3',
       think: 'uniform:10:30',
       duration: '1500',
       faults: 'partition:r3|r0.r1.r2.c1.c2:50,heal::700',
     };
-    const run = simulate(pbft, createRunConfig(pbft, 'normal', { set }));
+    const run = simulate(pbft, createRunConfig(pbft, 'normal', { settings }));
     expect(listViolatedGuarantees(run)).toEqual([]);
     expect(findEvents(run, 'catch up')[0]).toMatchObject({ node: 'r3' });
   });
 
   it('rejects too few replicas unless unsafe=on, and says how many are needed', () => {
-    const prepareRun = (set: Record<string, string>) => () =>
-      simulate(pbft, createRunConfig(pbft, 'normal', { set }));
+    const prepareRun = (settings: Record<string, string>) => () =>
+      simulate(pbft, createRunConfig(pbft, 'normal', { settings }));
     expect(prepareRun({ f: '2' })).toThrow(
       /replicas=4 cannot tolerate f=2\. With fewer than 7 replicas.*unsafe=on/,
     );

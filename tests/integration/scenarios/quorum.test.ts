@@ -86,8 +86,11 @@ const toSettings = (model: { n: number; r: number; w: number; legs: readonly str
 });
 
 const simulateModel = (model: Parameters<typeof toSettings>[0], runs = RUNS) =>
-  simulateSeeds(quorum, { ...createRunConfig(quorum, 'r1w1', { set: toSettings(model) }), seed: 1 }, runs)
-    .metrics;
+  simulateSeeds(
+    quorum,
+    { ...createRunConfig(quorum, 'r1w1', { settings: toSettings(model) }), seed: 1 },
+    runs,
+  ).metrics;
 
 const ssd = mix(0.9122, pareto(0.235, 10), exp(0.602));
 const ssdText = 'mix:0.9122*pareto:0.235:10+0.0878*exp:0.602';
@@ -159,7 +162,7 @@ describe('P(fresh) where the expected value is known', () => {
   ])('%s after %s ms matches the published value', (preset, readAfter, published) => {
     const { metrics } = simulateSeeds(
       quorum,
-      { ...createRunConfig(quorum, preset, { set: { readAfter } }), seed: 1 },
+      { ...createRunConfig(quorum, preset, { settings: { readAfter } }), seed: 1 },
       RUNS,
     );
     expect(Math.abs(metrics.fresh!.mean - published)).toBeLessThan(TOLERANCE);
@@ -198,7 +201,7 @@ describe('P(fresh) where the expected value is known', () => {
 
 describe('presets', () => {
   const runPreset = (preset: string, changes: Record<string, string> = {}) =>
-    simulate(quorum, createRunConfig(quorum, preset, { set: changes }));
+    simulate(quorum, createRunConfig(quorum, preset, { settings: changes }));
   const listViolations = (preset: string, changes?: Record<string, string>) =>
     runPreset(preset, changes)
       .verdicts.filter((v) => !v.holds)
@@ -249,7 +252,7 @@ it('every interleaving of a small configuration keeps an acknowledged write on w
   const result = exploreStateSpace(quorum, createRunConfig(quorum, 'r2w2'), bounds);
   expect(result.violation).toBeUndefined();
   expect(
-    exploreStateSpace(quorum, createRunConfig(quorum, 'r2w2', { twin: 'acks-before-quorum' }), bounds)
+    exploreStateSpace(quorum, createRunConfig(quorum, 'r2w2', { mutant: 'acks-before-quorum' }), bounds)
       .violation?.property,
   ).toBe('write quorum before ack');
 });
@@ -262,6 +265,6 @@ it.each([
   [{ writeLatency: 'exp' }, /writeLatency/],
 ])('rejects %j', (changes, message) => {
   expect(() =>
-    simulate(quorum, createRunConfig(quorum, 'r1w1', { set: changes as Record<string, string> })),
+    simulate(quorum, createRunConfig(quorum, 'r1w1', { settings: changes as Record<string, string> })),
   ).toThrow(message);
 });

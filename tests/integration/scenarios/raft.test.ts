@@ -13,9 +13,9 @@ import { chooseSweepSize } from '../../support/sweep.ts';
 const SEEDS = chooseSweepSize({ quick: 30, full: 200 });
 const runPreset = (
   preset: string,
-  set: Record<string, string> = {},
+  settings: Record<string, string> = {},
   overrides: Partial<RunConfig> = {},
-): SimulationRun => simulate(scenario, { ...createRunConfig(scenario, preset), set, ...overrides });
+): SimulationRun => simulate(scenario, { ...createRunConfig(scenario, preset), settings, ...overrides });
 const listLeaders = (run: SimulationRun) =>
   run.events.flatMap((e) => (e.kind === 'state' && e.state === 'leader' ? [`${e.node}, ${e.detail}`] : []));
 
@@ -30,7 +30,7 @@ describe('presets', () => {
   const names = Object.keys(scenario.presets);
   it.each(names)('%s satisfies its guaranteed properties over many seeds', (name) => {
     const batch = simulateSeeds(scenario, { ...createRunConfig(scenario, name), seed: 1001 }, SEEDS);
-    const broken = batch.verdicts.filter((v) => v.kind !== 'sometimes' && v.promised && !v.holds);
+    const broken = batch.verdicts.filter((v) => v.kind !== 'sometimes' && v.isGuaranteed && !v.holds);
     expect(broken.map((v) => `${v.property}, seed ${v.seed}: ${v.detail}`)).toEqual([]);
   });
 
@@ -38,20 +38,28 @@ describe('presets', () => {
     {
       preset: 'election',
       headline: /^n\d is elected leader for term 1 after \d+ ms$/,
-      facts: [{ did: 'stand', term: 1 }],
+      facts: [{ eventType: 'stand', term: 1 }],
     },
     {
       preset: 'split-vote',
       headline: /^Split vote in term 1; n\d wins term 2$/,
-      facts: [{ did: 'stand', term: 2 }],
+      facts: [{ eventType: 'stand', term: 2 }],
     },
     {
       preset: 'leader-crash',
       headline: /^n\d takes over \d+ ms after the crash$/,
-      facts: [{ did: 'lead', term: 2 }],
+      facts: [{ eventType: 'lead', term: 2 }],
     },
-    { preset: 'partition', headline: /^The majority elects a new leader$/, facts: [{ did: 'truncate' }] },
-    { preset: 'log-repair', headline: /truncates its uncommitted entries/, facts: [{ did: 'truncate' }] },
+    {
+      preset: 'partition',
+      headline: /^The majority elects a new leader$/,
+      facts: [{ eventType: 'truncate' }],
+    },
+    {
+      preset: 'log-repair',
+      headline: /truncates its uncommitted entries/,
+      facts: [{ eventType: 'truncate' }],
+    },
     { preset: 'figure-8', headline: /^An entry on [345] of 5 servers is overwritten$/, facts: [] },
     {
       preset: 'stale-leader-read',
@@ -61,17 +69,17 @@ describe('presets', () => {
     {
       preset: 'pre-vote',
       headline: /^With pre-vote, n\d rejoins without forcing an election$/,
-      facts: [{ did: 'canvass' }],
+      facts: [{ eventType: 'canvass' }],
     },
     {
       preset: 'membership',
       headline: /^The cluster grows from 3 to 5 servers$/,
-      facts: [{ did: 'change members', members: 5 }],
+      facts: [{ eventType: 'change members', members: 5 }],
     },
     {
       preset: 'snapshot',
       headline: /^n\d catches up from a snapshot$/,
-      facts: [{ did: 'install snapshot' }],
+      facts: [{ eventType: 'install snapshot' }],
     },
     { preset: 'power-outage', headline: /^No acknowledged writes are lost in the power outage$/, facts: [] },
     { preset: 'voter-restart', headline: /^n\d restarts but does not vote twice in term 1$/, facts: [] },
@@ -79,7 +87,7 @@ describe('presets', () => {
     {
       preset: 'lease',
       headline: /^n\d stops serving lease reads before n\d is elected$/,
-      facts: [{ did: 'stand', term: 3 }],
+      facts: [{ eventType: 'stand', term: 3 }],
     },
     { preset: 'lease-too-long', headline: /^Stale read: a deposed leader returns an old value$/, facts: [] },
   ])('$preset demonstrates the situation it is named for', ({ preset, headline, facts }) => {
@@ -100,7 +108,7 @@ describe('presets', () => {
   });
 
   it('shows the failure each preset guards against when the rule is removed', () => {
-    const caught = runPreset('figure-8', {}, { twin: 'commits-old-term-entries' }).verdicts.filter(
+    const caught = runPreset('figure-8', {}, { mutant: 'commits-old-term-entries' }).verdicts.filter(
       (v) => !v.holds,
     );
     expect(caught.map((v) => v.property)).toContain('leader completeness');
@@ -120,7 +128,7 @@ describe('trace and headline', () => {
       const restarted = runPreset('voter-restart', { voteDelay: 'fixed:4', fsync: 'fixed:2' }, { seed });
       for (const fact of findEvents(restarted, 'vote', 'stand')) {
         const { node, term } = fact;
-        const vote = fact.did === 'vote' ? fact.for : node;
+        const vote = fact.eventType === 'vote' ? fact.for : node;
         expect(`${node} ${term} ${votes.get(`${node} ${term}`) ?? vote}`).toBe(`${node} ${term} ${vote}`);
         votes.set(`${node} ${term}`, vote);
       }
@@ -140,15 +148,19 @@ describe('trace and headline', () => {
 });
 
 describe('leases', () => {
-  const isGuaranteed = (set: Record<string, string>) =>
-    runPreset('lease', set).verdicts.find((v) => v.property === 'linearizable')!.promised;
+  const isGuaranteed = (settings: Record<string, string>) =>
+    runPreset('lease', settings).verdicts.find((v) => v.property === 'linearizable')!.isGuaranteed;
 
   it('keep reads linearizable when the leader is partitioned during its lease', () => {
-    const set = { lease: '0.99', duplicate: '0.3' };
-    const batch = simulateSeeds(scenario, { ...createRunConfig(scenario, 'lease'), seed: 1, set }, SEEDS);
+    const settings = { lease: '0.99', duplicate: '0.3' };
+    const batch = simulateSeeds(
+      scenario,
+      { ...createRunConfig(scenario, 'lease'), seed: 1, settings },
+      SEEDS,
+    );
     expect(batch.verdicts.find((v) => v.property === 'linearizable')).toMatchObject({
       count: 0,
-      promised: true,
+      isGuaranteed: true,
     });
   });
 
@@ -176,8 +188,9 @@ it('remove-leader removes exactly one server, which then stops leading', () => {
 });
 
 describe('metrics', () => {
-  const getMeanMetric = (set: Record<string, string>, metric: string, preset = 'election') =>
-    simulateSeeds(scenario, { ...createRunConfig(scenario, preset), seed: 1, set }, 60).metrics[metric]!.mean;
+  const getMeanMetric = (settings: Record<string, string>, metric: string, preset = 'election') =>
+    simulateSeeds(scenario, { ...createRunConfig(scenario, preset), seed: 1, settings }, 60).metrics[metric]!
+      .mean;
 
   it('elects a leader after the shortest timeout, two message delays and two disk writes', () => {
     const exact = runPreset('election', {
@@ -236,8 +249,8 @@ describe('edge-case configurations', () => {
     [{ nodes: '3', change: 'remove-leader', duration: '2000' }, 2],
     [{ nodes: '3', snapshotEvery: '1', loss: '0.1', duplicate: '0.2' }, 3],
     [{ nodes: '3', preVote: 'on', reads: 'lease', keys: '3', clients: '5', batch: '1' }, 3],
-  ])('%o serves its clients', (set, members) => {
-    const run = runPreset('election', set as Record<string, string>);
+  ])('%o serves its clients', (settings, members) => {
+    const run = runPreset('election', settings as Record<string, string>);
     expect(run.verdicts.filter((v) => !v.holds)).toEqual([]);
     expect(run.metrics.ops_ok).toBeGreaterThan(3);
     const changes = run.events.filter((e) => e.kind === 'invoke' && ['add', 'remove'].includes(e.f));
@@ -253,19 +266,19 @@ describe('edge-case configurations', () => {
     [{ change: 'grow' }, /Set spare to 1 or more/],
     [{ nodes: '1000000' }, /nodes must be a whole number from 1 to 15/],
     [{ electionTimeout: 'uniform:300:150' }, /the minimum first, then the maximum/],
-  ])('rejects %o', (set, message) => {
+  ])('rejects %o', (settings, message) => {
     expect(() =>
-      validateAndResolveRunConfig(scenario, { ...createRunConfig(scenario, 'election'), set }),
+      validateAndResolveRunConfig(scenario, { ...createRunConfig(scenario, 'election'), settings }),
     ).toThrow(message);
   });
 
   it('is safe in every event order of a small cluster, where a mutant is caught', () => {
-    const small = { ...createRunConfig(scenario, 'election'), set: { nodes: '3', clients: '0' } };
+    const small = { ...createRunConfig(scenario, 'election'), settings: { nodes: '3', clients: '0' } };
     const bounds = { states: 30_000, depth: 40, timers: 3, crashes: 1, duplicates: 1 };
     expect(exploreStateSpace(scenario, small, bounds).violation).toBeUndefined();
-    const broken = exploreStateSpace(scenario, { ...small, twin: 'votes-twice' }, bounds);
+    const broken = exploreStateSpace(scenario, { ...small, mutant: 'votes-twice' }, bounds);
     expect(broken.violation?.property).toBe('election safety');
-    const replayed = simulate(scenario, broken.violation!.recipe);
+    const replayed = simulate(scenario, broken.violation!.runConfig);
     expect(replayed.verdicts.find((v) => v.property === 'election safety')?.holds).toBe(false);
   });
 });

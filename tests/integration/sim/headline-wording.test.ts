@@ -85,7 +85,7 @@ describe.each(scenarios.ids)('%s with reworded text', (id) => {
     (name) => {
       const generateQuestion = (subject: Scenario, seed: number) => {
         const generator = scenario.questionGenerators!.find((candidate) => candidate.id === name)!;
-        const question = generator.make(
+        const question = generator.generate(
           simulate(subject, createRunConfig(scenario, generator.preset, { seed })),
           () => 0.5,
         );

@@ -65,7 +65,7 @@ describe.each(scenarios.ids)('%s', (id) => {
 
 test('a client that stays down is still counted in the metrics', () => {
   const scenario = scenarios.get('timeout-retry');
-  const crashed = createRunConfig(scenario, 'full-jitter', { set: { inject: 'crash:c1:0' } });
+  const crashed = createRunConfig(scenario, 'full-jitter', { settings: { inject: 'crash:c1:0' } });
   expect(simulate(scenario, crashed).metrics.answered_share).toBe(0.9);
 });
 
@@ -133,7 +133,7 @@ describe('a Raft playback', () => {
   test('a long run is sampled, and still ends in the final state', () => {
     const long = recordPlayback(
       raft,
-      createRunConfig(raft, 'leader-crash', { set: { duration: '60000', think: '5' } }),
+      createRunConfig(raft, 'leader-crash', { settings: { duration: '60000', think: '5' } }),
     );
     expect(long.cut).toMatch('truncated');
     expect(long.nodes.flatMap(({ snapshots }) => snapshots).length).toBeLessThan(10_000);
@@ -147,10 +147,10 @@ describe('a Raft playback', () => {
 describe('the path of a run', () => {
   function parsePath(path: string): RunConfig {
     const { pathname, searchParams } = new URL(path, 'http://localhost');
-    const { preset, seed, ...set } = Object.fromEntries(searchParams);
+    const { preset, seed, ...settings } = Object.fromEntries(searchParams);
     return createRunConfig(scenarios.get(pathname.replace('/simulate/', '')), preset, {
       seed: Number(seed),
-      set,
+      settings,
     });
   }
 
@@ -169,11 +169,11 @@ describe('the path of a run', () => {
       .flatMap((scenario) => [
         ...Object.keys(scenario.presets).flatMap((preset) => [
           createRunConfig(scenario, preset),
-          createRunConfig(scenario, preset, { twin: 'none' }),
+          createRunConfig(scenario, preset, { mutant: 'none' }),
         ]),
-        ...Object.keys(scenario.mutants).map((twin) => createRunConfig(scenario, undefined, { twin })),
+        ...Object.keys(scenario.mutants).map((mutant) => createRunConfig(scenario, undefined, { mutant })),
       ]);
-    for (const config of [...configs, createRunConfig(raft, undefined, { set: { inject } })])
+    for (const config of [...configs, createRunConfig(raft, undefined, { settings: { inject } })])
       for (const presets of [undefined, scenarios.get(config.scenario).presets])
         expect(parsePath(formatRunPath(config, { presets }))).toEqual(config);
   });

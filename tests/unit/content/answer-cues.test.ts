@@ -28,8 +28,8 @@ it.each([
   async (id, name, answer) => {
     const scenario = (await loadScenarios()).get(id);
     const generateForSeed = (seed: number) => generateRunQuestion(scenario, `${id}-${name}`, seed);
-    const { recipe, until } = generateForSeed([1, 2, 3, 4, 5, 6, 7, 8].find(generateForSeed)!)!.moment!;
-    const run = simulate(scenario, recipe);
+    const { runConfig, until } = generateForSeed([1, 2, 3, 4, 5, 6, 7, 8].find(generateForSeed)!)!.moment!;
+    const run = simulate(scenario, runConfig);
     const serializeVisibleContent = (range: { until?: number }) =>
       JSON.stringify([buildTimelineView(run, range), summarizeRun(run, range).story]);
     expect(serializeVisibleContent({})).toMatch(answer);

@@ -24,8 +24,8 @@ describe('plain-language input', () => {
       const runs: unknown[] = [];
       const context = {
         scenarios,
-        workers: new FakeWorkers().stub(runTimelineImageJob, ({ recipe }) =>
-          Promise.reject(runs.push(recipe)),
+        workers: new FakeWorkers().stub(runTimelineImageJob, ({ runConfig }) =>
+          Promise.reject(runs.push(runConfig)),
         ),
       } as unknown as RequestContext & AppServices;
       const input = simulate.input!;
@@ -42,7 +42,7 @@ describe('plain-language input', () => {
 
   it('describes only the displayed run when a mutant is named without a preset', () => {
     const raft = scenarios.get('raft');
-    const mutantConfig = createRunConfig(raft, undefined, { twin: 'half-is-enough' });
+    const mutantConfig = createRunConfig(raft, undefined, { mutant: 'half-is-enough' });
     expect(chooseRunsToCompare(raft, mutantConfig, 'half-is-enough').explanation).toMatch(
       /^This is a run that exposes the bug/,
     );

@@ -29,7 +29,7 @@ function validateCommand(line: string): void {
   const scenario = scenarios.get(id);
   const config = createRunConfig(scenario, preset, {
     ...(seed !== undefined && { seed: Number(seed) }),
-    set: parseRunSettingPairs(tokenizeArguments(set ?? '')),
+    settings: parseRunSettingPairs(tokenizeArguments(set ?? '')),
   });
   validateAndResolveRunConfig(scenario, config);
   if (against !== undefined) chooseRunsToCompare(scenario, config, against);
@@ -86,7 +86,7 @@ describe('a fault requested by a user', () => {
   ])('is rejected in %s %s because it would have no visible effect: %s', (id, preset, faults) => {
     const scenario = scenarios.get(id);
     expect(() =>
-      validateAndResolveRunConfig(scenario, createRunConfig(scenario, preset, { set: { faults } })),
+      validateAndResolveRunConfig(scenario, createRunConfig(scenario, preset, { settings: { faults } })),
     ).toThrow(/nothing to act on|cannot inject faults|cannot crash|nothing to observe|would have no effect/);
   });
 
@@ -95,7 +95,7 @@ describe('a fault requested by a user', () => {
     ['sqs', 'dead-letter', 'pause:queue:21000', 'every message is processed or dead-lettered'],
   ])('does not cause a liveness violation in %s %s if it never ends', (id, preset, faults, property) => {
     const scenario = scenarios.get(id);
-    const { verdicts } = simulate(scenario, createRunConfig(scenario, preset, { set: { faults } }));
+    const { verdicts } = simulate(scenario, createRunConfig(scenario, preset, { settings: { faults } }));
     expect(verdicts.find((v) => v.property === property)?.holds).toBe(true);
   });
 });

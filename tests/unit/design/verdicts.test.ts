@@ -55,12 +55,12 @@ describe('undetermined targets', () => {
   });
 
   it('shows the doubt in the verdict, headline, badge and load test, and proposes no fix', () => {
-    const recipe = createConfig(`${SHOP}\nseats: 1 connection, 12 flux capacitors\np90 < 20 ms`, 2);
-    const { view, reports } = simulateAndBuildDesignView({ do: 'run', recipe, fixes: true });
+    const runConfig = createConfig(`${SHOP}\nseats: 1 connection, 12 flux capacitors\np90 < 20 ms`, 2);
+    const { view, reports } = simulateAndBuildDesignView({ do: 'run', runConfig, fixes: true });
     expect(reports[0]).toMatchObject({ verdict: { status: 'undetermined', holds: false }, tried: 0 });
     expect(reports[0].headline).toMatch(/^Undetermined because “12 flux capacitors” on “seats”/);
     expect(view).toMatchObject({ badge: { tone: 'warm' } });
-    expect(runDesignLoadTest(recipe).report).toMatchObject({
+    expect(runDesignLoadTest(runConfig).report).toMatchObject({
       isLimitUndetermined: true,
       headline: expect.stringMatching(/^Undetermined because/),
     });

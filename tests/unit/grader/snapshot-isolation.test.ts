@@ -11,7 +11,10 @@ async function gradeMutant(id: string, stage: string, seed: number) {
   try {
     const result = judge.runSeed(stage, seed);
     if (result.verdict !== 'fail') throw new Error(`Expected ${id} to fail a check.`);
-    return { ...result, story: buildFailureStory(grader, judge.run(result.recipe, true), result.property)! };
+    return {
+      ...result,
+      story: buildFailureStory(grader, judge.run(result.runConfig, true), result.property)!,
+    };
   } finally {
     judge.close();
   }

@@ -25,7 +25,7 @@ const recording: Recording = {
 const draw = (ops: number[], window?: 'all') =>
   buildRecordingTimeline(
     recording,
-    { holds: false, culprit: { ops, keys: ['x'], detail: 'A stale read.' } },
+    { holds: false, counterexample: { ops, keys: ['x'], detail: 'A stale read.' } },
     window && { window },
   );
 

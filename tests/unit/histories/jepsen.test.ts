@@ -52,7 +52,7 @@ describe('Jepsen formats', () => {
       [3, 5],
     ],
   ])('finds a stale read in %s', (_, lines, ops) => {
-    expect(check(lines).json).toMatchObject({ linearizable: false, culprit: { ops } });
+    expect(check(lines).json).toMatchObject({ linearizable: false, counterexample: { ops } });
   });
 
   it.each([
@@ -179,7 +179,7 @@ describe('models', () => {
     expect(checkRead(1, 0).json).toMatchObject({
       linearizable: false,
       sequential: false,
-      culprit: { ops: [1, 2] },
+      counterexample: { ops: [1, 2] },
     });
   });
 

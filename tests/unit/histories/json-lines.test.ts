@@ -28,7 +28,10 @@ describe('a history in JSON Lines', () => {
     const good = checkHistoryText(
       `${formatOperation({})}\n\n${formatOperation({ process: 'c2', f: 'read', invoke: 20, return: 30 })}\n`,
     );
-    expect(good).toEqual({ status: 0, answer: { linearizable: true, sequential: true, culprit: null } });
+    expect(good).toEqual({
+      status: 0,
+      answer: { linearizable: true, sequential: true, counterexample: null },
+    });
     const { status, answer } = checkHistoryText(
       [
         formatOperation({}),
@@ -36,7 +39,7 @@ describe('a history in JSON Lines', () => {
       ].join('\n'),
     );
     expect(status).toBe(1);
-    expect(answer).toMatchObject({ linearizable: false, sequential: true, culprit: { ops: [1, 2] } });
+    expect(answer).toMatchObject({ linearizable: false, sequential: true, counterexample: { ops: [1, 2] } });
     expect(checkHistoryText(formatOperation({ f: 'read', value: 7 }), { initial: '7' }).status).toBe(0);
     expect(checkHistoryText(formatOperation({ f: 'put' }), { model: 'map' }).status).toBe(0);
   });

@@ -5,8 +5,8 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { computeErlangB } from '../../../src/sim/theory.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed = 1): SimulationRun =>
-  simulate(bulkhead, createRunConfig(bulkhead, preset, { set, seed }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
+  simulate(bulkhead, createRunConfig(bulkhead, preset, { settings, seed }));
 const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
 
 describe('bulkhead', () => {
@@ -17,7 +17,7 @@ describe('bulkhead', () => {
     expect(getMetric(isolated, 'rejected_share')).toBeLessThan(3 * computeErlangB(10, 20));
     expect(getMetric(shared, 'rejected_share')).toBeGreaterThan(0.2);
     const verdict = shared.verdicts.find((v) => v.property === 'pool isolation');
-    expect(verdict).toMatchObject({ holds: false, promised: false });
+    expect(verdict).toMatchObject({ holds: false, isGuaranteed: false });
     expect(verdict?.at).toBeGreaterThan(8e6);
   });
 

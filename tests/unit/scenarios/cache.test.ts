@@ -6,8 +6,8 @@ import { createRandomStream } from '../../../src/sim/random.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed?: number) =>
-  simulate(cache, createRunConfig(cache, preset, { set, ...(seed && { seed }) }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
+  simulate(cache, createRunConfig(cache, preset, { settings, ...(seed && { seed }) }));
 
 describe('cache eviction', () => {
   it('matches the hit ratios of exact LRU and of Valkey 9.1.0 within one percentage point', () => {
@@ -60,7 +60,7 @@ describe('a cache stampede', () => {
   it('never fills the cache if every lease expires before its query finishes', () => {
     const { metrics, events } = runPreset('lease', { leaseTime: '40' });
     expect(metrics.rejected_fills).toBeGreaterThan(1);
-    expect(events.some((event) => event.kind === 'note' && event.did === 'fill')).toBe(false);
+    expect(events.some((event) => event.kind === 'note' && event.eventType === 'fill')).toBe(false);
   });
 });
 

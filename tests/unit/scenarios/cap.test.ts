@@ -11,24 +11,28 @@ import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/r
  */
 
 const SEEDS = 200;
-const simulateSeeds = (preset: string, set: Record<string, string> = {}, runs = SEEDS) =>
-  simulateMany(scenario, { ...createRunConfig(scenario, preset), seed: 1001, set }, runs);
+const simulateSeeds = (preset: string, settings: Record<string, string> = {}, runs = SEEDS) =>
+  simulateMany(scenario, { ...createRunConfig(scenario, preset), seed: 1001, settings }, runs);
 const findVerdict = (runs: ReturnType<typeof simulateSeeds>, property: string) =>
   runs.verdicts.find((v) => v.property === property);
 
 describe('consistency versus availability', () => {
   it('cp stays linearizable and loses availability in every partition', () => {
     const runs = simulateSeeds('cp-partition');
-    expect(findVerdict(runs, 'linearizable')).toMatchObject({ holds: true, promised: true });
-    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: false, promised: false, count: SEEDS });
+    expect(findVerdict(runs, 'linearizable')).toMatchObject({ holds: true, isGuaranteed: true });
+    expect(findVerdict(runs, 'availability')).toMatchObject({
+      holds: false,
+      isGuaranteed: false,
+      count: SEEDS,
+    });
     expect(runs.metrics.stale_reads?.max).toBe(0);
   });
 
   it('ap stays available and converges, but is not linearizable', () => {
     const runs = simulateSeeds('ap-partition');
-    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: true, promised: true });
-    expect(findVerdict(runs, 'convergence')).toMatchObject({ holds: true, promised: true, runs: SEEDS });
-    expect(findVerdict(runs, 'linearizable')).toMatchObject({ holds: false, promised: false });
+    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
+    expect(findVerdict(runs, 'convergence')).toMatchObject({ holds: true, isGuaranteed: true, runs: SEEDS });
+    expect(findVerdict(runs, 'linearizable')).toMatchObject({ holds: false, isGuaranteed: false });
     expect(runs.metrics.ops_failed?.max).toBe(0);
     expect(runs.metrics.ops_unknown?.max).toBe(0);
     expect(runs.metrics.lost_writes?.max).toBeGreaterThan(0);
@@ -39,19 +43,19 @@ describe('consistency versus availability', () => {
     const near = 'mix:0.7*fixed:2+0.3*uniform:200:500';
     const runs = simulateSeeds('ap-partition', { near, clientTimeout: '100' });
     expect(runs.metrics.ops_unknown?.mean).toBeGreaterThan(1);
-    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: true, promised: true });
+    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
   });
 
   it('counts a write that every replica discarded, even if its own replica has written since', () => {
     const run = simulate(scenario, createRunConfig(scenario, 'ap-partition', { seed: 10 }));
     const noWriteLost = run.verdicts.find((v) => v.property === 'no lost writes');
-    expect(noWriteLost).toMatchObject({ holds: false, promised: false });
+    expect(noWriteLost).toMatchObject({ holds: false, isGuaranteed: false });
     expect(run.metrics.lost_writes).toBe(2);
   });
 
   it('keeping siblings loses no writes', () => {
     const runs = simulateSeeds('heal-and-merge');
-    expect(findVerdict(runs, 'no lost writes')).toMatchObject({ holds: true, promised: true });
+    expect(findVerdict(runs, 'no lost writes')).toMatchObject({ holds: true, isGuaranteed: true });
     expect(findVerdict(runs, 'convergence')).toMatchObject({ holds: true });
     expect(runs.metrics.lost_writes?.max).toBe(0);
     expect(runs.metrics.siblings?.max).toBeGreaterThan(1);
@@ -70,7 +74,7 @@ describe('consistency versus availability', () => {
   it('last-writer-wins follows the clocks and not the real order of writes', () => {
     const skewed = simulate(scenario, {
       ...createRunConfig(scenario, 'ap-partition', { seed: 2 }),
-      set: { faults: 'clock:n1+5000:0,partition:n1.n2|n3.n4.n5:350,heal::700' },
+      settings: { faults: 'clock:n1+5000:0,partition:n1.n2|n3.n4.n5:350,heal::700' },
     });
     const drops = findEvents(skewed, 'drop');
     // The clock of n1 is five seconds ahead, so every write on its side wins.
@@ -83,15 +87,15 @@ it('serves requests with a single replica, and with a minority down', () => {
   for (const mode of ['cp', 'ap']) {
     const singleReplica = simulate(scenario, {
       ...createRunConfig(scenario, 'pacelc-latency'),
-      set: { nodes: '1', mode },
+      settings: { nodes: '1', mode },
     });
     expect(singleReplica.verdicts.every((v) => v.holds)).toBe(true);
     expect(singleReplica.metrics.ops_ok).toBeGreaterThan(5);
     const minorityDown = simulate(scenario, {
       ...createRunConfig(scenario, 'pacelc-latency'),
-      set: { mode, nodes: '5', faults: 'crash:n3:100,crash:n5:300' },
+      settings: { mode, nodes: '5', faults: 'crash:n3:100,crash:n5:300' },
     });
-    expect(minorityDown.verdicts.filter((v) => v.promised && !v.holds)).toEqual([]);
+    expect(minorityDown.verdicts.filter((v) => v.isGuaranteed && !v.holds)).toEqual([]);
     expect(minorityDown.metrics.ops_ok).toBeGreaterThan(5);
   }
 });
@@ -103,7 +107,7 @@ it.each([
 ])('rejects %o', (set, message) => {
   const config = {
     ...createRunConfig(scenario, 'cp-partition'),
-    set: set as unknown as Record<string, string>,
+    settings: set as unknown as Record<string, string>,
   };
   expect(() => validateAndResolveRunConfig(scenario, config)).toThrow(message);
 });

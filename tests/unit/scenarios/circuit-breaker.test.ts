@@ -7,8 +7,8 @@ import type { SimulationRun } from '../../../src/sim/scenario.ts';
 const SEEDS = [1, 2, 3, 4, 5];
 const SPIKE_END_US = 2e6;
 
-const runPreset = (preset: string, set: Record<string, string>, seed: number): SimulationRun =>
-  simulate(circuitBreaker, createRunConfig(circuitBreaker, preset, { set, seed }));
+const runPreset = (preset: string, settings: Record<string, string>, seed: number): SimulationRun =>
+  simulate(circuitBreaker, createRunConfig(circuitBreaker, preset, { settings, seed }));
 const countCallsInSecondAfterSpike = (run: SimulationRun) =>
   run.events.filter(
     (e) => e.kind === 'send' && e.type === 'Call' && e.at >= SPIKE_END_US && e.at < SPIKE_END_US + 1e6,

@@ -27,10 +27,15 @@ import type { InjectedFault, SimulationRun } from '../../../src/sim/scenario.ts'
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 type Settings = Record<string, string>;
-const runPreset = (preset: string, set: Settings = {}, seed?: number, interventions: InjectedFault[] = []) =>
+const runPreset = (
+  preset: string,
+  settings: Settings = {},
+  seed?: number,
+  interventions: InjectedFault[] = [],
+) =>
   simulate(
     clocks,
-    createRunConfig(clocks, preset, { set, interventions, ...(seed !== undefined && { seed }) }),
+    createRunConfig(clocks, preset, { settings, interventions, ...(seed !== undefined && { seed }) }),
   );
 const doesPropertyHold = (run: SimulationRun, property: string) =>
   run.verdicts.find((v) => v.property === property)?.holds;

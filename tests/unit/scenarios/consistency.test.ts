@@ -67,7 +67,10 @@ describe('the hierarchy of consistency models', () => {
             seed % 4 < 2 && preset !== 'monotonic-reads'
               ? { roaming: 'all', keys: '2', operations: '8' }
               : {};
-          const config = { ...createRunConfig(consistency, preset, { set: { level, ...roaming } }), seed };
+          const config = {
+            ...createRunConfig(consistency, preset, { settings: { level, ...roaming } }),
+            seed,
+          };
           const faults = seed % 2 === 0 ? generateRandomFaults(consistency, config, seed) : [];
           const run = simulate(consistency, { ...config, interventions: faults }, { traceLimit: 0 });
           const holds = new Map(run.verdicts.map((v) => [v.property, v.holds]));
@@ -92,7 +95,8 @@ describe('the hierarchy of consistency models', () => {
 
 describe('the cost of consistency', () => {
   it('majority reads wait for the network, and local reads do not', () => {
-    const measureGetMs = (level: string) => runPreset('linearizable', { set: { level } }).metrics.get_ms ?? 0;
+    const measureGetMs = (level: string) =>
+      runPreset('linearizable', { settings: { level } }).metrics.get_ms ?? 0;
     const [near, far] = [8, 2 * 5];
     expect(measureGetMs('linearizable')).toBeGreaterThan(far);
     for (const level of ['sequential', 'causal', 'eventual'])
@@ -101,23 +105,25 @@ describe('the cost of consistency', () => {
 
   it('during a partition, a majority store is unavailable while a lazy store keeps answering', () => {
     const cut = 'partition:n1|n2.n3:0';
-    const { ops_unknown = 0, ops_failed = 0 } = runPreset('linearizable', { set: { faults: cut } }).metrics;
+    const { ops_unknown = 0, ops_failed = 0 } = runPreset('linearizable', {
+      settings: { faults: cut },
+    }).metrics;
     expect(ops_unknown + ops_failed).toBeGreaterThan(0);
-    expect(runPreset('eventual', { set: { faults: cut } }).metrics).toMatchObject({ operations: 12 });
+    expect(runPreset('eventual', { settings: { faults: cut } }).metrics).toMatchObject({ operations: 12 });
   });
 
   it('a session waits only when its replica is behind', () => {
     expect(runPreset('read-your-writes').seen['a read waits for replication']).toBe(true);
     expect(
-      runPreset('read-your-writes', { set: { faults: 'none' } }).seen['a read waits for replication'],
+      runPreset('read-your-writes', { settings: { faults: 'none' } }).seen['a read waits for replication'],
     ).toBe(false);
   });
 });
 
 it('two concurrent puts at one coordinator never share a timestamp', () => {
-  const set = { operations: '12', keys: '2', roaming: 'all', think: 'uniform:1:15' };
+  const settings = { operations: '12', keys: '2', roaming: 'all', think: 'uniform:1:15' };
   for (let seed = 1; seed <= 60; seed++) {
-    const config = createRunConfig(consistency, 'linearizable', { seed, set });
+    const config = createRunConfig(consistency, 'linearizable', { seed, settings });
     const run = simulate(consistency, {
       ...config,
       interventions: generateRandomFaults(consistency, config, seed),
@@ -131,5 +137,5 @@ it.each([
   [{ program: 'reply', clients: '2' }, /program=reply needs at least 3 clients/],
   [{ level: 'strong' }, /valid value for `level`\. Use linearizable, sequential/],
 ])('rejects %j', (set, message) => {
-  expect(() => runPreset('linearizable', { set: set as Record<string, string> })).toThrow(message);
+  expect(() => runPreset('linearizable', { settings: set as Record<string, string> })).toThrow(message);
 });

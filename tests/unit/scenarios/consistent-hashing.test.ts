@@ -8,8 +8,8 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 import { computeMean } from '../../../src/sim/trace-queries.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed = 1) =>
-  simulate(scenario, createRunConfig(scenario, preset, { set, seed }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
+  simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));
 
 const measureMean = (metric: string, seeds: number, preset: string, set: Record<string, string> = {}) =>
   computeMean(
@@ -67,7 +67,7 @@ describe('consistent hashing', () => {
           servers: '7',
           keys: '500',
         }).verdicts;
-        expect(verdict?.holds).toBe(verdict?.promised);
+        expect(verdict?.holds).toBe(verdict?.isGuaranteed);
       }
     },
   );

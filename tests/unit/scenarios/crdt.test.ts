@@ -20,8 +20,8 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 type Settings = Record<string, string>;
-const runPreset = (preset: string, set: Settings = {}, seed?: number) =>
-  simulate(crdt, createRunConfig(crdt, preset, { set, ...(seed !== undefined && { seed }) }));
+const runPreset = (preset: string, settings: Settings = {}, seed?: number) =>
+  simulate(crdt, createRunConfig(crdt, preset, { settings, ...(seed !== undefined && { seed }) }));
 
 /** Each generated step is an update at one of these replicas or a merge between two of them. */
 const IDS = ['r1', 'r2', 'r3'] as const;

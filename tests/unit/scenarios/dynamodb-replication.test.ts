@@ -54,7 +54,7 @@ describe('transactions', () => {
 
   it('apply a retry once with the same client token and twice with a new one', () => {
     const countTransfers = (tokens: string) => {
-      const run = runPreset('transaction-retry', { set: { tokens } });
+      const run = runPreset('transaction-retry', { settings: { tokens } });
       const requested = extractOperationHistory(run.events, (f) => f === 'transfer').length;
       const applied =
         run.events.filter((event) => event.kind === 'send' && event.type === 'Commit').length / 2;
@@ -69,7 +69,7 @@ describe('transactions', () => {
 
   it('never let a balance fall below zero', () => {
     for (const seed of seeds) {
-      const run = runPreset('transaction-conflict', { seed, set: { opening: '12' } });
+      const run = runPreset('transaction-conflict', { seed, settings: { opening: '12' } });
       expect(Math.min(...Object.values(getFinalBalances(run)))).toBeGreaterThanOrEqual(0);
       expect(getTotalBalance(run)).toBe(36);
     }
@@ -135,7 +135,7 @@ describe('a replicated partition', () => {
       for (const zone of ['az1', 'az2', 'az3']) {
         const oneZoneLost = runPreset('eventual-vs-strong-read', {
           seed,
-          set: { copiesMs: '360', settle: '80' },
+          settings: { copiesMs: '360', settle: '80' },
           interventions: [{ atUs: 40_000, fault: 'crash', nodes: [zone] }],
         });
         expect(listViolatedGuarantees(oneZoneLost)).toEqual([]);
@@ -145,7 +145,7 @@ describe('a replicated partition', () => {
         expect(puts.length, `${zone}, seed ${seed}`).toBeGreaterThan(0);
       }
     const twoZonesLost = runPreset('eventual-vs-strong-read', {
-      set: { copiesMs: '360', settle: '80' },
+      settings: { copiesMs: '360', settle: '80' },
       interventions: [{ atUs: 40_000, fault: 'crash', nodes: ['az2', 'az3'] }],
     });
     expect(listViolatedGuarantees(twoZonesLost)).toEqual([]);
@@ -173,9 +173,13 @@ describe('a global table', () => {
 
   it('has local write latency under eventual consistency and cross-Region latency under strong consistency', () => {
     for (const seed of seeds) {
-      const set = { regionDelay: 'fixed:20' };
-      const eventual = runPreset('global-tables', { seed, set }, 0).metrics;
-      const strong = runPreset('global-tables', { seed, set: { ...set, globalMode: 'mrsc' } }, 0).metrics;
+      const settings = { regionDelay: 'fixed:20' };
+      const eventual = runPreset('global-tables', { seed, settings }, 0).metrics;
+      const strong = runPreset(
+        'global-tables',
+        { seed, settings: { ...settings, globalMode: 'mrsc' } },
+        0,
+      ).metrics;
       expect(eventual.write_ms).toBeLessThan(3);
       expect(strong.write_ms).toBeGreaterThan(80);
       expect(strong.strong_read_ms).toBeGreaterThan(40);
@@ -204,7 +208,7 @@ describe('contradictory parameters', () => {
     expect(() =>
       validateAndResolveRunConfig(
         dynamodb,
-        createRunConfig(dynamodb, preset, { set: set as Record<string, string> }),
+        createRunConfig(dynamodb, preset, { settings: set as Record<string, string> }),
       ),
     ).toThrow(message);
   });

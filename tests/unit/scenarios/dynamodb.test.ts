@@ -8,8 +8,8 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { computeTokenBucketBurstSeconds } from '../../../src/sim/theory.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed = 1): SimulationRun =>
-  simulate(dynamodb, createRunConfig(dynamodb, preset, { set, seed }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
+  simulate(dynamodb, createRunConfig(dynamodb, preset, { settings, seed }));
 const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
 const average = (values: readonly number[]) => values.reduce((sum, v) => sum + v, 0) / values.length;
 
@@ -162,7 +162,7 @@ describe('a table under load', () => {
     expect(getMetric(equal, 'throttled_share')).toBeGreaterThan(0.03);
     expect(equal.verdicts.find((v) => v.property === 'no unnecessary throttling')).toMatchObject({
       holds: false,
-      promised: false,
+      isGuaranteed: false,
     });
   });
 

@@ -9,8 +9,8 @@ import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { summarizeRun } from '../../../src/sim/summary.ts';
 import { generateInterleaving, observeSimulation } from '../../support/isolation.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}) =>
-  simulate(scenario, createRunConfig(scenario, preset, { set }));
+const runPreset = (preset: string, settings: Record<string, string> = {}) =>
+  simulate(scenario, createRunConfig(scenario, preset, { settings }));
 const listAnomalies = ({ metrics }: SimulationRun) =>
   Object.values(ANOMALY_METRICS).filter((name) => metrics[name]);
 const listFailures = ({ verdicts }: SimulationRun) =>
@@ -45,7 +45,7 @@ describe('isolation levels', () => {
   it.each(ISOLATION_LEVELS)('keeps the guarantees of %s in random interleavings', (level) => {
     for (let seed = 1; seed <= 25; seed++) {
       const { verdicts } = observeSimulation(generateInterleaving(seed, level)).run;
-      expect(verdicts.filter(({ holds, promised }) => promised && !holds)).toEqual([]);
+      expect(verdicts.filter(({ holds, isGuaranteed }) => isGuaranteed && !holds)).toEqual([]);
     }
   });
 

@@ -4,8 +4,8 @@ import kafka from '../../../scenarios/kafka/scenario.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}) =>
-  simulate(kafka, createRunConfig(kafka, preset, { set }));
+const runPreset = (preset: string, settings: Record<string, string> = {}) =>
+  simulate(kafka, createRunConfig(kafka, preset, { settings }));
 
 /** Crashes a node at many different instants, and returns the largest value of each metric. */
 function measureWorstCrash(preset: string, node: string, set: Record<string, string> = {}) {

@@ -18,8 +18,8 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed = 1): SimulationRun =>
-  simulate(scenario, createRunConfig(scenario, preset, { set, seed }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
+  simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));
 const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
 const listSamples = (run: SimulationRun, series: string) =>
   run.events.flatMap((e) =>
@@ -250,7 +250,7 @@ describe('leases', () => {
     const lost = Array.from({ length: 20 }, (_, i) =>
       simulate(
         scenario,
-        createRunConfig(scenario, 'worker-crash-lease', { seed: i + 1, twin: 'checkpoints-first' }),
+        createRunConfig(scenario, 'worker-crash-lease', { seed: i + 1, mutant: 'checkpoints-first' }),
       ),
     ).filter((run) => run.verdicts.some((v) => v.property === 'no record is skipped' && !v.holds));
     expect(lost.length).toBeGreaterThan(10);

@@ -8,8 +8,8 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { Scenario, SimulationRun } from '../../../src/sim/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed?: number): SimulationRun =>
-  simulate(lambda, createRunConfig(lambda, preset, { set, ...(seed !== undefined && { seed }) }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number): SimulationRun =>
+  simulate(lambda, createRunConfig(lambda, preset, { settings, ...(seed !== undefined && { seed }) }));
 const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
 
 describe('documented values', () => {

@@ -8,11 +8,14 @@ import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/r
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 
 const listViolations = (run: SimulationRun, isGuaranteed: boolean) =>
-  run.verdicts.filter((v) => v.promised === isGuaranteed && !v.holds).map((v) => v.property);
+  run.verdicts.filter((v) => v.isGuaranteed === isGuaranteed && !v.holds).map((v) => v.property);
 
 /** Pauses each client for longer than a lease, once for every instant at which an event occurs. */
 function* runWithEveryPause(set: Record<string, string>) {
-  const base = simulate(lock, createRunConfig(lock, 'holder-crash', { set: { ...set, faults: 'none' } }));
+  const base = simulate(
+    lock,
+    createRunConfig(lock, 'holder-crash', { settings: { ...set, faults: 'none' } }),
+  );
   const instants = new Set(base.events.map((e) => e.at));
   for (const node of ['c1', 'c2'])
     for (const atUs of instants) {
@@ -20,7 +23,7 @@ function* runWithEveryPause(set: Record<string, string>) {
       yield simulate(
         lock,
         createRunConfig(lock, 'holder-crash', {
-          set: { ...set, faults: 'none' },
+          settings: { ...set, faults: 'none' },
           interventions: [
             { atUs, fault: 'pause', nodes: [node] },
             { atUs: atUs + 220_000, fault: 'resume', nodes: [node] },
@@ -53,10 +56,10 @@ describe('a pause at any instant', () => {
 
 /** etcd 3.4 renews leases this way. No process is paused and no clock drifts in these runs. */
 describe('a deposed leader that renews leases from memory', () => {
-  const runPreset = (set: Record<string, string> = {}, seed?: number) =>
-    simulate(lock, createRunConfig(lock, 'deposed-leader-renews', { set, ...(seed ? { seed } : {}) }));
-  const runSeeds = (set: Record<string, string> = {}) =>
-    Array.from({ length: 40 }, (_, i) => runPreset(set, i + 1));
+  const runPreset = (settings: Record<string, string> = {}, seed?: number) =>
+    simulate(lock, createRunConfig(lock, 'deposed-leader-renews', { settings, ...(seed ? { seed } : {}) }));
+  const runSeeds = (settings: Record<string, string> = {}) =>
+    Array.from({ length: 40 }, (_, i) => runPreset(settings, i + 1));
   const hasFailed = (run: SimulationRun, property: string) =>
     run.verdicts.some((v) => v.property === property && !v.holds);
 
@@ -105,7 +108,7 @@ describe('a deposed leader that renews leases from memory', () => {
 describe('the lease margin for clock drift', () => {
   it.each([20_000, 50_000, 100_000])('%d ppm', (drift) => {
     const margin = getLeaseDriftMarginFraction(
-      validateAndResolveRunConfig(lock, createRunConfig(lock, 'drift', { set: { drift: `${drift}` } }))
+      validateAndResolveRunConfig(lock, createRunConfig(lock, 'drift', { settings: { drift: `${drift}` } }))
         .params as never,
     );
     const countOverlappingRuns = (marginFraction: number) =>
@@ -114,7 +117,7 @@ describe('the lease margin for clock drift', () => {
           lock,
           createRunConfig(lock, 'drift', {
             seed: i + 1,
-            set: {
+            settings: {
               drift: `${drift}`,
               margin: marginFraction.toFixed(6),
               lease: '900',

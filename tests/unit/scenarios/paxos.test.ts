@@ -17,8 +17,8 @@ describe('paxos', () => {
     (gap) => {
       const L = 10;
       const d = 10;
-      const set = { gap: String(gap), latency: `fixed:${L}`, fsync: `fixed:${d}`, duration: '2000' };
-      const run = simulate(paxos, createRunConfig(paxos, 'dueling', { set }));
+      const settings = { gap: String(gap), latency: `fixed:${L}`, fsync: `fixed:${d}`, duration: '2000' };
+      const run = simulate(paxos, createRunConfig(paxos, 'dueling', { settings }));
       const winner = run.events.find((e) => e.kind === 'state' && e.state === 'done');
       if (gap > 2 * L && gap < 2 * L + d) expect(winner).toBeUndefined();
       else expect(winner).toMatchObject({ node: gap < 2 * L ? 'p2' : 'p1' });
@@ -26,16 +26,16 @@ describe('paxos', () => {
   );
 
   it('chooses a value after three delays and a write, before any node learns of it', () => {
-    const set = { latency: 'fixed:10', fsync: 'fixed:3' };
-    const { metrics, events } = simulate(paxos, createRunConfig(paxos, 'basic', { set }));
+    const settings = { latency: 'fixed:10', fsync: 'fixed:3' };
+    const { metrics, events } = simulate(paxos, createRunConfig(paxos, 'basic', { settings }));
     expect(metrics.chosen_ms).toBe(33);
     expect(metrics.learned_ms).toBe(46);
     expect(events.find((e) => e.kind === 'state' && e.state === 'done')?.at).toBe(49_000);
   });
 
   it('runs phase 1 once and then sends one Accept per acceptor and command', () => {
-    const set = { faults: 'none', proposers: '1', learners: '0', duration: '5000' };
-    const { metrics } = simulate(paxos, createRunConfig(paxos, 'multi', { set }), { traceLimit: 0 });
+    const settings = { faults: 'none', proposers: '1', learners: '0', duration: '5000' };
+    const { metrics } = simulate(paxos, createRunConfig(paxos, 'multi', { settings }), { traceLimit: 0 });
     expect(metrics.sent_prepare).toBe(3);
     expect(metrics.sent_accept! / metrics.slots_chosen!).toBeCloseTo(3, 0);
     expect(metrics.slots_chosen).toBeGreaterThan(50);
@@ -44,7 +44,7 @@ describe('paxos', () => {
   const small = { proposers: '2', learners: '0', acceptors: '3', gap: '0' };
 
   it('is safe in every event order of a small configuration', () => {
-    const result = exploreStateSpace(paxos, createRunConfig(paxos, 'basic', { set: small }), {
+    const result = exploreStateSpace(paxos, createRunConfig(paxos, 'basic', { settings: small }), {
       timers: 2,
       depth: 24,
       states: 25_000,
@@ -59,18 +59,18 @@ describe('paxos', () => {
     ['ignores-promises', 'chosen values are final'],
     ['no-durable-state', 'promises survive restarts'],
   ])('the explorer finds a shortest counterexample for %s', (mutant, property) => {
-    const config = createRunConfig(paxos, 'basic', { set: small, twin: mutant });
+    const config = createRunConfig(paxos, 'basic', { settings: small, mutant });
     const bounds = { timers: 2, depth: 24, states: 120_000, crashes: mutant === 'no-durable-state' ? 1 : 0 };
     const { violation } = exploreStateSpace(paxos, config, bounds);
     expect(violation?.property).toBe(property);
-    expect(simulate(paxos, violation!.recipe).verdicts.find((v) => v.property === property)?.holds).toBe(
+    expect(simulate(paxos, violation!.runConfig).verdicts.find((v) => v.property === property)?.holds).toBe(
       false,
     );
   });
 
   it('rejects quorums that may not overlap and explains why', () => {
-    const prepareRun = (set: Record<string, string>) => () =>
-      simulate(paxos, createRunConfig(paxos, 'flexible', { set }));
+    const prepareRun = (settings: Record<string, string>) => () =>
+      simulate(paxos, createRunConfig(paxos, 'flexible', { settings }));
     expect(prepareRun({ phase1: '3' })).toThrow(/may not overlap.*must be greater than 5.*unsafe=on/);
     expect(prepareRun({ phase1: '7' })).toThrow(/phase1=7 is more than the number of acceptors \(5\)/);
     expect(prepareRun({ phase1: '3', unsafe: 'on' })).not.toThrow();

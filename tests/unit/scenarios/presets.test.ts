@@ -25,16 +25,16 @@ const mutants = scenarios.flatMap((scenario) =>
     scenario,
     id: scenario.id,
     name,
-    twin: mutant,
+    mutant,
   })),
 );
 
 describe('scenarios', () => {
   it.each(mutants)(
     '$id: mutant $name violates a property that the correct protocol keeps',
-    ({ scenario, name, twin: mutant }) => {
+    ({ scenario, name, mutant }) => {
       expect(Object.keys(scenario.properties)).toContain(mutant.breaks);
-      const { recipe: baseline, against } = chooseRunsToCompare(
+      const { runConfig: baseline, against } = chooseRunsToCompare(
         scenario,
         createComparisonBaseConfig(scenario, undefined, name, {}),
         name,
@@ -45,7 +45,7 @@ describe('scenarios', () => {
             ?.holds,
       );
       expect(holds).toEqual([true, false]);
-      const { twin: removed, ...rest } = against;
+      const { mutant: removed, ...rest } = against;
       expect([removed, rest]).toEqual([name, baseline]);
     },
   );

@@ -5,8 +5,8 @@ import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, twin?: string): SimulationRun =>
-  simulate(rateLimiter, createRunConfig(rateLimiter, preset, { set, ...(twin && { twin }) }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, mutant?: string): SimulationRun =>
+  simulate(rateLimiter, createRunConfig(rateLimiter, preset, { settings, ...(mutant && { mutant }) }));
 const listAllowedTimesMs = (run: SimulationRun) => findEvents(run, 'allow').map(({ at }) => at / 1000);
 
 // The capacity is nginx's `burst` plus one.
@@ -58,7 +58,7 @@ describe('the rate limiter', () => {
         for (const gateways of ['1', '3']) {
           const set = { algorithm, counters, gateways, limit: '7', capacity: '3', traffic: 'burst:5:8:0.5' };
           const { verdicts } = runPreset('token-bucket', { ...set, simSeconds: '10' });
-          expect(verdicts.filter(({ promised, holds }) => promised && !holds)).toEqual([]);
+          expect(verdicts.filter(({ isGuaranteed, holds }) => isGuaranteed && !holds)).toEqual([]);
         }
     },
   );

@@ -7,12 +7,12 @@ import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/r
 
 /** These tests are specific to RDS. The checks shared by all scenarios are in all-scenarios.test.ts. */
 
-const runOnce = (preset: string, set: Record<string, string> = {}, seed = 1) =>
-  simulate(scenario, { ...createRunConfig(scenario, preset, { seed }), set }, { traceLimit: 0 });
-const runManySeeds = (preset: string, set: Record<string, string> = {}, runs = 20) =>
-  simulateSeeds(scenario, { ...createRunConfig(scenario, preset), seed: 1001, set }, runs);
+const runOnce = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
+  simulate(scenario, { ...createRunConfig(scenario, preset, { seed }), settings }, { traceLimit: 0 });
+const runManySeeds = (preset: string, settings: Record<string, string> = {}, runs = 20) =>
+  simulateSeeds(scenario, { ...createRunConfig(scenario, preset), seed: 1001, settings }, runs);
 const listViolations = (run: ReturnType<typeof runOnce>) =>
-  run.verdicts.filter((v) => v.promised && !v.holds);
+  run.verdicts.filter((v) => v.isGuaranteed && !v.holds);
 
 describe('failover times match the documented ranges', () => {
   it.each([
@@ -70,7 +70,10 @@ it('no acknowledged commit is lost, whenever the writer crashes', () => {
 
 it('the primary continues without its standby, and RDS never fails over to the stale standby', () => {
   const faults = 'crash:db2:20000,crash:db1:50000,restart:db2:60000';
-  const alone = simulate(scenario, { ...createRunConfig(scenario, 'multi-az-failover'), set: { faults } });
+  const alone = simulate(scenario, {
+    ...createRunConfig(scenario, 'multi-az-failover'),
+    settings: { faults },
+  });
   expect(findEvents(alone, 'go alone').map((e) => e.node)).toContain('db1');
   expect(findEvents(alone, 'wait')).not.toEqual([]);
   expect(alone.metrics.failovers).toBe(0);
@@ -114,7 +117,7 @@ it.each([
 ])('rejects %o', (set, message) => {
   const config = {
     ...createRunConfig(scenario, 'multi-az-failover'),
-    set: set as unknown as Record<string, string>,
+    settings: set as unknown as Record<string, string>,
   };
   expect(() => validateAndResolveRunConfig(scenario, config)).toThrow(message);
 });

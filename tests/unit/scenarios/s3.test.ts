@@ -6,8 +6,8 @@ import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { PlannedFault, SimulationRun } from '../../../src/sim/scenario.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed?: number): SimulationRun =>
-  simulate(s3, createRunConfig(s3, preset, { set, ...(seed !== undefined && { seed }) }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number): SimulationRun =>
+  simulate(s3, createRunConfig(s3, preset, { settings, ...(seed !== undefined && { seed }) }));
 const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
 const getVerdict = (run: SimulationRun, name: string) => run.verdicts.find((v) => v.property === name);
 const listRequests = (run: SimulationRun) =>
@@ -25,7 +25,10 @@ describe('consistency before and after December 2020', () => {
     expect(getMetric(before, 'wrong_lists')).toBeGreaterThan(0);
     for (const kind of ['false_404', 'stale_reads', 'deleted_reads', 'wrong_lists'])
       expect(getMetric(today, kind)).toBe(0);
-    expect(getVerdict(before, 'strong read-after-write')).toMatchObject({ holds: false, promised: false });
+    expect(getVerdict(before, 'strong read-after-write')).toMatchObject({
+      holds: false,
+      isGuaranteed: false,
+    });
   });
 
   it('has no stale reads with a single front end, except for listings', () => {
@@ -140,8 +143,14 @@ describe('request rates', () => {
     expect(getMetric(hashed, 'partitions')).toBeLessThanOrEqual(4);
     expect(getMetric(dates, 'partitions')).toBeGreaterThan(getMetric(hashed, 'partitions'));
     expect(getMetric(dates, 'late_refused_share')).toBeGreaterThan(0.3);
-    expect(getVerdict(dates, 'throttling eventually stops')).toMatchObject({ holds: false, promised: false });
-    expect(getVerdict(hashed, 'throttling eventually stops')).toMatchObject({ holds: true, promised: true });
+    expect(getVerdict(dates, 'throttling eventually stops')).toMatchObject({
+      holds: false,
+      isGuaranteed: false,
+    });
+    expect(getVerdict(hashed, 'throttling eventually stops')).toMatchObject({
+      holds: true,
+      isGuaranteed: true,
+    });
   });
 
   it('map every key to exactly one partition after splits', () => {
@@ -178,7 +187,7 @@ describe('multipart upload', () => {
     const withoutRule = runPreset('multipart', { abortAfter: '0' });
     expect(getVerdict(withoutRule, 'abandoned parts are removed')).toMatchObject({
       holds: false,
-      promised: false,
+      isGuaranteed: false,
     });
     expect(getMetric(withoutRule, 'billed_mib_s')).toBeGreaterThan(
       getMetric(runPreset('multipart'), 'billed_mib_s'),

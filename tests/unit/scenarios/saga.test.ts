@@ -8,7 +8,7 @@ import type { InjectedFault, RunConfig, SimulationRun } from '../../../src/sim/s
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const describeRun = (run: SimulationRun) =>
-  `${run.runConfig.preset} seed=${run.runConfig.seed} ${JSON.stringify(run.runConfig.set)} ${run.runConfig.interventions
+  `${run.runConfig.preset} seed=${run.runConfig.seed} ${JSON.stringify(run.runConfig.settings)} ${run.runConfig.interventions
     .map((i) => `${i.fault} ${i.nodes} at ${i.atUs}`)
     .join(', ')}`;
 
@@ -29,16 +29,16 @@ const listServerNodes = (run: SimulationRun) =>
   run.actors.filter((a) => a.role !== 'customer').map((a) => a.id);
 
 /** Crashes each node at every instant at which an event occurs, with and without a later restart. */
-function* generateCrashConfigs(preset: string, set: Record<string, string> = {}): Generator<RunConfig> {
-  const base = simulate(saga, createRunConfig(saga, preset, { set }));
+function* generateCrashConfigs(preset: string, settings: Record<string, string> = {}): Generator<RunConfig> {
+  const base = simulate(saga, createRunConfig(saga, preset, { settings }));
   const end = base.scenario.presentation.window?.(base)?.to ?? base.durationUs;
   const instants = [...new Set(base.events.map((e) => e.at))].filter((at) => at <= end);
   for (const atUs of instants)
     for (const node of listServerNodes(base)) {
       const crash: InjectedFault = { atUs, fault: 'crash', nodes: [node] };
-      yield createRunConfig(saga, preset, { set, interventions: [crash] });
+      yield createRunConfig(saga, preset, { settings, interventions: [crash] });
       yield createRunConfig(saga, preset, {
-        set,
+        settings,
         interventions: [crash, { atUs: atUs + 170_000, fault: 'restart', nodes: [node] }],
       });
     }
@@ -79,7 +79,7 @@ describe('every crash point', () => {
         yield createRunConfig(saga, 'orchestrated-commit', {
           seed,
           interventions: [slow, ...interventions],
-          set: {
+          settings: {
             style,
             orders: pick(['1', '3']),
             refuse: pick(['none', 'stock', 'payment', 'shipping']),
@@ -110,7 +110,7 @@ describe('every event order', () => {
   it('finds the shortest counterexample with a double charge', () => {
     const result = exploreStateSpace(
       saga,
-      { ...createRunConfig(saga, 'orchestrated-commit'), twin: 'charges-twice' },
+      { ...createRunConfig(saga, 'orchestrated-commit'), mutant: 'charges-twice' },
       { duplicates: 1 },
     );
     expect(result.violation?.property).toBe('idempotent steps');
@@ -125,8 +125,8 @@ describe('properties across seeds', () => {
   });
 
   it('each preset demonstrates its intended outcome', () => {
-    const getMetrics = (preset: string, set: Record<string, string> = {}) =>
-      simulate(saga, createRunConfig(saga, preset, { set })).metrics;
+    const getMetrics = (preset: string, settings: Record<string, string> = {}) =>
+      simulate(saga, createRunConfig(saga, preset, { settings })).metrics;
     expect(getMetrics('orchestrated-commit')).toMatchObject({ orders_done: 1, effects: 4, compensations: 0 });
     expect(getMetrics('orchestrated-compensate')).toMatchObject({
       orders_undone: 1,
@@ -152,7 +152,7 @@ describe('properties across seeds', () => {
     const run = simulate(
       saga,
       createRunConfig(saga, 'stuck-compensation', {
-        set: { operator: '400', faults: 'crash:@refunding:0,restart:@crashed:1000' },
+        settings: { operator: '400', faults: 'crash:@refunding:0,restart:@crashed:1000' },
       }),
     );
     expect(run.metrics).toMatchObject({ compensations: 2 });
@@ -172,7 +172,7 @@ describe('mutants', () => {
   it.each(Object.entries(saga.mutants))('%s is caught by its property', (name, mutant) => {
     let caught: string | undefined;
     for (let seed = 1; seed <= 60 && caught === undefined; seed++) {
-      const run = simulate(saga, createRunConfig(saga, undefined, { twin: name, seed }));
+      const run = simulate(saga, createRunConfig(saga, undefined, { mutant: name, seed }));
       caught = run.verdicts.find((v) => v.property === mutant.breaks && !v.holds)?.detail;
     }
     expect(caught).toBeDefined();
@@ -186,7 +186,7 @@ describe('generated questions', () => {
       let questionCount = 0;
       for (let seed = 1; seed <= 20; seed++) {
         const run = simulate(saga, createRunConfig(saga, generator.preset, { seed }));
-        const question = generator.make(run, createRandomStream(seed, 'question'));
+        const question = generator.generate(run, createRandomStream(seed, 'question'));
         if (!question) continue;
         questionCount++;
         expect(question.choices.filter((c) => c.right)).toHaveLength(1);
@@ -205,7 +205,10 @@ describe('invalid parameters', () => {
     [{ refuse: 'bank' }, /valid value for `refuse`\. Use none, stock, payment, or shipping/],
   ])('%j', (set, message) => {
     expect(() =>
-      simulate(saga, createRunConfig(saga, 'orchestrated-commit', { set: set as Record<string, string> })),
+      simulate(
+        saga,
+        createRunConfig(saga, 'orchestrated-commit', { settings: set as Record<string, string> }),
+      ),
     ).toThrow(message);
   });
 });

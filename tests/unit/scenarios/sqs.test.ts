@@ -4,8 +4,8 @@ import { SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../../src/si
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 
-const runPreset = (preset: string, set: Record<string, string> = {}, seed?: number) =>
-  simulate(sqs, createRunConfig(sqs, preset, { set, ...(seed !== undefined && { seed }) }));
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
+  simulate(sqs, createRunConfig(sqs, preset, { settings, ...(seed !== undefined && { seed }) }));
 
 describe('documented values', () => {
   it.each(Object.entries(SQS_DEFAULTS))(

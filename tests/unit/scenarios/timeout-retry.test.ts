@@ -10,7 +10,7 @@ import { createRunConfig } from '../../../src/sim/run-config.ts';
 describe('backoff under contention', async () => {
   const scenario = (await loadScenarios()).get('timeout-retry');
   const measureContention = (backoff: string) => {
-    const set = {
+    const settings = {
       workload: 'contended',
       clients: '60',
       attempts: '0',
@@ -19,7 +19,7 @@ describe('backoff under contention', async () => {
       simSeconds: '120',
       backoff,
     };
-    return simulateSeeds(scenario, { ...createRunConfig(scenario, 'full-jitter'), set }, 12).metrics;
+    return simulateSeeds(scenario, { ...createRunConfig(scenario, 'full-jitter'), settings }, 12).metrics;
   };
   const [none, exponential, full, equal, decorrelated] = [
     'none',

@@ -22,7 +22,7 @@ describe('the cost of two-phase commit', () => {
   it.each(costs)('presumed $presume, participant $noVoter votes no', (cost) => {
     for (const n of [2, 3, 5, 8]) {
       // With equal delays, every participant votes before the coordinator decides.
-      const set = {
+      const settings = {
         participants: String(n),
         presume: cost.presume,
         noVoter: String(cost.noVoter),
@@ -31,7 +31,7 @@ describe('the cost of two-phase commit', () => {
         work: 'fixed:10',
         readers: '0',
       };
-      const { metrics } = simulate(twoPhaseCommit, createRunConfig(twoPhaseCommit, 'commit', { set }));
+      const { metrics } = simulate(twoPhaseCommit, createRunConfig(twoPhaseCommit, 'commit', { settings }));
       expect({ n, messages: metrics.messages, forced: metrics.forced_writes }).toEqual({
         n,
         messages: cost.messages(n),
@@ -42,8 +42,8 @@ describe('the cost of two-phase commit', () => {
 });
 
 /** Crashes each node at every instant at which an event occurs, and restarts it later. */
-function* generateCrashConfigs(preset: string, set: Record<string, string>): Generator<RunConfig> {
-  const base = simulate(twoPhaseCommit, createRunConfig(twoPhaseCommit, preset, { set }));
+function* generateCrashConfigs(preset: string, settings: Record<string, string>): Generator<RunConfig> {
+  const base = simulate(twoPhaseCommit, createRunConfig(twoPhaseCommit, preset, { settings }));
   const nodes = base.actors
     .filter((a) => twoPhaseCommit.presentation.lanes.includes(a.role))
     .map((a) => a.id);
@@ -51,7 +51,7 @@ function* generateCrashConfigs(preset: string, set: Record<string, string>): Gen
     if (atUs > 130_000) continue;
     for (const node of nodes)
       yield createRunConfig(twoPhaseCommit, preset, {
-        set: { ...set, duration: '900' },
+        settings: { ...settings, duration: '900' },
         interventions: [
           { atUs, fault: 'crash', nodes: [node] },
           { atUs: atUs + 150_000, fault: 'restart', nodes: [node] },
@@ -93,7 +93,7 @@ describe('every event order', () => {
     { participants: 1, timers: 8, crashes: 1 },
     { participants: 2, timers: 7, crashes: 0 },
   ])('%o: no order violates a guarantee', ({ participants, timers, crashes }) => {
-    const config = createRunConfig(twoPhaseCommit, 'commit', { set: createSettings(participants) });
+    const config = createRunConfig(twoPhaseCommit, 'commit', { settings: createSettings(participants) });
     const result = exploreStateSpace(twoPhaseCommit, config, { ...bounds, timers, crashes });
     expect(result.violation).toBeUndefined();
     expect(result.whole).toBe(true);
@@ -108,7 +108,7 @@ describe('every event order', () => {
   ])('%s: some order violates “%s”', (mutant, property) => {
     const { violation } = exploreStateSpace(
       twoPhaseCommit,
-      createRunConfig(twoPhaseCommit, 'commit', { set: createSettings(1), twin: mutant }),
+      createRunConfig(twoPhaseCommit, 'commit', { settings: createSettings(1), mutant }),
       bounds,
     );
     expect(violation?.property).toBe(property);

@@ -15,26 +15,26 @@ describe('former names', () => {
       params: { size: 'nodes' },
     },
   };
-  const current = createRunConfig(raft, 'election', { set: { nodes: '3', variant: 'forgets-vote' } });
+  const current = createRunConfig(raft, 'election', { settings: { nodes: '3', variant: 'forgets-vote' } });
 
   it('are accepted in a command', () => {
-    expect(createRunConfig(raft, 'vote', { set: { size: '3', twin: 'amnesia' } })).toEqual(current);
+    expect(createRunConfig(raft, 'vote', { settings: { size: '3', twin: 'amnesia' } })).toEqual(current);
     const base = createRunConfig(raft, 'leader-crash');
     expect(chooseRunsToCompare(raft, base, 'vote').against.preset).toBe('election');
-    expect(chooseRunsToCompare(raft, base, 'amnesia').against.twin).toBe('forgets-vote');
+    expect(chooseRunsToCompare(raft, base, 'amnesia').against.mutant).toBe('forgets-vote');
   });
 
   it('are accepted in a run that was saved before the rename', () => {
-    const run = simulate(raft, { ...current, preset: 'vote', set: { size: '3' }, twin: 'amnesia' });
+    const run = simulate(raft, { ...current, preset: 'vote', settings: { size: '3' }, mutant: 'amnesia' });
     expect(run.runConfig).toEqual(current);
     expect(run.events).toEqual(simulate(raft, current).events);
   });
 
   it('include the values of a parameter', () => {
     const gossip = scenarios.get('gossip');
-    const renamed = createRunConfig(gossip, 'spread', { set: { mode: 'rumor' } });
-    expect(createRunConfig(gossip, 'spread', { set: { mode: 'rumour' } })).toEqual(renamed);
-    const saved = simulate(gossip, { ...renamed, set: { mode: 'rumour' } });
+    const renamed = createRunConfig(gossip, 'spread', { settings: { mode: 'rumor' } });
+    expect(createRunConfig(gossip, 'spread', { settings: { mode: 'rumour' } })).toEqual(renamed);
+    const saved = simulate(gossip, { ...renamed, settings: { mode: 'rumour' } });
     expect(saved.runConfig).toEqual(renamed);
     expect(saved.events).toEqual(simulate(gossip, renamed).events);
   });

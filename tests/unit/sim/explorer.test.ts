@@ -116,13 +116,13 @@ describe('explorer', () => {
     ).toBeUndefined();
     const { violation } = exploreStateSpace(
       electionScenario,
-      { ...createRunConfig(electionScenario), twin: 'forgetful' },
+      { ...createRunConfig(electionScenario), mutant: 'forgetful' },
       bounds,
     );
     // One node requests a vote and wins. The voter crashes, restarts, and votes again in the same term. No
     // shorter schedule elects two leaders.
-    expect(violation?.recipe.schedule?.map((c) => c.do)).toHaveLength(8);
-    const run = simulate(electionScenario, violation!.recipe);
+    expect(violation?.runConfig.schedule?.map((c) => c.do)).toHaveLength(8);
+    const run = simulate(electionScenario, violation!.runConfig);
     expect(run.verdicts).toMatchObject([
       { property: 'one leader per term', holds: false, detail: violation!.detail },
     ]);
@@ -133,10 +133,10 @@ describe('explorer', () => {
       { atUs: at * 1000, fault: 'crash' as const, nodes: [`n${(i % 2) + 2}`] },
       { atUs: at * 1000 + 400, fault: 'restart' as const, nodes: ['@crashed'] },
     ]);
-    const failing = { ...createRunConfig(electionScenario), twin: 'forgetful', interventions: faults };
+    const failing = { ...createRunConfig(electionScenario), mutant: 'forgetful', interventions: faults };
     const { verdicts } = simulate(electionScenario, failing);
     expect(verdicts[0]?.holds).toBe(false);
-    const { recipe: shrunk } = minimizeInjectedFaults(electionScenario, failing, 'one leader per term');
+    const { runConfig: shrunk } = minimizeInjectedFaults(electionScenario, failing, 'one leader per term');
     // Three crash and restart pairs remain. One delays a rival's candidacy, and two make voters forget their
     // votes.
     expect(shrunk.interventions).toHaveLength(6);

@@ -141,7 +141,7 @@ describe('kernel', () => {
       ],
       7,
     ],
-    ['silence', [{ at: 0, fault: 'byzantine', nodes: ['n2'], behaviour: 'silent' }], 0],
+    ['silence', [{ at: 0, fault: 'byzantine', nodes: ['n2'], behavior: 'silent' }], 0],
     ['a fast oscillator', [{ at: 0, fault: 'clock', nodes: ['n1'], driftPpm: 1_000_000 }], 18],
     ['slow link', [{ at: 0, fault: 'delay', delay: 'fixed:60' }], 0],
   ] as const)('%s', (_, faults, got) => {
@@ -180,7 +180,7 @@ describe('kernel', () => {
     // The budget counts steps, because a wall-clock budget would depend on the machine's load.
     const runWithBudget = async (duration: string) => {
       let pollCount = 0;
-      return simulate(raft, createRunConfig(raft, 'leader-crash', { set: { duration } }), {
+      return simulate(raft, createRunConfig(raft, 'leader-crash', { settings: { duration } }), {
         shouldAbort: () => ++pollCount > 500,
       });
     };
@@ -195,19 +195,19 @@ describe('kernel', () => {
     'rejects %s with zero delays and names the parameters to raise',
     async (id) => {
       const subject = (await loadScenarios()).get(id);
-      const set = Object.fromEntries(
+      const settings = Object.fromEntries(
         Object.entries(subject.params).flatMap(([name, p]) =>
           p.type === 'distribution' ? [[name, '0']] : [],
         ),
       );
-      expect(() => simulate(subject, createRunConfig(subject, undefined, { set }))).toThrow(
+      expect(() => simulate(subject, createRunConfig(subject, undefined, { settings }))).toThrow(
         /^Simulated time has stopped advancing: .*think=0.* at least 0\.1 ms\. The default is \w+=uniform:/,
       );
       // The minimum delay that the error suggests is enough.
       expect(
         simulate(
           subject,
-          createRunConfig(subject, undefined, { set: { ...set, think: '0.1', latency: '0.1' } }),
+          createRunConfig(subject, undefined, { settings: { ...settings, think: '0.1', latency: '0.1' } }),
           {
             stepLimit: 3000,
           },
@@ -218,16 +218,16 @@ describe('kernel', () => {
 
   it.each([
     [{ preset: 'onyl' }, /Did you mean only/],
-    [{ set: { node: '3' } }, /Did you mean nodes/],
-    [{ set: { nodes: '1000000' } }, /nodes must be a whole number from 1 to 9; got `1000000`/],
-    [{ set: { nodes: '2.5' } }, /whole number/],
+    [{ settings: { node: '3' } }, /Did you mean nodes/],
+    [{ settings: { nodes: '1000000' } }, /nodes must be a whole number from 1 to 9; got `1000000`/],
+    [{ settings: { nodes: '2.5' } }, /whole number/],
     [{ seed: -1 }, /seed must be a whole number/],
-    [{ set: { faults: 'crash:n7:10' } }, /Unknown node `n7`.*n1, n2/],
-    [{ set: { faults: 'crsh:n1:10' } }, /did you mean crash/],
-    [{ set: { faults: 'crash:n1:soon' } }, /number of milliseconds/],
-    [{ set: { faults: 'partition:n1:10' } }, /two groups/],
-    [{ set: { faults: 'clock:n1+0x-1000000:10' } }, /drift must be from -900000 to 9000000 ppm/],
-    [{ twin: 'evil' }, /no buggy variant `evil`/],
+    [{ settings: { faults: 'crash:n7:10' } }, /Unknown node `n7`.*n1, n2/],
+    [{ settings: { faults: 'crsh:n1:10' } }, /did you mean crash/],
+    [{ settings: { faults: 'crash:n1:soon' } }, /number of milliseconds/],
+    [{ settings: { faults: 'partition:n1:10' } }, /two groups/],
+    [{ settings: { faults: 'clock:n1+0x-1000000:10' } }, /drift must be from -900000 to 9000000 ppm/],
+    [{ mutant: 'evil' }, /no buggy variant `evil`/],
   ])('rejects %j', (overrides, message) => {
     const pingScenario = createPingScenario({ only: EMPTY_PRESET });
     expect(() => simulate(pingScenario, { ...createRunConfig(pingScenario), ...overrides } as never)).toThrow(

@@ -45,7 +45,8 @@ const sea = { id: 'sea', title: 'Sea', summary: 'Two of one name.', topic: 'aws'
 
 describe('scenario groups', () => {
   const group = mergeVariantsIntoScenario(sea, [createVariant('tide'), createVariant('wind')]);
-  const run = (preset?: string, set = {}) => simulate(group, createRunConfig(group, preset, { set }));
+  const run = (preset?: string, settings = {}) =>
+    simulate(group, createRunConfig(group, preset, { settings }));
 
   it('runs the variant that the parameters select', () => {
     for (const [result, name] of [

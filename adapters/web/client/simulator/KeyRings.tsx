@@ -4,7 +4,7 @@ import type { KeyOwnership } from '../../../../src/sim/evidence.ts';
 import type { Palette } from './draw-timeline.ts';
 
 /** Colors repeat when there are more nodes than this, but every bar also has its node's name. */
-const NODE_TONES = ['strong', 'warm', 'good', 'odd', 'second', 'faded', 'bad', 'quiet'] as const;
+const NODE_TONES = ['strong', 'warning', 'good', 'accent', 'secondary', 'faded', 'bad', 'quiet'] as const;
 
 /** Paints equal sectors clockwise from the top. */
 function paintSectors(colors: readonly string[]): string {

@@ -8,7 +8,7 @@ import type { Palette } from './draw-timeline.ts';
 import { describeStatus, type Lane, type RunModel } from './run-model.ts';
 import { findLatest, findNeighbor } from './time.ts';
 
-const GROUP_TONES = ['odd', 'strong', 'warm', 'good', 'faded', 'second'] as const;
+const GROUP_TONES = ['accent', 'strong', 'warning', 'good', 'faded', 'secondary'] as const;
 
 const STATUS_SIGNS = { committed: '', uncommitted: '?', rejected: '×' };
 

@@ -13,8 +13,8 @@ import { formatTime } from './time.ts';
 const ICONS = { success: CircleCheck, info: CircleCheck, warning: TriangleAlert, danger: CircleX };
 type Tone = keyof typeof ICONS;
 
-const getTone = ({ holds, promised }: PropertyVerdict): Tone =>
-  holds ? 'success' : promised ? 'danger' : 'warning';
+const getTone = ({ holds, isGuaranteed }: PropertyVerdict): Tone =>
+  holds ? 'success' : isGuaranteed ? 'danger' : 'warning';
 
 export const findFirstViolation = ({ keyMoments }: Playback) =>
   keyMoments.find(({ kind }) => kind === 'violation');

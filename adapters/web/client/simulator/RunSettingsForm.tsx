@@ -14,8 +14,7 @@ interface RunSettingsFormProps {
 
 /** The controls for the seed, the variant and the parameters. Each change reruns the simulation. */
 export function RunSettingsForm({ scenario, config, settings, onChange }: RunSettingsFormProps) {
-  const { twin, set } = config;
-  const mutant = twin === undefined ? undefined : scenario.mutants[twin];
+  const mutant = config.mutant === undefined ? undefined : scenario.mutants[config.mutant];
   return (
     <>
       <Field label="Seed" hint="The same seed always gives the same run.">
@@ -48,8 +47,8 @@ export function RunSettingsForm({ scenario, config, settings, onChange }: RunSet
           {(props) => (
             <select
               {...props}
-              value={twin ?? ''}
-              onChange={({ target }) => onChange({ ...config, twin: target.value || undefined })}
+              value={config.mutant ?? ''}
+              onChange={({ target }) => onChange({ ...config, mutant: target.value || undefined })}
             >
               <option value="">Correct version</option>
               {Object.keys(scenario.mutants).map((name) => (
@@ -62,13 +61,13 @@ export function RunSettingsForm({ scenario, config, settings, onChange }: RunSet
       {Object.entries(settings).map(([name, value]) => {
         const definition = scenario.params[name];
         const onCommit = (text: string) =>
-          onChange({ ...config, set: { ...set, [name]: text.replaceAll(' ', '') } });
+          onChange({ ...config, settings: { ...config.settings, [name]: text.replaceAll(' ', '') } });
         return definition && <ParamField key={name} {...{ name, definition, value, onCommit }} />;
       })}
       <button
         type="button"
-        disabled={Object.keys(set).length === 0}
-        onClick={() => onChange({ ...config, set: {} })}
+        disabled={Object.keys(config.settings).length === 0}
+        onClick={() => onChange({ ...config, settings: {} })}
       >
         Reset the parameters
       </button>

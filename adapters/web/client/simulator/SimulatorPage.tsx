@@ -97,8 +97,8 @@ function Simulator({ id }: { readonly id: string }) {
                 </option>
               ))}
             </select>
-            {playback?.config.twin && (
-              <span className="badge warning">Buggy variant: {playback.config.twin}</span>
+            {playback?.config.mutant && (
+              <span className="badge warning">Buggy variant: {playback.config.mutant}</span>
             )}
             <div className="toolbar">
               {playback &&

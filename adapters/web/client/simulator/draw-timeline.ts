@@ -347,4 +347,4 @@ function drawChart(canvas: Canvas, chart: Chart, top: number): void {
 
 /** The yellow of the bars is too pale for a thin line on a light background. */
 export const getSeriesColor = (palette: Palette, tone: StateBar['tone']): string =>
-  palette[tone === 'second' ? 'ink grant' : tone === 'quiet' ? 'ink quiet' : tone];
+  palette[tone === 'secondary' ? 'ink grant' : tone === 'quiet' ? 'ink quiet' : tone];

@@ -24,7 +24,9 @@ export function parseRunUrl(scenario: string, search: string): ParsedRunUrl {
   if (search.length > MAX_QUERY_LENGTH)
     return { error: new InvalidInputError('This address is too long. Remove some of its settings.') };
   // A plus sign is part of a fault such as `clock:n1+250:300`, and no setting needs a space.
-  const { preset, seed, t, ...set } = Object.fromEntries(new URLSearchParams(search.replaceAll('+', '%2B')));
+  const { preset, seed, t, ...settings } = Object.fromEntries(
+    new URLSearchParams(search.replaceAll('+', '%2B')),
+  );
   if (seed !== undefined && !/^\d{1,16}$/.test(seed)) return { error: createInvalidSeedError(seed) };
   if (t !== undefined && !/^\d{1,12}(\.\d+)?$/.test(t))
     return {
@@ -33,7 +35,12 @@ export function parseRunUrl(scenario: string, search: string): ParsedRunUrl {
       ),
     };
   return {
-    request: { scenario, ...(preset && { preset }), ...(seed !== undefined && { seed: Number(seed) }), set },
+    request: {
+      scenario,
+      ...(preset && { preset }),
+      ...(seed !== undefined && { seed: Number(seed) }),
+      settings,
+    },
     ...(t !== undefined && { atUs: Math.round(Number(t) * 1000) }),
   };
 }

@@ -9,7 +9,7 @@ export interface RunSettings {
   readonly preset?: string;
   readonly seed?: number;
   /** Parameter values as typed in chat, including `variant`, `faults` and `inject`. */
-  readonly set?: Readonly<Record<string, string>>;
+  readonly settings?: Readonly<Record<string, string>>;
 }
 
 export type RunRequest = RunConfig | RunSettings;

@@ -40,7 +40,7 @@ function runScenario(scenario: Scenario, request: RunRequest): CompletedRun {
   const config =
     'interventions' in request
       ? request
-      : createRunConfig(scenario, request.preset, { seed: request.seed, set: request.set });
+      : createRunConfig(scenario, request.preset, { seed: request.seed, settings: request.settings });
   const deadline = performance.now() + RUN_TIME_LIMIT_MS;
   const playback = recordPlayback(scenario, config, { shouldAbort: () => performance.now() > deadline });
   if (JSON.stringify(playback).length > MAX_PLAYBACK_CHARACTERS)

@@ -20,7 +20,7 @@ export const gsiLagScenario = defineVariant({
       description:
         'The index is updated asynchronously, so a query can miss an item that was just written or return one that no longer matches.',
       seed: 20,
-      set: {
+      settings: {
         apps: 2,
         think: 'uniform:16:40',
         indexLag: 'uniform:5:30',
@@ -63,21 +63,21 @@ export const gsiLagScenario = defineVariant({
     states: {
       empty: { tone: 'quiet', legend: 'no order yet' },
       placed: { tone: 'faded', legend: 'placed' },
-      paid: { tone: 'second', legend: 'paid' },
-      packed: { tone: 'warm', legend: 'packed' },
+      paid: { tone: 'secondary', legend: 'paid' },
+      packed: { tone: 'warning', legend: 'packed' },
       shipped: { tone: 'strong', legend: 'shipped' },
       delivered: { tone: 'good', legend: 'delivered' },
     },
     messages: {
       ...dynamoDbApiMessageStyles,
       Change: { style: 'data', legend: 'index update' },
-      Applied: { style: 'reply', legend: 'response', word: 'acknowledgment' },
+      Applied: { style: 'reply', legend: 'response', noun: 'acknowledgment' },
     },
     tracks: [
       {
         title: 'index lag',
         unit: 'ms',
-        series: [{ name: 'index behind', legend: 'oldest pending update', tone: 'warm', as: 'area' }],
+        series: [{ name: 'index behind', legend: 'oldest pending update', tone: 'warning', as: 'area' }],
       },
     ],
     headline: formatGsiHeadline,

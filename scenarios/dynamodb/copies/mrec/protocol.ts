@@ -168,7 +168,7 @@ export function createMrecRegionProtocol(
             ? [
                 logEvent(
                   `keeps ${message.key}=${current.value} because ${message.key}=${message.version.value} from ${from} has an earlier timestamp`,
-                  { did: 'keep', kept: current.op, lost: message.version.op },
+                  { eventType: 'keep', kept: current.op, lost: message.version.op },
                 ),
               ]
             : [];
@@ -180,7 +180,7 @@ export function createMrecRegionProtocol(
             ? [
                 logEvent(
                   `overwrites ${message.key}=${current.value} with ${message.key}=${message.version.value} from ${from}, which has a later timestamp`,
-                  { did: 'overwrite', kept: message.version.op, lost: current.op, from },
+                  { eventType: 'overwrite', kept: message.version.op, lost: current.op, from },
                 ),
               ]
             : [];

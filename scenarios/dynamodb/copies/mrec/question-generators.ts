@@ -11,7 +11,7 @@ const lastWriterWinsQuestion: QuestionGenerator<MrecParams> = {
   topic: 'aws',
   level: 3,
   preset: 'global-tables',
-  make(run, rng) {
+  generate(run, rng) {
     const puts = getCompletedOperations(run).filter(
       ({ call, end }) => call.f === 'put' && end.outcome === 'ok',
     );

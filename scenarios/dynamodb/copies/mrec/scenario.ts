@@ -31,14 +31,14 @@ export const mrecGlobalTableScenario = defineVariant({
       description:
         'Each Region responds locally and replicates asynchronously. When two writes conflict, the later timestamp silently wins.',
       seed: 43,
-      set: CROSS_REGION_TIMINGS,
+      settings: CROSS_REGION_TIMINGS,
     },
     'global-tables-eventual': {
       title: 'Eventual consistency during a partition',
       description:
         'Oregon keeps serving reads and writes during a network partition. When it heals, one side’s acknowledged writes are lost.',
       seed: 3,
-      set: CROSS_REGION_TIMINGS,
+      settings: CROSS_REGION_TIMINGS,
       faults: oregonPartitionAndHealFaults,
     },
     'global-tables-clock-skew': {
@@ -46,7 +46,7 @@ export const mrecGlobalTableScenario = defineVariant({
       description:
         'Oregon’s clock is 400 ms ahead, so its older writes overwrite newer ones from Regions that have not seen them yet.',
       seed: 108,
-      set: CROSS_REGION_TIMINGS,
+      settings: CROSS_REGION_TIMINGS,
       faults: [{ at: 0, fault: 'clock', nodes: ['oregon'], offsetMs: 400, driftPpm: 0 }],
     },
   },
@@ -81,7 +81,7 @@ export const mrecGlobalTableScenario = defineVariant({
     messages: {
       ...dynamoDbApiMessageStyles,
       Ship: { style: 'data', legend: 'replication' },
-      Got: { style: 'reply', legend: 'response', word: 'acknowledgment' },
+      Got: { style: 'reply', legend: 'response', noun: 'acknowledgment' },
     },
     tracks: [
       {
@@ -90,7 +90,7 @@ export const mrecGlobalTableScenario = defineVariant({
         series: GLOBAL_TABLE_REGIONS.map((region, i) => ({
           name: `${region} not shipped`,
           legend: `${region}`,
-          tone: (['strong', 'second', 'warm'] as const)[i] ?? 'quiet',
+          tone: (['strong', 'secondary', 'warning'] as const)[i] ?? 'quiet',
           as: 'line' as const,
         })),
       },

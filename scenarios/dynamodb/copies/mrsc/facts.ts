@@ -4,6 +4,6 @@ import { createScenarioEventHelpers } from '../../../../src/sim/trace-queries.ts
  * The structured data attached to a Region's trace notes: a write was rejected because another Region is
  * writing the item.
  */
-type MrscEventData = { readonly did: 'cancel'; readonly why: 'conflict' };
+type MrscEventData = { readonly eventType: 'cancel'; readonly why: 'conflict' };
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<MrscEventData>();

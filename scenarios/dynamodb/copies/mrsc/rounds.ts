@@ -67,7 +67,7 @@ export function startPreparePhase(
     return [
       state,
       logEvent(`rejects a write because another write to ${request.key} is in progress`, {
-        did: 'cancel',
+        eventType: 'cancel',
         why: 'conflict',
       }),
       sendDynamoDbRejection(from, request, 'conflict'),
@@ -196,7 +196,7 @@ export function handlePreemptedRound(
     return [
       next,
       logEvent(`aborts ${request.key}=${request.value} because another Region is writing ${request.key}`, {
-        did: 'cancel',
+        eventType: 'cancel',
         why: 'conflict',
       }),
       ...effects,

@@ -32,7 +32,7 @@ export const mrscGlobalTableScenario = defineVariant({
       description:
         'Each write waits for a second Region, and concurrent writes conflict. While isolated, Oregon rejects requests to stay consistent.',
       seed: 6,
-      set: CROSS_REGION_TIMINGS,
+      settings: CROSS_REGION_TIMINGS,
       faults: oregonPartitionAndHealFaults,
     },
   },
@@ -71,10 +71,10 @@ export const mrscGlobalTableScenario = defineVariant({
     states: { ...regionStateStyles, isolated: { tone: 'bad', legend: 'isolated' } },
     messages: {
       ...dynamoDbApiMessageStyles,
-      Claim: { style: 'ask', legend: 'request', word: 'Paxos prepare' },
-      Claimed: { style: 'reply', legend: 'response', word: 'Paxos promise' },
+      Claim: { style: 'request', legend: 'request', noun: 'Paxos prepare' },
+      Claimed: { style: 'reply', legend: 'response', noun: 'Paxos promise' },
       Accept: { style: 'data', legend: 'replication' },
-      Accepted: { style: 'reply', legend: 'response', word: 'acknowledgment' },
+      Accepted: { style: 'reply', legend: 'response', noun: 'acknowledgment' },
       Latest: { style: 'quiet', legend: 'quorum read' },
       Have: { style: 'quiet', legend: 'quorum read' },
     },

@@ -3,8 +3,8 @@ import { createScenarioEventHelpers } from '../../../../src/sim/trace-queries.ts
 /** The structured data attached to a replica's trace notes. */
 type ReplicaEventData =
   /** A replica won an election. It may still have to wait for the old leader's lease to expire. */
-  | { readonly did: 'elected' }
+  | { readonly eventType: 'elected' }
   /** The leader started to serve requests. */
-  | { readonly did: 'serve' };
+  | { readonly eventType: 'serve' };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<ReplicaEventData>();

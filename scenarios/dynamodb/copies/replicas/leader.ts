@@ -77,7 +77,9 @@ export function commitAndAcknowledgeWrites(
   return [
     next,
     showReplicaStatus(next),
-    ...(state.isServing ? [] : [logEvent(`starts serving as leader for term ${term}`, { did: 'serve' })]),
+    ...(state.isServing
+      ? []
+      : [logEvent(`starts serving as leader for term ${term}`, { eventType: 'serve' })]),
     ...effects,
   ];
 }
@@ -110,7 +112,7 @@ export function becomeDynamoDbPartitionLeader(
       waitUs > 0
         ? `is elected for term ${state.disk.term} and waits ${Math.ceil(waitUs / US_PER_MS)} ms for the old lease to expire`
         : `is elected for term ${state.disk.term}`,
-      { did: 'elected' },
+      { eventType: 'elected' },
     ),
     ...sendUnreplicatedLogEntries(leaderState, ctx.peers, ctx),
     setTimer('heartbeat', ctx.params.heartbeat * US_PER_MS),

@@ -12,7 +12,7 @@ const readConsistencyQuestion: QuestionGenerator<ReplicationGroupParams> = {
   topic: 'aws',
   level: 2,
   preset: 'eventual-vs-strong-read',
-  make(run, rng) {
+  generate(run, rng) {
     const succeeded = getCompletedOperations(run).filter(({ end }) => end.outcome === 'ok');
     const puts = succeeded.filter(({ call }) => call.f === 'put');
     const candidates = succeeded.flatMap((read) => {
@@ -63,7 +63,7 @@ const leaseFailoverQuestion: QuestionGenerator<ReplicationGroupParams> = {
   topic: 'aws',
   level: 4,
   preset: 'leader-partitioned',
-  make(run) {
+  generate(run) {
     const failover = findLeaderFailoverPeriod(run);
     const elected =
       failover &&

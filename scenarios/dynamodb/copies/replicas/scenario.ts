@@ -35,14 +35,14 @@ export const replicationGroupScenario = defineVariant({
       description:
         'While app1 writes, app2 makes strongly consistent reads from the leader. app3 reads from any replica at half the cost.',
       seed: 23,
-      set: { think: 'uniform:4:13', heartbeat: 12, copiesMs: 130, settle: 20 },
+      settings: { think: 'uniform:4:13', heartbeat: 12, copiesMs: 130, settle: 20 },
     },
     'leader-lost': {
       title: 'The leader’s Availability Zone fails',
       description:
         'Every acknowledged write is already in a second zone. Another replica takes over once the old lease expires.',
       seed: 11,
-      set: { consistency: 'strong', clientTimeout: 18 },
+      settings: { consistency: 'strong', clientTimeout: 18 },
       faults: [
         { at: 90, fault: 'crash', nodes: ['az1'] },
         { at: 230, fault: 'restart', nodes: ['az1'] },
@@ -53,7 +53,7 @@ export const replicationGroupScenario = defineVariant({
       description:
         'The isolated leader can serve strong reads to a nearby application until its lease expires, so the new leader has to wait.',
       seed: 38,
-      set: {
+      settings: {
         apps: 4,
         consistency: 'strong',
         clientTimeout: 14,
@@ -121,15 +121,15 @@ export const replicationGroupScenario = defineVariant({
     states: {
       leader: { tone: 'strong', legend: 'leader' },
       follower: { tone: 'faded', legend: 'follower' },
-      candidate: { tone: 'warm', legend: 'election in progress' },
-      'leader-elect': { tone: 'odd', legend: 'waiting for old lease' },
+      candidate: { tone: 'warning', legend: 'election in progress' },
+      'leader-elect': { tone: 'accent', legend: 'waiting for old lease' },
     },
     messages: {
       ...dynamoDbApiMessageStyles,
       Replicate: { style: 'quiet', legend: 'replication' },
-      Stored: { style: 'quiet', legend: 'replication', word: 'acknowledgment' },
-      Elect: { style: 'grant', legend: 'election', word: 'vote request' },
-      Elected: { style: 'grant', legend: 'election', word: 'vote' },
+      Stored: { style: 'quiet', legend: 'replication', noun: 'acknowledgment' },
+      Elect: { style: 'grant', legend: 'election', noun: 'vote request' },
+      Elected: { style: 'grant', legend: 'election', noun: 'vote' },
     },
     headline: formatReplicationGroupHeadline,
     span: findFailoverOrStaleReadSpan,

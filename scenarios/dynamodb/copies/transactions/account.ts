@@ -139,7 +139,7 @@ export function createAccountItemProtocol(
               reason === 'conflict'
                 ? `rejects ${message.tx} because another transaction is in progress`
                 : `rejects ${message.tx} because the ${reason} check failed`,
-              { did: 'refuse', tx: message.tx, why: reason },
+              { eventType: 'refuse', tx: message.tx, why: reason },
             ),
             saveToDisk(toDisk(next)),
             send(from, { type: 'Refused', tx: message.tx, why: reason } as const, reason),

@@ -166,7 +166,7 @@ export function createTransactionCoordinatorProtocol(
       saveToDisk(toDisk(next)),
       showTransactions(next),
       ...(decision === 'cancel'
-        ? [logEvent(`cancels ${tx} (${reason})`, { did: 'cancel', why: reason })]
+        ? [logEvent(`cancels ${tx} (${reason})`, { eventType: 'cancel', why: reason })]
         : []),
       ...sendOutstandingMessages(tx, entry),
       ...replies,
@@ -197,7 +197,7 @@ export function createTransactionCoordinatorProtocol(
       if (!isDone) return [withRequest];
       return [
         withRequest,
-        logEvent(`finds ${tx} in its ledger and does not apply it again`, { did: 'deduplicate' }),
+        logEvent(`finds ${tx} in its ledger and does not apply it again`, { eventType: 'deduplicate' }),
         sendDynamoDbResponse(from, message, null),
       ];
     }
@@ -317,7 +317,7 @@ export function createTransactionCoordinatorProtocol(
             { ...state, reads: others },
             logEvent(
               `cancels a TransactGetItems call because ${from} ${busy ? 'has a transaction in progress' : 'changed during the read'}`,
-              { did: 'cancel', why: 'conflict' },
+              { eventType: 'cancel', why: 'conflict' },
             ),
             sendDynamoDbRejection(read.from, read.request, 'conflict'),
           ];

@@ -6,13 +6,13 @@ import type { DynamoDbTransactionMessage } from './messages.ts';
 type TransactionEventData =
   /** An item refused to prepare a transaction. */
   | {
-      readonly did: 'refuse';
+      readonly eventType: 'refuse';
       readonly tx: string;
       readonly why: Extract<DynamoDbTransactionMessage, { type: 'Refused' }>['why'];
     }
   /** A transaction was canceled and had no effect. */
-  | { readonly did: 'cancel'; readonly why: DynamoDbRejectionReason }
+  | { readonly eventType: 'cancel'; readonly why: DynamoDbRejectionReason }
   /** A retried transaction was found in the ledger and was not run again. */
-  | { readonly did: 'deduplicate' };
+  | { readonly eventType: 'deduplicate' };
 
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<TransactionEventData>();

@@ -9,7 +9,7 @@ const transactionConflictQuestion: QuestionGenerator<DynamoDbTransactionParams> 
   topic: 'aws',
   level: 3,
   preset: 'transaction-conflict',
-  make(run, rng) {
+  generate(run, rng) {
     const conflicts = findEvents(run, 'refuse').filter(({ why: reason }) => reason === 'conflict');
     const rejection = pickRandom(conflicts, rng);
     if (!rejection) return undefined;

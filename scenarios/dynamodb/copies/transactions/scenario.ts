@@ -26,21 +26,21 @@ export const dynamoDbTransactionsScenario = defineVariant({
       description:
         'Transactions never wait for locks. The second one is canceled, and its application retries.',
       seed: 3,
-      set: { apps: 2, think: 'uniform:4:10', copiesMs: 90, settle: 40 },
+      settings: { apps: 2, think: 'uniform:4:10', copiesMs: 90, settle: 40 },
     },
     'transactional-read': {
       title: 'Reading balances during transfers',
       description:
         'app3 totals three accounts, sometimes with TransactGetItems and sometimes with separate reads. Only the transaction sees a snapshot.',
       seed: 44,
-      set: { apps: 3, think: 'uniform:4:10', copiesMs: 120, settle: 50 },
+      settings: { apps: 3, think: 'uniform:4:10', copiesMs: 120, settle: 50 },
     },
     'transaction-retry': {
       title: 'An idempotent retry with a client token',
       description:
         'The response is lost, so the SDK retries. The client token identifies the duplicate; without it, the money would move twice.',
       seed: 4,
-      set: { apps: 1, think: 'uniform:10:25', clientTimeout: 14, copiesMs: 160, settle: 60 },
+      settings: { apps: 1, think: 'uniform:10:25', clientTimeout: 14, copiesMs: 160, settle: 60 },
       faults: [
         { at: 20, fault: 'cut', from: ['tc1'], to: ['app1'] },
         { at: 48, fault: 'heal' },
@@ -71,7 +71,7 @@ export const dynamoDbTransactionsScenario = defineVariant({
         }),
       },
       preset: 'transaction-conflict',
-      set: { opening: 15 },
+      settings: { opening: 15 },
     },
     'ignores-conflicts': {
       description: 'an item prepares a second transaction while the first is still in progress',
@@ -108,20 +108,20 @@ export const dynamoDbTransactionsScenario = defineVariant({
     lanes: ['coordinator', 'account'],
     states: {
       item: { tone: 'quiet', legend: 'idle', verb: 'has balance' },
-      prepared: { tone: 'warm', legend: 'prepared', verb: 'is prepared, with balance' },
+      prepared: { tone: 'warning', legend: 'prepared', verb: 'is prepared, with balance' },
       idle: { tone: 'quiet', legend: 'idle' },
       coordinates: { tone: 'strong', legend: 'coordinating', verb: 'coordinates' },
     },
     messages: {
       ...dynamoDbApiMessageStyles,
-      Prepare: { style: 'ask', legend: 'request', word: 'prepare' },
-      Prepared: { style: 'grant', legend: 'vote', word: 'vote' },
+      Prepare: { style: 'request', legend: 'request', noun: 'prepare' },
+      Prepared: { style: 'grant', legend: 'vote', noun: 'vote' },
       Refused: { style: 'bad', legend: 'rejected' },
-      Commit: { style: 'decide', legend: 'commit or cancel', word: 'commit' },
-      Cancel: { style: 'decide', legend: 'commit or cancel', word: 'cancel' },
-      Ended: { style: 'reply', legend: 'response', word: 'acknowledgment' },
-      Look: { style: 'ask', legend: 'request', word: 'read' },
-      Looked: { style: 'reply', legend: 'response', word: 'read result' },
+      Commit: { style: 'decide', legend: 'commit or cancel', noun: 'commit' },
+      Cancel: { style: 'decide', legend: 'commit or cancel', noun: 'cancel' },
+      Ended: { style: 'reply', legend: 'response', noun: 'acknowledgment' },
+      Look: { style: 'request', legend: 'request', noun: 'read' },
+      Looked: { style: 'reply', legend: 'response', noun: 'read result' },
     },
     headline: formatTransactionHeadline,
     span: findTransactionHighlightSpan,

@@ -20,13 +20,13 @@ interface Style {
 
 const STYLES: Readonly<Record<ComponentBoxView['state'], Style>> = {
   first: { stroke: 'bad', strokeWidth: 5, fill: 'bad', fillOpacity: 0.25 },
-  dragged: { stroke: 'warm', strokeWidth: 3, fill: 'warm', fillOpacity: 0.1 },
+  dragged: { stroke: 'warning', strokeWidth: 3, fill: 'warning', fillOpacity: 0.1 },
   well: { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 },
 };
 /** The style of a component that lost instances but is not the bottleneck. */
 const DOWN_STYLE: Style = { ...STYLES.well, stroke: 'fault', dash: [7, 5] };
 /** Icons keep the status readable without relying on color. */
-const STATUS_ICONS = { first: ['×', 'bad'], dragged: ['!', 'warm'] } as const;
+const STATUS_ICONS = { first: ['×', 'bad'], dragged: ['!', 'warning'] } as const;
 
 const getTextLines = (box: ComponentBoxView, maxNameWidth: number) => {
   const down = box.down === undefined ? [] : [`× ${box.down}`];

@@ -77,7 +77,7 @@ function buildLatencyTrack(design: Design, metrics: DesignRunMetrics): MetricCha
   const series: TimeSeriesView[] = [
     {
       legend: `p99${clientSuffix}`,
-      tone: 'warm',
+      tone: 'warning',
       as: 'line',
       points: toPoints(metrics, p99, factor, hasLatency),
     },
@@ -126,7 +126,7 @@ function buildBacklogTrack(
     const [unit, factor] = chooseTimeUnit([...queue.series.age, ...(target ? [target.ms] : [])]);
     const series: TimeSeriesView = {
       legend: sanitizeLabel(queue.name, 40),
-      tone: 'odd',
+      tone: 'accent',
       as: 'area',
       points: toPoints(metrics, queue.series.age, factor),
     };
@@ -144,7 +144,7 @@ function buildBacklogTrack(
   return createTrack('Queue length', 'requests', [
     {
       legend: sanitizeLabel(congested.name, 40),
-      tone: 'odd',
+      tone: 'accent',
       as: 'area',
       points: toPoints(metrics, congested.series.waiting),
     },

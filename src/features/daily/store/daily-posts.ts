@@ -1,4 +1,5 @@
 /** The posts that schedules make. A `day` is a local date such as `2026-11-22`, and times are epoch milliseconds. */
+
 import { and, desc, eq, gt, gte, isNotNull, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
 import type { PgColumn } from 'drizzle-orm/pg-core';
 import type { Platform } from '../../../chat/index.ts';
@@ -17,6 +18,7 @@ import {
   prepareQuery,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeGeneratedQuestion } from './legacy-daily-posts.ts';
 import { scheduleTables, setScheduleDueTimes } from './schedules.ts';
 
 export interface NewDailyPost {
@@ -76,7 +78,7 @@ export const dailyPostTables = defineTables((schema) => {
       /** The ID of a written or generated question, or null for a review reminder. */
       question: text(),
       /** A copy of a generated question, so that it stays the same when the simulator changes. */
-      made: json<unknown>(),
+      made: json<unknown>({ upgrade: upgradeGeneratedQuestion }),
       /** The practice session of a personal question. */
       session: integer(),
       /** When the lease of the process that is working on this slot expires. */

@@ -67,16 +67,16 @@ export const designEndpoints = defineEndpoints<DesignApi, DesignServices>({
     input: z.object({ text: z.string().max(MAX_DESIGN_TEXT_LENGTH), experiment: experimentSchema }),
     policy: allowAll,
     async run({ text, experiment }, context) {
-      const recipe = await buildRunConfig(text, experiment, context);
+      const requestedConfig = await buildRunConfig(text, experiment, context);
       const { report, view } = await context.workers.run(
         designViewJob,
         experiment.type === 'load-test'
-          ? { do: 'limit', recipe }
+          ? { do: 'limit', runConfig: requestedConfig }
           : experiment.type === 'worst-fault'
-            ? { do: 'weakest', recipe, upTo: false }
-            : { do: 'run', recipe, fixes: true },
+            ? { do: 'weakest', runConfig: requestedConfig, upTo: false }
+            : { do: 'run', runConfig: requestedConfig, fixes: true },
       );
-      const runConfig = report.broken ?? recipe;
+      const runConfig = report.broken ?? requestedConfig;
       return {
         id: await saveDesign(runConfig, context, { isCurrent: true }),
         faults: runConfig.trouble.map(describeDesignFault),

@@ -96,7 +96,7 @@ export async function readDesignEditForm(
   interaction: ActionInteraction<DesignEditArgs>,
   context: DesignContext,
 ): Promise<
-  | { readonly recipe: DesignRunConfig; readonly next: DesignFollowUpAction }
+  | { readonly runConfig: DesignRunConfig; readonly next: DesignFollowUpAction }
   | { readonly disambiguationReply: Reply }
 > {
   const next =
@@ -111,13 +111,13 @@ export async function readDesignEditForm(
     );
   const previous =
     (await findDesignById(interaction.args.designId ?? '', context)) ?? createDesignRunConfig('');
-  if (!upload) return { recipe: replaceDesignText(previous, typedText), next };
+  if (!upload) return { runConfig: replaceDesignText(previous, typedText), next };
   const runConfig = replaceDesignText(previous, stripDesignCodeFence(upload.text));
   if (
     typedText === '' ||
     normalizeLines(typedText) === normalizeLines(getPrefilledText(interaction.args, previous.text))
   )
-    return { recipe: runConfig, next };
+    return { runConfig, next };
   const [uploadedId, typedId] = [
     await saveDesign(runConfig, context),
     await saveDesign(replaceDesignText(previous, typedText), context),

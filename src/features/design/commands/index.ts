@@ -329,7 +329,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
         const submission = await readDesignEditForm(interaction, context);
         return 'disambiguationReply' in submission
           ? submission.disambiguationReply
-          : designReplyHandlers[submission.next](submission.recipe, context);
+          : designReplyHandlers[submission.next](submission.runConfig, context);
       },
     },
     against: {

@@ -49,7 +49,7 @@ const withEditOnError =
 export const replyWithDesignRun = withEditOnError(async (runConfig, context) =>
   buildDesignRunReply(
     runConfig,
-    await context.workers.run(designJob, { do: 'run', recipe: runConfig, fixes: true }),
+    await context.workers.run(designJob, { do: 'run', runConfig, fixes: true }),
     context,
   ),
 );
@@ -64,7 +64,7 @@ export async function replyWithDesignComparison(
     await attributeErrorsToDesign(config, () => parseRunnableDesign(config.text));
   const result = await context.workers.run(designJob, {
     do: 'compare',
-    recipe: runConfig,
+    runConfig,
     against: otherConfig,
   });
   const [upper] = result.reports;
@@ -103,7 +103,7 @@ export const designReplyHandlers: Readonly<Record<DesignFollowUpAction, DesignRe
 };
 
 async function buildLoadTestReply(runConfig: DesignRunConfig, context: DesignContext): Promise<Reply> {
-  const result = await context.workers.run(designJob, { do: 'limit', recipe: runConfig });
+  const result = await context.workers.run(designJob, { do: 'limit', runConfig });
   const [report] = result.reports;
   const id = await saveDesign(runConfig, context, { isCurrent: true });
   return {
@@ -174,8 +174,7 @@ export async function replyWithCostEstimate(
   runConfig: DesignRunConfig,
   { workers }: DesignContext,
 ): Promise<Reply> {
-  const { title, cost } = (await workers.run(designJob, { do: 'run', recipe: runConfig, fixes: false }))
-    .reports[0];
+  const { title, cost } = (await workers.run(designJob, { do: 'run', runConfig, fixes: false })).reports[0];
   const sources = new Set(cost.lines.map(({ source, url, on }) => `[${source}](${url}), ${on}`));
   return privateReply(
     heading(

@@ -67,7 +67,7 @@ async function resolveDesignArgument(
   { store, designs, learner }: DesignContext,
 ): Promise<DesignRunConfig | undefined> {
   const input = design?.trim() ?? '';
-  if (input === '') return (await store.designs.findLatest(learner.id))?.recipe;
+  if (input === '') return (await store.designs.findLatest(learner.id))?.runConfig;
   const found = await findDesignById(input, { store, designs });
   if (found) return found;
   if (/[\n:;]|->|→|=>|>>/.test(input)) return createDesignRunConfig(stripDesignCodeFence(input));

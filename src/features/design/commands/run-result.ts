@@ -24,10 +24,10 @@ export function buildDesignRunResult(
   const { verdict, cost } = report;
   return {
     headline: `${report.headline}.`,
-    ...(verdict && { verdict: { status: verdict.status, label: verdict.says } }),
+    ...(verdict && { verdict: { status: verdict.status, label: verdict.description } }),
     load: report.load,
-    targets: report.targets.map(({ says, verdict: status, found, reason }) => ({
-      label: says,
+    targets: report.targets.map(({ description, verdict: status, found, reason }) => ({
+      label: description,
       status,
       detail: reason === undefined ? found : `${found}. Undetermined because ${reason}.`,
     })),
@@ -41,7 +41,7 @@ export function buildDesignRunResult(
     cost: { total: formatDollars(cost.dollars), lines: cost.lines.map(formatCostLine), note: cost.note },
     ...(report.tried > 0 && { fixSummary: describeFixSearch(report) }),
     fixes: report.fixes.map((fix) => ({
-      change: fix.says,
+      change: fix.description,
       cost: formatFixCost(fix),
       tradeOff: fix.tradeOff,
       text: fix.text,

@@ -60,7 +60,7 @@ export async function buildDesignRunReply(
   return {
     blocks: [
       heading(
-        `${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: ${report.verdict?.says ?? 'results'}`,
+        `${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: ${report.verdict?.description ?? 'results'}`,
       ),
       buildDesignImageBlock(report.title, result),
       text([...runConfig.trouble.map(describeDesignFault), `${report.headline}.`].join('\n')),
@@ -74,7 +74,7 @@ export async function buildDesignRunReply(
               ...fixes.map(
                 (fix, i): Button => ({
                   action: designActions.beside.id({ designId: id, otherDesignId: fix.id }),
-                  label: truncateAtWord(`${i + 1}. ${fix.says}`, 75),
+                  label: truncateAtWord(`${i + 1}. ${fix.description}`, 75),
                 }),
               ),
             ),

@@ -21,7 +21,7 @@ export const designTables = defineTables((schema) => {
       id: text().notNull(),
       learner: defineLearnerForeignKey(schema).notNull(),
       /** The design and its run options, as canonical JSON. */
-      recipe: text().notNull(),
+      runConfig: text('recipe').notNull(),
       at: integer().notNull(),
     },
     (t) => [primaryKey(t.learner, t.id), index('designs_id').on(t.id)],
@@ -43,7 +43,7 @@ export type DesignRepository = ReturnType<typeof createDesignRepository>;
 
 export function createDesignRepository(database: Database) {
   const { designs } = designTables(database);
-  const columns = { id: designs.id, json: designs.recipe };
+  const columns = { id: designs.id, json: designs.runConfig };
   const selectById = prepareQuery((db) =>
     db.select(columns).from(designs).where(equalsPlaceholder(designs.id)).limit(1),
   );
@@ -70,7 +70,7 @@ export function createDesignRepository(database: Database) {
         const id = await reserveUniqueContentHashId(tx, json, (candidate) => getJson(tx, candidate));
         await tx
           .insert(designs)
-          .values({ id, learner: learnerId, recipe: json, at: ranAtMs ?? NEVER_RAN })
+          .values({ id, learner: learnerId, runConfig: json, at: ranAtMs ?? NEVER_RAN })
           .onConflictDoUpdate({
             target: [designs.learner, designs.id],
             set: { at: ranAtMs ?? sql`${designs.at}` },
@@ -99,9 +99,9 @@ export function createDesignRepository(database: Database) {
     /** Returns the design that the learner ran most recently. */
     async findLatest(
       learnerId: number,
-    ): Promise<{ readonly id: string; readonly recipe: DesignRunConfig } | undefined> {
+    ): Promise<{ readonly id: string; readonly runConfig: DesignRunConfig } | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectLatest(db, { learner: learnerId })));
-      return row && { id: row.id, recipe: parseDesign(row.json) };
+      return row && { id: row.id, runConfig: parseDesign(row.json) };
     },
   };
 }

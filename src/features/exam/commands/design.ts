@@ -169,7 +169,7 @@ async function drawSolvableSeed(context: ExamContext): Promise<number> {
 async function runDesign(runConfig: DesignRunConfig, { workers }: ExamContext) {
   const { picture, reports, alt } = await workers.run(designJob, {
     do: 'run',
-    recipe: runConfig,
+    runConfig,
     fixes: false,
   });
   const { targets } = getElementOrThrow(reports, 0);

@@ -48,10 +48,10 @@ export function layoutCertificate({
     width: DIAGRAM_WIDTH_PX - 40,
     height: HEIGHT - 40,
     radius: 18,
-    stroke: 'warm',
+    stroke: 'warning',
     strokeWidth: 3,
   });
-  draft.addText('QUORUM CERTIFICATE', LEFT, 80, { size: 24, weight: 700, paint: 'warm' });
+  draft.addText('QUORUM CERTIFICATE', LEFT, 80, { size: 24, weight: 700, paint: 'warning' });
   draft.addText(`${date} · Open Badges 3.0`, right, 80, { size: 24, paint: 'muted', align: 'right' });
   const holder = sanitizeLabel(name);
   draft.addText(holder, LEFT, 160, { size: fitFontSize(holder, 80, 700), weight: 700 });
@@ -118,24 +118,24 @@ function drawSeal(draft: DiagramBuilder): void {
   draft.areas.push({
     ...createCircle(SEAL.x, SEAL.y, SEAL.radius + 42),
     fill: 'grid',
-    stroke: 'warm',
+    stroke: 'warning',
     strokeWidth: 3,
   });
   nodes.forEach((node, i) => {
     for (const other of nodes.slice(i + 1)) {
       const path = formatLinePath(node.x, node.y, other.x, other.y);
-      if (node.agrees && other.agrees) draft.links.push({ path, stroke: 'warm', strokeWidth: 5 });
+      if (node.agrees && other.agrees) draft.links.push({ path, stroke: 'warning', strokeWidth: 5 });
       else if ([1, 4].includes(nodes.indexOf(other) - i))
         draft.lines.push({ path, stroke: 'quiet', strokeWidth: 2, dash: [5, 5] });
     }
     draft.boxes.push({
       ...createCircle(node.x, node.y, node.agrees ? 24 : 16),
-      fill: node.agrees ? 'warm' : 'quiet',
+      fill: node.agrees ? 'warning' : 'quiet',
     });
     if (node.agrees)
       draft.marks.push({
         path: createCheckmarkPath(node.x, node.y),
-        stroke: 'on warm',
+        stroke: 'on warning',
         strokeWidth: 4,
         cap: 'round',
       });

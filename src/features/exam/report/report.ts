@@ -58,7 +58,7 @@ export function layoutCompetencyReport({ headline, passScore, rows }: Competency
     });
     if (estimate) {
       const { score, low, high } = estimate;
-      const fill = low >= passScore ? 'good' : high < passScore ? 'warm' : 'quiet';
+      const fill = low >= passScore ? 'good' : high < passScore ? 'warning' : 'quiet';
       draft.lines.push({ path: formatLinePath(PLOT.left, y, PLOT.right, y), stroke: 'grid', strokeWidth: 2 });
       draft.boxes.push({
         x: scoreToX(low),

@@ -11,6 +11,7 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeRunConfigField } from '../../../sim/legacy-run-config.ts';
 import type { RunConfig } from '../../../sim/scenario.ts';
 
 /**
@@ -51,7 +52,7 @@ export interface ExerciseAttempt {
 /** Everything needed to reproduce a failure. */
 export interface SubmissionReproCase {
   readonly source: string;
-  readonly recipe: RunConfig;
+  readonly runConfig: RunConfig;
 }
 
 export const exerciseAttemptTables = defineTables((schema) => {
@@ -75,7 +76,7 @@ export const exerciseAttemptTables = defineTables((schema) => {
       seeds: integer().notNull(),
       questions: json<readonly string[]>().notNull(),
       /** This large column comes last so that SQLite can read the others without loading it. */
-      failed: json<SubmissionReproCase>(),
+      failed: json<SubmissionReproCase>({ upgrade: upgradeRunConfigField }),
     },
     (t) => [uniqueIndex('attempts_event').on(t.event), index('attempts_learner').on(t.learner, t.at)],
   );

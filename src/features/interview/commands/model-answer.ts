@@ -127,7 +127,7 @@ async function buildIllustration(
   const variant = section === 'High-level design' ? working : section === 'Deep dives' && first;
   if (!variant) return [];
   const runConfig = createDesignRunConfig(variant.text);
-  const picture = await context.workers.run(designJob, { do: 'run', recipe: runConfig, fixes: false }).then(
+  const picture = await context.workers.run(designJob, { do: 'run', runConfig, fixes: false }).then(
     (result) => buildDesignImageBlock(getElementOrThrow(result.reports, 0).title, result),
     (error: unknown) => {
       if (error instanceof InvalidInputError) return code(variant.text);

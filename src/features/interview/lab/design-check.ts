@@ -86,7 +86,7 @@ export async function checkCandidateDesign(
   try {
     const result = await context.workers.run(designJob, {
       do: 'run',
-      recipe: runConfig,
+      runConfig,
       fixes: false,
     });
     const report = getElementOrThrow(result.reports, 0);

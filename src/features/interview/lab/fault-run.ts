@@ -101,7 +101,7 @@ async function simulateDesign(
 ): Promise<SimulationOutput> {
   const result = await context.workers.run(designJob, {
     do: 'weakest',
-    recipe: createDesignRunConfig(designText),
+    runConfig: createDesignRunConfig(designText),
     upTo: stopAtFault,
   });
   const report = getElementOrThrow(result.reports, 0);
@@ -153,7 +153,7 @@ async function simulateProtocol(
       };
     }
     const openAction = crossFeatureActions.simulate.open.id({
-      runId: await context.store.runs.save(generated.moment.recipe, context.now()),
+      runId: await context.store.runs.save(generated.moment.runConfig, context.now()),
     });
     return {
       picture: await renderFullQuestionRun(generated, context),

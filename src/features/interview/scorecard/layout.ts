@@ -62,7 +62,7 @@ function layoutRow(draft: DiagramBuilder, row: ScorecardRowView, top: number): n
   const ratedLevels = new Set(raters.map((one) => one.level));
   anchors.forEach((anchor, i) => {
     const isReached = i + 1 === level;
-    const fill: ColorRole = isReached ? (level > 2 ? 'good' : 'warm') : 'grid';
+    const fill: ColorRole = isReached ? (level > 2 ? 'good' : 'warning') : 'grid';
     draft.boxes.push({
       x: getCellX(i + 1),
       y: cellTop,
@@ -78,7 +78,7 @@ function layoutRow(draft: DiagramBuilder, row: ScorecardRowView, top: number): n
       draft.addText(lineText, getCellX(i + 1) + 12, y, {
         size: CELL.size,
         weight: isReached ? 600 : 400,
-        paint: isReached ? `on ${fill as 'good' | 'warm'}` : 'muted',
+        paint: isReached ? `on ${fill as 'good' | 'warning'}` : 'muted',
       });
     });
   });

@@ -138,7 +138,7 @@ function summarizeVotes(debrief: PanelBallotSummary): Pick<ScorecardView, 'headl
   return {
     headline,
     badge: {
-      tone: agreedCount === jointlyScored.length ? 'good' : 'warm',
+      tone: agreedCount === jointlyScored.length ? 'good' : 'warning',
       text: `agreed on ${agreedCount} of ${jointlyScored.length}`,
     },
   };

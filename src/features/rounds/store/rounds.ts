@@ -13,6 +13,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { RoundPuzzle } from '../puzzle.ts';
+import { upgradePuzzle } from './legacy-rounds.ts';
 
 /** Points from rounds within this window add up in the standings. */
 export const ROUND_STANDINGS_WINDOW_MS = 12 * 3_600_000;
@@ -84,7 +85,7 @@ export const roundTables = defineTables((schema) => {
       result: json<readonly string[]>(),
       due: integer(),
       tries: integer().notNull().default(0),
-      puzzle: json<RoundRecord['puzzle']>().notNull(),
+      puzzle: json<RoundRecord['puzzle']>({ upgrade: upgradePuzzle }).notNull(),
     },
     (t) => [
       uniqueIndex('rounds_open').on(t.channel).where(sql`ended is null`),

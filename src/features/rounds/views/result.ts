@@ -48,7 +48,8 @@ export async function buildRoundResultMessages(
   const round = { ...stored, plays: disambiguateNames(stored.plays, allPlayers) };
   const { kind, options, explanation } = round.puzzle;
   const { scene } = getElementOrThrow(options, getWinningOption(round));
-  const runId = 'recipe' in scene ? await services.store.runs.save(scene.recipe, services.now()) : undefined;
+  const runId =
+    'runConfig' in scene ? await services.store.runs.save(scene.runConfig, services.now()) : undefined;
   // Each image is uploaded as soon as it is rendered.
   const preupload = (blocks: MessageBlock[]) => {
     if (includeImages) void services.outbox(round.place.platform)?.preloadImages?.(round.place, blocks, true);
@@ -111,8 +112,10 @@ export async function renderRoundOutcomeImage(
   scene: RoundImageSpec,
   services: RoundServices,
 ): Promise<MessageBlock> {
-  if (puzzle.kind !== 'next' || !('recipe' in scene)) return renderRoundImageBlock(scene, services);
-  const { picture, summary } = await services.workers.run(timelineAnimationJob, { recipe: scene.recipe });
+  if (puzzle.kind !== 'next' || !('runConfig' in scene)) return renderRoundImageBlock(scene, services);
+  const { picture, summary } = await services.workers.run(timelineAnimationJob, {
+    runConfig: scene.runConfig,
+  });
   return createRoundImageBlock('round', picture, formatRunAltText(summary));
 }
 

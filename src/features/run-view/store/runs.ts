@@ -9,6 +9,7 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeRunConfig } from '../../../sim/legacy-run-config.ts';
 import type { RunConfig } from '../../../sim/scenario.ts';
 
 export const runConfigTables = defineTables(({ table, integer, text, json }) => ({
@@ -16,7 +17,7 @@ export const runConfigTables = defineTables(({ table, integer, text, json }) => 
   runs: table('runs', {
     id: text().primaryKey(),
     /** The configuration as canonical JSON. */
-    recipe: json<RunConfig>().notNull(),
+    runConfig: json<RunConfig>({ name: 'recipe', upgrade: upgradeRunConfig }).notNull(),
     at: integer().notNull(),
   }),
 }));
@@ -28,12 +29,12 @@ export type RunConfigRepository = ReturnType<typeof createRunConfigRepository>;
 export function createRunConfigRepository(database: Database) {
   const { runs } = runConfigTables(database);
   const selectRun = prepareQuery((db) =>
-    db.select({ config: runs.recipe }).from(runs).where(equalsPlaceholder(runs.id)),
+    db.select({ config: runs.runConfig }).from(runs).where(equalsPlaceholder(runs.id)),
   );
   const insertRun = prepareQuery((db) =>
     db
       .insert(runs)
-      .values(placeholdersFor(runs, 'id', 'recipe', 'at'))
+      .values(placeholdersFor(runs, 'id', 'runConfig', 'at'))
       .onConflictDoNothing(),
   );
 
@@ -51,7 +52,7 @@ export function createRunConfigRepository(database: Database) {
       const tryInsert = async (id: string) => {
         const [, stored] = await database.write((db) =>
           pipelineQueries([
-            insertRun(db, { id, recipe: JSON.parse(json), at }),
+            insertRun(db, { id, runConfig: JSON.parse(json), at }),
             fetchFirstRow(selectRun(db, { id })),
           ]),
         );

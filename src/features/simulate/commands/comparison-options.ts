@@ -76,12 +76,12 @@ function suggestParamChanges(scenario: Scenario, runConfig: RunConfig): SelectOp
   const roles = getRoleSignature(scenario, runConfig);
   const hasSameRoles = (other: RunConfig) => getRoleSignature(scenario, other) === roles;
   const currentSettings = {
-    ...stringifyRunSettings(scenario.presets[runConfig.preset]?.set),
-    ...runConfig.set,
+    ...stringifyRunSettings(scenario.presets[runConfig.preset]?.settings),
+    ...runConfig.settings,
   };
   const similarSettings = Object.entries(scenario.presets)
     .filter(([name]) => hasSameRoles(createRunConfig(scenario, name)))
-    .map(([, { set }]) => stringifyRunSettings(set));
+    .map(([, { settings }]) => stringifyRunSettings(settings));
   // Choices come first because they change what the protocol does, while numbers only change how much.
   const getRank = (name: string) => (scenario.params[name]?.choices ? 0 : 1);
   const names = [...new Set([currentSettings, ...similarSettings].flatMap(Object.keys))].sort(
@@ -94,7 +94,7 @@ function suggestParamChanges(scenario: Scenario, runConfig: RunConfig): SelectOp
     return [
       ...new Set([
         param.default,
-        ...similarSettings.flatMap((set) => set[name] ?? []),
+        ...similarSettings.flatMap((settings) => settings[name] ?? []),
         ...(param.choices ?? []),
       ]),
     ]
@@ -102,7 +102,7 @@ function suggestParamChanges(scenario: Scenario, runConfig: RunConfig): SelectOp
         (value) =>
           value !== currentValue &&
           /^\S{1,50}$/.test(value) &&
-          hasSameRoles({ ...runConfig, set: { ...runConfig.set, [name]: value } }),
+          hasSameRoles({ ...runConfig, settings: { ...runConfig.settings, [name]: value } }),
       )
       .slice(0, param.choices?.length ?? 1)
       .map((value) => ({

@@ -110,7 +110,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
     const scenario = context.scenarios.get(savedConfig?.scenario ?? id);
     const runConfig = savedConfig
       ? resolveConfigAliases(scenario, savedConfig)
-      : createComparisonBaseConfig(scenario, preset, against, { seed, set: parseRunSettingPairs(set) });
+      : createComparisonBaseConfig(scenario, preset, against, { seed, settings: parseRunSettingPairs(set) });
     if (animate && against !== undefined)
       throw new UserError("A comparison can't be animated. Remove either `animate` or `against`.");
     if (animate) return showAnimatedRun(runConfig, context);
@@ -292,7 +292,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       policy: allowAll,
       ackMode: 'private',
       async run(interaction, context) {
-        const { recipe: runConfig, step } = await loadRunStep(interaction, context);
+        const { runConfig, step } = await loadRunStep(interaction, context);
         const scenario = context.scenarios.get(runConfig.scenario);
         const { params, actors } = validateAndResolveRunConfig(scenario, runConfig);
         // This throws an error in which the scenario explains why no fault applies and what to change
@@ -312,7 +312,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       policy: allowAll,
       ackMode: 'reply',
       async run(interaction, context) {
-        const { recipe: runConfig, step } = await loadRunStep(interaction, context);
+        const { runConfig, step } = await loadRunStep(interaction, context);
         return simulateAndShowRun(
           withInjectedFault(runConfig, getSelectedFault(interaction, step.faultOptions)),
           context,
@@ -330,10 +330,10 @@ async function loadRunStep(
 ) {
   const runConfig = await loadRunConfig(interaction.args.runId, context);
   const { step } = await context.workers.run(simulationSummaryJob, {
-    recipe: runConfig,
+    runConfig,
     step: interaction.args.step,
   });
-  if (step) return { recipe: runConfig, step };
+  if (step) return { runConfig, step };
   throw new UserError('Step to the point where you want to inject the fault, then press the button again.');
 }
 
@@ -347,10 +347,7 @@ async function shareRunWithChannel(
   const { runId, stepOrRunId, view, channel, thread } = interaction.args;
   const showComparison = async () => {
     const against = await loadRunConfig(stepOrRunId, context);
-    return showRunComparison(
-      { recipe: runConfig, against, ...(view === 'rule' && { explanation: '' }) },
-      context,
-    );
+    return showRunComparison({ runConfig, against, ...(view === 'rule' && { explanation: '' }) }, context);
   };
   const runReply = await (view === 'run'
     ? reopenRun({ runId, step: Number(stepOrRunId) }, context)
@@ -418,10 +415,7 @@ const compareRuns = async (
   against: string,
   context: SimulateCommandContext,
 ): Promise<Reply> =>
-  showRunComparison(
-    await context.workers.run(chooseRunsToCompareJob, { recipe: runConfig, against }),
-    context,
-  );
+  showRunComparison(await context.workers.run(chooseRunsToCompareJob, { runConfig, against }), context);
 
 async function loadRunConfig(
   runId: string,

@@ -75,7 +75,7 @@ async function drawComparison(
   const { scenario, preset, ...overrides } = recording.simulation;
   const runConfig = createRunConfig(scenarios.get(scenario), preset, overrides);
   const checked = await workers.run(recordingImageJob, { recording, theme });
-  const { picture, summary } = await workers.run(runTimelineImageJob, { recipe: runConfig, theme });
+  const { picture, summary } = await workers.run(runTimelineImageJob, { runConfig, theme });
   return {
     recording,
     checked,

@@ -61,7 +61,7 @@ export const linearizableKvWorkload: MaelstromWorkload = {
         linearizable: defineSafetyCheck(
           'Every operation appears to take effect atomically at some point between its request and its response.',
           () => {
-            const { culprit, gaveUp } = checkLinearizability(
+            const { counterexample, gaveUp } = checkLinearizability(
               calls,
               createSequentialSpec('cas-register', null),
             );
@@ -70,8 +70,11 @@ export const linearizableKvWorkload: MaelstromWorkload = {
                 `The linearizability checker could not finish (${gaveUp}). Try a lower --concurrency.`,
               );
             return (
-              culprit &&
-              createWorkloadViolation(culprit.detail, ...calls.filter(({ op }) => culprit.ops.includes(op)))
+              counterexample &&
+              createWorkloadViolation(
+                counterexample.detail,
+                ...calls.filter(({ op }) => counterexample.ops.includes(op)),
+              )
             );
           },
         ),

@@ -13,13 +13,12 @@ import {
   uniqueIndex,
 } from 'drizzle-orm/pg-core';
 import { type SqlDialect, TABLES_WITH_ROWID } from '../sql/dialect.ts';
-import { COLUMN_CODECS } from '../sql/encoding.ts';
+import { COLUMN_CODECS, type JsonColumnOptions } from '../sql/encoding.ts';
 
 /** The "C" collation sorts by bytes, as SQLite does, whatever the database's locale is. */
 const TEXT_TYPE = 'text collate "C"';
 
 const boolean = customType<{ data: boolean }>({ dataType: () => 'smallint', ...COLUMN_CODECS.boolean });
-const json = customType<{ data: unknown }>({ dataType: () => TEXT_TYPE, ...COLUMN_CODECS.json });
 const id = () => bigint({ mode: 'number' }).generatedByDefaultAsIdentity().primaryKey();
 
 /** The builders that `defineTables` receives on Postgres. `sqlite/schema-builder.ts` mirrors them. */
@@ -35,7 +34,8 @@ export const postgresSchemaBuilder = {
   real: customType<{ data: number }>({ dataType: () => 'double precision', ...COLUMN_CODECS.real }),
   text: customType<{ data: string }>({ dataType: () => TEXT_TYPE, ...COLUMN_CODECS.text }),
   blob: customType<{ data: Buffer }>({ dataType: () => 'bytea' }),
-  json: <Value>() => json().$type<Value>(),
+  json: <Value>({ name = '', upgrade }: JsonColumnOptions<Value> = {}) =>
+    customType<{ data: Value }>({ dataType: () => TEXT_TYPE, ...COLUMN_CODECS.json(upgrade) })(name),
   boolean,
   /** A required boolean that defaults to false. drizzle-kit does not encode defaults, and Postgres needs 0 here. */
   flag: () =>

@@ -9,7 +9,7 @@ import {
   sqliteTable,
   uniqueIndex,
 } from 'drizzle-orm/sqlite-core';
-import { COLUMN_CODECS } from '../sql/encoding.ts';
+import { COLUMN_CODECS, type JsonColumnOptions } from '../sql/encoding.ts';
 import type { SchemaBuilder } from '../sql/tables.ts';
 
 const boolean = customType<{ data: boolean }>({ dataType: () => 'integer', ...COLUMN_CODECS.boolean });
@@ -23,7 +23,8 @@ const builders = {
   real: customType<{ data: number }>({ dataType: () => 'real', ...COLUMN_CODECS.real }),
   text: customType<{ data: string }>({ dataType: () => 'text', ...COLUMN_CODECS.text }),
   blob: customType<{ data: Buffer }>({ dataType: () => 'blob' }),
-  json: customType<{ data: unknown }>({ dataType: () => 'text', ...COLUMN_CODECS.json }),
+  json: <Value>({ name = '', upgrade }: JsonColumnOptions<Value> = {}) =>
+    customType<{ data: Value }>({ dataType: () => 'text', ...COLUMN_CODECS.json(upgrade) })(name),
   boolean,
   flag: () => boolean().notNull().default(false),
   primaryKey: (...columns: [SQLiteColumn, ...SQLiteColumn[]]) => primaryKey({ columns }),

@@ -37,7 +37,7 @@ export const leaderboardChartSpec: TopLevelSpec = {
     createTextLayer('strong', 'datum.rank', {
       x: 32,
       align: 'center',
-      color: { expr: "paint[datum.rank > 3 ? 'muted' : datum.rank == 2 ? 'background' : 'on second']" },
+      color: { expr: "paint[datum.rank > 3 ? 'muted' : datum.rank == 2 ? 'background' : 'on secondary']" },
     }),
     createTextLayer('strong', "fit(datum.name, bars - 98, 'strong')", { x: 74 }),
     createBarLayer(26, 'bars', 'bars + max(4, datum.points * unit)', "paint[datum.you ? 'warm' : 'strong']"),

@@ -95,7 +95,8 @@ export function buildComparisonView(
     const run = side === 0 ? a : b;
     const { logs, ...view } = (side === 0 ? above : below).runView;
     const otherView = (side === 0 ? below : above).runView;
-    const mutant = run.runConfig.twin === undefined ? undefined : run.scenario.mutants[run.runConfig.twin];
+    const mutant =
+      run.runConfig.mutant === undefined ? undefined : run.scenario.mutants[run.runConfig.mutant];
     return {
       caption: captions[side],
       headline: sanitizeLabel(run.scenario.presentation.headline(run), 120),
@@ -145,7 +146,7 @@ function describeReproduction(a: SimulationRun, b: SimulationRun): string[] {
     formatSimulateCommandArgs(a.scenario, a.runConfig, b.runConfig) ?? a.scenario.title;
   const title =
     a.runConfig.preset === b.runConfig.preset ? a.scenario.presets[a.runConfig.preset]?.title : undefined;
-  const settings = Object.entries(a.runConfig.set).map(([name, value]) => `${name}=${value}`);
+  const settings = Object.entries(a.runConfig.settings).map(([name, value]) => `${name}=${value}`);
   return [
     commandArguments,
     ...(title ? [title] : []),

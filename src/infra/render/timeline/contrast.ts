@@ -50,12 +50,12 @@ export function buildComparisonCaptions(a: SimulationRun, b: SimulationRun): rea
   const presetsDiffer = addIfDifferent((run) => run.runConfig.preset);
   // A mutant that the preset selects by default is already implied by the preset's name.
   const isMutantImplied = (run: SimulationRun) =>
-    presetsDiffer && run.runConfig.twin === run.scenario.presets[run.runConfig.preset]?.mutant;
+    presetsDiffer && run.runConfig.mutant === run.scenario.presets[run.runConfig.preset]?.mutant;
   if (!isMutantImplied(a) || !isMutantImplied(b))
     addIfDifferent((run) =>
-      run.runConfig.twin === undefined ? 'Correct version' : `Buggy variant: ${run.runConfig.twin}`,
+      run.runConfig.mutant === undefined ? 'Correct version' : `Buggy variant: ${run.runConfig.mutant}`,
     );
-  for (const name of new Set([...Object.keys(a.runConfig.set), ...Object.keys(b.runConfig.set)]))
+  for (const name of new Set([...Object.keys(a.runConfig.settings), ...Object.keys(b.runConfig.settings)]))
     addIfDifferent((run) => formatSetting(run, name));
   addIfDifferent((run) => `seed ${run.runConfig.seed}`);
   const faultsDiffer =
@@ -69,7 +69,7 @@ export function buildComparisonCaptions(a: SimulationRun, b: SimulationRun): rea
 }
 
 function formatSetting(run: SimulationRun, name: string): string {
-  const override = run.runConfig.set[name];
+  const override = run.runConfig.settings[name];
   if (name === 'faults') return override === undefined ? 'default faults' : `faults=${override}`;
   return `${name}=${formatValue(run.params[name])}`;
 }
@@ -113,7 +113,7 @@ function describeVerdictDifference(a: SimulationRun, b: SimulationRun): string |
   const [first, ...others] = [...failedAbove, ...failedBelow];
   if (first === undefined) return undefined;
   const [failing, passing, position] = failedAbove.length > 0 ? [a, b, 'top'] : [b, a, 'bottom'];
-  const isOnlyMutant = failing.runConfig.twin !== undefined && passing.runConfig.twin === undefined;
+  const isOnlyMutant = failing.runConfig.mutant !== undefined && passing.runConfig.mutant === undefined;
   const subject = isOnlyMutant ? 'buggy variant' : `${position} run`;
   return `Only the ${subject} fails the “${first}” check${others.length > 0 ? ` and ${others.length} more` : ''}`;
 }

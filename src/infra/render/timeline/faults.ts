@@ -136,9 +136,9 @@ function getFaultLabels(event: TraceEventOfKind<'fault'>, lanes: ReadonlyMap<str
     case 'clock':
       return [`clock${suffix} ${formatClockFault(event)}`, `clock${suffix}`, 'clock'];
     case 'byzantine':
-      return event.behaviour === 'silent'
+      return event.behavior === 'silent'
         ? [`${nodeNames} is silent`, 'silent']
-        : [`${nodeNames} is Byzantine (${event.behaviour})`, `${nodeNames} is Byzantine`, 'Byzantine'];
+        : [`${nodeNames} is Byzantine (${event.behavior})`, `${nodeNames} is Byzantine`, 'Byzantine'];
     case 'restart':
     case 'resume':
     case 'heal':
@@ -362,7 +362,7 @@ function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: num
     const text = truncateToWidth(`${violation.prefix ?? 'Check failed'}: ${violation.text}`, 540, size, 600);
     const width = measureTextWidth(text, size, 600);
     const textX = x1 + 8 + width <= columns.right ? x1 + 8 : x1 - 8 - width;
-    const paint = violation.isGuaranteed ? 'lost' : 'warm';
+    const paint = violation.isGuaranteed ? 'lost' : 'warning';
     const flag = { kind: 'violation', x1, x2: x1, text, textX, inside: false, paint } as const;
     addFlag(flag, Math.min(x1, textX), Math.max(x1, textX + width));
   }

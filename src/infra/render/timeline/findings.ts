@@ -17,7 +17,7 @@ import type { Anomaly, VerdictBadgeView } from './frame.ts';
 /** Returns the failed checks that the diagram points to. A violated guarantee is never left out. */
 export function listHeadlineFailures(run: SimulationRun): PropertyVerdict[] {
   const failed = listFailedChecks(run.verdicts);
-  const checks = failed[0]?.promised ? undefined : run.scenario.presentation.headlineChecks?.(run);
+  const checks = failed[0]?.isGuaranteed ? undefined : run.scenario.presentation.headlineChecks?.(run);
   return checks ? failed.filter(({ property }) => checks.includes(property)) : failed;
 }
 
@@ -28,12 +28,12 @@ export function listHeadlineFailures(run: SimulationRun): PropertyVerdict[] {
 export function buildVerdictBadge(run: SimulationRun): VerdictBadgeView | undefined {
   const [worst, ...others] = new Set([...listHeadlineFailures(run), ...listFailedChecks(run.verdicts)]);
   if (worst) {
-    const more = others.filter(({ promised }) => promised === worst.promised).length;
+    const more = others.filter(({ isGuaranteed }) => isGuaranteed === worst.isGuaranteed).length;
     const text = sanitizeLabel(formatFailedCheck(worst), 64) + (more > 0 ? ` (+${more} more)` : '');
-    return { text, tone: worst.promised ? 'bad' : 'warm' };
+    return { text, tone: worst.isGuaranteed ? 'bad' : 'warning' };
   }
   const warning = findRunWarning(run);
-  if (warning) return { text: `Warning: ${warning}`, tone: 'warm' };
+  if (warning) return { text: `Warning: ${warning}`, tone: 'warning' };
   if (run.verdicts.length === 0) return undefined;
   return {
     text: formatAllChecksPassed(run.verdicts.length),
@@ -46,7 +46,7 @@ export function findAnomaly(run: SimulationRun): Anomaly | undefined {
   const { evidence, events } = run;
   const failed = listHeadlineFailures(run);
   if (
-    !failed[0]?.promised &&
+    !failed[0]?.isGuaranteed &&
     evidence &&
     'ops' in evidence &&
     evidence.ops.length > 0 &&
@@ -59,7 +59,7 @@ export function findAnomaly(run: SimulationRun): Anomaly | undefined {
     const more = ops.size > 4 ? ` and ${ops.size - 4} more` : '';
     return { explanation: `${evidence.text}: ${calls.slice(0, 4).join(', ')}${more}.`, ops: evidence.ops };
   }
-  const candidates = failed.filter((verdict) => verdict.promised === failed[0]?.promised);
+  const candidates = failed.filter((verdict) => verdict.isGuaranteed === failed[0]?.isGuaranteed);
   const verdict =
     candidates.find(({ ops }) => ops?.length) ??
     candidates.find((v) => getViolationTime(run, v) !== undefined);

@@ -87,7 +87,7 @@ export interface MeasuredSpanView {
 
 export interface VerdictBadgeView {
   readonly text: string;
-  readonly tone: 'good' | 'bad' | 'warm' | 'quiet';
+  readonly tone: 'good' | 'bad' | 'warning' | 'quiet';
 }
 
 /** Maps each lane index to the side of the partition that its node is on. */

@@ -65,7 +65,7 @@ export function buildNodeLaneViews(frame: TimelineBuildContext): NodeLaneView[] 
       const recovery =
         getElementOrThrow(current, lane).kind === 'crashed' ? ({ kind: 'state' } as const) : {};
       startBar(lane, event.at, { state: event.state, detail: event.detail, stale: false, ...recovery });
-      if (states[event.state]?.stale === undefined) continue;
+      if (states[event.state]?.staleLegend === undefined) continue;
       const epoch = parseFirstNumber(event.detail);
       current.forEach((other, i) => {
         if (i === lane || other.state !== event.state || other.stale || epoch === undefined) return;
@@ -99,7 +99,7 @@ function toBarView(current: CurrentBar, from: number, to: number, states: StateS
     return { kind: current.kind, from, to, tone: 'bad', legend: current.kind, labels: [current.kind] };
   const style = Object.hasOwn(states, current.state) ? states[current.state] : undefined;
   if (current.stale) {
-    const label = sanitizeLabel(style?.stale ?? 'stale', 40);
+    const label = sanitizeLabel(style?.staleLegend ?? 'stale', 40);
     return { kind: 'state', from, to, tone: 'faded', legend: label, labels: [label, 'stale'] };
   }
   return {
@@ -108,7 +108,11 @@ function toBarView(current: CurrentBar, from: number, to: number, states: StateS
     to,
     tone: style?.tone ?? 'quiet',
     legend: sanitizeLabel(style?.legend ?? current.state, 40),
-    labels: getBarLabels(sanitizeLabel(current.state, 80), sanitizeLabel(current.detail, 80), style?.short),
+    labels: getBarLabels(
+      sanitizeLabel(current.state, 80),
+      sanitizeLabel(current.detail, 80),
+      style?.shortLabel,
+    ),
   };
 }
 
@@ -235,7 +239,7 @@ function layoutBar({ builder, x, laneHeight }: RunPlotArea, bar: StateBarView, y
     ...(isDown
       ? {
           fill: 'background',
-          stroke: bar.kind === 'crashed' ? 'lost' : 'warm',
+          stroke: bar.kind === 'crashed' ? 'lost' : 'warning',
           strokeWidth: 2,
           dash: bar.kind === 'crashed' ? [5, 4] : [2, 3],
         }
@@ -278,7 +282,7 @@ function layoutBarLabel(
   const size = fullSizeLabel === undefined ? 17 : 20;
   const isTight = measureTextWidth(text, size, 600) + 22 > x2 - x1;
   const paint =
-    bar.kind === 'crashed' ? 'lost' : bar.kind === 'paused' ? 'warm' : (`on ${bar.tone}` as const);
+    bar.kind === 'crashed' ? 'lost' : bar.kind === 'paused' ? 'warning' : (`on ${bar.tone}` as const);
   if (isTight) builder.addText(text, (x1 + x2) / 2, y, { paint, size, weight: 600, align: 'center' });
   else builder.addText(text, x1 + 10, y, { paint, size, weight: 600 });
 }

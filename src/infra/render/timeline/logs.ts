@@ -13,7 +13,7 @@ import {
 const CELL_SIZE_PX = { width: 50, height: 32 };
 /** The header holds the title and the indexes. */
 const HEADER_HEIGHT_PX = 60;
-const ERA_COLORS = ['second', 'strong', 'warm', 'good', 'odd'] as const;
+const ERA_COLORS = ['secondary', 'strong', 'warning', 'good', 'accent'] as const;
 
 export const measureReplicaLogsHeight = (view: HighlightedReplicaLogs): number =>
   HEADER_HEIGHT_PX +

@@ -45,7 +45,7 @@ export const MAX_BACKGROUND_MESSAGES = 48;
 export const isBackgroundStyle = (style: MessageStyle): boolean => style === 'quiet' || style === 'reply';
 
 /** The most important styles come last, so that they are drawn on top. */
-const DRAW_ORDER: readonly MessageStyle[] = ['quiet', 'reply', 'data', 'ask', 'grant', 'decide', 'bad'];
+const DRAW_ORDER: readonly MessageStyle[] = ['quiet', 'reply', 'data', 'request', 'grant', 'decide', 'bad'];
 const DRAW_RANK = Object.fromEntries(DRAW_ORDER.map((ink, i) => [ink, i])) as Record<MessageStyle, number>;
 
 interface SentMessage {
@@ -414,7 +414,7 @@ export const ARROW_STYLES: Readonly<
 > = {
   quiet: { width: 1.6, head: 'open', size: 8 },
   reply: { width: 1.6, head: 'open', size: 8, dash: [5, 5] },
-  ask: { width: 2.6, head: 'hollow', size: 11 },
+  request: { width: 2.6, head: 'hollow', size: 11 },
   grant: { width: 2.6, head: 'round', size: 9 },
   data: { width: 2.6, head: 'filled', size: 11 },
   decide: { width: 2.8, head: 'diamond', size: 13 },

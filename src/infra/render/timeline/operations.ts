@@ -172,7 +172,7 @@ function buildOperationCountTrack(
   const series = [
     { legend: 'completed', tone: 'strong', as: 'step', points: toPoints(counts.ok) },
     { legend: 'failed', tone: 'bad', as: 'step', points: toPoints(counts.fail) },
-    { legend: 'timed out', tone: 'odd', as: 'step', points: toPoints(counts.unknown) },
+    { legend: 'timed out', tone: 'accent', as: 'step', points: toPoints(counts.unknown) },
   ] as const;
   return {
     kind: 'operations',
@@ -207,9 +207,9 @@ export const OPERATION_STYLES: Readonly<
   Record<OperationStyle, { sign: string; fill: ColorRole; textPaint: ColorRole; label: string }>
 > = {
   ok: { sign: '', fill: 'quiet', textPaint: 'on quiet', label: 'completed request' },
-  anomaly: { sign: '!', fill: 'warm', textPaint: 'on warm', label: 'anomaly' },
+  anomaly: { sign: '!', fill: 'warning', textPaint: 'on warning', label: 'anomaly' },
   fail: { sign: '×', fill: 'bad', textPaint: 'on bad', label: 'failed' },
-  unknown: { sign: '?', fill: 'odd', textPaint: 'on odd', label: 'timed out' },
+  unknown: { sign: '?', fill: 'accent', textPaint: 'on accent', label: 'timed out' },
   open: { sign: '', fill: 'background', textPaint: 'muted', label: 'in progress' },
 };
 
@@ -376,9 +376,9 @@ function layoutAlertMarker(builder: DiagramBuilder, x: number, y: number): void 
     width: 2 * MARKER_RADIUS_PX,
     height: 2 * MARKER_RADIUS_PX,
     radius: MARKER_RADIUS_PX,
-    fill: 'warm',
+    fill: 'warning',
     stroke: 'background',
     strokeWidth: 2,
   });
-  builder.addOverlayText('!', x, y, { paint: 'on warm', size: 17, weight: 700, align: 'center' });
+  builder.addOverlayText('!', x, y, { paint: 'on warning', size: 17, weight: 700, align: 'center' });
 }

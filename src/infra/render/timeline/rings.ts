@@ -19,7 +19,7 @@ const MAX_BAR_WIDTH_PX = 130;
 /** An arc that covers this share of the ring has room for its owner's name. */
 const MIN_LABELED_ARC_SHARE = 0.06;
 /** Colors repeat when there are more nodes than this, but every bar also has its node's name. */
-const NODE_COLORS = ['strong', 'warm', 'good', 'odd', 'second', 'faded', 'bad', 'quiet'] as const;
+const NODE_COLORS = ['strong', 'warning', 'good', 'accent', 'secondary', 'faded', 'bad', 'quiet'] as const;
 
 interface Point {
   readonly x: number;

@@ -258,7 +258,7 @@ function buildViolationViews(run: SimulationRun, from: number, to: number): RunD
     .flatMap((verdict) => {
       const at = getViolationTime(run, verdict);
       if (at === undefined || at < from || at > to) return [];
-      return { at, text: sanitizeLabel(verdict.property, 48), isGuaranteed: verdict.promised };
+      return { at, text: sanitizeLabel(verdict.property, 48), isGuaranteed: verdict.isGuaranteed };
     })
     .filter(({ at }, i, all) => all.findIndex((other) => other.at === at) === i)
     .slice(0, 3);
@@ -292,7 +292,7 @@ function buildStateLegend(
   }
   const order = Object.entries(run.scenario.presentation.states).flatMap(([name, state]) => [
     state.legend ?? name,
-    state.stale,
+    state.staleLegend,
   ]);
   const getRank = (label: string) => (order.includes(label) ? order.indexOf(label) : order.length);
   return [...entries.values()].sort((a, b) => getRank(a.label) - getRank(b.label));

@@ -43,7 +43,7 @@ export function getComparisonWindow(runs: readonly SimulationRun[]): TimeWindow 
   return { from: Math.min(...windows.map(({ from }) => from)), to: Math.max(...windows.map(({ to }) => to)) };
 }
 
-const hasFailedGuarantee = (run: SimulationRun) => listFailedChecks(run.verdicts)[0]?.promised === true;
+const hasFailedGuarantee = (run: SimulationRun) => listFailedChecks(run.verdicts)[0]?.isGuaranteed === true;
 
 function findKeyTimes(run: SimulationRun): number[] {
   const { events, evidence, durationUs } = run;

@@ -138,8 +138,8 @@ describe('course commands', () => {
       for (const line of new Set(runLines))
         expect
           .soft(() => {
-            const { recipe } = parseSimulateCommandLine(line, { scenarios, commands: core.commands });
-            validateAndResolveRunConfig(scenarios.get(recipe.scenario), recipe);
+            const { runConfig } = parseSimulateCommandLine(line, { scenarios, commands: core.commands });
+            validateAndResolveRunConfig(scenarios.get(runConfig.scenario), runConfig);
           }, line)
           .not.toThrow();
     }

@@ -35,8 +35,8 @@ beforeAll(async () => {
   let now = 0;
   site = await createTestApp('file::memory:', [exerciseCommand, simulate, settings, privacy], () => ++now);
   Object.assign(site.services.scenarios, scenarios);
-  site.workers.stub(runTimelineImageJob, ({ recipe, ...options }) => {
-    const run = scenarios.run(recipe);
+  site.workers.stub(runTimelineImageJob, ({ runConfig, ...options }) => {
+    const run = scenarios.run(runConfig);
     lastTimelineJson = JSON.stringify(buildTimelineView(run, options));
     return { picture: PIXEL_PICTURE, summary: summarizeRun(run, options) };
   });
@@ -59,7 +59,7 @@ const getOwnVariant = async (user: TestUser, id: string) =>
 /** Plays the par of the user's variant, after an optional edit, using only the controls that the bot offers. */
 async function playSolution(user: TestUser, id: string, edit = (answer: string) => answer): Promise<string> {
   await user.runCommand(`/exercise break ${id}`);
-  const { twin: mutant, scenario, par } = await getOwnVariant(user, id);
+  const { mutant, scenario, par } = await getOwnVariant(user, id);
   for (const [move, at] of edit(par.answer)
     .split(' ')
     .map((encodedMove) => encodedMove.split('@'))) {
@@ -83,7 +83,7 @@ describe('/exercise break', () => {
     const variants = listBreakItVariants(task);
     expect(new Set(variants.map(({ par }) => par.answer)).size).toBe(12);
     for (const variant of variants) {
-      expect(scenarios.run(variant.recipe).verdicts.filter((v) => !v.holds)).toEqual([]);
+      expect(scenarios.run(variant.runConfig).verdicts.filter((v) => !v.holds)).toEqual([]);
       expect(replayBreakItAnswer(variant, variant.par.answer)).toBe(variant.par.failsAtUs);
     }
     expect(tasks.filter(({ id }) => id === task.id)).toHaveLength(1);
@@ -92,7 +92,7 @@ describe('/exercise break', () => {
     const { par } = await getOwnVariant(user, task.id);
     expect(replyText).toContain(`${(par.failsAtUs / 1000).toLocaleString('en-US')} ms. **You matched par.**`);
     if (par.answer.includes('reboot')) expect(lastTimelineJson).toContain(' rebooted');
-    expect(replyText).toContain(task.scenario.mutants[task.twin]!.description);
+    expect(replyText).toContain(task.scenario.mutants[task.mutant]!.description);
   });
 
   it("par matches the explorer's solution, and fewer moves are not enough", () => {
@@ -116,9 +116,9 @@ describe('/exercise break', () => {
     const task = getBreakItTask(scenarios, 'vanished-write');
     const inject = 'crash:n1.n2.n3:50,wipe:n1.n2.n3:51';
     const run = scenarios.run(
-      createRunConfig(task.scenario, task.recipe.preset, {
-        ...task.recipe,
-        set: { ...task.recipe.set, inject },
+      createRunConfig(task.scenario, task.runConfig.preset, {
+        ...task.runConfig,
+        settings: { ...task.runConfig.settings, inject },
       }),
     );
     expect(run.verdicts).toContainEqual(expect.objectContaining({ property: task.property, holds: false }));
@@ -185,7 +185,7 @@ describe('injecting a fault into any run', () => {
 
   it('fits the select limits of every platform, even for a large cluster', () => {
     const moves = listInjectableFaults(
-      scenarios.run(createRunConfig(scenarios.get('raft'), undefined, { set: { nodes: '15' } })),
+      scenarios.run(createRunConfig(scenarios.get('raft'), undefined, { settings: { nodes: '15' } })),
       500_000,
     );
     const sizes = buildFaultPicker((listIndex) => `x:y:${listIndex}`, moves).map((list) =>

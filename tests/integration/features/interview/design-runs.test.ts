@@ -86,13 +86,13 @@ it('never runs a design that the candidate only described', async () => {
   await ana.fill('Enter design', {
     text: 'users: client, 500/s\ngateway: service, 40 instances\ncounters: cache, 4 instances\nusers -> gateway -> counters',
   });
-  const { recipe } = run.mock.calls[0]![1] as { recipe: { text: string } };
-  expect(parseRunnableDesign(recipe.text).design.components.map(({ name }) => name)).toEqual([
+  const { runConfig } = run.mock.calls[0]![1] as { runConfig: { text: string } };
+  expect(parseRunnableDesign(runConfig.text).design.components.map(({ name }) => name)).toEqual([
     'users',
     'gateway',
     'counters',
   ]);
-  expect(recipe.text).toMatch(/users: client, 200,?000\/s/);
+  expect(runConfig.text).toMatch(/users: client, 200,?000\/s/);
 });
 
 it('runs a design that is typed as a message, and fails one that stores nothing', async () => {
@@ -192,9 +192,9 @@ it('lets a human interviewer decide when to reveal the outcome', async () => {
 it('runs a protocol up to the key moment and then to the end if no design was entered', async () => {
   const scenarios = await loadScenarios();
   const rendered: [seed: number, until: number | undefined][] = [];
-  stubAllJobs(site.workers, scenarios).stub(runTimelineImageJob, ({ recipe, ...options }) => {
-    rendered.push([recipe.seed, options.until]);
-    return { picture: PIXEL_PICTURE, summary: summarizeRun(scenarios.run(recipe), options) };
+  stubAllJobs(site.workers, scenarios).stub(runTimelineImageJob, ({ runConfig, ...options }) => {
+    rendered.push([runConfig.seed, options.until]);
+    return { picture: PIXEL_PICTURE, summary: summarizeRun(scenarios.run(runConfig), options) };
   });
   // Consecutive interviews take turns among a problem's protocols.
   const problemIds = getProblemCatalog().problems.flatMap(({ id, protocols }) => protocols.map(() => id));

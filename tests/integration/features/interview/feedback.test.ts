@@ -133,7 +133,7 @@ it('shows every section of the model answer, with diagrams of its two designs', 
   // The design lab's tests run the reference designs, so a trivial one stands in for them here.
   const standIn = await site.workers.run(designJob, {
     do: 'run',
-    recipe: createDesignRunConfig('people: client, 1/s\nweb: service\npeople -> web'),
+    runConfig: createDesignRunConfig('people: client, 1/s\nweb: service\npeople -> web'),
     fixes: false,
   });
   const requests: unknown[] = [];
@@ -153,7 +153,7 @@ it('shows every section of the model answer, with diagrams of its two designs', 
   expect(illustrated).toEqual(['High-level design', 'Deep dives']);
   const { first, working } = site.services.designs.get(problem.id)!;
   expect(requests).toMatchObject(
-    [working, first].map(({ text }) => ({ recipe: createDesignRunConfig(text) })),
+    [working, first].map(({ text }) => ({ runConfig: createDesignRunConfig(text) })),
   );
 
   site.workers.stub(designJob, () => Promise.reject(new JobTimeoutError(10_000)));

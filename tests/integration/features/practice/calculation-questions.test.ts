@@ -53,7 +53,7 @@ it('generates no question when the run contradicts the calculation', () => {
   const right = paxos.calculations![0]!;
   const wrong: typeof right = {
     ...right,
-    make: (run, random) => ({ ...right.make(run, random)!, answer: 1 }),
+    generate: (run, random) => ({ ...right.generate(run, random)!, answer: 1 }),
   };
   expect(generateRunQuestion(paxos, right.id, 1)).toBeDefined();
   expect(generateRunQuestion({ ...paxos, calculations: [wrong] }, right.id, 1)).toBeUndefined();

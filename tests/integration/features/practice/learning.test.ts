@@ -60,7 +60,7 @@ describe('a question file', () => {
       ],
       explanation: 'A vote is a promise.',
       sources: ['Ongaro & Ousterhout 2014, §5.2'],
-      run: { scenario: 'raft', preset: 'split-vote', seed: 3, set: { nodes: '5' } },
+      run: { scenario: 'raft', preset: 'split-vote', seed: 3, settings: { nodes: '5' } },
       shows: [{ what: 'verdict', property: 'election safety', holds: true }],
       file: 'questions/consensus/q.md',
     });
@@ -498,11 +498,11 @@ describe('run assertions in questions', () => {
     expect(findUnmetExpectations([parseRunExpectation(line)], getRunObservations(run))).toEqual(expected);
   });
   it('parses a run line into a run config', () => {
-    expect(parseQuestionRunSpec('raft/figure-8 nodes=5 twin=forgetful')).toEqual({
+    expect(parseQuestionRunSpec('raft/figure-8 nodes=5 mutant=forgetful')).toEqual({
       scenario: 'raft',
       preset: 'figure-8',
-      set: { nodes: '5' },
-      twin: 'forgetful',
+      settings: { nodes: '5' },
+      mutant: 'forgetful',
     });
     expect(() => parseQuestionRunSpec('raft/figure-8 seed=x')).toThrow('seed must be a non-negative integer');
     expect(() => parseQuestionRunSpec('raft/figure-8 fast')).toThrow('takes name=value after the preset');

@@ -38,10 +38,12 @@ it.each(['raft', 'lock', 'two-phase-commit'])(
   'offers mutants of %s of which only the right one fails, and the picture does not reveal it',
   (about) => {
     const { scene, options, prompt } = generateRoundPuzzle({ kind: 'rule', about, seed: 2 }, sims);
-    const { recipe } = scene as RunImageSpec;
+    const { runConfig } = scene as RunImageSpec;
     const { mutants } = sims.get(about);
-    const doesPropertyHold = (twin?: string) =>
-      sims.run({ ...recipe, twin }).verdicts.find((v) => v.property === mutants[recipe.twin!]!.breaks)!.holds;
+    const doesPropertyHold = (mutant?: string) =>
+      sims
+        .run({ ...runConfig, mutant })
+        .verdicts.find((v) => v.property === mutants[runConfig.mutant!]!.breaks)!.holds;
     expect(doesPropertyHold()).toBe(true);
     for (const { text, worth } of options)
       expect(
@@ -49,15 +51,15 @@ it.each(['raft', 'lock', 'two-phase-commit'])(
           Object.keys(mutants).find((name) => text.includes(mutants[name]!.description.slice(1))),
         ),
       ).toBe(worth === 0);
-    expect(prompt + JSON.stringify(buildRoundImageView(scene, sims, {}))).not.toContain(recipe.twin);
+    expect(prompt + JSON.stringify(buildRoundImageView(scene, sims, {}))).not.toContain(runConfig.mutant);
   },
 );
 
 it('forks every duel option from one run, and attacking the leader wins against Raft', () => {
   const { scene, options } = generateRoundPuzzle({ kind: 'duel', about: 'raft', seed: 1 }, sims);
   for (const option of options) {
-    expect({ ...(option.scene as RunImageSpec).recipe, interventions: [] }).toEqual(
-      (scene as RunImageSpec).recipe,
+    expect({ ...(option.scene as RunImageSpec).runConfig, interventions: [] }).toEqual(
+      (scene as RunImageSpec).runConfig,
     );
     if (option.worth === 1) expect(option.text).toContain('leader');
   }

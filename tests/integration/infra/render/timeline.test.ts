@@ -33,7 +33,7 @@ function createHostileRun(text: string): SimulationRun {
     .state(1, text, text, text)
     .message(2, text, 'b', text, 3, { label: text })
     .fault(3, { fault: 'delay', nodes: [text], delay: text })
-    .fault(4, { fault: 'byzantine', nodes: ['b'], behaviour: text })
+    .fault(4, { fault: 'byzantine', nodes: ['b'], behavior: text })
     .operation(5, text, text, 4, { key: text, value: text, answer: text })
     .sample(6, 'series', Number.NaN)
     .sample(7, 'series', 1e308)
@@ -47,7 +47,7 @@ function createHostileRun(text: string): SimulationRun {
       span: () => ({ from: 1000, to: 9000, label: text }),
       footer: text,
       states: { [text]: { tone: 'strong', legend: text } },
-      messages: { [text]: { style: 'ask', legend: text } },
+      messages: { [text]: { style: 'request', legend: text } },
       tracks: [
         {
           title: text,

@@ -43,7 +43,7 @@ describe('rendering in a worker', () => {
   it('produces the same picture and summary as the main thread, byte for byte', async () => {
     const run = (await loadScenarios()).run(runConfig);
     for (const options of [{}, { theme: 'light' as const }, { step: 12 }, { until: 60_000 }]) {
-      const { picture, summary } = await workers.run(runTimelineImageJob, { recipe: runConfig, ...options });
+      const { picture, summary } = await workers.run(runTimelineImageJob, { runConfig, ...options });
       const inProcess = await renderTimeline(run, { ...options, format: 'png' });
       expect(Buffer.from(picture.bytes).equals(Buffer.from(inProcess))).toBe(true);
       expect(summary).toEqual(summarizeRun(run, options));
@@ -52,7 +52,7 @@ describe('rendering in a worker', () => {
 
   it('uses the theme of the current request unless the caller chooses one', async () => {
     const draw = async (theme: 'light' | 'dark' | undefined) =>
-      Buffer.from((await workers.run(runTimelineImageJob, { recipe: runConfig, theme })).picture.bytes);
+      Buffer.from((await workers.run(runTimelineImageJob, { runConfig, theme })).picture.bytes);
     const [light, dark] = [await draw('light'), await draw('dark')];
     await runWithCurrentChatEvent({ theme: 'light' } as ChatEvent, async () => {
       expect((await draw(undefined)).equals(light)).toBe(true);
@@ -63,7 +63,7 @@ describe('rendering in a worker', () => {
   it('renders two runs one above the other and reports an error in the second', async () => {
     const against = { ...runConfig, preset: 'orchestrated-commit' };
     const sims = await loadScenarios();
-    const { picture, summary } = await workers.run(runTimelineImageJob, { recipe: runConfig, against });
+    const { picture, summary } = await workers.run(runTimelineImageJob, { runConfig, against });
     const inProcess = await renderTimeline(sims.run(runConfig), {
       format: 'png',
       against: sims.run(against),
@@ -71,7 +71,7 @@ describe('rendering in a worker', () => {
     expect(Buffer.from(picture.bytes).equals(Buffer.from(inProcess))).toBe(true);
     expect(summary).toEqual(summarizeRun(sims.run(runConfig)));
     await expect(
-      workers.run(runTimelineImageJob, { recipe: runConfig, against: { ...runConfig, preset: 'nonsense' } }),
+      workers.run(runTimelineImageJob, { runConfig, against: { ...runConfig, preset: 'nonsense' } }),
     ).rejects.toThrow(/saga has no preset `nonsense`/);
   });
 
@@ -80,7 +80,7 @@ describe('rendering in a worker', () => {
       'people: client, 200/s\nshop: service, 1 instance, 1 at once, 10 ms\npeople -> shop\n99 % answered';
     const request: DesignLabRequest = {
       do: 'run',
-      recipe: { text, seed: 1, trouble: [], seconds: 20 },
+      runConfig: { text, seed: 1, trouble: [], seconds: 20 },
       fixes: true,
     };
     const { picture, reports, alt } = await workers.run(designJob, { ...request, theme: 'light' });
@@ -89,58 +89,58 @@ describe('rendering in a worker', () => {
     expect(alt).toContain('Bottleneck: the shop service');
     const png = await convertSvgToPng(await renderDesignSvg(inProcess.view, 'light'));
     expect(Buffer.from(picture.bytes).equals(Buffer.from(png.bytes))).toBe(true);
-    const recipe = { ...request.recipe, text: 'what is this' };
-    await expect(workers.run(designJob, { ...request, recipe })).rejects.toThrow(/Line 1/);
+    const runConfig = { ...request.runConfig, text: 'what is this' };
+    await expect(workers.run(designJob, { ...request, runConfig })).rejects.toThrow(/Line 1/);
   });
 
   it('compares a protocol with its mutant', async () => {
     const saga = (await loadScenarios()).get('saga');
-    expect(await workers.run(chooseRunsToCompareJob, { recipe: runConfig, against: 'no-tombstone' })).toEqual(
+    expect(await workers.run(chooseRunsToCompareJob, { runConfig, against: 'no-tombstone' })).toEqual(
       chooseRunsToCompare(saga, runConfig, 'no-tombstone'),
     );
-    await expect(
-      workers.run(chooseRunsToCompareJob, { recipe: runConfig, against: 'no-tomb' }),
-    ).rejects.toThrow(/Did you mean no-tombstone\?/);
+    await expect(workers.run(chooseRunsToCompareJob, { runConfig, against: 'no-tomb' })).rejects.toThrow(
+      /Did you mean no-tombstone\?/,
+    );
   });
 
   it('renders an identical request once, whether it is cached or still in progress', async () => {
     const other = { ...runConfig, seed: 77 };
     const [a, b] = await Promise.all([
-      workers.run(runTimelineImageJob, { recipe: other }),
-      workers.run(runTimelineImageJob, { recipe: other }),
+      workers.run(runTimelineImageJob, { runConfig: other }),
+      workers.run(runTimelineImageJob, { runConfig: other }),
     ]);
     expect(a.picture.bytes).toBe(b.picture.bytes);
-    expect((await workers.run(runTimelineImageJob, { recipe: other })).picture.bytes).toBe(a.picture.bytes);
+    expect((await workers.run(runTimelineImageJob, { runConfig: other })).picture.bytes).toBe(
+      a.picture.bytes,
+    );
     expect(
-      (await workers.run(runTimelineImageJob, { recipe: { ...other, seed: 78 } })).picture.bytes,
+      (await workers.run(runTimelineImageJob, { runConfig: { ...other, seed: 78 } })).picture.bytes,
     ).not.toBe(a.picture.bytes);
   });
 
   it.each<[Partial<RunConfig>, RegExp]>([
     [{ scenario: 'sgaa' }, /Unknown scenario `sgaa`\. Did you mean saga/],
     [{ preset: 'nonsense' }, /saga has no preset `nonsense`/],
-    [{ set: { nodes: 'many' } }, /has no parameter `nodes`/],
+    [{ settings: { nodes: 'many' } }, /has no parameter `nodes`/],
     [{ seed: -1 }, /seed must be a whole number/],
   ])("passes on the simulator's own error for %j", async (overrides, expectedMessage) => {
-    const failing = workers.run(runTimelineImageJob, { recipe: { ...runConfig, ...overrides } });
+    const failing = workers.run(runTimelineImageJob, { runConfig: { ...runConfig, ...overrides } });
     await expect(failing).rejects.toThrow(expectedMessage);
     await expect(failing).rejects.toBeInstanceOf(InvalidInputError);
     await expect(
-      workers.run(simulationSummaryJob, { recipe: { ...runConfig, ...overrides } }),
+      workers.run(simulationSummaryJob, { runConfig: { ...runConfig, ...overrides } }),
     ).rejects.toBeInstanceOf(InvalidInputError);
   });
 
   it('still produces summaries, rankings and animations after an error', async () => {
-    expect((await workers.run(simulationSummaryJob, { recipe: runConfig })).verdicts.length).toBeGreaterThan(
-      0,
-    );
+    expect((await workers.run(simulationSummaryJob, { runConfig })).verdicts.length).toBeGreaterThan(0);
     const view = { title: 'This week', subtitle: 'everybody', rows: [{ rank: 1, name: 'Ana', points: 3 }] };
     expect((await workers.run(chartRenderJob, { name: 'ranking', view })).width).toBe(1200);
     expect(
       (await workers.run(chartRenderJob, { name: 'ranking', view: { ...view, rows: [] }, theme: 'light' }))
         .mime,
     ).toBe('image/png');
-    const { picture } = await workers.run(timelineAnimationJob, { recipe: runConfig });
+    const { picture } = await workers.run(timelineAnimationJob, { runConfig });
     expect(Buffer.from(picture.bytes.subarray(0, 6)).toString()).toBe('GIF89a');
   });
 
@@ -148,7 +148,7 @@ describe('rendering in a worker', () => {
     const smallPool = await startWorkers({ maxQueuedJobs: 1 });
     try {
       const jobs = Array.from({ length: 12 }, (_, seed) =>
-        smallPool.run(runTimelineImageJob, { recipe: { ...runConfig, seed } }),
+        smallPool.run(runTimelineImageJob, { runConfig: { ...runConfig, seed } }),
       );
       const results = await Promise.allSettled(jobs);
       const refused = results.filter((result) => result.status === 'rejected');
@@ -168,8 +168,8 @@ describe('fairness between users', () => {
   beforeAll(async () => {
     workers = await startWorkers({ slowBudgetMs: 1500 });
     const raft = (await loadScenarios()).get('raft');
-    const set = { duration: '3600000', nodes: '15', clients: '9', think: 'fixed:1' };
-    createHourLongRun = (seed) => createRunConfig(raft, undefined, { seed, set });
+    const settings = { duration: '3600000', nodes: '15', clients: '9', think: 'fixed:1' };
+    createHourLongRun = (seed) => createRunConfig(raft, undefined, { seed, settings });
     shortRun = createRunConfig(raft, 'leader-crash', { seed: 7 });
   });
   afterAll(async () => {
@@ -183,11 +183,11 @@ describe('fairness between users', () => {
     const onLongRun = vi.fn();
     const eve = runAsRequester(
       { fairnessKey: ['eve', 'eve'], onLongWait: onLongRun, signal: stop.signal },
-      () => generousPool.run(runTimelineImageJob, { recipe: createHourLongRun(1) }),
+      () => generousPool.run(runTimelineImageJob, { runConfig: createHourLongRun(1) }),
     );
     await expect.poll(() => onLongRun).toHaveBeenCalled();
     await runAsRequester({ fairnessKey: ['bob', 'bob'] }, () =>
-      generousPool.run(runTimelineImageJob, { recipe: shortRun }),
+      generousPool.run(runTimelineImageJob, { runConfig: shortRun }),
     );
     stop.abort();
     await expect(eve).rejects.toBe(stop.signal.reason);
@@ -200,7 +200,7 @@ describe('fairness between users', () => {
       onLongWait: (wait: JobWaitEstimate) => void notices.push(wait),
     } as const;
     const timeoutError = await runAsRequester(eve, () =>
-      workers.run(runTimelineImageJob, { recipe: createHourLongRun(1) }),
+      workers.run(runTimelineImageJob, { runConfig: createHourLongRun(1) }),
     ).catch((error) => error);
     expect(notices).toEqual([{ budgetMs: 1500, jobsAhead: 0 }]);
     expect(timeoutError).toBeInstanceOf(JobTimeoutError);
@@ -216,7 +216,7 @@ describe('fairness between users', () => {
     const requestLongRun = (name: string, signal?: AbortSignal) =>
       runAsRequester(
         { fairnessKey: [name, name], onLongWait: () => notifiedUsers.push(name), ...(signal && { signal }) },
-        () => workers.run(runTimelineImageJob, { recipe: createHourLongRun(2) }).catch((error) => error),
+        () => workers.run(runTimelineImageJob, { runConfig: createHourLongRun(2) }).catch((error) => error),
       );
     const [ana, ben] = [requestLongRun('ana', stop.signal), requestLongRun('ben')];
     await vi.waitFor(() => expect(notifiedUsers).toEqual(['ana', 'ben']), 60_000);

@@ -54,11 +54,11 @@ describe('a run fits in one message on every platform', async () => {
       chatEvent: { private: true, person: {}, place: { platform: 'slack', channel: 'C0STUDY0001' } },
       store: { deliveries: { markHandled() {} }, runs: { save: async () => '9f3k2x7q' } },
       workers: new FakeWorkers()
-        .stub(runTimelineImageJob, ({ recipe, ...options }) => {
-          recorded.summary = summarizeRun(getCachedRun(recipe), options);
+        .stub(runTimelineImageJob, ({ runConfig, ...options }) => {
+          recorded.summary = summarizeRun(getCachedRun(runConfig), options);
           return { picture: { ...PIXEL_PICTURE, width: 1200, height: 675 }, summary: recorded.summary };
         })
-        .stub(simulationSummaryJob, ({ recipe }) => summarizeRun(getCachedRun(recipe))),
+        .stub(simulationSummaryJob, ({ runConfig }) => summarizeRun(getCachedRun(runConfig))),
     } as unknown as RequestContext & AppServices;
     return Object.assign(recorded, { context });
   };
@@ -81,7 +81,7 @@ describe('a run fits in one message on every platform', async () => {
       expectSingleMessage(
         (await simulateAndShowRun(config, context, { step: moments[moments.length >> 1]! })).blocks,
       );
-    expectSingleMessage((await showRunComparison({ recipe: config, against: config }, context)).blocks);
+    expectSingleMessage((await showRunComparison({ runConfig: config, against: config }, context)).blocks);
   });
 
   it.each(scenarios.ids)('for %s compared with a mutant', async (id) => {
@@ -89,7 +89,8 @@ describe('a run fits in one message on every platform', async () => {
     // Choose the mutant with the longest description.
     const [mutant] = Object.entries(scenario.mutants).sort(
       ([, a], [, b]) =>
-        JSON.stringify([b.description, b.set]).length - JSON.stringify([a.description, a.set]).length,
+        JSON.stringify([b.description, b.settings]).length -
+        JSON.stringify([a.description, a.settings]).length,
     )[0]!;
     const { blocks } = await showRunComparison(
       chooseRunsToCompare(scenario, createRunConfig(scenario), mutant),

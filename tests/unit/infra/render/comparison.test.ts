@@ -62,16 +62,21 @@ describe('comparing two traces', () => {
 describe('comparison text', () => {
   it.each<[SimulationRun, SimulationRun, string, string]>([
     [createRun(), createRun({}, { preset: 'other' }), 'usual', 'other'],
-    [createRun(), createRun({}, { twin: 'forgets-vote' }), 'Correct version', 'Buggy variant: forgets-vote'],
+    [
+      createRun(),
+      createRun({}, { mutant: 'forgets-vote' }),
+      'Correct version',
+      'Buggy variant: forgets-vote',
+    ],
     [
       createRun({ params: { preVote: false, loss: 0 } }),
-      createRun({ params: { preVote: true, loss: 0 } }, { set: { preVote: 'on' } }),
+      createRun({ params: { preVote: true, loss: 0 } }, { settings: { preVote: 'on' } }),
       'preVote=off',
       'preVote=on',
     ],
     [
       createRun({ params: { delay: { text: 'fixed:5' } } }),
-      createRun({ params: { delay: { text: 'exp:5' } } }, { set: { delay: 'exp:5' }, seed: 8 }),
+      createRun({ params: { delay: { text: 'exp:5' } } }, { settings: { delay: 'exp:5' }, seed: 8 }),
       'delay=fixed:5 · seed 7',
       'delay=exp:5 · seed 8',
     ],
@@ -81,7 +86,12 @@ describe('comparison text', () => {
       'no injected faults',
       'crash at 2 ms',
     ],
-    [createRun(), createRun({}, { set: { faults: 'crash:n1:4' } }), 'default faults', 'faults=crash:n1:4'],
+    [
+      createRun(),
+      createRun({}, { settings: { faults: 'crash:n1:4' } }),
+      'default faults',
+      'faults=crash:n1:4',
+    ],
     [createRun(), createRun(), 'First run', 'Second run'],
   ])('captions each run with the settings that differ: %#', (a, b, above, below) => {
     expect(buildComparisonCaptions(a, b)).toEqual([above, below]);
@@ -131,7 +141,7 @@ describe('comparison text', () => {
 
 describe('the comparison diagram', () => {
   it("keeps each run's charts in its own panel, on the same scale", () => {
-    const series = [{ name: 'queue', legend: 'waiting', tone: 'warm' as const }];
+    const series = [{ name: 'queue', legend: 'waiting', tone: 'warning' as const }];
     const look = {
       tracks: [{ title: 'Queue', unit: '', series, limit: { legend: 'limit', param: 'limit' } }],
     };

@@ -15,7 +15,7 @@ describe('what a diagram points to', () => {
   it('omits a failed check that the headline is not about, but keeps it in the badge', () => {
     const run = runPreset('consistency', 'causal');
     expect(findAnomaly(run)).toBeUndefined();
-    expect(buildVerdictBadge(run)).toEqual({ text: 'Not guaranteed: linearizable', tone: 'warm' });
+    expect(buildVerdictBadge(run)).toEqual({ text: 'Not guaranteed: linearizable', tone: 'warning' });
   });
 
   it('names the headline’s check first in the badge', () => {
@@ -25,7 +25,7 @@ describe('what a diagram points to', () => {
 
   it('never omits a violated guarantee', () => {
     const run = runPreset('consistency', 'causal');
-    const verdicts = run.verdicts.map((verdict) => ({ ...verdict, promised: true }));
+    const verdicts = run.verdicts.map((verdict) => ({ ...verdict, isGuaranteed: true }));
     expect(listHeadlineFailures({ ...run, verdicts }).map(({ property }) => property)).toEqual([
       'linearizable',
     ]);

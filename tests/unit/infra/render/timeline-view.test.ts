@@ -62,10 +62,14 @@ describe('the timeline view', () => {
     [[createVerdict('a'), createVerdict('b', true, { kind: 'eventually' })], 'Both checks passed', 'good'],
     [['a', 'b', 'c'].map((name) => createVerdict(name)), 'All 3 checks passed', 'good'],
     [[createVerdict('a'), createVerdict('linearizable', false)], 'Failed: linearizable', 'bad'],
-    [[createVerdict('linearizable', false, { promised: false })], 'Not guaranteed: linearizable', 'warm'],
+    [
+      [createVerdict('linearizable', false, { isGuaranteed: false })],
+      'Not guaranteed: linearizable',
+      'warning',
+    ],
     [
       [
-        createVerdict('lesson', false, { promised: false }),
+        createVerdict('lesson', false, { isGuaranteed: false }),
         createVerdict('real', false),
         createVerdict('too', false),
       ],
@@ -85,7 +89,7 @@ describe('the timeline view', () => {
     const scenario = { ...run.scenario, warnings: [{ metric: 'lag', above: 5, text: 'replica lag' }] };
     const getBadge = (lag: number) => buildTimelineView({ ...run, scenario, metrics: { lag } }).badge;
     expect(getBadge(5)?.tone).toBe('good');
-    expect(getBadge(6)).toEqual({ text: 'Warning: replica lag', tone: 'warm' });
+    expect(getBadge(6)).toEqual({ text: 'Warning: replica lag', tone: 'warning' });
   });
 
   it('thins routine messages but keeps each broadcast whole', () => {
@@ -166,7 +170,7 @@ describe('the timeline view', () => {
     const track = {
       title: 'Queue',
       unit: '',
-      series: [{ name: 'queue', legend: 'queue', tone: 'warm' as const }],
+      series: [{ name: 'queue', legend: 'queue', tone: 'warning' as const }],
     };
     const view = buildTimelineView(trace.run({ nodes: ['n1'], lengthMs: 2000, look: { tracks: [track] } }));
     const { points } = view.tracks[0]!.series[0]!;

@@ -58,17 +58,17 @@ describe('verdicts', () => {
     {
       guarantee: 'read-your-writes',
       lines: { A: 'write 1 [0 1] read 0 [2 3]' },
-      culprit: [1, 2],
+      counterexample: [1, 2],
     },
     {
       guarantee: 'monotonic-reads',
       lines: { A: 'write 1 [0 1] write 2 [2 3]', B: 'read 2 [4 5] read 1 [6 7]' },
-      culprit: [3, 4],
+      counterexample: [3, 4],
     },
     {
       guarantee: 'monotonic-writes',
       lines: { A: 'write 1 @x [0 1] write 2 @y [2 3]', B: 'read 2 @y [4 5] read 0 @x [6 7]' },
-      culprit: [1, 2, 3, 4],
+      counterexample: [1, 2, 3, 4],
     },
     {
       guarantee: 'writes-follow-reads',
@@ -77,13 +77,13 @@ describe('verdicts', () => {
         B: 'read 1 @x [2 3] write 2 @y [4 5]',
         C: 'read 2 @y [6 7] read 0 @x [8 9]',
       },
-      culprit: [2, 3, 4, 5],
+      counterexample: [2, 3, 4, 5],
     },
-  ] as const)('detects a history that violates $guarantee', ({ guarantee, lines, culprit }) => {
+  ] as const)('detects a history that violates $guarantee', ({ guarantee, lines, counterexample }) => {
     const ops = parseTestHistory(lines as unknown as Record<string, string>);
     const violated = SESSION_GUARANTEES.filter((g) => checkSessionGuarantee(g, ops, 0).holds === false);
     expect(violated).toContain(guarantee);
-    expect(checkSessionGuarantee(guarantee, ops, 0).culprit?.ops).toEqual(culprit);
+    expect(checkSessionGuarantee(guarantee, ops, 0).counterexample?.ops).toEqual(counterexample);
     expect(checkCausalConsistency(ops, 0).holds).toBe(false);
   });
 
@@ -113,7 +113,7 @@ describe('verdicts', () => {
     expect(SESSION_GUARANTEES.filter((g) => checkSessionGuarantee(g, ops, 0).holds === false)).toEqual([
       'monotonic-reads',
     ]);
-    expect(checkSessionGuarantee('monotonic-reads', ops, 0).culprit?.ops).toEqual([3, 4, 5]);
+    expect(checkSessionGuarantee('monotonic-reads', ops, 0).counterexample?.ops).toEqual([3, 4, 5]);
     // No order of all the writes explains C's reads (Ahamad et al. 1995).
     expect(checkCausalConsistency(ops, 0).holds).toBe(false);
   });
@@ -247,9 +247,9 @@ describe('agreement with brute force', () => {
           [linearizability, precedesInRealTime],
           [sequentialConsistency, precedesInProgramOrder],
         ] as const) {
-          if (!result.culprit) continue;
-          const counterexample = ops.filter((op) => result.culprit!.ops.includes(op.op));
-          expect(counterexample.length).toBe(result.culprit.ops.length);
+          if (!result.counterexample) continue;
+          const counterexample = ops.filter((op) => result.counterexample!.ops.includes(op.op));
+          expect(counterexample.length).toBe(result.counterexample.ops.length);
           expect(checkByBruteForce(counterexample, name, order)).toBe(false);
         }
       }),
@@ -344,16 +344,16 @@ describe('a register whose values repeat', () => {
     let checkedCount = 0;
     fc.assert(
       fc.property(arbitraryRegisterHistory, (ops) => {
-        const { holds, culprit } = checkLinearizability(ops, model);
+        const { holds, counterexample } = checkLinearizability(ops, model);
         expect(holds).toBe(canExplain(ops, ops));
         const written = ops.filter((op) => op.f !== 'read').map((op) => model.getWrittenValue(op));
-        if (!culprit || new Set(written).size === written.length) return;
+        if (!counterexample || new Set(written).size === written.length) return;
         checkedCount++;
         const unexplainable = listUnexplained(ops);
         const isCounterexample = (subset: readonly HistoryOperation[]) =>
           !canExplain(ops, subset) && listUnexplained(subset).every((op) => unexplainable.includes(op));
-        const blamed = ops.filter((op) => culprit.ops.includes(op.op));
-        expect(culprit.isMinimal).toBe(true);
+        const blamed = ops.filter((op) => counterexample.ops.includes(op.op));
+        expect(counterexample.isMinimal).toBe(true);
         expect(isCounterexample(blamed)).toBe(true);
         for (const removed of blamed)
           expect(isCounterexample(blamed.filter((op) => op !== removed))).toBe(false);
@@ -367,7 +367,7 @@ describe('a register whose values repeat', () => {
     const ops = parseTestHistory({
       A: 'write 1 [0 1] write 3 [2 3] write 1 [4 5] write 2 [6 7] read 1 [8 9]',
     });
-    expect(checkLinearizability(ops, model).culprit?.ops).toEqual([3, 4, 5]);
+    expect(checkLinearizability(ops, model).counterexample?.ops).toEqual([3, 4, 5]);
   });
 
   const long = generateSyntheticHistory({
@@ -383,9 +383,9 @@ describe('a register whose values repeat', () => {
   }).map((op) => ({ ...op, op: long.length + op.op }));
 
   it('finds a violation that follows thousands of operations and dozens of unknown outcomes', () => {
-    const { culprit } = checkLinearizability([...long, ...timedOut], model);
-    expect(culprit).toMatchObject({ isMinimal: true, ops: expect.arrayContaining([4031, 4032]) });
-    expect(culprit!.ops.length).toBeLessThan(8);
+    const { counterexample } = checkLinearizability([...long, ...timedOut], model);
+    expect(counterexample).toMatchObject({ isMinimal: true, ops: expect.arrayContaining([4031, 4032]) });
+    expect(counterexample!.ops.length).toBeLessThan(8);
   });
 
   it('says when the time ran out before the counterexample was minimal', () => {
@@ -464,11 +464,11 @@ describe('counterexamples', () => {
     const read = ops.find((op, i) => i > 600 && op.f === 'read')!;
     const old = ops.find((op, i) => i > 100 && op.f === 'write')!;
     const corrupted = ops.map((op) => (op === read ? { ...op, value: old.value } : op));
-    const { holds, culprit } = checkLinearizability(corrupted, createSequentialSpec('register'));
+    const { holds, counterexample } = checkLinearizability(corrupted, createSequentialSpec('register'));
     expect(holds).toBe(false);
-    expect(culprit!.ops).toContain(read.op);
-    expect(culprit!.ops.length).toBeLessThanOrEqual(4);
-    expect(culprit!.detail).toContain(read.process);
+    expect(counterexample!.ops).toContain(read.op);
+    expect(counterexample!.ops.length).toBeLessThanOrEqual(4);
+    expect(counterexample!.detail).toContain(read.process);
   });
 
   it('reports when the search gives up', () => {
@@ -482,12 +482,12 @@ describe('counterexamples', () => {
   it('finds a violation in one key even if another key is too hard to decide', () => {
     const hard = generateSyntheticHistory({ ...register, count: 300, processes: 20, values: 4 });
     const wrong = parseTestHistory({ A: 'write 1 @y [0 10] write 1 @y [11 20]', B: 'read 0 @y [30 40]' });
-    const { holds, culprit } = checkLinearizability(
+    const { holds, counterexample } = checkLinearizability(
       [...hard, ...wrong],
       createSequentialSpec('register'),
       50,
     );
-    expect({ holds, keys: culprit?.keys }).toEqual({ holds: false, keys: ['y'] });
+    expect({ holds, keys: counterexample?.keys }).toEqual({ holds: false, keys: ['y'] });
   });
 });
 

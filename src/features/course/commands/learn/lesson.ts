@@ -154,7 +154,7 @@ export async function findLessonPageForPreset(
     ({ isAppendix, runs }) =>
       !isAppendix &&
       runs
-        .map((commandLine) => parseSimulateCommandLine(commandLine, context).recipe)
+        .map((commandLine) => parseSimulateCommandLine(commandLine, context).runConfig)
         .some((run) => run.scenario === lesson.scenario?.id && run.preset === preset),
   );
   if (mentioningPage) return mentioningPage;

@@ -152,7 +152,7 @@ export async function renderSolvedBreakItGame(
   context: ExerciseContext,
 ): Promise<MessageBlock[]> {
   const { task, run } = game;
-  const { twin: _, ...correctConfig } = run.runConfig;
+  const { mutant: _, ...correctConfig } = run.runConfig;
   const createOpenButton = async (label: string, runConfig: typeof correctConfig): Promise<Button> => ({
     action: crossFeatureActions.simulate.open.id({
       runId: await context.store.runs.save(runConfig, context.now()),
@@ -173,7 +173,7 @@ export async function renderSolvedBreakItGame(
       `✗ **${task.property}**: ${detail}\nYour score: ${formatScore(score)}. ${improvement ? `It’s possible to trigger the bug ${improvement}.` : '**You matched par.**'}`,
     ),
     text(
-      `**The bug:** ${requireDefined(task.scenario.mutants[task.twin], 'the mutant').description}.\n${task.lesson}`,
+      `**The bug:** ${requireDefined(task.scenario.mutants[task.mutant], 'the mutant').description}.\n${task.lesson}`,
     ),
     await renderBreakItLeaderboard(task, context),
     buttons(
@@ -215,7 +215,7 @@ async function renderTimeline(
 ): Promise<MessageBlock> {
   const caption = `${task.scenario.title} with a hidden bug · ${formatCountWithNoun(moves.length, 'move')} made · par ${task.par.moves}`;
   const { picture, summary } = await workers.run(runTimelineImageJob, {
-    recipe: run.runConfig,
+    runConfig: run.runConfig,
     caption,
     ...(step !== undefined && { step }),
   });
