@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import type { SlackInstallation, SlackInstallationStore } from '../../src/chat/installations.ts';
+import { MINUTE_MS } from '../../src/lib/durations.ts';
 import { getSlackErrorCode, REVOKED_TOKEN_ERRORS } from './api.ts';
 import { createSlackOAuthHandler, getInstallUrl, type SlackAppCredentials } from './install.ts';
 import { findMissingScopes } from './register.ts';
@@ -21,7 +22,6 @@ export interface MultiWorkspaceConfig extends SlackAppCredentials {
 
 /** Each cached workspace uses about 70 kB. Recreating one takes a third of a millisecond and no API call. */
 const MAX_CACHED_WORKSPACES = 200;
-const MINUTE_MS = 60_000;
 
 /**
  * Serves every workspace that has installed the bot. The installation is read on every use, so a process

@@ -3,6 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
 import { recordMeasurement, trackPlatformCall } from '../../src/chat/metrics.ts';
 import { createKeyedQueue } from '../../src/chat/ordering.ts';
+import { MINUTE_MS } from '../../src/lib/durations.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { SLACK_LIMITS } from './limits.ts';
 
@@ -24,7 +25,6 @@ export interface SlackRateLimiter {
 const MAX_RATE_LIMITED_ATTEMPTS = 8;
 /** Time spent waiting in the queue does not count toward this timeout. */
 const ATTEMPT_TIMEOUT_MS = 30_000;
-const MINUTE_MS = 60_000;
 
 /** The least recently used bucket is evicted first. */
 const MAX_TRACKED_BUCKETS = 5000;

@@ -2,14 +2,15 @@
  * Keeps forms from losing text. Discord and Slack cut pasted text at a box's limit without telling anyone, so
  * their adapters make every box as large as the platform allows, and a field's own limit is checked here instead.
  */
+
 import type { ChatEvent, Form, FormField, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { UserError } from '../chat/user-error.ts';
+import { formatThousands } from '../lib/format.ts';
 
 /** The limit of a text field that declares none. */
 const DEFAULT_MAX_LENGTH = 4000;
 
-const formatCount = (count: number): string => count.toLocaleString('en-US');
 const acceptsFile = (form: Form | undefined): boolean =>
   form?.fields.some(({ kind }) => kind === 'file') ?? false;
 
@@ -28,13 +29,13 @@ export function fitFormToPlatform(form: Form, platform: Platform): Form {
       return {
         ...emptyField,
         maxLength,
-        limitNotice: `The current text is too long to show here (over ${formatCount(maxFieldLength)} characters).${acceptsFile(form) ? ' Upload a file instead.' : ''}`,
+        limitNotice: `The current text is too long to show here (over ${formatThousands(maxFieldLength)} characters).${acceptsFile(form) ? ' Upload a file instead.' : ''}`,
       };
     return {
       ...field,
       maxLength,
       ...(field.kind === 'paragraph' && {
-        limitNotice: `Up to ${formatCount(maxLength)} characters.${alternative}`,
+        limitNotice: `Up to ${formatThousands(maxLength)} characters.${alternative}`,
       }),
     };
   };
@@ -62,11 +63,11 @@ export function assertFieldsAreComplete(
     const maxLength = (field && 'maxLength' in field && field.maxLength) || maxFieldLength;
     if (cutsOffFields && value.length >= maxFieldLength)
       throw new UserError(
-        `${subject} reaches ${platformName}’s limit of ${formatCount(maxFieldLength)} characters, so its end was probably cut off. Nothing was submitted. ${maxLength < maxFieldLength ? `This field takes up to ${formatCount(maxLength)} characters. ` : ''}${advice}`,
+        `${subject} reaches ${platformName}’s limit of ${formatThousands(maxFieldLength)} characters, so its end was probably cut off. Nothing was submitted. ${maxLength < maxFieldLength ? `This field takes up to ${formatThousands(maxLength)} characters. ` : ''}${advice}`,
       );
     if (value.length > maxLength)
       throw new UserError(
-        `${subject} can have up to ${formatCount(maxLength)} characters, but you entered ${formatCount(value.length)}. ${advice}`,
+        `${subject} can have up to ${formatThousands(maxLength)} characters, but you entered ${formatThousands(value.length)}. ${advice}`,
       );
   }
 }

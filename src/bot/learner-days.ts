@@ -1,4 +1,5 @@
 import type { Learner, StudyDaysOffSchedule } from '../infra/db/index.ts';
+import { DAY_MS } from '../lib/durations.ts';
 import {
   addDays,
   formatIsoDate,
@@ -6,9 +7,6 @@ import {
   localTimeToEpochMs,
   toLocalTimeMs,
 } from '../lib/time/index.ts';
-
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 
 /** Returns the date in a time zone, such as `2026-11-22`. It uses UTC if the zone is unknown. */
 export const getLocalDate = (timezone: string | undefined, at: number): string =>

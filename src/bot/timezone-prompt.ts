@@ -2,6 +2,7 @@
 
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
 import type { Learner, LearnerRepository } from '../infra/db/index.ts';
+import { MINUTE_MS } from '../lib/durations.ts';
 import { InvalidInputError } from '../lib/errors.ts';
 import { getElementOrThrow } from '../lib/invariants.ts';
 import {
@@ -58,7 +59,6 @@ const COMMON_TIME_ZONES = [
 /** The largest select that every platform can show. */
 const MAX_SELECT_OPTIONS = 25;
 const WEEKDAY_NAMES = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const;
-const MINUTE_MS = 60_000;
 
 /**
  * Asks the user for their local time. The select triggers `action` with the matching time zone as its value.

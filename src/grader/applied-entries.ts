@@ -1,6 +1,8 @@
 /** What nodes report with `node.apply`, and the check that they all apply the same log. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { getElementOrThrow } from '../lib/invariants.ts';
+import { truncate } from '../lib/text.ts';
 import type { CorrectnessProperty } from '../sim/scenario.ts';
 import { formatVirtualTime } from '../sim/summary.ts';
 import type { TraceEvent } from '../sim/trace.ts';
@@ -22,8 +24,7 @@ export const matchApplyEvent = (event: TraceEvent) => matchEvent(event, 'applyEn
 
 const MAX_COMMAND_LENGTH = 110;
 
-const formatCommand = ({ command }: AppliedEntry): string =>
-  command.length > MAX_COMMAND_LENGTH ? `${command.slice(0, MAX_COMMAND_LENGTH)}…` : command;
+const formatCommand = ({ command }: AppliedEntry): string => truncate(command, MAX_COMMAND_LENGTH);
 
 /** Returns the effect that adds applied entries to the trace. */
 export function logAppliedEntries(entries: readonly AppliedEntry[], leaderTerm: number | undefined) {

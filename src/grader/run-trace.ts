@@ -2,6 +2,7 @@
 
 import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../lib/format.ts';
+import { truncate } from '../lib/text.ts';
 import type { LiveSimulationState, PropertyMonitor, SimulationRun } from '../sim/scenario.ts';
 import { describeFaultEvent, formatOperationCall } from '../sim/summary.ts';
 import type { TraceEvent, TraceEventOfKind } from '../sim/trace.ts';
@@ -158,8 +159,7 @@ const formatMessage = ({ id, type, label }: TraceEventOfKind<'send'>): string =>
   `#${id} ${type}${label ? ` (${label})` : ''}`;
 
 /** Control characters are removed so that a submission cannot forge lines or send escapes to a terminal. */
-const cleanLine = (text: string): string =>
-  (text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH)}…` : text).replace(/\p{Cc}/gu, ' ');
+const cleanLine = (text: string): string => truncate(text, MAX_LINE_LENGTH).replace(/\p{Cc}/gu, ' ');
 
 /**
  * Returns when a property was violated, in microseconds, with the explanation. A history is checked only at the

@@ -1,4 +1,5 @@
 import { getElementOrThrow } from '../lib/invariants.ts';
+import { truncate } from '../lib/text.ts';
 import { distributionParam, numberParam, type ParamValues } from '../sim/params.ts';
 import { parseDistribution } from '../sim/random.ts';
 import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '../sim/scenario.ts';
@@ -104,7 +105,7 @@ export const CLIENT_MESSAGE_STYLES = {
 /** Formats a value from a submission as JSON, truncated to fit into a sentence. */
 export function formatSubmissionValue(value: unknown): string {
   const text = JSON.stringify(value) ?? 'nothing';
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text;
+  return truncate(text, 40);
 }
 
 /**

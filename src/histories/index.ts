@@ -2,6 +2,7 @@
  * Recorded histories: reading them from files, checking them and drawing them. The checkers are in `src/sim`.
  *
  * Start with `recording.ts`. `formats/` reads a file into a recording, `check.ts` checks one, and `diagram.ts` draws one.
+ * `jobs.ts` and `worker.ts` check and draw the recordings that ship with Quorum.
  */
 
 export { checkHistory, HISTORY_MODELS, type HistoryCheckOptions } from './check.ts';

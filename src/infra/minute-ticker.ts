@@ -1,6 +1,6 @@
 import { schedule } from 'node-cron';
+import { MINUTE_MS } from '../lib/durations.ts';
 
-const MINUTE_MS = 60_000;
 /** How long the ticker may stay silent before it is assumed that the system clock was set back. */
 const STALL_TIMEOUT_MS = MINUTE_MS + 5_000;
 

@@ -1,6 +1,6 @@
 /**
  * Runs experiments on real servers, on the learner's own machine. It starts processes, so only `quorum lab` may reach
- * it: its entry point is `cli.ts`, and this file exports nothing.
+ * it, from `src/cli/lab.ts`. This file exports nothing.
  *
  * Reading order:
  * 1. `experiment.ts` is what an experiment declares, and `experiments/` has the experiments.

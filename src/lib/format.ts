@@ -1,4 +1,5 @@
 /** Formats counts, percentages and durations for a reader. */
+import { DAY_MS, HOUR_MS, MINUTE_MS } from './durations.ts';
 
 /** Formats a count with its noun, such as `1 message`, `3 messages`, or `12,400 messages`. */
 export const formatCountWithNoun = (count: number, singular: string, pluralForm = `${singular}s`): string =>
@@ -19,11 +20,11 @@ export const formatPercent = (share: number, decimals = share > 0 && share < 0.1
   `${(share * 100).toFixed(decimals)}%`;
 
 const UNITS = [
-  ['year', 365 * 86_400_000],
-  ['month', 30 * 86_400_000],
-  ['day', 86_400_000],
-  ['hour', 3_600_000],
-  ['minute', 60_000],
+  ['year', 365 * DAY_MS],
+  ['month', 30 * DAY_MS],
+  ['day', DAY_MS],
+  ['hour', HOUR_MS],
+  ['minute', MINUTE_MS],
 ] as const;
 
 /** Rounds a duration to its largest unit, as in `3 days`. */
@@ -38,3 +39,16 @@ export function formatApproximateDuration(ms: number): string {
 /** Formats the time remaining, as in `in 3 days` or `now`. */
 export const formatTimeUntil = (ms: number): string =>
   ms <= 0 ? 'now' : `in ${formatApproximateDuration(ms)}`;
+
+/** Formats milliseconds as a clock shows them, as in `2:05`. A negative duration is `0:00`. */
+export function formatMinutesAndSeconds(ms: number): string {
+  const seconds = Math.max(0, Math.round(ms / 1000));
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
+/** Formats a list as `a, b, and c`. */
+export const joinWithAnd = (items: Iterable<string>): string => new Intl.ListFormat('en-US').format(items);
+
+/** Formats a list as `a, b, or c`. */
+export const joinWithOr = (items: Iterable<string>): string =>
+  new Intl.ListFormat('en-US', { type: 'disjunction' }).format(items);

@@ -37,6 +37,10 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const splitIntoLowercaseWords = (text: string): string[] =>
   text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 
+/** Keeps the first `length` characters of a text, and adds an ellipsis if there were more. */
+export const truncate = (text: string, length: number): string =>
+  text.length > length ? `${text.slice(0, length)}…` : text;
+
 /** Truncates text with an ellipsis, at a word boundary if one is close enough. */
 export function truncateAtWord(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;

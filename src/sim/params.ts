@@ -1,7 +1,7 @@
 import { InvalidInputError } from '../lib/errors.ts';
-import { formatPercent } from '../lib/format.ts';
+import { formatPercent, joinWithOr } from '../lib/format.ts';
 import { getElementOrThrow } from '../lib/invariants.ts';
-import { findClosestMatch } from '../lib/text.ts';
+import { findClosestMatch, truncate } from '../lib/text.ts';
 import { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 import type { DistributionSampler } from './protocol.ts';
 import { type ArrivalProcess, parseArrivals, parseDistribution } from './random.ts';
@@ -80,7 +80,7 @@ function parseInRange(
   const kind = mustBeInteger ? 'a whole number' : 'a number';
   const unit = options.unit ? ` ${options.unit}` : '';
   throw new InvalidInputError(
-    `${name} must be ${kind} from ${options.min} to ${options.max}${unit}; got \`${truncate(text)}\`.`,
+    `${name} must be ${kind} from ${options.min} to ${options.max}${unit}; got \`${truncate(text, 40)}\`.`,
   );
 }
 
@@ -94,7 +94,7 @@ export const booleanParam = (options: ParamOptions<boolean>): ParamDefinition<bo
     const input = text.trim().toLowerCase();
     if (['on', 'true', 'yes', '1'].includes(input)) return true;
     if (['off', 'false', 'no', '0'].includes(input)) return false;
-    throw new InvalidInputError(`${name} must be on or off; got \`${truncate(text)}\`.`);
+    throw new InvalidInputError(`${name} must be on or off; got \`${truncate(text, 40)}\`.`);
   },
 });
 
@@ -111,9 +111,9 @@ export const choiceParam = <const C extends string>(
     const found = options.choices.find((c) => c === input);
     if (found !== undefined) return found;
     const hint = findClosestMatch(input, options.choices);
-    const choices = new Intl.ListFormat('en-US', { type: 'disjunction' }).format(options.choices);
+    const choices = joinWithOr(options.choices);
     throw new InvalidInputError(
-      `\`${truncate(text)}\` isn’t a valid value for \`${name}\`. Use ${choices}.${hint ? ` Did you mean ${hint}?` : ''}`,
+      `\`${truncate(text, 40)}\` isn’t a valid value for \`${name}\`. Use ${choices}.${hint ? ` Did you mean ${hint}?` : ''}`,
     );
   },
 });
@@ -148,8 +148,6 @@ export const keyDistributionParam = (options: ParamOptions<string>): ParamDefini
   default: options.default,
   parse: (text, name) => parseKeyDistribution(text, name),
 });
-
-const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
 /**
  * Describes a distribution in ms for a reader, such as `5–15 ms` or `10 ms on average`. A skewed distribution

@@ -1,6 +1,7 @@
 /** Records what a trace lacks (node states and message bodies) and assembles a run's `Playback`. */
 
 import { requireDefined } from '../lib/invariants.ts';
+import { truncate } from '../lib/text.ts';
 import type { RunInspector, SimulationKernel } from './kernel.ts';
 import type { SimulatedNode } from './node.ts';
 import type { FieldValue, NodeDescription, NodeLogEntry } from './node-description.ts';
@@ -285,8 +286,7 @@ function formatFieldValue(value: FieldValue): string {
   return value === null || value.length === 0 ? 'none' : value.join(', ');
 }
 
-const shorten = (text: string): string =>
-  text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
+const shorten = (text: string): string => truncate(text, MAX_TEXT_LENGTH);
 
 /** Copies a message as JSON data. Whatever exceeds the limits is replaced with an ellipsis. */
 function copyAsJson(value: unknown, budget: { values: number }, depth: number): OperationValue {

@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '../lib/format.ts';
+import { formatCountWithNoun, joinWithAnd } from '../lib/format.ts';
 import { getElementOrThrow } from '../lib/invariants.ts';
 import { type FaultOption, listInjectableFaults } from './fault-options.ts';
 import { findRunWarning } from './outcome.ts';
@@ -328,8 +328,6 @@ export function describeFaultEvent(fault: ResolvedFault): string {
   }
 }
 
-const joinWithAnd = (items: readonly string[]): string =>
-  items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`;
 const formatValue = (value: OperationValue): string =>
   typeof value === 'string' ? value : JSON.stringify(value);
 /** A null result means that a read found nothing or that any other operation succeeded. */

@@ -1,6 +1,5 @@
 /**
- * The catalog of system design problems in `problems/`, which mock interviews and the design lab share. It has
- * no commands and knows nothing about learners.
+ * The catalog of system design problems in `problems/`, which mock interviews and the design lab share.
  *
  * Reading order:
  * 1. `problem.ts` defines a problem, and `catalog.ts` discovers them.

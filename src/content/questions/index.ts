@@ -1,6 +1,5 @@
 /**
- * The question bank: how questions are written, loaded and graded. It has no commands and knows nothing about
- * learners.
+ * The question bank: how questions are written, loaded and graded.
  *
  * Reading order:
  * 1. `question.ts` defines questions and answers.

@@ -3,8 +3,7 @@
  * search index are loaded on first use.
  *
  * Reading order:
- * 1. `pages.ts` splits a lesson into pages, and `curriculum.ts` orders and links the lessons. `glossary.ts`
- *   defines the terms that they teach, and `course.ts` caches all of this.
+ * 1. `course.ts` caches the lessons and the glossary, which `src/content/lessons` loads.
  * 2. `progress.ts` works out where a learner is and what to recommend next, from what `load-progress.ts` reads.
  * 3. `search.ts` scores the passages from `passages.ts`, which `terms.ts` tokenizes. `semantic-search.ts` adds
  *   the local model's scores, `lesson-ranking.ts` ranks the lessons, and

@@ -10,6 +10,7 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
+import { MINUTE_MS } from '../../lib/durations.ts';
 import type { ScenarioRegistry } from '../../sim/run.ts';
 import { getQuestionRunActionId } from '../practice/index.ts';
 import { announceDailyResult, runAllDespiteErrors } from './announce.ts';
@@ -23,7 +24,6 @@ import {
 import type { DailyPost } from './store/daily-posts.ts';
 import type { Schedule } from './store/schedules.ts';
 
-const MINUTE_MS = 60_000;
 /** The attempts are limited because the message may have been deleted. */
 const MAX_CLOSE_ATTEMPTS = 6;
 

@@ -15,6 +15,7 @@ import {
   toReviewCardId,
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
+import { MINUTE_MS } from '../../lib/durations.ts';
 import { formatApproximateDuration } from '../../lib/format.ts';
 import { addDays, formatIsoDate, getLocalMinuteOfDay, toLocalTimeMs } from '../../lib/time/index.ts';
 import { createRandomStream } from '../../sim/random.ts';
@@ -45,7 +46,6 @@ export interface DailyPostingServices {
   readonly log?: AppLogger;
 }
 
-const MINUTE_MS = 60_000;
 /** How long other processes leave a claim alone. It is longer than any successful post takes. */
 export const DAILY_POST_LEASE_MS = 3 * MINUTE_MS;
 /** The retry delay when the bot lacks permission to post, which a person has to fix. */

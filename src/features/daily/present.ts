@@ -20,7 +20,7 @@ import {
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { capitalize, truncateAtWord } from '../../lib/text.ts';
 import {
   buildAnswerSelectOptions,
   formatLetteredOptions,
@@ -299,5 +299,3 @@ export function formatDailyResult(question: Question, answers: readonly ScoredDa
   if (names.length === 0) return `${tally}.`;
   return `${tally}: ${names.join(', ')}${unlistedCount > 0 ? ` and ${unlistedCount} more` : ''}.`;
 }
-
-const capitalize = (value: string): string => value.charAt(0).toUpperCase() + value.slice(1);

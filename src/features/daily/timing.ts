@@ -1,5 +1,6 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
+import { MINUTE_MS } from '../../lib/durations.ts';
 import {
   addDays,
   formatIsoDate,
@@ -22,7 +23,6 @@ export interface ScheduleOccurrence {
   readonly at: number;
 }
 
-const MINUTE_MS = 60_000;
 /** A post scheduled just before midnight may be sent this late even though the date has changed. */
 const MIDNIGHT_GRACE_MS = 15 * MINUTE_MS;
 /** This is longer than any gap between posts that does not come from a pause. */

@@ -6,11 +6,10 @@
  * connection to the platform was down. In a cluster, another process takes over the ticks, so there is no gap.
  */
 
+import { MINUTE_MS } from '../../lib/durations.ts';
 import type { ExamAttempt } from './records.ts';
 import { computeExamResult, getExamDeadline } from './result.ts';
 import type { ExamAttemptChange } from './store/exams.ts';
-
-const MINUTE_MS = 60_000;
 
 export const EXAM_CLOCK_RULES = {
   warningMs: 5 * MINUTE_MS,

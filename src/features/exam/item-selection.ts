@@ -5,12 +5,11 @@
  */
 
 import { isGeneratedQuestionId } from '../../content/questions/index.ts';
+import { DAY_MS } from '../../lib/durations.ts';
 import { pickRandom } from '../../sim/random.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
 import type { ExamItemKind, PresentedExamItem } from './records.ts';
-
-const DAY_MS = 86_400_000;
 
 /** The exam's limits and thresholds. The pass mark and the standard error are in logits. */
 export const EXAM_RULES = {

@@ -2,7 +2,7 @@
  * Coding exercises (`/exercise`): a learner's code runs as the nodes of a simulation and is graded under faults.
  *
  * Reading order:
- * 1. `grader/index.ts` introduces the grader and has its own reading order.
+ * 1. `src/grader/index.ts` introduces the grader and has its own reading order.
  * 2. `submissions.ts` grades a submission, and `scoring.ts` records the attempt and awards points.
  * 3. `break-game.ts` has the rules of `/exercise break`, in which the learner looks for faults that expose a bug.
  * 4. `commands/` is the chat interface, and implements the web app's endpoints, which `api.ts` declares.

@@ -8,6 +8,7 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
+import { MINUTE_MS } from '../../lib/durations.ts';
 
 export interface InterviewStage {
   readonly title: string;
@@ -22,8 +23,6 @@ export interface InterviewStage {
   /** The opening question, and the same question in other words. */
   readonly opening: readonly [string, string];
 }
-
-const MINUTE_MS = 60_000;
 
 export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
   3: 'SDE II',

@@ -1,4 +1,5 @@
 /** Reacts to the passage of time by announcing time limits and ending abandoned interviews. */
+import { MINUTE_MS } from '../../lib/durations.ts';
 import { formatCountWithNoun } from '../../lib/format.ts';
 import {
   getInterviewTimeLeft,
@@ -9,7 +10,6 @@ import {
 import { INTERVIEW_STAGES } from './stages.ts';
 import { type InterviewTransition, markInterviewOver } from './transitions.ts';
 
-const MINUTE_MS = 60_000;
 /**
  * An interview counts as abandoned once it has run this far over time, or has been paused for `MAX_PAUSE_MS`.
  */

@@ -1,4 +1,5 @@
 /** Presents the plan: today's tasks, one week at a time, and the next task on the course's home screen. */
+
 import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import {
@@ -11,7 +12,7 @@ import {
   text,
 } from '../../chat/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { formatCountWithNoun, joinWithAnd } from '../../lib/format.ts';
 import { truncateAtWord } from '../../lib/text.ts';
 import { formatLongDate } from '../../lib/time/parse-and-format.ts';
 import type { StudyPlanAdvisor } from '../course/index.ts';
@@ -24,7 +25,6 @@ import type { PlanSources } from './services.ts';
 
 /** A week of full-time study has to fit in one Discord message. */
 const MAX_TASKS_LISTED_PER_DAY = 3;
-const LIST_FORMAT = new Intl.ListFormat('en-US');
 const DAY_FORMAT = new Intl.DateTimeFormat('en-US', {
   weekday: 'short',
   month: 'short',
@@ -56,7 +56,7 @@ const formatTask = ({ title, minutes, bookedAt }: Task): string =>
 
 function formatTitles(tasks: readonly Task[], limit: number): string {
   const titles = tasks.slice(0, limit).map(({ title }) => `*${title}*`);
-  return LIST_FORMAT.format(tasks.length > limit ? [...titles, `${tasks.length - limit} more`] : titles);
+  return joinWithAnd(tasks.length > limit ? [...titles, `${tasks.length - limit} more`] : titles);
 }
 
 /** Shown instead of a plan before there is one, on the day of the interview, and afterward. */
@@ -186,7 +186,7 @@ const KIND_NOUNS = {
 } as const;
 
 const countByKind = (tasks: readonly Task[]): string =>
-  LIST_FORMAT.format(
+  joinWithAnd(
     Object.entries(KIND_NOUNS).flatMap(([kind, noun]) => {
       const { length } = tasks.filter((task) => task.kind === kind);
       return length === 0 ? [] : formatCountWithNoun(length, noun);

@@ -6,10 +6,10 @@ import {
   type LearnerResponse,
   type Question,
 } from '../../content/questions/index.ts';
+import { MINUTE_MS } from '../../lib/durations.ts';
 import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
 import type { PriorAnswerState } from './store/recording.ts';
 
-const MINUTE_MS = 60_000;
 /** After this long the learner was probably away, so the response time says nothing about recall. */
 const MAX_RESPONSE_TIME_MS = 30 * MINUTE_MS;
 const READING_WORDS_PER_MINUTE = 200;

@@ -2,12 +2,11 @@
 
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner, StudyDaysOffSchedule } from '../../infra/db/index.ts';
+import { DAY_MS, HOUR_MS } from '../../lib/durations.ts';
 import { formatIsoDate } from '../../lib/time/index.ts';
 import type { DailyActivity } from './store/activity.ts';
 import type { AnswerRepository } from './store/answers.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** Only this many days are read, so a longer streak is shown as this length. */
 export const MAX_STREAK_DAYS = 1000;
 

@@ -2,12 +2,13 @@
  * Pure functions that turn a player's action or a timeout into a change to a round. The store applies each
  * change in one transaction.
  */
+
 import { UserError } from '../../bot/command.ts';
+import { MINUTE_MS } from '../../lib/durations.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { RoundChange, RoundRecord } from './store/rounds.ts';
 
 export const ROUND_PLAYER_LIMITS = { min: 2, max: 50 };
-export const MINUTE_MS = 60_000;
 /** The points for the best answer, and the amount that each piece of evidence deducts from them. */
 export const ROUND_POINTS = { bestAnswer: 100, evidenceCost: 5 };
 

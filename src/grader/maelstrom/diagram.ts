@@ -1,7 +1,7 @@
 import { layoutTransactionAnomaly } from '../../infra/render/anomaly.ts';
 import { convertSvgToPng, renderLayoutSvg, renderTimelineView } from '../../infra/render/render.ts';
 import { buildTimelineView, type TimelineView } from '../../infra/render/timeline/view.ts';
-import { formatCountWithNoun, formatThousands } from '../../lib/format.ts';
+import { formatCountWithNoun, formatThousands, joinWithAnd } from '../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { defineScenario, type ScenarioDisplayConfig, type SimulationRun } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
@@ -95,7 +95,7 @@ function formatHeadline(
 /** Lists the nodes that received the offending requests. */
 function formatOffendingNodes({ calls }: MaelstromRecording, offendingOps: ReadonlySet<number>): string {
   const nodes = new Set(calls.filter(({ op }) => offendingOps.has(op)).map(({ node }) => node));
-  return new Intl.ListFormat('en').format(nodes);
+  return joinWithAnd(nodes);
 }
 
 function dimFrequentMessages(events: readonly TraceEvent[]): ScenarioDisplayConfig<unknown>['messages'] {

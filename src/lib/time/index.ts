@@ -5,13 +5,10 @@
  * `parse-and-format.ts` handles times and dates as people write them, `cities.ts` maps cities to zones, and
  * `outdated-zones.ts` detects old time zone data.
  */
+import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../durations.ts';
 import { requireDefined } from '../invariants.ts';
 import { findClosestMatch } from '../text.ts';
 import { type City, findCitiesByName, findCitiesByPrefix, listLargeCityNames } from './cities.ts';
-
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 
 const formatters = new Map<string, Intl.DateTimeFormat>();
 const LOCAL_TIME_PATTERN = /^(\d+)\/(\d+)\/(\d+), (\d+):(\d+):(\d+)$/;
@@ -50,7 +47,6 @@ export const toLocalTimeMs = (timezone: string, at: number): number =>
 export const getLocalMinuteOfDay = (timezone: string, at: number): number =>
   Math.floor(toLocalTimeMs(timezone, at) / MINUTE_MS) % 1440;
 
-const WEEK_MS = 7 * DAY_MS;
 const weeklyOffsets = new Map<string, Map<number, number>>();
 
 /**

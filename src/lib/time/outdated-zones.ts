@@ -1,7 +1,7 @@
 /** Checks whether the time zone data that ships with this Node.js version is current. */
+import { HOUR_MS } from '../durations.ts';
 import { toLocalTimeMs } from './index.ts';
 
-const HOUR_MS = 3_600_000;
 /** A winter day after the rule changes of 2026. */
 const PROBE_TIME = Date.UTC(2026, 11, 1);
 

@@ -1,3 +1,4 @@
+import { joinWithAnd } from '../../lib/format.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isSameOperationValue, type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import {
@@ -227,7 +228,7 @@ function describeCounterexample(
     if (ops.length <= 3 && overwritten.length > 0)
       return `${describeHistoryOperation(last)} is a stale read because ${overwritten.map(describeHistoryOperation).join(' and ')} had already completed.`;
   }
-  return `No ordering that respects ${orderText} can explain ${new Intl.ListFormat('en-US').format(ops.map(describeHistoryOperation))}.`;
+  return `No ordering that respects ${orderText} can explain ${joinWithAnd(ops.map(describeHistoryOperation))}.`;
 }
 
 function mayObserveWrite(read: HistoryOperation, write: HistoryOperation, model: SequentialSpec): boolean {

@@ -3,6 +3,7 @@
  * A history can't show what the servers stored, so writes count as lost only on strong evidence that the
  * system went on without them.
  */
+import { joinWithAnd } from '../../lib/format.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { isNullOrEmptyString, type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import { describeHistoryOperation, formatJsonValue, type HistoryOperation } from './operation.ts';
@@ -89,7 +90,7 @@ function findRollback(ops: readonly HistoryOperation[], model: SequentialSpec): 
   );
   if (writes.length === 0) return undefined;
   const witness = builtOn ?? getElementOrThrow(witnesses, 0);
-  const clients = new Intl.ListFormat('en-US').format([...new Set(witnesses.map((op) => op.process))].sort());
+  const clients = joinWithAnd([...new Set(witnesses.map((op) => op.process))].sort());
   const action = builtOn
     ? `${describeHistoryOperation(builtOn)} succeeded on an older value`
     : `${clients} read the older value ${formatJsonValue(witness.value)}`;
@@ -205,7 +206,7 @@ function findMissingAppends(ops: readonly HistoryOperation[]): Loss | undefined 
 /** Lists the written values, leaving out the middle of a long list. */
 function listValues(writes: readonly HistoryOperation[], model: SequentialSpec): string {
   const values = writes.map((op) => formatJsonValue(model.getWrittenValue(op) ?? null));
-  if (values.length <= MAX_LISTED_WRITES) return new Intl.ListFormat('en-US').format(values);
+  if (values.length <= MAX_LISTED_WRITES) return joinWithAnd(values);
   const half = MAX_LISTED_WRITES / 2;
   return [...values.slice(0, half), '…', ...values.slice(-half)].join(', ');
 }

@@ -1,4 +1,4 @@
-import { capitalize } from '../../lib/text.ts';
+import { capitalize, truncate } from '../../lib/text.ts';
 import type { MicroOperation, Transaction, TransactionAnomaly } from './types.ts';
 
 const MAX_LIST_ELEMENTS = 6;
@@ -17,7 +17,7 @@ export function formatValue(value: MicroOperation['value']): string {
     return value.length > MAX_LIST_ELEMENTS ? `[…, ${end}]` : `[${end}]`;
   }
   const text = String(value);
-  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;
+  return truncate(text, MAX_VALUE_LENGTH);
 }
 
 /** Formats a micro-operation, such as `read x = [1, 2]`, `write x = 3` or `append 3 to x`. */

@@ -1,6 +1,7 @@
 import { Pause, Timer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { InterviewClock } from '../../../../src/features/interview/api.ts';
+import { formatMinutesAndSeconds } from '../../../../src/lib/format.ts';
 
 const TICK_MS = 250;
 
@@ -33,7 +34,7 @@ export function Clock({ clock: { status, elapsedMs, stageEndMs, totalMs }, recei
       {status === 'paused' ? <Pause /> : <Timer />}
       <div>
         <strong>
-          {status === 'over' ? `${formatDuration(currentMs)} used` : formatTimeLeft(totalLeftMs)}
+          {status === 'over' ? `${formatMinutesAndSeconds(currentMs)} used` : formatTimeLeft(totalLeftMs)}
         </strong>
         <span>{caption}</span>
       </div>
@@ -41,9 +42,5 @@ export function Clock({ clock: { status, elapsedMs, stageEndMs, totalMs }, recei
   );
 }
 
-const formatTimeLeft = (ms: number): string => `${formatDuration(Math.abs(ms))} ${ms < 0 ? 'over' : 'left'}`;
-
-function formatDuration(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-}
+const formatTimeLeft = (ms: number): string =>
+  `${formatMinutesAndSeconds(Math.abs(ms))} ${ms < 0 ? 'over' : 'left'}`;

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
 import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
 import { footnote, heading, type Reply, text } from '../../../chat/index.ts';
+import { joinWithOr } from '../../../lib/format.ts';
 import { findClosestMatch } from '../../../lib/text.ts';
 import type { HelpServices } from '../services.ts';
 
@@ -63,7 +64,7 @@ function formatCommandHelp(definition: Command<never>): string {
   const describe = (name: string, { input, summary, policy }: Command<never> | Subcommand<never>): string => {
     const options = (input ? getCommandOptionSpecs(input) : []).map((o) => {
       const range = o.choices
-        ? `. Choose ${new Intl.ListFormat('en-US', { type: 'disjunction' }).format(o.choices.map((c) => `\`${c}\``))}.`
+        ? `. Choose ${joinWithOr(o.choices.map((c) => `\`${c}\``))}.`
         : o.min !== undefined && o.max !== undefined
           ? `. Enter a number from ${o.min} to ${o.max}.`
           : '';

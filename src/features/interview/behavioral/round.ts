@@ -2,12 +2,12 @@
 
 import { UserError } from '../../../chat/user-error.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
+import { HOUR_MS } from '../../../lib/durations.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { FollowUpId } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
 
 export const STORIES_PER_ROUND = 3;
-const HOUR_MS = 3_600_000;
 /** A round ends by itself after this long without activity. */
 export const ROUND_EXPIRY_MS = 24 * HOUR_MS;
 /** Someone else may take over the round's thread after this long without activity. */

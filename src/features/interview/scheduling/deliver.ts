@@ -2,9 +2,11 @@
  * Delivers meeting notices through a transactional outbox. Each notice is saved with the change that it
  * reports, then leased, sent and deleted. A retry first checks whether the message was already posted.
  */
+
 import { runIfLeaseAvailable } from '../../../bot/exclusive-attempt.ts';
 import type { Outbox, PostedMessage } from '../../../chat/adapter.ts';
 import { type MessageBlock, mention, type Reply } from '../../../chat/index.ts';
+import { MINUTE_MS } from '../../../lib/durations.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingNotice } from '../store/meetings.ts';
 import {
@@ -13,7 +15,6 @@ import {
   buildMeetingThreadOpening,
 } from './notices.ts';
 
-const MINUTE_MS = 60_000;
 /** The delay doubles after each failed attempt. */
 const MAX_ATTEMPTS = 8;
 

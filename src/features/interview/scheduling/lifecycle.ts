@@ -3,10 +3,10 @@
  * any that were missed.
  */
 
+import { MINUTE_MS } from '../../../lib/durations.ts';
 import { localTimeToEpochMs } from '../../../lib/time/index.ts';
 import type { Meeting, MeetingAttendee, MeetingChange } from '../store/meetings.ts';
 
-const MINUTE_MS = 60_000;
 const REMINDER_LEAD_MS = 60 * MINUTE_MS;
 /** After this delay it is too late to start, because people will have left. */
 const MAX_START_DELAY_MS = 30 * MINUTE_MS;

@@ -4,6 +4,7 @@
  */
 
 import type { ChannelRef } from '../../../chat/index.ts';
+import { DAY_MS, HOUR_MS } from '../../../lib/durations.ts';
 import { getOrThrow } from '../../../lib/invariants.ts';
 import {
   addDays,
@@ -16,8 +17,6 @@ import type { LastMeetingTimeLookup, NewMeeting } from '../store/meetings.ts';
 import type { PracticePartner } from '../store/partners.ts';
 import { getHourOfWeek } from './availability.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** Meetings are scheduled at least this far ahead, so that nobody is interrupted at short notice. */
 const MIN_NOTICE_MS = 12 * HOUR_MS;
 /** Availability repeats weekly, so people with no common hour in this range will never have one. */

@@ -4,6 +4,7 @@ import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { type Button, buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
+import { MINUTE_MS } from '../../../lib/durations.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getChoiceQuestion, type QuestionContext } from '../conversation/questions.ts';
@@ -17,8 +18,6 @@ import { DESIGN_STAGES } from '../lab/design-check.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { isFaultRunHidden } from '../transitions.ts';
-
-const MINUTE_MS = 60_000;
 
 /** Builds the buttons for the open question's options, the time left, and the buttons for every other move. */
 export function buildInterviewStatusBlocks(

@@ -8,8 +8,10 @@
  * `plan.ts` plans reviews until an interview, `forecast.ts` presents that plan, and `accuracy.ts` evaluates
  * the predictions.
  */
+
 import { type CardInput, createEmptyCard, type FSRSParameters, fsrs } from 'ts-fsrs';
 import { createStudyCalendar } from '../../../bot/learner-days.ts';
+import { DAY_MS } from '../../../lib/durations.ts';
 import type { FsrsCardState, FsrsGrade } from '../store/cards.ts';
 import type { Review } from '../store/reviews.ts';
 
@@ -35,7 +37,6 @@ export interface FsrsCalendarOptions {
   readonly until?: number;
 }
 
-const DAY_MS = 86_400_000;
 export const DEFAULT_FSRS_LEARNING_STEPS: Partial<FSRSParameters> = {
   learning_steps: ['10m'],
   relearning_steps: ['10m'],

@@ -12,7 +12,7 @@ import {
   sqlLeast,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { DAY_MS } from './leaderboard-keys.ts';
+import { DAY_MS } from '../../../lib/durations.ts';
 import { type ReviewRow, reviewTables } from './reviews.ts';
 
 export interface DailyActivity {

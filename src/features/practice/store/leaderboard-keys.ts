@@ -1,3 +1,5 @@
+import { DAY_MS } from '../../../lib/durations.ts';
+
 export const getChannelLeaderboardScope = (scope: string, channel: string): string => `${scope}/${channel}`;
 
 export interface LeaderboardKey {
@@ -15,8 +17,6 @@ export interface LeaderboardKey {
 export const LEADERBOARD_PERIODS = ['day', 'week', 'season', 'all'] as const;
 
 export type LeaderboardPeriod = (typeof LEADERBOARD_PERIODS)[number];
-
-export const DAY_MS = 86_400_000;
 
 /** Returns a key such as `2026-11-22`, `2026-W47` (ISO 8601), `2026-Q4` or `all`. */
 export function getLeaderboardPeriodKey(period: LeaderboardPeriod, at: number): string {

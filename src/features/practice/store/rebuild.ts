@@ -1,8 +1,9 @@
 /** Recomputes daily activity and all leaderboards from the review log. */
 import { count, sql } from 'drizzle-orm';
 import { buildBatchTableSql, fetchFirstRowOrThrow, type Transaction } from '../../../infra/db/sql/index.ts';
+import { DAY_MS } from '../../../lib/durations.ts';
 import { rebuildDailyActivity } from './activity.ts';
-import { DAY_MS, getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from './leaderboard-keys.ts';
+import { getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from './leaderboard-keys.ts';
 import { reviewTables } from './reviews.ts';
 import { leaderboardTables } from './standings.ts';
 

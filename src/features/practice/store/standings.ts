@@ -16,8 +16,8 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { DAY_MS } from '../../../lib/durations.ts';
 import {
-  DAY_MS,
   getChannelLeaderboardScope,
   getLeaderboardPeriodKey,
   LEADERBOARD_PERIODS,

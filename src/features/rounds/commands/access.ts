@@ -7,11 +7,11 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { formatMinutesAndSeconds } from '../../../lib/format.ts';
 import type { RoundArgs } from '../actions.ts';
 import { assertRoundOpen } from '../game-rules.ts';
 import type { RoundContext, RoundServices } from '../services.ts';
 import type { RoundRecord } from '../store/rounds.ts';
-import { formatMinutesAndSeconds } from '../views/question.ts';
 
 export const createNoOpenRoundError = ({ place }: RoundContext): UserError =>
   new UserError(

@@ -13,7 +13,7 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { RoundArgs } from '../actions.ts';
 import { roundActions } from '../actions.ts';
@@ -27,7 +27,7 @@ import {
 } from '../game-rules.ts';
 import type { RoundContext } from '../services.ts';
 import type { RoundChange, RoundRecord } from '../store/rounds.ts';
-import { buildRoundControls, formatMinutesAndSeconds, renderRoundImageBlock } from '../views/question.ts';
+import { buildRoundControls, renderRoundImageBlock } from '../views/question.ts';
 import { createNoOpenRoundError, isRoundHost, requireOpenRound } from './access.ts';
 import { createRevealRoundButton } from './start.ts';
 

@@ -3,6 +3,7 @@ import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, getDatabaseUnwritableReason, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { assertLeaseHeld } from '../../../chat/lease.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { formatMinutesAndSeconds } from '../../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
 import { roundActions } from '../actions.ts';
 import { finishRoundIfDue, preuploadRoundAnswerImage, scheduleRoundClose } from '../close.ts';
@@ -12,7 +13,7 @@ import { getIncidents } from '../library.ts';
 import { ROUND_KINDS, type RoundKind } from '../puzzle.ts';
 import type { RoundContext } from '../services.ts';
 import type { RoundRecord } from '../store/rounds.ts';
-import { buildRoundQuestion, formatMinutesAndSeconds, getRoundMessageDedupeKey } from '../views/question.ts';
+import { buildRoundQuestion, getRoundMessageDedupeKey } from '../views/question.ts';
 
 export const ROUND_KIND_IDS = Object.keys(ROUND_KINDS) as [RoundKind, ...RoundKind[]];
 /** The subjects of this many recent rounds are avoided while others are available. */

@@ -2,10 +2,11 @@
 
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import type { RenderedImage } from '../../../infra/render/index.ts';
+import { MINUTE_MS } from '../../../lib/durations.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { buildFaultPicker } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
-import { MINUTE_MS, ROUND_PLAYER_LIMITS, ROUND_POINTS } from '../game-rules.ts';
+import { ROUND_PLAYER_LIMITS, ROUND_POINTS } from '../game-rules.ts';
 import { roundImageJob } from '../jobs.ts';
 import { ROUND_KINDS, type RoundImageSpec, type RoundPuzzle } from '../puzzle.ts';
 import type { RoundServices } from '../services.ts';
@@ -15,12 +16,6 @@ import type { RoundRecord } from '../store/rounds.ts';
 const MAX_ALT_TEXT_LENGTH = 1000;
 
 export const getOptionLetter = (option: number): string => String.fromCharCode(65 + option);
-
-/** Formats a duration such as `9:05`. */
-export const formatMinutesAndSeconds = (ms: number): string => {
-  const seconds = Math.max(0, Math.round(ms / 1000));
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-};
 
 /** The key includes part of the event id, because a channel may contain rounds from a different database. */
 export const getRoundMessageDedupeKey = (

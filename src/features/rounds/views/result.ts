@@ -12,18 +12,18 @@ import {
   toPlainText,
 } from '../../../chat/index.ts';
 import { chartRenderJob } from '../../../infra/render/jobs.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { MINUTE_MS } from '../../../lib/durations.ts';
+import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { formatRunAltText, timelineAnimationJob } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
-import { getRoundVotes, MINUTE_MS, ROUND_PLAYER_LIMITS } from '../game-rules.ts';
+import { getRoundVotes, ROUND_PLAYER_LIMITS } from '../game-rules.ts';
 import { ROUND_KINDS, type RoundImageSpec } from '../puzzle.ts';
 import type { RoundServices } from '../services.ts';
 import { ROUND_STANDINGS_WINDOW_MS, type RoundRecord, type RoundRepository } from '../store/rounds.ts';
 import {
   createRoundImageBlock,
-  formatMinutesAndSeconds,
   getOptionLetter,
   getRoundMessageDedupeKey,
   renderRoundImageBlock,

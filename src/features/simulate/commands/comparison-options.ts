@@ -3,7 +3,7 @@
 import { buttons, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { formatPercent } from '../../../lib/format.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { capitalize, truncateAtWord } from '../../../lib/text.ts';
 import type { ParamDefinition } from '../../../sim/params.ts';
 import { describeDurationDistribution } from '../../../sim/params.ts';
 import {
@@ -53,7 +53,7 @@ export function buildComparisonPicker(
 
 /** A title that is too long for the label continues in the description. */
 function createOption(value: string, title: string, description: string): SelectOption {
-  const label = title.charAt(0).toUpperCase() + title.slice(1);
+  const label = capitalize(title);
   if (label.length <= SELECT_MENU_LIMITS.label)
     return { value, label, description: truncateAtWord(description, SELECT_MENU_LIMITS.label) };
   const end = label.lastIndexOf(' ', SELECT_MENU_LIMITS.label - 2);

@@ -2,6 +2,7 @@
 
 import { and, eq, inArray, isNull, lt, or, sql } from 'drizzle-orm';
 import type { ChatEvent, ChatUser } from '../../../chat/index.ts';
+import { DAY_MS } from '../../../lib/durations.ts';
 import { toPlatformIdentity } from '../scope.ts';
 import {
   buildInsertSelectList,
@@ -80,7 +81,6 @@ export const deliveryTables = defineTables((schema) => {
   return { deliveries, inbox };
 });
 
-const DAY_MS = 86_400_000;
 const INBOX_RETENTION_MS = DAY_MS;
 const HANDLED_KEY_RETENTION_MS = 7 * DAY_MS;
 

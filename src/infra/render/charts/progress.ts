@@ -1,4 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
+import { DAY_MS } from '../../../lib/durations.ts';
 import {
   type ChartPanel,
   createBarLayer,
@@ -29,7 +30,6 @@ export interface LearnerGroupRecallView {
   readonly weakest: readonly { readonly text: string; readonly note: string }[];
 }
 
-const DAY_MS = 86_400_000;
 const CALENDAR_WEEKS = 17;
 const createHeading = (text: string) =>
   ({ text: { expr: text }, fontSize: 24, fontWeight: 600, frame: 'group', offset: 12 }) as const;

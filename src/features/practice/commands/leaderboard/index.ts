@@ -6,11 +6,11 @@ import { disambiguateNames } from '../../../../chat/display-names.ts';
 import { buttons, footnote, type Reply, reply, text } from '../../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { chartRenderJob } from '../../../../infra/render/jobs.ts';
+import { DAY_MS } from '../../../../lib/durations.ts';
 import { quizActions } from '../../actions.ts';
 import type { ProgressApi } from '../../api.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import {
-  DAY_MS,
   getChannelLeaderboardScope,
   getLeaderboardPeriodKey,
   LEADERBOARD_PERIODS,

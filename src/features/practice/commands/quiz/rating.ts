@@ -4,11 +4,10 @@ import type { ActionArgs } from '../../../../bot/action-id.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
 import { buildRatingPrompt, recordFeedbackRating } from '../../../../bot/rating.ts';
 import type { MessageBlock, Reply } from '../../../../chat/index.ts';
+import { WEEK_MS } from '../../../../lib/durations.ts';
 import { quizActions } from '../../actions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import type { PracticeSession } from '../../store/sessions.ts';
-
-const WEEK_MS = 7 * 86_400_000;
 
 const findRecentRating = async ({ store, learner, now }: PracticeContext) =>
   (await store.ratings.listByLearner(learner.id)).find(
