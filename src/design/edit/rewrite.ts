@@ -140,7 +140,7 @@ function planComponentChanges(
         definitionLines.length > 0 ? Math.max(...definitionLines) : statements.length,
         fullLine,
       );
-    else if (isSpelledOut || old.kind !== component.kind || statement.syntax !== 'colon')
+    else if (isSpelledOut || old.kind !== component.kind || statement.isBareName)
       changes.replacements.set(line, fullLine);
     else
       changes.replacements.set(

@@ -63,7 +63,7 @@ export type DerivedSetting = readonly [phrase: string, reason: string];
  */
 export interface PhraseRewrite {
   readonly pattern: RegExp;
-  /** Returns the equivalent phrases for the match and its groups. If there are none, the phrase is a note. */
+  /** Returns the equivalent phrases for the match and its groups. If there are none, `assumption` says why. */
   toPhrases(match: readonly string[]): readonly string[];
   /** What the user is told. It completes a sentence that starts with the phrase, without the period. */
   readonly assumption?: string;
@@ -93,8 +93,6 @@ export interface ComponentSetting<V> {
    * no `#`. The singular, as in `1 instance`, is also accepted.
    */
   readonly phrase: string;
-  /** The value applies to each instance, so `each` or `per node` may follow it. */
-  readonly isPerInstance?: true;
   /** Synonyms for the phrase, such as `# servers`. */
   readonly alternativePhrases?: readonly string[];
   /**

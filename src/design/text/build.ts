@@ -21,17 +21,14 @@ import {
 } from './call.ts';
 import { parseDesignComponent } from './component.ts';
 import { findUnknownComponentType, isSettingOfAnyKind, resolveComponentType } from './component-type.ts';
-import { splitCompoundPhrase } from './compound-phrases.ts';
 import { inferFilterCalls } from './filters.ts';
 import { applyImpliedCalls, inferVisibilityTimeouts, parseInheritedCallSetting } from './implied-calls.ts';
-import { describeKeywordReading, matchSettingByKeywords } from './keywords.ts';
 import { looksLikeSetting } from './labels.ts';
 import { findComponentKindByAlias, inferComponentKindFromName, normalizeToLowercaseWords } from './names.ts';
-import { formatCorrectedLine, isValidSettingPhrase } from './phrases.ts';
+import { formatCorrectedLine, isValidSettingPhrase, stripPunctuation } from './phrases.ts';
 import { type DesignDiagnostic, formatTruncatedInlineCode } from './remark.ts';
-import { isRestatedLine } from './restatements.ts';
 import { mentionsFault, parseStatedFault } from './stated-faults.ts';
-import { type DesignCallArrow, type DesignStatement, splitSettingPhrases } from './statements.ts';
+import type { DesignCallArrow, DesignStatement } from './statements.ts';
 import {
   EXAMPLE_DESIGN_TARGETS,
   formatDesignTarget,
@@ -83,7 +80,7 @@ class DesignDraft {
   readonly preservedLines: { line: number; text: string }[] = [];
   /** The components, by lowercase name. */
   readonly components = new Map<string, ComponentDraft>();
-  /** Lines that are not a statement on their own. They may turn out to be a component's setting or an SLO. */
+  /** Lines that are not a statement on their own. They may turn out to be a fault or an invalid SLO. */
   readonly strayLines: DesignStatement[] = [];
   /** The lines that were not understood and therefore put targets in doubt. */
   readonly ignoredLines: string[] = [];
@@ -155,7 +152,7 @@ function defineComponent(
   statement: StatementOf<'component'>,
   connectedKeys: ReadonlySet<string>,
 ): void {
-  const { line, raw, syntax } = statement;
+  const { line, raw, isBareName } = statement;
   const { name, phrases: annotations } = parseAnnotatedName(statement.name);
   const phrases = [...annotations, ...statement.phrases];
   const key = name.toLowerCase();
@@ -168,12 +165,12 @@ function defineComponent(
     else known.phrases.push(...phrases);
     return;
   }
-  const isUnconnected = syntax !== undefined && connectedKeys.size > 0 && !connectedKeys.has(key) && !hasType;
+  const isUnconnected = !isBareName && connectedKeys.size > 0 && !connectedKeys.has(key) && !hasType;
   if (isUnconnected && (mentionsFault(raw) || ENDS_IN_COMPARISON.test(name))) {
     draft.strayLines.push(statement);
     return;
   }
-  const unknownType = syntax === 'colon' ? findUnknownComponentType(name, phrases) : undefined;
+  const unknownType = findUnknownComponentType(name, phrases);
   if (unknownType !== undefined) {
     const instead = parseDesignComponent(name, unknownType.correctedPhrases, line, true).correctedLine;
     // A line such as `Consistency: eventual` is not a component, so it need not stop the design from running.
@@ -193,13 +190,6 @@ function defineComponent(
     line,
     isDefined: true,
   });
-  if (syntax === 'freeform')
-    draft.remarks.push({
-      line,
-      kind: 'mended',
-      words: `${formatTruncatedInlineCode(raw)} was interpreted as a component named ${name}.`,
-      instead: parseDesignComponent(name, phrases, line, connectedKeys.has(key)).correctedLine,
-    });
 }
 
 /** Checks whether nothing on a line implies a type, as in `Storage needed: 5 TB` or `cache hit rate 80%`. */
@@ -229,9 +219,6 @@ function moveCallSettings(draft: DesignDraft, arrows: readonly DesignCallArrow[]
     const roles = { isCaller: isAt('from'), isCallee: isAt('to') };
     const { kind } = resolveComponentType(name, phrases, roles.isCallee);
     for (const phrase of [...phrases]) {
-      // Calls have no retries by default, and any retry backs off with jitter, so saying so changes nothing.
-      if (DEFAULT_RETRY_BEHAVIOR.test(phrase) && ['client', 'service', 'gateway'].includes(kind))
-        phrases.splice(phrases.indexOf(phrase), 1);
       const inherited = parseInheritedCallSetting(kind, phrase, roles);
       if (inherited === undefined) continue;
       const { end, setting, value } = inherited;
@@ -257,27 +244,12 @@ function markPassiveRoute(draft: DesignDraft, from: string): boolean {
   return true;
 }
 
-/** In `on a miss (5%)`, the percentage is the cache's miss rate and not a share of the misses. */
-const MISS_WITH_RATE = /^(.*\bmiss(?:es)?\b[a-z ]*) \(?~?(\d[\d.]* ?%)(?: of [a-z]+)?\)?$/i;
-
-/** Gives a miss rate on an arrow to the caller's cache, which reports it if it contradicts its hit rate. */
-function applyMissRate(draft: DesignDraft, from: string, phrases: readonly string[]): void {
-  const [rate] = phrases.flatMap((phrase) => MISS_WITH_RATE.exec(phrase)?.[2] ?? []);
-  if (rate === undefined) return;
-  [from, ...draft.calls.filter((call) => call.from === from).map(({ to }) => to)]
-    .map((name) => getOrThrow(draft.components, name.toLowerCase()))
-    .findLast(
-      ({ name, phrases: own }) =>
-        'hits' in componentKinds[resolveComponentType(name, own, true).kind].settings,
-    )
-    ?.phrases.push(`${rate} miss rate`);
-}
+const EXAMPLE_CALL_SETTINGS = '`on a miss`, `20%`, `3 times`, `timeout 200 ms`, `2 retries` and `optional`';
 
 function createCalls(draft: DesignDraft, { arrows, line }: StatementOf<'arrows'>): DesignCall[] {
   const parsedArrows = arrows.map((arrow) => ({ arrow, ...parseArrowPhrases(arrow) }));
   const instead = correctCallLine(parsedArrows);
-  return parsedArrows.flatMap(({ arrow, values, label, invalidPhrases, assumptions }) => {
-    for (const words of assumptions) draft.remarks.push({ line, kind: 'assumed', words });
+  return parsedArrows.flatMap(({ arrow, values, label, invalidPhrases }) => {
     const calls = arrow.from.flatMap((from) =>
       arrow.to.map((to) =>
         createDesignCall(
@@ -293,12 +265,12 @@ function createCalls(draft: DesignDraft, { arrows, line }: StatementOf<'arrows'>
     const isPassive =
       arrow.phrases.some((phrase) => PASSIVE_ROUTE.test(phrase)) &&
       calls.every(({ from }) => markPassiveRoute(draft, from));
-    for (const { from } of calls) applyMissRate(draft, from, arrow.phrases);
     draft.calls.push(...calls);
-    for (const { phrase, why } of invalidPhrases) {
+    for (const { phrase, why, instead: correction } of invalidPhrases) {
       if (isPassive && PASSIVE_ROUTE.test(phrase)) continue;
       const quoted = formatTruncatedInlineCode(phrase);
-      const words = `${quoted} is not a valid call setting, so it is used only as a label${why === '' ? '' : ` (${why})`}.`;
+      const examples = correction === undefined ? ` Valid settings include ${EXAMPLE_CALL_SETTINGS}.` : '';
+      const words = `${quoted} is not a valid call setting, so it is used only as a label${why === '' ? '' : ` (${why})`}.${examples}`;
       draft.remarks.push({ line, kind: 'unread', words, instead });
       for (const { from, to } of calls)
         draft.doubts.push({
@@ -313,8 +285,6 @@ function createCalls(draft: DesignDraft, { arrows, line }: StatementOf<'arrows'>
 interface ParsedArrowPhrases {
   readonly values: DesignCallSettingValues;
   readonly label: string;
-  /** There is one sentence for each phrase that was read by its keywords. */
-  readonly assumptions: readonly string[];
   /** The phrases that look like settings but set nothing. */
   readonly invalidPhrases: readonly {
     readonly phrase: string;
@@ -323,44 +293,20 @@ interface ParsedArrowPhrases {
   }[];
 }
 
-const BREAKER_WITH_TIME =
-  /^(.*\bbreaker\b.*%[a-z ]*?) (?:and )?(?:(?:stays )?open )?for (\d[\d.]* ?[a-z]+)$/i;
-
-/** Splits text such as `3 retries with jitter` or `async write`, if its parts are settings or harmless words. */
-function splitCallPhrase(written: string): readonly string[] {
-  const phrase = MISS_WITH_RATE.exec(written)?.[1] ?? written;
-  const [, threshold, openTime] = BREAKER_WITH_TIME.exec(phrase) ?? [];
-  if (threshold !== undefined) return [threshold, `open for ${openTime}`];
-  const isUnderstood = (part: string) =>
-    'setting' in parseCallSettingPhrase(part) ||
-    DEFAULT_CALL_BEHAVIOR.test(part) ||
-    /^(?:read|write|publish|call|enqueue|lookup)$/i.test(part);
-  return !looksLikeSetting(phrase) || isUnderstood(phrase)
-    ? [phrase]
-    : (splitCompoundPhrase(phrase, isUnderstood) ?? [phrase]);
-}
-
-function parseArrowPhrases({ phrases: written, async }: DesignCallArrow): ParsedArrowPhrases {
+function parseArrowPhrases({ phrases, async }: DesignCallArrow): ParsedArrowPhrases {
   const values: Record<string, DesignCallSettingValues[keyof DesignCallSettingValues]> = async
     ? { async }
     : {};
   const invalidPhrases: ParsedArrowPhrases['invalidPhrases'][number][] = [];
   // If two phrases set the same value, the later one wins, because the label is written first.
   const phraseBySetting = new Map<string, string>();
-  const assumptions: string[] = [];
-  const phrases = written.flatMap(splitCallPhrase).map((phrase) => {
-    if (!looksLikeSetting(phrase) || 'setting' in parseCallSettingPhrase(phrase)) return phrase;
-    const reading = matchSettingByKeywords(DESIGN_CALL_SETTINGS, phrase);
-    if (reading !== undefined) assumptions.push(describeKeywordReading(phrase, reading));
-    return reading ?? phrase;
-  });
   for (const phrase of phrases) {
     const parsed = parseCallSettingPhrase(phrase);
     if ('setting' in parsed) {
       values[parsed.setting] = parsed.value;
       phraseBySetting.set(parsed.setting, phrase);
     } else if (
-      looksLikeSetting(phrase) &&
+      (looksLikeSetting(phrase) || isValidSettingPhrase(DESIGN_CALL_SETTINGS, stripPunctuation(phrase))) &&
       !DEFAULT_CALL_BEHAVIOR.test(phrase) &&
       !RATE_LIMIT_CHECK.test(phrase)
     )
@@ -369,7 +315,6 @@ function parseArrowPhrases({ phrases: written, async }: DesignCallArrow): Parsed
   const settingPhrases = new Set([...phraseBySetting.values(), DESIGN_CALL_SETTINGS.isOptional.phrase]);
   return {
     values,
-    assumptions,
     invalidPhrases,
     label: phrases.filter((phrase) => !settingPhrases.has(phrase)).join(', '),
   };
@@ -377,9 +322,6 @@ function parseArrowPhrases({ phrases: written, async }: DesignCallArrow): Parsed
 
 /** This label says why a component calls a rate limiter or its counters. It states no limit to apply. */
 const RATE_LIMIT_CHECK = /^(?:checks? )?rate[- ]?limit(?:s|ing)?(?: checks?)?$/i;
-
-const DEFAULT_RETRY_BEHAVIOR =
-  /^(?:no retr(?:y|ies)|(?:exponential )?back-?off(?: (?:with|and|\+) (?:full )?jitter)?)$/i;
 
 /** These phrases describe what every call already does, so ignoring them changes nothing. */
 const DEFAULT_CALL_BEHAVIOR =
@@ -393,7 +335,7 @@ function correctCallLine(
   let text = '';
   let openEnd: string | undefined;
   for (const { arrow, invalidPhrases } of arrows) {
-    const phrases = arrow.phrases.flatMap(splitCallPhrase).flatMap((phrase) => {
+    const phrases = arrow.phrases.flatMap((phrase) => {
       const invalid = invalidPhrases.find((one) => one.phrase === phrase);
       if (invalid !== undefined && invalid.instead === undefined) comments.push(phrase);
       return invalid === undefined ? phrase : (invalid.instead ?? []);
@@ -404,49 +346,6 @@ function correctCallLine(
     openEnd = phrases.length === 0 ? to : undefined;
   }
   return formatCorrectedLine(text, [], comments);
-}
-
-/**
- * Applies a line such as `cache hit rate 80%` or `traffic: 10k rps` to the only component that it can be about.
- * Returns false if there is no such component.
- */
-function applyStraySetting(
-  draft: DesignDraft,
-  { line, raw }: DesignStatement,
-  calledNames: ReadonlySet<string>,
-): boolean {
-  const text = raw.replace(/^[-*•]\s+/, '');
-  const [, label = '', afterLabel = text] = /^([^:\d]+?)(?::\s*|\s+(?=\d))(.*)$/.exec(text) ?? [];
-  const isLoad = LOAD_LABEL.test(label);
-  const [firstWord = '', ...laterWords] = text.replace(':', '').split(' ');
-  const matches = [...draft.components.values()].flatMap((component) => {
-    const { kind } = resolveComponentType(component.name, component.phrases, calledNames.has(component.name));
-    const isNamed =
-      firstWord.toLowerCase() === component.name.toLowerCase() ||
-      findComponentKindByAlias(firstWord) === kind;
-    const phrases = splitSettingPhrases(isLoad ? afterLabel : isNamed ? laterWords.join(' ') : text);
-    const [first = ''] = phrases;
-    // An amount alone, such as `20 ms`, or a bare `timeout 2 s` could be about anything.
-    const isSpecific = isLoad
-      ? kind === 'client'
-      : isNamed || (kind === 'client' ? /(?:\/s|ps|second|day)$/i.test(first) : /[a-z]{3}/i.test(first));
-    return isSpecific && isValidSettingPhrase(componentKinds[kind].settings, first)
-      ? [{ component, phrases }]
-      : [];
-  });
-  const [match] = matches;
-  if (match === undefined || matches.length > 1) return false;
-  const { name, phrases } = match.component;
-  // The type is made explicit, because a component with settings is no longer a client by default.
-  const { kind } = resolveComponentType(name, phrases, calledNames.has(name));
-  if (phrases.length === 0) phrases.push(kind);
-  phrases.push(...match.phrases);
-  draft.remarks.push({
-    line,
-    kind: 'assumed',
-    words: `${formatTruncatedInlineCode(raw)} was applied to \`${name}\`.`,
-  });
-  return true;
 }
 
 /** A unit price, as in `egress costs $0.09/GB`, is not a budget. */
@@ -485,10 +384,6 @@ function assembleDesign(
       });
       continue;
     }
-    if (isRestatedLine(raw, drafted)) {
-      draft.preservedLines.push({ line, text: raw });
-      continue;
-    }
     if (UNIT_PRICE.test(raw) && !/[<≤]|\b(?:budget|under|below|at most|less than|max)\b/i.test(raw)) {
       const quoted = formatTruncatedInlineCode(raw);
       const words = `${quoted} is not simulated, and the cost estimate uses AWS list prices without it.`;
@@ -497,17 +392,7 @@ function assembleDesign(
       draft.doubts.push({ reason: `the cost estimate does not use ${quoted}`, targets: ['cost'] });
       continue;
     }
-    const couldBeTarget = looksLikeTarget(raw);
-    // `latency 200 ms` is an SLO even if there is only one service that it could be a setting of.
-    const startsAsTarget = looksLikeTarget(
-      raw
-        .replace(/^[-*•]\s+/, '')
-        .split(' ')
-        .slice(0, /^error|^response/i.test(raw) ? 2 : 1)
-        .join(' '),
-    );
-    if (!startsAsTarget && applyStraySetting(draft, statement, calledNames)) continue;
-    if (couldBeTarget)
+    if (looksLikeTarget(raw))
       targetStatements.push({ is: 'targets', line, raw, targets: [{ what: 'unrecognized', text: raw }] });
     else
       draft.ignore(
@@ -686,7 +571,7 @@ function resolveTargets(
     // `upload p99` is about `uploaders`, provided that no other name starts that way.
     const stem = scope.toLowerCase().replace(/s$/, '');
     const similar = names.filter((one) => stem.length > 2 && one.toLowerCase().startsWith(stem));
-    const name = exactName ?? (similar.length === 1 ? similar[0] : findSenderOf(draft, stem));
+    const name = exactName ?? (similar.length === 1 ? similar[0] : undefined);
     if (name !== exactName)
       draft.remarks.push({ line, kind: 'assumed', words: `${quoted} is taken to be about \`${name}\`.` });
     corrections.push(formatDesignTarget({ ...target, of: name ?? findClosestMatch(scope, names) }));
@@ -697,17 +582,6 @@ function resolveTargets(
   for (const words of messages)
     draft.remarks.push({ line, kind: 'unread', words, instead: corrections.join('; ') });
   return resolved;
-}
-
-/** Finds the only component whose rate names this action, as `250 submissions/s` does for `submit p99`. */
-function findSenderOf(draft: DesignDraft, action: string): string | undefined {
-  const [sender, other] = [...draft.components.values()].filter(({ phrases }) =>
-    phrases.some((phrase) =>
-      /^[\d.,]+ ?[km]? ([a-z]+) ?(?:\/|per )/.exec(phrase.toLowerCase())?.[1]?.startsWith(action.slice(0, 5)),
-    ),
-  );
-  const isClient = sender && resolveComponentType(sender.name, sender.phrases, false).kind === 'client';
-  return action.length > 3 && isClient && other === undefined ? sender.name : undefined;
 }
 
 /** A producer does not wait for its message to be processed, and a queue does not wait for its consumers. */

@@ -9,7 +9,6 @@ import {
   parseSettingPhrase,
   type SettingPhraseParseFailure,
 } from './phrases.ts';
-import { matchWording } from './wordings.ts';
 
 const HOUR = 3_600_000;
 const time = (what: string, fallback: number) =>
@@ -306,47 +305,9 @@ export type DesignCallSettingValues = Readonly<
   Partial<Record<keyof typeof DESIGN_CALL_SETTINGS, DesignSettingValue>>
 >;
 
-const PARTS = '(?:shards|instances|nodes|partitions|servers|replicas|leaves)';
-
-/** Each pair is a pattern and the phrase that it stands for. */
-const CALL_REWRITES: readonly (readonly [RegExp, (match: readonly string[]) => string])[] = [
-  // A fallback to another component is a second call, so only a fallback to a ready answer is accepted.
-  [
-    /^(?:with )?(?:an? )?(?:falls?[ -]?back:?(?: to| on| is)?(?: an?| the)? (?:default|static|empty|cached|stale|generic|popular)s?(?: [a-z]+){0,2}|(?:default|static|cached) fallback)$/i,
-    () => 'optional',
-  ],
-  [/^once$/i, () => '1 times'],
-  [/^(?:no back-?off|(?:retry |retries )?immediate(?:ly)?(?: retry| retries)?)$/i, () => 'backoff 0 ms'],
-  [/^(\d+) (?:attempts|tries)$/i, ([, attempts]) => `${Number(attempts) - 1} retries`],
-  // A retry goes through load balancing again, and it happens only after a failure.
-  [
-    /^(.*\bretr.*?) (?:on|to|against) (?:(?:another|a different|other) \w+|failures?|errors?|timeouts?)$/i,
-    ([, retries = '']) => retries,
-  ],
-  [
-    /^1 (?:\w+ )?(?:per|in|for every|out of|every) (\d[\d,]*)(?: \w+)?$/i,
-    ([, count = '']) => `${Number((100 / Number(count.replaceAll(',', ''))).toPrecision(6))}%`,
-  ],
-  [
-    new RegExp(
-      `^(?:(?:scatter(?:[ /-]gather)?|fans?[ -]?out|broadcasts?|quer(?:y|ies)|calls?|hits?) )?(?:(?:to|across|over) )?(?:all (?:(\\d+) )?|(?<=[a-z] )(\\d+) )${PARTS}(?: in parallel| at once)?$`,
-      'i',
-    ),
-    ([, all, count = all]) => (count === undefined ? 'to all instances' : `fan-out ${count}`),
-  ],
-];
-
 /** Returns what a phrase on an arrow sets, or why it sets nothing. */
-export function parseCallSettingPhrase(phrase: string): ParsedSettingPhrase | SettingPhraseParseFailure {
-  const parsed = parseSettingPhrase(DESIGN_CALL_SETTINGS, phrase);
-  if ('setting' in parsed) return parsed;
-  for (const [pattern, toPhrase] of CALL_REWRITES) {
-    const match = matchWording(pattern, phrase);
-    const rewritten = match && parseSettingPhrase(DESIGN_CALL_SETTINGS, toPhrase(match));
-    if (rewritten !== undefined && 'setting' in rewritten) return rewritten;
-  }
-  return parsed;
-}
+export const parseCallSettingPhrase = (phrase: string): ParsedSettingPhrase | SettingPhraseParseFailure =>
+  parseSettingPhrase(DESIGN_CALL_SETTINGS, phrase);
 
 const usual = (name: keyof typeof DESIGN_CALL_SETTINGS) => Number(DESIGN_CALL_SETTINGS[name].param.default);
 

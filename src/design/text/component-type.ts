@@ -5,7 +5,6 @@ import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { recognizeTerm } from './import/vocabulary.ts';
 import { containsAmount, isComponentDescription, looksLikeSetting, parseReplicaSource } from './labels.ts';
-import { splitUnpunctuatedSettings } from './loose.ts';
 import {
   COMPONENT_KIND_NAMES,
   findComponentKindByAlias,
@@ -34,7 +33,7 @@ export function resolveComponentType(
   written: readonly string[],
   isCalled: boolean,
 ): ResolvedComponentType {
-  const phrases = dropSupersededType(separateTypeFromSettings(written));
+  const phrases = dropSupersededType(written);
   for (const [i, phrase] of phrases.entries()) {
     const kind = findComponentKindByAlias(phrase);
     if (kind === undefined) continue;
@@ -62,8 +61,8 @@ export function resolveComponentType(
       /\s(?:by|to|from|per|on)\s/i.test(phrase);
     if (parseReplicaSource(phrase) !== undefined && phrase === first)
       return { kind: namedKind ?? 'database', rest: phrases, typePhrase: phrase };
-    // The first phrase may count the nodes of its type, as in `3-node Redis cluster`.
-    const words = phrase === first ? phrase.replace(/^\d+[ -](?:node|shard|broker)s? /i, '') : phrase;
+    // In `lambda 512 MB`, a comma is missing. The phrase is reported, but as an error of the right type.
+    const words = phrase === first ? phrase.replace(/ [x×]?\d.*$/, '') : phrase;
     const kind =
       containsAmount(words) || isAboutSomethingElse ? undefined : inferComponentKindFromName(words);
     if (kind !== undefined) return { kind, rest: phrases, typePhrase: phrase };
@@ -106,19 +105,6 @@ function inferKindOfUntypedComponent(name: string, isCalled: boolean): Component
   if (!isCalled || (kind !== undefined && kind !== 'client')) return kind;
   const term = recognizeTerm(name);
   return kind === 'client' || term?.isGeneric !== true ? term?.kind : undefined;
-}
-
-/** Splits a first phrase such as `lambda 512 MB` into the type and its settings. */
-function separateTypeFromSettings(phrases: readonly string[]): readonly string[] {
-  // The number in `Route 53` is part of the name.
-  if (findComponentKindByAlias(phrases[0] ?? '') !== undefined) return phrases;
-  // So is the version in `Postgres 15`.
-  if (/^(?:postgres(?:ql)?|mysql|redis|mongo(?:db)?) \d\d?(?:\.\d+)?$/i.test(phrases[0] ?? ''))
-    return phrases.with(0, phrases[0]?.split(' ')[0] ?? '');
-  const [, word = '', settings = ''] = /^(\D*[^\d\s])\s+([x×]?\d.*)$/.exec(phrases[0] ?? '') ?? [];
-  return findComponentKindByAlias(word) !== undefined || correctTypeSpelling(word) !== undefined
-    ? [word, ...splitUnpunctuatedSettings(settings), ...phrases.slice(1)]
-    : phrases;
 }
 
 const listLetters = (word: string): string => [...new Set(word)].sort().join('');
@@ -215,6 +201,6 @@ export function findUnknownComponentType(
   const suggestion = /(?:db|sql|base|store)$/i.test(word) && kind === 'service' ? 'database' : kind;
   return {
     message: `Unknown component type ${formatTruncatedInlineCode(word)}. Use the closest of these types: ${KIND_IDS.map(formatComponentKind).join(', ')}.`,
-    correctedPhrases: [formatComponentKind(suggestion), ...splitUnpunctuatedSettings(settings), ...others],
+    correctedPhrases: [formatComponentKind(suggestion), ...(settings === '' ? [] : [settings]), ...others],
   };
 }

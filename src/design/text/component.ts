@@ -9,27 +9,21 @@ import { UNSCOPED_CAPACITY } from '../model/kinds/capacity-settings.ts';
 import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { formatDesignSettingValue } from '../model/values.ts';
-import { combineSettingPhrases } from './combined-phrases.ts';
 import { resolveComponentType } from './component-type.ts';
-import { splitCompoundPhrase } from './compound-phrases.ts';
-import { describeKeywordReading, matchSettingByKeywords } from './keywords.ts';
-import { isComponentDescription, looksLikeSetting, parseReplicaSource } from './labels.ts';
-import { findComponentKindByAlias, formatComponentKind, inferComponentKindFromName } from './names.ts';
+import { isComponentDescription, parseReplicaSource } from './labels.ts';
+import { findComponentKindByAlias, formatComponentKind } from './names.ts';
+import { fitProcessingTimeToPercentiles } from './percentiles.ts';
 import {
   formatCorrectedLine,
   formatSettingPhrase,
   getDefaultSettingValue,
-  isValidSettingPhrase,
   listExampleSettingPhrases,
   parseSettingPhrase,
   type SettingPhraseParseFailure,
   suggestPhrasesForBareValue,
 } from './phrases.ts';
 import { type DesignDiagnostic, formatTruncatedInlineCode } from './remark.ts';
-import { isRestatedBehavior } from './restatements.ts';
 import { rewriteSettingPhrase } from './rewrites.ts';
-import { mentionsFault } from './stated-faults.ts';
-import { matchWording } from './wordings.ts';
 
 const ZONE = /^(?:(?:all )?in\s+)?(?:(?:availability\s+)?zone|az)(?:\s+|-|: |=)(\S.*)$/i;
 const AWS_REGION = /^(?:in |region ?[:=] ?)?((?:us|eu|ap|sa|ca|me|af)-[a-z]+(?:-\d)?)$/i;
@@ -69,7 +63,7 @@ export function parseDesignComponent(
   line: number,
   isCalled: boolean,
 ): ParsedComponentWithDiagnostics {
-  const { kind, rest, assumption, typePhrase } = resolveComponentType(name, phrases, isCalled);
+  const { kind, rest, assumption } = resolveComponentType(name, phrases, isCalled);
   const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
   const assumptions = assumption === undefined ? [] : [assumption];
   const values: SettingValues = {};
@@ -80,25 +74,10 @@ export function parseDesignComponent(
   const notes: string[] = [];
   let zone: string | undefined;
   let group: string | undefined;
-  const combined = combineSettingPhrases(
-    name,
-    definitions,
-    rest
-      .flatMap((phrase) => splitIfCompound(kind, phrase, phrase === typePhrase))
-      .map((phrase) => {
-        const reading = isUnderstoodPhrase(kind, phrase)
-          ? undefined
-          : matchSettingByKeywords(definitions, phrase);
-        if (reading !== undefined) assumptions.push(describeKeywordReading(phrase, reading));
-        return reading ?? phrase;
-      }),
-  );
-  assumptions.push(...combined.assumptions);
-  const expandedPhrases = combined.phrases.flatMap((phrase) => {
-    const rewritten = rewriteSettingPhrase(
-      componentKinds[kind],
-      scopeCapacity(kind, phrase, combined.phrases),
-    );
+  const fitted = 'work' in definitions ? fitProcessingTimeToPercentiles(name, rest) : undefined;
+  if (fitted !== undefined) assumptions.push(fitted.assumption);
+  const expandedPhrases = (fitted?.phrases ?? rest).flatMap((phrase) => {
+    const rewritten = rewriteSettingPhrase(componentKinds[kind], scopeCapacity(kind, phrase, rest));
     if (rewritten === undefined) return [phrase];
     if (rewritten.assumption !== undefined) assumptions.push(rewritten.assumption);
     if (rewritten.phrases.length === 0) {
@@ -136,11 +115,7 @@ export function parseDesignComponent(
           );
         } else if (PARENTHESIZED.test(phrase))
           assumptions.push(`${formatTruncatedInlineCode(phrase)} is treated as a remark.`);
-        else if (
-          !isNote(phrase, kind) &&
-          !isRestatedBehavior(phrase, kind, combined.phrases) &&
-          !(/^sharded$/i.test(phrase) && combined.phrases.some((one) => /\d shards/i.test(one)))
-        ) {
+        else if (!isNote(phrase)) {
           invalidPhrases.push(explainInvalidPhrase(phrase, kind, parsed, values));
           continue;
         }
@@ -205,55 +180,19 @@ function parseLocation(phrase: string): string | undefined {
 
 function parseZoneCount(kind: ComponentKindId, phrase: string): number | undefined {
   const isMultiZone = kind !== 'database' && kind !== 'kafka' && /^multi[ -]?(?:az|zone)$/i.test(phrase);
-  const count = isMultiZone ? 3 : Number(matchWording(ZONE_COUNT, phrase)?.[1]);
+  const count = isMultiZone ? 3 : Number(ZONE_COUNT.exec(phrase)?.[1]);
   // A database's standby is always in a second zone.
   const isSupported = THREE_ZONE_KINDS.includes(kind) ? count === 3 : count > (kind === 'database' ? 1 : 0);
   return isSupported ? count : undefined;
 }
 
-/** Checks whether a phrase has a meaning without being split or read by its keywords. */
-function isUnderstoodPhrase(kind: ComponentKindId, phrase: string): boolean {
-  const { settings } = componentKinds[kind];
-  return (
-    isValidSettingPhrase(settings, phrase) ||
-    rewriteSettingPhrase(componentKinds[kind], phrase) !== undefined ||
-    parseZoneCount(kind, phrase) !== undefined ||
-    findComponentKindByAlias(phrase) === kind ||
-    AWS_REGION.test(phrase) ||
-    /^in (?:zone|az|region) \S+$/i.test(phrase) ||
-    (BILLING_DETAIL.test(phrase) && !phrase.includes('$')) ||
-    combineSettingPhrases('', settings, [phrase]).assumptions.length > 0
-  );
-}
-
-/** Splits text such as `4 instances 20 ms` or `DynamoDB on-demand`, but only if every part is then understood. */
-function splitIfCompound(kind: ComponentKindId, phrase: string, isType: boolean): readonly string[] {
-  const { settings } = componentKinds[kind];
-  if (isUnderstoodPhrase(kind, phrase) || parseLocation(phrase) !== undefined || GROUP.test(phrase))
-    return [phrase];
-  const isPart = (part: string) =>
-    isUnderstoodPhrase(kind, part) ||
-    /^(?:sharded|cluster)$/i.test(part) ||
-    (isType && !part.includes(' ') && isComponentDescription(part));
-  const hasKeywords = (part: string) => matchSettingByKeywords(settings, part) !== undefined;
-  const parts =
-    splitCompoundPhrase(phrase, isPart) ??
-    (hasKeywords(phrase)
-      ? undefined
-      : splitCompoundPhrase(phrase, (part) => isPart(part) || hasKeywords(part)));
-  const hasSetting = parts?.some(
-    (part) =>
-      looksLikeSetting(part) || isValidSettingPhrase(settings, part) || parseLocation(part) !== undefined,
-  );
-  return parts !== undefined && hasSetting
-    ? parts.filter((part) => !/^cluster$/i.test(part) && part !== formatComponentKind(kind))
-    : [phrase];
-}
+const IN_TOTAL = / in total$/i;
 
 /** Restates a capacity per instance if it is given in total, or if there is only one instance that it can be about. */
 function scopeCapacity(kind: ComponentKindId, phrase: string, phrases: readonly string[]): string {
   const settings: ComponentSettingDefinitions = componentKinds[kind].settings;
-  const [, amount] = matchWording(UNSCOPED_CAPACITY, phrase) ?? [];
+  const [, amount] = UNSCOPED_CAPACITY.exec(phrase.replace(IN_TOTAL, '')) ?? [];
+  if (amount === undefined) return phrase;
   const rate = parseSettingPhrase(componentKinds.client.settings, `${amount}/s`);
   if (!('setting' in rate) || typeof rate.value !== 'object' || !('rate' in rate.value)) return phrase;
   if (rewriteSettingPhrase(componentKinds[kind], `${amount}/s each`) === undefined) return phrase;
@@ -262,25 +201,20 @@ function scopeCapacity(kind: ComponentKindId, phrase: string, phrases: readonly 
     const parsed = parseSettingPhrase(settings, other);
     return 'setting' in parsed && parsed.setting === countSetting ? [Number(parsed.value)] : [];
   });
-  const isTotal = /\b(?:total|overall)\b/i.test(phrase);
+  const isTotal = IN_TOTAL.test(phrase);
   // It is unclear how much of a database's total its replicas contribute.
   if (isTotal && kind === 'database' && phrases.some((other) => /replica|reader/i.test(other))) return phrase;
-  const isClear = isTotal || (count === 1 && !/\b(?:each|per (?!sec))/i.test(phrase));
-  return isClear ? `${Number((rate.value.rate / count).toPrecision(6))}/s each` : phrase;
+  return isTotal || count === 1 ? `${Number((rate.value.rate / count).toPrecision(6))}/s each` : phrase;
 }
 
 /** Checks whether a phrase only names or describes the component. */
-const isNote = (phrase: string, kind: ComponentKindId): boolean =>
+const isNote = (phrase: string): boolean =>
   findComponentKindByAlias(phrase.replace(/\s+(?:cluster|instance|table|bucket|fleet|tier)$/i, '')) !==
     undefined ||
   findComponentKindByAlias(phrase) !== undefined ||
   isComponentDescription(phrase) ||
   parseConsumerGroup(phrase) !== undefined ||
-  parseReplicaSource(phrase) !== undefined ||
-  (inferComponentKindFromName(phrase) === kind &&
-    !looksLikeSetting(phrase) &&
-    !mentionsFault(phrase) &&
-    !/^(?:no|not|without)\b/i.test(phrase));
+  parseReplicaSource(phrase) !== undefined;
 
 function explainInvalidPhrase(
   phrase: string,
@@ -290,7 +224,7 @@ function explainInvalidPhrase(
 ): InvalidPhrase {
   const quoted = formatTruncatedInlineCode(phrase);
   const { settings } = componentKinds[kind];
-  const [, rate] = matchWording(UNSCOPED_CAPACITY, phrase) ?? [];
+  const [, rate] = UNSCOPED_CAPACITY.exec(phrase) ?? [];
   const perInstance = rewriteSettingPhrase(componentKinds[kind], `${rate}/s each`)?.phrases[0];
   if (perInstance !== undefined)
     return {

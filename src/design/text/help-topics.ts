@@ -94,7 +94,7 @@ const buildOverview = (topicList: string): DesignHelpTopic => ({
 - **A call**, written as \`a -> b\`, with optional settings after a colon.
 - **An SLO** that the design must meet.
 
-You can also paste a Mermaid diagram, plain arrows or a box drawing.
+You can also paste a Mermaid diagram or plain arrows.
 
 **Component types:** ${formatKindList()}
 

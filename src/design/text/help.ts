@@ -28,7 +28,7 @@ export const buildDesignNotationMarkdown = (): string => `# Design notation
 
 <!-- A snapshot test generates this page from the design parser's settings. Don't edit it by hand. -->
 
-This is the text format of the [design lab](../guide/design-lab.md). Each line is a component, a call or an SLO. Settings that you leave out get default values, which the report lists.
+This is the text format of the [design lab](../guide/design-lab.md). Each line is a component, a call or an SLO. Settings that you leave out get default values, which the report lists. A line or setting that is not in the notation is reported as an error, with a suggestion.
 
 \`\`\`design
 ${EXAMPLE}
@@ -39,7 +39,8 @@ ${EXAMPLE}
 - **Components** are written as \`name: type, settings\`. If you omit the type, it is inferred from the name, as with \`redis\` or \`orders-db\`.
 - **Placement** is set with \`in zone a\`, \`in group data\` or \`in Region eu-west-1\`, or for several components with \`zone a: shop, orders\`. A component with no zone is spread over three zones in its Region, unless it says \`across 2 zones\`. A call between Regions adds a round trip that is estimated from their distance. A component with no Region runs in its callers' Region, or else in the first one named.
 - **Times and rates** are averages. For other distributions of processing time, write \`exactly 8 ms\`, \`5 to 10 ms\` or \`lognormal:2:0.5\`. For arrivals, write \`exactly 300/s\` or \`burst:100:5:20\` (100 per second, with 20-second bursts at five times that rate).
-- **Capacity** can be stated as a rate, such as \`2,000/s per instance\` or \`50k rps in total\`, and processing time as percentiles, such as \`median 20 ms, p99 300 ms\`. Common abbreviations, \`key=value\` and remarks in parentheses work too.
+- **Capacity** can be stated as a rate, such as \`2,000/s per instance\` or \`50k rps in total\`, and processing time as a median and a p99, such as \`median 20 ms, p99 300 ms\`.
+- **Settings** are separated by commas. A setting with a name and a value can also be written as \`key=value\`, such as \`instances=4\`. A remark in parentheses is kept and has no effect.
 - **Faults** can be part of the design, as in \`one orders node dies at 30 s\`, \`zone c fails at 1 min for 5 min\`, \`shop gets 10x slower at 20 s\` or \`traffic doubles at 30 s\`. They happen in every run.
 - **Gateways and load balancers** make the calls marked \`first\` on every request and then choose one of their other calls. Calls to an auth service, a rate limiter, or a cache or database beside services are assumed to be \`first\`.
 - **Pushes** are arrows into a client. They deliver a message and start no new request. The same goes for an arrow from the backend back to the WebSocket gateway that users send through.
@@ -47,14 +48,14 @@ ${EXAMPLE}
 
 ## Diagrams
 
-- **Diagrams** are also accepted: Mermaid (\`flowchart\`, C4 and \`architecture-beta\`), plain arrows such as \`Client -> LB -> App -> DB\`, and box drawings. Types and calls are inferred, and the report lists each assumption. As soon as a text describes a component, it is read as this notation and its arrows mean exactly what they say.
+- **Diagrams** are also accepted: Mermaid (\`flowchart\`, C4 and \`architecture-beta\`) and plain arrows such as \`Client -> LB -> App -> DB\`. Types and calls are inferred, and the report lists each assumption. As soon as a text describes a component, it is read as this notation and its arrows mean exactly what they say.
 - **Files** must be plain text with one of these extensions: ${DESIGN_FILE_EXTENSIONS.map((ending) => `\`${ending}\``).join(', ')}. In a longer document, the first code block that holds a design or a diagram is used.
 
 ## SLOs
 
 ${EXAMPLE_DESIGN_TARGETS.map((target) => `- \`${target}\``).join('\n')}
 
-Other common wordings work too, such as \`Latency: under 200ms p99\`, \`four nines\` and \`error rate < 0.1%\`. An SLO is undetermined if it was not understood, or if a line or setting that could affect it was not understood or has no effect.
+A latency SLO can also be written as \`Latency: under 200ms p99\`, and an availability SLO as \`four nines\` or \`error rate < 0.1%\`. An SLO is undetermined if it was not understood, or if a line or setting that could affect it was not understood or has no effect.
 
 To apply an SLO to one request class, write \`p99 for reads < 50 ms\`. To apply it to one client or component, write \`p99 for shoppers < 300 ms\` or \`no data loss in emails\`.
 

@@ -8,11 +8,12 @@ import { parseConsumerGroup } from '../model/subscriptions.ts';
 /** Word stems that name a mechanism that affects latency, capacity, availability, durability or cost. */
 const MECHANISM_STEMS = [
   'shard|partition|replicat|quorum|consisten|leader|multi[- ]?(?:az|region|zone|master)|cross[- ]region',
-  'active[- ](?:active|passive)|standby|fail[- ]?over|fall[- ]?back|redundan|health[- ]?check|(?:auto-?)?scal(?:e|ing)',
+  'active[- ](?:active|passive)|standby|fail[- ]?over|falls?[- ]?back|redundan|health[- ]?check|(?:auto-?)?scal(?:e|ing)',
   'write[- ](?:through|back|behind|around|ahead)|read[- ]through|evict|lru|lfu|ttl|coalesc|single[- ]?flight',
   'retr(?:y|ie)|time[- ]?out|timout|deadline|back[- ]?off|jitter|circuit|breaker|bulkhead|hedg|back[- ]?pressure',
   String.raw`throttl|rate[- ]?limit|shed|priorit|batch|buffer|fan(?:s|ned)?[- ]?out|scatter|parallel|concurren|a?sync(?:hronous|\b)`,
   String.raw`sticky|pool|hot\b|skew|spik|burst|peak|compress|fifo|provisioned|persisten|(?:exactly|at[- ]least|at[- ]most)[- ]once|only (?:if|when|on)`,
+  'twice|immediate|all (?:instances|nodes|servers|leaves)',
 ];
 const MECHANISM = new RegExp(String.raw`\b(?:${MECHANISM_STEMS.join('|')})`, 'i');
 

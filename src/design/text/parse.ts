@@ -1,10 +1,14 @@
 /** The entry point of the parser, which recognizes the format of a text and turns it into a design. */
 import { buildDesignFromStatements, type DesignParseResult } from './build.ts';
-import { isBoxDrawing, readBoxDrawing } from './import/box-drawing.ts';
 import { interpretSketch } from './import/interpret.ts';
 import { listDiagramBlocks } from './import/markdown.ts';
 import { describesComponents, readPlainArrows } from './import/plain-arrows.ts';
-import { type Sketch, UnreadableDiagramError } from './import/sketch.ts';
+import {
+  PLAIN_ARROWS_ADVICE,
+  type Sketch,
+  splitIntoNumberedLines,
+  UnreadableDiagramError,
+} from './import/sketch.ts';
 import { readMermaidDiagram } from './mermaid/read.ts';
 import { type DesignStatement, parseDesignStatements } from './statements.ts';
 
@@ -17,7 +21,7 @@ const MAX_STATEMENT_LENGTH = 2000;
 export const DESIGN_FILE_EXTENSIONS = ['.design', '.txt', '.md', '.mmd'] as const;
 
 /**
- * Parses the design notation, a Mermaid diagram (flowchart, C4 or architecture), plain arrows, a box drawing, or
+ * Parses the design notation, a Mermaid diagram (flowchart, C4 or architecture), plain arrows, or
  * the first of those in a Markdown document. It never throws because of the text.
  *
  * @returns The design, unless the text is refused, and diagnostics for everything that was assumed or not
@@ -72,8 +76,29 @@ const refuse = (line: number, words: string): DesignParseResult => ({
 function readSketch(text: string): Sketch | undefined {
   const mermaid = readMermaidDiagram(text);
   if (mermaid) return mermaid;
-  if (isBoxDrawing(text)) return readBoxDrawing(text);
+  rejectBoxDrawing(text);
   return describesComponents(text) ? undefined : readPlainArrows(text);
+}
+
+/** Corners and vertical lines, which neither the notation nor plain arrows have. */
+const DRAWING_LINE = /[│┃║┌┐└┘├┤┬┴┼╭╮╰╯╔╗╚╝┏┓┗┛▼▲↓↑⬇]|\+[-=]{2,}[+>]|\|-+>|^[\s|vV^]*[|/\\][\s|vV^/\\]*$/;
+const COMPONENT_LINE = /^[\p{L}\p{N} %./_-]+: /u;
+
+/**
+ * Reading only the horizontal arrows of a drawing would run a design that its author did not draw.
+ *
+ * @throws UnreadableDiagramError if the text is mainly a drawing, and not a design with a stray symbol in it.
+ */
+function rejectBoxDrawing(text: string): void {
+  const lines = splitIntoNumberedLines(text)
+    .map(({ line, text: content }) => ({ line, content: content.trim() }))
+    .filter(({ content }) => !/^(?:#|\/\/)/.test(content));
+  const drawn = lines.filter(({ content }) => DRAWING_LINE.test(content));
+  if (drawn.length <= lines.filter(({ content }) => COMPONENT_LINE.test(content)).length) return;
+  throw new UnreadableDiagramError(
+    drawn[0]?.line ?? 1,
+    `Box drawings are not supported. Use the design notation, a Mermaid diagram or plain arrows. ${PLAIN_ARROWS_ADVICE}`,
+  );
 }
 
 function buildDesignFromSketch(sketch: Sketch): DesignParseResult {

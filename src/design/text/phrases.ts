@@ -13,7 +13,6 @@ import {
   parseDesignSettingValue,
   SettingValueParseError,
 } from '../model/values.ts';
-import { listWordings } from './wordings.ts';
 
 export interface ParsedSettingPhrase extends ParsedSettingValue {
   readonly setting: string;
@@ -86,16 +85,21 @@ export function parseSettingPhrase(
   settings: ComponentSettingDefinitions,
   text: string,
 ): ParsedSettingPhrase | SettingPhraseParseFailure {
-  const match = matchAnyWording(settings, text);
+  const match = matchCachedPhrase(settings, text);
   if (match !== undefined && 'setting' in match) return match;
-  const candidates =
-    match === undefined ? listSpellingCorrections(settings, text.trim()) : listValueCorrections(match);
+  const candidates = [
+    stripPunctuation(text),
+    ...(match === undefined ? listSpellingCorrections(settings, text.trim()) : listValueCorrections(match)),
+  ];
   const instead = candidates.find((candidate) => isValidSettingPhrase(settings, candidate));
   return { why: match?.why ?? '', ...(instead !== undefined && { instead }) };
 }
 
+/** Turns `(optional)`, `optional.` or `concurrency: 8` into the phrase to suggest. */
+export const stripPunctuation = (text: string): string => text.replace(/[()]|:(?= )|\.$/g, '');
+
 export function isValidSettingPhrase(settings: ComponentSettingDefinitions, text: string): boolean {
-  const match = matchAnyWording(settings, text);
+  const match = matchCachedPhrase(settings, text);
   return match !== undefined && 'setting' in match;
 }
 
@@ -110,31 +114,32 @@ type PhraseMatch = ParsedSettingPhrase | InvalidValue | undefined;
 
 const NUMERIC_PARAM_TYPES = new Set(['int', 'number', 'distribution', 'arrivals']);
 
-/** Inferring a type and splitting a phrase ask about the same text many times. */
+/** Inferring a type asks about the same text many times. */
 const recentMatches = new Map<ComponentSettingDefinitions, Map<string, PhraseMatch>>();
 const MAX_RECENT_MATCHES = 500;
 
-function matchAnyWording(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
+function matchCachedPhrase(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
   const matches = recentMatches.get(settings) ?? new Map<string, PhraseMatch>();
   recentMatches.set(settings, matches);
   if (!matches.has(text)) {
     if (matches.size >= MAX_RECENT_MATCHES) matches.clear();
-    matches.set(text, matchWordings(settings, text));
+    matches.set(text, matchPhraseOrAssignment(settings, text));
   }
   return matches.get(text);
 }
 
-/** Matches the text as written and then in other common wordings, such as `instances: 4` or `~20 ms`. */
-function matchWordings(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
-  let firstFailure: PhraseMatch;
-  for (const { text: wording, scope } of listWordings(text)) {
-    const match = matchPhrase(settings, wording);
-    if (match === undefined || !('setting' in match)) firstFailure ??= match;
-    // `12 partitions per broker` is not 12 partitions, and `200 threads in total` is not 200 per instance.
-    else if (scope === undefined || (scope === 'each') === (settings[match.setting]?.isPerInstance === true))
-      return match;
-  }
-  return firstFailure;
+/** The longest valid phrase is a mixed distribution. The limit bounds the time that the patterns can take. */
+const MAX_PHRASE_LENGTH = 220;
+
+/** Matches a phrase, or its `key=value` form, in which `instances=4` stands for `4 instances`. */
+function matchPhraseOrAssignment(settings: ComponentSettingDefinitions, written: string): PhraseMatch {
+  const text = written.trim().replace(/\s+/g, ' ');
+  if (text.length > MAX_PHRASE_LENGTH) return undefined;
+  const [, key, value] = /^([a-z][a-z_ -]*?) ?= ?(\S.*)$/i.exec(text) ?? [];
+  if (key === undefined) return matchPhrase(settings, text);
+  const name = key.replaceAll('_', ' ');
+  const matches = [`${name} ${value}`, `${value} ${name}`].map((phrase) => matchPhrase(settings, phrase));
+  return matches.find((match) => match !== undefined && 'setting' in match) ?? matches.find(Boolean);
 }
 
 function matchPhrase(settings: ComponentSettingDefinitions, text: string): PhraseMatch {

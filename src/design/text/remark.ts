@@ -4,11 +4,10 @@ export interface DesignDiagnostic {
   readonly line: number;
   /**
    * - `unread`: The text was not understood. It is preserved but has no effect.
-   * - `mended`: The text had a mistake, but its meaning was clear.
    * - `assumed`: The text was ambiguous or incomplete, and the message says how it was interpreted.
    * - `dropped`: The text was understood and deliberately left out.
    */
-  readonly kind: 'unread' | 'mended' | 'assumed' | 'dropped';
+  readonly kind: 'unread' | 'assumed' | 'dropped';
   /** The message, in complete sentences and without the line number. */
   readonly words: string;
   /** A whole corrected line that the parser accepts. The message does not repeat it. */

@@ -1,7 +1,6 @@
 import type { ComponentKind } from '../model/kind.ts';
 import { isValidSettingPhrase } from './phrases.ts';
 import { formatTruncatedInlineCode } from './remark.ts';
-import { listWordings } from './wordings.ts';
 
 /** Longer text is not matched against the patterns, which bounds the time that they can take. */
 const MAX_PHRASE_LENGTH = 100;
@@ -20,16 +19,12 @@ export function rewriteSettingPhrase(
 ): RewrittenPhrase | undefined {
   const text = phrase.trim().replace(/\s+/g, ' ');
   if (text.length > MAX_PHRASE_LENGTH) return undefined;
-  for (const wording of listWordings(text).filter(({ scope }) => scope === undefined)) {
-    for (const rewrite of rewrites) {
-      const match = rewrite.pattern.exec(wording.text);
-      const phrases = match && rewrite.toPhrases(match);
-      if (!phrases?.every((one) => isValidSettingPhrase(settings, one))) continue;
-      const assumption = rewrite.assumption && `${formatTruncatedInlineCode(text)} ${rewrite.assumption}.`;
-      return { phrases, assumption };
-    }
-    // A phrase that is valid as it is written needs no looser reading.
-    if (wording.text === text && isValidSettingPhrase(settings, text)) break;
+  for (const rewrite of rewrites) {
+    const match = rewrite.pattern.exec(text);
+    const phrases = match && rewrite.toPhrases(match);
+    if (!phrases?.every((one) => isValidSettingPhrase(settings, one))) continue;
+    const assumption = rewrite.assumption && `${formatTruncatedInlineCode(text)} ${rewrite.assumption}.`;
+    return { phrases, assumption };
   }
   return undefined;
 }

@@ -2,7 +2,6 @@
 import type { DesignTarget } from '../model/design.ts';
 import { parseCallSettingPhrase } from './call.ts';
 import { containsAmount, looksLikeSetting } from './labels.ts';
-import { parseFreeformComponentLine } from './loose.ts';
 import { findComponentKindByAlias } from './names.ts';
 import {
   canScopeTarget,
@@ -42,11 +41,8 @@ export type DesignStatement = SourceText &
         readonly is: 'component';
         readonly name: string;
         readonly phrases: readonly string[];
-        /**
-         * How the line is written: `colon` for `name: type, settings`, and `freeform` without a colon. It is
-         * absent for a box in a diagram, whose text is a caption and need not start with a type.
-         */
-        readonly syntax?: 'colon' | 'freeform';
+        /** The line is only a product name, such as `S3`, and has no colon. */
+        readonly isBareName?: true;
       }
     /** A line such as `zone a: shop, orders`. `where` is the phrase that each member gets, such as `in zone a`. */
     | { readonly is: 'place'; readonly where: string; readonly members: readonly string[] }
@@ -67,6 +63,7 @@ const COMMENT = /^(?:#|\/\/|%%|```|~~~)/;
 const TRAILING_COMMENT = /\s(?=(?:#|\/\/)\s)/;
 const HEADING =
   /^(?:[-=_*\s]+|\**(?:the\s+)?(?:components?|calls?|arrows?|connections|(?:data |request )?flows?|(?:read|write) path|architecture|targets?|goals?|sl[oa]s?|nfrs?|notes?|assumptions|(?:(?:non[- ]?)?functional )?requirements?)\s*:?\**:?)$/i;
+const MARKED_TITLE = /^(?:#\s*|(?:title|design|problem):\s*)([^#\s].*)$/i;
 const BULLET = /^(?:[-*•]|\d+[.)])\s+/;
 const LABELED_LINE = /^([^:,"|]*[^:,"|\s])\s*:(?!\/\/)\s*(.*)$/;
 /** In parentheses after the last name on a line, these words are about the call and not part of the name. */
@@ -110,18 +107,19 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
         ? createComponentStatement({ line, raw }, name, rest)
         : statement;
     }
-    const couldBeTitle = is === 'title' && !raw.startsWith('#');
-    if (!couldBeTitle && !(is === 'unread' && statement.why === '')) return statement;
-    const component = parseFreeformComponentLine(
-      splitSettingPhrases(normalize(raw)),
-      connectedNames,
-      couldBeTitle,
-    );
-    return component && isName(component.name) && !isTargetLabel(component.name)
-      ? { line, raw, is: 'component', ...component, syntax: 'freeform' }
-      : statement;
+    // Taking `users 300/s` for the title would silently leave `users` at its default rate.
+    const isMistakenForTitle =
+      statement.is === 'title' &&
+      !MARKED_TITLE.test(raw) &&
+      containsAmount(raw) &&
+      [...connectedNames].some((name) => startsWithName(statement.title, name)) &&
+      !statements.some((other) => other.is === 'component' && startsWithName(statement.title, other.name));
+    return isMistakenForTitle ? { line, raw, is: 'unread', why: '' } : statement;
   });
 }
+
+const startsWithName = (text: string, name: string): boolean =>
+  text.toLowerCase().startsWith(name.toLowerCase()) && /^[\s,=]/.test(text.slice(name.length));
 
 /** Parses a line such as `buyers: 99% success`. A latency needs a comparison, or it could be a processing time. */
 function parseScopedTargets({ name, phrases }: Extract<DesignStatement, { is: 'component' }>) {
@@ -143,7 +141,7 @@ function classifyLines(text: string): readonly DesignStatement[] {
       const raw = part.trim();
       if (raw === '') return [];
       const source = { line: i + 1, raw };
-      const title = /^(?:#\s*|(?:title|design|problem):\s*)([^#\s].*)$/i.exec(raw)?.[1];
+      const title = MARKED_TITLE.exec(raw)?.[1];
       if (isFirst && title) {
         isFirst = false;
         return [{ ...source, is: 'title', title }];
@@ -156,7 +154,7 @@ function classifyLines(text: string): readonly DesignStatement[] {
       if (couldBeTitle) return [{ ...source, is: 'title', title: raw.replace(BULLET, '') }];
       // A product name on a line of its own, such as `S3`, is a component.
       return isName(raw) && findComponentKindByAlias(raw) !== undefined
-        ? [{ ...source, is: 'component', name: raw, phrases: [] }]
+        ? [{ ...source, is: 'component', name: raw, phrases: [], isBareName: true }]
         : [statement];
     }),
   );
@@ -203,7 +201,7 @@ function createComponentStatement(source: SourceText, name: string, settings: st
       return `${after}, ${isRemark ? `(${aside})` : aside}`;
     }),
   );
-  return { ...source, is: 'component', name, phrases, syntax: 'colon' };
+  return { ...source, is: 'component', name, phrases };
 }
 
 const hasComponentType = (settings: string): boolean =>

@@ -231,35 +231,6 @@ const DIAGRAMS: Readonly<Record<string, readonly [diagram: string, calls: string
       'Client → Gateway → Cart API → Redis (hit) / MySQL (miss)\n                 → Mail API',
       'Client -> Gateway; Gateway -> Cart API; Cart API -> Redis: hit; Cart API -> MySQL: on a miss; Gateway -> Mail API',
     ],
-    'a box drawing with an arrow to a frame': [
-      `  ┌────────┐
-  │ Client │
-  └───┬────┘
-      ▼
-┌───────────────────────────┐
-│         Services          │
-│ ┌──────────┐ ┌──────────┐ │
-│ │ Cart API │ │ Mail API │ │
-│ └──────────┘ └──────────┘ │
-└───────────────────────────┘`,
-      'Client -> Cart API; Client -> Mail API',
-    ],
-    'a box drawing': [
-      `+---------+  HTTPS  +---------+
-| Browser |-------->|   API   |
-+---------+         +----+----+
-                         |
-               +---------+---------+
-               v                   v
-           +-------+           +-------+
-           | MySQL |           |  S3   |
-           +-------+           +-------+`,
-      'Browser -> API; API -> MySQL; API -> S3',
-    ],
-    'a drawing without boxes': [
-      'Client\n  ↓\nGateway\n  ├──► Cart Service ──► Redis\n  └──► Order Service',
-      'Client -> Gateway; Gateway -> Cart Service; Gateway -> Order Service; Cart Service -> Redis',
-    ],
     'the first architecture in a Markdown document': [
       '# Notes\nSome prose.\n```mermaid\nsequenceDiagram\nA->>B: hi\n```\n```mermaid\ngraph TD\nUsers --> API\n```',
       'Users -> API',
@@ -321,15 +292,12 @@ describe('importing a diagram', () => {
       'shows the steps of a process',
     ],
     [createFlowchart('Seed --> Tree --> Fruit'), 'does not look like a system architecture'],
-    ['┌─────┐\n│ API │──────►\n└─────┘', /does not end at a component.*The boxes found are `API`/],
-    ['┌─────┐ ┌────┐\n│ API │ │ DB │\n└─────┘ └────┘', 'has no arrows'],
+    ['┌─────┐    ┌────┐\n│ API │───►│ DB │\n└─────┘    └────┘', 'Line 1: Box drawings are not supported'],
+    ['+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'a Mermaid diagram or plain arrows'],
+    ['Client\n  |\n  v\nGateway -> API', 'Line 2: Box drawings are not supported'],
     [
       createFlowchart('Users --> DNS --> LB\nAPI'),
       'No arrow leads from the entrance of this system to `API`',
-    ],
-    [
-      'Cart API   Mail API\n   │          │\n   └────┬─────┘\n   ┌────┴─────┐\n   ▼          ▼\nTax API     Kafka',
-      'does not say which of them calls which',
     ],
     [
       'Kafka -> group events by user -> count views per hour -> write totals to disk',

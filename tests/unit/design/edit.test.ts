@@ -14,7 +14,7 @@ const TEXT = `Shop
 # Black Friday figures
 users: client, 2k rps
 
-  shop: service, 4 servers, ~10ms # measured
+  shop: service, 4 servers, 10ms # measured
 shop db: Postgres; redis: hit ratio 80%
 users --> shop --> redis
 shop --> shop db: cache miss, 200ms timeout // too tight?
@@ -23,7 +23,7 @@ four nines`;
 
 it.each<[DesignEdit, string, string]>([
   [{ type: 'set-component', name: 'shop', setting: 'instances', value: '8' }, '4 servers', '8 instances'],
-  [{ type: 'set-component', name: 'shop', setting: 'work', value: '' }, ', ~10ms', ''],
+  [{ type: 'set-component', name: 'shop', setting: 'work', value: '' }, ', 10ms', ''],
   [{ type: 'set-component', name: 'users', setting: 'sends', value: '500' }, '2k rps', '500/s'],
   [
     { type: 'set-component', name: 'shop db', setting: 'replicas', value: '2' },

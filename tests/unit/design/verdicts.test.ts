@@ -108,3 +108,71 @@ describe('findings', () => {
     expect([clients[0].errorRate, bottleneck]).toEqual([0, null]);
   });
 });
+
+describe('limits and defaults', () => {
+  const runTitled = (lines: string, seconds = 6) =>
+    simulateAndEvaluateDesign({ text: `Test\n${lines}`, seed: 1, trouble: [], seconds }).report;
+
+  it.each([
+    ['on demand', 'met'],
+    ['on demand, new table', 'missed'],
+    ['on demand, top key gets 50% of writes', 'missed'],
+    ['500,000 WCU', 'met'],
+  ])('judges a DynamoDB table (%s) at 400,000 writes per second as %s', (settings, verdict) => {
+    const { targets } = runTitled(
+      `u: client, 400k/s\nt: DynamoDB, ${settings}\nu -> t: put\navailability 99%`,
+      2,
+    );
+    expect(targets[0]!.verdict).toBe(verdict);
+  });
+
+  it('does not count a target as met while a backlog grows', () => {
+    const { targets } = runTitled('u: client, 600/s\nr: redis, 500/s per node\nu -> r\navailability 99%');
+    expect(targets[0]).toMatchObject({
+      verdict: 'undetermined',
+      reason: expect.stringContaining('still growing'),
+    });
+  });
+
+  it('says that a limit was an assumed default', () => {
+    const { headline } = runTitled('u: client, 2000/s\np: third party\nu -> p\navailability 99%', 3);
+    expect(headline).toContain('“limit 1,000/s” is an assumed default');
+  });
+
+  it('blames a timeout that is shorter than the median', () => {
+    const { headline } = runTitled(
+      'u: client\ns: service\np: third party, median 400 ms, p99 1.2 s\nu -> s\ns -> p: timeout 200 ms',
+    );
+    expect(headline).toContain('200 ms timeout is below');
+  });
+
+  it('doubts a backoff without retries', () => {
+    const { targets } = runTitled('u: client\ns: service\nu -> s: backoff 1 s\navailability 99%');
+    expect(targets[0]!.reason).toContain('no effect without retries');
+  });
+
+  it('counts the requests of all seeds toward a percentile', () => {
+    expect(runTitled('u: client, 25/s\ns: service\nu -> s\np99 < 1 s').targets[0]!.verdict).toBe('met');
+  });
+});
+
+describe('quotas and optional calls', () => {
+  const evaluate = (text: string) =>
+    simulateAndEvaluateDesign({ text: `${text}\navailability 99%`, seed: 1, trouble: [], seconds: 4 }).report
+      .targets[0];
+
+  it('lets a quota decide a miss only if the design states it', () => {
+    const text = 'u: client, 1500/s\nu -> p\np: third party';
+    expect(evaluate(text)).toMatchObject({
+      verdict: 'undetermined',
+      reason: expect.stringContaining('add `limit 1,000/s`'),
+    });
+    expect(evaluate(`${text}, limit 1,000/s`)?.verdict).toBe('missed');
+  });
+
+  it('does not fail a request because an optional call failed', () => {
+    const text = 'u: client\napi: service\ntips: service, 50% errors\nu -> api\napi -> tips';
+    expect(evaluate(text)?.verdict).toBe('missed');
+    expect(evaluate(`${text}: optional`)?.verdict).toBe('met');
+  });
+});

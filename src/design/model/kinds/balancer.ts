@@ -73,10 +73,6 @@ export default defineComponentKind({
       assumption: 'is modeled as a managed load balancer, which never fails',
     },
     ...LIMIT_REWRITES,
-    {
-      pattern: /^(?:L[47]|layer [47]|network|application|managed|TLS termination|health checks)$/i,
-      toPhrases: () => [],
-    },
   ],
   // Capacity units depend on the size of the responses, so `data-transfer.ts` bills them.
   getBilledUsage: () => [['balancer.hours', toMonthlyInstanceHours(1)]],

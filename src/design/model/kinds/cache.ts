@@ -23,7 +23,7 @@ export default defineComponentKind({
   aliases: ['redis', 'memcached', 'valkey', 'elasticache', 'dax', 'varnish'],
   settings: {
     instances: {
-      ...defineNodesSetting(1, ['# nodes', '# shards', '# primaries', '# masters']),
+      ...defineNodesSetting(1, ['# nodes', '# shards']),
       phrase: '# instances',
     },
     hits: {
@@ -120,10 +120,6 @@ export default defineComponentKind({
     },
     ...MISS_RATE_REWRITES,
     { pattern: /^no replicas?$/i, toPhrases: () => ['0 replicas'] },
-    {
-      pattern: /^(?:LRU(?: eviction)?|cache[ -]aside|look[ -]aside|in[ -]memory|single[ -]threaded)$/i,
-      toPhrases: () => [],
-    },
   ],
   findIneffectiveSettings: (settings) => ({
     ...(settings.entries > 0 && {

@@ -24,7 +24,6 @@ export const defineCoresSetting = (defaultValue: number): ComponentSetting<numbe
     max: 256,
   }),
   phrase: '# vCPUs',
-  isPerInstance: true,
   alternativePhrases: [
     ...['vCPUs', 'cores', 'CPUs', 'CPU cores', 'vCores', 'processors'].flatMap((unit) =>
       ['', ' each', ' per instance', ' per node', ' per pod', ' per server'].map((per) => `# ${unit}${per}`),
@@ -44,7 +43,6 @@ export const defineCpuTimeSetting = (defaultValue: number, per: string): Compone
     max: 3_600_000,
   }),
   phrase: '# of CPU',
-  isPerInstance: true,
   alternativePhrases: [
     ...['CPU', 'CPU time', 'CPU work', 'compute'].flatMap((name) => [
       `${name} #`,

@@ -79,7 +79,6 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: '# connections',
-      isPerInstance: true,
       alternativePhrases: [
         '# at once',
         'pool #',
@@ -117,7 +116,6 @@ export default defineComponentKind({
       alternativePhrases: [
         'shards #',
         '# partitions',
-        '# primaries',
         'sharded # ways',
         'sharded into #',
         'sharded into # shards',
@@ -252,16 +250,6 @@ export default defineComponentKind({
     },
     { pattern: /^no (?:read )?replicas?$/i, toPhrases: () => ['0 replicas'] },
     { pattern: /^(?:an? )?read replica$/i, toPhrases: () => ['1 replica'] },
-    {
-      pattern: /^(?:(?:1 |an? )?(?:primary|leader|master|writer)|unsharded|no sharding)$/i,
-      toPhrases: () => [],
-    },
-    { pattern: /^(?:primary|leader|master|writer) in (?:zone|az)[ -]a$/i, toPhrases: () => [] },
-    {
-      pattern:
-        /^(?:row[ -](?:level )?lock(?:s|ing)?|locks? the row|select for update)(?: (?:is )?held)?(?: (?:for|during|until) (?:the )?(?:whole |entire |full )?(?:txn|tx|transaction|write|commit))?$/i,
-      toPhrases: () => [],
-    },
     {
       pattern:
         /^(?:mongo ?(?:db)?|document ?db|(?:cloud |google )?spanner|cockroach ?(?:db)?|tidb|yugabyte ?(?:db)?)$/i,

@@ -184,7 +184,6 @@ export default defineComponentKind({
       assumption: 'spreads records evenly unless you add a skew, such as `hot key 20%`',
     },
     ...PARTITION_KEY_REWRITES,
-    { pattern: /^(?:at[- ]least[- ]once(?: delivery)?|multi[- ]?az)$/i, toPhrases: () => [] },
   ],
   sizeSetting: 'record',
   findIneffectiveSettings: ({ instances, replication }) => ({

@@ -152,5 +152,4 @@ export const PARTITION_KEY_REWRITES: readonly PhraseRewrite[] = [
     toPhrases: ([, shards = '']) => [shards],
     assumption: PARTITION_KEY_ASSUMPTION,
   },
-  { pattern: createPattern('consistent hashing|hash[ -](?:partitioned|sharded)'), toPhrases: () => [] },
 ];

@@ -114,12 +114,6 @@ export default defineComponentKind({
     },
     errors: defineErrorRateSetting(),
   },
-  rewrites: [
-    {
-      pattern: /^(?:(?:drops|rejects|throttles) (?:the )?(?:rest|excess)|(?:returns )?(?:HTTP )?429s?)$/i,
-      toPhrases: () => [],
-    },
-  ],
   findIneffectiveSettings: ({ keyLimit }) => {
     const reason = 'it has no limit per key (add `10/s per key`)';
     return keyLimit > 0 ? {} : { distinct: reason, keys: reason };

@@ -74,11 +74,6 @@ export default defineComponentKind({
   rewrites: [
     ...createCapacityRewrites('broker'),
     {
-      pattern:
-        /^(?:standard|durable|at[- ]least[- ]once(?: delivery)?|DLQ|dead[ -]letter queue|fan[ -]?out)$/i,
-      toPhrases: () => [],
-    },
-    {
       pattern: /^(?:max )?(\d+) retries$/i,
       toPhrases: ([, retries]) => [`DLQ after ${Number(retries) + 1}`],
     },

@@ -54,12 +54,6 @@ export default defineComponentKind({
     work: defineServiceTimeSetting('lognormal:3.2:0.4'),
   },
   // These are the limits that every prefix has.
-  rewrites: [
-    {
-      pattern: /^(?:3,?500 (?:PUT|write)|5,?500 (?:GET|read))s?\/s(?:ec)? per prefix$/i,
-      toPhrases: () => [],
-    },
-  ],
   sizeSetting: 'object',
   room: ['prefixes'],
   getBilledUsage: (settings, month) => [

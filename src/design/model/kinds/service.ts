@@ -152,7 +152,6 @@ export default defineComponentKind({
     ...CPU_REWRITES,
     ...createCapacityRewrites('instance'),
     { pattern: /^(?:single[ -]threaded|sequential|serial)$/i, toPhrases: () => ['concurrency 1'] },
-    { pattern: /^(?:no auto-?scaling|fixed (?:size|fleet))$/i, toPhrases: () => [] },
     {
       pattern: /^auto-?scal(?:es?|ing) (\d+) ?(?:-|–|to|\.\.) ?(\d+)(?: instances| pods)?$/i,
       toPhrases: ([, from, to]) => [`${from} instances`, `scales to ${to}`],

@@ -48,7 +48,6 @@ export const defineConcurrencySetting = (defaultValue: number): ComponentSetting
     max: 100_000,
   }),
   phrase: 'concurrency #',
-  isPerInstance: true,
   alternativePhrases: [
     '# threads',
     '# concurrent',
@@ -73,7 +72,6 @@ export const defineQueueLimitSetting = (defaultValue: number): ComponentSetting<
     max: 100_000,
   }),
   phrase: 'queue of #',
-  isPerInstance: true,
   alternativePhrases: [
     'queue #',
     '# waiting',
@@ -112,7 +110,6 @@ export const defineServiceTimeSetting = (defaultValue: string): ComponentSetting
     max: 3_600_000,
   }),
   phrase: '#',
-  isPerInstance: true,
   alternativePhrases: [
     '# of work',
     ...['work', 'takes', 'adds', 'latency', 'overhead', 'duration', 'runtime', 'round trip', 'RTT'].map(

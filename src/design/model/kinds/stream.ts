@@ -57,12 +57,7 @@ export default defineComponentKind({
     ),
     work: defineServiceTimeSetting('exp:12'),
   },
-  rewrites: [
-    ...HOT_KEY_REWRITES,
-    ...PARTITION_KEY_REWRITES,
-    // These are the limits that every shard has.
-    { pattern: /^(?:1 ?MB|1,?000|1k)\/s (?:each|per shard)$/i, toPhrases: () => [] },
-  ],
+  rewrites: [...HOT_KEY_REWRITES, ...PARTITION_KEY_REWRITES],
   sizeSetting: 'record',
   room: ['shards'],
   getBilledUsage: (settings, month) => [

@@ -35,7 +35,7 @@ import { identifyBrokers, identifyGateways, identifyTopics, resolveAmbiguousName
 import { chooseClientRate, lowerStaffRates } from './load.ts';
 import { resolveLoops } from './loops.ts';
 import { reverseReadPaths } from './read-paths.ts';
-import { checkConfidence, checkHasBackend, checkIsArchitecture, checkSharedLines } from './refusals.ts';
+import { checkConfidence, checkHasBackend, checkIsArchitecture } from './refusals.ts';
 import { applyRouteWeights, identifyStandbyRoutes, separateSideCalls } from './routes.ts';
 import { shareAlternatives, shareFallbackRoutes, shareJoins, shareOccasionalCalls } from './shares.ts';
 import { checkDiagramSize, type NumberedLine, type Sketch } from './sketch.ts';
@@ -77,7 +77,6 @@ const STEPS: readonly ((graph: ArchitectureGraph) => void)[] = [
   mergeShardsIntoStore,
   mergeReplicas,
   makeNamesUnique,
-  checkSharedLines,
   removeNonCalls,
   directUndirectedLines,
   mergeClientChains,

@@ -1,15 +1,6 @@
 /** Refuses the diagrams that the rules cannot read with confidence, because a wrong run is worse than none. */
 import { isAction } from './boxes.ts';
-import {
-  type ArchitectureGraph,
-  formatNames,
-  type GraphNode,
-  isBroker,
-  isClient,
-  isCompute,
-  isFrontDoor,
-  isStoreOrCache,
-} from './graph.ts';
+import { type ArchitectureGraph, formatNames, type GraphNode, isClient, isFrontDoor } from './graph.ts';
 import { PLAIN_ARROWS_ADVICE, UnreadableDiagramError } from './sketch.ts';
 
 /** The refusal lists the components, so that the author has something to start the rewrite from. */
@@ -42,7 +33,7 @@ export function checkIsArchitecture({ nodes, edges, format }: ArchitectureGraph,
   const unconnected = nodes.filter(
     (node) => node.role !== 'operations' && !edges.some(({ from, to }) => from === node || to === node),
   );
-  if (unconnected.length > nodes.length / (format === 'box-drawing' ? 4 : 2))
+  if (unconnected.length > nodes.length / 2)
     throw refuse(
       [],
       line,
@@ -62,31 +53,6 @@ export function checkIsArchitecture({ nodes, edges, format }: ArchitectureGraph,
       line,
       `This diagram does not look like a system architecture${unknown.length > 0 ? `, because names such as ${formatNames(unknown.slice(0, 3))} do not say what the boxes are` : ''}. Name each box after its role, as in \`Order Service\`, \`Orders DB\` or \`Email Queue\`.`,
     );
-}
-
-/** @throws UnreadableDiagramError if one line of a drawing joins two rows of boxes without saying who calls whom. */
-export function checkSharedLines(graph: ArchitectureGraph): void {
-  if (graph.format !== 'box-drawing') return;
-  for (const [line, edges] of Map.groupBy(graph.edges, (edge) => edge.line)) {
-    const sources = [...new Set(edges.map(({ from }) => from))].filter(
-      (from) =>
-        !isClient(from) && !isFrontDoor(from) && edges.filter((edge) => edge.from === from).length > 1,
-    );
-    const targets = [...new Set(edges.map(({ to }) => to))].filter((to) =>
-      sources.every((from) => graph.findEdge(from, to)),
-    );
-    // Services can all use the same stores, but a broker or a store does not call everything below it.
-    if (
-      sources.length > 1 &&
-      targets.length > 1 &&
-      !(sources.every(isCompute) && targets.every((to) => isStoreOrCache(to) || isBroker(to)))
-    )
-      throw refuse(
-        graph.nodes,
-        line,
-        `One line joins ${formatNames(sources)} to ${formatNames(targets)}, so it does not say which of them calls which.`,
-      );
-  }
 }
 
 /**

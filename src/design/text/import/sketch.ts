@@ -5,7 +5,7 @@
 import type { ComponentKindId } from '../../model/kinds/index.ts';
 
 export interface Sketch {
-  readonly format: 'flowchart' | 'c4' | 'architecture' | 'arrows' | 'box-drawing';
+  readonly format: 'flowchart' | 'c4' | 'architecture' | 'arrows';
   readonly title?: string;
   readonly boxes: readonly SketchBox[];
   readonly groups: readonly SketchGroup[];

@@ -1,0 +1,72 @@
+/** Earlier versions guessed at free-form phrases, so saved designs may contain text that is now an error. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { analyzeDesign } from '../../../../adapters/web/client/design/analysis.ts';
+import type { Outbox } from '../../../../src/chat/adapter.ts';
+import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
+import design from '../../../../src/features/design/commands/index.ts';
+import mock from '../../../../src/features/interview/commands/index.ts';
+import { loadOwnInterview, skipToStage, startMockInterview } from '../../../support/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+
+const FREE_FORM =
+  'Shop\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';
+const BOX_DRAWING = '+-------+    +-----+\n| Users |--->| API |\n+-------+    +-----+';
+const CASES = [
+  [FREE_FORM, 3, '`4 boxes x 8 cores`'],
+  [BOX_DRAWING, 1, 'Box drawings are not supported'],
+] as const;
+
+let site: TestApp;
+let ana: TestUser;
+let posts: Reply[];
+beforeEach(async () => {
+  posts = [];
+  const outbox = { post: async (_place: unknown, reply: Reply) => posts.push(reply) } as unknown as Outbox;
+  site = await createTestApp(
+    'file::memory:',
+    [design, mock],
+    () => 1_800_000_000_000,
+    () => outbox,
+  );
+  ana = new TestUser(() => site, 'Ana');
+  await startMockInterview(ana, 'web-crawler');
+});
+afterEach(async () => {
+  await site.store.close();
+  expect(site.errors).toEqual([]);
+});
+
+function callEndpoint(endpoint: string, input: object) {
+  const web = { platform: 'page', space: 'page' } as const;
+  return site.bot.callEndpoint({
+    endpoint,
+    input,
+    id: crypto.randomUUID(),
+    person: { ...web, id: 'Ana', name: 'Ana' },
+    place: { ...web, channel: '@Ana', direct: true },
+  });
+}
+
+it.each(CASES)('opens a saved run with its text and an error (%#)', async (text, line, error) => {
+  const id = await site.store.designs.save({ text, seed: 1, trouble: [] }, 1, 1);
+  expect(await ana.runCommand(`/design run ${id}`)).toContain(`Line ${line}: ${error}`);
+  expect(await ana.sendEvent({ kind: 'press', action: `design:open:${id}` })).toContain(
+    `Line ${line}: ${error}`,
+  );
+  expect(ana.form('Edit design').fields[0]?.value).toBe(text);
+
+  expect(await callEndpoint('design/open', { id })).toMatchObject({ output: { text } });
+  expect(analyzeDesign(text).issues).toContainEqual(
+    expect.objectContaining({ line, severity: 'error', message: expect.stringContaining(error) }),
+  );
+});
+
+it.each(CASES)('keeps an interview draft and reports its error (%#)', async (text, line, error) => {
+  await skipToStage(ana, 'design');
+  const interviewId = (await loadOwnInterview(ana)).id;
+  await callEndpoint('mock/save-draft', { interviewId, text, baseRevision: 0 });
+  const result = await callEndpoint('mock/submit-design', { interviewId, text });
+  const shown = 'failure' in result ? result.message : toPlainText(posts.at(-1)?.blocks ?? []);
+  expect(shown).toContain(`Line ${line}: ${error}`);
+  expect(await callEndpoint('mock/room', { interviewId })).toMatchObject({ output: { draft: { text } } });
+});

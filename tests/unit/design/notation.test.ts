@@ -1,0 +1,124 @@
+/** Tests the boundary of the notation: what it accepts, and the errors for everything else. */
+import { describe, expect, it } from 'vitest';
+import { parseDesign } from '../../../src/design/text/parse.ts';
+import { formatDesign } from '../../../src/design/text/show.ts';
+
+const BASE = 'Shop\nusers: client\napi: service\nusers -> api -> it';
+const listErrors = (text: string) => parseDesign(text).remarks.filter(({ kind }) => kind === 'unread');
+
+describe('the notation', () => {
+  it.each([
+    ['Latency: under 200ms p99', 'p99 < 200 ms'],
+    ['SLO: p95 200ms', 'p95 < 200 ms'],
+    ['p99 latency < 200ms', 'p99 < 200 ms'],
+    ['99.9th percentile < 1s', 'p99.9 < 1 s'],
+    ['99% of requests under 100 ms', 'p99 < 100 ms'],
+    ['api p99 < 50 ms', 'p99 for api < 50 ms'],
+    ['average latency < 100ms', 'mean latency < 100 ms'],
+    ['Availability: 99.99%', 'availability 99.99%'],
+    ['four nines', 'availability 99.99%'],
+    ['uptime > 99.9%', 'availability 99.9%'],
+    ['error rate < 0.1%', 'availability 99.9%'],
+    ['Throughput: 5k rps', 'throughput >= 5,000/s'],
+    ['must tolerate an AZ failure', 'survives losing a zone'],
+    ['messages delivered within 30 seconds', 'message age < 30 s'],
+    ['cost < $10,000/mo', 'at most $10,000 per month'],
+    ['users: 99% success', 'availability 99% for users'],
+    ['it: service, instances=4, concurrency = 64', 'it: service, 4 instances, concurrency 64'],
+    [
+      'it: service, 4 instances, 2k rps in total',
+      'it: service, 4 instances, concurrency 200, 500/s per instance',
+    ],
+    ['it: redis, 20,000 ops/s', 'it: cache, 20,000/s per node, redis'],
+    ['it: service, median 10 ms, p99 102.4 ms', 'it: service, lognormal:2.3026:1'],
+    ['it: service (4 instances), 20 ms (a guess)', 'it: service, 4 instances, 20 ms, (a guess)'],
+    ['it: service, timeout 1s', 'api -> it: timeout 1 s'],
+    ['Read path: api -> db (on cache miss)', 'api -> db: on a miss'],
+    ['availability: service, 4 instances', 'availability: service, 4 instances'],
+    ['rooms: databse', 'rooms: database'],
+  ])('reads `%s` as `%s`', (line, formatted) => {
+    const text = `${BASE}\n${line}`;
+    expect(listErrors(text)).toEqual([]);
+    expect(formatDesign(parseDesign(text).design!)).toContain(formatted);
+  });
+
+  it.each([
+    [
+      'one api node dies at t=30s',
+      30_000,
+      Number.POSITIVE_INFINITY,
+      { do: 'kill', component: 'api', instances: 1 },
+    ],
+    ['zone c fails at 60 s for 5 minutes', 60_000, 300_000, { do: 'lose-zone', zone: 'c' }],
+    ['api is 10x slower from 10 s to 40 s', 10_000, 30_000, { do: 'slow', component: 'api', factor: 10 }],
+  ])('reads the fault `%s`', (line, at, lasts, what) => {
+    expect(parseDesign(`${BASE}\n${line}`).design!.faults).toEqual([{ at, lasts, what }]);
+  });
+});
+
+describe('text that is not in the notation', () => {
+  it.each([
+    'it service 4 instances 20 ms',
+    'it: service, 4 instances 20 ms',
+    'it: service, max ~200 conns/node',
+    'it: service, min 4 max 40 instances',
+    'it: service, 10 instances, handles 1000 rps',
+    'it: service, p99 300 ms',
+    'it: service, no autoscaling',
+    'it: lambda, account concurrency limit 1000',
+    'it: database, 1 primary + 5 read replicas',
+    'it: cache, 3 primaries, 3 replicas',
+    'it: LB round robin',
+    'it: kafka, 12 partitions per broker',
+    'api -> it: retry twice on another instance',
+    'api -> it: twice',
+    'api -> it: falls back to an empty result',
+    'api -> it: on miss (5%)',
+    'traffic: 10k rps',
+    'cache hit rate 80%',
+    'api fails sometimes',
+  ])('reports `%s` with a corrected line that has no error', (line) => {
+    const errors = listErrors(`${BASE}\n${line}`);
+    expect(errors).toMatchObject([{ line: 5, instead: expect.any(String) }]);
+    expect(listErrors(`${BASE}\n${errors[0]!.instead}`)).toEqual([]);
+  });
+
+  it.each([
+    ['it: service, concurrency: 8', 'it: service, concurrency 8'],
+    ['api -> it: optional.', 'api -> it: optional'],
+  ])('suggests that `%s` should be `%s`', (line, instead) => {
+    expect(listErrors(`${BASE}\n${line}`)).toMatchObject([{ instead }]);
+  });
+
+  it('does not take a component without a colon for the title', () => {
+    const rest = '\napi: service\nusers -> api';
+    expect(listErrors(`users 300/s${rest}`)).toMatchObject([{ line: 1 }]);
+    for (const title of ['Top 10 videos', 'API for 10,000 users'])
+      expect(parseDesign(`${title}${rest}`).design?.title).toBe(title);
+  });
+
+  it.each(['foobardb', 'foobardb, 3 instances', 'mosql'])(
+    'refuses the unknown type in `store: %s`',
+    (type) => {
+      const { design, remarks } = parseDesign(`${BASE}\nstore: ${type}\napi -> store`);
+      expect(design).toBeUndefined();
+      expect(remarks[0]).toMatchObject({
+        line: 5,
+        words: expect.stringMatching(/^Unknown component type `\w+`.* service, .*database/),
+        instead: expect.stringMatching(/^store: database/),
+      });
+    },
+  );
+});
+
+it('does not mistake an hourly price for a capacity', () => {
+  const { design } = parseDesign('users: client; api: service, $0.10/hr per instance; users -> api');
+  expect(design!.components[1]!.notes).toEqual(['$0.10/hr per instance']);
+});
+
+it('sends only writes along an arrow labeled `writes` once the client states its mix', () => {
+  const findOperation = (mix: string) =>
+    parseDesign(`users: client${mix}; db: database; users -> api; api -> db: writes`).design!.calls[1]!
+      .operation;
+  expect([findOperation(', 90% reads'), findOperation('')]).toEqual(['writes', undefined]);
+});
