@@ -1,40 +1,15 @@
 /**
- * Local time in IANA zones, based on Node's built-in Intl data. A day is a local date such as `2026-11-22`. A
- * minute is a wall-clock time counted from midnight, so 02:30 is 150 on every day.
+ * Local time in IANA zones. The Temporal polyfill reads the zone rules from Node's built-in Intl data. A day is
+ * a local date such as `2026-11-22`. A minute is a wall-clock time counted from midnight, so 02:30 is 150 on
+ * every day.
  *
  * `parse-and-format.ts` handles times and dates as people write them, `cities.ts` maps cities to zones, and
  * `outdated-zones.ts` detects old time zone data.
  */
+import { Temporal } from 'temporal-polyfill';
 import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../durations.ts';
-import { requireDefined } from '../invariants.ts';
 import { findClosestMatch } from '../text.ts';
 import { type City, findCitiesByName, findCitiesByPrefix, listLargeCityNames } from './cities.ts';
-
-const formatters = new Map<string, Intl.DateTimeFormat>();
-const LOCAL_TIME_PATTERN = /^(\d+)\/(\d+)\/(\d+), (\d+):(\d+):(\d+)$/;
-
-function getFormatter(timezone: string): Intl.DateTimeFormat {
-  let format = formatters.get(timezone);
-  if (format === undefined) {
-    const twoDigits = '2-digit';
-    const fields = {
-      year: 'numeric',
-      month: twoDigits,
-      day: twoDigits,
-      hour: twoDigits,
-      minute: twoDigits,
-      second: twoDigits,
-    } as const;
-    try {
-      format = new Intl.DateTimeFormat('en-US', { ...fields, hourCycle: 'h23', timeZone: timezone });
-    } catch {
-      // The zone was set under a newer Node.js. Falling back to UTC keeps its users' schedules running.
-      format = getFormatter('UTC');
-    }
-    formatters.set(timezone, format);
-  }
-  return format;
-}
 
 /**
  * Returns the local wall-clock time at an instant, encoded as if it were UTC in epoch milliseconds, truncated
@@ -60,7 +35,8 @@ function getUtcOffsetMs(timezone: string, at: number): number {
 }
 
 /**
- * Offsets are cached because an Intl call takes microseconds and schedules query the same weeks repeatedly.
+ * Offsets are cached because a Temporal call takes tens of times as long as a lookup, and matching partners or
+ * replaying a review history makes thousands of calls on the main thread.
  */
 function getWeekStartOffsetMs(timezone: string, week: number): number {
   let cached = weeklyOffsets.get(timezone);
@@ -77,17 +53,13 @@ function getWeekStartOffsetMs(timezone: string, week: number): number {
 }
 
 function computeUtcOffsetMs(timezone: string, at: number): number {
-  const match = requireDefined(LOCAL_TIME_PATTERN.exec(getFormatter(timezone).format(at)), 'the local time');
-  const [, month, day, year, hour, minute, second] = match;
-  const localTimeMs = Date.UTC(
-    Number(year),
-    Number(month) - 1,
-    Number(day),
-    Number(hour),
-    Number(minute),
-    Number(second),
-  );
-  return localTimeMs - Math.floor(at / 1000) * 1000;
+  const instant = Temporal.Instant.fromEpochMilliseconds(Math.floor(at));
+  try {
+    return instant.toZonedDateTimeISO(timezone).offsetNanoseconds / 1e6;
+  } catch {
+    // The zone was set under a newer Node.js. Falling back to UTC keeps its users' schedules running.
+    return 0;
+  }
 }
 
 export const formatIsoDate = (localTimeMs: number): string =>
@@ -111,22 +83,13 @@ export function localTimeToEpochMs(timezone: string, day: string, minute: number
   const before = getUtcOffsetMs(timezone, localTimeMs - 26 * HOUR_MS);
   const after = getUtcOffsetMs(timezone, localTimeMs + 26 * HOUR_MS);
   if (before === after) return localTimeMs - before;
-  const first = localTimeMs - Math.max(before, after);
-  const second = localTimeMs - Math.min(before, after);
-  if (toLocalTimeMs(timezone, first) === localTimeMs) return first;
-  if (toLocalTimeMs(timezone, second) === localTimeMs) return second;
-  // The time was skipped. Search for the transition, which is the first instant whose local time is past the
-  // requested one.
-  let low = first;
-  let high = second;
-  while (high - low > 1000) {
-    const middle = Math.floor((low + high) / 2000) * 1000;
-    if (toLocalTimeMs(timezone, middle) > localTimeMs) high = middle;
-    else low = middle;
-  }
-  if (formatIsoDate(toLocalTimeMs(timezone, high)) === day) return high;
-  const last = high - MINUTE_MS;
-  return formatIsoDate(toLocalTimeMs(timezone, last)) === day ? last : undefined;
+  const localTime = Temporal.PlainDateTime.from(day).add({ minutes: minute });
+  const earlier = localTime.toZonedDateTime(timezone, { disambiguation: 'earlier' });
+  if (earlier.toPlainDateTime().equals(localTime)) return earlier.epochMilliseconds;
+  // The time was skipped, so `earlier` is just before the clocks change.
+  const transition = earlier.getTimeZoneTransition('next');
+  const candidates = transition ? [transition, transition.subtract({ minutes: 1 })] : [];
+  return candidates.find((time) => time.toPlainDate().equals(day))?.epochMilliseconds;
 }
 
 /** Zones that have been renamed but that Node.js still lists under their old names. */
