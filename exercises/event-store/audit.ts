@@ -5,10 +5,13 @@ import type {
 } from '../../src/grader/patterns/audit.ts';
 import { findNodeOwingReply } from '../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
-import { getOrThrow } from '../../src/lib/invariants.ts';
-import type { LiveSimulationState } from '../../src/sim/scenario.ts';
+import type { SubmissionStates } from '../../src/grader/submission-adapter.ts';
+import { getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
+import type { LiveSimulationState, StatesByRole } from '../../src/sim/scenario.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
-import { type BalanceHistoryByStream, type EventLogEventData, getStreamBalances, matchEvent } from './log.ts';
+import { type EventLogEventData, type eventLogProtocol, getStreamBalances, matchEvent } from './log.ts';
+
+type AuditedStates = StatesByRole<{ log: typeof eventLogProtocol }> & SubmissionStates;
 
 const MAX_REPLAYED_EVENTS = 30;
 
@@ -34,8 +37,8 @@ interface AccountRequest extends TraceEventOfKind<'invoke'> {
   isAnswered?: true;
 }
 
-const getBalances = (world: LiveSimulationState, stream: string) =>
-  getStreamBalances(world.state('log') as BalanceHistoryByStream, stream);
+const getBalances = (world: LiveSimulationState<AuditedStates>, stream: string) =>
+  getStreamBalances(requireDefined(world.getState('log'), 'the running log'), stream);
 const describeRequest = ({ f, key, value }: AccountRequest) =>
   value === null ? `the balance query for ${key}` : `the request to ${f} ${value} for ${key}`;
 
@@ -54,7 +57,7 @@ export class EventStoreRuleMonitor implements ExerciseRuleMonitor {
     this.#report = report;
   }
 
-  onEvent(event: TraceEvent, world: LiveSimulationState): void {
+  onEvent(event: TraceEvent, world: LiveSimulationState<AuditedStates>): void {
     if (event.kind === 'invoke')
       this.#requests.set(event.op, { ...event, version: getBalances(world, event.key).length - 1 });
     if (event.kind === 'return') this.#checkReply(getOrThrow(this.#requests, event.op), event, world);
@@ -110,7 +113,7 @@ export class EventStoreRuleMonitor implements ExerciseRuleMonitor {
   #checkReply(
     request: AccountRequest,
     { op, outcome, value }: TraceEventOfKind<'return'>,
-    world: LiveSimulationState,
+    world: LiveSimulationState<AuditedStates>,
   ): void {
     if (outcome === 'unknown') {
       const node = findNodeOwingReply(world, op);

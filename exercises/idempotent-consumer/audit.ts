@@ -1,17 +1,20 @@
 import { matchEvent as matchQueueEvent } from '../../scenarios/sqs/facts.ts';
 import type { SqsParams } from '../../scenarios/sqs/params.ts';
-import type { SqsQueueState } from '../../scenarios/sqs/queue-state.ts';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
 } from '../../src/grader/patterns/audit.ts';
+import type { SubmissionStates } from '../../src/grader/submission-adapter.ts';
 import { formatCountWithNoun, formatUsAsSeconds } from '../../src/lib/format.ts';
+import { requireDefined } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import type { LiveSimulationState } from '../../src/sim/scenario.ts';
+import type { LiveSimulationState, StatesByRole } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
-import { matchEvent } from './services.ts';
+import { matchEvent, type paymentQueueProtocol } from './services.ts';
+
+type AuditedStates = StatesByRole<{ queue: typeof paymentQueueProtocol }> & SubmissionStates;
 
 /** This is longer than any credit takes before the last stage. */
 const LONG_WORK_US = 5000 * US_PER_MS;
@@ -47,7 +50,7 @@ export class IdempotentConsumerRuleMonitor implements ExerciseRuleMonitor {
     this.#poisonKey = `m${poison}`;
   }
 
-  onEvent(event: TraceEvent, world: LiveSimulationState): void {
+  onEvent(event: TraceEvent, world: LiveSimulationState<AuditedStates>): void {
     this.#stablePeriod.observe(event);
     // A consumer that crashed cannot extend the visibility timeout, even though its credit is still running.
     if (event.kind === 'fault' && event.fault === 'crash')
@@ -79,7 +82,7 @@ export class IdempotentConsumerRuleMonitor implements ExerciseRuleMonitor {
         'no duplicate credits',
         `A payment was credited twice: ${firstConsumer} credited ${key}, and then ${by} credited it again`,
       );
-    if (!(world.state('queue') as SqsQueueState).storeCounts[key])
+    if (!world.getState('queue')?.storeCounts[key])
       this.#report(
         'no duplicate credits',
         `An unknown payment was credited: ${by} credited ${key}, which was never sent to the queue`,
@@ -87,9 +90,9 @@ export class IdempotentConsumerRuleMonitor implements ExerciseRuleMonitor {
     this.#creditedBy.set(key, by);
   }
 
-  onEnd(world: LiveSimulationState): void {
+  onEnd(world: LiveSimulationState<AuditedStates>): void {
     if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
-    const { messages, deadLetters } = world.state('queue') as SqsQueueState;
+    const { messages, deadLetters } = requireDefined(world.getState('queue'), 'the running queue');
     for (const { body, receives } of [...deadLetters, ...messages]) {
       if (body.key === this.#poisonKey) continue;
       const headline = this.#creditedBy.has(body.key)

@@ -6,7 +6,7 @@ import {
   ISOLATED_START_PRESET,
   SPLIT_ELECTION_PRESET,
 } from '../../src/grader/elections.ts';
-import { defineGrader } from '../../src/grader/exercise.ts';
+import { defineGrader, defineScenarioWithSubmission } from '../../src/grader/exercise.ts';
 import {
   leaderElectedProperty,
   oldLeadersStepDownProperty,
@@ -19,7 +19,6 @@ import {
   planRollingReboots,
 } from '../../src/grader/scenario-helpers.ts';
 import { intParam, numberParam } from '../../src/sim/params.ts';
-import { defineScenario } from '../../src/sim/scenario.ts';
 
 const params = {
   nodes: intParam({ description: 'number of nodes', default: 5, min: 1, max: 5, unit: 'nodes' }),
@@ -36,7 +35,7 @@ const params = {
 export default defineGrader({
   role: 'server',
   stateDetailLabel: 'term',
-  scenario: defineScenario({
+  scenario: defineScenarioWithSubmission({
     id: 'leader-election',
     title: 'Leader election',
     summary: 'Five nodes keep electing a leader despite crashes and network partitions.',

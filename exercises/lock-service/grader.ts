@@ -14,7 +14,6 @@ import {
   defineNetworkAndDiskParams,
   planRollingReboots,
 } from '../../src/grader/scenario-helpers.ts';
-import type { ScriptedClientState } from '../../src/grader/script.ts';
 import { booleanParam } from '../../src/sim/params.ts';
 import { defineScenario, type PlannedFault } from '../../src/sim/scenario.ts';
 import { lockClientProtocol } from './client.ts';
@@ -134,8 +133,7 @@ export default defineGrader({
     durationMs: (p) => p.duration,
     network: createExerciseNetwork,
     targets: {
-      holder: (world) =>
-        CLIENTS.find((id) => (world.state(id) as ScriptedClientState | undefined)?.state === 'holder'),
+      holder: (world) => world.listStates('client').find(({ state }) => state.state === 'holder')?.id,
     },
     properties: {
       'mutual exclusion': oneLockHolderProperty,

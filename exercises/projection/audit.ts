@@ -6,12 +6,15 @@ import type {
 } from '../../src/grader/patterns/audit.ts';
 import { findNodeOwingReply } from '../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import type { SubmissionStates } from '../../src/grader/submission-adapter.ts';
 import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getOrThrow } from '../../src/lib/invariants.ts';
+import { getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import type { LiveSimulationState } from '../../src/sim/scenario.ts';
+import type { LiveSimulationState, StatesByRole } from '../../src/sim/scenario.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
-import { type AccountLogEntry, getLastLogPositionAt } from './log.ts';
+import { type AccountLogEntry, type accountLogProtocol, getLastLogPositionAt } from './log.ts';
+
+type AuditedStates = StatesByRole<{ log: typeof accountLogProtocol }> & SubmissionStates;
 
 /**
  * This allows twenty reads at the slowest permitted rate, so that a streak of lost reads cannot fail a
@@ -58,7 +61,7 @@ export class ProjectionRuleMonitor implements ExerciseRuleMonitor {
     this.#hasDiskLatency = hasDiskLatency;
   }
 
-  onEvent(event: TraceEvent, world: LiveSimulationState): void {
+  onEvent(event: TraceEvent, world: LiveSimulationState<AuditedStates>): void {
     if (event.kind === 'fault') this.#lastFaultAtUs = event.at;
     if (event.kind === 'invoke') this.#queries.set(event.op, event);
     if (event.kind !== 'return') return;
@@ -74,13 +77,14 @@ export class ProjectionRuleMonitor implements ExerciseRuleMonitor {
         `A query waited too long: a query for ${query.key} with ${query.value === null ? 'no minimum position' : `minimum position ${query.value}`} got no response for ${formatUsAsMs(waitedUs)}`,
         event.op,
       );
-    if (event.outcome !== 'unknown') this.#checkAnswer(query, event, world.state('log') as AccountLogEntry[]);
+    if (event.outcome !== 'unknown')
+      this.#checkAnswer(query, event, requireDefined(world.getState('log'), 'the running log'));
   }
 
   #checkAnswer(
     { op, key, value: minPosition }: TraceEventOfKind<'invoke'>,
     { at, value }: TraceEventOfKind<'return'>,
-    log: AccountLogEntry[],
+    log: readonly AccountLogEntry[],
   ): void {
     const { data } = answerSchema.safeParse(value);
     if (!data || data.position > log.length) {

@@ -1,6 +1,6 @@
 import { stateMachineSafetyProperty } from '../../src/grader/applied-entries.ts';
 import { electionFaultTargets, getElectionHeadline, hasLowLatency } from '../../src/grader/elections.ts';
-import { defineGrader } from '../../src/grader/exercise.ts';
+import { defineGrader, defineScenarioWithSubmission } from '../../src/grader/exercise.ts';
 import {
   answersAfterFaultsProperty,
   createBoundedDiskProperty,
@@ -12,7 +12,6 @@ import {
 } from '../../src/grader/properties.ts';
 import { CLIENT_MESSAGE_STYLES, createExerciseNetwork } from '../../src/grader/scenario-helpers.ts';
 import { createRetryingClient } from '../../src/sim/client.ts';
-import { defineScenario } from '../../src/sim/scenario.ts';
 import { churn } from './churn.ts';
 import { raftDiagnoser } from './diagnosis.ts';
 import { params, type RaftExerciseParams } from './params.ts';
@@ -37,7 +36,7 @@ const clientProtocol = createRetryingClient<RaftExerciseParams>({
 export default defineGrader({
   role: 'server',
   stateDetailLabel: 'term',
-  scenario: defineScenario({
+  scenario: defineScenarioWithSubmission({
     id: 'raft',
     title: 'Raft',
     summary: 'Five nodes replicate a log and use it to serve a key-value store.',

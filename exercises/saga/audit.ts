@@ -15,12 +15,15 @@ import type {
 } from '../../src/grader/patterns/audit.ts';
 import { findNodeOwingReply } from '../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
+import type { SubmissionStates } from '../../src/grader/submission-adapter.ts';
 import { requireDefined } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
-import type { LiveSimulationState } from '../../src/sim/scenario.ts';
+import type { LiveSimulationState, StatesByRole } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
-import { matchEvent } from './service.ts';
+import { matchEvent, type sagaServiceProtocol } from './service.ts';
+
+type AuditedStates = StatesByRole<{ service: typeof sagaServiceProtocol }> & SubmissionStates;
 
 const MIN_GIVE_UP_US = 1000 * US_PER_MS;
 const MAX_NORMAL_LATENCY_MS = 10;
@@ -70,7 +73,7 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
     this.#couldLoseReplies = loss > 0 || latency.mean > MAX_NORMAL_LATENCY_MS;
   }
 
-  onEvent(event: TraceEvent, world: LiveSimulationState): void {
+  onEvent(event: TraceEvent, world: LiveSimulationState<AuditedStates>): void {
     if (event.kind === 'deliver') {
       this.#deliveredMessageId = event.id;
       return;
@@ -87,13 +90,13 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
     if (event.kind === 'invoke') this.#orders.set(event.key, event);
     if (event.kind === 'return' && event.outcome !== 'unknown') this.#checkReply(event);
     if (event.kind !== 'note' || !SAGA_SERVICES.some((id) => id === event.node)) return;
-    const { ledger } = world.state(event.node) as OrchestratedServiceState;
+    const { ledger } = requireDefined(world.getState('service', event.node), 'the running service');
     const seenEntryCount = this.#ledgers.get(event.node)?.entries.length ?? 0;
     this.#ledgers.set(event.node, ledger);
     for (const entry of ledger.entries.slice(seenEntryCount)) this.#checkLedgerEntry(entry, event.node);
   }
 
-  onEnd(world: LiveSimulationState): void {
+  onEnd(world: LiveSimulationState<AuditedStates>): void {
     if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
     for (const [saga, { op }] of this.#orders) {
       const stepsInEffect = this.#listStepsInEffect(saga);

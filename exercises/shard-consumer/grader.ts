@@ -1,4 +1,3 @@
-import type { LeaseTableState } from '../../scenarios/kinesis/workers/lease-table.ts';
 import {
   type ChurnFault,
   type ChurnModel,
@@ -27,7 +26,7 @@ import {
   ownerKeepsLeaseProperty,
   parentShardsFirstProperty,
 } from './properties.ts';
-import { recordSinkProtocol, shardLeaseTableProtocol, shardStreamProtocol } from './services.ts';
+import { shardServiceRoles } from './services.ts';
 
 const params = {
   ...defineNetworkAndDiskParams(10_500, 'fixed:0'),
@@ -144,7 +143,7 @@ export default defineGrader({
         settings: { split: true },
       },
     },
-    roles: { leases: shardLeaseTableProtocol, stream: shardStreamProtocol, sink: recordSinkProtocol },
+    roles: shardServiceRoles,
     actors: () => [
       ...createNumberedActors('w', WORKERS.length, 'worker'),
       ...['leases', 'stream', 'sink'].map((id) => ({ id, role: id })),
@@ -152,8 +151,7 @@ export default defineGrader({
     durationMs: (p) => p.duration,
     network: createExerciseNetwork,
     targets: {
-      owner: (world) =>
-        getElementOrThrow((world.state('leases') as LeaseTableState).rows, 0).owner ?? undefined,
+      owner: (world) => world.getState('leases')?.rows[0]?.owner ?? undefined,
     },
     properties: {
       'no record is skipped': noRecordSkippedProperty,

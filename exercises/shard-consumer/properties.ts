@@ -1,4 +1,3 @@
-import type { LeaseTableState } from '../../scenarios/kinesis/workers/lease-table.ts';
 import type { KclLease } from '../../scenarios/kinesis/workers/messages.ts';
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import { getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
@@ -10,7 +9,13 @@ import type {
 } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { LAST_RECORD_AT_MS, matchEvent, type ShardRecord, type StreamShardsById } from './services.ts';
+import {
+  LAST_RECORD_AT_MS,
+  matchEvent,
+  type ShardRecord,
+  type ShardServiceStates,
+  type StreamShardsById,
+} from './services.ts';
 
 /**
  * A lease may be taken after the failover time. The margin allows for calls in flight, and every record must
@@ -23,7 +28,7 @@ const MAX_REPROCESSED_RECORDS = 20;
 
 /** What the services know. Nothing here relies on what a worker reports about itself. */
 interface ServiceView {
-  readonly world: LiveSimulationState;
+  readonly world: LiveSimulationState<ShardServiceStates>;
   readonly shards: StreamShardsById;
   /** Returns the highest sequence number of the shard that the sink has received. */
   getProcessedSeq(shard: string): number;
@@ -37,12 +42,12 @@ interface ShardObserver {
   onEnd?(view: ServiceView): ViolationMessage;
 }
 
-function createShardMonitor(observer: ShardObserver): PropertyMonitor {
+function createShardMonitor(observer: ShardObserver): PropertyMonitor<ShardServiceStates> {
   const highest = new Map<string, number>();
   const getProcessedSeq = (shard: string) => highest.get(shard) ?? 0;
-  const createView = (world: LiveSimulationState): ServiceView => ({
+  const createView = (world: LiveSimulationState<ShardServiceStates>): ServiceView => ({
     world,
-    shards: world.state('stream'),
+    shards: requireDefined(world.getState('stream'), 'the running stream'),
     getProcessedSeq,
   });
   return {
@@ -58,8 +63,8 @@ function createShardMonitor(observer: ShardObserver): PropertyMonitor {
       }
       return undefined;
     },
-    changed(node, before: LeaseTableState | undefined, after: LeaseTableState | undefined, world) {
-      if (node !== 'leases' || !before || !after) return undefined;
+    changed({ role, before, after }, world) {
+      if (role !== 'leases' || !before || !after) return undefined;
       const i = after.rows.findIndex((row, at) => row !== before.rows[at]);
       const [oldRow, newRow] = [before.rows[i], after.rows[i]];
       return oldRow && newRow && observer.onLeaseWrite?.(oldRow, newRow, createView(world));
@@ -71,14 +76,14 @@ function createShardMonitor(observer: ShardObserver): PropertyMonitor {
 const defineSafetyProperty = (
   description: string,
   createObserver: () => ShardObserver,
-): CorrectnessProperty<unknown> => ({
+): CorrectnessProperty<unknown, ShardServiceStates> => ({
   kind: 'always',
   description,
   monitor: () => createShardMonitor(createObserver()),
 });
 
 const findLeaseRow = (shard: string, { world }: ServiceView) =>
-  (world.state('leases') as LeaseTableState).rows.find((row) => row.shard === shard);
+  world.getState('leases')?.rows.find((row) => row.shard === shard);
 
 export const noRecordSkippedProperty = defineSafetyProperty(
   'The sink receives each shard’s records in order, and checkpoints never get ahead of the sink.',
@@ -208,7 +213,7 @@ export const parentShardsFirstProperty = defineSafetyProperty(
   }),
 );
 
-export const allRecordsReachSinkProperty: CorrectnessProperty<unknown> = {
+export const allRecordsReachSinkProperty: CorrectnessProperty<unknown, ShardServiceStates> = {
   kind: 'eventually',
   description:
     'As long as one worker is up, the sink has every record within 5 s of the last record and the last fault.',
@@ -219,7 +224,7 @@ export const allRecordsReachSinkProperty: CorrectnessProperty<unknown> = {
       onEnd(view) {
         const { world, shards, getProcessedSeq } = view;
         const hasLiveWorker = world.actors.some(({ id, role }) => role === 'worker' && world.isUp(id));
-        const sinceUs = stablePeriod.getStableSinceUs({ ...world, actors: [] });
+        const sinceUs = stablePeriod.getStableSinceUs(world, []);
         if (
           !hasLiveWorker ||
           sinceUs === undefined ||

@@ -9,6 +9,7 @@ import { withMessageValidation } from '../../src/grader/service.ts';
 import { KINESIS_LIMITS } from '../../src/sim/aws/kinesis.ts';
 import { KinesisShardWriteLimiter } from '../../src/sim/aws/shard-limit.ts';
 import { type NodeContext, send, setStateLabel, US_PER_MS } from '../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /**
@@ -169,3 +170,11 @@ export const shardLeaseTableProtocol = withMessageValidation(
     Checkpoint: leaseWriteSchema.extend({ checkpoint: countSchema, ended: z.boolean().default(false) }),
   },
 );
+
+export const shardServiceRoles = {
+  leases: shardLeaseTableProtocol,
+  stream: shardStreamProtocol,
+  sink: recordSinkProtocol,
+};
+
+export type ShardServiceStates = StatesByRole<typeof shardServiceRoles>;

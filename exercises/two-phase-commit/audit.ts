@@ -6,8 +6,8 @@ import type {
 } from '../../src/grader/patterns/audit.ts';
 import { findNodeOwingReply } from '../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../src/grader/scenario-helpers.ts';
-import type { SubmissionNodeState } from '../../src/grader/submission-adapter.ts';
-import { getOrThrow } from '../../src/lib/invariants.ts';
+import type { SubmissionStates } from '../../src/grader/submission-adapter.ts';
+import { getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
@@ -64,7 +64,7 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
     this.#couldMissMessages = isSlowOrLossy;
   }
 
-  onEvent(event: TraceEvent, world: LiveSimulationState): void {
+  onEvent(event: TraceEvent, world: LiveSimulationState<SubmissionStates>): void {
     if (event.kind === 'invoke') this.#addTransaction(event);
     if (event.kind === 'return') this.#checkResponse(event, world);
     if (event.kind === 'fault') {
@@ -79,7 +79,7 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
     if (transaction) this.#checkAction(transaction, act.node, act.action, event.at);
   }
 
-  onEnd(world: LiveSimulationState): void {
+  onEnd(world: LiveSimulationState<SubmissionStates>): void {
     if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
     for (const { id, request, inDoubt } of this.#transactions.values())
       if (inDoubt.size > 0)
@@ -88,7 +88,7 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
           `A participant was left in doubt: ${[...inDoubt].join(', ')} voted yes on ${id} and never got a decision`,
           request.op,
         );
-    const { disk } = world.state(COORDINATOR_NODE_ID) as SubmissionNodeState;
+    const { disk } = requireDefined(world.getState('server'), 'the running coordinator');
     if (disk > MAX_VALUES_ON_DISK)
       this.#report(
         'finished transactions are forgotten',
@@ -130,7 +130,10 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
     }
   }
 
-  #checkResponse({ op, outcome, value, at }: TraceEventOfKind<'return'>, world: LiveSimulationState): void {
+  #checkResponse(
+    { op, outcome, value, at }: TraceEventOfKind<'return'>,
+    world: LiveSimulationState<SubmissionStates>,
+  ): void {
     const transaction = getOrThrow(this.#transactionsByOp, op);
     if (outcome === 'unknown') {
       if (findNodeOwingReply(world, op))

@@ -2,10 +2,10 @@
 
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
 import { CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
-import type { BulkheadServiceState } from './protocol.ts';
+import type { BulkheadStates } from './roles.ts';
 
-export const describeNode = describeNodesByRole({
-  service: ({ service }: BulkheadServiceState) => ({
+export const describeNode = describeNodesByRole<BulkheadStates>({
+  service: ({ service }) => ({
     fields: {
       'Catalog calls in flight': service.countInFlight(CATALOG_DEPENDENCY_INDEX),
       'Reports calls in flight': service.countInFlight(REPORTS_DEPENDENCY_INDEX),
@@ -15,5 +15,5 @@ export const describeNode = describeNodesByRole({
       'Catalog calls rejected': service.rejected,
     },
   }),
-  dependency: ({ slow }: { slow: boolean }) => ({ fields: { Slow: slow } }),
+  dependency: ({ slow }) => ({ fields: { Slow: slow } }),
 });

@@ -9,20 +9,17 @@ import {
 import { bulkheadCalculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { type BulkheadParams, bulkheadParams, estimateBulkheadCallCount } from './params.ts';
-import {
-  type BulkheadServiceState,
-  createBulkheadProtocol,
-  dependencyHealthDisplayProtocol,
-} from './protocol.ts';
+import { createBulkheadProtocol } from './protocol.ts';
 import { bulkheadQuestionGenerators } from './question-generators.ts';
+import { type BulkheadStates, bulkheadRoles } from './roles.ts';
 import { CORRECT_BULKHEAD_RULES } from './service.ts';
 
 const MAX_CALLS = 20_000_000;
 
-const getService = (world: LiveSimulationState) =>
-  (world.state('service') as BulkheadServiceState | undefined)?.service;
-const monitorAuditor = (name: string): (() => PropertyMonitor) => {
-  const findViolation = (world: LiveSimulationState) => getService(world)?.auditor.violations.get(name);
+const getService = (world: LiveSimulationState<BulkheadStates>) => world.getState('service')?.service;
+const monitorAuditor = (name: string): (() => PropertyMonitor<BulkheadStates>) => {
+  const findViolation = (world: LiveSimulationState<BulkheadStates>) =>
+    getService(world)?.auditor.violations.get(name);
   return () => ({
     event: (event, world) => (event.kind === 'sample' ? findViolation(world) : undefined),
     end: findViolation,
@@ -73,10 +70,7 @@ export default defineScenario({
       },
     },
   },
-  roles: {
-    service: createBulkheadProtocol(CORRECT_BULKHEAD_RULES),
-    dependency: dependencyHealthDisplayProtocol,
-  },
+  roles: bulkheadRoles,
   actors: (params) => [
     { id: 'service', role: 'service' },
     { id: 'catalog', role: 'dependency' },

@@ -2,26 +2,24 @@
 
 import { formatPercent } from '../../src/lib/format.ts';
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { EvictionState } from './eviction/protocol.ts';
-import type { CacheState } from './single-key/cache.ts';
-import type { AppState, WriterState } from './single-key/clients.ts';
-import type { DatabaseState } from './single-key/database.ts';
+import type { EvictionStates } from './eviction/protocol.ts';
+import type { SingleKeyStates } from './single-key/roles.ts';
 
-export const describeNode = describeNodesByRole({
-  app: ({ reads }: AppState) => ({
+export const describeNode = describeNodesByRole<EvictionStates & SingleKeyStates>({
+  app: ({ reads }) => ({
     fields: {
       'Reads in progress': reads.length,
       'Waiting for the database': reads.filter(({ waitsFor }) => waitsFor === 'query').length,
     },
   }),
-  cache: ({ entry, lease }: CacheState) => ({
+  cache: ({ entry, lease }) => ({
     fields: { 'Cached price': entry?.price ?? null, Expired: entry?.isExpired, Lease: lease },
   }),
-  database: ({ price, runningQueries }: DatabaseState) => ({
+  database: ({ price, runningQueries }) => ({
     fields: { Price: price, 'Running queries': runningQueries },
   }),
-  writer: ({ op }: WriterState) => ({ fields: { Writing: op !== undefined } }),
-  policies({ caches, hitRatios }: EvictionState) {
+  writer: ({ op }) => ({ fields: { Writing: op !== undefined } }),
+  policies({ caches, hitRatios }) {
     const latest = hitRatios.at(-1);
     return {
       fields: {

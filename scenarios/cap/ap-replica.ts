@@ -49,7 +49,6 @@ export interface VectorClockedVersion {
 }
 
 export interface ApReplicaState {
-  readonly kind: 'eventual';
   /** The concurrent versions of each key. A key has more than one only when there is a conflict. */
   readonly data: Readonly<Record<string, readonly VectorClockedVersion[]>>;
   readonly seen: LatestAttemptByClient;
@@ -90,7 +89,7 @@ export function createApReplicaProtocol(
       const data = (disk as ApReplicaState['data'] | undefined) ?? {};
       const effects: Effects = [setReplicaDataLabel('serving', formatData(data))];
       if (rules.hasAntiEntropy) effects.push(scheduleSync(ctx));
-      return [{ kind: 'eventual', data, seen: {} }, ...effects];
+      return [{ data, seen: {} }, ...effects];
     },
     onMessage: {
       Request(state, message, from, ctx) {

@@ -56,7 +56,6 @@ const isNewerAbdVersion = (a: AbdVersion, b: AbdVersion): boolean =>
   a.count > b.count || (a.count === b.count && a.op > b.op);
 
 export interface CpReplicaState {
-  readonly kind: 'quorum';
   readonly data: Readonly<Record<string, AbdVersion>>;
   readonly rounds: readonly AbdOperation[];
   readonly seen: LatestAttemptByClient;
@@ -155,7 +154,7 @@ export function createCpReplicaProtocol(
     start(_ctx, disk) {
       const data = (disk as CpReplicaState['data'] | undefined) ?? {};
       return [
-        { kind: 'quorum', data, rounds: [], seen: {}, isRefusing: false },
+        { data, rounds: [], seen: {}, isRefusing: false },
         setReplicaDataLabel('serving', formatData(data)),
       ];
     },

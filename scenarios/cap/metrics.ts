@@ -2,7 +2,8 @@ import { highlightLostOperations } from '../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { OUTCOME_METRIC_NAMES, PendingOperationTracker } from '../../src/sim/trace-queries.ts';
 import type { CapParams } from './params.ts';
-import { AcknowledgedWriteTracker, formatCapReplicaData, isCapReplicaState } from './properties.ts';
+import { AcknowledgedWriteTracker, formatCapReplicaData } from './properties.ts';
+import type { CapStates } from './roles.ts';
 
 export const capMetrics: Readonly<Record<string, MetricDefinition>> = {
   ops_ok: {
@@ -49,7 +50,7 @@ export const capMetrics: Readonly<Record<string, MetricDefinition>> = {
   messages: { unit: 'messages', description: 'total messages sent' },
 };
 
-export function createCapMetricsCollector(params: CapParams): MetricsCollector {
+export function createCapMetricsCollector(params: CapParams): MetricsCollector<CapStates> {
   const values: Record<string, number> = {
     ops_ok: 0,
     ops_failed: 0,
@@ -64,17 +65,17 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector {
   const writeTracker = new AcknowledgedWriteTracker();
   let healedAt: number | undefined;
   return {
-    changed(_node, before, after, world) {
-      writeTracker.changed(before, after);
-      if (!isCapReplicaState(after)) return undefined;
-      if (after.kind === 'eventual')
+    changed(change, world) {
+      const { role, after } = change;
+      writeTracker.onStateChange(change);
+      if (role === 'client' || !after) return undefined;
+      if (role === 'eventual')
         for (const copies of Object.values(after.data))
           if (copies.length > 1) values.siblings = Math.max(values.siblings ?? 0, copies.length);
       if (healedAt === undefined || values.converged_ms !== undefined) return undefined;
-      const replicaContents = world.actors.flatMap(({ id }) => {
-        const state: unknown = world.state(id);
-        return isCapReplicaState(state) ? [formatCapReplicaData(state)] : [];
-      });
+      const replicaContents = world
+        .listStates('quorum', 'eventual')
+        .map(({ state }) => formatCapReplicaData(state));
       if (replicaContents.every((data) => data === replicaContents[0]))
         values.converged_ms = (world.now - healedAt) / 1000;
       return undefined;

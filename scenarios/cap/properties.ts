@@ -1,18 +1,18 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
+import type {
+  CorrectnessProperty,
+  LiveSimulationState,
+  PropertyMonitor,
+  StateChange,
+} from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
 import type { ApReplicaState, VectorClockedVersion } from './ap-replica.ts';
 import type { CpReplicaState } from './cp-replica.ts';
 import type { CapParams } from './params.ts';
+import type { CapStates } from './roles.ts';
 
-export type CapReplicaState = CpReplicaState | ApReplicaState;
-export const isCapReplicaState = (state: unknown): state is CapReplicaState =>
-  typeof state === 'object' && state !== null && 'kind' in state;
-const isApReplicaState = (state: unknown): state is ApReplicaState =>
-  isCapReplicaState(state) && state.kind === 'eventual';
-
-const linearizable: CorrectnessProperty<CapParams> = {
+const linearizable: CorrectnessProperty<CapParams, CapStates> = {
   kind: 'always',
   description:
     'Every operation appears to take effect atomically at some point between its request and its response. This is the C in CAP (Gilbert & Lynch 2002).',
@@ -31,7 +31,7 @@ interface TrackedRequest {
  * Availability in the CAP sense: every request that reaches a live replica gets a non-error response.
  * Requests or responses lost between client and replica, and replicas that stop, do not count as violations.
  */
-const available: CorrectnessProperty<CapParams> = {
+const available: CorrectnessProperty<CapParams, CapStates> = {
   kind: 'always',
   description:
     'Every request that reaches a live replica gets a non-error response. This is the A in CAP (Gilbert & Lynch 2002).',
@@ -89,7 +89,7 @@ function exemptRequest(request: TrackedRequest | undefined): void {
   if (request) request.isExempt = true;
 }
 
-const converged: CorrectnessProperty<CapParams> = {
+const converged: CorrectnessProperty<CapParams, CapStates> = {
   kind: 'eventually',
   description:
     'After writes and faults stop, all replicas have the same data within one round of anti-entropy.',
@@ -108,10 +108,9 @@ const converged: CorrectnessProperty<CapParams> = {
         // Anti-entropy runs within 1.5 sync periods, and a message in flight is allowed ten mean delays.
         const requiredUs = (1.5 * params.sync + 10 * params.latency.mean) * 1000;
         if (since === undefined || world.now - Math.max(since, lastWriteAt) < requiredUs) return undefined;
-        const replicas = world.actors.flatMap(({ id }) => {
-          const state: unknown = world.state(id);
-          return isApReplicaState(state) ? [{ id, data: formatCapReplicaData(state) }] : [];
-        });
+        const replicas = world
+          .listStates('eventual')
+          .map(({ id, state }) => ({ id, data: formatCapReplicaData(state) }));
         const first = replicas[0];
         const other = replicas.find((h) => h.data !== first?.data);
         return first && other
@@ -122,7 +121,7 @@ const converged: CorrectnessProperty<CapParams> = {
   },
 };
 
-export const formatCapReplicaData = (state: CapReplicaState): string =>
+export const formatCapReplicaData = (state: CpReplicaState | ApReplicaState): string =>
   Object.entries(state.data)
     .map(
       ([key, versions]) =>
@@ -144,14 +143,14 @@ export class AcknowledgedWriteTracker {
    */
   readonly #replaced = new Set<number>();
 
-  changed(before: unknown, after: unknown): void {
-    if (!isApReplicaState(after)) return;
+  onStateChange({ role, before, after }: StateChange<CapStates>): void {
+    if (role !== 'eventual' || !after) return;
     for (const [key, versions] of Object.entries(after.data))
       for (const version of versions) {
         // A version first appears at the replica that accepted the write.
         if (this.#versions.has(version.op)) continue;
         this.#versions.set(version.op, version);
-        const previous = isApReplicaState(before) ? before.data[key] : undefined;
+        const previous = before?.data[key];
         for (const old of previous ?? []) this.#replaced.add(old.op);
       }
   }
@@ -159,11 +158,10 @@ export class AcknowledgedWriteTracker {
     if (event.kind === 'return' && event.outcome === 'ok') this.#acknowledged.add(event.op);
   }
   /** Returns the acknowledged writes that no replica stores and that no later write knowingly replaced. */
-  findLostWrites(world: LiveSimulationState): VectorClockedVersion[] {
-    const storedVersions = world.actors.flatMap(({ id }) => {
-      const state: unknown = world.state(id);
-      return isApReplicaState(state) ? Object.values(state.data).flat() : [];
-    });
+  findLostWrites(world: LiveSimulationState<CapStates>): VectorClockedVersion[] {
+    const storedVersions = world
+      .listStates('eventual')
+      .flatMap(({ state }) => Object.values(state.data).flat());
     const accountedOps = new Set([...this.#replaced, ...storedVersions.map((version) => version.op)]);
     return [...this.#versions.values()].filter(
       (version) => this.#acknowledged.has(version.op) && !accountedOps.has(version.op),
@@ -171,7 +169,7 @@ export class AcknowledgedWriteTracker {
   }
 }
 
-const noAcknowledgedWriteLost: CorrectnessProperty<CapParams> = {
+const noAcknowledgedWriteLost: CorrectnessProperty<CapParams, CapStates> = {
   kind: 'always',
   description:
     'At the end of the run, every acknowledged write is either still stored or was replaced by a write that had seen it.',
@@ -180,8 +178,8 @@ const noAcknowledgedWriteLost: CorrectnessProperty<CapParams> = {
   monitor() {
     const writes = new AcknowledgedWriteTracker();
     return {
-      changed(_node, before, after) {
-        writes.changed(before, after);
+      changed(change) {
+        writes.onStateChange(change);
         return undefined;
       },
       event(event) {
@@ -204,8 +202,8 @@ const noAcknowledgedWriteLost: CorrectnessProperty<CapParams> = {
 
 const createSometimesProperty = (
   description: string,
-  monitor: () => PropertyMonitor,
-): CorrectnessProperty<CapParams> => ({
+  monitor: () => PropertyMonitor<CapStates>,
+): CorrectnessProperty<CapParams, CapStates> => ({
   kind: 'sometimes',
   description,
   monitor,
@@ -214,18 +212,16 @@ const createSometimesProperty = (
 const minorityRefuses = createSometimesProperty(
   'A replica that cannot reach a majority rejects requests.',
   () => ({
-    changed: (node, _before, after) =>
-      isCapReplicaState(after) && after.kind === 'quorum' && after.isRefusing
-        ? `${node} rejects requests`
-        : undefined,
+    changed: ({ role, node, after }) =>
+      role === 'quorum' && after?.isRefusing ? `${node} rejects requests` : undefined,
   }),
 );
 
 const siblingsOccur = createSometimesProperty(
   'A replica stores concurrent versions of a key as siblings.',
   () => ({
-    changed: (node, _before, after) =>
-      isApReplicaState(after) && Object.values(after.data).some((versions) => versions.length > 1)
+    changed: ({ role, node, after }) =>
+      role === 'eventual' && after && Object.values(after.data).some((versions) => versions.length > 1)
         ? `${node} has siblings`
         : undefined,
   }),
@@ -238,4 +234,4 @@ export const capProperties = {
   'no lost writes': noAcknowledgedWriteLost,
   'minority rejects requests': minorityRefuses,
   'siblings occur': siblingsOccur,
-} satisfies Record<string, CorrectnessProperty<CapParams>>;
+} satisfies Record<string, CorrectnessProperty<CapParams, CapStates>>;

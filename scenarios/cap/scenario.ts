@@ -1,45 +1,13 @@
-import { createRetryingClient } from '../../src/sim/client.ts';
 import { describeDurationDistribution } from '../../src/sim/params.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
-import { createApReplicaProtocol } from './ap-replica.ts';
-import { createCpReplicaProtocol } from './cp-replica.ts';
 import { describeNode } from './describe-node.ts';
 import { capMetrics, createCapMetricsCollector } from './metrics.ts';
 import { capMutants } from './mutants.ts';
-import { type CapParams, capParams } from './params.ts';
+import { capParams } from './params.ts';
 import { findCapHighlightSpan, formatCapHeadline, listCapHeadlineChecks } from './presentation.ts';
 import { capProperties } from './properties.ts';
 import { capQuestionGenerators } from './question-generators.ts';
-
-const KEYS = ['x', 'y', 'z'];
-
-/**
- * Each client talks only to its nearby replica, so the run shows whether that one replica stays available.
- */
-const clientProtocol = createRetryingClient<CapParams>({
-  servers: listReplicas,
-  preferredServer: (ctx) => getHomeReplica(ctx.nodeId, ctx.params.nodes, ctx.params.clients),
-  thinkTime: (params) => params.think,
-  retryMs: (params) => params.clientTimeout,
-  timeoutMs: (params) => params.clientTimeout,
-  failover: 'up',
-  nextOperation(ctx, _n, op) {
-    if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * 1000) return undefined;
-    const key = pickRandomElement(ctx, KEYS.slice(0, ctx.params.keys));
-    const isWrite = ctx.random() < ctx.params.writes;
-    return isWrite ? { f: 'put', key, value: op } : { f: 'get', key, value: null };
-  },
-});
-
-function listReplicas(ctx: NodeContext<CapParams>): readonly string[] {
-  return ctx.nodesWithRole(ctx.params.mode === 'cp' ? 'quorum' : 'eventual');
-}
-
-/** Spreads clients evenly over the replicas, so that a partition leaves some on each side. */
-const getHomeReplica = (name: string, nodes: number, clientCount: number): string =>
-  `n${1 + Math.floor(((Number(name.slice(1)) - 1) * nodes) / Math.max(1, clientCount))}`;
+import { capRoles } from './roles.ts';
 
 const PARTITION_AND_HEAL = [
   { at: 350, fault: 'partition', groups: [['n1', 'n2'], ['@rest']] },
@@ -96,7 +64,7 @@ export default defineScenario({
       settings: { mode: 'cp', nodes: 3, latency: 'uniform:30:50', quorumTimeout: 300, clientTimeout: 400 },
     },
   },
-  roles: { quorum: createCpReplicaProtocol(), eventual: createApReplicaProtocol(), client: clientProtocol },
+  roles: capRoles,
   actors: (params) => [
     ...Array.from({ length: params.nodes }, (_, i) => ({
       id: `n${i + 1}`,

@@ -1,8 +1,8 @@
 /** What the live simulator shows about each node. */
 
 import { describeList, describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
-import type { FlakyDependencyState } from './dependency.ts';
 import type { BreakerCallerState } from './protocol.ts';
+import type { CircuitBreakerStates } from './roles.ts';
 
 function describeCaller({ breaker, inFlight, counts }: BreakerCallerState): NodeDescription {
   const outcomes =
@@ -28,9 +28,9 @@ function describeCaller({ breaker, inFlight, counts }: BreakerCallerState): Node
   };
 }
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<CircuitBreakerStates>({
   caller: describeCaller,
-  dependency: ({ isDegraded, activeCalls, queue }: FlakyDependencyState) => ({
+  dependency: ({ isDegraded, activeCalls, queue }) => ({
     fields: { Degraded: isDegraded, 'Active calls': activeCalls, 'Queue depth': queue.length },
   }),
 });

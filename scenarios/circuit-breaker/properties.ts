@@ -1,15 +1,13 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { CircuitBreakerParams } from './params.ts';
 import { type BreakerCallerState, type BreakerCallOutcome, hasReachedFailureOrSlowRate } from './protocol.ts';
+import type { CircuitBreakerStates } from './roles.ts';
 
 /**
  * These monitors check the breaker from the outside. They build their own sliding window from the results
  * that the caller received, and they watch which calls were actually sent.
  */
-const getCallerState = (world: LiveSimulationState) => world.state('web') as BreakerCallerState | undefined;
-const isCallerState = (state: unknown): state is BreakerCallerState =>
-  typeof state === 'object' && state !== null && 'breaker' in state;
 
 /** Creates a monitor that passes `check` the most recent call outcomes since the breaker last closed. */
 function monitorSlidingWindow(
@@ -19,11 +17,11 @@ function monitorSlidingWindow(
     before: BreakerCallerState,
     after: BreakerCallerState,
   ) => string | undefined,
-): PropertyMonitor {
+): PropertyMonitor<CircuitBreakerStates> {
   let window: BreakerCallOutcome[] = [];
   return {
-    changed(_node, before, after) {
-      if (!isCallerState(before) || !isCallerState(after)) return undefined;
+    changed({ role, before, after }) {
+      if (role !== 'caller' || !before || !after) return undefined;
       if (after.outcomeCount > before.outcomeCount && after.lastOutcome && before.breaker.status === 'closed')
         window = [...window, after.lastOutcome].slice(-params.window);
       const violation = check(window, before, after);
@@ -39,7 +37,9 @@ const hasMinimumCalls = (window: readonly BreakerCallOutcome[], params: CircuitB
 const describeFailures = (window: readonly BreakerCallOutcome[]) =>
   `${window.filter((outcome) => outcome.failed).length} of ${window.length} calls had failed`;
 
-export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProperty<CircuitBreakerParams>>> = {
+export const circuitBreakerProperties: Readonly<
+  Record<string, CorrectnessProperty<CircuitBreakerParams, CircuitBreakerStates>>
+> = {
   'no premature opening': {
     kind: 'always',
     description:
@@ -62,8 +62,8 @@ export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProper
       let window: BreakerCallOutcome[] = [];
       let previousTimeouts = 0;
       return {
-        changed(_node, before, after) {
-          if (!isCallerState(before) || !isCallerState(after)) return undefined;
+        changed({ role, before, after }) {
+          if (role !== 'caller' || !before || !after) return undefined;
           const timedOut = after.counts.timedOut > previousTimeouts;
           previousTimeouts = after.counts.timedOut;
           if (
@@ -93,7 +93,7 @@ export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProper
       eventKinds: ['send'],
       event(event, world) {
         if (event.kind !== 'send' || event.type !== 'Call') return undefined;
-        return getCallerState(world)?.breaker.status === 'open'
+        return world.getState('caller')?.breaker.status === 'open'
           ? 'a call was sent while the breaker was open'
           : undefined;
       },
@@ -106,7 +106,7 @@ export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProper
     monitor: (params) => ({
       eventKinds: ['send'],
       event(event, world) {
-        const caller = getCallerState(world);
+        const caller = world.getState('caller');
         if (event.kind !== 'send' || event.type !== 'Call' || caller?.breaker.status !== 'half-open')
           return undefined;
         const probes =
@@ -137,7 +137,7 @@ export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProper
         },
         eventKinds: ['fault'],
         end(world) {
-          const caller = getCallerState(world);
+          const caller = world.getState('caller');
           const since = stablePeriod.getStableSinceUs(world);
           if (!caller || caller.breaker.status === 'closed' || since === undefined) return undefined;
           // A fault that ended late in the run leaves the breaker no time to detect the recovery.
@@ -151,11 +151,8 @@ export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProper
     kind: 'sometimes',
     description: 'The breaker opens.',
     monitor: () => ({
-      changed: (_node, before, after) =>
-        isCallerState(after) &&
-        isCallerState(before) &&
-        before.breaker.status === 'closed' &&
-        after.breaker.status === 'open'
+      changed: ({ role, before, after }) =>
+        role === 'caller' && before?.breaker.status === 'closed' && after?.breaker.status === 'open'
           ? 'opened'
           : undefined,
     }),
@@ -164,11 +161,8 @@ export const circuitBreakerProperties: Readonly<Record<string, CorrectnessProper
     kind: 'sometimes',
     description: 'The half-open breaker finds that the dependency is still degraded.',
     monitor: () => ({
-      changed: (_node, before, after) =>
-        isCallerState(after) &&
-        isCallerState(before) &&
-        before.breaker.status === 'half-open' &&
-        after.breaker.status === 'open'
+      changed: ({ role, before, after }) =>
+        role === 'caller' && before?.breaker.status === 'half-open' && after?.breaker.status === 'open'
           ? 'again'
           : undefined,
     }),

@@ -2,12 +2,12 @@ import { formatPercent } from '../../src/lib/format.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { circuitBreakerCalculations } from './calculations.ts';
-import { flakyDependencyProtocol } from './dependency.ts';
 import { describeNode } from './describe-node.ts';
 import { type CircuitBreakerParams, circuitBreakerParams, MAX_SIMULATED_CALLS } from './params.ts';
 import { circuitBreakerProperties } from './properties.ts';
-import { type BreakerCallerState, CORRECT_BREAKER_RULES, createBreakerCallerProtocol } from './protocol.ts';
+import { CORRECT_BREAKER_RULES, createBreakerCallerProtocol } from './protocol.ts';
 import { circuitBreakerQuestionGenerators } from './question-generators.ts';
+import { type CircuitBreakerStates, circuitBreakerRoles } from './roles.ts';
 
 export default defineScenario({
   id: 'circuit-breaker',
@@ -106,7 +106,7 @@ export default defineScenario({
       },
     },
   },
-  roles: { caller: createBreakerCallerProtocol(CORRECT_BREAKER_RULES), dependency: flakyDependencyProtocol },
+  roles: circuitBreakerRoles,
   actors: () => [
     { id: 'web', role: 'caller' },
     { id: 'payments', role: 'dependency' },
@@ -242,15 +242,15 @@ export default defineScenario({
   calculations: circuitBreakerCalculations,
 });
 
-function createMetricsCollector(params: CircuitBreakerParams): MetricsCollector {
+function createMetricsCollector(params: CircuitBreakerParams): MetricsCollector<CircuitBreakerStates> {
   let opened = 0;
   let notClosedUs = 0;
   let notClosedSince: number | undefined;
   let recoveryUs: number | undefined;
   let totalWaitUs = 0;
   return {
-    changed(_node, before: BreakerCallerState | undefined, after: BreakerCallerState | undefined, world) {
-      if (!before || !after || !('breaker' in after)) return undefined;
+    changed({ role, before, after }, world) {
+      if (role !== 'caller' || !before || !after) return undefined;
       if (before.breaker.status !== after.breaker.status) {
         if (after.breaker.status === 'open') opened++;
         if (before.breaker.status === 'closed') notClosedSince = world.now;
@@ -270,7 +270,7 @@ function createMetricsCollector(params: CircuitBreakerParams): MetricsCollector 
       return undefined;
     },
     end(world) {
-      const caller = world.state('web') as BreakerCallerState | undefined;
+      const caller = world.getState('caller');
       if (!caller || caller.calls === 0) return {};
       if (notClosedSince !== undefined) notClosedUs += world.now - notClosedSince;
       return {

@@ -19,7 +19,6 @@ import { type ClockTimestamp, formatClockTimestamp, isTimestampBefore } from './
  * after everything it has seen, whichever replica accepts them.
  */
 export interface LwwClientState {
-  readonly kind: 'client';
   readonly highestStamp: ClockTimestamp | null;
   /** The id of the operation in progress. */
   readonly op: number | null;
@@ -39,7 +38,7 @@ export const lwwClientProtocol: Protocol<
   'Written' | 'Value'
 > = {
   start: (ctx) => [
-    { kind: 'client', highestStamp: null, op: null, lastResponse: null },
+    { highestStamp: null, op: null, lastResponse: null },
     setTimer('next', ctx.sampleUs(ctx.params.think)),
   ],
   onMessage: {
@@ -103,7 +102,6 @@ function finishOperation(
     stamp && (!state.highestStamp || isTimestampBefore(state.highestStamp, stamp, ctx.params.clock));
   return [
     {
-      kind: 'client',
       highestStamp: isNewer ? stamp : state.highestStamp,
       op: null,
       lastResponse: { op, by },

@@ -2,18 +2,15 @@
 
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { LwwClientState } from './client.ts';
-import type { LeaseHolderState, LeaseServerState } from './lease.ts';
 import type { ClocksParams } from './params.ts';
-import type { TimestampingProcessState } from './process.ts';
-import type { LwwReplicaState } from './register.ts';
+import type { ClocksStates } from './roles.ts';
 import { formatClockTimestamp } from './timestamps.ts';
 
-export const describeNode = describeNodesByRole({
-  process: ({ stamp }: TimestampingProcessState, { clock }: ClocksParams) => ({
+export const describeNode = describeNodesByRole<ClocksStates, ClocksParams>({
+  process: ({ stamp }, { clock }) => ({
     fields: { Timestamp: formatClockTimestamp(stamp, clock) },
   }),
-  replica: ({ current, stamp, pendingCommits }: LwwReplicaState, { clock }: ClocksParams) => ({
+  replica: ({ current, stamp, pendingCommits }, { clock }) => ({
     fields: {
       Value: current?.value ?? null,
       'Write timestamp': current && formatClockTimestamp(current.stamp, clock),
@@ -22,13 +19,13 @@ export const describeNode = describeNodesByRole({
       'In commit wait': pendingCommits.length || undefined,
     },
   }),
-  client: ({ highestStamp }: LwwClientState, { clock }: ClocksParams) => ({
+  client: ({ highestStamp }, { clock }) => ({
     fields: { 'Highest timestamp seen': highestStamp && formatClockTimestamp(highestStamp, clock) },
   }),
-  lock: ({ holder, grant }: LeaseServerState) => ({
+  lock: ({ holder, grant }) => ({
     fields: { 'Lease holder': holder, 'Leases granted': grant },
   }),
-  holder: ({ lease, work, lastMeasurement }: LeaseHolderState) => ({
+  holder: ({ lease, work, lastMeasurement }) => ({
     fields: {
       Lease: lease?.grant ?? null,
       Working: work !== null,

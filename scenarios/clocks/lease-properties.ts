@@ -2,24 +2,24 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
 import { WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
-import { isClocksNodeState, listNonClientNodes } from './states.ts';
+import type { ClocksStates } from './roles.ts';
+import { listNonClientNodes } from './states.ts';
 
 export const isLeaseWorkload = (params: ClocksParams) => params.work === 'lease';
 
-export const singleLeaseHolderProperty: CorrectnessProperty<ClocksParams> = {
+export const singleLeaseHolderProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'No node works under a lease after a newer lease has been granted.',
   isChecked: isLeaseWorkload,
   isGuaranteed: (params) => params.timer === 'monotonic',
   fold: () => ({
     start: { grant: 0, to: '' },
-    changed(latestGrant: { grant: number; to: string }, node, before: unknown, after: unknown) {
-      if (!isClocksNodeState(after)) return latestGrant;
-      if (after.kind === 'lock')
+    changed(latestGrant: { grant: number; to: string }, { role, node, before, after }) {
+      if (!after) return latestGrant;
+      if (role === 'lock')
         return after.grant > latestGrant.grant ? { grant: after.grant, to: after.holder ?? '' } : latestGrant;
-      if (after.kind !== 'holder' || !after.lastTask) return latestGrant;
-      const isNewWork =
-        !isClocksNodeState(before) || before.kind !== 'holder' || before.lastTask !== after.lastTask;
+      if (role !== 'holder' || !after.lastTask) return latestGrant;
+      const isNewWork = before?.lastTask !== after.lastTask;
       return isNewWork && after.lastTask.grant < latestGrant.grant
         ? `${node} is still working under lease #${after.lastTask.grant} after #${latestGrant.grant} was granted to ${latestGrant.to}`
         : latestGrant;
@@ -27,7 +27,7 @@ export const singleLeaseHolderProperty: CorrectnessProperty<ClocksParams> = {
   }),
 };
 
-export const accurateDurationsProperty: CorrectnessProperty<ClocksParams> = {
+export const accurateDurationsProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'The duration a holder measures for a task matches the real duration to within 1 ms and 0.1%.',
   isChecked: isLeaseWorkload,
@@ -35,8 +35,8 @@ export const accurateDurationsProperty: CorrectnessProperty<ClocksParams> = {
   monitor() {
     const taskByNode = new Map<string, { piece: number; at: number }>();
     return {
-      changed(node, _before, after: unknown, world) {
-        if (!isClocksNodeState(after) || after.kind !== 'holder') return undefined;
+      changed({ role, node, after }, world) {
+        if (role !== 'holder' || !after) return undefined;
         const { work, lastDuration } = after;
         const start = taskByNode.get(node);
         const actualUs =
@@ -54,7 +54,7 @@ export const accurateDurationsProperty: CorrectnessProperty<ClocksParams> = {
   },
 };
 
-export const ntpErrorBoundProperty: CorrectnessProperty<ClocksParams> = {
+export const ntpErrorBoundProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'The error in an NTP offset is at most half the round-trip time (RFC 5905; Mills 1991).',
   isChecked: isLeaseWorkload,
@@ -67,14 +67,9 @@ export const ntpErrorBoundProperty: CorrectnessProperty<ClocksParams> = {
         if (event.kind === 'fault') clocks.observe(event.at, event);
         return undefined;
       },
-      changed(node, before: unknown, after: unknown, world) {
-        if (!isClocksNodeState(after) || after.kind !== 'holder' || !after.lastMeasurement) return undefined;
-        if (
-          isClocksNodeState(before) &&
-          before.kind === 'holder' &&
-          before.lastMeasurement === after.lastMeasurement
-        )
-          return undefined;
+      changed({ role, node, before, after }, world) {
+        if (role !== 'holder' || !after?.lastMeasurement) return undefined;
+        if (before?.lastMeasurement === after.lastMeasurement) return undefined;
         clocks ??= new WallClockReconstructor(listNonClientNodes(world));
         const { offset, roundTrip, correction } = after.lastMeasurement;
         const trueOffset = clocks.read('ntp', world.now) - (clocks.read(node, world.now) + correction);

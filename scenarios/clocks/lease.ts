@@ -41,13 +41,9 @@ export type ClocksLeaseMessage =
   | { readonly type: 'Poll'; readonly t0: number }
   | { readonly type: 'Time'; readonly t0: number; readonly t1: number; readonly t2: number };
 
-export interface NtpServerState {
-  readonly kind: 'time';
-}
-
 /** The NTP server, whose clock is the reference for all nodes. */
-export const ntpServerProtocol: Protocol<NtpServerState, ClocksLeaseMessage, never, ClocksParams, 'Poll'> = {
-  start: () => [{ kind: 'time' }, setStateLabel('serving time')],
+export const ntpServerProtocol: Protocol<null, ClocksLeaseMessage, never, ClocksParams, 'Poll'> = {
+  start: () => [null, setStateLabel('serving time')],
   onMessage: {
     Poll: (state, message, from, ctx) => [
       state,
@@ -58,7 +54,6 @@ export const ntpServerProtocol: Protocol<NtpServerState, ClocksLeaseMessage, nev
 };
 
 export interface LeaseServerState {
-  readonly kind: 'lock';
   /** The number of the latest grant, starting at 1. */
   readonly grant: number;
   readonly holder: string | null;
@@ -73,7 +68,7 @@ export const leaseServerProtocol: Protocol<
   'Acquire'
 > = {
   start(ctx, disk) {
-    const state = (disk as LeaseServerState | undefined) ?? { kind: 'lock', grant: 0, holder: null };
+    const state = (disk as LeaseServerState | undefined) ?? { grant: 0, holder: null };
     if (!state.holder) return [state, setStateLabel('free')];
     // The server cannot know how long it was down, so it assumes that the lease has only just begun.
     return [
@@ -124,7 +119,6 @@ export const leaseServerProtocol: Protocol<
 };
 
 export interface LeaseHolderState {
-  readonly kind: 'holder';
   readonly correction: NtpCorrection;
   /** The wall-clock time (t0, in µs) at which the outstanding NTP poll was sent. */
   readonly pollSentAt: number | null;
@@ -209,7 +203,6 @@ export function createLeaseHolderProtocol(
   return {
     start: (ctx) => [
       {
-        kind: 'holder',
         correction: NO_NTP_CORRECTION,
         pollSentAt: null,
         lastMeasurement: null,

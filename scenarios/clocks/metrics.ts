@@ -4,7 +4,8 @@ import { PendingOperationTracker } from '../../src/sim/trace-queries.ts';
 import { HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { createLostWriteMonitor } from './register-properties.ts';
-import { CAUSALITY_EVENT_KINDS, isClocksNodeState, listNonClientNodes } from './states.ts';
+import type { ClocksStates } from './roles.ts';
+import { CAUSALITY_EVENT_KINDS, listNonClientNodes } from './states.ts';
 import { isTimestampBefore } from './timestamps.ts';
 
 export const clocksMetrics: Readonly<Record<string, MetricDefinition>> = {
@@ -54,7 +55,7 @@ export const clocksMetrics: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
-export function createClocksMetricsCollector(params: ClocksParams): MetricsCollector {
+export function createClocksMetricsCollector(params: ClocksParams): MetricsCollector<ClocksStates> {
   const values: Record<string, number> = {};
   const add = (name: string, n: number) => {
     values[name] = (values[name] ?? 0) + n;
@@ -103,28 +104,26 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
       if (event.kind === 'invoke' || event.kind === 'return') lostWriteMonitor.event?.(event, world);
       return undefined;
     },
-    changed(node, before: unknown, after: unknown, world) {
-      if (!isClocksNodeState(after)) return undefined;
-      if (after.kind === 'process' && params.clock === 'hybrid' && before !== undefined) {
+    changed({ role, node, before, after }, world) {
+      if (!after) return undefined;
+      if (role === 'process' && params.clock === 'hybrid' && before !== undefined) {
         clocks ??= new WallClockReconstructor(listNonClientNodes(world));
         recordMax('ahead_ms', after.stamp[0] - Math.floor(clocks.read(node, world.now) / 1000));
-      } else if (after.kind === 'replica') {
-        const previousWaitUs =
-          isClocksNodeState(before) && before.kind === 'replica' ? before.lastCommitWaitUs : 0;
+      } else if (role === 'replica') {
+        const previousWaitUs = before?.lastCommitWaitUs ?? 0;
         if (after.lastCommitWaitUs === previousWaitUs || after.lastCommitWaitUs === 0) return undefined;
         commitWaits.sum += after.lastCommitWaitUs;
         commitWaits.n++;
-      } else if (after.kind === 'lock' && after.grant > grant.n) {
+      } else if (role === 'lock' && after.grant > grant.n) {
         grant = { n: after.grant, at: world.now };
         values.grants = after.grant;
-      } else if (after.kind === 'holder') {
-        const previous = isClocksNodeState(before) && before.kind === 'holder' ? before : undefined;
-        if (after.lastTask && after.lastTask !== previous?.lastTask && after.lastTask.grant < grant.n)
+      } else if (role === 'holder') {
+        if (after.lastTask && after.lastTask !== before?.lastTask && after.lastTask.grant < grant.n)
           recordMax('overlap_ms', (world.now - grant.at) / 1000);
         const start = taskByNode.get(node);
         if (
           after.lastDuration &&
-          after.lastDuration !== previous?.lastDuration &&
+          after.lastDuration !== before?.lastDuration &&
           start?.piece === after.lastDuration.taskId
         )
           add(

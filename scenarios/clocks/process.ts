@@ -31,7 +31,6 @@ export interface TimestampedMessage {
 }
 
 export interface TimestampingProcessState {
-  readonly kind: 'process';
   readonly stamp: ClockTimestamp;
 }
 
@@ -81,7 +80,7 @@ export function createTimestampingProcessProtocol(
     label: string,
     ctx: NodeContext<ClocksParams>,
   ): [TimestampingProcessState, ...ProtocolEffect<TimestampedMessage, 'act'>[]] => {
-    const next: TimestampingProcessState = { kind: 'process', stamp };
+    const next: TimestampingProcessState = { stamp };
     const display = setStateLabel(label, ...describeStamp(stamp, ctx));
     return rules.shouldPersist ? [next, saveToDisk(next), display] : [next, display];
   };
@@ -89,7 +88,6 @@ export function createTimestampingProcessProtocol(
     start(ctx, disk) {
       const initialStamp = getClockAlgorithm(ctx).createInitial(ctx.peers.length + 1);
       const state = (disk as TimestampingProcessState | undefined) ?? {
-        kind: 'process',
         stamp: initialStamp,
       };
       return [state, scheduleNextEvent(ctx)];

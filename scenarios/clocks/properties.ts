@@ -15,7 +15,7 @@ import {
   registerConvergenceProperty,
   writeFollowsSessionProperty,
 } from './register-properties.ts';
-import { isClocksNodeState } from './states.ts';
+import type { ClocksStates } from './roles.ts';
 import {
   clockConditionProperty,
   hlcMaxOffsetProperty,
@@ -29,8 +29,8 @@ import {
 const createSometimesProperty = (
   description: string,
   judged: (params: ClocksParams) => boolean,
-  monitor: (params: ClocksParams) => PropertyMonitor,
-): CorrectnessProperty<ClocksParams> => ({
+  monitor: (params: ClocksParams) => PropertyMonitor<ClocksStates>,
+): CorrectnessProperty<ClocksParams, ClocksStates> => ({
   kind: 'sometimes',
   description,
   isChecked: judged,
@@ -41,10 +41,8 @@ const counterBreaksTie = createSometimesProperty(
   'A hybrid timestamp needs its counter to order events with the same time component.',
   isHybridClockWorkload,
   () => ({
-    changed: (node, _before, after: unknown) =>
-      isClocksNodeState(after) && after.kind === 'process' && (after.stamp[1] ?? 0) > 0
-        ? `${node} increments its counter`
-        : undefined,
+    changed: ({ role, node, after }) =>
+      role === 'process' && after && (after.stamp[1] ?? 0) > 0 ? `${node} increments its counter` : undefined,
   }),
 );
 
@@ -52,10 +50,8 @@ const clockIsStepped = createSometimesProperty(
   'NTP steps a clock instead of slewing it.',
   isLeaseWorkload,
   () => ({
-    changed: (node, _before, after: unknown) =>
-      isClocksNodeState(after) && after.kind === 'holder' && after.correction.startUs !== 0
-        ? `${node} steps its clock`
-        : undefined,
+    changed: ({ role, node, after }) =>
+      role === 'holder' && after && after.correction.startUs !== 0 ? `${node} steps its clock` : undefined,
   }),
 );
 

@@ -2,7 +2,7 @@ import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenari
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import type { ClocksParams } from './params.ts';
-import { isClocksNodeState } from './states.ts';
+import type { ClocksStates } from './roles.ts';
 import { type ClockTimestamp, isTimestampBefore, parseClockTimestamp } from './timestamps.ts';
 
 const formatMs = (us: number) => `${us < 10_000 ? Math.round(us / 100) / 10 : Math.round(us / 1000)} ms`;
@@ -49,7 +49,7 @@ class TimestampedWriteTracker {
 export const isLwwRegisterWorkload = (params: ClocksParams) => params.work === 'register';
 export const hasCommitWait = (params: ClocksParams) => params.clock === 'truetime' && params.wait;
 
-export const externalConsistencyProperty: CorrectnessProperty<ClocksParams> = {
+export const externalConsistencyProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description:
     'A write that starts after another write was acknowledged gets a higher timestamp (Corbett et al. 2012).',
@@ -72,7 +72,7 @@ export const externalConsistencyProperty: CorrectnessProperty<ClocksParams> = {
 };
 
 /** When a write is acknowledged, the replica that accepted it must not keep an older write instead. */
-export const laterWriteWinsProperty: CorrectnessProperty<ClocksParams> = {
+export const laterWriteWinsProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'A write is never discarded in favor of one that was acknowledged before it started.',
   isChecked: isLwwRegisterWorkload,
@@ -86,7 +86,7 @@ export const laterWriteWinsProperty: CorrectnessProperty<ClocksParams> = {
 export function createLostWriteMonitor(
   params: ClocksParams,
   onLostWrite: (text: string, op: number) => string | undefined,
-): PropertyMonitor {
+): PropertyMonitor<ClocksStates> {
   const writes = new TimestampedWriteTracker(params.clock);
   return {
     eventKinds: ['invoke', 'return'],
@@ -94,17 +94,10 @@ export function createLostWriteMonitor(
       if (event.kind === 'invoke') writes.recordInvoke(event);
       if (event.kind !== 'return') return undefined;
       const write = writes.recordReturn(event);
-      const client: unknown = write && world.state(write.process);
-      if (
-        !write ||
-        !isClocksNodeState(client) ||
-        client.kind !== 'client' ||
-        client.lastResponse?.op !== write.op
-      )
-        return undefined;
-      const replica: unknown = world.state(client.lastResponse.by);
-      if (!isClocksNodeState(replica) || replica.kind !== 'replica' || !replica.current) return undefined;
-      const { current } = replica;
+      const client = write && world.getState('client', write.process);
+      if (!write || client?.lastResponse?.op !== write.op) return undefined;
+      const current = world.getState('replica', client.lastResponse.by)?.current;
+      if (!current) return undefined;
       const returnedAt = writes.returnTimeByOp.get(current.op);
       if (current.op === write.op || returnedAt === undefined || returnedAt >= write.invokedAt)
         return undefined;
@@ -116,7 +109,7 @@ export function createLostWriteMonitor(
   };
 }
 
-export const writeFollowsSessionProperty: CorrectnessProperty<ClocksParams> = {
+export const writeFollowsSessionProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'A write gets a higher timestamp than anything its client has previously read or written.',
   isChecked: isLwwRegisterWorkload,
@@ -143,7 +136,7 @@ export const writeFollowsSessionProperty: CorrectnessProperty<ClocksParams> = {
   },
 };
 
-export const registerConvergenceProperty: CorrectnessProperty<ClocksParams> = {
+export const registerConvergenceProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'eventually',
   description: 'After writes and faults stop, all replicas have the same version.',
   isChecked: isLwwRegisterWorkload,
@@ -163,10 +156,7 @@ export const registerConvergenceProperty: CorrectnessProperty<ClocksParams> = {
         const since = stablePeriod.getStableSinceUs(world);
         if (since === undefined || world.now - Math.max(since, lastOperationAt) < requiredUs)
           return undefined;
-        const replicas = world.actors.flatMap(({ id }) => {
-          const state: unknown = world.state(id);
-          return isClocksNodeState(state) && state.kind === 'replica' ? [{ id, op: state.current?.op }] : [];
-        });
+        const replicas = world.listStates('replica').map(({ id, state }) => ({ id, op: state.current?.op }));
         const other = replicas.find((h) => h.op !== replicas[0]?.op);
         return other
           ? `${replicas[0]?.id} ends with x=${replicas[0]?.op}, but ${other.id} ends with x=${other.op}`

@@ -62,7 +62,6 @@ interface PendingCommit {
 }
 
 export interface LwwReplicaState {
-  readonly kind: 'replica';
   readonly current: LwwVersion | null;
   /** The latest timestamp that this replica has issued or received. */
   readonly stamp: ClockTimestamp;
@@ -222,7 +221,6 @@ export function createLwwReplicaProtocol(
     start(ctx, disk) {
       const algorithm = rules.algorithm ?? CLOCK_ALGORITHMS[ctx.params.clock];
       const empty: LwwReplicaState = {
-        kind: 'replica',
         current: null,
         stamp: algorithm.createInitial(ctx.peers.length + 1),
         lastOpByClient: {},

@@ -1,8 +1,6 @@
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { clocksCalculations } from './calculations.ts';
-import { lwwClientProtocol } from './client.ts';
 import { describeNode } from './describe-node.ts';
-import { createLeaseHolderProtocol, leaseServerProtocol, ntpServerProtocol } from './lease.ts';
 import { clocksMetrics, createClocksMetricsCollector } from './metrics.ts';
 import { clocksMutants } from './mutants.ts';
 import { type ClocksParams, clocksParams, validateClocksParams } from './params.ts';
@@ -13,21 +11,11 @@ import {
   listClocksHeadlineChecks,
 } from './presentation.ts';
 import { clocksPresets } from './presets.ts';
-import {
-  createTimestampingProcessProtocol,
-  LOCAL_EVENT_LABEL,
-  RECEIVE_EVENT_LABEL,
-  REFUSED_EVENT_LABEL,
-  SEND_EVENT_LABEL,
-} from './process.ts';
+import { LOCAL_EVENT_LABEL, RECEIVE_EVENT_LABEL, REFUSED_EVENT_LABEL, SEND_EVENT_LABEL } from './process.ts';
 import { clocksProperties } from './properties.ts';
 import { clocksQuestionGenerators } from './question-generators.ts';
-import {
-  COMMIT_WAIT_LABEL,
-  createLwwReplicaProtocol,
-  LOST_WRITE_LABEL,
-  WINNING_WRITE_LABEL,
-} from './register.ts';
+import { COMMIT_WAIT_LABEL, LOST_WRITE_LABEL, WINNING_WRITE_LABEL } from './register.ts';
+import { clocksRoles } from './roles.ts';
 
 export default defineScenario({
   id: 'clocks',
@@ -55,14 +43,7 @@ export default defineScenario({
   params: clocksParams,
   validateParams: validateClocksParams,
   presets: clocksPresets,
-  roles: {
-    process: createTimestampingProcessProtocol(),
-    replica: createLwwReplicaProtocol(),
-    client: lwwClientProtocol,
-    time: ntpServerProtocol,
-    lock: leaseServerProtocol,
-    holder: createLeaseHolderProtocol(),
-  },
+  roles: clocksRoles,
   actors: (params) => {
     const role = ROLE_BY_WORKLOAD[params.work];
     return [

@@ -1,18 +1,4 @@
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
-import type { LwwClientState } from './client.ts';
-import type { LeaseHolderState, LeaseServerState } from './lease.ts';
-import type { TimestampingProcessState } from './process.ts';
-import type { LwwReplicaState } from './register.ts';
-
-export type ClocksNodeState =
-  | TimestampingProcessState
-  | LwwReplicaState
-  | LeaseHolderState
-  | LeaseServerState
-  | LwwClientState;
-export const isClocksNodeState = (state: unknown): state is ClocksNodeState =>
-  typeof state === 'object' && state !== null && 'kind' in state;
-
 /** The kinds of trace event that the happens-before oracle needs. */
 export const CAUSALITY_EVENT_KINDS = ['send', 'deliver', 'drop', 'fault', 'state'] as const;
 

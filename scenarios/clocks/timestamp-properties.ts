@@ -3,7 +3,8 @@ import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenari
 import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import type { TimestampingProcessState } from './process.ts';
-import { CAUSALITY_EVENT_KINDS, isClocksNodeState, listNonClientNodes } from './states.ts';
+import type { ClocksStates } from './roles.ts';
+import { CAUSALITY_EVENT_KINDS, listNonClientNodes } from './states.ts';
 import { isTimestampBefore } from './timestamps.ts';
 
 const describeEvent = (event: CausalEvent) =>
@@ -19,7 +20,7 @@ function* getCausalFrontier(event: CausalEvent, history: ReadonlyMap<string, rea
 /** Creates a monitor that checks each process event against the true happens-before relation. */
 function createCausalMonitor(
   findViolation: (event: CausalEvent, oracle: HappensBeforeOracle) => string | undefined,
-): PropertyMonitor {
+): PropertyMonitor<ClocksStates> {
   const oracle = new HappensBeforeOracle();
   return {
     eventKinds: CAUSALITY_EVENT_KINDS,
@@ -34,7 +35,7 @@ function createCausalMonitor(
  * Comparing with the latest predecessor in each process is enough. Timestamps grow within a process, or else
  * that violation has already been reported.
  */
-export const clockConditionProperty: CorrectnessProperty<ClocksParams> = {
+export const clockConditionProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'If a happened before b, then a has a lower timestamp than b (Lamport 1978).',
   isChecked: (params) => params.work === 'messages',
@@ -48,7 +49,7 @@ export const clockConditionProperty: CorrectnessProperty<ClocksParams> = {
     }),
 };
 
-export const strongClockConditionProperty: CorrectnessProperty<ClocksParams> = {
+export const strongClockConditionProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description:
     'If a has a lower timestamp than b, then a happened before b. Vector clocks guarantee this (Fidge 1988, Mattern 1988).',
@@ -73,7 +74,7 @@ export const strongClockConditionProperty: CorrectnessProperty<ClocksParams> = {
     }),
 };
 
-export const monotonicTimestampsProperty: CorrectnessProperty<ClocksParams> = {
+export const monotonicTimestampsProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'A node’s timestamps always increase, even if its wall clock jumps back.',
   isChecked: (params) => params.work === 'messages' && (params.clock === 'hybrid' || params.clock === 'wall'),
@@ -91,12 +92,12 @@ export const monotonicTimestampsProperty: CorrectnessProperty<ClocksParams> = {
 function createWallClockMonitor(
   findViolation: (
     node: string,
-    before: TimestampingProcessState | undefined,
+    before: TimestampingProcessState,
     after: TimestampingProcessState,
     pt: number,
     maxClockMs: number,
   ) => string | undefined,
-): PropertyMonitor {
+): PropertyMonitor<ClocksStates> {
   let clocks: WallClockReconstructor | undefined;
   return {
     eventKinds: ['fault'],
@@ -105,13 +106,12 @@ function createWallClockMonitor(
       if (event.kind === 'fault') clocks.observe(event.at, event);
       return undefined;
     },
-    changed(node, before: unknown, after: unknown, world) {
-      if (!isClocksNodeState(after) || after.kind !== 'process' || before === undefined) return undefined;
+    changed({ role, node, before, after }, world) {
+      if (role !== 'process' || !before || !after) return undefined;
       clocks ??= new WallClockReconstructor(listNonClientNodes(world));
       clocks.sampleClocks(world.now);
       const pt = Math.floor(clocks.read(node, world.now) / 1000);
-      const previous = isClocksNodeState(before) && before.kind === 'process' ? before : undefined;
-      return findViolation(node, previous, after, pt, Math.floor(clocks.maxReadingUs / 1000));
+      return findViolation(node, before, after, pt, Math.floor(clocks.maxReadingUs / 1000));
     },
   };
 }
@@ -119,7 +119,7 @@ function createWallClockMonitor(
 export const isHybridClockWorkload = (params: ClocksParams) =>
   params.work === 'messages' && params.clock === 'hybrid';
 
-export const hlcNotBehindWallClockProperty: CorrectnessProperty<ClocksParams> = {
+export const hlcNotBehindWallClockProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'A hybrid timestamp is never behind its node’s wall clock (Kulkarni et al. 2014, Theorem 2).',
   isChecked: isHybridClockWorkload,
@@ -131,7 +131,7 @@ export const hlcNotBehindWallClockProperty: CorrectnessProperty<ClocksParams> = 
     ),
 };
 
-export const hlcNotAheadOfAllClocksProperty: CorrectnessProperty<ClocksParams> = {
+export const hlcNotAheadOfAllClocksProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description:
     'A hybrid timestamp always comes from some node’s wall clock, so it is ahead of the local clock by at most the clock skew (Kulkarni et al. 2014, Corollary 1).',
@@ -144,13 +144,13 @@ export const hlcNotAheadOfAllClocksProperty: CorrectnessProperty<ClocksParams> =
     ),
 };
 
-export const hlcMaxOffsetProperty: CorrectnessProperty<ClocksParams> = {
+export const hlcMaxOffsetProperty: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'always',
   description: 'A message never moves a node’s timestamp more than maxAhead past the node’s own wall clock.',
   isChecked: isHybridClockWorkload,
   monitor: (params) =>
     createWallClockMonitor((node, before, after, pt) =>
-      before && after.stamp[0] > before.stamp[0] && after.stamp[0] - pt > params.maxAhead
+      after.stamp[0] > before.stamp[0] && after.stamp[0] - pt > params.maxAhead
         ? `${node} accepts a timestamp ${after.stamp[0] - pt} ms ahead of its own clock`
         : undefined,
     ),

@@ -35,7 +35,6 @@ import {
  * session ends.
  */
 export interface SessionClientState {
-  readonly kind: 'client';
   readonly progress: SessionWorkloadProgress;
   readonly token: SessionToken;
   /** The index of the replica that the client currently talks to. */
@@ -113,7 +112,6 @@ export const sessionClientProtocol: Protocol<
 > = {
   start(ctx) {
     const state: SessionClientState = {
-      kind: 'client',
       progress: { startedCount: 0, lastValueByKey: {}, writtenKeys: [], polls: 0 },
       token: { count: 0, position: 0, causes: {}, reads: {}, writes: {} },
       replicaIndex: getSessionClientIndex(ctx) % listReplicas(ctx).length,

@@ -8,10 +8,8 @@ import {
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
 import type { SessionClientState } from './client.ts';
-import type { LazyReplicaState } from './lazy-replica.ts';
-import type { MajorityReplicaState } from './majority-replica.ts';
 import type { VersionedKeyValueStore } from './protocol.ts';
-import type { SequencedReplicaState } from './sequenced-replica.ts';
+import type { ConsistencyStates } from './roles.ts';
 
 const listVersions = (store: VersionedKeyValueStore) =>
   listAssignments(store, ({ value, stamp }) => `${value} (version ${stamp.count})`);
@@ -23,11 +21,11 @@ const describeClient = ({ op, progress }: SessionClientState): NodeDescription =
   },
 });
 
-export const describeNode = describeNodesByRole({
-  majority: ({ disk, rounds }: MajorityReplicaState) => ({
+export const describeNode = describeNodesByRole<ConsistencyStates>({
+  majority: ({ disk, rounds }) => ({
     fields: { Data: listVersions(disk.store), 'Waiting for a quorum': rounds.length },
   }),
-  ordered: ({ log, pendingPuts, blockedGets }: SequencedReplicaState) => ({
+  ordered: ({ log, pendingPuts, blockedGets }) => ({
     fields: {
       'Log length': log.length,
       'Pending writes': pendingPuts.length,
@@ -35,7 +33,7 @@ export const describeNode = describeNodesByRole({
     },
     log: describeList({ title: 'Log' }, log, ({ key, value }) => ({ label: formatAssignment(key, value) })),
   }),
-  mailed: ({ disk, blockedRequests }: LazyReplicaState) => ({
+  mailed: ({ disk, blockedRequests }) => ({
     fields: {
       Data: listVersions(disk.store),
       'Version vector': listAssignments(disk.applied),

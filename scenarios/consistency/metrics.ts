@@ -1,7 +1,8 @@
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import type { ConsistencyParams } from './params.ts';
-import { isConsistencyReplicaState, listReplicaContents } from './properties.ts';
+import { listReplicaContents } from './properties.ts';
+import type { ConsistencyStates } from './roles.ts';
 
 export const consistencyMetrics: Readonly<Record<string, MetricDefinition>> = {
   put_ms: {
@@ -40,7 +41,9 @@ interface Call {
   readonly overwrittenValues: ReadonlySet<unknown>;
 }
 
-export function createConsistencyMetricsCollector(_params: ConsistencyParams): MetricsCollector {
+export function createConsistencyMetricsCollector(
+  _params: ConsistencyParams,
+): MetricsCollector<ConsistencyStates> {
   const calls = new Map<number, Call>();
   const latenciesMs: Record<'put' | 'get', number[]> = { put: [], get: [] };
   const outcomes = { ok: 0, fail: 0, unknown: 0 };
@@ -60,8 +63,8 @@ export function createConsistencyMetricsCollector(_params: ConsistencyParams): M
 
   return {
     eventKinds: ['invoke', 'return'],
-    changed(_node, before, after, world) {
-      if (!isConsistencyReplicaState(before ?? after)) return undefined;
+    changed({ role }, world) {
+      if (role === 'client' || role === 'visitor') return undefined;
       const replicas = listReplicaContents(world);
       if (replicas.some((c) => c.contents !== replicas[0]?.contents)) convergedAt = undefined;
       else convergedAt ??= world.now;

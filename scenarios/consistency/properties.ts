@@ -5,13 +5,10 @@ import type { LazyReplicaState } from './lazy-replica.ts';
 import type { MajorityReplicaState } from './majority-replica.ts';
 import { type ConsistencyModelName, type ConsistencyParams, GUARANTEES_BY_LEVEL } from './params.ts';
 import { formatStoreContents } from './protocol.ts';
+import type { ConsistencyStates } from './roles.ts';
 import type { SequencedReplicaState } from './sequenced-replica.ts';
 
-export type ConsistencyReplicaState = MajorityReplicaState | SequencedReplicaState | LazyReplicaState;
-
-const REPLICA_KINDS: readonly unknown[] = ['majority', 'ordered', 'mailed'];
-export const isConsistencyReplicaState = (state: unknown): state is ConsistencyReplicaState =>
-  typeof state === 'object' && state !== null && 'kind' in state && REPLICA_KINDS.includes(state.kind);
+type ConsistencyReplicaState = MajorityReplicaState | SequencedReplicaState | LazyReplicaState;
 
 function formatReplicaContents(state: ConsistencyReplicaState): string {
   if (state.kind !== 'ordered') return formatStoreContents(state.disk.store);
@@ -28,14 +25,14 @@ const createModelProperty = (
   name: ConsistencyModelName,
   consistency: ConsistencyModel,
   description: string,
-): CorrectnessProperty<ConsistencyParams> => ({
+): CorrectnessProperty<ConsistencyParams, ConsistencyStates> => ({
   kind: 'always',
   description,
   isGuaranteed: (params) => GUARANTEES_BY_LEVEL[params.level].includes(name),
   monitor: () => createHistoryConsistencyMonitor('map', consistency, undefined, MAX_INCREMENTAL_OPS),
 });
 
-const converged: CorrectnessProperty<ConsistencyParams> = {
+const converged: CorrectnessProperty<ConsistencyParams, ConsistencyStates> = {
   kind: 'eventually',
   description: 'After writes and faults stop, all replicas have the same data (Vogels 2009).',
   // A majority store guarantees fresh reads, but not that every replica is up to date.
@@ -67,23 +64,22 @@ const converged: CorrectnessProperty<ConsistencyParams> = {
   },
 };
 
-export const listReplicaContents = (world: LiveSimulationState) =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    return isConsistencyReplicaState(state) ? [{ id, contents: formatReplicaContents(state) }] : [];
-  });
+export const listReplicaContents = (world: LiveSimulationState<ConsistencyStates>) =>
+  world
+    .listStates('majority', 'ordered', 'mailed')
+    .map(({ id, state }) => ({ id, contents: formatReplicaContents(state) }));
 
 const createSometimesProperty = (
   description: string,
-  monitor: () => PropertyMonitor,
-): CorrectnessProperty<ConsistencyParams> => ({
+  monitor: () => PropertyMonitor<ConsistencyStates>,
+): CorrectnessProperty<ConsistencyParams, ConsistencyStates> => ({
   kind: 'sometimes',
   description,
   monitor,
 });
 
 const replicasDiverge = createSometimesProperty('Two replicas have different data at the same time.', () => ({
-  changed: (_node, _before, _after, world) => {
+  changed: (_change, world) => {
     const replicas = listReplicaContents(world);
     return replicas.some((c) => c.contents !== replicas[0]?.contents) ? 'the replicas differ' : undefined;
   },
@@ -92,10 +88,10 @@ const replicasDiverge = createSometimesProperty('Two replicas have different dat
 const sessionWaits = createSometimesProperty(
   'A request waits until its replica has caught up with the session.',
   () => ({
-    changed: (node, _before, after) =>
-      isConsistencyReplicaState(after) &&
-      ((after.kind === 'ordered' && after.blockedGets.length > 0) ||
-        (after.kind === 'mailed' && after.blockedRequests.length > 0))
+    changed: ({ role, node, after }) =>
+      after &&
+      ((role === 'ordered' && after.blockedGets.length > 0) ||
+        (role === 'mailed' && after.blockedRequests.length > 0))
         ? `${node} blocks a client’s request`
         : undefined,
   }),
@@ -144,4 +140,4 @@ export const consistencyProperties = {
   convergence: converged,
   'replicas diverge temporarily': replicasDiverge,
   'a read waits for replication': sessionWaits,
-} satisfies Record<string, CorrectnessProperty<ConsistencyParams>>;
+} satisfies Record<string, CorrectnessProperty<ConsistencyParams, ConsistencyStates>>;

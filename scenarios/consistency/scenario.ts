@@ -1,8 +1,5 @@
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { sessionClientProtocol } from './client.ts';
 import { describeNode } from './describe-node.ts';
-import { createLazyReplicaProtocol } from './lazy-replica.ts';
-import { createMajorityReplicaProtocol } from './majority-replica.ts';
 import { consistencyMetrics, createConsistencyMetricsCollector } from './metrics.ts';
 import { consistencyMutants } from './mutants.ts';
 import {
@@ -17,10 +14,10 @@ import {
   getConsistencyTimeWindow,
 } from './presentation.ts';
 import { consistencyPresets } from './presets.ts';
-import { consistencyProperties, isConsistencyReplicaState } from './properties.ts';
+import { consistencyProperties } from './properties.ts';
 import { REPLICA_CONTENTS_LABEL } from './protocol.ts';
 import { consistencyQuestionGenerators } from './question-generators.ts';
-import { createSequencedReplicaProtocol } from './sequenced-replica.ts';
+import { type ConsistencyStates, consistencyRoles } from './roles.ts';
 
 const ROLE_BY_LEVEL: Readonly<Partial<Record<StoreConsistencyLevel, string>>> = {
   linearizable: 'majority',
@@ -28,22 +25,13 @@ const ROLE_BY_LEVEL: Readonly<Partial<Record<StoreConsistencyLevel, string>>> = 
 };
 
 /** Finds a replica that has acknowledged a write that no other replica has received. */
-function findReplicaWithUnreplicatedWrite(world: LiveSimulationState): string | undefined {
-  return world.actors.find(({ id }) => {
-    const state: unknown = world.state(id);
-    if (!isConsistencyReplicaState(state) || state.kind !== 'mailed') return false;
-    return state.disk.localWrites.some((write) =>
-      world.actors.every((other) => {
-        const otherState: unknown = world.state(other.id);
-        return (
-          other.id === id ||
-          !isConsistencyReplicaState(otherState) ||
-          otherState.kind !== 'mailed' ||
-          !otherState.disk.received[`${id} ${write.seq}`]
-        );
-      }),
-    );
-  })?.id;
+function findReplicaWithUnreplicatedWrite(world: LiveSimulationState<ConsistencyStates>): string | undefined {
+  const replicas = world.listStates('mailed');
+  return replicas.find(({ id, state }) =>
+    state.disk.localWrites.some((write) =>
+      replicas.every((other) => other.id === id || !other.state.disk.received[`${id} ${write.seq}`]),
+    ),
+  )?.id;
 }
 
 export default defineScenario({
@@ -77,13 +65,7 @@ export default defineScenario({
   params: consistencyParams,
   validateParams: validateConsistencyParams,
   presets: consistencyPresets,
-  roles: {
-    majority: createMajorityReplicaProtocol(),
-    ordered: createSequencedReplicaProtocol(),
-    mailed: createLazyReplicaProtocol(),
-    client: sessionClientProtocol,
-    visitor: sessionClientProtocol,
-  },
+  roles: consistencyRoles,
   actors: (params) => [
     ...Array.from({ length: params.nodes }, (_, i) => ({
       id: `n${i + 1}`,

@@ -2,21 +2,21 @@
 
 import { describeRetryingClient } from '../../src/sim/client.ts';
 import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
-import type { ClusterState } from './placement/protocol.ts';
-import type { OldOwnerState, ShardState } from './resharding/protocol.ts';
+import type { PlacementStates } from './placement/protocol.ts';
+import type { ReshardingStates } from './resharding/protocol.ts';
 
-export const describeNode = describeNodesByRole({
-  cluster: ({ before, after, coldKeys }: ClusterState) => ({
+export const describeNode = describeNodesByRole<PlacementStates & ReshardingStates>({
+  cluster: ({ before, after, coldKeys }) => ({
     fields: {
       Servers: (after ?? before).servers,
       Keys: before.owners.length,
       'Keys not cached yet': coldKeys.size,
     },
   }),
-  oldOwner: ({ phase, isServing, data }: OldOwnerState) => ({
+  oldOwner: ({ phase, isServing, data }) => ({
     fields: { Phase: phase, Serving: isServing, Data: listAssignments(data) },
   }),
-  newOwner: ({ isServing, data }: ShardState) => ({
+  newOwner: ({ isServing, data }) => ({
     fields: { Serving: isServing, Data: listAssignments(data) },
   }),
   client: describeRetryingClient,

@@ -4,10 +4,10 @@ import { describeRetryingClient } from '../../src/sim/client.ts';
 import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
-import type { CrdtReplicaState } from './protocol.ts';
+import type { CrdtStates } from './roles.ts';
 
-export const describeNode = describeNodesByRole({
-  replica: ({ data, versions }: CrdtReplicaState, { type }: CrdtParams) => ({
+export const describeNode = describeNodesByRole<CrdtStates, CrdtParams>({
+  replica: ({ data, versions }, { type }) => ({
     fields: {
       Value: CRDT_DEFINITIONS[type].value(data),
       'Version vector': listAssignments(versions),

@@ -4,9 +4,9 @@ import type { CrdtParams } from './params.ts';
 import {
   findOverwrittenConcurrentWrite,
   haveCrdtReplicasConverged,
-  isCrdtReplicaState,
   withNewLocalUpdate,
 } from './properties.ts';
+import type { CrdtStates } from './roles.ts';
 import {
   type CrdtUpdateRegistry,
   computeExpectedCrdtValue,
@@ -54,7 +54,7 @@ export const crdtMetrics: Readonly<Record<string, MetricDefinition>> = {
   lowest: { unit: '', description: 'the lowest counter value, if it went negative (pn-counter)' },
 };
 
-export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector {
+export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector<CrdtStates> {
   let registry: CrdtUpdateRegistry = {};
   let lastChangeAt = 0;
   let convergedAt: number | undefined;
@@ -74,8 +74,8 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
       }
       return undefined;
     },
-    changed(_node, before: unknown, after: unknown, world) {
-      if (!isCrdtReplicaState(after)) return undefined;
+    changed({ role, before, after }, world) {
+      if (role !== 'replica' || !after) return undefined;
       const lost = findOverwrittenConcurrentWrite(registry, before, after);
       if (lost) overwritten.add(lost[0].op);
       const updatedRegistry = withNewLocalUpdate(registry, before, after);
@@ -87,8 +87,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
       if ('gone' in after.data) tombstones = Math.max(tombstones, Object.keys(after.data.gone).length);
       if (params.type === 'pn-counter')
         lowest = Math.min(lowest, Number(CRDT_DEFINITIONS[params.type].value(after.data)));
-      if (isCrdtReplicaState(before) && before.data === after.data && before.seen === after.seen)
-        return undefined;
+      if (before?.data === after.data && before.seen === after.seen) return undefined;
       if (convergedAt === undefined && haveCrdtReplicasConverged(world, params)) convergedAt = world.now;
       return undefined;
     },
@@ -102,10 +101,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
         : { text: 'Lost to a concurrent write', ops: [...overwritten] },
     end(world) {
       const isCounter = params.type === 'g-counter' || params.type === 'pn-counter';
-      const replicas = world.actors.flatMap(({ id }) => {
-        const state: unknown = world.state(id);
-        return isCrdtReplicaState(state) ? [state] : [];
-      });
+      const replicas = world.listStates('replica').map(({ state }) => state);
       const values = replicas.map((state) => Number(CRDT_DEFINITIONS[params.type].value(state.data)));
       const updates = Object.keys(registry).map(Number);
       const { sent } = world.traffic;

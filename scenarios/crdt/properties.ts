@@ -9,34 +9,27 @@ import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import type { CrdtReplicaState } from './protocol.ts';
+import type { CrdtStates } from './roles.ts';
 import {
   type CrdtUpdateRegistry,
   computeExpectedCrdtValue,
   findAddsSurvivingConcurrentRemoves,
   findConcurrentOverwrite,
 } from './spec.ts';
-
-export const isCrdtReplicaState = (state: unknown): state is CrdtReplicaState =>
-  typeof state === 'object' && state !== null && (state as { kind?: unknown }).kind === 'replica';
-
 /**
  * Adds a replica's new local update, if any, to the registry, along with the updates that it had seen before.
  */
 export function withNewLocalUpdate(
   registry: CrdtUpdateRegistry,
-  before: unknown,
+  before: CrdtReplicaState | undefined,
   after: CrdtReplicaState,
 ): CrdtUpdateRegistry {
   const { lastLocalUpdate } = after;
-  if (
-    !lastLocalUpdate ||
-    registry[lastLocalUpdate.op] ||
-    (isCrdtReplicaState(before) && before.lastLocalUpdate === lastLocalUpdate)
-  )
+  if (!lastLocalUpdate || registry[lastLocalUpdate.op] || before?.lastLocalUpdate === lastLocalUpdate)
     return registry;
   return {
     ...registry,
-    [lastLocalUpdate.op]: { ...lastLocalUpdate, observedOps: isCrdtReplicaState(before) ? before.seen : [] },
+    [lastLocalUpdate.op]: { ...lastLocalUpdate, observedOps: before?.seen ?? [] },
   };
 }
 
@@ -52,17 +45,16 @@ interface Observations {
 function foldOverUpdates(
   findViolation: (node: string, state: CrdtReplicaState, observations: Observations) => string | undefined,
   params: CrdtParams,
-): PureMonitorReducer<Observations> {
+): PureMonitorReducer<Observations, CrdtStates> {
   return {
     start: { registry: {}, replicas: {} },
-    changed(observations, node, before: unknown, after: unknown) {
-      if (!isCrdtReplicaState(after)) {
+    changed(observations, { role, node, before, after }) {
+      if (role !== 'replica' || !after) {
         if (!observations.replicas[node]) return observations;
         const { [node]: _crashed, ...replicas } = observations.replicas;
         return { ...observations, replicas };
       }
-      if (isCrdtReplicaState(before) && before.data === after.data && before.seen === after.seen)
-        return observations;
+      if (before?.data === after.data && before.seen === after.seen) return observations;
       const next: Observations = {
         registry: withNewLocalUpdate(observations.registry, before, after),
         replicas: {
@@ -78,7 +70,7 @@ function foldOverUpdates(
   };
 }
 
-const strongEventualConsistency: CorrectnessProperty<CrdtParams> = {
+const strongEventualConsistency: CorrectnessProperty<CrdtParams, CrdtStates> = {
   kind: 'always',
   description: 'Replicas that have received the same updates have the same state (Shapiro et al., SSS 2011).',
   fold: (params) =>
@@ -91,7 +83,7 @@ const strongEventualConsistency: CorrectnessProperty<CrdtParams> = {
     }, params),
 };
 
-const matchesSpecification: CorrectnessProperty<CrdtParams> = {
+const matchesSpecification: CorrectnessProperty<CrdtParams, CrdtStates> = {
   kind: 'always',
   description:
     'A replica’s value matches the updates it has received. A counter is their sum, a set contains every add that no remove observed, and a register has the write with the highest (timestamp, replica ID).',
@@ -105,7 +97,7 @@ const matchesSpecification: CorrectnessProperty<CrdtParams> = {
     }, params),
 };
 
-const nothingInvented: CorrectnessProperty<CrdtParams> = {
+const nothingInvented: CorrectnessProperty<CrdtParams, CrdtStates> = {
   kind: 'always',
   description:
     'A counter never exceeds the sum of all increments, and a set or register never contains a value that was not written.',
@@ -131,7 +123,7 @@ const nothingInvented: CorrectnessProperty<CrdtParams> = {
     }, params),
 };
 
-const neverBelowZero: CorrectnessProperty<CrdtParams> = {
+const neverBelowZero: CorrectnessProperty<CrdtParams, CrdtStates> = {
   kind: 'always',
   description:
     'The counter never goes negative. Each replica checks this locally, but a global invariant cannot be enforced without coordination.',
@@ -144,7 +136,7 @@ const neverBelowZero: CorrectnessProperty<CrdtParams> = {
     }, params),
 };
 
-const nothingDropped: CorrectnessProperty<CrdtParams> = {
+const nothingDropped: CorrectnessProperty<CrdtParams, CrdtStates> = {
   kind: 'always',
   description:
     'No write is overwritten by a concurrent write. Last write wins does not guarantee this, because it keeps only one of them.',
@@ -152,8 +144,8 @@ const nothingDropped: CorrectnessProperty<CrdtParams> = {
   isGuaranteed: () => false,
   fold: () => ({
     start: {},
-    changed(registry: CrdtUpdateRegistry, node, before: unknown, after: unknown) {
-      if (!isCrdtReplicaState(after)) return registry;
+    changed(registry: CrdtUpdateRegistry, { role, node, before, after }) {
+      if (role !== 'replica' || !after) return registry;
       const lost = findOverwrittenConcurrentWrite(registry, before, after);
       return lost
         ? `${node} discards ${lost[0].arg} in favor of the concurrent write ${lost[1].arg}`
@@ -167,20 +159,22 @@ const nothingDropped: CorrectnessProperty<CrdtParams> = {
  */
 export function findOverwrittenConcurrentWrite(
   registry: CrdtUpdateRegistry,
-  before: unknown,
+  before: CrdtReplicaState | undefined,
   after: CrdtReplicaState,
 ) {
-  if (!isCrdtReplicaState(before) || !('latest' in before.data) || !('latest' in after.data))
-    return undefined;
+  if (!before || !('latest' in before.data) || !('latest' in after.data)) return undefined;
   return findConcurrentOverwrite(registry, before.data, after.data);
 }
 
 /** Returns whether all replicas are up, have seen the same updates, and have the same observable state. */
-export function haveCrdtReplicasConverged(world: LiveSimulationState, params: CrdtParams): boolean {
+export function haveCrdtReplicasConverged(
+  world: LiveSimulationState<CrdtStates>,
+  params: CrdtParams,
+): boolean {
   const fingerprints = world.actors.flatMap(({ id, role }) => {
-    const state: unknown = world.state(id);
     if (role !== 'replica') return [];
-    return isCrdtReplicaState(state)
+    const state = world.getState(role, id);
+    return state
       ? [
           `${state.seen.join(' ')} ${JSON.stringify(CRDT_DEFINITIONS[params.type].observableState(state.data))}`,
         ]
@@ -189,7 +183,7 @@ export function haveCrdtReplicasConverged(world: LiveSimulationState, params: Cr
   return fingerprints.every((text) => text === fingerprints[0]);
 }
 
-const converged: CorrectnessProperty<CrdtParams> = {
+const converged: CorrectnessProperty<CrdtParams, CrdtStates> = {
   kind: 'eventually',
   description: 'After updates and faults stop, all replicas receive every update and have the same state.',
   monitor(params) {
@@ -210,12 +204,9 @@ const converged: CorrectnessProperty<CrdtParams> = {
         if (since === undefined || world.now - Math.max(since, lastOperationAt) < requiredUs)
           return undefined;
         if (haveCrdtReplicasConverged(world, params)) return undefined;
-        const descriptions = world.actors.flatMap(({ id }) => {
-          const state: unknown = world.state(id);
-          return isCrdtReplicaState(state)
-            ? [`${id} has ${CRDT_DEFINITIONS[params.type].value(state.data)}`]
-            : [];
-        });
+        const descriptions = world
+          .listStates('replica')
+          .map(({ id, state }) => `${id} has ${CRDT_DEFINITIONS[params.type].value(state.data)}`);
         return `the replicas still differ ${Math.round((world.now - Math.max(since, lastOperationAt)) / 1000)} ms after the last update or fault: ${descriptions.join(', ')}`;
       },
     };
@@ -225,8 +216,8 @@ const converged: CorrectnessProperty<CrdtParams> = {
 const createSometimesProperty = (
   description: string,
   judged: (params: CrdtParams) => boolean,
-  monitor: (params: CrdtParams) => PropertyMonitor,
-): CorrectnessProperty<CrdtParams> => ({
+  monitor: (params: CrdtParams) => PropertyMonitor<CrdtStates>,
+): CorrectnessProperty<CrdtParams, CrdtStates> => ({
   kind: 'sometimes',
   description,
   isChecked: judged,
@@ -236,11 +227,11 @@ const createSometimesProperty = (
 /** Creates a monitor that collects all updates and checks them once, at the end of the run. */
 const createEndOfRunMonitor = (
   findViolation: (registry: CrdtUpdateRegistry) => string | undefined,
-): PropertyMonitor => {
+): PropertyMonitor<CrdtStates> => {
   let registry: CrdtUpdateRegistry = {};
   return {
-    changed(_node, before: unknown, after: unknown) {
-      if (isCrdtReplicaState(after)) registry = withNewLocalUpdate(registry, before, after);
+    changed({ role, before, after }) {
+      if (role === 'replica' && after) registry = withNewLocalUpdate(registry, before, after);
       return undefined;
     },
     end: () => findViolation(registry),
@@ -260,10 +251,8 @@ const tombstoneCollected = createSometimesProperty(
   'A tombstone is garbage-collected after every replica has received it.',
   (params) => params.type === 'or-set' && params.collect,
   () => ({
-    changed: (node, before: unknown, after: unknown) =>
-      isCrdtReplicaState(before) &&
-      isCrdtReplicaState(after) &&
-      countTombstones(after) < countTombstones(before)
+    changed: ({ role, node, before, after }) =>
+      role === 'replica' && before && after && countTombstones(after) < countTombstones(before)
         ? `${node} garbage-collects tombstones`
         : undefined,
   }),

@@ -60,7 +60,6 @@ export type CrdtReplicaMessage =
   | OperationRejection;
 
 export interface CrdtReplicaState {
-  readonly kind: 'replica';
   readonly id: string;
   readonly data: CrdtState;
   /** The number of updates seen from each identity. The replica's own entry numbers its next update. */
@@ -167,7 +166,6 @@ export function createCrdtReplicaProtocol(
     start(ctx, disk) {
       const restored = disk as CrdtReplicaState | undefined;
       const state: CrdtReplicaState = restored ?? {
-        kind: 'replica',
         id: rules.createIdentity(ctx),
         data: rules.getDefinition(ctx.params.type).empty,
         versions: {},

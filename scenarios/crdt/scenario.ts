@@ -1,7 +1,4 @@
-import { createRetryingClient } from '../../src/sim/client.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
 import { crdtCalculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { crdtMetrics, createCrdtMetricsCollector } from './metrics.ts';
@@ -15,48 +12,9 @@ import {
 } from './presentation.ts';
 import { crdtPresets } from './presets.ts';
 import { crdtProperties } from './properties.ts';
-import {
-  createCrdtReplicaProtocol,
-  EMPTY_REPLICA_LABEL,
-  LOCAL_UPDATE_LABEL,
-  MERGED_STATE_LABEL,
-} from './protocol.ts';
+import { EMPTY_REPLICA_LABEL, LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 import { crdtQuestionGenerators } from './question-generators.ts';
-
-const ELEMENTS = ['a', 'b', 'c'];
-
-/** Each client talks only to its nearby replica. */
-const clientProtocol = createRetryingClient<CrdtParams>({
-  servers: (ctx) => ctx.nodesWithRole('replica'),
-  preferredServer: (ctx) => getCrdtReplicaForClient(ctx.nodeId, ctx.params),
-  thinkTime: (params) => params.think,
-  retryMs: () => 200,
-  timeoutMs: () => 200,
-  failover: 'up',
-  nextOperation(ctx, _n, op) {
-    if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * 1000) return undefined;
-    return ctx.random() < ctx.params.reads ? { f: 'read', key: '', value: null } : chooseUpdate(ctx, op);
-  },
-});
-
-function chooseUpdate(ctx: NodeContext<CrdtParams>, op: number) {
-  switch (ctx.params.type) {
-    case 'g-counter':
-      return { f: 'inc', key: '', value: ctx.randomInt(1, 3) };
-    case 'pn-counter':
-      return { f: ctx.random() < 0.5 ? 'inc' : 'dec', key: '', value: ctx.randomInt(1, 3) };
-    case 'or-set': {
-      const element = pickRandomElement(ctx, ELEMENTS);
-      return { f: ctx.random() < 0.6 ? 'add' : 'remove', key: '', value: element };
-    }
-    case 'lww-register':
-      return { f: 'write', key: '', value: `v${op}` };
-  }
-}
-
-/** Spreads clients evenly over the replicas, so that a partition leaves some on each side. */
-export const getCrdtReplicaForClient = (name: string, params: CrdtParams): string =>
-  `n${1 + Math.floor(((Number(name.slice(1)) - 1) * params.nodes) / Math.max(1, params.clients))}`;
+import { crdtRoles } from './roles.ts';
 
 export default defineScenario({
   id: 'crdt',
@@ -75,7 +33,7 @@ export default defineScenario({
   params: crdtParams,
   validateParams: validateCrdtParams,
   presets: crdtPresets,
-  roles: { replica: createCrdtReplicaProtocol(), client: clientProtocol },
+  roles: crdtRoles,
   actors: (params) => [
     ...Array.from({ length: params.nodes }, (_, i) => ({ id: `n${i + 1}`, role: 'replica' })),
     ...Array.from({ length: params.clients }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),

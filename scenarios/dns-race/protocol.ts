@@ -16,6 +16,7 @@ import {
   setTimer,
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 import type { DnsRaceParams } from './params.ts';
 
@@ -262,3 +263,12 @@ export const dnsClientsProtocol: Protocol<
     ],
   },
 };
+
+export const dnsRaceRoles = {
+  planner: dnsPlannerProtocol,
+  enactor: dnsEnactorProtocol,
+  dns: createDnsServiceProtocol(),
+  clients: dnsClientsProtocol,
+};
+
+export type DnsRaceStates = StatesByRole<typeof dnsRaceRoles>;

@@ -12,9 +12,8 @@ import {
   createDnsServiceProtocol,
   DNS_NODE_ID,
   type DnsActivePlanState,
-  dnsClientsProtocol,
-  dnsEnactorProtocol,
-  dnsPlannerProtocol,
+  type DnsRaceStates,
+  dnsRaceRoles,
   findEvents,
   matchEvent,
   PLANNER_NODE_ID,
@@ -25,9 +24,9 @@ const RACE_SEED = 1;
 
 const monitorDnsRecord =
   (findViolation: (before: DnsActivePlanState, after: DnsActivePlanState) => string | false) =>
-  (): PropertyMonitor => ({
-    changed(node, before, after, { now }) {
-      const violation = node === DNS_NODE_ID && before && after && findViolation(before, after);
+  (): PropertyMonitor<DnsRaceStates> => ({
+    changed({ role, before, after }, { now }) {
+      const violation = role === 'dns' && before && after && findViolation(before, after);
       return violation ? `${violation} at ${formatUsAsSeconds(now)}` : undefined;
     },
   });
@@ -110,12 +109,7 @@ export default defineScenario({
       seed: RACE_SEED,
     },
   },
-  roles: {
-    planner: dnsPlannerProtocol,
-    enactor: dnsEnactorProtocol,
-    dns: createDnsServiceProtocol(),
-    clients: dnsClientsProtocol,
-  },
+  roles: dnsRaceRoles,
   actors: (params) => [
     { id: PLANNER_NODE_ID, role: 'planner' },
     ...Array.from({ length: params.enactors }, (_, i) => ({ id: `e${i + 1}`, role: 'enactor' })),

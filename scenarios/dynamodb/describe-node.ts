@@ -9,14 +9,14 @@ import {
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
 import { formatOperationCall } from '../../src/sim/summary.ts';
-import type { TableCapacityState } from './capacity/protocol.ts';
+import type { TableCapacityStates } from './capacity/protocol.ts';
 import type { DynamoDbAppState } from './copies/app.ts';
-import type { BaseTableState, GsiState } from './copies/index/protocol.ts';
-import type { MrecRegionState } from './copies/mrec/protocol.ts';
-import type { MrscRegionState } from './copies/mrsc/state.ts';
-import type { PartitionReplicaState } from './copies/replicas/state.ts';
-import type { AccountItemState } from './copies/transactions/account.ts';
-import type { TransactionCoordinatorState } from './copies/transactions/coordinator.ts';
+import type { GsiState } from './copies/index/protocol.ts';
+import type { GsiStates } from './copies/index/roles.ts';
+import type { MrecStates } from './copies/mrec/roles.ts';
+import type { MrscStates } from './copies/mrsc/roles.ts';
+import type { ReplicationGroupStates } from './copies/replicas/roles.ts';
+import type { DynamoDbTransactionStates } from './copies/transactions/roles.ts';
 
 const describeApp = ({ active }: DynamoDbAppState): NodeDescription => ({
   fields: { Request: active && formatOperationCall(active.operation), Attempt: active?.attempt },
@@ -27,8 +27,15 @@ const listItems = (items: GsiState['items']) =>
 
 const DECISION_STATUSES = { open: 'uncommitted', commit: 'committed', cancel: 'rejected' } as const;
 
-export const describeNode = describeNodesByRole({
-  table: ({ table: { stats, partitions, index } }: TableCapacityState) => ({
+export const describeNode = describeNodesByRole<
+  TableCapacityStates &
+    GsiStates &
+    MrecStates &
+    MrscStates &
+    ReplicationGroupStates &
+    DynamoDbTransactionStates
+>({
+  table: ({ table: { stats, partitions, index } }) => ({
     fields: {
       Partitions: partitions.count,
       'Requests served': stats.served,
@@ -36,8 +43,8 @@ export const describeNode = describeNodesByRole({
       'Index backlog (write units)': index && Math.round(index.backlog),
     },
   }),
-  partition: ({ contents }: { contents: string }) => ({ fields: { Holds: contents || undefined } }),
-  replica: ({ role, disk, commit, leader }: PartitionReplicaState) => ({
+  partition: ({ contents }) => ({ fields: { Holds: contents || undefined } }),
+  replica: ({ role, disk, commit, leader }) => ({
     fields: {
       Role: role,
       Term: disk.term,
@@ -55,11 +62,11 @@ export const describeNode = describeNodesByRole({
       }),
     ),
   }),
-  base: ({ items, outbox }: BaseTableState) => ({
+  base: ({ items, outbox }) => ({
     fields: { Items: listItems(items), 'Updates not in the index': Object.values(outbox).flat().length },
   }),
-  gsi: ({ items }: GsiState) => ({ fields: { Items: listItems(items) } }),
-  coordinator({ ledger }: TransactionCoordinatorState) {
+  gsi: ({ items }) => ({ fields: { Items: listItems(items) } }),
+  coordinator({ ledger }) {
     const transactions = Object.entries(ledger);
     return {
       fields: { Undecided: transactions.filter(([, { decision }]) => decision === 'open').map(([id]) => id) },
@@ -69,16 +76,16 @@ export const describeNode = describeNodesByRole({
       })),
     };
   },
-  account: ({ balance, version, pending }: AccountItemState) => ({
+  account: ({ balance, version, pending }) => ({
     fields: { Balance: balance, Version: version, 'Prepared transactions': pending.map(({ tx }) => tx) },
   }),
-  region: ({ items, outbox }: MrecRegionState) => ({
+  region: ({ items, outbox }) => ({
     fields: {
       Items: listAssignments(items, ({ value, region }) => `${value} (from ${region})`),
       'Pending replication': outbox.length,
     },
   }),
-  strong: ({ registers, rounds, isIsolated }: MrscRegionState) => ({
+  strong: ({ registers, rounds, isIsolated }) => ({
     fields: {
       'Accepted values': listAssignments(registers, ({ accepted }) => accepted.value),
       'Promised ballots': listAssignments(registers, ({ promised }) => promised.n),

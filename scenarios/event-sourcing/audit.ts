@@ -1,5 +1,4 @@
-import type { PureMonitorReducer, ViolationMessage } from '../../src/sim/scenario.ts';
-import type { AccountClientState } from './client.ts';
+import type { PureMonitorReducer, StateChange, ViolationMessage } from '../../src/sim/scenario.ts';
 import {
   type AccountAggregate,
   applyAccountEvent,
@@ -7,10 +6,7 @@ import {
   type StoredAccountEvent,
   upcastEvent,
 } from './domain.ts';
-import type { CommandHandlerState } from './handler-state.ts';
-import type { ProjectionState } from './projection-state.ts';
-import { EVENT_STORE_NODE } from './protocol.ts';
-import type { EventStoreState } from './store.ts';
+import type { EventSourcingStates } from './roles.ts';
 
 /**
  * The event log as the property checks see it. They fold it independently and compare every other node's
@@ -41,10 +37,10 @@ export interface ObservedEventLogState {
 /** Builds a property fold that runs `checkEvent` on every newly appended event. */
 export const createAppendedEventMonitor =
   (checkEvent: (event: StoredAccountEvent, log: AccountEventLog) => ViolationMessage) =>
-  (): PureMonitorReducer<ObservedEventLogState> => ({
+  (): PureMonitorReducer<ObservedEventLogState, EventSourcingStates> => ({
     start: { log: [] },
-    changed(observed, node, _before, after) {
-      const log = node === EVENT_STORE_NODE && after ? (after as EventStoreState).log : observed.log;
+    changed(observed, { role, after }) {
+      const log = role === 'store' && after ? after.log : observed.log;
       if (log === observed.log) return observed;
       for (const event of log) {
         const violation = observed.log.includes(event) ? undefined : checkEvent(event, log);
@@ -56,28 +52,32 @@ export const createAppendedEventMonitor =
 
 /** Builds a property fold that checks each state change of the other nodes against the store's log. */
 export const createStateMatchesLogMonitor =
-  (checkState: (log: AccountEventLog, node: string, after: unknown, before: unknown) => ViolationMessage) =>
-  (): PureMonitorReducer<ObservedEventLogState> => ({
+  (checkState: (log: AccountEventLog, change: StateChange<EventSourcingStates>) => ViolationMessage) =>
+  (): PureMonitorReducer<ObservedEventLogState, EventSourcingStates> => ({
     start: { log: [] },
-    changed(observed, node, before, after) {
+    changed(observed, change) {
+      const { role, after } = change;
       if (after === undefined) return observed;
-      if (node === EVENT_STORE_NODE) {
-        const { log } = after as EventStoreState;
+      if (role === 'store') {
+        const { log } = after;
         return log === observed.log ? observed : { log };
       }
-      return checkState(observed.log, node, after, before) ?? observed;
+      return checkState(observed.log, change) ?? observed;
     },
   });
 
-export const getActiveAccountCommand = (state: unknown) => (state as Partial<CommandHandlerState>).active;
-export const getProjectionDurableState = (state: unknown) =>
-  (state as Partial<ProjectionState> | undefined)?.disk;
+/** Returns the command that a handler is working on after the change. */
+export const getActiveAccountCommand = ({ role, after }: StateChange<EventSourcingStates>) =>
+  role === 'handler' ? after?.active : undefined;
+
+/** The mailer is a projection too, with an outbox. */
+export const isProjectionChange = (change: StateChange<EventSourcingStates>) =>
+  change.role === 'projection' || change.role === 'mailer';
 
 /** Returns the highest log position that a node has observed. */
-export function getHighestSeenLogPosition(state: unknown): number {
-  const { inbox, handledPosition } = state as Partial<ProjectionState>;
-  if (handledPosition !== undefined) return Math.max(handledPosition, inbox?.at(-1)?.position ?? 0);
-  const { lastResult } = state as Partial<AccountClientState>;
-  if (lastResult) return lastResult.position;
-  return getActiveAccountCommand(state)?.tail.at(-1)?.position ?? 0;
+export function getHighestSeenLogPosition(change: StateChange<EventSourcingStates>): number {
+  if (isProjectionChange(change))
+    return Math.max(change.after?.handledPosition ?? 0, change.after?.inbox.at(-1)?.position ?? 0);
+  if (change.role === 'client') return change.after?.lastResult?.position ?? 0;
+  return getActiveAccountCommand(change)?.tail.at(-1)?.position ?? 0;
 }

@@ -6,10 +6,8 @@ import {
   listAssignments,
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
-import type { AccountClientState } from './client.ts';
-import type { CommandHandlerState } from './handler-state.ts';
 import type { ProjectionState } from './projection-state.ts';
-import type { EventStoreState, MailProviderState, SnapshotCacheState } from './store.ts';
+import type { EventSourcingStates } from './roles.ts';
 
 const listBalances = (accounts: Readonly<Record<string, { cents: number; version: number }>>) =>
   listAssignments(accounts, ({ cents, version }) => `${(cents / 100).toFixed(2)} (version ${version})`);
@@ -29,12 +27,12 @@ const describeProjection = ({
   },
 });
 
-export const describeNode = describeNodesByRole({
-  handler: ({ active, queue }: CommandHandlerState) => ({
+export const describeNode = describeNodesByRole<EventSourcingStates>({
+  handler: ({ active, queue }) => ({
     fields: { Phase: active?.phase ?? 'idle', Retries: active?.retries, 'Queued commands': queue.length },
   }),
-  cache: ({ snapshots }: SnapshotCacheState) => ({ fields: { Snapshots: listBalances(snapshots) } }),
-  store: ({ log, subscribers }: EventStoreState) => ({
+  cache: ({ snapshots }) => ({ fields: { Snapshots: listBalances(snapshots) } }),
+  store: ({ log, subscribers }) => ({
     fields: { Events: log.length, Subscribers: subscribers },
     log: describeList({ title: 'Event log' }, log, ({ stream, type }) => ({
       label: `${stream} ${type}`,
@@ -43,11 +41,11 @@ export const describeNode = describeNodesByRole({
   }),
   projection: describeProjection,
   mailer: describeProjection,
-  provider: ({ sent }: MailProviderState) => ({
+  provider: ({ sent }) => ({
     fields: { 'Emails sent': sent.length },
     log: describeList({ title: 'Emails' }, sent, ({ eventName }) => ({ label: eventName })),
   }),
-  client: ({ commandCount, lastRead }: AccountClientState) => ({
+  client: ({ commandCount, lastRead }) => ({
     fields: {
       'Commands sent': commandCount,
       'Last read': lastRead && listBalances({ [lastRead.account]: lastRead }),

@@ -1,10 +1,9 @@
 import type { MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
-import type { AccountClientState, AccountCommandResult, BalanceRead } from './client.ts';
+import type { AccountCommandResult, BalanceRead } from './client.ts';
 import { getBalanceDeltaCents, type StoredAccountEvent, upcastEvent } from './domain.ts';
-import type { CommandHandlerState } from './handler-state.ts';
-import type { ProjectionState } from './projection-state.ts';
-import { BALANCE_PROJECTION_NODE, EVENT_STORE_NODE, MAIL_PROVIDER_NODE } from './protocol.ts';
+import { BALANCE_PROJECTION_NODE, MAIL_PROVIDER_NODE } from './protocol.ts';
+import type { EventSourcingStates } from './roles.ts';
 import type { EventStoreState, MailProviderState } from './store.ts';
 
 export const eventSourcingMetrics = {
@@ -56,7 +55,7 @@ export const eventSourcingMetrics = {
   },
 } as const;
 
-export function createEventSourcingMetricsCollector(): MetricsCollector {
+export function createEventSourcingMetricsCollector(): MetricsCollector<EventSourcingStates> {
   let log: readonly StoredAccountEvent[] = [];
   let initialEventCount = 0;
   const appendedAtUs = new Map<number, number>();
@@ -88,24 +87,21 @@ export function createEventSourcingMetricsCollector(): MetricsCollector {
 
   return {
     eventKinds: ['invoke', 'return'],
-    changed(node, before, after, { now }) {
+    changed({ role, node, before, after }, { now }) {
       if (after === undefined) return undefined;
-      if (node === EVENT_STORE_NODE && (after as EventStoreState).log !== log)
-        recordStoreState(after as EventStoreState, now);
-      else if (node === MAIL_PROVIDER_NODE) ({ sent: sentMails } = after as MailProviderState);
-      const active = (after as Partial<CommandHandlerState>).active;
-      const previousCommand = (before as Partial<CommandHandlerState> | undefined)?.active;
-      if (active && active.phase === 'decide' && previousCommand?.phase === 'load')
+      if (role === 'store' && after.log !== log) recordStoreState(after, now);
+      if (role === 'provider') sentMails = after.sent;
+      if (role === 'handler' && after.active?.phase === 'decide' && before?.active?.phase === 'load') {
+        const { active } = after;
         loads.push({ cached: active.retries === 0 && active.base.version > 0, count: active.tail.length });
-      const projection = after as Partial<ProjectionState>;
-      if (projection.disk) {
-        const earlier = before as ProjectionState | undefined;
+      }
+      if (role === 'projection' || role === 'mailer') {
         // The counter resets on restart, so only increases are added to the total.
-        const newDuplicates = (projection.duplicateCount ?? 0) - (earlier?.duplicateCount ?? 0);
+        const newDuplicates = after.duplicateCount - (before?.duplicateCount ?? 0);
         duplicateCounts.set(node, (duplicateCounts.get(node) ?? 0) + Math.max(0, newDuplicates));
-        const at = projection.handledPosition ?? 0;
-        if (earlier && at > earlier.handledPosition && earlier.replayTo > 0)
-          replayed += at - earlier.handledPosition;
+        const at = after.handledPosition;
+        if (before && at > before.handledPosition && before.replayTo > 0)
+          replayed += at - before.handledPosition;
         if (node === BALANCE_PROJECTION_NODE) {
           handled = at;
           for (let position = initialEventCount + 1; position <= at; position++)
@@ -113,9 +109,9 @@ export function createEventSourcingMetricsCollector(): MetricsCollector {
         }
       }
       maxLagEvents = Math.max(maxLagEvents, log.length - handled);
-      const client = after as Partial<AccountClientState>;
-      if (client.lastRead) reads.set(client.lastRead.op, client.lastRead);
-      if (client.lastResult) results.set(client.lastResult.id, client.lastResult);
+      if (role !== 'client') return undefined;
+      if (after.lastRead) reads.set(after.lastRead.op, after.lastRead);
+      if (after.lastResult) results.set(after.lastResult.id, after.lastResult);
       return undefined;
     },
     event(event) {

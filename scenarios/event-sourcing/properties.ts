@@ -6,39 +6,34 @@ import {
   createStateMatchesLogMonitor,
   getActiveAccountCommand,
   getHighestSeenLogPosition,
-  getProjectionDurableState,
   isJsonEqual,
+  isProjectionChange,
   type ObservedEventLogState,
   rebuildAccountAtVersion,
 } from './audit.ts';
-import type { AccountClientState } from './client.ts';
 import { formatCentsAsEuros, formatStreamVersion, upcastEvent } from './domain.ts';
 import { type EventSourcingParams, getEventSourcingRunLengthMs } from './params.ts';
-import type { BalanceRow, ProjectionState } from './projection-state.ts';
-import { EVENT_STORE_NODE, MAIL_PROVIDER_NODE, SNAPSHOT_CACHE_NODE } from './protocol.ts';
-import {
-  type EventStoreState,
-  getStreamEvents,
-  type MailProviderState,
-  type SnapshotCacheState,
-} from './store.ts';
+import type { BalanceRow } from './projection-state.ts';
+import type { EventSourcingStates } from './roles.ts';
+import { getStreamEvents } from './store.ts';
 
 interface ExposedLog extends ObservedEventLogState {
   /** Events up to this position have been observed outside the store. */
   readonly highestSeenPosition: number;
 }
 
-const checkAppendOnly = (): PureMonitorReducer<ExposedLog> => ({
+const checkAppendOnly = (): PureMonitorReducer<ExposedLog, EventSourcingStates> => ({
   start: { log: [], highestSeenPosition: 0 },
-  changed(observed, node, before, after) {
+  changed(observed, change) {
+    const { role, before, after } = change;
     if (after === undefined) return observed;
-    if (node !== EVENT_STORE_NODE) {
-      const highestSeenPosition = Math.max(observed.highestSeenPosition, getHighestSeenLogPosition(after));
+    if (role !== 'store') {
+      const highestSeenPosition = Math.max(observed.highestSeenPosition, getHighestSeenLogPosition(change));
       return highestSeenPosition === observed.highestSeenPosition
         ? observed
         : { ...observed, highestSeenPosition };
     }
-    const { log } = after as EventStoreState;
+    const { log } = after;
     if (log === observed.log) return observed;
     // After a crash, only the events that another node has observed must still exist.
     const immutableEvents =
@@ -70,11 +65,16 @@ const describeRow = ({ cents, declined, at }: BalanceRow): string =>
 /**
  * Remembers the row that each projection had at each version, and checks that a replay produces the same row.
  */
-const checkDeterministicReplay = (): PureMonitorReducer<Readonly<Record<string, BalanceRow>>> => ({
+const checkDeterministicReplay = (): PureMonitorReducer<
+  Readonly<Record<string, BalanceRow>>,
+  EventSourcingStates
+> => ({
   start: {},
-  changed(observed, node, before, after) {
-    const view = getProjectionDurableState(after)?.view;
-    if (!view || view === getProjectionDurableState(before)?.view) return observed;
+  changed(observed, change) {
+    if (!isProjectionChange(change)) return observed;
+    const { node, before, after } = change;
+    const view = after?.disk.view;
+    if (!view || view === before?.disk.view) return observed;
     let next = observed;
     for (const [stream, row] of Object.entries(view)) {
       const key = `${node} ${stream}@${row.version}`;
@@ -90,7 +90,10 @@ const checkDeterministicReplay = (): PureMonitorReducer<Readonly<Record<string, 
 /** This is long enough for every lost message to be requested again several times. */
 const STABLE_PERIOD_US = 1_200_000;
 
-export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSourcingParams>> = {
+export const eventSourcingProperties: Record<
+  string,
+  CorrectnessProperty<EventSourcingParams, EventSourcingStates>
+> = {
   'append-only log': {
     kind: 'always',
     description:
@@ -121,12 +124,12 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     kind: 'always',
     description:
       'Loading a snapshot and the events after it gives the same state as replaying the whole stream (Fowler 2005; Young 2010).',
-    fold: createStateMatchesLogMonitor((log, node, after) => {
-      const { snapshots } = after as Partial<SnapshotCacheState>;
-      for (const [stream, snapshot] of Object.entries(node === SNAPSHOT_CACHE_NODE ? (snapshots ?? {}) : {}))
+    fold: createStateMatchesLogMonitor((log, change) => {
+      const { role, node, after } = change;
+      for (const [stream, snapshot] of Object.entries(role === 'cache' && after ? after.snapshots : {}))
         if (rebuildAccountAtVersion(log, stream, snapshot.version).cents !== snapshot.cents)
           return `snapshot ${stream}@${snapshot.version} has a balance of ${formatCentsAsEuros(snapshot.cents)}, but the events add up to ${formatCentsAsEuros(rebuildAccountAtVersion(log, stream, snapshot.version).cents)}`;
-      const active = getActiveAccountCommand(after);
+      const active = getActiveAccountCommand(change);
       if (!active?.account) return undefined;
       const { version, cents } = active.account;
       const expectedCents = rebuildAccountAtVersion(log, active.command.account, version).cents;
@@ -138,9 +141,11 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
   'projections match the log': {
     kind: 'always',
     description: 'Each row of a read model reflects every event up to the row’s version exactly once.',
-    fold: createStateMatchesLogMonitor((log, node, after, before) => {
-      const view = getProjectionDurableState(after)?.view;
-      if (!view || view === getProjectionDurableState(before)?.view) return undefined;
+    fold: createStateMatchesLogMonitor((log, change) => {
+      if (!isProjectionChange(change)) return undefined;
+      const { node, before, after } = change;
+      const view = after?.disk.view;
+      if (!view || view === before?.disk.view) return undefined;
       for (const [stream, row] of Object.entries(view)) {
         const { cents } = rebuildAccountAtVersion(log, stream, row.version);
         if (row.cents !== cents)
@@ -153,9 +158,11 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     kind: 'always',
     description:
       'A checkpoint never gets ahead of the applied events, so a crash cannot cause an event to be skipped.',
-    fold: createStateMatchesLogMonitor((log, node, after, before) => {
-      const disk = getProjectionDurableState(after);
-      if (!disk || disk === getProjectionDurableState(before)) return undefined;
+    fold: createStateMatchesLogMonitor((log, change) => {
+      if (!isProjectionChange(change)) return undefined;
+      const { node, before, after } = change;
+      const disk = after?.disk;
+      if (!disk || disk === before?.disk) return undefined;
       const lost = log.find(
         (e) => e.position <= disk.checkpoint && e.version > (disk.view[e.stream]?.version ?? 0),
       );
@@ -175,11 +182,10 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     isChecked: (params) => params.mailer,
     fold: () => ({
       start: [] as readonly string[],
-      changed(sentReceipts: readonly string[], node, before, after) {
-        const [previous, current] = [
-          getProjectionDurableState(before)?.outbox,
-          getProjectionDurableState(after)?.outbox,
-        ];
+      changed(sentReceipts: readonly string[], change) {
+        if (!isProjectionChange(change)) return sentReceipts;
+        const { node, before, after } = change;
+        const [previous, current] = [before?.disk.outbox, after?.disk.outbox];
         if (!previous || !current || previous === current) return sentReceipts;
         const requeued = current.find(
           (eventName) => !previous.includes(eventName) && sentReceipts.includes(eventName),
@@ -200,9 +206,9 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     isGuaranteed: (params) => params.idempotencyKeyTtl >= getEventSourcingRunLengthMs(params),
     fold: () => ({
       start: null,
-      changed(observed, node, _before, after) {
-        if (node !== MAIL_PROVIDER_NODE || !after) return observed;
-        const { sent } = after as MailProviderState;
+      changed(observed, { role, after }) {
+        if (role !== 'provider' || !after) return observed;
+        const { sent } = after;
         const duplicate = sent.find((mail, i) => sent.findIndex((x) => x.eventName === mail.eventName) < i);
         return duplicate ? `the receipt for ${duplicate.eventName} was sent twice` : observed;
       },
@@ -212,8 +218,8 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     kind: 'always',
     description:
       'Every event that a handler reads is upcast to the current schema, no matter how old it is (Young, Versioning in an Event Sourced System).',
-    fold: createStateMatchesLogMonitor((log, node, after) => {
-      const active = getActiveAccountCommand(after);
+    fold: createStateMatchesLogMonitor((log, change) => {
+      const active = getActiveAccountCommand(change);
       if (!active?.account || active.phase === 'load' || active.phase === 'cache') return undefined;
       const skipped = getStreamEvents(log, active.command.account).find(
         (e) =>
@@ -222,22 +228,22 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
           !active.tail.some((f) => f.version === e.version),
       );
       return skipped
-        ? `${node} ignores ${formatStreamVersion(skipped)}, a schema v${skipped.schema} event, when it validates a command`
+        ? `${change.node} ignores ${formatStreamVersion(skipped)}, a schema v${skipped.schema} event, when it validates a command`
         : undefined;
     }),
   },
   'responses match the log': {
     kind: 'always',
     description: 'The result that a client receives matches the event stored at the reported version.',
-    fold: createStateMatchesLogMonitor((log, node, after) => {
-      const { lastResult: describeRow } = after as Partial<AccountClientState>;
-      if (!describeRow) return undefined;
-      const event = log.find((e) => e.stream === describeRow.account && e.version === describeRow.version);
-      if (event?.command === describeRow.id && upcastEvent(event).type === describeRow.kind) return undefined;
+    fold: createStateMatchesLogMonitor((log, { role, node, after }) => {
+      const result = role === 'client' ? after?.lastResult : undefined;
+      if (!result) return undefined;
+      const event = log.find((e) => e.stream === result.account && e.version === result.version);
+      if (event?.command === result.id && upcastEvent(event).type === result.kind) return undefined;
       const actualText = event
         ? `that version belongs to ${event.command || 'the initial history'}`
         : 'the log has no such event';
-      return `${node} was told that ${describeRow.id} was stored as ${describeRow.account}@${describeRow.version}, but ${actualText}`;
+      return `${node} was told that ${result.id} was stored as ${result.account}@${result.version}, but ${actualText}`;
     }),
   },
   'read-your-writes': {
@@ -248,14 +254,10 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     isGuaranteed: (params) => params.wait,
     fold: () => ({
       start: null,
-      changed(observed, node, before, after) {
-        const read = (after as Partial<AccountClientState> | undefined)?.lastRead;
-        if (
-          !read ||
-          read === (before as Partial<AccountClientState> | undefined)?.lastRead ||
-          read.version >= read.requiredVersion
-        )
-          return observed;
+      changed(observed, { role, node, before, after }) {
+        if (role !== 'client') return observed;
+        const read = after?.lastRead;
+        if (!read || read === before?.lastRead || read.version >= read.requiredVersion) return observed;
         return `${node} wrote ${read.account}@${read.requiredVersion} and then read ${read.account}@${read.version}`;
       },
     }),
@@ -274,9 +276,9 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
           stablePeriod.observe(e);
           return undefined;
         },
-        changed(node, _before, after, world) {
-          if (node === EVENT_STORE_NODE && after && (after as EventStoreState).log !== log) {
-            log = (after as EventStoreState).log;
+        changed({ role, after }, world) {
+          if (role === 'store' && after && after.log !== log) {
+            log = after.log;
             lastAppendUs = world.now;
           }
           return undefined;
@@ -292,12 +294,11 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
             world.now - Math.max(since, lastAppendUs, params.rebuildAt * 1000) < STABLE_PERIOD_US + catchUpUs
           )
             return undefined;
-          for (const { id, role } of world.actors) {
-            const disk = getProjectionDurableState(world.state(id));
-            if (!disk) continue;
+          for (const { id, state } of world.listStates('projection', 'mailer')) {
+            const { disk } = state;
             const unapplied = log.find((e) => (disk.view[e.stream]?.version ?? 0) < e.version);
             if (unapplied) return `${id} never applies ${formatStreamVersion(unapplied)}`;
-            const unsent = role === 'mailer' ? disk.outbox[0] : undefined;
+            const unsent = world.getState('mailer', id)?.disk.outbox[0];
             if (unsent) return `the receipt for ${unsent} is never sent`;
           }
           return undefined;
@@ -309,24 +310,24 @@ export const eventSourcingProperties: Record<string, CorrectnessProperty<EventSo
     kind: 'sometimes',
     description: 'Two commands are validated against the same version, and the store rejects one of them.',
     monitor: () => ({
-      changed: (_node, _before, after) =>
-        (getActiveAccountCommand(after ?? {})?.retries ?? 0) > 0 ? 'a handler retries' : undefined,
+      changed: (change) =>
+        (getActiveAccountCommand(change)?.retries ?? 0) > 0 ? 'a handler retries' : undefined,
     }),
   },
   'an event is delivered twice': {
     kind: 'sometimes',
     description: 'A projection receives an event that it has already applied.',
     monitor: () => ({
-      changed: (_node, _before, after) =>
-        ((after as Partial<ProjectionState> | undefined)?.duplicateCount ?? 0) > 0 ? 'absorbed' : undefined,
+      changed: (change) =>
+        isProjectionChange(change) && (change.after?.duplicateCount ?? 0) > 0 ? 'absorbed' : undefined,
     }),
   },
   'a decision changes after a conflict': {
     kind: 'sometimes',
     description: 'A command that was valid at the version first read is declined after the reload.',
     monitor: () => ({
-      changed(_node, _before, after) {
-        const active = getActiveAccountCommand(after ?? {});
+      changed(change) {
+        const active = getActiveAccountCommand(change);
         return active?.draft?.type === 'Declined' && active.retries > 0 ? active.command.id : undefined;
       },
     }),

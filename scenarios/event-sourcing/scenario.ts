@@ -1,14 +1,9 @@
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { accountClientProtocol } from './client.ts';
 import { describeNode } from './describe-node.ts';
-import { createCommandHandlerProtocol } from './handler.ts';
-import { DEFAULT_COMMAND_HANDLER_RULES } from './handler-state.ts';
 import { createEventSourcingMetricsCollector, eventSourcingMetrics } from './metrics.ts';
-import { mailerProtocol, mutants } from './mutants.ts';
+import { mutants } from './mutants.ts';
 import { eventSourcingParams, getEventSourcingRunLengthMs } from './params.ts';
 import { eventSourcingPresentation } from './presentation.ts';
-import { createProjectionProtocol } from './projection.ts';
-import { DEFAULT_PROJECTION_RULES } from './projection-state.ts';
 import { eventSourcingProperties } from './properties.ts';
 import {
   BALANCE_PROJECTION_NODE,
@@ -18,12 +13,7 @@ import {
   SNAPSHOT_CACHE_NODE,
 } from './protocol.ts';
 import { eventSourcingQuestionGenerators } from './question-generators.ts';
-import {
-  createEventStoreProtocol,
-  DEFAULT_EVENT_STORE_RULES,
-  mailProviderProtocol,
-  snapshotCacheProtocol,
-} from './store.ts';
+import { eventSourcingRoles } from './roles.ts';
 
 export default defineScenario({
   id: 'event-sourcing',
@@ -125,15 +115,7 @@ export default defineScenario({
       ],
     },
   },
-  roles: {
-    handler: createCommandHandlerProtocol(DEFAULT_COMMAND_HANDLER_RULES),
-    cache: snapshotCacheProtocol,
-    store: createEventStoreProtocol(DEFAULT_EVENT_STORE_RULES),
-    projection: createProjectionProtocol(DEFAULT_PROJECTION_RULES),
-    mailer: mailerProtocol,
-    provider: mailProviderProtocol,
-    client: accountClientProtocol,
-  },
+  roles: eventSourcingRoles,
   actors: (params) => [
     ...Array.from({ length: params.handlers }, (_, i) => ({ id: `h${i + 1}`, role: 'handler' })),
     ...(params.snapshotEvery > 0 ? [{ id: SNAPSHOT_CACHE_NODE, role: 'cache' }] : []),
@@ -156,7 +138,7 @@ export default defineScenario({
   }),
   targets: {
     appending: (world) =>
-      world.actors.find((a) => a.role === 'handler' && world.state(a.id)?.active?.phase === 'append')?.id,
+      world.listStates('handler').find(({ state }) => state.active?.phase === 'append')?.id,
   },
   faultModel: [...NON_BYZANTINE_FAULTS, 'delay'],
   properties: eventSourcingProperties,

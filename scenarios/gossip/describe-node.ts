@@ -1,7 +1,9 @@
 /** What the live simulator shows about each node. */
+
 import { describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
-import type { RumorNodeState, RumorWriterState } from './rumor/protocol.ts';
+import type { RumorStates } from './rumor/protocol.ts';
 import type { SwimMemberState, SwimPeerStatus } from './swim/membership.ts';
+import type { SwimStates } from './swim/protocol.ts';
 
 function describeMember({ incarnation, view, probe }: SwimMemberState): NodeDescription {
   const listPeers = (status: SwimPeerStatus['status']) =>
@@ -17,14 +19,14 @@ function describeMember({ incarnation, view, probe }: SwimMemberState): NodeDesc
   };
 }
 
-export const describeNode = describeNodesByRole({
-  node: ({ item, isInfective }: RumorNodeState) => ({
+export const describeNode = describeNodesByRole<RumorStates & SwimStates>({
+  node: ({ item, isInfective }) => ({
     fields: {
       Value: item && (item.value ?? 'deleted (death certificate)'),
       Version: item?.version,
       Spreading: isInfective,
     },
   }),
-  writer: ({ writes }: RumorWriterState) => ({ fields: { Writes: writes } }),
+  writer: ({ writes }) => ({ fields: { Writes: writes } }),
   member: describeMember,
 });

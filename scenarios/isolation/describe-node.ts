@@ -1,7 +1,6 @@
 /** What the live simulator shows about each node. */
 
 import { describeList, describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { ClientState } from './client.ts';
 import {
   type Database,
   getVersion,
@@ -10,7 +9,7 @@ import {
   type Transaction,
 } from './database.ts';
 import type { IsolationParams } from './params.ts';
-import type { ServerState } from './server.ts';
+import type { IsolationStates } from './roles.ts';
 import { formatResult, formatSql, type Row } from './sql.ts';
 
 const VERSION_STATUSES = { active: 'uncommitted', committed: 'committed', aborted: 'rejected' } as const;
@@ -34,15 +33,15 @@ function describeReadLocks(
   return targets.length === 0 ? [] : [`${name} on ${targets.join(' and ')}`];
 }
 
-export const describeNode = describeNodesByRole({
-  client: ({ attempt, pending, results }: ClientState, { workload, retries }: IsolationParams) => ({
+export const describeNode = describeNodesByRole<IsolationStates, IsolationParams>({
+  client: ({ attempt, pending, results }, { workload, retries }) => ({
     fields: {
       'Rows read': results.flatMap((result) => (result.rows ? formatResult(result) : [])).join('; ') || null,
       Running: pending ? formatSql(pending, workload.table) : null,
       Attempt: retries > 0 ? attempt : undefined,
     },
   }),
-  database({ db }: ServerState, { level }: IsolationParams) {
+  database({ db }, { level }) {
     const active = db.transactions.filter(({ status }) => status === 'active');
     const tracked = db.transactions.filter(({ status }) => status !== 'aborted' && active.length > 0);
     const isTracked = (name: string) => tracked.some((transaction) => transaction.name === name);

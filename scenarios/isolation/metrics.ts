@@ -1,8 +1,8 @@
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import type { Database } from './database.ts';
 import { findAnomalies } from './history.ts';
-import { DATABASE_ID, matchEvent } from './protocol.ts';
-import type { ServerState } from './server.ts';
+import { matchEvent } from './protocol.ts';
+import type { IsolationStates } from './roles.ts';
 
 /** Maps the checker's name for each anomaly to the metric that reports it. */
 export const ANOMALY_METRICS: Readonly<Record<string, string>> = {
@@ -29,12 +29,12 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   ),
 };
 
-export function createMetricsCollector(): MetricsCollector {
+export function createMetricsCollector(): MetricsCollector<IsolationStates> {
   let db: Database | undefined;
   const abortedClients: string[] = [];
   return {
-    changed(node, _before, after?: ServerState) {
-      if (node === DATABASE_ID && after) db = after.db;
+    changed({ role, after }) {
+      if (role === 'database' && after) db = after.db;
       return undefined;
     },
     eventKinds: ['send', 'note'],

@@ -1,6 +1,5 @@
 import type { IsolationLevel as CheckerLevel } from '../../src/sim/history.ts';
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
-import type { ClientState } from './client.ts';
 import {
   type Database,
   findTransaction,
@@ -10,8 +9,7 @@ import {
 } from './database.ts';
 import { findAnomalies } from './history.ts';
 import type { IsolationParams } from './params.ts';
-import { DATABASE_ID } from './protocol.ts';
-import type { ServerState } from './server.ts';
+import type { IsolationStates } from './roles.ts';
 import type { CommittedState } from './workloads.ts';
 
 export const CHECKS = {
@@ -32,9 +30,11 @@ const CHECKER_LEVELS: Readonly<Record<IsolationLevel, CheckerLevel>> = {
 const countEnded = (db: Database) => db.transactions.filter(({ status }) => status !== 'active').length;
 
 /** Runs the check whenever a transaction ends. */
-const monitorOutcomes = (check: (db: Database) => string | false | undefined): PropertyMonitor => ({
-  changed: (node, before?: ServerState, after?: ServerState) =>
-    (node === DATABASE_ID &&
+const monitorOutcomes = (
+  check: (db: Database) => string | false | undefined,
+): PropertyMonitor<IsolationStates> => ({
+  changed: ({ role, before, after }) =>
+    (role === 'database' &&
       after &&
       (!before || countEnded(after.db) !== countEnded(before.db)) &&
       check(after.db)) ||
@@ -61,12 +61,12 @@ const getCommittedState = (db: Database): CommittedState => ({
   ),
 });
 
-function monitorDurability(): PropertyMonitor {
+function monitorDurability(): PropertyMonitor<IsolationStates> {
   const acknowledged = new Set<string>();
   return {
-    changed(node, _before, after: ClientState | undefined, world) {
-      if (after?.outcome === 'committed') acknowledged.add(node);
-      const server: ServerState | undefined = world.state(DATABASE_ID);
+    changed({ role, node, after }, world) {
+      if (role === 'client' && after?.outcome === 'committed') acknowledged.add(node);
+      const server = world.getState('database');
       const isLost = (client: string) =>
         server?.db.transactions.every((one) => one.client !== client || one.status !== 'committed');
       const lost = [...acknowledged].find(isLost);
@@ -75,14 +75,12 @@ function monitorDurability(): PropertyMonitor {
   };
 }
 
-function findUnfinishedClient(world: LiveSimulationState): string | undefined {
-  const client = world.actors.find(
-    ({ id, role }) => role === 'client' && world.isUp(id) && !world.state(id).outcome,
-  );
+function findUnfinishedClient(world: LiveSimulationState<IsolationStates>): string | undefined {
+  const client = world.listStates('client').find(({ state }) => !state.outcome);
   return client && `${client.id} has not finished when the run ends`;
 }
 
-export const properties: Record<string, CorrectnessProperty<IsolationParams>> = {
+export const properties: Record<string, CorrectnessProperty<IsolationParams, IsolationStates>> = {
   [CHECKS.serializable]: {
     kind: 'always',
     description:

@@ -1,6 +1,5 @@
 import { parseDistribution } from '../../src/sim/random.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { clientProtocol } from './client.ts';
 import { describeNode } from './describe-node.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';
 import { getTurnOrder, isolationParams, TURN_MS } from './params.ts';
@@ -9,7 +8,7 @@ import { mutants, presets } from './presets.ts';
 import { properties } from './properties.ts';
 import { DATABASE_ID } from './protocol.ts';
 import { questionGenerators } from './question-generators.ts';
-import { createServerProtocol } from './server.ts';
+import { isolationRoles } from './roles.ts';
 import { getClientId } from './workloads.ts';
 
 const LATENCY = parseDistribution('fixed:100', 'latency');
@@ -34,7 +33,7 @@ export default defineScenario({
       ? `This workload has ${params.workload.programs.length} transactions, so order can contain only 1 and 2.`
       : undefined,
   presets,
-  roles: { client: clientProtocol, database: createServerProtocol() },
+  roles: isolationRoles,
   actors: ({ workload }) => [
     ...workload.programs.map((_, i) => ({ id: getClientId(i), role: 'client' })),
     { id: DATABASE_ID, role: 'database' },

@@ -1,12 +1,10 @@
 /** What the live simulator shows about each node. */
 
 import { describeList, describeNodesByRole, getCommitStatus } from '../../src/sim/node-description.ts';
-import type { ClusterState, Partition } from './consumers/cluster.ts';
-import type { ConsumerState } from './consumers/consumer.ts';
-import type { ControllerState } from './replication/controller.ts';
-import type { BrokerState } from './replication/leader.ts';
-import type { ProducerState } from './replication/producer.ts';
+import type { Partition } from './consumers/cluster.ts';
+import type { ConsumerGroupStates } from './consumers/roles.ts';
 import type { PartitionMetadata } from './replication/protocol.ts';
+import type { ReplicationStates } from './replication/roles.ts';
 
 const describeMetadata = ({ leader, epoch, isr }: PartitionMetadata) => ({
   Leader: leader,
@@ -19,8 +17,8 @@ const listByPartition = (
   getValue: (partition: Partition) => string | number,
 ) => partitions.map((partition, i) => `p${i}=${getValue(partition)}`);
 
-export const describeNode = describeNodesByRole({
-  broker: ({ log, highWatermark, metadata }: BrokerState) => ({
+export const describeNode = describeNodesByRole<ConsumerGroupStates & ReplicationStates>({
+  broker: ({ log, highWatermark, metadata }) => ({
     fields: { 'High watermark': highWatermark, 'Log end offset': log.length, ...describeMetadata(metadata) },
     log: describeList(
       { title: 'Log', groupName: 'leader epoch', firstIndex: 0 },
@@ -32,11 +30,11 @@ export const describeNode = describeNodesByRole({
       }),
     ),
   }),
-  controller: ({ metadata }: ControllerState) => ({ fields: describeMetadata(metadata) }),
-  producer: ({ metadata, completed }: ProducerState) => ({
+  controller: ({ metadata }) => ({ fields: describeMetadata(metadata) }),
+  producer: ({ metadata, completed }) => ({
     fields: { Leader: metadata.leader, 'Sends completed': completed },
   }),
-  cluster: ({ partitions, members }: ClusterState) => ({
+  cluster: ({ partitions, members }) => ({
     fields: {
       'Group members': Object.keys(members),
       Owners: listByPartition(partitions, ({ owner }) => owner?.member ?? 'none'),
@@ -44,7 +42,7 @@ export const describeNode = describeNodesByRole({
       Lag: listByPartition(partitions, ({ records, committed }) => records.length - committed),
     },
   }),
-  consumer: ({ step, positions, batch }: ConsumerState) => ({
+  consumer: ({ step, positions, batch }) => ({
     fields: {
       Step: step,
       Positions: positions.map(({ partition, offset }) => `p${partition}=${offset}`),

@@ -8,11 +8,9 @@ import {
 } from '../../src/sim/node-description.ts';
 import type { StreamConsumerState } from './load/consumer.ts';
 import type { ProducerFleetState } from './load/producers.ts';
+import type { KinesisLoadStates } from './load/roles.ts';
 import type { KinesisStreamState } from './load/stream.ts';
-import type { LeaseTableState } from './workers/lease-table.ts';
-import type { OrderedProducerState } from './workers/producer.ts';
-import type { KclWorkerState } from './workers/state.ts';
-import type { KclSourceStreamState } from './workers/stream.ts';
+import type { KclStates } from './workers/roles.ts';
 
 const describeProducers = ({ producers }: ProducerFleetState): NodeDescription => ({
   fields: {
@@ -40,7 +38,7 @@ const describeConsumer = ({ consumer }: StreamConsumerState): NodeDescription =>
   },
 });
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<KinesisLoadStates & KclStates>({
   producers: describeProducers,
   crowd: describeProducers,
   stream: describeStream,
@@ -49,23 +47,23 @@ export const describeNode = describeNodesByRole({
   reader: describeConsumer,
   enhanced: describeConsumer,
   'enhanced reader': describeConsumer,
-  writer: ({ storedCount, plan }: OrderedProducerState) => ({
+  writer: ({ storedCount, plan }) => ({
     fields: { 'Records stored': `${storedCount} of ${plan.length}` },
   }),
-  log: ({ shards }: KclSourceStreamState) => ({
+  log: ({ shards }) => ({
     fields: {
       'Open shards': shards.filter(({ open }) => open).map(({ id }) => id),
       Records: shards.map(({ id, records }) => `${id}=${records.length}`),
     },
   }),
-  leases: ({ rows }: LeaseTableState) => ({
+  leases: ({ rows }) => ({
     fields: {
       Owners: rows.map(({ shard, owner }) => `${shard}=${owner ?? 'none'}`),
       Checkpoints: rows.map(({ shard, ended, checkpoint }) => `${shard}=${ended ? 'SHARD_END' : checkpoint}`),
       'Lease counters': rows.map(({ shard, counter }) => `${shard}=${counter}`),
     },
   }),
-  worker: ({ leases, processed }: KclWorkerState) => ({
+  worker: ({ leases, processed }) => ({
     fields: {
       Leases: Object.keys(leases),
       Positions: listAssignments(leases, ({ position }) => position),

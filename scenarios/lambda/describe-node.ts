@@ -2,10 +2,10 @@
 
 import type { LambdaEnvironmentPool } from '../../src/sim/aws/environments.ts';
 import { describeList, describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
-import type { DeadLetterQueueState } from './dead-letters.ts';
-import type { AsyncEventQueueState, QueuedAsyncEvent } from './events/queue.ts';
-import type { ShardPollerState, StreamLambdaState } from './records/stream.ts';
-import type { ExecutionEnvironmentState } from './requests/frontend.ts';
+import type { QueuedAsyncEvent } from './events/queue.ts';
+import type { AsyncInvocationStates } from './events/roles.ts';
+import type { EventSourceMappingStates } from './records/roles.ts';
+import type { LambdaRequestStates } from './requests/roles.ts';
 import type { InvocationStats } from './stats.ts';
 
 const describeFunction = ({
@@ -28,14 +28,16 @@ const OUTCOME_STATUSES = {
   lost: 'rejected',
 } as const;
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<
+  AsyncInvocationStates & EventSourceMappingStates & LambdaRequestStates
+>({
   front: describeFunction,
   fleet: describeFunction,
   function: describeFunction,
-  env: ({ phase }: ExecutionEnvironmentState) => ({
+  env: ({ phase }) => ({
     fields: { Phase: phase === 'none' ? 'shut down' : phase },
   }),
-  queue({ events }: AsyncEventQueueState) {
+  queue({ events }) {
     const count = (outcome: QueuedAsyncEvent['outcome']) =>
       events.filter((event) => event.outcome === outcome).length;
     return {
@@ -51,7 +53,7 @@ export const describeNode = describeNodesByRole({
       })),
     };
   },
-  shard: ({ arrivalTimesUs, checkpoint, batch }: ShardPollerState) => ({
+  shard: ({ arrivalTimesUs, checkpoint, batch }) => ({
     fields: {
       Checkpoint: checkpoint,
       Backlog: arrivalTimesUs.length - checkpoint,
@@ -59,10 +61,10 @@ export const describeNode = describeNodesByRole({
       Attempt: batch?.attempt,
     },
   }),
-  consumer: ({ processed, blockingShard }: StreamLambdaState) => ({
+  consumer: ({ processed, blockingShard }) => ({
     fields: { 'Batches processed': processed.length, 'Blocked shard': blockingShard ?? null },
   }),
-  dlq: ({ items }: DeadLetterQueueState) => ({
+  dlq: ({ items }) => ({
     fields: { 'Queue depth': items.length },
     log: describeList({ title: 'Dead letters' }, items, (label) => ({ label })),
   }),

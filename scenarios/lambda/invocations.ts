@@ -5,35 +5,32 @@ import type {
   MetricsCollector,
   PropertyMonitor,
 } from '../../src/sim/scenario.ts';
-import type { LambdaInvocationAuditor } from './audit.ts';
+import type { AsyncInvocationStates } from './events/roles.ts';
 import type { LambdaFunctionParams } from './params.ts';
-import type { InvocationStats } from './stats.ts';
+import type { LambdaRequestStates } from './requests/roles.ts';
 
 /** Properties and metrics that apply to every invocation, whatever its source. */
 
-/** The audit and the statistics that record a function's invocations. */
-export interface InvocationAuditorAndStats {
-  readonly audit: LambdaInvocationAuditor;
-  readonly stats: InvocationStats;
-}
+/** A run has the roles of only one of the two variants that share these checks. */
+type InvocationStates = Partial<LambdaRequestStates & AsyncInvocationStates>;
 
-const getRecorders = (world: LiveSimulationState): InvocationAuditorAndStats | undefined => {
-  const state = (world.state('lambda') ?? world.state('function')) as
-    | { account?: InvocationAuditorAndStats }
-    | undefined;
-  return state?.account;
-};
+/** Returns the auditor and statistics, which are kept by whichever node of the run plays Lambda itself. */
+const getRecorders = (world: LiveSimulationState<InvocationStates>) =>
+  (world.getState('front') ?? world.getState('fleet') ?? world.getState('function'))?.account;
 
 /** Creates a monitor that checks the audit at every sample and state event, and at the end of the run. */
-const createAuditMonitor = (name: string): (() => PropertyMonitor) => {
-  const findViolation = (world: LiveSimulationState) => getRecorders(world)?.audit.violations.get(name);
+const createAuditMonitor = (name: string): (() => PropertyMonitor<InvocationStates>) => {
+  const findViolation = (world: LiveSimulationState<InvocationStates>) =>
+    getRecorders(world)?.audit.violations.get(name);
   return () => ({
     event: (e, world) => (e.kind === 'sample' || e.kind === 'state' ? findViolation(world) : undefined),
     end: findViolation,
   });
 };
 
-export const invocationProperties: Readonly<Record<string, CorrectnessProperty<LambdaFunctionParams>>> = {
+export const invocationProperties: Readonly<
+  Record<string, CorrectnessProperty<LambdaFunctionParams, InvocationStates>>
+> = {
   'concurrency limit respected': {
     kind: 'always',
     description:
@@ -140,9 +137,13 @@ export const invocationMetrics: Readonly<Record<string, MetricDefinition>> = {
   timed_out: { unit: 'requests', description: 'requests that hit the function timeout' },
 };
 
-export const collectInvocationMetrics = (world: LiveSimulationState): Record<string, number> => {
+export const collectInvocationMetrics = (
+  world: LiveSimulationState<InvocationStates>,
+): Record<string, number> => {
   const account = getRecorders(world);
   return account ? account.stats.toMetrics(world.now, account.audit.peak) : {};
 };
 
-export const createInvocationMetricsCollector = (): MetricsCollector => ({ end: collectInvocationMetrics });
+export const createInvocationMetricsCollector = (): MetricsCollector<InvocationStates> => ({
+  end: collectInvocationMetrics,
+});

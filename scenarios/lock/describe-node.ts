@@ -1,12 +1,10 @@
 /** What the live simulator shows about each node. */
 
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { LockClientState } from './client.ts';
-import type { LockServerState } from './register.ts';
-import type { FencedStorageState } from './storage.ts';
+import type { LockStates } from './roles.ts';
 
-export const describeNode = describeNodesByRole({
-  server: ({ role, leader, disk: { promised, accepted } }: LockServerState) => ({
+export const describeNode = describeNodesByRole<LockStates>({
+  server: ({ role, leader, disk: { promised, accepted } }) => ({
     fields: {
       Role: role.kind,
       'Lock holder': accepted.lock.holder,
@@ -16,7 +14,7 @@ export const describeNode = describeNodesByRole({
       Waiting: role.kind === 'leader' ? role.waiting.map(({ from }) => from) : undefined,
     },
   }),
-  client: ({ lease, update, completedUpdates }: LockClientState) => ({
+  client: ({ lease, update, completedUpdates }) => ({
     fields: {
       'Believes it holds the lock': lease !== null,
       'Fencing token': lease?.token ?? update?.token ?? null,
@@ -24,7 +22,7 @@ export const describeNode = describeNodesByRole({
       'Updates completed': completedUpdates,
     },
   }),
-  storage: ({ disk }: FencedStorageState) => ({
+  storage: ({ disk }) => ({
     fields: {
       Value: disk.value,
       Version: disk.version,

@@ -1,6 +1,7 @@
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
-import { detectLockGrant, detectStorageWrite, isLockClientState, LeaseHolderTracker } from './properties.ts';
+import { detectLockGrant, detectStorageWrite, LeaseHolderTracker } from './properties.ts';
+import type { LockStates } from './roles.ts';
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   overlap_ms: {
@@ -32,7 +33,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
-export function createLockMetricsCollector(): MetricsCollector {
+export function createLockMetricsCollector(): MetricsCollector<LockStates> {
   const holders = new LeaseHolderTracker();
   const waitingSinceUs = new Map<string, number>();
   const waitsUs: number[] = [];
@@ -58,16 +59,17 @@ export function createLockMetricsCollector(): MetricsCollector {
   };
   return {
     eventKinds: ['send'],
-    changed(node, before, after, world) {
-      if (detectLockGrant(before, after)) grants++;
-      const write = detectStorageWrite(before, after);
+    changed(change, world) {
+      const { role, node, after } = change;
+      if (detectLockGrant(change)) grants++;
+      const write = detectStorageWrite(change);
       if (write) {
         updates++;
         if (write.baseVersion !== write.overwritten.version) lostUpdates++;
       }
-      if (!isLockClientState(before ?? after)) return undefined;
-      const hasAcquired = holders.onStateChange(node, before, after);
-      if (isLockClientState(after) && after.pendingAcquire) {
+      if (role !== 'client') return undefined;
+      const hasAcquired = holders.onStateChange(change);
+      if (after?.pendingAcquire) {
         if (!waitingSinceUs.has(node)) waitingSinceUs.set(node, world.now);
       } else {
         const from = waitingSinceUs.get(node);

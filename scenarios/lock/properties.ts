@@ -4,29 +4,21 @@ import type {
   CorrectnessProperty,
   LiveSimulationState,
   PureMonitorReducer,
+  StateChange,
   ViolationMessage,
 } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import type { LockClientLease, LockClientState } from './client.ts';
+import type { LockClientLease } from './client.ts';
 import {
   canDeposedLeaderRenew,
   getLeaseDriftMarginFraction,
   isLockSplitBrainImpossible,
   type LockParams,
 } from './params.ts';
-import type { LockServerState } from './register.ts';
-import type { FencedStorageState } from './storage.ts';
-
-export const isLockServerState = (state: unknown): state is LockServerState =>
-  typeof state === 'object' && state !== null && 'role' in state;
-export const isLockClientState = (state: unknown): state is LockClientState =>
-  typeof state === 'object' && state !== null && 'pendingAcquire' in state;
-const isFencedStorageState = (state: unknown): state is FencedStorageState =>
-  typeof state === 'object' && state !== null && 'disk' in state && !('role' in state);
-
+import type { LockStates } from './roles.ts';
 /** Returns the grant that a server made in this state change, if any. */
-export function detectLockGrant(before: unknown, after: unknown): Grant | undefined {
-  if (!isLockServerState(before) || !isLockServerState(after)) return undefined;
+export function detectLockGrant({ role, before, after }: StateChange<LockStates>): Grant | undefined {
+  if (role !== 'server' || !before || !after) return undefined;
   const oldRole = before.role;
   const newRole = after.role;
   if (oldRole.kind !== 'leader' || newRole.kind !== 'leader' || !oldRole.isReady || !newRole.isReady)
@@ -44,24 +36,24 @@ interface Grant {
   readonly ballot: number;
 }
 
-const tokensGrow: CorrectnessProperty<LockParams> = {
+const tokensGrow: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'always',
   description:
     'No token is issued twice, and later terms issue higher tokens, so the lock service has one holder at a time.',
   isGuaranteed: isLockSplitBrainImpossible,
-  fold: (): PureMonitorReducer<readonly Grant[]> => ({
+  fold: (): PureMonitorReducer<readonly Grant[], LockStates> => ({
     start: [],
-    changed(grants, node, before, after) {
-      const grant = detectLockGrant(before, after);
+    changed(grants, change) {
+      const grant = detectLockGrant(change);
       if (!grant) return grants;
       const { token, holder, requestId, ballot } = grant;
       for (const earlier of grants) {
         if (earlier.token === token && earlier.requestId !== requestId)
-          return `${node} grants the lock to ${holder} with token ${token}, which was already issued to ${earlier.holder}`;
+          return `${change.node} grants the lock to ${holder} with token ${token}, which was already issued to ${earlier.holder}`;
         // A deposed leader may learn late of a grant from its own term, so grants are ordered by ballot, not
         // by time.
         if (earlier.ballot <= ballot ? token < earlier.token : token > earlier.token)
-          return `${node} grants the lock to ${holder} with token ${token}, but ${earlier.holder} was already issued token ${earlier.token}`;
+          return `${change.node} grants the lock to ${holder} with token ${token}, but ${earlier.holder} was already issued token ${earlier.token}`;
       }
       return [...grants, grant];
     },
@@ -69,43 +61,38 @@ const tokensGrow: CorrectnessProperty<LockParams> = {
 };
 
 /** Returns the write that the storage accepted in this state change, if any. */
-export function detectStorageWrite(before: unknown, after: unknown) {
-  if (
-    !isFencedStorageState(before) ||
-    !isFencedStorageState(after) ||
-    before.disk.version === after.disk.version
-  )
-    return undefined;
+export function detectStorageWrite({ role, before, after }: StateChange<LockStates>) {
+  if (role !== 'storage' || !before || !after || before.disk.version === after.disk.version) return undefined;
   return {
     ...requireDefined(after.disk.lastWrite, 'the write that changed the version'),
     overwritten: before.disk,
   };
 }
 
-const fenced: CorrectnessProperty<LockParams> = {
+const fenced: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'always',
   description:
     'Storage never accepts a write with a lower token than one it has already seen (Kleppmann 2016; Chubby’s sequencers).',
   isGuaranteed: (params) => params.fencing,
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, LockStates> => ({
     start: null,
-    changed(unchanged, _node, before, after) {
-      const write = detectStorageWrite(before, after);
+    changed(unchanged, change) {
+      const write = detectStorageWrite(change);
       if (!write || write.token >= write.overwritten.highestToken) return unchanged;
       return `storage accepts a write from ${write.client} with token ${write.token} after seeing token ${write.overwritten.highestToken}`;
     },
   }),
 };
 
-const nothingLost: CorrectnessProperty<LockParams> = {
+const nothingLost: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'always',
   description:
     'No client overwrites an update that it has not read. Preventing this is the purpose of the lock.',
   isGuaranteed: (params) => params.fencing && isLockSplitBrainImpossible(params),
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, LockStates> => ({
     start: null,
-    changed(unchanged, _node, before, after) {
-      const write = detectStorageWrite(before, after);
+    changed(unchanged, change) {
+      const write = detectStorageWrite(change);
       if (!write || write.baseVersion === write.overwritten.version) return unchanged;
       const lastWriter = write.overwritten.lastWrite?.client;
       return `${write.client} read version ${write.baseVersion} but overwrites version ${write.overwritten.version}${lastWriter ? ` from ${lastWriter}` : ''}, so an update is lost`;
@@ -113,15 +100,15 @@ const nothingLost: CorrectnessProperty<LockParams> = {
   }),
 };
 
-const mutualExclusion: CorrectnessProperty<LockParams> = {
+const mutualExclusion: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'always',
   description:
     'No two clients believe they hold the lock at the same time. No lock service can guarantee this if clients can be paused.',
   isGuaranteed: () => false,
-  fold: (): PureMonitorReducer<Readonly<Record<string, number>>> => ({
+  fold: (): PureMonitorReducer<Readonly<Record<string, number>>, LockStates> => ({
     start: {},
-    changed(holding, node, _before, after) {
-      const token = isLockClientState(after) ? after.lease?.token : undefined;
+    changed(holding, { role, node, after }) {
+      const token = role === 'client' ? after?.lease?.token : undefined;
       if (holding[node] === token) return holding;
       const { [node]: _previous, ...others } = holding;
       if (token === undefined) return others;
@@ -139,9 +126,10 @@ export class LeaseHolderTracker {
   readonly paused = new Set<string>();
   readonly #resumedAtUs = new Map<string, number>();
   /** Returns true if the client has just acquired a lease. */
-  onStateChange(node: string, before: unknown, after: unknown): boolean {
-    const hadLease = isLockClientState(before) && before.lease !== null;
-    if (isLockClientState(after) && after.lease) this.leases.set(node, after.lease);
+  onStateChange({ role, node, before, after }: StateChange<LockStates>): boolean {
+    if (role !== 'client') return false;
+    const hadLease = before !== undefined && before.lease !== null;
+    if (after?.lease) this.leases.set(node, after.lease);
     else this.leases.delete(node);
     return !hadLease && this.leases.has(node);
   }
@@ -158,7 +146,7 @@ export class LeaseHolderTracker {
   }
 }
 
-const leasesDoNotOverlap: CorrectnessProperty<LockParams> = {
+const leasesDoNotOverlap: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'always',
   description:
     'Each lease expires on its holder’s clock before the next one starts. Paused holders are excluded because they cannot check their clocks (Gray & Cheriton 1989).',
@@ -174,11 +162,11 @@ const leasesDoNotOverlap: CorrectnessProperty<LockParams> = {
         if (event.kind === 'fault') holders.onFault(event);
         return undefined;
       },
-      changed(node, before, after, world): ViolationMessage {
-        if (!holders.onStateChange(node, before, after)) return undefined;
+      changed(change, world): ViolationMessage {
+        if (!holders.onStateChange(change)) return undefined;
         for (const [other, lease] of holders.leases)
-          if (other !== node && !holders.isPausedOrJustResumed(other, world.now))
-            return `${node} acquires the lock with token ${holders.leases.get(node)?.token} while ${other} is running and still holds it with token ${lease.token}`;
+          if (other !== change.node && !holders.isPausedOrJustResumed(other, world.now))
+            return `${change.node} acquires the lock with token ${holders.leases.get(change.node)?.token} while ${other} is running and still holds it with token ${lease.token}`;
         return undefined;
       },
     };
@@ -194,7 +182,7 @@ const getLivenessLimitUs = (params: LockParams) =>
   1000 *
   (params.loss > 0 ? 3 : 1);
 
-const lockBecomesFree: CorrectnessProperty<LockParams> = {
+const lockBecomesFree: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'eventually',
   description: 'When all servers are up, leases expire, so a client never waits forever for a failed holder.',
   monitor(params) {
@@ -207,26 +195,20 @@ const lockBecomesFree: CorrectnessProperty<LockParams> = {
         stability.observe(event);
         return undefined;
       },
-      changed(node, before, after, world) {
-        if (isLockClientState(before ?? after)) {
-          if (isLockClientState(after) && after.pendingAcquire) {
+      changed({ role, node, after }, world) {
+        if (role === 'client') {
+          if (after?.pendingAcquire) {
             if (!waitingSinceUs.has(node)) waitingSinceUs.set(node, world.now);
           } else waitingSinceUs.delete(node);
-          if (isLockClientState(after) && after.lease) lastHeldUs = world.now;
+          if (after?.lease) lastHeldUs = world.now;
         }
         return undefined;
       },
-      end(world: LiveSimulationState) {
+      end(world: LiveSimulationState<LockStates>) {
         const limitUs = getLivenessLimitUs(params);
         // Clients are allowed to stay down, since leases exist to handle exactly that.
         const others = world.actors.filter((a) => a.role !== 'client');
-        const since = stability.getStableSinceUs({
-          now: world.now,
-          traffic: world.traffic,
-          actors: others,
-          isUp: (id) => world.isUp(id),
-          state: (id) => world.state(id),
-        });
+        const since = stability.getStableSinceUs(world, others);
         if (since === undefined || world.now - Math.max(since, lastHeldUs) < limitUs) return undefined;
         for (const [node, at] of waitingSinceUs)
           if (world.now - at >= limitUs)
@@ -237,7 +219,7 @@ const lockBecomesFree: CorrectnessProperty<LockParams> = {
   },
 };
 
-const expiresDuringPause: CorrectnessProperty<LockParams> = {
+const expiresDuringPause: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'sometimes',
   description: 'A lease expires while its holder is paused, and another client acquires the lock.',
   monitor() {
@@ -248,29 +230,27 @@ const expiresDuringPause: CorrectnessProperty<LockParams> = {
         if (event.kind === 'fault') holders.onFault(event);
         return undefined;
       },
-      changed: (node, before, after) =>
-        holders.onStateChange(node, before, after) && holders.leases.size > 1
-          ? `${node} acquires the lock while the previous holder is paused`
+      changed: (change) =>
+        holders.onStateChange(change) && holders.leases.size > 1
+          ? `${change.node} acquires the lock while the previous holder is paused`
           : undefined,
     };
   },
 };
 
-const twoLeaders: CorrectnessProperty<LockParams> = {
+const twoLeaders: CorrectnessProperty<LockParams, LockStates> = {
   kind: 'sometimes',
   description: 'Two servers act as leader at the same time, in different terms.',
   monitor: () => ({
-    changed(node, _before, after, world) {
-      if (!isLockServerState(after) || after.role.kind !== 'leader') return undefined;
-      return world.actors.find(({ id }) => {
-        const other: unknown = id === node ? undefined : world.state(id);
-        return isLockServerState(other) && other.role.kind === 'leader';
-      })?.id;
+    changed({ role, node, after }, world) {
+      if (role !== 'server' || after?.role.kind !== 'leader') return undefined;
+      return world.listStates('server').find(({ id, state }) => id !== node && state.role.kind === 'leader')
+        ?.id;
     },
   }),
 };
 
-export const properties: Record<string, CorrectnessProperty<LockParams>> = {
+export const properties: Record<string, CorrectnessProperty<LockParams, LockStates>> = {
   'monotonic fencing tokens': tokensGrow,
   'stale tokens are rejected': fenced,
   'no lost updates': nothingLost,

@@ -4,32 +4,26 @@ import { describeNode } from './describe-node.ts';
 import { createLockMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';
 import { findLockHighlightSpan, formatLockAssumptionsFooter, formatLockHeadline } from './presentation.ts';
-import { isLockClientState, isLockServerState, properties } from './properties.ts';
+import { properties } from './properties.ts';
 import { STORAGE_NODE_ID } from './protocol.ts';
 import { lockQuestionGenerators } from './question-generators.ts';
-import { DEFAULT_LOCK_SERVER_RULES, type LockServerState } from './register.ts';
+import { DEFAULT_LOCK_SERVER_RULES } from './register.ts';
+import { type LockStates, lockRoles } from './roles.ts';
 import { createLockServerProtocol } from './server.ts';
 import { createFencedStorageProtocol, DEFAULT_FENCED_STORAGE_RULES } from './storage.ts';
 
-const listServers = (world: LiveSimulationState): { id: string; state: LockServerState }[] =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    return isLockServerState(state) ? [{ id, state }] : [];
-  });
-
 /** Returns the leader with the highest ballot. */
-const findLeader = (world: LiveSimulationState) =>
-  listServers(world)
+const findLeader = (world: LiveSimulationState<LockStates>) =>
+  world
+    .listStates('server')
     .filter((s) => s.state.role.kind === 'leader')
     .sort((a, b) => b.state.disk.promised - a.state.disk.promised)[0]?.id;
 
-const listHolders = (world: LiveSimulationState, step?: string) =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    return isLockClientState(state) && state.lease && (step === undefined || state.update?.step === step)
-      ? [id]
-      : [];
-  });
+const listHolders = (world: LiveSimulationState<LockStates>, step?: string) =>
+  world
+    .listStates('client')
+    .filter(({ state }) => state.lease && (step === undefined || state.update?.step === step))
+    .map(({ id }) => id);
 
 const REPLICATED_SETTINGS = {
   servers: 3,
@@ -169,11 +163,7 @@ export default defineScenario({
       seed: 11,
     },
   },
-  roles: {
-    server: createLockServerProtocol(),
-    storage: createFencedStorageProtocol(),
-    client: createLockClientProtocol(),
-  },
+  roles: lockRoles,
   actors: (params) => [
     ...Array.from({ length: params.servers }, (_, i) => ({ id: `l${i + 1}`, role: 'server' })),
     ...Array.from({ length: params.clients }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
@@ -190,7 +180,8 @@ export default defineScenario({
     leader: findLeader,
     replica(world) {
       const leaderId = findLeader(world);
-      return listServers(world)
+      return world
+        .listStates('server')
         .map((s) => s.id)
         .filter((id) => id !== leaderId);
     },

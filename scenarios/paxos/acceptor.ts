@@ -13,7 +13,7 @@ export function createPaxosAcceptor(
         persisted === undefined
           ? { promised: 0, accepted: {} }
           : rules.recoverDisk(persisted as PaxosAcceptorDurableState);
-      const state: PaxosAcceptorState = { kind: 'acceptor', disk };
+      const state: PaxosAcceptorState = { disk };
       if (persisted === undefined) return [state, setStateLabel('idle')];
       return [
         state,

@@ -11,13 +11,12 @@ import {
   type NodeDescription,
   type NodeLog,
 } from '../../src/sim/node-description.ts';
+import type { PaxosStates } from './protocol.ts';
 import type {
   MultiPaxosLeaderState,
   PaxosAcceptorState,
   PaxosCommand,
-  PaxosLearnerState,
   PaxosLogAndStateMachine,
-  PaxosProposerState,
 } from './state.ts';
 
 const formatCommand = ({ id, op }: PaxosCommand): string =>
@@ -55,9 +54,9 @@ function describeAcceptor({ disk: { promised, accepted } }: PaxosAcceptorState):
   };
 }
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<PaxosStates>({
   acceptor: describeAcceptor,
-  proposer: (state: PaxosProposerState) => ({
+  proposer: (state) => ({
     fields: {
       Phase: state.phase,
       Ballot: state.ballot || null,
@@ -67,7 +66,7 @@ export const describeNode = describeNodesByRole({
       'Accepted by': state.acceptedBy,
     },
   }),
-  leader: ({ role, ballot, leader, replica, inFlight }: MultiPaxosLeaderState) => ({
+  leader: ({ role, ballot, leader, replica, inFlight }) => ({
     fields: {
       Role: role,
       Ballot: ballot || null,
@@ -77,7 +76,7 @@ export const describeNode = describeNodesByRole({
     },
     log: describeSlots(replica, inFlight),
   }),
-  learner: ({ replica }: PaxosLearnerState) => ({
+  learner: ({ replica }) => ({
     fields: { 'Chosen slots': Object.keys(replica.log).length, 'Applied slots': replica.applied.length },
     log: describeSlots(replica),
   }),

@@ -5,8 +5,9 @@ import {
   MAX_VISIBLE_LOG_ENTRIES,
   type ReplicaLogsAtMoment,
 } from '../../src/sim/evidence.ts';
+import type { StateChange } from '../../src/sim/scenario.ts';
+import type { PaxosStates } from './protocol.ts';
 import { PAXOS_NO_OP_COMMAND, type PaxosAcceptorDurableState } from './state.ts';
-import { isPaxosRoleState } from './vote-history.ts';
 
 type Votes = ReadonlyMap<string, PaxosAcceptorDurableState['accepted']>;
 
@@ -18,8 +19,8 @@ export class PaxosLeaderChangeVoteRecorder {
   readonly #currentVotes = new Map<string, PaxosAcceptorDurableState['accepted']>();
   readonly #takeovers = new Map<number, Votes>();
 
-  onStateChange(node: string, after: unknown): void {
-    if (isPaxosRoleState(after, 'acceptor')) this.#currentVotes.set(node, after.disk.accepted);
+  onStateChange({ role, node, after }: StateChange<PaxosStates>): void {
+    if (role === 'acceptor' && after) this.#currentVotes.set(node, after.disk.accepted);
   }
 
   recordTakeover(at: number): void {

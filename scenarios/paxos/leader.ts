@@ -53,7 +53,6 @@ export function createMultiPaxosLeader(
     start(ctx, persisted) {
       const disk = (persisted ?? INITIAL_BALLOT_RESERVATION) as BallotReservation;
       const state: MultiPaxosLeaderState = {
-        kind: 'leader',
         disk,
         role: 'standby',
         ballot: persisted === undefined ? 0 : disk.reserved,

@@ -33,7 +33,7 @@ export function createPaxosLearner(
 ): PaxosRoleProtocol<PaxosLearnerState, Timer, 'Accepted' | 'Chosen' | 'Heartbeat'> {
   return {
     start: (ctx) => [
-      { kind: 'learner', votes: [], replica: EMPTY_PAXOS_REPLICA, leader: null, highestChosenSlot: 0 },
+      { votes: [], replica: EMPTY_PAXOS_REPLICA, leader: null, highestChosenSlot: 0 },
       setStateLabel('learning', ctx.params.multi ? 'slot 1 next' : ''),
       ...scheduleCatchUp(ctx),
     ],

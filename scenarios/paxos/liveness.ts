@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';
-import { isPaxosRoleState } from './vote-history.ts';
+import type { PaxosStates } from './protocol.ts';
 
 /**
  * Liveness holds only once the network is stable. No protocol can do better (Fischer, Lynch & Paterson 1985).
@@ -35,7 +35,7 @@ class StabilityTracker {
    * Returns the time since which both quorums have been reachable, or `undefined` if they are not reachable
    * now.
    */
-  getStableSinceUs(world: LiveSimulationState, params: PaxosParams): number | undefined {
+  getStableSinceUs(world: LiveSimulationState<PaxosStates>, params: PaxosParams): number | undefined {
     const acceptorsUp = world.actors.filter((a) => a.role === 'acceptor' && world.isUp(a.id)).length;
     const areOthersUp = world.actors.every(
       (a) => a.role === 'acceptor' || a.role === 'learner' || world.isUp(a.id),
@@ -54,9 +54,13 @@ class StabilityTracker {
 const checkAtEnd =
   (
     getGraceMs: (params: PaxosParams) => number,
-    check: (world: LiveSimulationState, sinceUs: number, lastSuccessUs: number) => string | undefined,
+    check: (
+      world: LiveSimulationState<PaxosStates>,
+      sinceUs: number,
+      lastSuccessUs: number,
+    ) => string | undefined,
   ) =>
-  (params: PaxosParams): PropertyMonitor => {
+  (params: PaxosParams): PropertyMonitor<PaxosStates> => {
     const stability = new StabilityTracker(params);
     let lastSuccessUs = -1;
     return {
@@ -77,7 +81,9 @@ const checkAtEnd =
 const estimateBallotMs = (params: PaxosParams) => 4 * params.latency.mean + 2 * params.fsync.mean;
 const getLastStartMs = (params: PaxosParams) => (params.proposers - 1) * params.gap;
 
-export const paxosLivenessProperties: Readonly<Record<string, CorrectnessProperty<PaxosParams>>> = {
+export const paxosLivenessProperties: Readonly<
+  Record<string, CorrectnessProperty<PaxosParams, PaxosStates>>
+> = {
   termination: {
     kind: 'eventually',
     description:
@@ -95,15 +101,11 @@ export const paxosLivenessProperties: Readonly<Record<string, CorrectnessPropert
               10 * params.wait.mean +
               getLastStartMs(params),
       (world) => {
-        const hasSucceeded = world.actors.some((a) => {
-          const state: unknown = world.state(a.id);
-          return isPaxosRoleState(state, 'proposer') && state.phase === 'done';
-        });
+        const hasSucceeded = world.listStates('proposer').some(({ state }) => state.phase === 'done');
         if (!hasSucceeded) return `no proposer has completed a ballot after ${formatUsAsMs(world.now)}`;
-        const uninformed = world.actors.find((a) => {
-          const state: unknown = world.state(a.id);
-          return isPaxosRoleState(state, 'learner') && state.replica.applied.length === 0;
-        });
+        const uninformed = world
+          .listStates('learner')
+          .find(({ state }) => state.replica.applied.length === 0);
         return (
           uninformed &&
           `${uninformed.id} still has not learned the chosen value at ${formatUsAsMs(world.now)}`
@@ -141,16 +143,14 @@ export const paxosLivenessProperties: Readonly<Record<string, CorrectnessPropert
           () => 4 * params.electionTimeout.mean + graceUs / 1000,
           (world) => {
             const target = progress.findLast((r) => r.at <= world.now - graceUs)?.slots ?? 0;
-            for (const { id } of world.actors) {
-              const state: unknown = world.state(id);
-              if (isPaxosRoleState(state, 'learner') && state.replica.applied.length < target)
+            for (const { id, state } of world.listStates('learner'))
+              if (state.replica.applied.length < target)
                 return `${id} has applied ${state.replica.applied.length} slots, but another replica had applied ${target} as of ${formatUsAsMs(graceUs)} ago`;
-            }
             return undefined;
           },
         )(params),
-        changed(_node, _before, after, world) {
-          const slots = isPaxosRoleState(after, 'leader') ? after.replica.applied.length : 0;
+        changed({ role, after }, world) {
+          const slots = role === 'leader' && after ? after.replica.applied.length : 0;
           if (slots > (progress.at(-1)?.slots ?? 0)) progress.push({ at: world.now, slots });
           return undefined;
         },

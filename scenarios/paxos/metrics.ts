@@ -10,11 +10,11 @@ import {
 import { PaxosLeaderChangeVoteRecorder } from './evidence.ts';
 import { getPhase2QuorumSize, type PaxosParams } from './params.ts';
 import { findHeadlineNoOpSlots } from './presentation.ts';
+import type { PaxosStates } from './protocol.ts';
 import { PAXOS_NO_OP_COMMAND } from './state.ts';
 import {
   EMPTY_PAXOS_VOTE_HISTORY,
   findChosenBallot,
-  isPaxosRoleState,
   listSlotsWithChangedVotes,
   type PaxosVoteHistory,
   updatePaxosVoteHistory,
@@ -71,7 +71,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   sent_client: defineMessageCountMetric('client requests and responses'),
 };
 
-export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollector {
+export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollector<PaxosStates> {
   const tally = new MetricCounters();
   const { counts } = tally;
   const calls = new PendingOperationTracker();
@@ -83,10 +83,11 @@ export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollect
   const uninformed = new Set(Array.from({ length: params.learners }, (_, i) => `l${i + 1}`));
 
   return {
-    changed(node, before, after, world) {
-      slotRecorder.onStateChange(node, after);
+    changed(change, world) {
+      const { role, node, before, after } = change;
+      slotRecorder.onStateChange(change);
       const previous = history;
-      history = updatePaxosVoteHistory(history, node, before, after);
+      history = updatePaxosVoteHistory(history, change);
       for (const slot of listSlotsWithChangedVotes(previous, history)) {
         if (
           !findChosenBallot(history, slot, getPhase2QuorumSize(params)) ||
@@ -102,25 +103,17 @@ export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollect
           }
       }
       if (
-        isPaxosRoleState(after, 'learner') &&
+        role === 'learner' &&
+        after &&
         after.replica.log[1] &&
         uninformed.delete(node) &&
         uninformed.size === 0
       )
         if (firstBallotUs !== undefined) counts.learned_ms = (world.now - firstBallotUs) / 1000;
-      if (
-        isPaxosRoleState(after, 'proposer') &&
-        isPaxosRoleState(before, 'proposer') &&
-        after.abandonedBallots > before.abandonedBallots
-      )
+      if (role === 'proposer' && after && before && after.abandonedBallots > before.abandonedBallots)
         tally.add('ballots_lost', after.abandonedBallots - before.abandonedBallots);
-      if (isPaxosRoleState(before, 'leader') && before.role === 'leading' && !after)
-        leaderLostUs ??= world.now;
-      if (
-        isPaxosRoleState(after, 'leader') &&
-        after.role === 'leading' &&
-        (before as typeof after).role !== 'leading'
-      ) {
+      if (role === 'leader' && before?.role === 'leading' && !after) leaderLostUs ??= world.now;
+      if (role === 'leader' && after?.role === 'leading' && before?.role !== 'leading') {
         slotRecorder.recordTakeover(world.now);
         tally.add(
           'no_ops',
@@ -128,11 +121,10 @@ export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollect
         );
         if (leaderLostUs !== undefined) counts.unavailable_ms ??= (world.now - leaderLostUs) / 1000;
       }
-      for (const role of ['proposer', 'leader'] as const)
-        if (isPaxosRoleState(after, role) && isPaxosRoleState(before, role) && after.ballot > before.ballot) {
-          firstBallotUs ??= world.now;
-          tally.add('ballots');
-        }
+      if ((role === 'proposer' || role === 'leader') && before && after && after.ballot > before.ballot) {
+        firstBallotUs ??= world.now;
+        tally.add('ballots');
+      }
       return undefined;
     },
     event(event) {

@@ -1,14 +1,13 @@
 import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import type { RetryingClientState } from '../../src/sim/client.ts';
 import type { CorrectnessProperty, PureMonitorReducer } from '../../src/sim/scenario.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
 import { paxosLivenessProperties } from './liveness.ts';
 import { getPhase2QuorumSize, hasIntersectingQuorums, type PaxosParams } from './params.ts';
-import { PAXOS_NO_OP_COMMAND, type PaxosLogAndStateMachine } from './state.ts';
+import type { PaxosStates } from './protocol.ts';
+import { PAXOS_NO_OP_COMMAND } from './state.ts';
 import {
   EMPTY_PAXOS_VOTE_HISTORY,
   findChosenBallot,
-  isPaxosRoleState,
   listSlotsWithChangedVotes,
   type PaxosBallotRecord,
   type PaxosVoteHistory,
@@ -22,9 +21,9 @@ import {
 
 const defineInvariant = (
   description: string,
-  fold: (params: PaxosParams) => PureMonitorReducer,
+  fold: (params: PaxosParams) => PureMonitorReducer<unknown, PaxosStates>,
   promised?: (params: PaxosParams) => boolean,
-): CorrectnessProperty<PaxosParams> => ({
+): CorrectnessProperty<PaxosParams, PaxosStates> => ({
   kind: 'always',
   description,
   fold,
@@ -41,13 +40,13 @@ const checkChangedSlots =
       params: PaxosParams,
     ) => string | undefined,
   ) =>
-  (params: PaxosParams): PureMonitorReducer<PaxosVoteHistory> => ({
+  (params: PaxosParams): PureMonitorReducer<PaxosVoteHistory, PaxosStates> => ({
     start: EMPTY_PAXOS_VOTE_HISTORY,
-    changed(before, node, oldState, newState) {
-      const history = updatePaxosVoteHistory(before, node, oldState, newState);
-      if (history === before) return before;
-      for (const slot of listSlotsWithChangedVotes(before, history)) {
-        const violation = check(slot, history, before, params);
+    changed(previous, change) {
+      const history = updatePaxosVoteHistory(previous, change);
+      if (history === previous) return previous;
+      for (const slot of listSlotsWithChangedVotes(previous, history)) {
+        const violation = check(slot, history, previous, params);
         if (violation !== undefined) return violation;
       }
       return history;
@@ -105,10 +104,11 @@ const durablePromises = defineInvariant(
   'Once an acceptor has sent a promise or an acceptance, it never loses it, even after a restart (Lamport 2001, §2.5).',
   () => ({
     start: EMPTY_PAXOS_VOTE_HISTORY,
-    changed(history: PaxosVoteHistory, node, before, after) {
-      if (isPaxosRoleState(after, 'acceptor')) {
+    changed(history: PaxosVoteHistory, change) {
+      const { role, node, before, after } = change;
+      if (role === 'acceptor' && after) {
         const { disk } = after;
-        if (isPaxosRoleState(before, 'acceptor') && before.disk.promised > disk.promised)
+        if (before && before.disk.promised > disk.promised)
           return `${node} promised ballot ${before.disk.promised} but reverted to ballot ${disk.promised}`;
         const acknowledged = before ? undefined : history.acknowledged[node];
         if (acknowledged && acknowledged.promised > disk.promised)
@@ -117,7 +117,7 @@ const durablePromises = defineInvariant(
           if ((disk.accepted[Number(slot)]?.ballot ?? 0) < ballot)
             return `${node} reported accepting a value in ballot ${ballot} but lost it in a restart`;
       }
-      return updatePaxosVoteHistory(history, node, before, after);
+      return updatePaxosVoteHistory(history, change);
     },
   }),
 );
@@ -130,12 +130,11 @@ const validity = defineInvariant(
   'Acceptors only accept values that were proposed, or no-ops in Multi-Paxos (Lamport 2001, §2.1).',
   () => ({
     start: { ids: [PAXOS_NO_OP_COMMAND.id] } as ProposedIds,
-    changed(proposed: ProposedIds, node, before, after) {
+    changed(proposed: ProposedIds, { role, node, before, after }) {
       const add = (id: string) => (proposed.ids.includes(id) ? proposed : { ids: [...proposed.ids, id] });
-      if (isPaxosRoleState(after, 'proposer')) return add(after.ownCommand.id);
-      const pending = (after as Partial<RetryingClientState> | undefined)?.pending;
-      if (pending) return add(`${node}.${pending.op}`);
-      if (!isPaxosRoleState(after, 'acceptor') || !isPaxosRoleState(before, 'acceptor')) return proposed;
+      if (role === 'proposer' && after) return add(after.ownCommand.id);
+      if (role === 'client' && after?.pending) return add(`${node}.${after.pending.op}`);
+      if (role !== 'acceptor' || !after || !before) return proposed;
       if (before.disk.accepted === after.disk.accepted) return proposed;
       const unproposed = Object.values(after.disk.accepted).find((v) => !proposed.ids.includes(v.command.id));
       return unproposed ? `${node} accepts ${unproposed.command.id}, which was never proposed` : proposed;
@@ -143,15 +142,13 @@ const validity = defineInvariant(
   }),
 );
 
-const getReplica = (state: unknown): PaxosLogAndStateMachine | undefined =>
-  isPaxosRoleState(state, 'learner') || isPaxosRoleState(state, 'leader') ? state.replica : undefined;
-
 const learnedMeansChosen = defineInvariant(
   'A node treats a value as chosen only if a phase 2 quorum has accepted it in the same ballot.',
   (params) => ({
     start: EMPTY_PAXOS_VOTE_HISTORY,
-    changed(before: PaxosVoteHistory, node, oldState, newState) {
-      const history = updatePaxosVoteHistory(before, node, oldState, newState);
+    changed(previous: PaxosVoteHistory, change) {
+      const { role, node, before, after } = change;
+      const history = updatePaxosVoteHistory(previous, change);
       const checkChosen = (slot: number, id: string) => {
         const acceptanceCounts =
           history.votes[slot]?.filter((b) => b.id === id).map((b) => b.acceptedBy.length) ?? [];
@@ -159,15 +156,12 @@ const learnedMeansChosen = defineInvariant(
           ? undefined
           : `${node} treats ${id} as chosen${formatSlotSuffix(slot, params)}, but it was never accepted by ${getPhase2QuorumSize(params)} acceptors in the same ballot`;
       };
-      if (
-        isPaxosRoleState(newState, 'proposer') &&
-        newState.phase === 'done' &&
-        newState.phase !== (oldState as typeof newState | undefined)?.phase
-      )
+      if (role === 'proposer' && after?.phase === 'done' && before?.phase !== 'done')
         return (
-          checkChosen(1, requireDefined(newState.command, 'the command of a finished proposer').id) ?? history
+          checkChosen(1, requireDefined(after.command, 'the command of a finished proposer').id) ?? history
         );
-      const [log, previousLog] = [getReplica(newState)?.log, getReplica(oldState)?.log];
+      if (role !== 'learner' && role !== 'leader') return history;
+      const [log, previousLog] = [after?.replica.log, before?.replica.log];
       if (log && log !== previousLog)
         for (const [slot, command] of Object.entries(log)) {
           const violation = previousLog?.[Number(slot)] ? undefined : checkChosen(Number(slot), command.id);
@@ -181,13 +175,14 @@ const learnedMeansChosen = defineInvariant(
 /** The command id in each slot, according to the first replica that applied it. */
 type Applied = readonly string[];
 
-const appliedInOrder: CorrectnessProperty<PaxosParams> = {
+const appliedInOrder: CorrectnessProperty<PaxosParams, PaxosStates> = {
   ...defineInvariant(
     'Slots may be chosen in any order, but every replica applies the same commands in slot order (Lamport 2001, §3).',
     () => ({
       start: [] as Applied,
-      changed(appliedIds: Applied, node, before, after) {
-        const [applied, previouslyApplied] = [getReplica(after)?.applied, getReplica(before)?.applied];
+      changed(appliedIds: Applied, { role, node, before, after }) {
+        if (role !== 'learner' && role !== 'leader') return appliedIds;
+        const [applied, previouslyApplied] = [after?.replica.applied, before?.replica.applied];
         if (!applied || applied === previouslyApplied) return appliedIds;
         let next = appliedIds;
         for (let i = previouslyApplied?.length ?? 0; i < applied.length; i++) {
@@ -205,7 +200,7 @@ const appliedInOrder: CorrectnessProperty<PaxosParams> = {
   isChecked: (params) => params.multi,
 };
 
-const linearizable: CorrectnessProperty<PaxosParams> = {
+const linearizable: CorrectnessProperty<PaxosParams, PaxosStates> = {
   kind: 'always',
   description:
     'Every operation appears to take effect atomically at some point between its request and its response (Herlihy & Wing 1990).',
@@ -216,8 +211,8 @@ const linearizable: CorrectnessProperty<PaxosParams> = {
 
 const defineReachability = (
   description: string,
-  fold: (params: PaxosParams) => PureMonitorReducer,
-): CorrectnessProperty<PaxosParams> => ({
+  fold: (params: PaxosParams) => PureMonitorReducer<unknown, PaxosStates>,
+): CorrectnessProperty<PaxosParams, PaxosStates> => ({
   kind: 'sometimes',
   description,
   fold,
@@ -225,29 +220,27 @@ const defineReachability = (
 
 const valueAdopted = defineReachability('A proposer has to adopt another proposer’s value.', () => ({
   start: 0,
-  changed: (unchanged: number, node, before, after) =>
-    isPaxosRoleState(after, 'proposer') &&
-    after.command &&
+  changed: (unchanged: number, { role, node, before, after }) =>
+    role === 'proposer' &&
+    after?.command &&
     after.command.id !== after.ownCommand.id &&
-    (before as typeof after | undefined)?.command !== after.command
+    before?.command !== after.command
       ? `${node} proposes ${after.command.id} instead of ${after.ownCommand.id}`
       : unchanged,
 }));
 
 const ballotRefused = defineReachability('A ballot is preempted by a higher one.', () => ({
   start: 0,
-  changed: (unchanged: number, node, before, after) =>
-    isPaxosRoleState(after, 'proposer') &&
-    isPaxosRoleState(before, 'proposer') &&
-    after.abandonedBallots > before.abandonedBallots
+  changed: (unchanged: number, { role, node, before, after }) =>
+    role === 'proposer' && after && before && after.abandonedBallots > before.abandonedBallots
       ? `${node} abandons ballot ${before.ballot}`
       : unchanged,
 }));
 
 const chosenOutOfOrder = defineReachability('A slot is chosen before an earlier slot.', (params) => ({
   start: EMPTY_PAXOS_VOTE_HISTORY,
-  changed(before: PaxosVoteHistory, node, oldState, newState) {
-    const history = updatePaxosVoteHistory(before, node, oldState, newState);
+  changed(before: PaxosVoteHistory, change) {
+    const history = updatePaxosVoteHistory(before, change);
     for (const slot of listSlotsWithChangedVotes(before, history))
       if (
         slot > 1 &&
@@ -263,16 +256,16 @@ const chosenOutOfOrder = defineReachability('A slot is chosen before an earlier 
 
 const gapFilled = defineReachability('A new leader fills a gap in the log with a no-op.', () => ({
   start: 0,
-  changed: (unchanged: number, node, before, after) =>
-    isPaxosRoleState(after, 'leader') &&
-    after.role === 'leading' &&
-    (before as typeof after | undefined)?.role !== 'leading' &&
+  changed: (unchanged: number, { role, node, before, after }) =>
+    role === 'leader' &&
+    after?.role === 'leading' &&
+    before?.role !== 'leading' &&
     Object.values(after.inFlight).some((p) => p.command.id === PAXOS_NO_OP_COMMAND.id)
       ? `${node} fills a gap`
       : unchanged,
 }));
 
-export const properties: Readonly<Record<string, CorrectnessProperty<PaxosParams>>> = {
+export const properties: Readonly<Record<string, CorrectnessProperty<PaxosParams, PaxosStates>>> = {
   agreement: agreement,
   'chosen values are final': staysChosen,
   'one value per ballot': oneValuePerBallot,

@@ -30,7 +30,6 @@ export function createPaxosProposer(
       const disk = (persisted ?? INITIAL_BALLOT_RESERVATION) as BallotReservation;
       const index = ctx.nodesWithRole('proposer').indexOf(ctx.nodeId);
       const state: PaxosProposerState = {
-        kind: 'proposer',
         disk,
         ownCommand: { id: 'ABCDE'.charAt(index) },
         phase: 'idle',

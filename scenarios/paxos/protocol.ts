@@ -1,4 +1,5 @@
 import { createRetryingClient } from '../../src/sim/client.ts';
+import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
 import { createPaxosAcceptor } from './acceptor.ts';
 import { createMultiPaxosLeader } from './leader.ts';
@@ -45,3 +46,7 @@ export const paxosClientProtocol = createRetryingClient<PaxosParams>({
       ? { f: 'put', key: 'x', value: op }
       : { f: 'get', key: 'x', value: null },
 });
+
+export const paxosRoles = { ...createPaxosRoleProtocols(), client: paxosClientProtocol };
+
+export type PaxosStates = StatesByRole<typeof paxosRoles>;

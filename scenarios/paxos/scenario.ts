@@ -12,17 +12,14 @@ import {
 } from './presentation.ts';
 import { presets } from './presets.ts';
 import { properties } from './properties.ts';
-import { createPaxosRoleProtocols, paxosClientProtocol } from './protocol.ts';
+import { type PaxosStates, paxosRoles } from './protocol.ts';
 import { paxosQuestionGenerators } from './question-generators.ts';
-import { isPaxosRoleState } from './vote-history.ts';
 
 /** Returns the leader with the highest ballot. */
-function findLeader(world: LiveSimulationState): string | undefined {
+function findLeader(world: LiveSimulationState<PaxosStates>): string | undefined {
   let best: { id: string; ballot: number } | undefined;
-  for (const { id } of world.actors) {
-    const state: unknown = world.state(id);
-    if (isPaxosRoleState(state, 'leader') && state.role === 'leading' && state.ballot > (best?.ballot ?? 0))
-      best = { id, ballot: state.ballot };
+  for (const { id, state } of world.listStates('leader')) {
+    if (state.role === 'leading' && state.ballot > (best?.ballot ?? 0)) best = { id, ballot: state.ballot };
   }
   return best?.id;
 }
@@ -54,7 +51,7 @@ export default defineScenario({
   params,
   validateParams: validatePaxosParams,
   presets,
-  roles: { ...createPaxosRoleProtocols(), client: paxosClientProtocol },
+  roles: paxosRoles,
   actors: (params) => {
     const createActors = (prefix: string, role: string, count: number) =>
       Array.from({ length: count }, (_, i) => ({ id: `${prefix}${i + 1}`, role }));

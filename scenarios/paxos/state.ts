@@ -65,7 +65,6 @@ export interface PaxosAcceptorDurableState {
 }
 
 export interface PaxosAcceptorState {
-  readonly kind: 'acceptor';
   readonly disk: PaxosAcceptorDurableState;
 }
 
@@ -75,7 +74,6 @@ export interface BallotReservation {
 }
 
 export interface PaxosProposerState {
-  readonly kind: 'proposer';
   readonly disk: BallotReservation;
   readonly ownCommand: PaxosCommand;
   readonly phase: 'idle' | 'prepare' | 'accept' | 'waiting' | 'done';
@@ -103,7 +101,6 @@ export interface PaxosLogAndStateMachine {
 }
 
 export interface MultiPaxosLeaderState {
-  readonly kind: 'leader';
   readonly disk: BallotReservation;
   readonly role: 'standby' | 'preparing' | 'leading';
   readonly ballot: number;
@@ -130,7 +127,6 @@ export interface PaxosInFlightProposal {
 }
 
 export interface PaxosLearnerState {
-  readonly kind: 'learner';
   /** The acceptances received for slots that are not decided yet. */
   readonly votes: readonly PaxosAcceptanceTally[];
   readonly replica: PaxosLogAndStateMachine;

@@ -1,9 +1,10 @@
+import type { StateChange } from '../../src/sim/scenario.ts';
+import type { PaxosStates } from './protocol.ts';
 import type {
   MultiPaxosLeaderState,
   PaxosAcceptorState,
   PaxosCommand,
   PaxosLearnerState,
-  PaxosNodeState,
   PaxosProposerState,
 } from './state.ts';
 
@@ -39,26 +40,16 @@ interface Acknowledged {
 export const EMPTY_PAXOS_VOTE_HISTORY: PaxosVoteHistory = { votes: {}, acknowledged: {} };
 const NOTHING_ACKNOWLEDGED: Acknowledged = { promised: 0, accepted: {} };
 
-export const isPaxosRoleState = <K extends PaxosNodeState['kind']>(
-  state: unknown,
-  kind: K,
-): state is Extract<PaxosNodeState, { kind: K }> => (state as { kind?: string } | undefined)?.kind === kind;
-
 /** Adds one node's state change to the history. Returns the same object if nothing relevant changed. */
 export function updatePaxosVoteHistory(
   history: PaxosVoteHistory,
-  node: string,
-  before: unknown,
-  after: unknown,
+  { role, node, before, after }: StateChange<PaxosStates>,
 ): PaxosVoteHistory {
-  if (isPaxosRoleState(after, 'acceptor'))
-    return observeAcceptor(history, node, before as PaxosAcceptorState | undefined, after);
-  if (isPaxosRoleState(after, 'proposer'))
-    return observeProposer(history, before as PaxosProposerState | undefined, after);
-  if (isPaxosRoleState(after, 'leader'))
-    return observeLeader(history, before as MultiPaxosLeaderState | undefined, after);
-  if (isPaxosRoleState(after, 'learner'))
-    return observeLearner(history, before as PaxosLearnerState | undefined, after);
+  if (!after) return history;
+  if (role === 'acceptor') return observeAcceptor(history, node, before, after);
+  if (role === 'proposer') return observeProposer(history, before, after);
+  if (role === 'leader') return observeLeader(history, before, after);
+  if (role === 'learner') return observeLearner(history, before, after);
   return history;
 }
 

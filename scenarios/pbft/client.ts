@@ -24,7 +24,6 @@ import {
  * (§4.1).
  */
 export interface PbftClientState {
-  readonly kind: 'client';
   /** The latest view that the client knows of. */
   readonly view: number;
   readonly pending: PendingRequest | null;
@@ -43,7 +42,7 @@ export function createPbftClient(
   const schedulePause = (ctx: PbftContext) => setTimer('pause' as const, ctx.sampleUs(ctx.params.think));
   const scheduleRetry = (ctx: PbftContext) => setTimer('retry' as const, Math.round(ctx.params.retry * 1000));
   return {
-    start: (ctx) => [{ kind: 'client', view: 0, pending: null, suspectedReplicas: [] }, schedulePause(ctx)],
+    start: (ctx) => [{ view: 0, pending: null, suspectedReplicas: [] }, schedulePause(ctx)],
     onMessage: {
       Reply(state, message, from, ctx) {
         if (message.serial !== state.pending?.request.serial || state.pending.replies[from]) return [state];

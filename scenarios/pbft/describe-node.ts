@@ -1,4 +1,5 @@
 /** What the live simulator shows about each node. */
+
 import {
   describeLog,
   describeNodesByRole,
@@ -8,7 +9,7 @@ import {
   listAssignments,
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
-import type { PbftClientState } from './client.ts';
+import type { PbftStates } from './roles.ts';
 import type { PbftClientRequest, PbftReplicaState } from './state.ts';
 
 function formatRequest(request: PbftClientRequest | null): string {
@@ -39,9 +40,9 @@ function describeReplica(state: PbftReplicaState): NodeDescription {
   };
 }
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<PbftStates>({
   replica: describeReplica,
-  client: ({ view, pending }: PbftClientState) => ({
+  client: ({ view, pending }) => ({
     fields: {
       View: view,
       Request: pending && formatRequest(pending.request),

@@ -6,7 +6,8 @@ import {
   PendingOperationTracker,
 } from '../../src/sim/trace-queries.ts';
 import { matchEvent } from './facts.ts';
-import { ByzantineNodeTracker, isPbftReplicaState } from './monitors.ts';
+import { ByzantineNodeTracker } from './monitors.ts';
+import type { PbftStates } from './roles.ts';
 
 /** Maps each message type to the metric that counts it. */
 
@@ -62,7 +63,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   sent_state: defineMessageCountMetric('state transfer requests and responses'),
 };
 
-export function createPbftMetricsCollector(): MetricsCollector {
+export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
   const tally = new MetricCounters();
   const { counts } = tally;
   const calls = new PendingOperationTracker();
@@ -73,11 +74,10 @@ export function createPbftMetricsCollector(): MetricsCollector {
   /** The number of agreement messages sent for each sequence number. */
   const messagesBySeq = new Map<number, number>();
   return {
-    changed(node, before, after, world) {
-      if (!isPbftReplicaState(after) || byzantine.has(node)) return undefined;
+    changed({ role, node, before, after }, world) {
+      if (role !== 'replica' || !after || byzantine.has(node)) return undefined;
       if (after.lastExecutedSeq > (counts.executed ?? 0)) counts.executed = after.lastExecutedSeq;
-      const hasEnteredView =
-        isPbftReplicaState(before) && (before.mode === 'changing' || before.view < after.view);
+      const hasEnteredView = before && (before.mode === 'changing' || before.view < after.view);
       if (after.mode === 'changing' && !startedViews.has(after.view)) viewChangeStartUs ??= world.now;
       if (after.mode === 'normal' && hasEnteredView && !startedViews.has(after.view)) {
         startedViews.add(after.view);
@@ -108,10 +108,10 @@ export function createPbftMetricsCollector(): MetricsCollector {
       }
       // Count only requests that every replica has executed. Otherwise the mean would depend on when the run
       // ends.
-      const executedSeqs = world.actors.flatMap(({ id }) => {
-        const state: unknown = world.state(id);
-        return isPbftReplicaState(state) && !byzantine.has(id) ? [state.lastExecutedSeq] : [];
-      });
+      const executedSeqs = world
+        .listStates('replica')
+        .filter(({ id }) => !byzantine.has(id))
+        .map(({ state }) => state.lastExecutedSeq);
       const executedEverywhere = executedSeqs.length > 0 ? Math.min(...executedSeqs) : 0;
       let sum = 0;
       for (let seq = 1; seq <= executedEverywhere; seq++) sum += messagesBySeq.get(seq) ?? 0;

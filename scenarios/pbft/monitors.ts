@@ -1,15 +1,10 @@
 import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../../src/sim/scenario.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
-import type { PbftClientState } from './client.ts';
 import { hasEnoughPbftReplicas, type PbftParams } from './params.ts';
+import type { PbftStates } from './roles.ts';
 import type { PbftReplicaState } from './state.ts';
 
 /** Helpers for properties and metrics that track which replicas are honest and when the faults ended. */
-
-export const isPbftReplicaState = (state: unknown): state is PbftReplicaState =>
-  (state as { kind?: string } | undefined)?.kind === 'replica';
-export const isPbftClientState = (state: unknown): state is PbftClientState =>
-  (state as { kind?: string } | undefined)?.kind === 'client';
 
 /** Tracks the nodes that a fault has made Byzantine. From then on, no property applies to them. */
 export class ByzantineNodeTracker {
@@ -44,19 +39,19 @@ export const createHonestReplicaMonitor = (
     node: string,
     before: PbftReplicaState | undefined,
     after: PbftReplicaState,
-    world: LiveSimulationState,
+    world: LiveSimulationState<PbftStates>,
   ) => ViolationMessage,
   onEvent?: (onEvent: TraceEvent, byzantine: ByzantineNodeTracker) => ViolationMessage,
-): PropertyMonitor => {
+): PropertyMonitor<PbftStates> => {
   const byzantine = new ByzantineNodeTracker();
   return {
     event(event) {
       byzantine.onEvent(event);
       return onEvent?.(event, byzantine);
     },
-    changed(node, before, after, world) {
-      if (!isPbftReplicaState(after) || byzantine.has(node)) return undefined;
-      const violation = onChange(node, isPbftReplicaState(before) ? before : undefined, after, world);
+    changed({ role, node, before, after }, world) {
+      if (role !== 'replica' || !after || byzantine.has(node)) return undefined;
+      const violation = onChange(node, before, after, world);
       return violation === undefined ? undefined : violation + byzantine.formatExcessFaultsSuffix(params);
     },
   };
@@ -93,7 +88,7 @@ export class PbftFaultFreePeriodTracker {
    * Returns the time since which the network is stable and at most f replicas are faulty, or `undefined` if
    * not.
    */
-  getStableSinceUs(world: LiveSimulationState, params: PbftParams): number | undefined {
+  getStableSinceUs(world: LiveSimulationState<PbftStates>, params: PbftParams): number | undefined {
     const failing = world.actors.filter(
       (a) =>
         a.role === 'replica' && (!world.isUp(a.id) || this.#paused.has(a.id) || this.byzantine.has(a.id)),

@@ -1,13 +1,9 @@
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
-import {
-  createHonestReplicaMonitor,
-  isPbftClientState,
-  isPbftReplicaState,
-  PbftFaultFreePeriodTracker,
-} from './monitors.ts';
+import { createHonestReplicaMonitor, PbftFaultFreePeriodTracker } from './monitors.ts';
 import { hasEnoughPbftReplicas, type PbftParams } from './params.ts';
+import type { PbftStates } from './roles.ts';
 import { formatPbftRequestId, type PbftClientRequest, type PbftReplicaState } from './state.ts';
 
 /**
@@ -21,7 +17,7 @@ const describeRequest = (request: PbftClientRequest | null): string =>
     ? 'a no-op'
     : `${request.client}’s ${request.f} ${request.key}${request.value === null ? '' : `=${JSON.stringify(request.value)}`}`;
 
-const agreement: CorrectnessProperty<PbftParams> = {
+const agreement: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'always',
   description:
     'No two honest replicas execute different requests with the same sequence number (Castro & Liskov 1999, §4.2).',
@@ -45,7 +41,7 @@ const agreement: CorrectnessProperty<PbftParams> = {
 const listNewExecutions = (before: PbftReplicaState | undefined, after: PbftReplicaState) =>
   after.executions.slice(before?.executions.length ?? after.executions.length);
 
-const oneCertificate: CorrectnessProperty<PbftParams> = {
+const oneCertificate: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'always',
   description:
     'Honest replicas never prepare two different requests with the same view and sequence number (§4.2).',
@@ -68,7 +64,7 @@ const oneCertificate: CorrectnessProperty<PbftParams> = {
   },
 };
 
-const validity: CorrectnessProperty<PbftParams> = {
+const validity: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'always',
   description: 'An honest replica executes only unmodified requests that a client sent (§4.1).',
   monitor(params) {
@@ -96,7 +92,7 @@ const validity: CorrectnessProperty<PbftParams> = {
   },
 };
 
-const exactlyOnce: CorrectnessProperty<PbftParams> = {
+const exactlyOnce: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'always',
   description:
     'A request takes effect only once on each honest replica, no matter how many times it is proposed (§4.1).',
@@ -116,7 +112,7 @@ const exactlyOnce: CorrectnessProperty<PbftParams> = {
   },
 };
 
-const trueResult: CorrectnessProperty<PbftParams> = {
+const trueResult: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'always',
   description:
     'A client accepts only a result that an honest replica computed, because it waits for f + 1 matching replies (§4.1).',
@@ -147,7 +143,7 @@ const trueResult: CorrectnessProperty<PbftParams> = {
   },
 };
 
-const linearizable: CorrectnessProperty<PbftParams> = {
+const linearizable: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'always',
   description:
     'Every operation appears to take effect atomically at some point between its request and its response (§3; Herlihy & Wing 1990).',
@@ -155,7 +151,7 @@ const linearizable: CorrectnessProperty<PbftParams> = {
   monitor: () => createHistoryConsistencyMonitor('map', 'linearizable'),
 };
 
-const requestsComplete: CorrectnessProperty<PbftParams> = {
+const requestsComplete: CorrectnessProperty<PbftParams, PbftStates> = {
   kind: 'eventually',
   description:
     'Every request completes once message delays are bounded, as long as at most f replicas are faulty (§4.5.2).',
@@ -175,10 +171,7 @@ const requestsComplete: CorrectnessProperty<PbftParams> = {
         if (since === undefined) return undefined;
         const failedViewChanges = Math.max(
           0,
-          ...world.actors.map((a) => {
-            const state: unknown = world.state(a.id);
-            return isPbftReplicaState(state) ? state.failedViewChanges : 0;
-          }),
+          ...world.listStates('replica').map(({ state }) => state.failedViewChanges),
         );
         // Allow one view change for each faulty replica that could become primary, with the timeout doubling
         // each time.
@@ -188,9 +181,8 @@ const requestsComplete: CorrectnessProperty<PbftParams> = {
           16 * (params.f + 1) * params.latency.mean +
           (failedViewChanges > 1 ? 2 * params.timeout * 2 ** Math.min(6, failedViewChanges) : 0);
         for (const { at, process, f } of open.values()) {
-          const state: unknown = world.state(process);
           const waitedUs = world.now - Math.max(at, since);
-          if (isPbftClientState(state) && waitedUs > graceMs * 1000)
+          if (world.isUp(process) && waitedUs > graceMs * 1000)
             return `${process} has waited ${Math.round((world.now - at) / 1000)} ms for its ${f}`;
         }
         return undefined;
@@ -202,13 +194,13 @@ const requestsComplete: CorrectnessProperty<PbftParams> = {
 const defineReachability = (
   description: string,
   createMonitor: (params: PbftParams) => ReturnType<typeof createHonestReplicaMonitor>,
-): CorrectnessProperty<PbftParams> => ({
+): CorrectnessProperty<PbftParams, PbftStates> => ({
   kind: 'sometimes',
   description,
   monitor: createMonitor,
 });
 
-export const properties: Readonly<Record<string, CorrectnessProperty<PbftParams>>> = {
+export const properties: Readonly<Record<string, CorrectnessProperty<PbftParams, PbftStates>>> = {
   agreement: agreement,
   'unique prepared certificates': oneCertificate,
   validity: validity,

@@ -148,7 +148,6 @@ const bufferMessage = (
 
 const EMPTY_STATE_MACHINE: PbftStateMachine = { data: {}, lastReplies: {} };
 const INITIAL_STATE: PbftReplicaState = {
-  kind: 'replica',
   view: 0,
   mode: 'normal',
   lastAssignedSeq: 0,

@@ -1,31 +1,22 @@
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { byzantineBehaviors } from './byzantine-behaviors.ts';
-import { createPbftClient } from './client.ts';
 import { describeNode } from './describe-node.ts';
 import { createPbftMetricsCollector, metrics } from './metrics.ts';
-import { isPbftReplicaState } from './monitors.ts';
 import { mutants } from './mutants.ts';
 import { params, validatePbftParams } from './params.ts';
 import { findPbftHighlightSpan, formatPbftAssumptionsFooter, formatPbftHeadline } from './presentation.ts';
 import { presets } from './presets.ts';
 import { properties } from './properties.ts';
-import { createPbftReplica } from './protocol.ts';
 import { pbftQuestionGenerators } from './question-generators.ts';
-import { DEFAULT_PBFT_RULES } from './rules.ts';
+import { type PbftStates, pbftRoles } from './roles.ts';
 import type { PbftReplicaState } from './state.ts';
 
-const listReplicas = (world: LiveSimulationState) =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    return isPbftReplicaState(state) ? [{ id, state }] : [];
-  });
-
 /** Returns the primary of the highest view that has started, if it is up. */
-function findPrimary(world: LiveSimulationState): string | undefined {
+function findPrimary(world: LiveSimulationState<PbftStates>): string | undefined {
   const replicas = world.actors.filter((a) => a.role === 'replica').map((a) => a.id);
   const view = Math.max(
     0,
-    ...listReplicas(world).map(({ state }) => (state.mode === 'normal' ? state.view : 0)),
+    ...world.listStates('replica').map(({ state }) => (state.mode === 'normal' ? state.view : 0)),
   );
   const id = replicas[view % replicas.length];
   return id !== undefined && world.isUp(id) ? id : undefined;
@@ -57,7 +48,7 @@ export default defineScenario({
   params,
   validateParams: validatePbftParams,
   presets,
-  roles: { replica: createPbftReplica(), client: createPbftClient(DEFAULT_PBFT_RULES) },
+  roles: pbftRoles,
   actors: (params) => [
     ...Array.from({ length: params.replicas }, (_, i) => ({ id: `r${i}`, role: 'replica' })),
     ...Array.from({ length: params.clients }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
@@ -68,11 +59,11 @@ export default defineScenario({
     primary: findPrimary,
     backup: (world) => {
       const primaryId = findPrimary(world);
-      return listReplicas(world).flatMap(({ id }) => (id === primaryId ? [] : [id]));
+      return world.listStates('replica').flatMap(({ id }) => (id === primaryId ? [] : [id]));
     },
     /** The primary, at a moment when a backup has prepared a request that no replica has executed. */
     exposed: (world) => {
-      const replicas = listReplicas(world);
+      const replicas = world.listStates('replica');
       const lastExecuted = Math.max(0, ...replicas.map(({ state }) => state.lastExecutedSeq));
       const primaryId = findPrimary(world);
       const isExposed = replicas.some(

@@ -158,7 +158,6 @@ interface PbftExecution {
 }
 
 export interface PbftReplicaState {
-  readonly kind: 'replica';
   readonly view: number;
   /** While `changing`, the replica has left the previous view and is waiting for this one to start. */
   readonly mode: 'normal' | 'changing';

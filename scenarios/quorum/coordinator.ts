@@ -223,7 +223,6 @@ export function createQuorumCoordinatorProtocol(
   return {
     start(ctx) {
       const state: QuorumCoordinatorState = {
-        kind: 'client',
         stamp: 0,
         readCount: 0,
         op: null,

@@ -1,7 +1,8 @@
 /** What the live simulator shows about each node. */
+
 import { describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
-import type { QuorumCoordinatorState } from './operation.ts';
 import type { QuorumReplicaState } from './replica.ts';
+import type { QuorumStates } from './roles.ts';
 
 const describeReplica = ({ disk: { version, hints } }: QuorumReplicaState): NodeDescription => ({
   fields: {
@@ -14,10 +15,10 @@ const describeReplica = ({ disk: { version, hints } }: QuorumReplicaState): Node
 
 const STAGE_NAMES = { ask: 'reading timestamps', store: 'writing', read: 'reading', back: 'writing back' };
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<QuorumStates>({
   replica: describeReplica,
   standin: describeReplica,
-  client: ({ op }: QuorumCoordinatorState) => ({
+  client: ({ op }) => ({
     fields: {
       Request: op && (op.f === 'write' ? `write ${op.value}` : 'read'),
       Phase: op ? STAGE_NAMES[op.stage] : undefined,

@@ -2,7 +2,8 @@ import { highlightLostOperations } from '../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { QuorumStaleReadTracker } from './history.ts';
 import type { QuorumParams } from './params.ts';
-import { isQuorumReplicaState, listHomeReplicaIds } from './properties.ts';
+import { listHomeReplicaIds } from './properties.ts';
+import type { QuorumStates } from './roles.ts';
 
 export const quorumMetrics: Readonly<Record<string, MetricDefinition>> = {
   fresh: {
@@ -45,7 +46,7 @@ export const quorumMetrics: Readonly<Record<string, MetricDefinition>> = {
   messages: { unit: 'messages', description: 'total messages sent' },
 };
 
-export function createQuorumMetricsCollector(params: QuorumParams): MetricsCollector {
+export function createQuorumMetricsCollector(params: QuorumParams): MetricsCollector<QuorumStates> {
   const history = new QuorumStaleReadTracker();
   const lastValue = params.writes;
   const values: Record<string, number> = {};
@@ -57,9 +58,9 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
   let copiesAtRead: number | undefined;
   return {
     eventKinds: ['invoke', 'return'],
-    changed(node, before, after, world) {
-      if (!isQuorumReplicaState(after)) return undefined;
-      if (isQuorumReplicaState(before) && before.disk.version === after.disk.version) return undefined;
+    changed({ role, node, before, after }, world) {
+      if (role === 'client' || !after) return undefined;
+      if (before?.disk.version === after.disk.version) return undefined;
       if (after.disk.version.value === lastValue && listHomeReplicaIds(world).includes(node))
         holders.add(node);
       else holders.delete(node);
@@ -98,12 +99,9 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
         values.window_ms = Math.max(0, fullyReplicatedAt - committedAt) / 1000;
       if (values.fresh !== undefined && copiesAtRead !== undefined) values.copies_at_read = copiesAtRead;
       values.stale_reads = staleReads;
-      const storedValues = world.actors.flatMap(({ id }) => {
-        const state: unknown = world.state(id);
-        return isQuorumReplicaState(state)
-          ? [state.disk.version.value, ...state.disk.hints.map((h) => h.version.value)]
-          : [];
-      });
+      const storedValues = world
+        .listStates('replica', 'standin')
+        .flatMap(({ state }) => [state.disk.version.value, ...state.disk.hints.map((h) => h.version.value)]);
       if (world.actors.every((a) => world.isUp(a.id))) {
         lostValues = history
           .listCommittedValues()

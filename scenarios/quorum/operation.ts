@@ -7,7 +7,6 @@ import { findNewestQuorumVersion, isNewerQuorumVersion, type QuorumVersionedValu
  * crash never completes.
  */
 export interface QuorumCoordinatorState {
-  readonly kind: 'client';
   /** The timestamp of this client's last write. */
   readonly stamp: number;
   /** The number of reads started so far. */

@@ -9,7 +9,6 @@ import type {
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
 import { QuorumStaleReadTracker } from './history.ts';
-import type { QuorumCoordinatorState } from './operation.ts';
 import { doQuorumsOverlap, doWriteStampsFollowRealTime, type QuorumParams } from './params.ts';
 import {
   findNewestQuorumVersion,
@@ -18,13 +17,7 @@ import {
   type QuorumVersionedValue,
 } from './protocol.ts';
 import type { QuorumReplicaState } from './replica.ts';
-
-export const isQuorumReplicaState = (state: unknown): state is QuorumReplicaState =>
-  getKind(state) === 'replica';
-const isQuorumCoordinatorState = (state: unknown): state is QuorumCoordinatorState =>
-  getKind(state) === 'client';
-const getKind = (state: unknown) =>
-  typeof state === 'object' && state !== null && 'kind' in state ? state.kind : undefined;
+import type { QuorumStates } from './roles.ts';
 
 /**
  * The versions that each node stores. A crashed node keeps its entry, because a crash does not wipe its disk.
@@ -35,7 +28,7 @@ const listStoredVersions = (state: QuorumReplicaState): readonly QuorumVersioned
   ...state.disk.hints.map((h) => h.version),
 ];
 
-const freshReads: CorrectnessProperty<QuorumParams> = {
+const freshReads: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'always',
   description:
     'A read returns the last write committed before it started, or a later one. This relies on the quorums overlapping (R + W > N).',
@@ -58,15 +51,15 @@ const freshReads: CorrectnessProperty<QuorumParams> = {
   },
 };
 
-const writeQuorumBeforeAck: CorrectnessProperty<QuorumParams> = {
+const writeQuorumBeforeAck: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'always',
   description: 'When a write is acknowledged, W nodes have it or a version with a later timestamp.',
-  fold: (params): PureMonitorReducer<{ readonly stored: VersionsByNode }> => ({
+  fold: (params): PureMonitorReducer<{ readonly stored: VersionsByNode }, QuorumStates> => ({
     start: { stored: {} },
-    changed(tracked, node, before, after) {
-      if (isQuorumReplicaState(after))
+    changed(tracked, { role, node, before, after }) {
+      if (role !== 'client' && after)
         return { stored: { ...tracked.stored, [node]: listStoredVersions(after) } };
-      if (!isQuorumCoordinatorState(after) || !isQuorumCoordinatorState(before)) return tracked;
+      if (role !== 'client' || !after || !before) return tracked;
       const version = after.committed[before.committed.length];
       if (version === undefined) return tracked;
       const holders = Object.values(tracked.stored).filter((versions) =>
@@ -85,22 +78,22 @@ interface DurabilityTracking {
   readonly committed: readonly number[];
 }
 
-const noAcknowledgedWriteLost: CorrectnessProperty<QuorumParams> = {
+const noAcknowledgedWriteLost: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'always',
   description:
     'Every acknowledged write is stored on some node, unless a concurrent or later write replaced it.',
   isGuaranteed: doWriteStampsFollowRealTime,
-  fold: (): PureMonitorReducer<DurabilityTracking> => ({
+  fold: (): PureMonitorReducer<DurabilityTracking, QuorumStates> => ({
     start: { stored: {}, committedBefore: {}, committed: [] },
-    changed(tracked, node, before, after) {
+    changed(tracked, { role, node, before, after }) {
       let next = tracked;
-      if (isQuorumReplicaState(after))
+      if (role !== 'client' && after)
         next = { ...tracked, stored: { ...tracked.stored, [node]: listStoredVersions(after) } };
-      else if (isQuorumCoordinatorState(after)) {
+      else if (role === 'client' && after) {
         const op = after.op;
         if (op?.f === 'write' && tracked.committedBefore[op.value] === undefined)
           next = { ...next, committedBefore: { ...next.committedBefore, [op.value]: next.committed } };
-        const knownCount = isQuorumCoordinatorState(before) ? before.committed.length : 0;
+        const knownCount = before?.committed.length ?? 0;
         const newlyCommitted = after.committed.slice(knownCount).map((v) => v.value);
         if (newlyCommitted.length > 0) next = { ...next, committed: [...next.committed, ...newlyCommitted] };
       }
@@ -119,13 +112,13 @@ const noAcknowledgedWriteLost: CorrectnessProperty<QuorumParams> = {
   }),
 };
 
-const replicasAreMonotonic: CorrectnessProperty<QuorumParams> = {
+const replicasAreMonotonic: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'always',
   description: 'A replica never replaces a version with an older one.',
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, QuorumStates> => ({
     start: null,
-    changed(unchanged, node, before, after) {
-      if (!isQuorumReplicaState(before) || !isQuorumReplicaState(after)) return unchanged;
+    changed(unchanged, { role, node, before, after }) {
+      if (role === 'client' || !before || !after) return unchanged;
       const [previous, current] = [before.disk.version, after.disk.version];
       return isNewerQuorumVersion(previous, current)
         ? `${node} reverted from ${formatQuorumKeyValue(previous)} to ${formatQuorumKeyValue(current)}`
@@ -134,10 +127,10 @@ const replicasAreMonotonic: CorrectnessProperty<QuorumParams> = {
   }),
 };
 
-export const listHomeReplicaIds = (world: LiveSimulationState) =>
+export const listHomeReplicaIds = (world: LiveSimulationState<QuorumStates>) =>
   world.actors.filter((a) => a.role === 'replica').map((a) => a.id);
 
-const converged: CorrectnessProperty<QuorumParams> = {
+const converged: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'eventually',
   description:
     'All replicas eventually have the same version. This is guaranteed only with hinted handoff, or with read repair after a read.',
@@ -153,10 +146,9 @@ const converged: CorrectnessProperty<QuorumParams> = {
         return undefined;
       },
       end(world) {
-        const replicas = listHomeReplicaIds(world).flatMap((id) => {
-          const state: unknown = world.state(id);
-          return isQuorumReplicaState(state) ? [{ id, version: state.disk.version }] : [];
-        });
+        const replicas = world
+          .listStates('replica')
+          .map(({ id, state }) => ({ id, version: state.disk.version }));
         const newestVersion = findNewestQuorumVersion(replicas.map((h) => h.version));
         const stale = replicas.find((h) => isNewerQuorumVersion(newestVersion, h.version));
         if (!stale) return undefined;
@@ -171,7 +163,7 @@ const converged: CorrectnessProperty<QuorumParams> = {
   },
 };
 
-const linearizable: CorrectnessProperty<QuorumParams> = {
+const linearizable: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'always',
   description:
     'All operations fit one total order in which each takes effect between its request and its response. R + W > N alone does not guarantee this.',
@@ -182,8 +174,8 @@ const linearizable: CorrectnessProperty<QuorumParams> = {
 
 const createSometimesProperty = (
   description: string,
-  monitor: () => PropertyMonitor,
-): CorrectnessProperty<QuorumParams> => ({
+  monitor: () => PropertyMonitor<QuorumStates>,
+): CorrectnessProperty<QuorumParams, QuorumStates> => ({
   kind: 'sometimes',
   description,
   monitor,
@@ -219,8 +211,8 @@ const uncommittedWriteIsRead = createSometimesProperty(
 );
 
 const hintIsStored = createSometimesProperty('A fallback node stores a hint.', () => ({
-  changed: (node, _before, after) =>
-    isQuorumReplicaState(after) && after.disk.hints.length > 0 ? `${node} stores a hint` : undefined,
+  changed: ({ role, node, after }) =>
+    role !== 'client' && after && after.disk.hints.length > 0 ? `${node} stores a hint` : undefined,
 }));
 
 export const quorumProperties = {
@@ -233,4 +225,4 @@ export const quorumProperties = {
   'a stale read': staleReadOccurs,
   'an uncommitted write is read': uncommittedWriteIsRead,
   'a hint is stored': hintIsStored,
-} satisfies Record<string, CorrectnessProperty<QuorumParams>>;
+} satisfies Record<string, CorrectnessProperty<QuorumParams, QuorumStates>>;

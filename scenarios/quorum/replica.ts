@@ -20,7 +20,6 @@ import {
 
 /** The state of a home replica, or of a stand-in that stores hints for unreachable home replicas. */
 export interface QuorumReplicaState {
-  readonly kind: 'replica';
   readonly disk: Disk;
 }
 
@@ -112,11 +111,7 @@ export function createQuorumReplicaProtocol(
   return {
     start(ctx, stored) {
       const disk = (stored as Disk | undefined) ?? { version: INITIAL_QUORUM_VERSION, hints: [] };
-      return [
-        { kind: 'replica', disk },
-        showStatus(ctx, disk),
-        ...(disk.hints.length > 0 ? scheduleHandoff(ctx) : []),
-      ];
+      return [{ disk }, showStatus(ctx, disk), ...(disk.hints.length > 0 ? scheduleHandoff(ctx) : [])];
     },
     onMessage: {
       Write: storeAndAcknowledge,

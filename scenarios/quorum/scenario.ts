@@ -2,7 +2,6 @@ import type { DistributionSampler } from '../../src/sim/protocol.ts';
 import { parseDistribution } from '../../src/sim/random.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { quorumCalculations } from './calculations.ts';
-import { createQuorumCoordinatorProtocol } from './coordinator.ts';
 import { describeNode } from './describe-node.ts';
 import { createQuorumMetricsCollector, quorumMetrics } from './metrics.ts';
 import { quorumMutants } from './mutants.ts';
@@ -17,7 +16,7 @@ import {
 import { quorumPresets } from './presets.ts';
 import { quorumProperties } from './properties.ts';
 import { quorumQuestionGenerators } from './question-generators.ts';
-import { createQuorumReplicaProtocol } from './replica.ts';
+import { quorumRoles } from './roles.ts';
 
 /**
  * Returns the latency that only one draw in a million exceeds, so that a run outlasts its slowest message.
@@ -80,11 +79,7 @@ export default defineScenario({
   params: quorumParams,
   validateParams: validateQuorumParams,
   presets: quorumPresets,
-  roles: {
-    client: createQuorumCoordinatorProtocol(),
-    replica: createQuorumReplicaProtocol(),
-    standin: createQuorumReplicaProtocol(),
-  },
+  roles: quorumRoles,
   actors: (params) => [
     ...createActors('c', params.writers + params.readers, 'client'),
     ...createActors('n', params.n, 'replica'),

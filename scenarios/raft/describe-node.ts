@@ -11,6 +11,7 @@ import {
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
 import type { RaftCommand } from './log.ts';
+import type { RaftStates } from './roles.ts';
 import type { RaftServerState } from './server.ts';
 
 function formatCommand(command: RaftCommand): string {
@@ -43,7 +44,7 @@ function describeServer({ disk, role, commitIndex, machine }: RaftServerState): 
   };
 }
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<RaftStates>({
   server: describeServer,
   client: describeRetryingClient,
   operator: describeRetryingClient,

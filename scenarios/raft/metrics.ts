@@ -9,7 +9,7 @@ import {
 import { findStaleRead } from './key-events.ts';
 import type { RaftParams } from './params.ts';
 import { findHeadlineLogChangeKind, RaftLogChangeRecorder } from './presentation.ts';
-import { isRaftServerState, type RaftServerState } from './server.ts';
+import type { RaftStates } from './roles.ts';
 
 /** Maps each message type to the metric that counts it. */
 
@@ -62,7 +62,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   sent_client: defineMessageCountMetric('client requests and responses'),
 };
 
-export function createRaftMetricsCollector(params: RaftParams): MetricsCollector {
+export function createRaftMetricsCollector(params: RaftParams): MetricsCollector<RaftStates> {
   const tally = new MetricCounters();
   const { counts } = tally;
   const logRecorder = new RaftLogChangeRecorder();
@@ -76,7 +76,7 @@ export function createRaftMetricsCollector(params: RaftParams): MetricsCollector
   const recordLeaderLoss = (
     leader: string,
     term: number,
-    world: LiveSimulationState,
+    world: LiveSimulationState<RaftStates>,
     others: readonly string[],
   ) => {
     if (leaderLoss) return;
@@ -88,8 +88,8 @@ export function createRaftMetricsCollector(params: RaftParams): MetricsCollector
   };
 
   return {
-    changed(node, before: RaftServerState | undefined, after: RaftServerState | undefined, world) {
-      if (!isRaftServerState(before ?? after)) return undefined;
+    changed({ role, node, before, after }, world) {
+      if (role !== 'server') return undefined;
       logRecorder.onStateChange(node, before, after, world);
       if (!after) {
         if (before?.role.kind === 'leader')
@@ -165,11 +165,11 @@ export function createRaftMetricsCollector(params: RaftParams): MetricsCollector
  * Finds a leader that this partition separates from a majority, and returns it with the members it cannot
  * reach.
  */
-function findIsolatedLeader(groups: readonly (readonly string[])[], world: LiveSimulationState) {
+function findIsolatedLeader(groups: readonly (readonly string[])[], world: LiveSimulationState<RaftStates>) {
   for (const group of groups)
     for (const id of group) {
-      const state: unknown = world.state(id);
-      if (!isRaftServerState(state) || state.role.kind !== 'leader') continue;
+      const state = world.getState('server', id);
+      if (state?.role.kind !== 'leader') continue;
       const { members } = state.disk.log;
       const otherGroups = groups.filter((g) => g !== group).flat();
       const others = members.filter((member) => otherGroups.includes(member));

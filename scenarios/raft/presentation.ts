@@ -24,7 +24,8 @@ import {
 } from './key-events.ts';
 import { findLastMatchingLogIndex, type RaftLog } from './log.ts';
 import type { RaftParams } from './params.ts';
-import { isRaftServerState, type RaftServerState } from './server.ts';
+import type { RaftStates } from './roles.ts';
+import type { RaftServerState } from './server.ts';
 
 interface Leadership {
   readonly at: number;
@@ -293,7 +294,7 @@ export class RaftLogChangeRecorder {
     node: string,
     before: RaftServerState | undefined,
     after: RaftServerState | undefined,
-    world: LiveSimulationState,
+    world: LiveSimulationState<RaftStates>,
   ): void {
     if (!before) return;
     const oldLog = before.disk.log;
@@ -314,7 +315,7 @@ export class RaftLogChangeRecorder {
    */
   buildEvidence(
     kind: RaftLogChangeKind,
-    world: LiveSimulationState,
+    world: LiveSimulationState<RaftStates>,
     run: SimulationRun<RaftParams>,
   ): HeadlineEvidence | undefined {
     const all = this.#changes[kind];
@@ -365,7 +366,7 @@ export class RaftLogChangeRecorder {
     node: string,
     oldLog: RaftLog,
     index: number,
-    world: LiveSimulationState,
+    world: LiveSimulationState<RaftStates>,
   ): void {
     const term = oldLog.termAt(index);
     const existing = this.#changes[kind].find((change) => change.index === index && change.term === term);
@@ -381,11 +382,10 @@ export class RaftLogChangeRecorder {
   }
 
   /** For a server that is down, this uses the log it had when it crashed. */
-  #collectLogs(world: LiveSimulationState): Map<string, RaftLog> {
+  #collectLogs(world: LiveSimulationState<RaftStates>): Map<string, RaftLog> {
     return new Map(
       world.actors.flatMap(({ id }) => {
-        const state: unknown = world.state(id);
-        const log = isRaftServerState(state) ? state.disk.log : this.#crashedLogs.get(id);
+        const log = world.getState('server', id)?.disk.log ?? this.#crashedLogs.get(id);
         return log ? [[id, log]] : [];
       }),
     );

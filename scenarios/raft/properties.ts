@@ -2,17 +2,18 @@ import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenari
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import { findLastMatchingLogIndex } from './log.ts';
 import type { RaftParams } from './params.ts';
+import type { RaftStates } from './roles.ts';
 import { createRaftStateChangeMonitor, raftSafetyProperties } from './safety.ts';
-import { isRaftServerState } from './server.ts';
+import type { RaftServerState } from './server.ts';
 
 /** How many election timeouts a fault-free cluster gets before the lack of a leader counts as a violation. */
 const LIVENESS_ELECTION_TIMEOUTS = 20;
 const isLongEnough = (params: RaftParams) =>
   params.duration >= LIVENESS_ELECTION_TIMEOUTS * params.electionTimeout.mean;
 
-const isLeader = (state: unknown): boolean => isRaftServerState(state) && state.role.kind === 'leader';
+const isLeader = (state: RaftServerState | undefined): boolean => state?.role.kind === 'leader';
 
-const leaderIsElected: CorrectnessProperty<RaftParams> = {
+const leaderIsElected: CorrectnessProperty<RaftParams, RaftStates> = {
   kind: 'eventually',
   description: `A leader is elected within ${LIVENESS_ELECTION_TIMEOUTS} mean election timeouts of the last fault.`,
   isChecked: isLongEnough,
@@ -20,8 +21,8 @@ const leaderIsElected: CorrectnessProperty<RaftParams> = {
     const stability = new FaultFreePeriodTracker(params.loss > 0 || params.duplicate > 0);
     let lastLedAtUs = -1;
     return {
-      changed(_node, before: unknown, after: unknown, world) {
-        if (isLeader(before) || isLeader(after)) lastLedAtUs = world.now;
+      changed({ role, before, after }, world) {
+        if (role === 'server' && (isLeader(before) || isLeader(after))) lastLedAtUs = world.now;
         return undefined;
       },
       eventKinds: ['fault'],
@@ -36,7 +37,7 @@ const leaderIsElected: CorrectnessProperty<RaftParams> = {
           world.now - since < LIVENESS_ELECTION_TIMEOUTS * params.electionTimeout.mean * 1000
         )
           return undefined;
-        return lastLedAtUs > since || world.actors.some((a) => isLeader(world.state(a.id)))
+        return lastLedAtUs > since || world.listStates('server').some(({ state }) => isLeader(state))
           ? undefined
           : `there has been no leader in the ${Math.round((world.now - since) / 1000)} ms since the last fault`;
       },
@@ -44,7 +45,7 @@ const leaderIsElected: CorrectnessProperty<RaftParams> = {
   },
 };
 
-const operationsSucceed: CorrectnessProperty<RaftParams> = {
+const operationsSucceed: CorrectnessProperty<RaftParams, RaftStates> = {
   kind: 'eventually',
   description: 'Client operations succeed again after the faults end.',
   isChecked: (params) => isLongEnough(params) && params.clients > 0,
@@ -74,8 +75,8 @@ const operationsSucceed: CorrectnessProperty<RaftParams> = {
 
 const defineReachability = (
   description: string,
-  monitor: () => PropertyMonitor,
-): CorrectnessProperty<RaftParams> => ({
+  monitor: () => PropertyMonitor<RaftStates>,
+): CorrectnessProperty<RaftParams, RaftStates> => ({
   kind: 'sometimes',
   description,
   monitor,
@@ -104,7 +105,7 @@ const splitVote = defineReachability('A term has two or more candidates and no w
 const twoLeaders = defineReachability('Two servers act as leader at the same time, in different terms.', () =>
   createRaftStateChangeMonitor((node, before, after, world) => {
     if (after?.role.kind !== 'leader' || before?.role.kind === 'leader') return undefined;
-    const other = world.actors.find((a) => a.id !== node && isLeader(world.state(a.id)));
+    const other = world.listStates('server').find(({ id, state }) => id !== node && isLeader(state));
     return other && `${other.id} still acts as leader when ${node} wins term ${after.disk.currentTerm}`;
   }),
 );
@@ -129,4 +130,4 @@ export const properties = {
   'split vote': splitVote,
   'two leaders in different terms': twoLeaders,
   'log truncation': conflictTruncated,
-} satisfies Record<string, CorrectnessProperty<RaftParams>>;
+} satisfies Record<string, CorrectnessProperty<RaftParams, RaftStates>>;

@@ -9,6 +9,7 @@ import type {
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
 import { findLastMatchingLogIndex, isSameRaftLogEntry, type RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftParams } from './params.ts';
+import type { RaftStates } from './roles.ts';
 import type { RaftServerState } from './server.ts';
 
 /**
@@ -19,8 +20,8 @@ import type { RaftServerState } from './server.ts';
 
 const defineInvariant = (
   description: string,
-  monitor: (params: RaftParams) => PropertyMonitor,
-): CorrectnessProperty<RaftParams> => ({
+  monitor: (params: RaftParams) => PropertyMonitor<RaftStates>,
+): CorrectnessProperty<RaftParams, RaftStates> => ({
   kind: 'always',
   description,
   monitor,
@@ -32,11 +33,11 @@ export const createRaftStateChangeMonitor = (
     node: string,
     before: RaftServerState | undefined,
     after: RaftServerState | undefined,
-    world: LiveSimulationState,
+    world: LiveSimulationState<RaftStates>,
   ) => ViolationMessage,
-): PropertyMonitor => ({
-  changed: (node, before, after, world) =>
-    isServerName(node) ? onChange(node, before, after, world) : undefined,
+): PropertyMonitor<RaftStates> => ({
+  changed: ({ role, node, before, after }, world) =>
+    role === 'server' ? onChange(node, before, after, world) : undefined,
 });
 
 /**
@@ -52,18 +53,15 @@ const defineFoldInvariant = <Accumulator>(
     before: RaftServerState | undefined,
     after: RaftServerState,
   ) => Accumulator | string,
-): CorrectnessProperty<RaftParams> => ({
+): CorrectnessProperty<RaftParams, RaftStates> => ({
   kind: 'always',
   description,
   fold: () => ({
     start,
-    changed: (accumulator, node, before, after) =>
-      after !== undefined && isServerName(node) ? changed(accumulator, node, before, after) : accumulator,
+    changed: (accumulator: Accumulator, { role, node, before, after }) =>
+      role === 'server' && after ? changed(accumulator, node, before, after) : accumulator,
   }),
 });
-
-/** Server ids start with "n". This runs on every state change, so it tests the id instead of the state. */
-const isServerName = (node: string): boolean => node.charCodeAt(0) === 110;
 
 const electionSafety = defineFoldInvariant<Readonly<Record<number, string>>>(
   'At most one leader is elected per term (Ongaro 2014, Figure 3.2).',
@@ -287,7 +285,7 @@ const exactlyOnce = defineInvariant(
   },
 );
 
-const removedLeaderStepsDown: CorrectnessProperty<RaftParams> = {
+const removedLeaderStepsDown: CorrectnessProperty<RaftParams, RaftStates> = {
   ...defineFoldInvariant<null>(
     'A leader steps down once its removal from the cluster is committed, even if it was reelected (§4.2.2, §4.3).',
     null,
@@ -313,7 +311,7 @@ function isClockDriftTolerable(
   return params.lease * Math.max(...rates) <= Math.min(...rates);
 }
 
-const linearizable: CorrectnessProperty<RaftParams> = {
+const linearizable: CorrectnessProperty<RaftParams, RaftStates> = {
   kind: 'always',
   description:
     'Every operation appears to take effect atomically at some point between its request and its response (Herlihy & Wing 1990).',
@@ -333,4 +331,4 @@ export const raftSafetyProperties = {
   'exactly-once execution': exactlyOnce,
   'removed leader steps down': removedLeaderStepsDown,
   linearizable,
-} satisfies Record<string, CorrectnessProperty<RaftParams>>;
+} satisfies Record<string, CorrectnessProperty<RaftParams, RaftStates>>;

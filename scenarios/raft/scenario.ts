@@ -1,63 +1,21 @@
-import { createRetryingClient } from '../../src/sim/client.ts';
-import { parseDistribution } from '../../src/sim/random.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
 import { calculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { findEvents } from './facts.ts';
-import { CURRENT_LEADER_ALIAS } from './leader.ts';
 import { createRaftMetricsCollector, metrics } from './metrics.ts';
 import { mutants } from './mutants.ts';
-import { params, type RaftParams } from './params.ts';
+import { params } from './params.ts';
 import { findRaftHighlightSpan, formatRaftAssumptionsFooter, formatRaftHeadline } from './presentation.ts';
 import { presets } from './presets.ts';
 import { properties } from './properties.ts';
-import { createRaftProtocol } from './protocol.ts';
 import { raftQuestionGenerators } from './question-generators.ts';
-import { getMinElectionTimeoutUs, isRaftServerState, type RaftServerState } from './server.ts';
-
-const KEYS = ['x', 'y', 'z', 'u', 'v'];
-
-/** Clients put and get a few keys, slowly enough for a reader to follow. */
-const clients = createRetryingClient<RaftParams>({
-  servers: (ctx) => ctx.nodesWithRole('server').slice(0, ctx.params.nodes),
-  thinkTime: (params) => params.think,
-  retryMs: (params) => params.retry,
-  timeoutMs: (params) => params.clientTimeout,
-  nextOperation(ctx, _n, op) {
-    const key = pickRandomElement(ctx, KEYS.slice(0, ctx.params.keys));
-    const isReader = Number(ctx.nodeId.slice(1)) <= ctx.params.readers;
-    const isWrite = !isReader && ctx.random() < ctx.params.writes;
-    return isWrite ? { f: 'put', key, value: op } : { f: 'get', key, value: null };
-  },
-});
-
-/** The operator changes the membership one server at a time and retries until each change succeeds. */
-const operator = createRetryingClient<RaftParams>({
-  servers: (ctx) => ctx.nodesWithRole('server').slice(0, ctx.params.nodes),
-  thinkTime: (params) => parseDistribution(`fixed:${params.changeAt > 0 ? params.changeAt : 0.001}`),
-  retryMs: (params) => params.retry,
-  timeoutMs: (params) => params.duration,
-  nextOperation(ctx, requestIndex) {
-    const { change, nodes, spare } = ctx.params;
-    if (change === 'grow' && requestIndex < spare)
-      return { f: 'add', key: 'members', value: `n${nodes + 1 + requestIndex}` };
-    if (change === 'remove-leader' && requestIndex === 0)
-      return { f: 'remove', key: 'members', value: CURRENT_LEADER_ALIAS };
-    return undefined;
-  },
-});
-
-const listServers = (world: LiveSimulationState): { id: string; state: RaftServerState }[] =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    return isRaftServerState(state) ? [{ id, state }] : [];
-  });
+import { type RaftStates, raftRoles } from './roles.ts';
+import { getMinElectionTimeoutUs, type RaftServerState } from './server.ts';
 
 /** Returns the leader with the highest term, since an older leader may not know that it was deposed. */
-function findLeader(world: LiveSimulationState): string | undefined {
+function findLeader(world: LiveSimulationState<RaftStates>): string | undefined {
   let best: { id: string; state: RaftServerState } | undefined;
-  for (const server of listServers(world))
+  for (const server of world.listStates('server'))
     if (
       server.state.role.kind === 'leader' &&
       server.state.disk.currentTerm > (best?.state.disk.currentTerm ?? -1)
@@ -110,7 +68,7 @@ export default defineScenario({
     return undefined;
   },
   presets,
-  roles: { server: createRaftProtocol(), client: clients, operator },
+  roles: raftRoles,
   actors: (params) => [
     ...Array.from({ length: params.nodes + params.spare }, (_, i) => ({ id: `n${i + 1}`, role: 'server' })),
     ...Array.from({ length: params.clients }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
@@ -127,7 +85,8 @@ export default defineScenario({
     leader: findLeader,
     follower: (world) => {
       const leaderId = findLeader(world);
-      return listServers(world)
+      return world
+        .listStates('server')
         .map((s) => s.id)
         .filter((id) => id !== leaderId);
     },
@@ -135,29 +94,33 @@ export default defineScenario({
      * A leader with an entry from an older term on a majority, which is the situation in figure 8 of the
      * paper.
      */
-    exposed: (world) => listServers(world).find((s) => hasOldEntryOnMajority(s.state))?.id,
+    exposed: (world) => world.listStates('server').find((s) => hasOldEntryOnMajority(s.state))?.id,
     /** The servers whose logs end in the same term as that leader's. */
     partner: (world) => {
-      const exposed = listServers(world).find((s) => hasOldEntryOnMajority(s.state));
+      const exposed = world.listStates('server').find((s) => hasOldEntryOnMajority(s.state));
       if (!exposed) return undefined;
       const { lastTerm } = exposed.state.disk.log;
-      return listServers(world)
-        .filter((s) => s !== exposed && s.state.disk.log.lastTerm === lastTerm)
+      return world
+        .listStates('server')
+        .filter((s) => s.id !== exposed.id && s.state.disk.log.lastTerm === lastTerm)
         .map((s) => s.id);
     },
     /** A server that has voted in an election that is still in progress. */
     voter: (world) =>
-      listServers(world).find(
-        ({ state: { role, disk } }) =>
-          role.kind === 'follower' && role.leader === null && disk.votedFor !== null,
-      )?.id,
-    candidate: (world) => listServers(world).find((s) => s.state.role.kind === 'candidate')?.id,
+      world
+        .listStates('server')
+        .find(
+          ({ state: { role, disk } }) =>
+            role.kind === 'follower' && role.leader === null && disk.votedFor !== null,
+        )?.id,
+    candidate: (world) => world.listStates('server').find((s) => s.state.role.kind === 'candidate')?.id,
   },
   // No property depends on client state, heartbeat receipts or replication progress, so monitors can skip
   // such changes.
-  isIgnorableChange: (before: unknown, after: unknown) =>
-    !isRaftServerState(before) ||
-    !isRaftServerState(after) ||
+  isIgnorableChange: ({ role, before, after }) =>
+    role !== 'server' ||
+    !before ||
+    !after ||
     (before.disk === after.disk &&
       before.commitIndex === after.commitIndex &&
       before.machine === after.machine &&

@@ -102,9 +102,6 @@ export interface RaftServerState {
   readonly seen: LatestAttemptByClient;
 }
 
-export const isRaftServerState = (state: unknown): state is RaftServerState =>
-  typeof state === 'object' && state !== null && 'disk' in state;
-
 export type RaftRole = RaftFollower | RaftCandidateRole | RaftLeaderRole;
 
 interface RaftFollower {

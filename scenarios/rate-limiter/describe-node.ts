@@ -3,7 +3,7 @@
 import { describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
 import { type LimiterSettings, type LimiterState, MICROTOKENS_PER_TOKEN } from './algorithms.ts';
 import type { RateLimiterParams } from './params.ts';
-import type { GatewayState } from './protocol.ts';
+import type { RateLimiterStates } from './protocol.ts';
 
 /** A limiter is updated only when a request arrives, so its state is as of the latest one. */
 function describeLimiter(
@@ -25,12 +25,12 @@ function describeLimiter(
   }
 }
 
-export const describeNode = describeNodesByRole({
-  gateway: ({ limiter, pendingIds, isFallingBack }: GatewayState, params: RateLimiterParams) => ({
+export const describeNode = describeNodesByRole<RateLimiterStates, RateLimiterParams>({
+  gateway: ({ limiter, pendingIds, isFallingBack }, params) => ({
     fields:
       params.counters === 'shared'
         ? { 'Waiting for the store': pendingIds.length, 'Falling back': isFallingBack }
         : describeLimiter(limiter, params),
   }),
-  store: (limiter: LimiterState, params: RateLimiterParams) => ({ fields: describeLimiter(limiter, params) }),
+  store: (limiter, params) => ({ fields: describeLimiter(limiter, params) }),
 });

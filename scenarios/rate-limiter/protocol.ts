@@ -7,6 +7,7 @@
  *   Valkey. The store replies with a Decision.
  * - Get, Value and Set replace Check in the mutant that reads and writes the count in separate steps.
  */
+
 import {
   addTraceNote,
   type NodeContext,
@@ -20,9 +21,11 @@ import {
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
+import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { pickRoundRobin } from '../../src/sim/selection.ts';
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 import {
+  CORRECT_LIMITER_RULES,
   checkLimit,
   type LimiterDecision,
   type LimiterSettings,
@@ -239,3 +242,12 @@ export function createGatewayProtocol(
     },
   };
 }
+
+export function createLimiterRoles(changes: Partial<RateLimiterRules> = {}) {
+  const rules = { ...CORRECT_LIMITER_RULES, ...changes };
+  return { gateway: createGatewayProtocol(rules), store: createStoreProtocol(rules) };
+}
+
+export const rateLimiterRoles = { client: clientProtocol, ...createLimiterRoles() };
+
+export type RateLimiterStates = StatesByRole<typeof rateLimiterRoles>;

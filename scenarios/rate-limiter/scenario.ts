@@ -1,18 +1,12 @@
 import { parseDistribution } from '../../src/sim/random.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
-import { CORRECT_LIMITER_RULES, type RateLimiterRules } from './algorithms.ts';
 import { describeNode } from './describe-node.ts';
 import { createMetricsCollector, rateLimiterMetrics } from './metrics.ts';
 import { MAX_REQUESTS_PER_SECOND, rateLimiterParams } from './params.ts';
 import { rateLimiterPresentation } from './presentation.ts';
 import { rateLimiterProperties } from './properties.ts';
-import { clientProtocol, createGatewayProtocol, createStoreProtocol } from './protocol.ts';
+import { createLimiterRoles, rateLimiterRoles } from './protocol.ts';
 import { rateLimiterCalculations, rateLimiterQuestionGenerators } from './question-generators.ts';
-
-function createLimiterRoles(changes: Partial<RateLimiterRules> = {}) {
-  const rules = { ...CORRECT_LIMITER_RULES, ...changes };
-  return { gateway: createGatewayProtocol(rules), store: createStoreProtocol(rules) };
-}
 
 const BOUNDARY_BURSTS = { traffic: '1@100+20@800+20@1100', simSeconds: 2.2 };
 const THREE_GATEWAYS = { algorithm: 'sliding-log', gateways: 3, traffic: 'poisson:40', simSeconds: 2 };
@@ -95,7 +89,7 @@ export default defineScenario({
       ],
     },
   },
-  roles: { client: clientProtocol, ...createLimiterRoles() },
+  roles: rateLimiterRoles,
   actors: ({ gateways, counters }) => [
     { id: 'client', role: 'client' },
     ...Array.from({ length: gateways }, (_, i) => ({ id: `gw${i + 1}`, role: 'gateway' })),

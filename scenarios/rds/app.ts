@@ -37,7 +37,6 @@ import {
  * Without a connection, requests fail immediately. A new connection is probed with a single group first.
  */
 export interface AppServerState {
-  readonly kind: 'app';
   /**
    * The number of transactions arriving in each tick. They are drawn up front, so they do not depend on how
    * the database behaves.
@@ -85,7 +84,6 @@ export function createAppServerProtocol(
   return {
     start: (ctx) => [
       {
-        kind: 'app',
         arrivalsPerTick: drawArrivalsPerTick(ctx),
         connection: NO_DB_CONNECTION,
         inFlight: [],

@@ -26,7 +26,6 @@ import type { RdsMessage, RdsNodeContext, RdsNodeStep } from './protocol.ts';
  * resulting history.
  */
 export interface DbClientState {
-  readonly kind: 'client';
   readonly operationCount: number;
   readonly writer: DbDriverConnection;
   readonly reader: DbDriverConnection;
@@ -89,7 +88,6 @@ export function createDbClientProtocol(
   return {
     start: (ctx) => [
       {
-        kind: 'client',
         operationCount: 0,
         writer: NO_DB_CONNECTION,
         reader: NO_DB_CONNECTION,

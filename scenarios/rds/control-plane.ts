@@ -48,7 +48,6 @@ export function createRdsControlPlaneProtocol(
         endpoints: getInitialEndpoints(params),
       };
       const state: RdsControlPlaneState = {
-        kind: 'rds',
         disk,
         logsByInstance: {},
         live: getInitialEndpoints(params).readers,

@@ -68,7 +68,6 @@ export function createDbInstanceProtocol(
         const memberIds = listWriterCandidates(params);
         const initial: DbInstanceState = {
           ...INITIAL_DB_VOLATILE_STATE,
-          kind: 'db',
           role: isInitialPrimary ? 'primary' : 'copy',
           isReady: isInitialPrimary,
           disk: {
@@ -100,7 +99,6 @@ export function createDbInstanceProtocol(
       }
       const restarted: DbInstanceState = {
         ...INITIAL_DB_VOLATILE_STATE,
-        kind: 'db',
         role: 'starting',
         disk,
         flushedLsn: disk.log.length,

@@ -8,14 +8,11 @@ import {
   type NodeDescription,
   type NodeLog,
 } from '../../src/sim/node-description.ts';
-import type { AppServerState } from './app.ts';
-import type { DbClientState } from './client.ts';
 import type { EndpointDnsState } from './dns.ts';
 import type { RdsControlPlaneState } from './failover.ts';
 import type { DbInstanceState } from './instance.ts';
 import type { WriteAheadLog } from './log.ts';
-import type { RdsProxyState } from './proxy.ts';
-import type { AuroraStorageState } from './storage-node.ts';
+import type { RdsStates } from './roles.ts';
 
 /** Only the primary knows which records are committed, so the other nodes' records have no status. */
 const describeWriteAheadLog = (log: WriteAheadLog, committedLsn?: number): NodeLog =>
@@ -50,9 +47,9 @@ const describeDns = ({ record }: EndpointDnsState): NodeDescription => ({
   fields: { 'Writer endpoint': record.writer, 'Reader endpoint': record.readers },
 });
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<RdsStates>({
   db: describeInstance,
-  store: ({ disk }: AuroraStorageState) => ({
+  store: ({ disk }) => ({
     fields: { Generation: disk.generation, 'Last LSN': disk.log.at(-1)?.lsn ?? 0 },
     log: describeWriteAheadLog(disk.log),
   }),
@@ -60,10 +57,10 @@ export const describeNode = describeNodesByRole({
   plane: describeControlPlane,
   dns: describeDns,
   names: describeDns,
-  proxy: ({ writer, inFlight, waiting }: RdsProxyState) => ({
+  proxy: ({ writer, inFlight, waiting }) => ({
     fields: { Writer: writer, 'Requests in flight': inFlight.length, 'Requests waiting': waiting.length },
   }),
-  app: ({ connection, total }: AppServerState) => ({
+  app: ({ connection, total }) => ({
     fields: {
       'Connected to': connection.to,
       Committed: total.committed,
@@ -71,7 +68,7 @@ export const describeNode = describeNodesByRole({
       'Outcome unknown': total.unknown,
     },
   }),
-  client: ({ writer, reader, pending }: DbClientState) => ({
+  client: ({ writer, reader, pending }) => ({
     fields: {
       Request: pending?.operation ?? null,
       'Writer connection': writer.to,

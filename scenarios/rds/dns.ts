@@ -7,7 +7,6 @@ import type { RdsEndpoints, RdsMessage } from './protocol.ts';
  * DNS maps the writer endpoint and the reader endpoint to instances. Callers may cache an answer for its TTL.
  */
 export interface EndpointDnsState {
-  readonly kind: 'dns';
   readonly record: RdsEndpoints;
 }
 
@@ -26,7 +25,7 @@ export const endpointDnsProtocol: Protocol<
 > = {
   start(ctx, saved) {
     const record = (saved as RdsEndpoints | undefined) ?? getInitialEndpoints(ctx.params);
-    return [{ kind: 'dns', record }, setStateLabel(`→ ${record.writer}`)];
+    return [{ record }, setStateLabel(`→ ${record.writer}`)];
   },
   onMessage: {
     Point(state, message, from) {

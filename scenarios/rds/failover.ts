@@ -36,7 +36,6 @@ export interface RdsControlPlaneDurableState {
 }
 
 export interface RdsControlPlaneState {
-  readonly kind: 'rds';
   readonly disk: RdsControlPlaneDurableState;
   /** With mode=cluster, the logs that the instances have reported during fencing. */
   readonly logsByInstance: Readonly<Record<string, WriteAheadLog>>;

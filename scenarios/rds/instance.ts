@@ -27,7 +27,6 @@ export interface DbInstanceDurableState {
 type DbInstanceRole = 'starting' | 'copy' | 'promoting' | 'primary' | 'fenced';
 
 export interface DbInstanceState {
-  readonly kind: 'db';
   readonly role: DbInstanceRole;
   readonly disk: DbInstanceDurableState;
   /**

@@ -2,12 +2,8 @@ import { getOrThrow } from '../../src/lib/invariants.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { buildLostCommitEvidence } from './evidence.ts';
 import { listReadReplicas, type RdsParams } from './params.ts';
-import {
-  type AcknowledgedLog,
-  EMPTY_ACKNOWLEDGED_LOG,
-  isAppServerState,
-  isServingPrimary,
-} from './properties.ts';
+import { type AcknowledgedLog, EMPTY_ACKNOWLEDGED_LOG, isServingPrimary } from './properties.ts';
+import type { RdsStates } from './roles.ts';
 
 export const rdsMetrics: Readonly<Record<string, MetricDefinition>> = {
   downtime_ms: {
@@ -54,7 +50,7 @@ export const rdsMetrics: Readonly<Record<string, MetricDefinition>> = {
   failovers: { unit: 'failovers', description: 'number of times a new primary started accepting writes' },
 };
 
-export function createRdsMetricsCollector(params: RdsParams): MetricsCollector {
+export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<RdsStates> {
   const lastCommitUs = new Map<string, number>();
   const longestOutageUs = new Map<string, number>();
   const totals = new Map<string, { committed: number; refused: number; unknown: number }>();
@@ -77,23 +73,23 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector {
 
   return {
     eventKinds: ['sample', 'invoke', 'return'],
-    changed(node, before, after, world) {
-      if (isAppServerState(after)) {
+    changed({ role, node, before, after }, world) {
+      if (role === 'app' && after) {
         totals.set(node, after.total);
         for (const { op } of after.inFlight) if (!sentAtUs.has(op)) sentAtUs.set(op, world.now);
-        if (isAppServerState(before) && after.total.committed > before.total.committed)
+        if (before && after.total.committed > before.total.committed)
           for (const { op } of before.inFlight)
             if (!after.inFlight.some((o) => o.op === op)) {
               totalLatencyUs += world.now - getOrThrow(sentAtUs, op);
               acknowledgedGroups++;
             }
-        if (!isAppServerState(before) || after.total.committed > before.total.committed) {
+        if (!before || after.total.committed > before.total.committed) {
           const gap = world.now - (lastCommitUs.get(node) ?? world.now);
           longestOutageUs.set(node, Math.max(longestOutageUs.get(node) ?? 0, gap));
           lastCommitUs.set(node, world.now);
         }
       }
-      if (!isServingPrimary(after)) return undefined;
+      if (role !== 'db' || !isServingPrimary(after)) return undefined;
       const { generation, log } = after.disk;
       if (generation > newest.generation) failovers += newest.generation > 0 ? 1 : 0;
       // Track what each primary has acknowledged, so that commits missing from the newest one can be counted.

@@ -1,10 +1,13 @@
 import { formatCountWithNoun } from '../../src/lib/format.ts';
 import { getElementOrThrow, isNonEmpty } from '../../src/lib/invariants.ts';
-import type { CorrectnessProperty, LiveSimulationState, PureMonitorReducer } from '../../src/sim/scenario.ts';
+import type {
+  CorrectnessProperty,
+  LiveSimulationState,
+  PureMonitorReducer,
+  StateChange,
+} from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
-import type { AppServerState } from './app.ts';
-import type { RdsControlPlaneState } from './failover.ts';
 import type { DbInstanceState } from './instance.ts';
 import type { WriteAheadLog } from './log.ts';
 import {
@@ -14,18 +17,10 @@ import {
   listWriterCandidates,
   type RdsParams,
 } from './params.ts';
-import type { AuroraStorageState } from './storage-node.ts';
-
-type TaggedState = { readonly kind?: string } | undefined;
-const isDbInstanceState = (state: unknown): state is DbInstanceState => (state as TaggedState)?.kind === 'db';
-export const isAppServerState = (state: unknown): state is AppServerState =>
-  (state as TaggedState)?.kind === 'app';
-const isStorageNodeState = (state: unknown): state is AuroraStorageState =>
-  (state as TaggedState)?.kind === 'store';
-const isControlPlaneState = (state: unknown): state is RdsControlPlaneState =>
-  (state as TaggedState)?.kind === 'rds';
-export const isServingPrimary = (state: unknown): state is DbInstanceState =>
-  isDbInstanceState(state) && state.role === 'primary' && state.isReady;
+import type { RdsStates } from './roles.ts';
+export const isServingPrimary = (
+  state: DbInstanceState | undefined,
+): state is DbInstanceState & { readonly role: 'primary' } => state?.role === 'primary' && state.isReady;
 
 /**
  * The acknowledged commits are the first `committedLsn` records in the log of the primary that acknowledged
@@ -49,15 +44,15 @@ function findMissingCommits(seen: AcknowledgedLog, log: WriteAheadLog): WriteAhe
 
 const sumTransactions = (log: WriteAheadLog): number => log.reduce((n, r) => n + r.transactionCount, 0);
 
-const noLostCommits: CorrectnessProperty<RdsParams> = {
+const noLostCommits: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'always',
   description:
     'Any primary that accepts writes has every previously acknowledged commit, which means a recovery point objective (RPO) of zero.',
   isGuaranteed: (params) => params.mode !== 'replica',
-  fold: (): PureMonitorReducer<AcknowledgedLog> => ({
+  fold: (): PureMonitorReducer<AcknowledgedLog, RdsStates> => ({
     start: EMPTY_ACKNOWLEDGED_LOG,
-    changed(seen, node, before, after) {
-      if (!isServingPrimary(after)) return seen;
+    changed(seen, { role, node, before, after }) {
+      if (role !== 'db' || !isServingPrimary(after)) return seen;
       const { generation, log } = after.disk;
       if (node === seen.node && generation === seen.generation && log.length >= seen.log.length) {
         if (after.committedLsn === seen.committedLsn && log === seen.log) return seen;
@@ -86,18 +81,17 @@ interface PrimaryTerm {
   readonly node: string;
   readonly generation: number;
 }
-const singlePrimary: CorrectnessProperty<RdsParams> = {
+const singlePrimary: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'always',
   description: 'Once a new primary is accepting writes, the old primary is fenced and accepts none.',
   isGuaranteed: hasPrimaryFencing,
-  fold: (): PureMonitorReducer<PrimaryTerm> => ({
+  fold: (): PureMonitorReducer<PrimaryTerm, RdsStates> => ({
     start: { node: 'db1', generation: 1 },
-    changed(seen, node, before, after) {
-      if (!isServingPrimary(after)) return seen;
+    changed(seen, { role, node, before, after }) {
+      if (role !== 'db' || !isServingPrimary(after)) return seen;
       const { generation, log } = after.disk;
       if (generation > seen.generation) return { node, generation };
-      const hasWritten =
-        isDbInstanceState(before) && log.length > before.disk.log.length && log.at(-1)?.op !== 0;
+      const hasWritten = before && log.length > before.disk.log.length && log.at(-1)?.op !== 0;
       if (generation < seen.generation && hasWritten)
         return `${node} accepted a write as the generation ${generation} primary after ${seen.node} had taken over as generation ${seen.generation}`;
       return seen;
@@ -105,32 +99,33 @@ const singlePrimary: CorrectnessProperty<RdsParams> = {
   }),
 };
 
-const standbyServesNoReads: CorrectnessProperty<RdsParams> = {
+const standbyServesNoReads: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'always',
   description:
     'The standby of a Multi-AZ DB instance never serves reads. It adds availability, not capacity.',
   isChecked: (params) => params.mode === 'instance',
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, RdsStates> => ({
     start: null,
-    changed: (seen, node, before, after) =>
-      isDbInstanceState(after) &&
+    changed: (seen, { role, node, before, after }) =>
+      role === 'db' &&
+      after &&
       after.lastRead !== null &&
       after.lastRead.roleName === 'standby' &&
-      (!isDbInstanceState(before) || before.lastRead !== after.lastRead)
+      before?.lastRead !== after.lastRead
         ? `${node} served a read while it was the standby`
         : seen,
   }),
 };
 
-const logsInOrder: CorrectnessProperty<RdsParams> = {
+const logsInOrder: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'always',
   description: 'Every replica stores the log in order with no gaps, so the record at position i has LSN i.',
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, RdsStates> => ({
     start: null,
-    changed(seen, node, before, after) {
-      if (!isDbInstanceState(after) && !isStorageNodeState(after)) return seen;
+    changed(seen, { role, node, before, after }) {
+      if ((role !== 'db' && role !== 'store') || !after) return seen;
       const { log } = after.disk;
-      const previousLog = isDbInstanceState(before) || isStorageNodeState(before) ? before.disk.log : [];
+      const previousLog = before?.disk.log ?? [];
       if (log === previousLog) return seen;
       for (let i = Math.max(0, Math.min(previousLog.length, log.length) - 1); i < log.length; i++) {
         const { lsn } = getElementOrThrow(log, i);
@@ -141,7 +136,7 @@ const logsInOrder: CorrectnessProperty<RdsParams> = {
   }),
 };
 
-const readYourWrites: CorrectnessProperty<RdsParams> = {
+const readYourWrites: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'always',
   description: 'A client’s read returns its own last acknowledged write or a later one (Terry et al. 1994).',
   isChecked: (params) => params.clients > 0,
@@ -155,7 +150,7 @@ const readYourWrites: CorrectnessProperty<RdsParams> = {
 const getReconnectDeadlineUs = (params: RdsParams): number =>
   (params.ttl * 1000 + 2 * params.timeout + 4 * params.tick + 2 * params.latency.mean + 2000) * 1000;
 
-const callersRecover: CorrectnessProperty<RdsParams> = {
+const callersRecover: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'eventually',
   description:
     'Soon after faults stop and a primary is available, every application server resumes committing.',
@@ -171,13 +166,10 @@ const callersRecover: CorrectnessProperty<RdsParams> = {
         return undefined;
       },
       eventKinds: ['fault'],
-      changed(node, before, after, world) {
-        if (
-          isAppServerState(after) &&
-          (!isAppServerState(before) || after.total.committed > before.total.committed)
-        )
+      changed({ role, node, before, after }, world) {
+        if (role === 'app' && after && (!before || after.total.committed > before.total.committed))
           lastCommitUs.set(node, world.now);
-        if (isServingPrimary(after) && !isServingPrimary(before)) openedAtUs = world.now;
+        if (role === 'db' && isServingPrimary(after) && !isServingPrimary(before)) openedAtUs = world.now;
         return undefined;
       },
       end(world) {
@@ -194,20 +186,12 @@ const callersRecover: CorrectnessProperty<RdsParams> = {
   },
 };
 
-/**
- * Returns a view of the world without the selected nodes that are down, so that they do not count as an
- * ongoing fault.
- */
-const ignoreDownNodes = (
-  world: LiveSimulationState,
-  canIgnore: (id: string) => boolean,
-): LiveSimulationState => ({
-  now: world.now,
-  actors: world.actors.filter((a) => world.isUp(a.id) || !canIgnore(a.id)),
-  state: (id) => world.state(id),
-  isUp: (id) => world.isUp(id),
-  traffic: world.traffic,
-});
+/** A database instance or storage node that stays down doesn't excuse the others from recovering. */
+const listRequiredActors = (world: LiveSimulationState<RdsStates>) =>
+  world.actors.filter(({ id, role }) => world.isUp(id) || (role !== 'db' && role !== 'store'));
+
+const getControlPlaneState = (world: LiveSimulationState<RdsStates>) =>
+  world.getState('rds') ?? world.getState('plane');
 
 /**
  * Returns the time since which there have been no faults and the designated primary has been serving, or
@@ -215,23 +199,20 @@ const ignoreDownNodes = (
  */
 function getStableSinceUs(
   stablePeriod: FaultFreePeriodTracker,
-  world: LiveSimulationState,
+  world: LiveSimulationState<RdsStates>,
   openedAtUs: number,
 ): number | undefined {
-  const rds = world.state('rds');
-  const writer = isControlPlaneState(rds) ? rds.disk.writer : undefined;
-  if (writer === undefined || !isServingPrimary(world.state(writer))) return undefined;
+  const writer = getControlPlaneState(world)?.disk.writer;
+  if (writer === undefined || !isServingPrimary(world.getState('db', writer))) return undefined;
   // An instance that stays down no longer matters once another one has taken over.
-  const since = stablePeriod.getStableSinceUs(
-    ignoreDownNodes(world, (id) => id.startsWith('db') || /^s\d/.test(id)),
-  );
+  const since = stablePeriod.getStableSinceUs(world, listRequiredActors(world));
   return since === undefined ? undefined : Math.max(since, openedAtUs);
 }
 
 /** Checks whether enough nodes are up for the deployment mode to provide a writer. */
-function canPromoteSafely(world: LiveSimulationState, params: RdsParams): boolean {
-  const rds = world.state('rds');
-  if (!isControlPlaneState(rds)) return false;
+function canPromoteSafely(world: LiveSimulationState<RdsStates>, params: RdsParams): boolean {
+  const rds = getControlPlaneState(world);
+  if (!rds) return false;
   const countUp = (ids: readonly string[]) => ids.filter((id) => world.isUp(id)).length;
   switch (params.mode) {
     case 'instance':
@@ -248,7 +229,7 @@ function canPromoteSafely(world: LiveSimulationState, params: RdsParams): boolea
   }
 }
 
-const writesRecover: CorrectnessProperty<RdsParams> = {
+const writesRecover: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'eventually',
   description:
     'Once faults stop and enough replicas are up, an instance is accepting writes or being promoted.',
@@ -262,19 +243,16 @@ const writesRecover: CorrectnessProperty<RdsParams> = {
       },
       eventKinds: ['fault'],
       end(world) {
-        const since = stablePeriod.getStableSinceUs(
-          ignoreDownNodes(world, (id) => id.startsWith('db') || /^s\d/.test(id)),
-        );
+        const since = stablePeriod.getStableSinceUs(world, listRequiredActors(world));
         if (
           since === undefined ||
           world.now - since < getPromotionDeadlineUs(params) ||
           !canPromoteSafely(world, params)
         )
           return undefined;
-        const hasWriter = world.actors.some((a) => {
-          const state: unknown = world.state(a.id);
-          return isDbInstanceState(state) && (state.role === 'promoting' || isServingPrimary(state));
-        });
+        const hasWriter = world
+          .listStates('db')
+          .some(({ state }) => state.role === 'promoting' || isServingPrimary(state));
         return hasWriter
           ? undefined
           : `no instance is accepting writes or being promoted ${Math.round((world.now - since) / 1e6)} s after the last fault`;
@@ -291,23 +269,23 @@ const getPromotionDeadlineUs = (params: RdsParams): number =>
     12_000) *
   1000;
 
-const failoverHappens: CorrectnessProperty<RdsParams> = {
+const failoverHappens: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'sometimes',
   description: 'Another instance becomes the primary.',
   monitor: () => ({
-    changed: (node, before, after) =>
-      isServingPrimary(after) && !isServingPrimary(before) && after.disk.generation > 1
+    changed: ({ role, node, before, after }) =>
+      role === 'db' && isServingPrimary(after) && !isServingPrimary(before) && after.disk.generation > 1
         ? `${node} took over`
         : undefined,
   }),
 };
 
-const commitInDoubt: CorrectnessProperty<RdsParams> = {
+const commitInDoubt: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'sometimes',
   description: 'A client never learns whether its commit succeeded.',
   monitor: () => ({
-    changed: (node, _before, after) =>
-      isAppServerState(after) && after.total.unknown > 0 ? `${node} has a commit in doubt` : undefined,
+    changed: ({ role, node, after }) =>
+      role === 'app' && after && after.total.unknown > 0 ? `${node} has a commit in doubt` : undefined,
   }),
 };
 
@@ -321,14 +299,14 @@ export const rdsProperties = {
   'writes resume': writesRecover,
   'a failover occurs': failoverHappens,
   'a commit is in doubt': commitInDoubt,
-} satisfies Record<string, CorrectnessProperty<RdsParams>>;
+} satisfies Record<string, CorrectnessProperty<RdsParams, RdsStates>>;
 
 /**
  * Checks whether a state change touches nothing that the properties or metrics read, so that they can skip
  * it.
  */
-export function canRdsChecksSkipChange(before: unknown, after: unknown): boolean {
-  if (isDbInstanceState(before) && isDbInstanceState(after))
+export function canRdsChecksSkipChange({ role, before, after }: StateChange<RdsStates>): boolean {
+  if (role === 'db' && before && after)
     return (
       before.disk === after.disk &&
       before.committedLsn === after.committedLsn &&
@@ -336,7 +314,7 @@ export function canRdsChecksSkipChange(before: unknown, after: unknown): boolean
       before.isReady === after.isReady &&
       before.lastRead === after.lastRead
     );
-  if (isAppServerState(before) && isAppServerState(after))
+  if (role === 'app' && before && after)
     return before.total === after.total && before.inFlight === after.inFlight;
-  return !isStorageNodeState(after);
+  return role !== 'store';
 }

@@ -21,7 +21,6 @@ import type { RdsMessage, RdsNodeContext, RdsNodeEffects, RdsNodeStep } from './
  *   Role  instance → proxy  Answers that question.
  */
 export interface RdsProxyState {
-  readonly kind: 'proxy';
   readonly writer: string | null;
   /** Requests forwarded to the writer and not answered yet. */
   readonly inFlight: readonly ProxiedRequest[];
@@ -78,7 +77,7 @@ export const rdsProxyProtocol: Protocol<
   'Write' | 'Read' | 'Done' | 'Value' | 'Refused' | 'Role'
 > = {
   start: (ctx) => [
-    { kind: 'proxy', writer: null, inFlight: [], waiting: [] },
+    { writer: null, inFlight: [], waiting: [] },
     setStateLabel('holding'),
     ...discoverWriter(ctx),
   ],

@@ -4,12 +4,7 @@ import {
   type MessageStyle,
   NON_BYZANTINE_FAULTS,
 } from '../../src/sim/scenario.ts';
-import { createAppServerProtocol } from './app.ts';
-import { createDbClientProtocol } from './client.ts';
-import { createRdsControlPlaneProtocol } from './control-plane.ts';
-import { createDbInstanceProtocol } from './db.ts';
 import { describeNode } from './describe-node.ts';
-import { endpointDnsProtocol } from './dns.ts';
 import { findRdsHighlightSpan, formatRdsAssumptionsFooter, formatRdsHeadline } from './headline.ts';
 import { createRdsMetricsCollector, rdsMetrics } from './metrics.ts';
 import { mutants } from './mutants.ts';
@@ -17,21 +12,18 @@ import { listAuroraStorageNodes, listReadReplicas, listWriterCandidates, rdsPara
 import { rdsPresets } from './presets.ts';
 import { canRdsChecksSkipChange, isServingPrimary, rdsProperties } from './properties.ts';
 import { DNS_NODE, RDS_CONTROL_PLANE_NODE, RDS_PROXY_NODE } from './protocol.ts';
-import { rdsProxyProtocol } from './proxy.ts';
 import { questionGenerators } from './question-generators.ts';
-import { createAuroraStorageProtocol } from './storage-node.ts';
+import { type RdsStates, rdsRoles } from './roles.ts';
 
 const MAX_TRANSACTIONS = 1_000_000;
 const MAX_COMMIT_GROUPS = 2000;
 const MAX_OPERATIONS = 4000;
 
-const findPrimary = (world: LiveSimulationState) =>
-  world.actors
-    .filter((a) => isServingPrimary(world.state(a.id)))
-    .sort((a, b) => getGeneration(world, b.id) - getGeneration(world, a.id))[0]?.id;
-const getGeneration = (world: LiveSimulationState, id: string): number =>
-  world.state(id)?.disk?.generation ?? 0;
-
+const findPrimary = (world: LiveSimulationState<RdsStates>) =>
+  world
+    .listStates('db')
+    .filter(({ state }) => isServingPrimary(state))
+    .sort((a, b) => b.state.disk.generation - a.state.disk.generation)[0]?.id;
 export default defineScenario({
   id: 'rds',
   title: 'Amazon RDS',
@@ -68,17 +60,7 @@ export default defineScenario({
     return undefined;
   },
   presets: rdsPresets,
-  roles: {
-    app: createAppServerProtocol(),
-    client: createDbClientProtocol(),
-    proxy: rdsProxyProtocol,
-    db: createDbInstanceProtocol(),
-    store: createAuroraStorageProtocol(),
-    rds: createRdsControlPlaneProtocol(),
-    dns: endpointDnsProtocol,
-    plane: createRdsControlPlaneProtocol(),
-    names: endpointDnsProtocol,
-  },
+  roles: rdsRoles,
   actors: (params) => [
     ...Array.from({ length: params.apps }, (_, i) => ({
       id: params.apps === 1 ? 'app' : `app${i + 1}`,

@@ -18,7 +18,6 @@ interface AuroraStorageDisk {
   readonly log: WriteAheadLog;
 }
 export interface AuroraStorageState {
-  readonly kind: 'store';
   readonly disk: AuroraStorageDisk;
 }
 
@@ -28,7 +27,7 @@ export function createAuroraStorageProtocol(
   return {
     start(ctx, saved) {
       const disk = (saved as AuroraStorageDisk | undefined) ?? { generation: 1, log: [] };
-      return [{ kind: 'store', disk }, setStateLabel('replica', getAvailabilityZone(ctx.nodeId))];
+      return [{ disk }, setStateLabel('replica', getAvailabilityZone(ctx.nodeId))];
     },
     onMessage: {
       Ship(state, message, from) {

@@ -6,15 +6,12 @@ import {
   listAssignments,
   type NodeDescription,
 } from '../../src/sim/node-description.ts';
-import type { BucketLoadState } from './load/protocol.ts';
-import type { MultipartBucketState } from './multipart/bucket.ts';
-import type { MultipartUploaderState } from './multipart/uploader.ts';
-import type { S3ClientState } from './region/client.ts';
-import type { S3FrontEndState } from './region/front-end.ts';
+import type { BucketLoadStates } from './load/protocol.ts';
+import type { MultipartStates } from './multipart/roles.ts';
 import type { ObjectMetadataByKey } from './region/messages.ts';
-import type { MetadataIndexState, S3WitnessState } from './region/metadata.ts';
-import type { ConditionalWriterState } from './region/writer.ts';
-import type { RegionFailoverClientState, ReplicatedBucketState } from './replication/protocol.ts';
+import type { S3WitnessState } from './region/metadata.ts';
+import type { ConditionalWriteStates, ReadConsistencyStates } from './region/roles.ts';
+import type { S3ReplicationStates } from './replication/protocol.ts';
 
 const listObjects = (objects: ObjectMetadataByKey) =>
   listAssignments(objects, ({ value, version }) => `${value ?? 'absent'} (version ${version})`);
@@ -23,30 +20,32 @@ const describeWitness = ({ newest, epoch }: S3WitnessState): NodeDescription => 
   fields: { 'Newest versions': listAssignments(newest), Epoch: epoch },
 });
 
-export const describeNode = describeNodesByRole({
-  front: ({ cache, pending }: S3FrontEndState) => ({
+export const describeNode = describeNodesByRole<
+  BucketLoadStates & MultipartStates & S3ReplicationStates & ReadConsistencyStates & ConditionalWriteStates
+>({
+  front: ({ cache, pending }) => ({
     fields: { Cache: listObjects(cache), 'Requests in progress': pending.length },
   }),
-  index: ({ objects, pending }: MetadataIndexState) => ({
+  index: ({ objects, pending }) => ({
     fields: { Objects: listObjects(objects), 'Pending writes': pending.length },
   }),
   witness: describeWitness,
   barrier: describeWitness,
-  client: ({ op }: S3ClientState) => ({ fields: { Request: op?.f ?? null } }),
-  writer: ({ finishedUpdates, refusals }: ConditionalWriterState) => ({
+  client: ({ op }) => ({ fields: { Request: op?.f ?? null } }),
+  writer: ({ finishedUpdates, refusals }) => ({
     fields: {
       'Updates finished': finishedUpdates,
       '412 Precondition Failed': refusals[412],
       '409 Conflict': refusals[409],
     },
   }),
-  site: ({ current, queue }: ReplicatedBucketState) => ({
+  site: ({ current, queue }) => ({
     fields: { Objects: listAssignments(current, ({ value }) => value), 'Pending replication': queue.length },
   }),
-  visitor: ({ region, op }: RegionFailoverClientState) => ({
+  visitor: ({ region, op }) => ({
     fields: { Region: region, Request: op?.f ?? null },
   }),
-  bucket: ({ load }: BucketLoadState) => ({
+  bucket: ({ load }) => ({
     fields: {
       'Active partitions': load.activePartitions,
       'Requests served': load.served,
@@ -54,10 +53,10 @@ export const describeNode = describeNodesByRole({
       'Waiting to retry': load.pendingRetries,
     },
   }),
-  uploader: ({ phase, upload, stored }: MultipartUploaderState) => ({
+  uploader: ({ phase, upload, stored }) => ({
     fields: { Phase: phase, 'Upload ID': upload, 'Parts stored': stored.length },
   }),
-  vault: ({ uploads, objects, aborted }: MultipartBucketState) => ({
+  vault: ({ uploads, objects, aborted }) => ({
     fields: {
       'Incomplete uploads': uploads.map(
         ({ key, parts }) => `${key} (${formatCountWithNoun(parts.length, 'part')})`,

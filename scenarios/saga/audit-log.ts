@@ -1,6 +1,7 @@
-import type { SagaCustomerState } from './customer.ts';
-import type { SagaLedger, SagaLedgerEntry } from './ledger.ts';
+import type { StateChange } from '../../src/sim/scenario.ts';
+import type { SagaLedgerEntry } from './ledger.ts';
 import { formatSagaStepTitle, SAGA_STEPS, type SagaResult } from './plan.ts';
+import type { SagaStates } from './roles.ts';
 
 /**
  * Everything the services have committed, in order, and the result that each customer received. It is built
@@ -21,15 +22,15 @@ export const EMPTY_SAGA_AUDIT_LOG: SagaAuditLog = { log: [], reportedResults: {}
  * Adds a node's new state to the audit log. A write that was lost in a crash is removed when the node
  * restarts.
  */
-export function updateSagaAuditLog(audit: SagaAuditLog, node: string, after: unknown): SagaAuditLog {
-  const state = after as Partial<SagaCustomerState> & { ledger?: SagaLedger };
-  if (state?.order !== undefined) {
-    const { order, phase, result } = after as SagaCustomerState;
+export function updateSagaAuditLog(audit: SagaAuditLog, change: StateChange<SagaStates>): SagaAuditLog {
+  const { role, node, after } = change;
+  if (role === 'customer' && after) {
+    const { order, phase, result } = after;
     if (phase !== 'told' || !result || audit.reportedResults[order] === result) return audit;
     return { ...audit, reportedResults: { ...audit.reportedResults, [order]: result } };
   }
-  if (!state?.ledger) return audit;
-  const { entries } = state.ledger;
+  const entries = getChangedLedger(change)?.entries;
+  if (!entries) return audit;
   const knownCount = audit.log.reduce((count, entry) => count + (entry.node === node ? 1 : 0), 0);
   if (entries.length === knownCount) return audit;
   if (entries.length > knownCount)
@@ -70,3 +71,7 @@ export function describeUncompensatedSteps(audit: SagaAuditLog, saga: string): s
     ? 'a step was compensated twice'
     : `${names.join(' and ')} ${names.length > 1 ? 'are' : 'is'} in effect`;
 }
+
+/** Returns the ledger after a change of a service, whether it is orchestrated or choreographed. */
+export const getChangedLedger = ({ role, after }: StateChange<SagaStates>) =>
+  role === 'service' || role === 'member' ? after?.ledger : undefined;

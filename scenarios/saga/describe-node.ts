@@ -6,12 +6,10 @@ import {
   listAssignments,
   type NodeLog,
 } from '../../src/sim/node-description.ts';
-import type { ChoreographedServiceState, OrderServiceState, SagaBrokerState } from './choreography.ts';
-import type { SagaCustomerState } from './customer.ts';
 import type { SagaLedger } from './ledger.ts';
-import type { SagaOrchestratorState, SagaPhase } from './orchestrator.ts';
+import type { SagaPhase } from './orchestrator.ts';
 import { formatSagaStepTitle } from './plan.ts';
-import type { OrchestratedServiceState } from './service.ts';
+import type { SagaStates } from './roles.ts';
 
 function formatPhase(phase: SagaPhase): string {
   if (phase.kind === 'forward') return formatSagaStepTitle(phase.step, 'do');
@@ -24,27 +22,27 @@ const describeLedger = ({ entries }: SagaLedger): NodeLog =>
     status: kind === 'do' || kind === 'undo' ? 'committed' : 'rejected',
   }));
 
-export const describeNode = describeNodesByRole({
-  orchestrator: ({ sagas }: SagaOrchestratorState) => ({
+export const describeNode = describeNodesByRole<SagaStates>({
+  orchestrator: ({ sagas }) => ({
     fields: { Sagas: Object.values(sagas).map(({ id, phase }) => `${id}: ${formatPhase(phase)}`) },
   }),
-  service: ({ ledger }: OrchestratedServiceState) => ({
+  service: ({ ledger }) => ({
     fields: { 'Duplicate requests': ledger.duplicateCount },
     log: describeLedger(ledger),
   }),
-  member: ({ ledger, outbox }: ChoreographedServiceState) => ({
+  member: ({ ledger, outbox }) => ({
     fields: { Outbox: outbox.map(({ name }) => name), 'Duplicate events': ledger.duplicateCount },
     log: describeLedger(ledger),
   }),
-  orders: ({ orders, outbox }: OrderServiceState) => ({
+  orders: ({ orders, outbox }) => ({
     fields: {
       Orders: listAssignments(orders, ({ result }) => result ?? 'pending'),
       Outbox: outbox.map(({ name }) => name),
     },
   }),
-  broker: ({ stored, pending }: SagaBrokerState) => ({
+  broker: ({ stored, pending }) => ({
     fields: { 'Unacknowledged deliveries': pending.length },
     log: describeList({ title: 'Events' }, Object.keys(stored), (label) => ({ label })),
   }),
-  customer: ({ order, result }: SagaCustomerState) => ({ fields: { Order: order, Result: result ?? null } }),
+  customer: ({ order, result }) => ({ fields: { Order: order, Result: result ?? null } }),
 });

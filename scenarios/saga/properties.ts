@@ -2,6 +2,7 @@ import type {
   CorrectnessProperty,
   LiveSimulationState,
   MetricsCollector,
+  StateChange,
   ViolationMessage,
 } from '../../src/sim/scenario.ts';
 import type { TraceEvent } from '../../src/sim/trace.ts';
@@ -10,6 +11,7 @@ import {
   countNetSagaStepExecutions,
   describeUncompensatedSteps,
   EMPTY_SAGA_AUDIT_LOG,
+  getChangedLedger,
   isSagaFullyApplied,
   isSagaFullyUndone,
   listUncompensatedSteps,
@@ -18,10 +20,10 @@ import {
   updateSagaAuditLog,
 } from './audit-log.ts';
 import type { SagaCustomerState } from './customer.ts';
-import type { SagaLedger, SagaLedgerEntry } from './ledger.ts';
-import type { SagaOrchestratorState } from './orchestrator.ts';
+import type { SagaLedgerEntry } from './ledger.ts';
 import type { SagaParams } from './params.ts';
 import { formatSagaStepTitle, RESERVE_STOCK_STEP } from './plan.ts';
+import type { SagaStates } from './roles.ts';
 
 /**
  * Defines a property of each new audit entry and of the whole log. It is a fold, so the explorer can check it
@@ -31,12 +33,12 @@ const defineAuditProperty = (
   description: string,
   checkEntry: (entry: SagaAuditEntry, audit: SagaAuditLog) => ViolationMessage,
   checkAll: (audit: SagaAuditLog) => ViolationMessage = () => undefined,
-): Pick<CorrectnessProperty<SagaParams>, 'description' | 'fold'> => ({
+): Pick<CorrectnessProperty<SagaParams, SagaStates>, 'description' | 'fold'> => ({
   description,
   fold: () => ({
     start: EMPTY_SAGA_AUDIT_LOG,
-    changed(previous: SagaAuditLog, node, _before, after) {
-      const audit = updateSagaAuditLog(previous, node, after);
+    changed(previous: SagaAuditLog, change) {
+      const audit = updateSagaAuditLog(previous, change);
       if (audit === previous) return previous;
       for (let i = previous.log.length; i < audit.log.length; i++) {
         const violation = checkEntry(audit.log[i] as SagaAuditEntry, audit);
@@ -53,19 +55,17 @@ class SagaObserver {
   readonly customers = new Map<string, SagaCustomerState>();
   readonly recordedAtUs = new Map<SagaAuditEntry, number>();
 
-  onStateChange(node: string, after: unknown, world: LiveSimulationState): void {
-    if ((after as SagaCustomerState | undefined)?.order !== undefined)
-      this.customers.set(node, after as SagaCustomerState);
+  onStateChange(change: StateChange<SagaStates>, world: LiveSimulationState<SagaStates>): void {
+    if (change.role === 'customer' && change.after) this.customers.set(change.node, change.after);
     const before = this.audit;
-    this.audit = updateSagaAuditLog(before, node, after);
+    this.audit = updateSagaAuditLog(before, change);
     for (const entry of this.audit.log.slice(before.log.length)) this.recordedAtUs.set(entry, world.now);
   }
 }
 
 /** Lists the orders that the orchestrator itself has declared stuck. */
-const listStuckOrders = (world: LiveSimulationState): Set<string> => {
-  const node = world.actors.find((a) => a.role === 'orchestrator');
-  const state = node && (world.state(node.id) as SagaOrchestratorState | undefined);
+const listStuckOrders = (world: LiveSimulationState<SagaStates>): Set<string> => {
+  const state = world.getState('orchestrator');
   return new Set(
     Object.values(state?.sagas ?? {})
       .filter((s) => s.phase.kind === 'stuck')
@@ -101,7 +101,7 @@ class StabilityTracker {
   }
 }
 
-export const properties: Record<string, CorrectnessProperty<SagaParams>> = {
+export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStates>> = {
   'no silent partial failures': {
     kind: 'eventually',
     description:
@@ -109,8 +109,8 @@ export const properties: Record<string, CorrectnessProperty<SagaParams>> = {
     monitor() {
       const observer = new SagaObserver();
       return {
-        changed: (node, _before, after, world) => {
-          observer.onStateChange(node, after, world);
+        changed: (change, world) => {
+          observer.onStateChange(change, world);
           return undefined;
         },
         end(world) {
@@ -137,8 +137,8 @@ export const properties: Record<string, CorrectnessProperty<SagaParams>> = {
       const observer = new SagaObserver();
       const stability = new StabilityTracker();
       return {
-        changed: (node, _before, after, world) => {
-          observer.onStateChange(node, after, world);
+        changed: (change, world) => {
+          observer.onStateChange(change, world);
           return undefined;
         },
         event: (event) => {
@@ -243,24 +243,24 @@ export const properties: Record<string, CorrectnessProperty<SagaParams>> = {
     kind: 'sometimes',
     description: 'A request arrives twice, and the duplicate has no effect.',
     monitor: () => ({
-      changed: (_node, _before, after) => {
-        const count = (after as { ledger?: SagaLedger } | undefined)?.ledger?.duplicateCount ?? 0;
+      changed: (change) => {
+        const count = getChangedLedger(change)?.duplicateCount ?? 0;
         return count > 0 ? 'absorbed' : undefined;
       },
     }),
   },
 };
 
-export function createMetricsCollector(): MetricsCollector {
+export function createMetricsCollector(): MetricsCollector<SagaStates> {
   const observer = new SagaObserver();
   const placedAtUs = new Map<number, number>();
   const latenciesMs: number[] = [];
   const duplicateCounts = new Map<string, number>();
   return {
-    changed(node, _before, after, world) {
-      observer.onStateChange(node, after, world);
-      const count = (after as { ledger?: SagaLedger } | undefined)?.ledger?.duplicateCount;
-      if (count !== undefined) duplicateCounts.set(node, count);
+    changed(change, world) {
+      observer.onStateChange(change, world);
+      const count = getChangedLedger(change)?.duplicateCount;
+      if (count !== undefined) duplicateCounts.set(change.node, count);
       return undefined;
     },
     event(event) {

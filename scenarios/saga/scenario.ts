@@ -1,26 +1,17 @@
 import { formatCountWithNoun } from '../../src/lib/format.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
-import {
-  CORRECT_CHOREOGRAPHY_RULES,
-  createChoreographedServiceProtocol,
-  orderServiceProtocol,
-  sagaBrokerProtocol,
-} from './choreography.ts';
-import { sagaCustomerProtocol } from './customer.ts';
+import { CORRECT_CHOREOGRAPHY_RULES, createChoreographedServiceProtocol } from './choreography.ts';
 import { describeNode } from './describe-node.ts';
 import { findEvents } from './facts.ts';
 import { CORRECT_SAGA_LEDGER_RULES } from './ledger.ts';
 import { metrics } from './metrics.ts';
-import {
-  CORRECT_SAGA_ORCHESTRATOR_RULES,
-  createSagaOrchestratorProtocol,
-  type SagaOrchestratorState,
-} from './orchestrator.ts';
+import { CORRECT_SAGA_ORCHESTRATOR_RULES, createSagaOrchestratorProtocol } from './orchestrator.ts';
 import { params, type SagaParams } from './params.ts';
 import { RESERVE_STOCK_STEP, SAGA_SERVICES, SAGA_STEPS } from './plan.ts';
 import { createMetricsCollector, properties } from './properties.ts';
 import { questionGenerators } from './question-generators.ts';
+import { sagaRoles } from './roles.ts';
 import { createOrchestratedServiceProtocol } from './service.ts';
 
 export default defineScenario({
@@ -104,14 +95,7 @@ export default defineScenario({
       seed: 2,
     },
   },
-  roles: {
-    orchestrator: createSagaOrchestratorProtocol(CORRECT_SAGA_ORCHESTRATOR_RULES),
-    orders: orderServiceProtocol,
-    broker: sagaBrokerProtocol,
-    service: createOrchestratedServiceProtocol(CORRECT_SAGA_LEDGER_RULES),
-    member: createChoreographedServiceProtocol(CORRECT_CHOREOGRAPHY_RULES),
-    customer: sagaCustomerProtocol,
-  },
+  roles: sagaRoles,
   actors: (params) => [
     ...(params.style === 'orchestrated'
       ? [{ id: 'orchestrator', role: 'orchestrator' }]
@@ -127,7 +111,7 @@ export default defineScenario({
   targets: {
     coordinator: (world) => world.actors[0]?.id,
     refunding: (world) => {
-      const state = world.state('orchestrator') as SagaOrchestratorState | undefined;
+      const state = world.getState('orchestrator');
       const isCompensating = Object.values(state?.sagas ?? {}).some((s) => s.phase.kind === 'backward');
       return isCompensating ? 'payment' : undefined;
     },

@@ -18,7 +18,6 @@ import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
  * crashes, the queue makes the message visible again.
  */
 export interface SqsConsumerState {
-  readonly role: 'consumer';
   readonly phase: 'polling' | 'working' | 'writing' | 'deleting';
   /** Identifies the latest poll. Responses to earlier polls are ignored. */
   readonly serial: number;
@@ -50,7 +49,7 @@ function startPoll(ctx: NodeContext<SqsParams>): ConsumerStep {
   const serial = ctx.nextId();
   const waitUs = Math.round(ctx.params.wait * 1000);
   return [
-    { role: 'consumer', phase: 'polling', serial, job: null },
+    { phase: 'polling', serial, job: null },
     setStateLabel('polling'),
     cancelTimer('work'),
     cancelTimer('beat'),

@@ -1,9 +1,8 @@
 /** What the live simulator shows about each node. */
+
 import { describeList, describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
-import type { SqsConsumerState } from './consumer.ts';
-import type { SqsProducerState } from './producer.ts';
 import type { SqsQueueState } from './queue-state.ts';
-import type { SideEffectStoreState } from './store.ts';
+import type { SqsStates } from './roles.ts';
 
 function describeQueue({ messages, deadLetters, longPolls }: SqsQueueState): NodeDescription {
   const inFlightCount = messages.filter(({ inFlight }) => inFlight).length;
@@ -20,15 +19,15 @@ function describeQueue({ messages, deadLetters, longPolls }: SqsQueueState): Nod
   };
 }
 
-export const describeNode = describeNodesByRole({
+export const describeNode = describeNodesByRole<SqsStates>({
   queue: describeQueue,
-  producer: ({ next, pending, confirmed }: SqsProducerState) => ({
+  producer: ({ next, pending, confirmed }) => ({
     fields: { Sent: next, Confirmed: confirmed.length, Unconfirmed: Object.keys(pending).length },
   }),
-  consumer: ({ phase, job }: SqsConsumerState) => ({
+  consumer: ({ phase, job }) => ({
     fields: { Phase: phase, Message: job?.body.key ?? null, 'Receive count': job?.receives },
   }),
-  store: ({ effects, rejectedDuplicates }: SideEffectStoreState) => ({
+  store: ({ effects, rejectedDuplicates }) => ({
     fields: { Writes: effects.length, 'Duplicates rejected': rejectedDuplicates },
     log: describeList({ title: 'Writes' }, effects, (label) => ({ label })),
   }),

@@ -1,8 +1,9 @@
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
-import { asSideEffectStoreState, asSqsQueueState, LastKnownSqsStates } from './properties.ts';
+import { LastKnownSqsStates } from './properties.ts';
 import type { SqsQueueState } from './queue-state.ts';
+import type { SqsStates } from './roles.ts';
 
 export const sqsMetrics = {
   sent: { unit: 'messages', description: 'messages stored in the queue' },
@@ -78,25 +79,24 @@ class WaitTracker {
   }
 }
 
-export function createMetricsCollector(params: SqsParams): MetricsCollector {
+export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsStates> {
   const latest = new LastKnownSqsStates();
   const waits = new WaitTracker();
   const storedAtUs = new Map<string, number>();
   const latencyMsByKey = new Map<string, number>();
   let backlog = 0;
   return {
-    changed(_node, before, after, world) {
-      latest.observe(after);
-      const queue = asSqsQueueState(after);
-      const previous = asSqsQueueState(before);
-      if (queue) {
-        backlog = Math.max(backlog, queue.messages.filter((m) => !m.inFlight).length);
-        waits.observe(previous, queue);
-        if (previous?.storeCounts !== queue.storeCounts)
-          for (const key of Object.keys(queue.storeCounts))
+    changed(change, world) {
+      const { role, before, after } = change;
+      latest.observe(change);
+      if (role === 'queue' && after) {
+        backlog = Math.max(backlog, after.messages.filter((m) => !m.inFlight).length);
+        waits.observe(before, after);
+        if (before?.storeCounts !== after.storeCounts)
+          for (const key of Object.keys(after.storeCounts))
             if (!storedAtUs.has(key)) storedAtUs.set(key, world.now);
       }
-      const last = asSideEffectStoreState(after)?.effects.at(-1);
+      const last = role === 'store' ? after?.effects.at(-1) : undefined;
       const from = last === undefined ? undefined : storedAtUs.get(last);
       if (last !== undefined && from !== undefined && !latencyMsByKey.has(last))
         latencyMsByKey.set(last, (world.now - from) / 1000);

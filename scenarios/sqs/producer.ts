@@ -16,7 +16,6 @@ import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
  * carries the same deduplication ID, but a standard queue stores it again anyway.
  */
 export interface SqsProducerState {
-  readonly role: 'producer';
   /** The messages to send, with their times in µs since the start of the run. */
   readonly plan: readonly PlannedSend[];
   /** The index of the next message in the plan. */
@@ -101,7 +100,6 @@ export const sqsProducerProtocol: Protocol<
 > = {
   start(ctx, disk) {
     const state: SqsProducerState = (disk as SqsProducerState | undefined) ?? {
-      role: 'producer',
       plan: planSends(ctx),
       next: 0,
       pending: {},

@@ -1,18 +1,11 @@
-import type { CorrectnessProperty, ViolationMessage } from '../../src/sim/scenario.ts';
+import type { CorrectnessProperty, StateChange, ViolationMessage } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import { isFairQueue, type SqsParams } from './params.ts';
 import type { SqsProducerState } from './producer.ts';
 import type { SqsQueueState, StoredSqsMessage } from './queue-state.ts';
+import type { SqsStates } from './roles.ts';
 import type { SideEffectStoreState } from './store.ts';
-
-type AnyState = { readonly role?: string } | undefined;
-export const asSqsQueueState = (state: unknown) =>
-  (state as AnyState)?.role === 'queue' ? (state as SqsQueueState) : undefined;
-export const asSideEffectStoreState = (state: unknown) =>
-  (state as AnyState)?.role === 'store' ? (state as SideEffectStoreState) : undefined;
-const asProducerState = (state: unknown) =>
-  (state as AnyState)?.role === 'producer' ? (state as SqsProducerState) : undefined;
 
 /**
  * Defines a property over two consecutive queue states. It needs no history, so the model checker can check
@@ -21,13 +14,13 @@ const asProducerState = (state: unknown) =>
 const defineQueueProperty = (
   description: string,
   check: (before: SqsQueueState | undefined, after: SqsQueueState, params: SqsParams) => ViolationMessage,
-): Pick<CorrectnessProperty<SqsParams>, 'description' | 'fold'> => ({
+): Pick<CorrectnessProperty<SqsParams, SqsStates>, 'description' | 'fold'> => ({
   description,
   fold: (params) => ({
     start: null,
-    changed(seen, _node, before, after) {
-      const current = asSqsQueueState(after);
-      return (current && check(asSqsQueueState(before), current, params)) ?? seen;
+    changed(seen, { role, before, after }) {
+      if (role !== 'queue' || !after) return seen;
+      return check(before, after, params) ?? seen;
     },
   }),
 });
@@ -53,10 +46,11 @@ export class LastKnownSqsStates {
   queue: SqsQueueState | undefined;
   store: SideEffectStoreState | undefined;
   producer: SqsProducerState | undefined;
-  observe(after: unknown): void {
-    this.queue = asSqsQueueState(after) ?? this.queue;
-    this.store = asSideEffectStoreState(after) ?? this.store;
-    this.producer = asProducerState(after) ?? this.producer;
+  observe({ role, after }: StateChange<SqsStates>): void {
+    if (!after) return;
+    if (role === 'queue') this.queue = after;
+    if (role === 'store') this.store = after;
+    if (role === 'producer') this.producer = after;
   }
 }
 
@@ -66,32 +60,30 @@ interface MessageLocations {
   readonly effects: readonly string[];
 }
 
-export const sqsProperties: Record<string, CorrectnessProperty<SqsParams>> = {
+export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsStates>> = {
   'no lost messages': {
     kind: 'always',
     description:
       'Every acknowledged message is in the queue, is in the dead-letter queue, or has been processed.',
     fold: () => ({
       start: { confirmed: [], queued: [], effects: [] } as MessageLocations,
-      changed(seen: MessageLocations, _node, before, after) {
-        const [queue, store, producer] = [
-          asSqsQueueState(after),
-          asSideEffectStoreState(after),
-          asProducerState(after),
-        ];
-        const previous = asSqsQueueState(before);
+      changed(seen: MessageLocations, { role, before, after }) {
+        if (!after) return seen;
         let next = seen;
         // Only messages that just left the queue or were just confirmed can have been lost in this step.
         const suspects: string[] = [];
-        if (queue && (queue.messages !== previous?.messages || queue.deadLetters !== previous?.deadLetters)) {
-          const queued = [...queue.messages, ...queue.deadLetters].map((m) => m.body.key);
+        if (
+          role === 'queue' &&
+          (after.messages !== before?.messages || after.deadLetters !== before?.deadLetters)
+        ) {
+          const queued = [...after.messages, ...after.deadLetters].map((m) => m.body.key);
           suspects.push(...seen.queued.filter((k) => !queued.includes(k) && seen.confirmed.includes(k)));
           next = { ...next, queued };
         }
-        if (store && store.effects !== seen.effects) next = { ...next, effects: store.effects };
-        if (producer && producer.confirmed !== seen.confirmed) {
-          suspects.push(...producer.confirmed.slice(seen.confirmed.length));
-          next = { ...next, confirmed: producer.confirmed };
+        if (role === 'store' && after.effects !== seen.effects) next = { ...next, effects: after.effects };
+        if (role === 'producer' && after.confirmed !== seen.confirmed) {
+          suspects.push(...after.confirmed.slice(seen.confirmed.length));
+          next = { ...next, confirmed: after.confirmed };
         }
         const lost = suspects.find((k) => !next.queued.includes(k) && !next.effects.includes(k));
         return lost
@@ -155,19 +147,17 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams>> = {
     // The property counts receives itself, because the queue's own count is what it checks.
     fold: (params) => ({
       start: {} as Readonly<Record<string, number>>,
-      changed(seen: Readonly<Record<string, number>>, _node, before, after) {
-        const current = asSqsQueueState(after);
-        const previous = asSqsQueueState(before);
-        if (!current) return seen;
+      changed(seen: Readonly<Record<string, number>>, { role, before, after }) {
+        if (role !== 'queue' || !after) return seen;
         let count = seen;
-        for (const [, m] of listNewDeliveries(previous, current)) {
+        for (const [, m] of listNewDeliveries(before, after)) {
           const receiveCount = (count[m.id] ?? 0) + 1;
           if (receiveCount > params.maxReceives)
             return `${m.body.key} was received ${receiveCount} times, but maxReceiveCount is ${params.maxReceives}`;
           count = { ...count, [m.id]: receiveCount };
         }
-        if (previous?.deadLetters === current.deadLetters) return count;
-        const miscounted = current.deadLetters.find((m) => count[m.id] !== params.maxReceives);
+        if (before?.deadLetters === after.deadLetters) return count;
+        const miscounted = after.deadLetters.find((m) => count[m.id] !== params.maxReceives);
         return miscounted
           ? `${miscounted.body.key} was moved to the dead-letter queue after ${count[miscounted.id] ?? 0} receives`
           : count;
@@ -197,9 +187,9 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams>> = {
     isGuaranteed: (params) => params.idempotent,
     fold: () => ({
       start: null,
-      changed(seen, _node, _before, after) {
-        const effects = asSideEffectStoreState(after)?.effects;
-        if (!effects) return seen;
+      changed(seen, { role, after }) {
+        if (role !== 'store' || !after) return seen;
+        const { effects } = after;
         const last = effects[effects.length - 1];
         return last !== undefined && effects.indexOf(last) < effects.length - 1
           ? `the side effect of ${last} was applied twice`
@@ -222,20 +212,17 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams>> = {
           return undefined;
         },
         eventKinds: ['fault'],
-        changed: (_node, _before, after) => {
-          latest.observe(after);
+        changed: (change) => {
+          latest.observe(change);
           return undefined;
         },
         end(world) {
           // One live consumer is enough to process every message.
           if (!world.actors.some((a) => a.role === 'consumer' && world.isUp(a.id))) return undefined;
-          const since = stablePeriod.getStableSinceUs({
-            now: world.now,
-            actors: world.actors.filter((a) => a.role !== 'consumer'),
-            state: (id) => world.state(id),
-            isUp: (id) => world.isUp(id),
-            traffic: world.traffic,
-          });
+          const since = stablePeriod.getStableSinceUs(
+            world,
+            world.actors.filter((a) => a.role !== 'consumer'),
+          );
           const graceUs = (params.maxReceives + 1) * params.visibility * 1000;
           if (since === undefined || (since > 0 && world.now - since < graceUs)) return undefined;
           const dead = new Set(latest.queue?.deadLetters.map((m) => m.body.key));

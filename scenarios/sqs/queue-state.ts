@@ -7,7 +7,6 @@ import type { SqsParams } from './params.ts';
  * the run.
  */
 export interface SqsQueueState {
-  readonly role: 'queue';
   /** The messages that are neither deleted nor dead-lettered, in the order they were sent. */
   readonly messages: readonly StoredSqsMessage[];
   readonly deadLetters: readonly StoredSqsMessage[];
@@ -63,7 +62,6 @@ export interface TenantProcessingSpan {
 }
 
 export const EMPTY_SQS_QUEUE: SqsQueueState = {
-  role: 'queue',
   messages: [],
   deadLetters: [],
   longPolls: [],

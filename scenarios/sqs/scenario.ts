@@ -1,5 +1,4 @@
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { createSqsConsumerProtocol, DEFAULT_SQS_CONSUMER_RULES, type SqsConsumerState } from './consumer.ts';
 import { describeNode } from './describe-node.ts';
 import { findHighlightSpan, findLastActivityUs, formatHeadline } from './headline.ts';
 import { formatRoundedSeconds } from './messages.ts';
@@ -7,13 +6,11 @@ import { createMetricsCollector, sqsMetrics } from './metrics.ts';
 import { mutants } from './mutants.ts';
 import { getRunLengthMs, isFairQueue, sqsParams, validateSqsParams } from './params.ts';
 import { sqsPresets } from './presets.ts';
-import { sqsProducerProtocol } from './producer.ts';
 import { sqsProperties } from './properties.ts';
 import { questionGenerators } from './question-generators.ts';
-import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from './queue.ts';
-import { createSideEffectStoreProtocol, DEFAULT_SIDE_EFFECT_STORE_RULES } from './store.ts';
+import { type SqsStates, sqsRoles } from './roles.ts';
 
-const listConsumers = (world: LiveSimulationState) =>
+const listConsumers = (world: LiveSimulationState<SqsStates>) =>
   world.actors.filter((a) => a.role === 'consumer').map((a) => a.id);
 
 export default defineScenario({
@@ -30,12 +27,7 @@ export default defineScenario({
   params: sqsParams,
   validateParams: validateSqsParams,
   presets: sqsPresets,
-  roles: {
-    producer: sqsProducerProtocol,
-    queue: createSqsQueueProtocol(DEFAULT_SQS_QUEUE_RULES),
-    consumer: createSqsConsumerProtocol(DEFAULT_SQS_CONSUMER_RULES),
-    store: createSideEffectStoreProtocol(DEFAULT_SIDE_EFFECT_STORE_RULES),
-  },
+  roles: sqsRoles,
   actors: (params) => [
     { id: 'sender', role: 'producer' },
     { id: 'queue', role: 'queue' },
@@ -45,8 +37,7 @@ export default defineScenario({
   durationMs: getRunLengthMs,
   network: (params) => ({ latency: params.latency, loss: params.loss }),
   targets: {
-    busy: (world) =>
-      listConsumers(world).find((id) => (world.state(id) as SqsConsumerState | undefined)?.job),
+    busy: (world) => world.listStates('consumer').find(({ state }) => state.job)?.id,
     crashed: (world) => listConsumers(world).find((id) => !world.isUp(id)),
   },
   faultModel: [...NON_BYZANTINE_FAULTS, 'delay'],

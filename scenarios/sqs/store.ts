@@ -8,7 +8,6 @@ import type { SqsParams } from './params.ts';
  * exist yet.
  */
 export interface SideEffectStoreState {
-  readonly role: 'store';
   /**
    * Message keys in the order their side effects were applied. A repeated key means a duplicate side effect.
    */
@@ -35,7 +34,6 @@ export function createSideEffectStoreProtocol(
   return {
     start(_ctx, disk) {
       const state = (disk as SideEffectStoreState | undefined) ?? {
-        role: 'store',
         effects: [],
         rejectedDuplicates: 0,
       };

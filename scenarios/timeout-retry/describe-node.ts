@@ -1,11 +1,10 @@
 /** What the live simulator shows about each node. */
 
 import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { ContendedRowState, ContendingClientState } from './contention.ts';
-import type { RetryLoadState } from './service.ts';
+import type { TimeoutRetryStates } from './roles.ts';
 
-export const describeNode = describeNodesByRole({
-  service: ({ model }: RetryLoadState) => ({
+export const describeNode = describeNodesByRole<TimeoutRetryStates>({
+  service: ({ model }) => ({
     fields: {
       'Active attempts': model.activeAttempts,
       'Queue depth': model.queued,
@@ -16,11 +15,11 @@ export const describeNode = describeNodesByRole({
       'Wasted attempts': model.wasted,
     },
   }),
-  backend: ({ slow }: { slow: boolean }) => ({ fields: { Slow: slow } }),
-  table: ({ version, conflicts }: ContendedRowState) => ({
+  backend: ({ slow }) => ({ fields: { Slow: slow } }),
+  table: ({ version, conflicts }) => ({
     fields: { Version: version, Conflicts: conflicts },
   }),
-  client: ({ attempt, lastBackoffMs, done, gaveUp }: ContendingClientState) => ({
+  client: ({ attempt, lastBackoffMs, done, gaveUp }) => ({
     fields: {
       Status: gaveUp ? 'gave up' : done ? 'done' : 'trying',
       Attempts: attempt,

@@ -1,28 +1,29 @@
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
-import type { ContendedRowState } from './contention.ts';
 import type { TimeoutRetryParams } from './params.ts';
-import type { RetryLoadState } from './service.ts';
+import type { TimeoutRetryStates } from './roles.ts';
 
 const isContendedWorkload = (params: TimeoutRetryParams) => params.workload === 'contended';
 const isServiceWorkload = (params: TimeoutRetryParams) => params.workload === 'service';
-export const getRetryLoadModel = (world: LiveSimulationState) =>
-  (world.state('service') as RetryLoadState | undefined)?.model;
+export const getRetryLoadModel = (world: LiveSimulationState<TimeoutRetryStates>) =>
+  world.getState('service')?.model;
 
-const monitorLoadModel = (name: string) => (): PropertyMonitor => ({
+const monitorLoadModel = (name: string) => (): PropertyMonitor<TimeoutRetryStates> => ({
   eventKinds: ['sample'],
   event: (_event, world) => getRetryLoadModel(world)?.violations.get(name),
   end: (world) => getRetryLoadModel(world)?.violations.get(name),
 });
 
-export const timeoutRetryProperties: Readonly<Record<string, CorrectnessProperty<TimeoutRetryParams>>> = {
+export const timeoutRetryProperties: Readonly<
+  Record<string, CorrectnessProperty<TimeoutRetryParams, TimeoutRetryStates>>
+> = {
   'no lost updates': {
     kind: 'always',
     description: 'The row’s counter includes every acknowledged write.',
     isChecked: isContendedWorkload,
     monitor: () => ({
-      changed(_node, _before, after) {
-        const row = after as ContendedRowState | undefined;
-        return row && 'written' in row && row.count !== row.written
+      changed({ role, after }) {
+        const row = role === 'table' ? after : undefined;
+        return row && row.count !== row.written
           ? `the row’s counter is ${row.count}, but ${row.written} writes were acknowledged`
           : undefined;
       },
@@ -35,7 +36,9 @@ export const timeoutRetryProperties: Readonly<Record<string, CorrectnessProperty
     isGuaranteed: (params) => params.attempts === 0,
     monitor: () => ({
       end(world) {
-        const unfinished = world.actors.filter((a) => a.role === 'client' && !world.state(a.id)?.done);
+        const unfinished = world.actors.filter(
+          (a) => a.role === 'client' && !world.getState('client', a.id)?.done,
+        );
         return unfinished.length > 0
           ? `${unfinished.length} clients have not finished by the end of the run`
           : undefined;

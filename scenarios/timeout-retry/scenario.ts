@@ -3,11 +3,7 @@ import { PERCENTILE_SERIES } from '../../src/sim/load.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { timeoutRetryCalculations } from './calculations.ts';
-import {
-  type ContendingClientState,
-  createContendedRowProtocol,
-  createContendingClientProtocol,
-} from './contention.ts';
+import { createContendedRowProtocol } from './contention.ts';
 import { describeNode } from './describe-node.ts';
 import { timeoutRetryMetrics } from './metrics.ts';
 import {
@@ -19,7 +15,8 @@ import {
 } from './params.ts';
 import { getRetryLoadModel, timeoutRetryProperties } from './properties.ts';
 import { timeoutRetryQuestionGenerators } from './question-generators.ts';
-import { CORRECT_RETRY_RULES, createRetryLoadProtocol, slowdownIndicatorProtocol } from './service.ts';
+import { type TimeoutRetryStates, timeoutRetryRoles } from './roles.ts';
+import { CORRECT_RETRY_RULES, createRetryLoadProtocol } from './service.ts';
 
 export default defineScenario({
   id: 'timeout-retry',
@@ -129,12 +126,7 @@ export default defineScenario({
       },
     },
   },
-  roles: {
-    service: createRetryLoadProtocol(CORRECT_RETRY_RULES),
-    backend: slowdownIndicatorProtocol,
-    table: createContendedRowProtocol(true),
-    client: createContendingClientProtocol(true),
-  },
+  roles: timeoutRetryRoles,
   actors: (params) =>
     params.workload === 'service'
       ? [
@@ -261,16 +253,16 @@ export default defineScenario({
   calculations: timeoutRetryCalculations,
 });
 
-function createMetricsCollector(params: TimeoutRetryParams): MetricsCollector {
+function createMetricsCollector(params: TimeoutRetryParams): MetricsCollector<TimeoutRetryStates> {
   let lastDoneAt: number | undefined;
   /** A client that is down at the end is counted as it was when it crashed. */
-  const statesAtCrash = new Map<string, unknown>();
+  const statesAtCrash = new Map<string, TimeoutRetryStates['client'] | undefined>();
   return {
     end(world): Record<string, number> {
       if (params.workload === 'contended') {
         const clients = world.actors
           .filter((a) => a.role === 'client')
-          .map((a) => (world.state(a.id) ?? statesAtCrash.get(a.id)) as ContendingClientState);
+          .flatMap((a) => world.getState('client', a.id) ?? statesAtCrash.get(a.id) ?? []);
         const calls = clients.reduce((sum, c) => sum + c.attempt, 0);
         const finishedAt = lastDoneAt ?? world.now;
         return {
@@ -296,15 +288,11 @@ function createMetricsCollector(params: TimeoutRetryParams): MetricsCollector {
         }),
       };
     },
-    changed(
-      node,
-      before: ContendingClientState | undefined,
-      after: ContendingClientState | undefined,
-      world,
-    ) {
+    changed({ role, node, before, after }, world) {
+      if (role !== 'client') return undefined;
       if (!after) statesAtCrash.set(node, before);
       // The completion time is when the last client succeeds or gives up.
-      if (after && 'done' in after && ((after.done && !before?.done) || (after.gaveUp && !before?.gaveUp)))
+      if (after && ((after.done && !before?.done) || (after.gaveUp && !before?.gaveUp)))
         lastDoneAt = world.now;
       return undefined;
     },

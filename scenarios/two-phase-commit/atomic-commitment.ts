@@ -1,8 +1,14 @@
-import type { CorrectnessProperty, PureMonitorReducer, ViolationMessage } from '../../src/sim/scenario.ts';
-import { type CommitParticipantState, isParticipantState } from './branches.ts';
-import { type CommitCoordinatorState, isCoordinatorState } from './coordinator.ts';
+import type {
+  CorrectnessProperty,
+  PureMonitorReducer,
+  StateChange,
+  ViolationMessage,
+} from '../../src/sim/scenario.ts';
+import type { CommitParticipantState } from './branches.ts';
+import type { CommitCoordinatorState } from './coordinator.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COORDINATOR_NODE_ID } from './protocol.ts';
+import type { TwoPhaseCommitStates } from './roles.ts';
 
 /**
  * The conditions of atomic commitment (Bernstein, Hadzilacos & Goodman 1987, section 7.3), checked against
@@ -28,7 +34,7 @@ function getDecisions(
   state: CommitParticipantState | CommitCoordinatorState,
 ): Record<string, CommitDecision> {
   const decisions: Record<string, CommitDecision> = {};
-  if (isParticipantState(state)) {
+  if ('branches' in state) {
     for (const [tx, branch] of Object.entries(state.branches))
       if (branch.stage === 'committed' || branch.stage === 'aborted') decisions[tx] = branch.stage;
   } else
@@ -57,25 +63,23 @@ function addDurableRecords(
  */
 function updateHistory(
   history: DecisionHistory,
-  node: string,
-  before: unknown,
-  after: unknown,
+  { role, node, before, after }: StateChange<TwoPhaseCommitStates>,
 ): DecisionHistory {
   const nodeDecisions = history.decided[node] ?? {};
   if (after === undefined) {
-    if (!isParticipantState(before)) return history;
+    if (role !== 'participant' || !before) return history;
     const surviving = Object.entries(nodeDecisions).filter(
       ([tx, d]) => d === 'committed' || before.disk.records[tx]?.status === 'aborted',
     );
     if (surviving.length === Object.keys(nodeDecisions).length) return history;
     return { ...history, decided: { ...history.decided, [node]: Object.fromEntries(surviving) } };
   }
-  if (!isParticipantState(after) && !isCoordinatorState(after)) return history;
+  if (role !== 'participant' && role !== 'coordinator') return history;
   let { decided, durableYesVotes, durableCommits } = history;
   const newDecisions = Object.entries(getDecisions(after)).filter(([tx, d]) => nodeDecisions[tx] !== d);
   if (newDecisions.length > 0)
     decided = { ...decided, [node]: { ...nodeDecisions, ...Object.fromEntries(newDecisions) } };
-  if (isParticipantState(after)) {
+  if (role === 'participant') {
     durableYesVotes = addDurableRecords(durableYesVotes, node, after, ['prepared', 'committed']);
     durableCommits = addDurableRecords(durableCommits, node, after, ['committed']);
   }
@@ -89,20 +93,18 @@ function updateHistory(
 type Check = (
   before: DecisionHistory,
   after: DecisionHistory,
-  node: string,
-  oldState: unknown,
-  newState: unknown,
+  change: StateChange<TwoPhaseCommitStates>,
 ) => ViolationMessage;
 
 const createFold =
   (createCheck: (participants: readonly string[]) => Check) =>
-  (params: TwoPhaseCommitParams): PureMonitorReducer<DecisionHistory> => {
+  (params: TwoPhaseCommitParams): PureMonitorReducer<DecisionHistory, TwoPhaseCommitStates> => {
     const check = createCheck(Array.from({ length: params.participants }, (_, i) => `p${i + 1}`));
     return {
       start: EMPTY_HISTORY,
-      changed(history, node, before, after) {
-        const next = updateHistory(history, node, before, after);
-        return check(history, next, node, before, after) ?? next;
+      changed(history, change) {
+        const next = updateHistory(history, change);
+        return check(history, next, change) ?? next;
       },
     };
   };
@@ -117,10 +119,10 @@ const listNewDecisions = (
     ? []
     : Object.entries(after.decided[node] ?? {}).filter(([tx, d]) => before.decided[node]?.[tx] !== d);
 
-const atomicity: CorrectnessProperty<TwoPhaseCommitParams> = {
+const atomicity: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description: 'No participant commits a transaction that another participant aborts (BHG 1987, AC1).',
-  fold: createFold((participants) => (before, after, node) => {
+  fold: createFold((participants) => (before, after, { node }) => {
     if (!participants.includes(node)) return undefined;
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
       const other = participants.find((p) => p !== node && (after.decided[p]?.[tx] ?? decision) !== decision);
@@ -130,10 +132,10 @@ const atomicity: CorrectnessProperty<TwoPhaseCommitParams> = {
   }),
 };
 
-const decisionsAreFinal: CorrectnessProperty<TwoPhaseCommitParams> = {
+const decisionsAreFinal: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description: 'A node never reverses its decision after it has committed or durably aborted (AC2).',
-  fold: createFold((participants) => (before, after, node) => {
+  fold: createFold((participants) => (before, after, { node }) => {
     if (!participants.includes(node)) return undefined;
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
       const earlier = before.decided[node]?.[tx];
@@ -143,10 +145,10 @@ const decisionsAreFinal: CorrectnessProperty<TwoPhaseCommitParams> = {
   }),
 };
 
-const unanimous: CorrectnessProperty<TwoPhaseCommitParams> = {
+const unanimous: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description: 'No node commits unless every participant has written a yes vote to disk (AC3).',
-  fold: createFold((participants) => (before, after, node) => {
+  fold: createFold((participants) => (before, after, { node }) => {
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
       if (decision !== 'committed') continue;
       const missing = participants.filter((p) => !after.durableYesVotes[tx]?.includes(p));
@@ -157,12 +159,12 @@ const unanimous: CorrectnessProperty<TwoPhaseCommitParams> = {
   }),
 };
 
-const yesVoterWaits: CorrectnessProperty<TwoPhaseCommitParams> = {
+const yesVoterWaits: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description:
     'A participant that voted yes aborts only after the coordinator, or a participant that has not voted, aborts.',
-  fold: createFold((participants) => (before, after, node, oldState) => {
-    if (!participants.includes(node) || !isParticipantState(oldState)) return undefined;
+  fold: createFold((participants) => (before, after, { role, node, before: oldState }) => {
+    if (role !== 'participant' || !oldState) return undefined;
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
       if (decision !== 'aborted' || oldState.branches[tx]?.stage !== 'prepared') continue;
       const isAbortedElsewhere = [COORDINATOR_NODE_ID, ...participants].some(
@@ -174,13 +176,12 @@ const yesVoterWaits: CorrectnessProperty<TwoPhaseCommitParams> = {
   }),
 };
 
-const commitIsRemembered: CorrectnessProperty<TwoPhaseCommitParams> = {
+const commitIsRemembered: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description:
     'The coordinator keeps a commit record until every participant has written the commit to disk.',
-  fold: createFold((participants) => (_before, after, node, oldState, newState) => {
-    if (node !== COORDINATOR_NODE_ID || !isCoordinatorState(oldState) || !isCoordinatorState(newState))
-      return undefined;
+  fold: createFold((participants) => (_before, after, { role, before: oldState, after: newState }) => {
+    if (role !== 'coordinator' || !oldState || !newState) return undefined;
     for (const [tx, transaction] of Object.entries(oldState.transactions)) {
       if (
         (transaction.phase !== 'committed' && transaction.phase !== 'committing') ||
@@ -195,7 +196,10 @@ const commitIsRemembered: CorrectnessProperty<TwoPhaseCommitParams> = {
   }),
 };
 
-export const atomicCommitmentProperties: Record<string, CorrectnessProperty<TwoPhaseCommitParams>> = {
+export const atomicCommitmentProperties: Record<
+  string,
+  CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates>
+> = {
   atomicity,
   'decisions are final': decisionsAreFinal,
   'commit requires all yes votes': unanimous,

@@ -100,9 +100,6 @@ const readRow = (state: CommitParticipantState): number =>
 export const setBranchStatusLabel = (status: TransactionBranchStatus, tx: string) =>
   setStateLabel(status, tx, toEventData({ eventType: 'stand', tx, as: status }));
 
-export const isParticipantState = (state: unknown): state is CommitParticipantState =>
-  typeof state === 'object' && state !== null && 'branches' in state;
-
 export const replaceTransactionBranch = (
   state: CommitParticipantState,
   tx: string,

@@ -400,6 +400,3 @@ export function createCommitCoordinatorProtocol(
     },
   };
 }
-
-export const isCoordinatorState = (state: unknown): state is CommitCoordinatorState =>
-  typeof state === 'object' && state !== null && 'transactions' in state;

@@ -2,8 +2,7 @@
 
 import { describeRetryingClient } from '../../src/sim/client.ts';
 import { describeList, describeNodesByRole, type NodeLogEntry } from '../../src/sim/node-description.ts';
-import type { CommitParticipantState } from './branches.ts';
-import type { CommitCoordinatorState } from './coordinator.ts';
+import type { TwoPhaseCommitStates } from './roles.ts';
 
 const RECORD_STATUSES = {
   started: 'uncommitted',
@@ -17,8 +16,8 @@ const describeRecord = (transaction: string, status: keyof typeof RECORD_STATUSE
   status: RECORD_STATUSES[status],
 });
 
-export const describeNode = describeNodesByRole({
-  coordinator({ log, transactions }: CommitCoordinatorState) {
+export const describeNode = describeNodesByRole<TwoPhaseCommitStates>({
+  coordinator({ log, transactions }) {
     const [id, latest] = Object.entries(transactions).at(-1) ?? [];
     return {
       fields: {
@@ -32,7 +31,7 @@ export const describeNode = describeNodesByRole({
       ),
     };
   },
-  participant: ({ disk, lockHolder, waiting }: CommitParticipantState) => ({
+  participant: ({ disk, lockHolder, waiting }) => ({
     fields: {
       Balance: disk.balance,
       'Lock holder': lockHolder,

@@ -1,10 +1,9 @@
 import { getOrThrow } from '../../src/lib/invariants.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
+import type { MetricDefinition, MetricsCollector, StateChange } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
-import { isParticipantState } from './branches.ts';
-import { isCoordinatorState } from './coordinator.ts';
 import { InDoubtTracker } from './properties.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
+import type { TwoPhaseCommitStates } from './roles.ts';
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   blocked_ms: {
@@ -41,7 +40,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
 const FORCED_WRITE_STAGES = ['starting', 'committing', 'aborting', 'preparing'];
 const COUNTED_MESSAGE_TYPES: readonly string[] = COMMIT_PROTOCOL_MESSAGE_TYPES;
 
-export function createMetricsCollector(): MetricsCollector {
+export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates> {
   const doubts = new InDoubtTracker();
   let longestDoubtUs = 0;
   let forcedWrites = 0;
@@ -52,21 +51,29 @@ export function createMetricsCollector(): MetricsCollector {
   const decidedAtUs = new Map<string, number>();
   const outcome = new Map<string, string>();
   const readStartsUs = new Map<number, number>();
-  const getStages = (state: unknown): Record<string, string> => {
-    if (isParticipantState(state))
-      return Object.fromEntries(Object.entries(state.branches).map(([tx, b]) => [tx, b.stage]));
-    if (isCoordinatorState(state))
-      return Object.fromEntries(Object.entries(state.transactions).map(([tx, t]) => [tx, t.phase]));
+  const getStages = (
+    change: StateChange<TwoPhaseCommitStates>,
+    moment: 'before' | 'after',
+  ): Record<string, string> => {
+    if (change.role === 'participant')
+      return Object.fromEntries(
+        Object.entries(change[moment]?.branches ?? {}).map(([tx, b]) => [tx, b.stage]),
+      );
+    if (change.role === 'coordinator')
+      return Object.fromEntries(
+        Object.entries(change[moment]?.transactions ?? {}).map(([tx, t]) => [tx, t.phase]),
+      );
     return {};
   };
   return {
     eventKinds: ['send', 'invoke', 'return'],
-    changed(node, before, after, world) {
-      for (const doubt of doubts.onStateChange(node, after, world.now))
+    changed(change, world) {
+      const { node, before, after } = change;
+      for (const doubt of doubts.onStateChange(change, world.now))
         longestDoubtUs = Math.max(longestDoubtUs, doubt.durationUs);
       if (after === undefined) return undefined;
-      const oldStages = getStages(before);
-      for (const [tx, stage] of Object.entries(getStages(after))) {
+      const oldStages = getStages(change, 'before');
+      for (const [tx, stage] of Object.entries(getStages(change, 'after'))) {
         if (oldStages[tx] === stage) continue;
         if (FORCED_WRITE_STAGES.includes(stage)) forcedWrites++;
         if (node === COORDINATOR_NODE_ID && !startedAtUs.has(tx)) startedAtUs.set(tx, world.now);

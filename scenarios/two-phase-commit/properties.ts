@@ -1,19 +1,16 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import { getOrThrow } from '../../src/lib/invariants.ts';
-import type { CorrectnessProperty, LiveSimulationState, ViolationMessage } from '../../src/sim/scenario.ts';
+import type { CorrectnessProperty, StateChange, ViolationMessage } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import { atomicCommitmentProperties, type CommitDecision } from './atomic-commitment.ts';
-import { isParticipantState, type TransactionBranchStage } from './branches.ts';
-import { isCoordinatorState } from './coordinator.ts';
+import type { TransactionBranchStage } from './branches.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COORDINATOR_NODE_ID, START_BALANCE } from './protocol.ts';
+import type { TwoPhaseCommitStates } from './roles.ts';
 
 const IN_DOUBT_STAGES: readonly TransactionBranchStage[] = ['preparing', 'prepared'];
 
-const listParticipants = (world: LiveSimulationState) =>
-  world.actors.filter((a) => a.role === 'participant').map((a) => a.id);
-
-const truthfulReplies: CorrectnessProperty<TwoPhaseCommitParams> = {
+const truthfulReplies: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description: 'The outcome reported to a client always matches the transaction’s final outcome.',
   monitor() {
@@ -29,13 +26,10 @@ const truthfulReplies: CorrectnessProperty<TwoPhaseCommitParams> = {
     };
     return {
       eventKinds: ['invoke', 'return'],
-      changed(node, before, after) {
-        if (!isParticipantState(after)) return undefined;
+      changed({ role, node, before, after }) {
+        if (role !== 'participant' || !after) return undefined;
         for (const [tx, branch] of Object.entries(after.branches)) {
-          if (
-            (branch.stage !== 'committed' && branch.stage !== 'aborted') ||
-            before?.branches?.[tx] === branch
-          )
+          if ((branch.stage !== 'committed' && branch.stage !== 'aborted') || before?.branches[tx] === branch)
             continue;
           if (!decided.has(tx)) decided.set(tx, new Map());
           decided.get(tx)?.set(node, branch.stage);
@@ -56,7 +50,7 @@ const truthfulReplies: CorrectnessProperty<TwoPhaseCommitParams> = {
   },
 };
 
-const noDirtyReads: CorrectnessProperty<TwoPhaseCommitParams> = {
+const noDirtyReads: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description:
     'A local read sees only committed data, because the row stays locked until the decision (strict two-phase locking).',
@@ -65,8 +59,8 @@ const noDirtyReads: CorrectnessProperty<TwoPhaseCommitParams> = {
     const values = new Map<string, Set<number>>();
     return {
       eventKinds: ['invoke', 'return'],
-      changed(node, before, after) {
-        if (!isParticipantState(after)) return undefined;
+      changed({ role, node, before, after }) {
+        if (role !== 'participant' || !after) return undefined;
         if (!values.has(node)) values.set(node, new Set([START_BALANCE]));
         if (before?.disk !== after.disk) values.get(node)?.add(after.disk.balance);
         return undefined;
@@ -94,7 +88,7 @@ function getLivenessLimitUs(params: TwoPhaseCommitParams): number {
   return roundMs * 1000 * (params.loss > 0 ? 4 : 1);
 }
 
-const eventuallyDecided: CorrectnessProperty<TwoPhaseCommitParams> = {
+const eventuallyDecided: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'eventually',
   description:
     'Once all nodes are up and the network has healed, every participant decides every transaction (AC5).',
@@ -107,8 +101,8 @@ const eventuallyDecided: CorrectnessProperty<TwoPhaseCommitParams> = {
         stability.observe(event);
         return undefined;
       },
-      changed(_node, _before, after, world) {
-        if (isParticipantState(after))
+      changed({ role, after }, world) {
+        if (role === 'participant' && after)
           for (const tx of Object.keys(after.branches))
             if (!startedAtUs.has(tx)) startedAtUs.set(tx, world.now);
         return undefined;
@@ -116,10 +110,9 @@ const eventuallyDecided: CorrectnessProperty<TwoPhaseCommitParams> = {
       end(world) {
         const since = stability.getStableSinceUs(world);
         if (since === undefined) return undefined;
-        const coordinator = world.state(COORDINATOR_NODE_ID);
-        for (const node of listParticipants(world)) {
-          const state = world.state(node);
-          if (!isParticipantState(state) || !isCoordinatorState(coordinator)) return undefined;
+        const coordinator = world.getState('coordinator');
+        if (!coordinator) return undefined;
+        for (const { id: node, state } of world.listStates('participant')) {
           for (const [tx, at] of startedAtUs) {
             if (world.now - Math.max(at, since) < getLivenessLimitUs(params)) continue;
             const stage = state.branches[tx]?.stage;
@@ -144,14 +137,14 @@ export class InDoubtTracker {
    * waiting.
    */
   onStateChange(
-    node: string,
-    after: unknown,
+    { role, node, after }: StateChange<TwoPhaseCommitStates>,
     now: number,
   ): { node: string; tx: string; durationUs: number }[] {
     const ended: { node: string; tx: string; durationUs: number }[] = [];
-    const inDoubt = isParticipantState(after)
-      ? Object.keys(after.branches).filter((tx) => after.branches[tx]?.stage === 'prepared')
-      : [];
+    const inDoubt =
+      role === 'participant' && after
+        ? Object.keys(after.branches).filter((tx) => after.branches[tx]?.stage === 'prepared')
+        : [];
     for (const [key, doubt] of this.ongoing)
       if (doubt.node === node && !inDoubt.includes(doubt.tx)) {
         this.ongoing.delete(key);
@@ -163,7 +156,7 @@ export class InDoubtTracker {
   }
 }
 
-const nonBlocking: CorrectnessProperty<TwoPhaseCommitParams> = {
+const nonBlocking: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
   description:
     'No running participant stays in doubt for more than twice its timeout. Two-phase commit cannot guarantee this, because only the coordinator may know the outcome (Skeen 1981; BHG 1987, section 7.4).',
@@ -178,8 +171,8 @@ const nonBlocking: CorrectnessProperty<TwoPhaseCommitParams> = {
       return undefined;
     };
     return {
-      changed(node, _before, after, world) {
-        doubts.onStateChange(node, after, world.now);
+      changed(change, world) {
+        doubts.onStateChange(change, world.now);
         return findOverdue(world.now);
       },
       event: (event) => findOverdue(event.at),
@@ -188,24 +181,21 @@ const nonBlocking: CorrectnessProperty<TwoPhaseCommitParams> = {
   },
 };
 
-const orphaned: CorrectnessProperty<TwoPhaseCommitParams> = {
+const orphaned: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'sometimes',
   description: 'A participant is in doubt while the coordinator is down.',
   monitor: () => ({
-    changed(node, _before, after, world) {
-      if (node !== COORDINATOR_NODE_ID || after !== undefined) return undefined;
-      return listParticipants(world).find((participant) => {
-        const state = world.state(participant);
-        return (
-          isParticipantState(state) &&
-          Object.values(state.branches).some((b) => IN_DOUBT_STAGES.includes(b.stage))
-        );
-      });
+    changed({ role, after }, world) {
+      if (role !== 'coordinator' || after !== undefined) return undefined;
+      return world
+        .listStates('participant')
+        .find(({ state }) => Object.values(state.branches).some((b) => IN_DOUBT_STAGES.includes(b.stage)))
+        ?.id;
     },
   }),
 };
 
-const learnedFromPeer: CorrectnessProperty<TwoPhaseCommitParams> = {
+const learnedFromPeer: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'sometimes',
   description: 'An in-doubt participant learns the decision from another participant.',
   monitor: () => ({
@@ -219,7 +209,7 @@ const learnedFromPeer: CorrectnessProperty<TwoPhaseCommitParams> = {
   }),
 };
 
-export const properties: Record<string, CorrectnessProperty<TwoPhaseCommitParams>> = {
+export const properties: Record<string, CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates>> = {
   ...atomicCommitmentProperties,
   'accurate client responses': truthfulReplies,
   'no dirty reads': noDirtyReads,

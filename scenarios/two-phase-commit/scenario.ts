@@ -1,16 +1,7 @@
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import {
-  CORRECT_COMMIT_PARTICIPANT_RULES,
-  isParticipantState,
-  type TransactionBranchStage,
-} from './branches.ts';
+import { CORRECT_COMMIT_PARTICIPANT_RULES, type TransactionBranchStage } from './branches.ts';
 import { calculations } from './calculations.ts';
-import { rowReaderClient, transactionClient } from './clients.ts';
-import {
-  CORRECT_COMMIT_COORDINATOR_RULES,
-  createCommitCoordinatorProtocol,
-  isCoordinatorState,
-} from './coordinator.ts';
+import { CORRECT_COMMIT_COORDINATOR_RULES, createCommitCoordinatorProtocol } from './coordinator.ts';
 import { describeNode } from './describe-node.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';
@@ -19,20 +10,20 @@ import { findHighlightSpan, findVisibleWindow, formatFooter, formatHeadline } fr
 import { properties } from './properties.ts';
 import { COORDINATOR_NODE_ID } from './protocol.ts';
 import { questionGenerators } from './question-generators.ts';
+import { type TwoPhaseCommitStates, twoPhaseCommitRoles } from './roles.ts';
 
-const listBranchesInStage = (world: LiveSimulationState, stage: TransactionBranchStage) =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    if (!isParticipantState(state)) return [];
-    return Object.keys(state.branches)
+const listBranchesInStage = (
+  world: LiveSimulationState<TwoPhaseCommitStates>,
+  stage: TransactionBranchStage,
+) =>
+  world.listStates('participant').flatMap(({ id, state }) =>
+    Object.keys(state.branches)
       .filter((tx) => state.branches[tx]?.stage === stage)
-      .map((tx) => ({ id, tx }));
-  });
+      .map((tx) => ({ id, tx })),
+  );
 
-const listTransactions = (world: LiveSimulationState) => {
-  const state: unknown = world.state(COORDINATOR_NODE_ID);
-  return isCoordinatorState(state) ? Object.entries(state.transactions) : [];
-};
+const listTransactions = (world: LiveSimulationState<TwoPhaseCommitStates>) =>
+  Object.entries(world.getState('coordinator')?.transactions ?? {});
 
 export default defineScenario({
   id: 'two-phase-commit',
@@ -124,12 +115,7 @@ export default defineScenario({
       seed: 4,
     },
   },
-  roles: {
-    coordinator: createCommitCoordinatorProtocol(),
-    participant: createCommitParticipantProtocol(),
-    application: transactionClient,
-    reader: rowReaderClient,
-  },
+  roles: twoPhaseCommitRoles,
   actors: (params) => [
     { id: COORDINATOR_NODE_ID, role: 'coordinator' },
     ...Array.from({ length: params.participants }, (_, i) => ({ id: `p${i + 1}`, role: 'participant' })),

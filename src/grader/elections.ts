@@ -9,39 +9,37 @@ import {
   createPartitionChurn,
 } from './churn.ts';
 import { type NetworkAndDiskParams, planCrashAndRestart, planNetworkPartition } from './scenario-helpers.ts';
-import { getTerm, type SubmissionNodeState } from './submission-adapter.ts';
+import { getTerm, type SubmissionStates } from './submission-adapter.ts';
 
 /**
  * This file serves exercises with a leader. It finds the leader for faults that target it, defines their churn, and writes the
  * headline of a run.
  */
 
-const listLeaders = (world: LiveSimulationState) =>
-  world.actors
-    .map(({ id }) => ({ id, state: world.state(id) as SubmissionNodeState | undefined }))
-    .filter((n): n is { id: string; state: SubmissionNodeState } => n.state?.state === 'leader');
+const listLeaders = (world: LiveSimulationState<SubmissionStates>) =>
+  world.listStates('server').filter(({ state }) => state.state === 'leader');
 
 const MIN_SUCCESSOR_AGE_US = 25_000;
 
 export const electionFaultTargets = {
   /** Selects the leader of the newest term, since an older leader may not know yet that it was replaced. */
-  leader: (world: LiveSimulationState): string | undefined =>
+  leader: (world: LiveSimulationState<SubmissionStates>): string | undefined =>
     listLeaders(world).sort((a, b) => getTerm(b.state) - getTerm(a.state))[0]?.id,
   /**
    * Selects a leader that took over while an older one still considers itself leader, once it has had time to
    * replicate its log.
    */
-  successor: (world: LiveSimulationState): string | undefined => {
+  successor: (world: LiveSimulationState<SubmissionStates>): string | undefined => {
     const [newest, older] = listLeaders(world).sort((a, b) => getTerm(b.state) - getTerm(a.state));
     return newest && older && world.now - newest.state.sinceUs > MIN_SUCCESSOR_AGE_US ? newest.id : undefined;
   },
-  follower: (world: LiveSimulationState): string[] =>
+  follower: (world: LiveSimulationState<SubmissionStates>): string[] =>
     electionFaultTargets.leader(world) === undefined
       ? []
-      : world.actors
-          .filter(({ id, role }) => role === 'server' && world.isUp(id))
-          .map(({ id }) => id)
-          .filter((id) => (world.state(id) as SubmissionNodeState).state !== 'leader'),
+      : world
+          .listStates('server')
+          .filter(({ state }) => state.state !== 'leader')
+          .map(({ id }) => id),
 };
 
 /** One message in five takes longer than a typical election timeout, as in the MIT 6.5840 tests. */

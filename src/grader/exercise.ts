@@ -1,8 +1,10 @@
+import type { AnyParamDefinitions } from '../sim/params.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../sim/run-config.ts';
-import type { AnyProtocol, Scenario } from '../sim/scenario.ts';
+import type { AnyProtocol, ProtocolsByRole, Scenario, StatesByRole } from '../sim/scenario.ts';
 import type { ChurnModel } from './churn.ts';
 import type { FailureDiagnoser } from './diagnosis.ts';
 import type { SubmissionNodeAction } from './program.ts';
+import type { SubmissionStates } from './submission-adapter.ts';
 
 /**
  * Defines how an exercise is graded. It is an ordinary scenario in which the submission plays one role, plus
@@ -52,6 +54,11 @@ interface GraderStage {
 }
 
 export const defineGrader = (definition: ExerciseGraderDefinition): ExerciseGraderDefinition => definition;
+
+/** Works like `defineScenario`, but its checks can also read the state of a submission that plays `server`. */
+export const defineScenarioWithSubmission = <const P extends AnyParamDefinitions, R extends ProtocolsByRole>(
+  definition: Scenario<P, NoInfer<StatesByRole<R>> & SubmissionStates> & { readonly roles: R },
+): Scenario => definition as unknown as Scenario;
 
 /** Returns the grader's scenario with `protocol` in the submission's role. */
 export function addSubmissionToScenario(

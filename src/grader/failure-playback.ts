@@ -83,7 +83,9 @@ function recordUntilFailure(
     const run = judge.inspect(runConfig, {
       inspector: recorder,
       describeNode: (state, node) =>
-        node.role === role ? describeSubmission(state) : scenario.describeNode?.(state, node),
+        node.role === role
+          ? describeSubmission(state as SubmissionNodeState)
+          : scenario.describeNode?.(state, node),
     });
     const violation = property && locateViolation(run, property);
     if (!violation) return undefined;

@@ -1,4 +1,5 @@
 import type {
+  Actor,
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
@@ -9,32 +10,33 @@ import { formatOperationCall } from '../sim/summary.ts';
 import { createHistoryConsistencyMonitor } from '../sim/trace-queries.ts';
 import { isNetworkReliableAndFast, type NetworkAndDiskParams } from './scenario-helpers.ts';
 import { createClientCallMonitor } from './script.ts';
-import type { SubmissionNodeState } from './submission-adapter.ts';
+import type { SubmissionNodeState, SubmissionStates } from './submission-adapter.ts';
 
 /**
  * This file has the properties that several exercises share. They look at the state that nodes report with
  * `become` and at what clients receive, never at message names or at how a program stores its state.
  */
 
-const isLeader = (state: unknown): state is SubmissionNodeState =>
-  (state as SubmissionNodeState | undefined)?.state === 'leader';
+const isLeader = (
+  state: SubmissionNodeState | undefined,
+): state is SubmissionNodeState & { readonly state: 'leader' } => state?.state === 'leader';
 
 /** Reads the term from a leader's state detail, which may be written as `3`, `'3'` or `'term 3'`. */
 const getTerm = ({ detail }: SubmissionNodeState): number =>
   typeof detail === 'number' ? detail : Number(/\d+/.exec(detail)?.[0] ?? Number.NaN);
 
-const becomesLeader = (before: unknown, after: unknown): after is SubmissionNodeState =>
+const becomesLeader = (before: SubmissionNodeState | undefined, after: SubmissionNodeState): boolean =>
   isLeader(after) && !(isLeader(before) && getTerm(before) === getTerm(after));
 
-export const oneLeaderPerTermProperty: CorrectnessProperty<unknown> = {
+export const oneLeaderPerTermProperty: CorrectnessProperty<unknown, SubmissionStates> = {
   kind: 'always',
   description:
     'At most one node becomes leader in each term (election safety in Ongaro & Ousterhout 2014, Figure 3).',
   monitor: () => {
     const leaders = new Map<number, string>();
     return {
-      changed(node, before: unknown, after: unknown): ViolationMessage {
-        if (!becomesLeader(before, after)) return undefined;
+      changed({ role, node, before, after }): ViolationMessage {
+        if (role !== 'server' || !after || !becomesLeader(before, after)) return undefined;
         const term = getTerm(after);
         if (Number.isNaN(term))
           return `${node} became leader without a term, so pass the term to node.become('leader', term)`;
@@ -52,17 +54,11 @@ interface LivenessParams {
 }
 
 /** Returns a view without the crashed nodes if a majority is up, because progress must not depend on them. */
-function excludeCrashedMinority(world: LiveSimulationState): LiveSimulationState {
+function excludeCrashedMinority(world: LiveSimulationState): readonly Actor[] {
   const servers = world.actors.filter(({ role }) => role === 'server');
   const up = servers.filter(({ id }) => world.isUp(id));
-  if (up.length * 2 <= servers.length) return world;
-  return {
-    now: world.now,
-    traffic: world.traffic,
-    actors: world.actors.filter(({ id }) => world.isUp(id)),
-    state: (id) => world.state(id) as unknown,
-    isUp: (id) => world.isUp(id),
-  };
+  if (up.length * 2 <= servers.length) return world.actors;
+  return world.actors.filter(({ id }) => world.isUp(id));
 }
 
 /**
@@ -70,9 +66,13 @@ function excludeCrashedMinority(world: LiveSimulationState): LiveSimulationState
  * long a majority has been up and connected.
  */
 const createStablePeriodMonitor = (
-  check: (stableMs: number, stableSinceUs: number, world: LiveSimulationState) => ViolationMessage,
-  baseMonitor: PropertyMonitor = {},
-): PropertyMonitor => {
+  check: (
+    stableMs: number,
+    stableSinceUs: number,
+    world: LiveSimulationState<SubmissionStates>,
+  ) => ViolationMessage,
+  baseMonitor: PropertyMonitor<SubmissionStates> = {},
+): PropertyMonitor<SubmissionStates> => {
   const stablePeriod = new FaultFreePeriodTracker();
   return {
     ...baseMonitor,
@@ -82,7 +82,7 @@ const createStablePeriodMonitor = (
       return undefined;
     },
     end(world) {
-      const stableSinceUs = stablePeriod.getStableSinceUs(excludeCrashedMinority(world));
+      const stableSinceUs = stablePeriod.getStableSinceUs(world, excludeCrashedMinority(world));
       return stableSinceUs === undefined
         ? undefined
         : check((world.now - stableSinceUs) / 1000, stableSinceUs, world);
@@ -93,14 +93,17 @@ const createStablePeriodMonitor = (
 const formatStablePeriod = (stableMs: number, stableSinceUs: number): string =>
   `${Math.round(stableMs)} ms after the ${stableSinceUs > 0 ? 'last fault' : 'run started'}`;
 
-const listLeaders = (world: LiveSimulationState): string[] =>
-  world.actors.map(({ id }) => id).filter((id) => isLeader(world.state(id)));
+const listLeaders = (world: LiveSimulationState<SubmissionStates>) =>
+  world.listStates('server').filter(({ state }) => isLeader(state));
 
 /**
  * When heartbeats are lost, a correct protocol holds a new election now and then, and the run may end in the
  * middle of one. The timeout therefore restarts from the last time there was a leader.
  */
-export const leaderElectedProperty: CorrectnessProperty<LivenessParams & { readonly loss: number }> = {
+export const leaderElectedProperty: CorrectnessProperty<
+  LivenessParams & { readonly loss: number },
+  SubmissionStates
+> = {
   kind: 'eventually',
   description: 'A leader is elected after the faults end.',
   monitor({ patience: timeoutMs, loss }) {
@@ -114,7 +117,8 @@ export const leaderElectedProperty: CorrectnessProperty<LivenessParams & { reado
           ? undefined
           : `There was no leader ${formatStablePeriod(stableMs, stableSinceUs)}${!hasEverLed ? ", and no node ever called node.become('leader', term)" : ''}`,
       {
-        changed(_node, before: unknown, after: unknown, { now }) {
+        changed({ role, before, after }, { now }) {
+          if (role !== 'server') return undefined;
           hasEverLed ||= isLeader(after);
           if (isLeader(before)) lastLedAtUs = now;
           return undefined;
@@ -127,7 +131,7 @@ export const leaderElectedProperty: CorrectnessProperty<LivenessParams & { reado
 /** Lost heartbeats can cause an election just before a run ends, and the old leader needs time to hear of it. */
 const STEP_DOWN_GRACE_US = 1_000_000;
 
-export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams> = {
+export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams, SubmissionStates> = {
   kind: 'eventually',
   description: 'After the faults end, every leader except the newest one steps down.',
   monitor({ patience: timeoutMs }) {
@@ -137,15 +141,15 @@ export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams> = {
       (stableMs, stableSinceUs, world) => {
         if (stableMs < timeoutMs || world.now - electedAtUs < STEP_DOWN_GRACE_US) return undefined;
         const leaders = listLeaders(world);
-        const claim = `${leaders.join(' and ')} still claimed to be leader ${formatStablePeriod(stableMs, stableSinceUs)}`;
+        const claim = `${leaders.map(({ id }) => id).join(' and ')} still claimed to be leader ${formatStablePeriod(stableMs, stableSinceUs)}`;
         if (leaders.length > 1) return claim;
-        return leaders.some((id) => getTerm(world.state(id)) < newestTerm)
+        return leaders.some(({ state }) => getTerm(state) < newestTerm)
           ? `${claim}, even though the later term ${newestTerm} had a leader`
           : undefined;
       },
       {
-        changed(_node, before: unknown, after: unknown, { now }) {
-          if (!becomesLeader(before, after)) return undefined;
+        changed({ role, before, after }, { now }) {
+          if (role !== 'server' || !after || !becomesLeader(before, after)) return undefined;
           newestTerm = Math.max(newestTerm, getTerm(after));
           electedAtUs = now;
           return undefined;
@@ -155,7 +159,7 @@ export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams> = {
   },
 };
 
-export const stableLeaderProperty: CorrectnessProperty<LivenessParams> = {
+export const stableLeaderProperty: CorrectnessProperty<LivenessParams, SubmissionStates> = {
   kind: 'eventually',
   description: 'The leader does not change as long as there are no faults.',
   monitor({ patience: timeoutMs }) {
@@ -166,8 +170,9 @@ export const stableLeaderProperty: CorrectnessProperty<LivenessParams> = {
           ? `${last.node} became leader in term ${last.term} at ${Math.round(last.at / 1000)} ms, even though there had been no faults for ${Math.round((last.at - stableSinceUs) / 1000)} ms`
           : undefined,
       {
-        changed(node, before: unknown, after: unknown, world) {
-          if (becomesLeader(before, after)) last = { node, term: getTerm(after), at: world.now };
+        changed({ role, node, before, after }, world) {
+          if (role === 'server' && after && becomesLeader(before, after))
+            last = { node, term: getTerm(after), at: world.now };
           return undefined;
         },
       },
@@ -182,7 +187,7 @@ export const linearizableStoreProperty: CorrectnessProperty<unknown> = {
   monitor: () => createHistoryConsistencyMonitor('map', 'linearizable', (f) => f === 'put' || f === 'get'),
 };
 
-export const answersAfterFaultsProperty: CorrectnessProperty<LivenessParams> = {
+export const answersAfterFaultsProperty: CorrectnessProperty<LivenessParams, SubmissionStates> = {
   kind: 'eventually',
   description: 'Client requests succeed again after the faults end.',
   monitor({ patience: timeoutMs }) {
@@ -221,7 +226,8 @@ export const createMajorityAvailableProperty = (
         if (call.answer !== undefined || (getServer && !world.isUp(getServer(call.process))))
           return undefined;
         if (
-          call.at < (stablePeriod.getStableSinceUs(excludeCrashedMinority(world)) ?? Number.POSITIVE_INFINITY)
+          call.at <
+          (stablePeriod.getStableSinceUs(world, excludeCrashedMinority(world)) ?? Number.POSITIVE_INFINITY)
         )
           return undefined;
         const servers = world.actors.filter(({ role }) => role === 'server');
@@ -233,12 +239,14 @@ export const createMajorityAvailableProperty = (
 });
 
 /** `maxValues` limits the primitive values (numbers, strings and so on) in a node's latest write. */
-export const createBoundedDiskProperty = (maxValues: number): CorrectnessProperty<unknown> => ({
+export const createBoundedDiskProperty = (
+  maxValues: number,
+): CorrectnessProperty<unknown, SubmissionStates> => ({
   kind: 'always',
   description: `A node stores at most ${maxValues} values on disk.`,
   monitor: () => ({
-    changed: (node, _before, after: unknown) => {
-      const size = (after as SubmissionNodeState | undefined)?.disk ?? 0;
+    changed: ({ role, node, after }) => {
+      const size = role === 'server' && after ? after.disk : 0;
       return size > maxValues ? `${node} persisted ${size} values, but the limit is ${maxValues}` : undefined;
     },
   }),

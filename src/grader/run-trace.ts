@@ -60,7 +60,7 @@ export class RunTraceRecorder {
   }
 
   readonly observer: Pick<PropertyMonitor, 'changed' | 'event'> = {
-    changed: (_node, _before, _after, world) => {
+    changed: (_change, world) => {
       this.#world = world;
       return undefined;
     },

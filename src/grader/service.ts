@@ -8,10 +8,10 @@ import { SubmittedProgramError } from './program.ts';
  * other, but the wrapper accepts only the message types in `schemas`. A malformed message ends the run with a
  * `SubmittedProgramError` that names the field.
  */
-export function withMessageValidation(
-  protocol: AnyProtocol,
+export function withMessageValidation<T extends AnyProtocol>(
+  protocol: T,
   schemas: Readonly<Record<string, z.ZodObject>>,
-): AnyProtocol {
+): Pick<T, 'start'> & Omit<AnyProtocol, 'start'> {
   const handlers: AnyProtocol['onMessage'] = {};
   for (const [type, schema] of Object.entries(schemas))
     handlers[type] = (state, message, from, ctx) => {

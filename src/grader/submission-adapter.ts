@@ -47,6 +47,12 @@ export interface SubmissionNodeState {
   readonly seen: LatestAttemptByClient;
 }
 
+/**
+ * The states that checks can read in any exercise whose submission plays the role `server`. A check must still test
+ * the role of a state change, because the exercise has other roles too.
+ */
+export type SubmissionStates = { readonly server: SubmissionNodeState };
+
 /** Reads the term that a node reported with its state, or returns 0 if it reported none. */
 export const getTerm = ({ detail }: SubmissionNodeState): number =>
   Number(/\d+/.exec(String(detail))?.[0] ?? 0);

@@ -84,5 +84,5 @@ function crashNode(node: SimulatedNode, kernel: FaultableKernel): void {
   node.timers.clear();
   node.backlog = [];
   node.state = undefined;
-  kernel.recorder.notifyStateChange(node.nodeId, before, undefined);
+  kernel.recorder.notifyStateChange({ role: node.role, node: node.nodeId, before, after: undefined });
 }

@@ -103,9 +103,17 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     for (const node of this.nodes) this.boot(node, undefined);
   }
 
-  state(node: string): unknown {
-    const found = this.byId.get(node);
-    return found?.up ? found.state : undefined;
+  getState(role: string, node = this.nodesByRole.get(role)?.[0]): unknown {
+    const found = node === undefined ? undefined : this.byId.get(node);
+    return found?.up && found.role === role ? found.state : undefined;
+  }
+  listStates(...roles: readonly string[]): { id: string; state: unknown }[] {
+    return (
+      this.nodes
+        // A node is marked as up just before its `start` handler gives it a state.
+        .filter(({ up, role, state }) => up && state !== undefined && roles.includes(role))
+        .map(({ nodeId, state }) => ({ id: nodeId, state }))
+    );
   }
   isUp(node: string): boolean {
     return this.byId.get(node)?.up ?? false;
@@ -223,7 +231,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     const before = node.state;
     if (before === after) return;
     node.state = after;
-    this.recorder.notifyStateChange(node.nodeId, before, after);
+    this.recorder.notifyStateChange({ role: node.role, node: node.nodeId, before, after });
   }
 
   #performEffects(node: SimulatedNode, effects: readonly AnyEffect[], from: number): void {

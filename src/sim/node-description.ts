@@ -41,11 +41,16 @@ export interface NodeLogEntry {
   readonly status?: 'committed' | 'uncommitted' | 'rejected';
 }
 
-/** Builds a scenario's `describeNode` from one function per role. Nodes with other roles show no state. */
+/**
+ * Builds a scenario's `describeNode` from one function per role. Nodes with other roles show no state.
+ * `S` is the scenario's `StatesByRole`, and `P` is its parameter values.
+ */
 export const describeNodesByRole =
-  (describers: Readonly<Record<string, (state: never, params: never) => NodeDescription>>) =>
+  <S, P = unknown>(
+    describers: { readonly [Role in keyof S]?: (state: S[Role], params: P) => NodeDescription },
+  ) =>
   (state: unknown, { role, params }: DescribedNode): NodeDescription | undefined =>
-    describers[role]?.(state as never, params as never);
+    describers[role as keyof S]?.(state as S[keyof S], params as P);
 
 export const formatAssignment = (key: string, value: unknown): string =>
   `${key}=${typeof value === 'string' ? value : JSON.stringify(value)}`;

@@ -3,7 +3,7 @@
 import { formatThousands } from '../lib/format.ts';
 import { formatVirtualDuration } from './budget.ts';
 import type { ProtocolEffect } from './protocol.ts';
-import type { LiveSimulationState, PropertyMonitor, Scenario } from './scenario.ts';
+import type { LiveSimulationState, PropertyMonitor, Scenario, StateChange } from './scenario.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** A monitor attached to a run. It is not called again after it reports a violation. */
@@ -48,13 +48,13 @@ export class TraceRecorder {
     this.isNeeded = mapEventKinds((kind) => options.traceLimit > 0 || this.#listeners[kind].length > 0);
   }
 
-  notifyStateChange(node: string, before: unknown, after: unknown): void {
+  notifyStateChange(change: StateChange): void {
     const { isIgnorableChange } = this.#options.scenario;
     if (
       isIgnorableChange !== undefined &&
-      before !== undefined &&
-      after !== undefined &&
-      isIgnorableChange(before, after)
+      change.before !== undefined &&
+      change.after !== undefined &&
+      isIgnorableChange(change)
     )
       return;
     const stateWatchers = this.#stateWatchers;
@@ -62,7 +62,7 @@ export class TraceRecorder {
       // biome-ignore lint/style/noNonNullAssertion: This runs per state change, and the loop stays within the array.
       const watcher = stateWatchers[i]!;
       // biome-ignore lint/style/noNonNullAssertion: Only monitors that define `changed` are state watchers.
-      const text = watcher.monitor.changed!(node, before, after, this.#world);
+      const text = watcher.monitor.changed!(change, this.#world);
       if (text === undefined) continue;
       watcher.violation = { text, at: this.#world.now };
       this.#stateWatchers = stateWatchers.filter((w) => w.violation === undefined);

@@ -158,8 +158,8 @@ const createPropertyMonitors = (scenario: Scenario, params: ParamValues<AnyParam
 function createFoldMonitor(fold: PureMonitorReducer): PropertyMonitor {
   let foldState = fold.start;
   return {
-    changed(node, before, after) {
-      const next = fold.changed(foldState, node, before, after);
+    changed(change) {
+      const next = fold.changed(foldState, change);
       if (typeof next === 'string') return next;
       foldState = next;
       return undefined;

@@ -1,18 +1,26 @@
 import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
-import type { CorrectnessProperty, MetricsCollector, Mutant, Scenario } from './scenario.ts';
+import type {
+  CorrectnessProperty,
+  MetricsCollector,
+  Mutant,
+  ProtocolsByRole,
+  Scenario,
+  StatesByRole,
+  UnknownStates,
+} from './scenario.ts';
 
 /**
  * One of several scenarios that share a name. For example, table capacity and replica consistency are both
  * `dynamodb` but have nothing else in common. Each variant is written as its own scenario, and a run's
  * parameters select one.
  */
-export interface ScenarioVariant<P extends AnyParamDefinitions = AnyParamDefinitions>
+export interface ScenarioVariant<P extends AnyParamDefinitions = AnyParamDefinitions, S = UnknownStates>
   extends Omit<
-    Scenario<P>,
+    Scenario<P, S>,
     keyof GroupInfo | 'byzantineBehaviors' | 'isIgnorableChange' | 'createMetricsCollector'
   > {
-  createMetricsCollector(params: ParamValues<P>): MetricsCollector;
+  createMetricsCollector(params: ParamValues<P>): MetricsCollector<S>;
   /** The parameter values that select this variant. */
   readonly when: { readonly [K in keyof P]?: string };
 }
@@ -22,9 +30,12 @@ type GroupInfo = Pick<
   'id' | 'title' | 'summary' | 'topic' | 'sources' | 'faultModel' | 'aliases' | 'warnings' | 'describeNode'
 >;
 
-/** Infers the parameter types of a variant, as `defineScenario` does for a standalone scenario. */
-export const defineVariant = <const P extends AnyParamDefinitions>(
-  definition: ScenarioVariant<NoInfer<P>> & { readonly params: P },
+/** Infers the parameter and state types of a variant, as `defineScenario` does for a standalone scenario. */
+export const defineVariant = <const P extends AnyParamDefinitions, R extends ProtocolsByRole>(
+  definition: ScenarioVariant<NoInfer<P>, NoInfer<StatesByRole<R>>> & {
+    readonly params: P;
+    readonly roles: R;
+  },
 ): ScenarioVariant => definition as unknown as ScenarioVariant;
 
 /**

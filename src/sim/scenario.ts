@@ -15,6 +15,39 @@ import type { Transcript } from './transcript.ts';
 // biome-ignore lint/suspicious/noExplicitAny: parts of one scenario share messages but not states; each is typed where it is written
 export type AnyProtocol = Protocol<any, any, any, any>;
 
+export type ProtocolsByRole = Readonly<Record<string, AnyProtocol>>;
+
+/** The state that a protocol's handlers return. If the protocol's type was erased, it is `unknown` instead of `any`. */
+type StateOf<T extends AnyProtocol, S = ReturnType<T['start']>[0]> = 0 extends 1 & S ? unknown : S;
+
+/**
+ * Derives the state type of each role from its protocol. Monitors, metrics and fault targets take it as `S`.
+ * @example
+ * export const bankRoles = { sender: senderProtocol, bank: bankProtocol };
+ * export type BankStates = StatesByRole<typeof bankRoles>;
+ */
+export type StatesByRole<R extends ProtocolsByRole> = { readonly [Role in keyof R]: StateOf<R[Role]> };
+
+/** The states as they appear to code that works with any scenario. */
+export type UnknownStates = Readonly<Record<string, unknown>>;
+
+/**
+ * A change of one node's state. `before` is undefined when the node boots, and `after` is undefined when it crashes.
+ * Checking `role` narrows both to that role's state type.
+ */
+export type StateChange<S = UnknownStates> =
+  // Going through `infer` lets the compiler accept a monitor written for some roles in a scenario that has more.
+  S extends infer States
+    ? {
+        [Role in keyof States]: {
+          readonly role: Role;
+          readonly node: string;
+          readonly before: States[Role] | undefined;
+          readonly after: States[Role] | undefined;
+        };
+      }[keyof States]
+    : never;
+
 export interface Actor {
   readonly id: string;
   /** The actor's role, which selects one of the scenario's protocols. */
@@ -38,13 +71,17 @@ export const NON_BYZANTINE_FAULTS: readonly FaultName[] = [
 ];
 
 /** The running simulation as monitors, fault targets, and metrics collectors see it. */
-export interface LiveSimulationState {
+export interface LiveSimulationState<out S = UnknownStates> {
   /** The current virtual time, in µs. */
   readonly now: number;
   readonly actors: readonly Actor[];
-  /** Returns a node's state after its last handler, or undefined while it is down. */
-  // biome-ignore lint/suspicious/noExplicitAny: a scenario reads its own states
-  state(node: string): any;
+  /**
+   * Returns a node's state after its last handler, or undefined if it is down or has another role.
+   * @param node By default, the first node with the role.
+   */
+  getState<Role extends keyof S & string>(role: Role, node?: string): S[Role] | undefined;
+  /** Lists the nodes that are up and have one of the roles, in the order of `actors`. */
+  listStates<Role extends keyof S & string>(...roles: readonly Role[]): { id: string; state: S[Role] }[];
   isUp(node: string): boolean;
   /**
    * The number of messages sent by type and the number lost. They are counted even when no trace is recorded.
@@ -58,23 +95,19 @@ export type ViolationMessage = string | undefined;
  * Observes a run. A method reports a violation by returning a message that a learner can understand, naming
  * the node and the time.
  */
-export interface PropertyMonitor {
-  /**
-   * Called when a handler returns a different state object, or when a node crashes (`after` is then
-   * undefined).
-   */
-  // biome-ignore lint/suspicious/noExplicitAny: a scenario reads its own states
-  changed?(node: string, before: any, after: any, world: LiveSimulationState): ViolationMessage;
-  event?(event: TraceEvent, world: LiveSimulationState): ViolationMessage;
+export interface PropertyMonitor<in S = UnknownStates> {
+  /** Called when a node boots, when it crashes, and when a handler returns a different state object. */
+  changed?(change: StateChange<S>, world: LiveSimulationState<S>): ViolationMessage;
+  event?(event: TraceEvent, world: LiveSimulationState<S>): ViolationMessage;
   /** The event kinds to receive, or all of them if omitted. Kinds that nothing subscribes to cost nothing. */
   readonly eventKinds?: readonly TraceEvent['kind'][];
   /** Called once when the run ends. */
-  end?(world: LiveSimulationState): ViolationMessage;
+  end?(world: LiveSimulationState<S>): ViolationMessage;
   /** After a violation, returns the numbers of the operations that the diagram should highlight. */
   getCounterexample?(): readonly number[] | undefined;
 }
 
-export interface CorrectnessProperty<P> {
+export interface CorrectnessProperty<P, in S = UnknownStates> {
   /**
    * The kind of property:
    * - `always` is a safety property, which a violation at any instant breaks.
@@ -97,9 +130,9 @@ export interface CorrectnessProperty<P> {
    */
   isGuaranteed?(params: P, faults: readonly Omit<PlannedFault, 'at'>[]): boolean;
   /** Creates a monitor for the property. Define either this or `fold`. */
-  monitor?(params: P): PropertyMonitor;
+  monitor?(params: P): PropertyMonitor<S>;
   /** Defines the property as a pure fold over state changes, which the model checker can also check. */
-  fold?(params: P): PureMonitorReducer;
+  fold?(params: P): PureMonitorReducer<unknown, S>;
 }
 
 /**
@@ -107,11 +140,9 @@ export interface CorrectnessProperty<P> {
  * accumulated state or a violation message. The accumulated state must be JSON data, and the same object must
  * be returned if nothing changed.
  */
-// biome-ignore lint/suspicious/noExplicitAny: a scenario reads its own states
-export interface PureMonitorReducer<G = any> {
+export interface PureMonitorReducer<G = unknown, in S = UnknownStates> {
   readonly start: G;
-  // biome-ignore lint/suspicious/noExplicitAny: a scenario reads its own states
-  changed(foldState: G, node: string, before: any, after: any): G | string;
+  changed(foldState: G, change: StateChange<S>): G | string;
 }
 
 export interface ScenarioPreset<P extends AnyParamDefinitions> {
@@ -134,7 +165,7 @@ export interface Mutant<P extends AnyParamDefinitions> {
   /** The name of the property that the mutant violates. */
   readonly breaks: string;
   /** The protocols that replace the roles with the same names. */
-  readonly roles: Readonly<Record<string, AnyProtocol>>;
+  readonly roles: ProtocolsByRole;
   /**
    * With `settings` and `seed`, a configuration in which the correct protocol satisfies the property and the
    * mutant violates it, with this seed or one of the first few. The default is the first preset. `faults`
@@ -164,10 +195,10 @@ interface RunWarning {
 }
 
 /** Collects metrics during a run. A metric that does not apply is omitted. */
-export interface MetricsCollector extends Omit<PropertyMonitor, 'end'> {
-  end(world: LiveSimulationState): Readonly<Record<string, number>>;
+export interface MetricsCollector<in S = UnknownStates> extends Omit<PropertyMonitor<S>, 'end'> {
+  end(world: LiveSimulationState<S>): Readonly<Record<string, number>>;
   /** Called after `end`, and only for a run that has a trace. */
-  evidence?(world: LiveSimulationState, run: SimulationRun): HeadlineEvidence | undefined;
+  evidence?(world: LiveSimulationState<S>, run: SimulationRun): HeadlineEvidence | undefined;
 }
 
 /** The semantic style of a state. The renderer maps it to colors and marks. */
@@ -267,7 +298,7 @@ export type RenamableKind = 'presets' | 'mutants' | 'params';
 
 type CurrentNameByFormerName = Readonly<Record<string, string>>;
 
-export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions> {
+export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S = UnknownStates> {
   readonly id: string;
   readonly title: string;
   /** A one-line description for lists. */
@@ -280,7 +311,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions> {
   /** Returns an error message if the parameters contradict each other. */
   validateParams?(params: ParamValues<P>): string | undefined;
   readonly presets: Readonly<Record<string, ScenarioPreset<P>>>;
-  readonly roles: Readonly<Record<string, AnyProtocol>>;
+  readonly roles: ProtocolsByRole;
   actors(params: ParamValues<P>): readonly Actor[];
   /** Returns the run's length in ms of virtual time. */
   durationMs(params: ParamValues<P>): number;
@@ -290,7 +321,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions> {
    * Resolves `@name` in fault plans to the node that it currently means, or to undefined while there is none.
    */
   readonly targets?: Readonly<
-    Record<string, (world: LiveSimulationState) => string | readonly string[] | undefined>
+    Record<string, (world: LiveSimulationState<S>) => string | readonly string[] | undefined>
   >;
   /** The Byzantine behaviors, each of which rewrites or drops the messages that a faulty node sends. */
   readonly byzantineBehaviors?: Readonly<
@@ -312,11 +343,10 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions> {
   readonly faultModel?: readonly FaultName[];
   /**
    * Returns true for a state change that no property or metric cares about, such as receiving a heartbeat. It
-   * is called before the monitors, so the most common changes cost one call. Neither state is undefined.
+   * is called before the monitors, so the most common changes cost one call. Boots and crashes are never ignored.
    */
-  // biome-ignore lint/suspicious/noExplicitAny: a scenario reads its own states
-  isIgnorableChange?(before: any, after: any): boolean;
-  readonly properties: Readonly<Record<string, CorrectnessProperty<ParamValues<P>>>>;
+  isIgnorableChange?(change: StateChange<S>): boolean;
+  readonly properties: Readonly<Record<string, CorrectnessProperty<ParamValues<P>, S>>>;
   readonly mutants: Readonly<Record<string, Mutant<P>>>;
   /** Maps former names to current ones, so that saved runs and shared commands keep working after a rename. */
   readonly aliases?: Readonly<Partial<Record<RenamableKind, CurrentNameByFormerName>>> & {
@@ -324,7 +354,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions> {
     readonly values?: Readonly<Record<string, CurrentNameByFormerName>>;
   };
   readonly metrics: Readonly<Record<string, MetricDefinition>>;
-  createMetricsCollector?(params: ParamValues<P>): MetricsCollector;
+  createMetricsCollector?(params: ParamValues<P>): MetricsCollector<S>;
   /**
    * The results that a learner should see as a failure even if every check passes, most serious first. The
    * first one that applies replaces the diagram's green badge.
@@ -335,8 +365,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions> {
    * Describes a node's state for the live simulator, or returns undefined if there is nothing to show. It is called
    * after the node's handlers, so it must be cheap and must not change the state.
    */
-  // biome-ignore lint/suspicious/noExplicitAny: a scenario reads its own states
-  describeNode?(state: any, node: DescribedNode<ParamValues<P>>): NodeDescription | undefined;
+  describeNode?(state: unknown, node: DescribedNode<ParamValues<P>>): NodeDescription | undefined;
   readonly questionGenerators?: readonly QuestionGenerator<ParamValues<P>>[];
   readonly calculations?: readonly NumericQuestionGenerator<ParamValues<P>>[];
 }
@@ -375,9 +404,10 @@ export interface SimulationRun<P = any> {
   readonly evidence?: HeadlineEvidence;
 }
 
-/** Infers a scenario's parameter types. Scenarios are validated when they are loaded. */
-export const defineScenario = <const P extends AnyParamDefinitions>(definition: Scenario<P>): Scenario =>
-  definition as unknown as Scenario;
+/** Infers a scenario's parameter types from `params`, and its state types from `roles`. */
+export const defineScenario = <const P extends AnyParamDefinitions, R extends ProtocolsByRole>(
+  definition: Scenario<P, NoInfer<StatesByRole<R>>> & { readonly roles: R },
+): Scenario => definition as unknown as Scenario;
 
 export type {
   AnyParamDefinitions,

@@ -51,15 +51,15 @@ export class FaultFreePeriodTracker {
   }
 
   /**
-   * Returns the time since which every actor has been up and connected, or undefined if that is not the case
-   * now.
+   * Returns the time since which the network has been healthy and `actors` (all of them by default) have been up,
+   * or undefined if that is not the case now.
    */
-  getStableSinceUs(world: LiveSimulationState): number | undefined {
+  getStableSinceUs(world: LiveSimulationState, actors = world.actors): number | undefined {
     const isDisturbed =
       this.#isPartitioned ||
       this.#isPermanentlyDisturbed ||
       this.#paused.size > 0 ||
       this.#activeRateFaults.size > 0;
-    return isDisturbed || world.actors.some((a) => !world.isUp(a.id)) ? undefined : this.#lastFaultUs;
+    return isDisturbed || actors.some((a) => !world.isUp(a.id)) ? undefined : this.#lastFaultUs;
   }
 }

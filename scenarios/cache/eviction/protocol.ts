@@ -2,6 +2,7 @@
 
 import { type Protocol, recordSample, setStateLabel, setTimer } from '../../../src/sim/protocol.ts';
 import { createRandomStream } from '../../../src/sim/random.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import type { EvictionParams } from '../params.ts';
 import { type KeyCache, LfuCache, LruCache, SampledLruCache } from './policies.ts';
 
@@ -89,3 +90,7 @@ export const createEvictionProtocol = (
     },
   },
 });
+
+export const evictionRoles = { policies: createEvictionProtocol() };
+
+export type EvictionStates = StatesByRole<typeof evictionRoles>;

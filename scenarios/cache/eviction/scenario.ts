@@ -9,7 +9,7 @@ import {
   BATCH_COUNT,
   BATCH_US,
   createEvictionProtocol,
-  type EvictionState,
+  evictionRoles,
   getMeasuredBatches,
   POLICIES,
   POLICY_NAMES,
@@ -80,7 +80,7 @@ export const evictionVariant = defineVariant({
       settings: { workload: 'shift' },
     },
   },
-  roles: { policies: createEvictionProtocol() },
+  roles: evictionRoles,
   actors: () => [{ id: 'cache', role: 'policies' }],
   durationMs: () => (BATCH_COUNT * BATCH_US) / US_PER_MS + 1,
   rejectFault: () =>
@@ -90,7 +90,7 @@ export const evictionVariant = defineVariant({
       kind: 'always',
       description: 'No cache holds more keys than its capacity.',
       monitor: ({ capacity }) => ({
-        changed(_node, _before, after?: EvictionState) {
+        changed({ after }) {
           const overfull = after && POLICIES.find((policy) => after.caches[policy].size > capacity);
           return overfull && `the ${POLICY_NAMES[overfull]} cache holds more than ${capacity} keys`;
         },
@@ -103,7 +103,7 @@ export const evictionVariant = defineVariant({
         const lastReadByKey = new Map<number, number>();
         let readCount = 0;
         return {
-          changed(_node, _before, after?: EvictionState) {
+          changed({ after }) {
             if (!after) lastReadByKey.clear();
             for (const { key, isHit } of after?.lruReads ?? []) {
               const age = ++readCount - (lastReadByKey.get(key) ?? Number.NEGATIVE_INFINITY);
@@ -147,7 +147,7 @@ export const evictionVariant = defineVariant({
   },
   createMetricsCollector: (params) => ({
     end(world) {
-      const hitRatios = (world.state('cache') as EvictionState | undefined)?.hitRatios ?? [];
+      const hitRatios = world.getState('policies')?.hitRatios ?? [];
       const getMean = (policy: Policy, [from, to] = getMeasuredBatches(params)) =>
         computeMean(hitRatios.slice(from, to).map((batch) => batch[policy]));
       const getDrop = (policy: Policy) =>

@@ -8,9 +8,8 @@ import type {
 } from '../../../src/sim/scenario.ts';
 import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import type { SingleKeyParams } from '../params.ts';
-import type { AppState } from './clients.ts';
-import type { DatabaseState } from './database.ts';
-import { DATABASE_NODE_ID, hasWriter, matchEvent, OLD_PRICE, usesLeases } from './messages.ts';
+import { hasWriter, matchEvent, OLD_PRICE, usesLeases } from './messages.ts';
+import type { SingleKeyStates } from './roles.ts';
 
 /** An upper bound on the four messages between granting a lease and filling the cache. */
 const FILL_MESSAGES_MS = 20;
@@ -18,7 +17,7 @@ const FILL_MESSAGES_MS = 20;
 const isLeaseLongEnough = ({ leaseTime, queryTime, stall }: SingleKeyParams) =>
   stall.mean === 0 && leaseTime > queryTime + FILL_MESSAGES_MS;
 
-function monitorReadsAfterWrite(): PropertyMonitor {
+function monitorReadsAfterWrite(): PropertyMonitor<SingleKeyStates> {
   const operations = new PendingOperationTracker();
   let write: { op: number; at: number } | undefined;
   let counterexample: number[] | undefined;
@@ -38,15 +37,15 @@ function monitorReadsAfterWrite(): PropertyMonitor {
   };
 }
 
-export const singleKeyProperties: Record<string, CorrectnessProperty<SingleKeyParams>> = {
+export const singleKeyProperties: Record<string, CorrectnessProperty<SingleKeyParams, SingleKeyStates>> = {
   'no duplicate queries': {
     kind: 'always',
     description: 'The database never runs two queries for the key at the same time.',
     isChecked: (params) => !hasWriter(params),
     isGuaranteed: (params, faults) => usesLeases(params) && isLeaseLongEnough(params) && faults.length === 0,
     monitor: () => ({
-      changed: (node, _, after: DatabaseState | undefined, { now }) =>
-        node === DATABASE_NODE_ID && after && after.runningQueries > 1
+      changed: ({ role, after }, { now }) =>
+        role === 'database' && after && after.runningQueries > 1
           ? `a second query for the same key starts at ${formatUsAsMs(now)}`
           : undefined,
     }),
@@ -69,9 +68,7 @@ export const singleKeyProperties: Record<string, CorrectnessProperty<SingleKeyPa
       faults.every(({ fault, nodes }) => fault === 'crash' && nodes?.every((id) => id.startsWith('app'))),
     monitor: () => ({
       end(world) {
-        const waiting = world.actors
-          .filter(({ role }) => role === 'app')
-          .flatMap(({ id }) => (world.state(id) as AppState | undefined)?.reads ?? []);
+        const waiting = world.listStates('app').flatMap(({ state }) => state.reads);
         return waiting.length > 0
           ? `${formatCountWithNoun(waiting.length, 'read')} never finished`
           : undefined;
@@ -96,7 +93,7 @@ export const singleKeyMetrics: Record<string, MetricDefinition> = {
   rejected_fills: { unit: 'fills', description: 'cache fills rejected because their lease was not valid' },
 };
 
-export function createSingleKeyMetricsCollector(params: SingleKeyParams): MetricsCollector {
+export function createSingleKeyMetricsCollector(params: SingleKeyParams): MetricsCollector<SingleKeyStates> {
   const counts = { db_queries: 0, expired_answers: 0, rejected_fills: 0 };
   const latenciesMs: number[] = [];
   let staleReads = 0;

@@ -3,11 +3,10 @@ import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { singleKeyParams } from '../params.ts';
 import { createCacheProtocol } from './cache.ts';
 import { createSingleKeyMetricsCollector, singleKeyMetrics, singleKeyProperties } from './checks.ts';
-import { appProtocol, writerProtocol } from './clients.ts';
-import { databaseProtocol } from './database.ts';
 import { CACHE_NODE_ID, DATABASE_NODE_ID, hasWriter } from './messages.ts';
 import { singleKeyPresentation } from './presentation.ts';
 import { nextReadQuestion, stampedeSizeCalculation } from './questions.ts';
+import { singleKeyRoles } from './roles.ts';
 
 const NETWORK = { latency: parseDistribution('uniform:3:5', 'latency') };
 const FEW_READS = { servers: 2, requests: 3, interval: 120, queryTime: 15, expired: false };
@@ -85,12 +84,7 @@ export const singleKeyVariant = defineVariant({
       faults: [{ at: 60.5, fault: 'crash', nodes: ['writer'] }],
     },
   },
-  roles: {
-    app: appProtocol,
-    cache: createCacheProtocol(),
-    database: databaseProtocol,
-    writer: writerProtocol,
-  },
+  roles: singleKeyRoles,
   actors: (params) => [
     ...Array.from({ length: params.servers }, (_, i) => ({ id: `app${i + 1}`, role: 'app' })),
     { id: CACHE_NODE_ID, role: 'cache' },

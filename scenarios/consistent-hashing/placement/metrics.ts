@@ -1,7 +1,7 @@
 import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import type { PlacementParams } from '../params.ts';
-import { type Assignment, CLUSTER_NODE_ID, type ClusterState } from './protocol.ts';
+import type { Assignment, PlacementStates } from './protocol.ts';
 
 export const placementMetrics: Readonly<Record<string, MetricDefinition>> = {
   moved_share: { title: 'keys moved', unit: 'share', description: 'keys whose owner changed' },
@@ -41,7 +41,7 @@ function computeLoads({ servers, owners }: Assignment, { skew, keys }: Placement
   return servers.map((node) => ({ node, share: shares.get(node) ?? 0 }));
 }
 
-export function createPlacementMetricsCollector(params: PlacementParams): MetricsCollector {
+export function createPlacementMetricsCollector(params: PlacementParams): MetricsCollector<PlacementStates> {
   const computePeakToMean = (assignment: Assignment) =>
     Math.max(...computeLoads(assignment, params).map(({ share }) => share)) * assignment.servers.length;
   const describeRing = (moment: string, assignment: Assignment) => ({
@@ -51,7 +51,7 @@ export function createPlacementMetricsCollector(params: PlacementParams): Metric
   });
   return {
     end(world): Record<string, number> {
-      const { before, after }: Partial<ClusterState> = world.state(CLUSTER_NODE_ID) ?? {};
+      const { before, after } = world.getState('cluster') ?? {};
       if (!before || !after) return {};
       const moves = listMoves(before, after);
       return {
@@ -63,7 +63,7 @@ export function createPlacementMetricsCollector(params: PlacementParams): Metric
       };
     },
     evidence(world) {
-      const { before, after }: Partial<ClusterState> = world.state(CLUSTER_NODE_ID) ?? {};
+      const { before, after } = world.getState('cluster') ?? {};
       if (!before || !after) return undefined;
       return {
         text: 'Rings show who owns each hash. The outer band marks what moved, and bars show the load.',

@@ -6,6 +6,7 @@
 import { formatThousands } from '../../../src/lib/format.ts';
 import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { type Protocol, recordSample, setTimer, US_PER_MS } from '../../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 import type { PlacementParams } from '../params.ts';
 import {
@@ -141,3 +142,7 @@ export function createClusterProtocol(
     },
   };
 }
+
+export const placementRoles = { cluster: createClusterProtocol() };
+
+export type PlacementStates = StatesByRole<typeof placementRoles>;

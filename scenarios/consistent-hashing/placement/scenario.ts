@@ -3,7 +3,7 @@ import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { type PlacementParams, placementParams } from '../params.ts';
 import { createPlacementMetricsCollector, listMoves, placementMetrics } from './metrics.ts';
-import { CLUSTER_NODE_ID, type ClusterState, createClusterProtocol, findEvents } from './protocol.ts';
+import { CLUSTER_NODE_ID, createClusterProtocol, findEvents, placementRoles } from './protocol.ts';
 import { placementCalculations, placementQuestionGenerators } from './question-generators.ts';
 
 /** With this seed and one point per server, the arcs are uneven but all wide enough to have a label. */
@@ -67,7 +67,7 @@ export const placementVariant = defineVariant({
       settings: { skew: 'hot:0.4' },
     },
   },
-  roles: { cluster: createClusterProtocol() },
+  roles: placementRoles,
   actors: () => [{ id: CLUSTER_NODE_ID, role: 'cluster' }],
   durationMs: () => 10_000,
   rejectFault: () =>
@@ -81,7 +81,7 @@ export const placementVariant = defineVariant({
       isGuaranteed: ({ algorithm, change }) =>
         algorithm !== 'modulo' && !(algorithm === 'jump' && change === 'remove'),
       monitor: () => ({
-        changed(_, previous: ClusterState | undefined, state: ClusterState | undefined) {
+        changed({ before: previous, after: state }) {
           if (!state?.after || previous?.after) return undefined;
           const needless = listMoves(state.before, state.after).filter(({ isNeedless }) => isNeedless);
           const [first] = needless;

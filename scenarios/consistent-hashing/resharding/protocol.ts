@@ -25,6 +25,7 @@ import {
   setTimer,
   US_PER_MS,
 } from '../../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../../src/sim/selection.ts';
 import type { OperationValue } from '../../../src/sim/trace.ts';
 import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
@@ -257,3 +258,11 @@ export const shardClientProtocol: Protocol<
   },
   onTimer: retryingClient.onTimer,
 };
+
+export const reshardingRoles = {
+  oldOwner: createOldOwnerProtocol(),
+  newOwner: newOwnerProtocol,
+  client: shardClientProtocol,
+};
+
+export type ReshardingStates = StatesByRole<typeof reshardingRoles>;

@@ -10,9 +10,9 @@ import {
   findEvents,
   matchEvent,
   NEW_OWNER,
-  newOwnerProtocol,
   OLD_OWNER,
-  shardClientProtocol,
+  type ReshardingStates,
+  reshardingRoles,
 } from './protocol.ts';
 
 /** With this seed, a key is written during the copy and read after the handoff, and c2 is redirected. */
@@ -35,7 +35,7 @@ function formatHeadline(run: SimulationRun): string {
   return `The range moves and is unavailable for ${Math.round(run.metrics.blocked_ms ?? 0)} ms`;
 }
 
-function createMetricsCollector(): MetricsCollector {
+function createMetricsCollector(): MetricsCollector<ReshardingStates> {
   let blockedAt: number | undefined;
   let ownedAt: number | undefined;
   let changedKeys = 0;
@@ -113,7 +113,7 @@ export const reshardingVariant = defineVariant({
       seed: HANDOFF_SEED,
     },
   },
-  roles: { oldOwner: createOldOwnerProtocol(), newOwner: newOwnerProtocol, client: shardClientProtocol },
+  roles: reshardingRoles,
   actors: () => [
     { id: OLD_OWNER, role: 'oldOwner' },
     { id: NEW_OWNER, role: 'newOwner' },
@@ -132,8 +132,8 @@ export const reshardingVariant = defineVariant({
       kind: 'always',
       description: 'The old and new owners never serve the range at the same time.',
       monitor: () => ({
-        changed: (_node, _before, _after, world) =>
-          world.state(OLD_OWNER)?.isServing && world.state(NEW_OWNER)?.isServing
+        changed: (_change, world) =>
+          world.getState('oldOwner')?.isServing && world.getState('newOwner')?.isServing
             ? `${OLD_OWNER} and ${NEW_OWNER} both serve the range at ${formatUsAsMs(world.now)}`
             : undefined,
       }),
@@ -144,7 +144,7 @@ export const reshardingVariant = defineVariant({
       isGuaranteed: ({ latency }, faults) => faults.length === 0 && latency.mean <= 30,
       monitor: () => ({
         end: (world) =>
-          world.state(NEW_OWNER)?.isServing ? undefined : `${NEW_OWNER} is not serving the range`,
+          world.getState('newOwner')?.isServing ? undefined : `${NEW_OWNER} is not serving the range`,
       }),
     },
   },

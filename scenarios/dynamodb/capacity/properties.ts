@@ -6,19 +6,22 @@ import type {
   PropertyMonitor,
 } from '../../../src/sim/scenario.ts';
 import type { TableCapacityParams } from './params.ts';
-import type { TableCapacityState } from './protocol.ts';
+import type { TableCapacityStates } from './protocol.ts';
 import type { DynamoDbTableModel } from './table-model.ts';
 
-const getTableModel = (world: LiveSimulationState): DynamoDbTableModel | undefined =>
-  (world.state('table') as TableCapacityState | undefined)?.table;
+const getTableModel = (world: LiveSimulationState<TableCapacityStates>): DynamoDbTableModel | undefined =>
+  world.getState('table')?.table;
 
 /**
  * Reports the auditor's violation of the named property. It checks on every sample and at the end of the run.
  */
-const monitorAuditor = (name: string): Pick<CorrectnessProperty<TableCapacityParams>, 'monitor'> => {
-  const findViolation = (world: LiveSimulationState) => getTableModel(world)?.auditor.violations.get(name);
+const monitorAuditor = (
+  name: string,
+): Pick<CorrectnessProperty<TableCapacityParams, TableCapacityStates>, 'monitor'> => {
+  const findViolation = (world: LiveSimulationState<TableCapacityStates>) =>
+    getTableModel(world)?.auditor.violations.get(name);
   return {
-    monitor: (): PropertyMonitor => ({
+    monitor: (): PropertyMonitor<TableCapacityStates> => ({
       eventKinds: ['sample'],
       event: (event, world) => (event.kind === 'sample' ? findViolation(world) : undefined),
       end: findViolation,
@@ -28,7 +31,9 @@ const monitorAuditor = (name: string): Pick<CorrectnessProperty<TableCapacityPar
 
 const isProvisioned = (params: TableCapacityParams) => params.mode === 'provisioned';
 
-export const tableCapacityProperties: Readonly<Record<string, CorrectnessProperty<TableCapacityParams>>> = {
+export const tableCapacityProperties: Readonly<
+  Record<string, CorrectnessProperty<TableCapacityParams, TableCapacityStates>>
+> = {
   'partition limits respected': {
     kind: 'always',
     description:
@@ -154,7 +159,9 @@ export const tableCapacityMetrics: Readonly<Record<string, MetricDefinition>> = 
   index_waits_most: { unit: 'units', description: 'peak index backlog' },
 };
 
-export const createCapacityMetricsCollector = (params: TableCapacityParams): MetricsCollector => ({
+export const createCapacityMetricsCollector = (
+  params: TableCapacityParams,
+): MetricsCollector<TableCapacityStates> => ({
   end(world) {
     const table = getTableModel(world);
     if (!table) return {};

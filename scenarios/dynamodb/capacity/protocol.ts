@@ -11,6 +11,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import { logEvent } from './facts.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { AWS_THROTTLING_REASON_NAMES, type ThrottlingReason } from './request-stats.ts';
@@ -418,3 +419,11 @@ export const partitionStatusDisplayProtocol: Protocol<
   },
   onTimer: {},
 };
+
+export const tableCapacityRoles = {
+  table: createTableCapacityProtocol(CORRECT_CAPACITY_RULES),
+  partition: partitionStatusDisplayProtocol,
+  index: partitionStatusDisplayProtocol,
+};
+
+export type TableCapacityStates = StatesByRole<typeof tableCapacityRoles>;

@@ -20,7 +20,7 @@ import {
   countDisplayedPartitions,
   createTableCapacityProtocol,
   listGsiTimelineNodeIds,
-  partitionStatusDisplayProtocol,
+  tableCapacityRoles,
 } from './protocol.ts';
 import { capacityQuestionGenerators } from './question-generators.ts';
 import type { TableCapacityRules } from './table-model.ts';
@@ -145,11 +145,7 @@ export const tableCapacityScenario = defineVariant({
       seed: 2,
     },
   },
-  roles: {
-    table: createTableCapacityProtocol(CORRECT_CAPACITY_RULES),
-    partition: partitionStatusDisplayProtocol,
-    index: partitionStatusDisplayProtocol,
-  },
+  roles: tableCapacityRoles,
   actors: (params) => [
     { id: 'table', role: 'table' },
     ...Array.from({ length: countDisplayedPartitions(params) }, (_, i) => ({

@@ -61,7 +61,6 @@ interface OperationRoutingInfo {
 }
 
 export interface DynamoDbAppState {
-  readonly kind: 'app';
   readonly leader: string | null;
   /** Counts all timeouts so far, so that the application tries a different replica after each one. */
   readonly timeoutCount: number;
@@ -153,7 +152,6 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
   return {
     start(ctx) {
       const state: DynamoDbAppState = {
-        kind: 'app',
         leader: null,
         timeoutCount: 0,
         startedCount: 0,

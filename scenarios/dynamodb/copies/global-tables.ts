@@ -4,6 +4,7 @@ import type {
   LiveSimulationState,
   MetricDefinition,
   PlannedFault,
+  UnknownStates,
 } from '../../../src/sim/scenario.ts';
 import { pickRoundRobin } from '../../../src/sim/selection.ts';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from './app.ts';
@@ -85,9 +86,9 @@ export function findLostWrites(puts: AcknowledgedPutTracker, survivingOps: reado
 }
 
 /** `listSurvivingWrites` returns the writes that some Region stores or had seen before it overwrote them. */
-export const createNoLostWriteProperty = (
-  listSurvivingWrites: (world: LiveSimulationState) => readonly number[],
-): CorrectnessProperty<unknown> => ({
+export const createNoLostWriteProperty = <S extends UnknownStates>(
+  listSurvivingWrites: (world: LiveSimulationState<S>) => readonly number[],
+): CorrectnessProperty<unknown, S> => ({
   kind: 'always',
   description: 'Every acknowledged write either survives or is replaced by a write that had seen it.',
   monitor() {

@@ -1,25 +1,15 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
+import type {
+  CorrectnessProperty,
+  LiveSimulationState,
+  PropertyMonitor,
+  UnknownStates,
+} from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import type { TraceEvent } from '../../../src/sim/trace.ts';
 import { createHistoryConsistencyMonitor } from '../../../src/sim/trace-queries.ts';
 import type { DynamoDbAppParams } from './params.ts';
 
 /** This file has the properties and monitor helpers that the DynamoDB replication scenarios share. */
-
-/** Creates a type guard that recognizes a node's state by its `kind`. */
-export const createStateKindTypeGuard =
-  <S extends { readonly kind: string }>(kind: S['kind']) =>
-  (state: unknown): state is S =>
-    typeof state === 'object' && state !== null && 'kind' in state && state.kind === kind;
-
-export const listNodeStates = <S>(
-  world: LiveSimulationState,
-  isMatch: (state: unknown) => state is S,
-): { id: string; state: S }[] =>
-  world.actors.flatMap(({ id }) => {
-    const state: unknown = world.state(id);
-    return isMatch(state) ? [{ id, state }] : [];
-  });
 
 /** A history with more operations than this is checked only once, at the end of the run. */
 const MAX_OPS_CHECKED_INCREMENTALLY = 60;
@@ -63,11 +53,11 @@ export const linearizableStrongReadsProperty: CorrectnessProperty<unknown> = {
  * Creates a monitor that checks a condition at the end of the run. It skips the check unless the quiet period
  * has passed since the last fault ended and the last operation started.
  */
-export function createSettledEndOfRunMonitor<P extends DynamoDbAppParams>(
+export function createSettledEndOfRunMonitor<P extends DynamoDbAppParams, S extends UnknownStates>(
   getQuietPeriodMs: (params: P) => number,
-  findViolation: (world: LiveSimulationState) => string | undefined,
+  findViolation: (world: LiveSimulationState<S>) => string | undefined,
 ) {
-  return (params: P): PropertyMonitor => {
+  return (params: P): PropertyMonitor<S> => {
     const stablePeriod = new FaultFreePeriodTracker();
     let lastInvokeAt = 0;
     return {

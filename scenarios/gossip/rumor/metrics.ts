@@ -1,7 +1,7 @@
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { sharedGossipMetrics } from '../metrics.ts';
 import type { RumorParams } from './params.ts';
-import { isRumorNodeState } from './properties.ts';
+import type { RumorStates } from './protocol.ts';
 
 export const rumorMetrics: Readonly<Record<string, MetricDefinition>> = {
   converged_ms: sharedGossipMetrics.converged_ms,
@@ -18,15 +18,16 @@ export const rumorMetrics: Readonly<Record<string, MetricDefinition>> = {
   messages_per_node: sharedGossipMetrics.messages_per_node,
 };
 
-export function createRumorMetricsCollector(params: RumorParams): MetricsCollector {
+export function createRumorMetricsCollector(params: RumorParams): MetricsCollector<RumorStates> {
   const informedNodes = new Set<string>();
   let writtenAt: number | undefined;
   let convergedAt: number | undefined;
   let sent = 0;
   return {
     eventKinds: ['send'],
-    changed(node, _before, after, world) {
-      if (!isRumorNodeState(after) || after.highestVersion === 0 || informedNodes.has(node)) return undefined;
+    changed({ role, node, after }, world) {
+      if (role !== 'node' || !after || after.highestVersion === 0 || informedNodes.has(node))
+        return undefined;
       writtenAt ??= world.now;
       informedNodes.add(node);
       if (informedNodes.size === params.nodes) convergedAt = world.now;

@@ -1,18 +1,15 @@
 import type { CorrectnessProperty, PureMonitorReducer } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import { estimatePushGossipRounds, type RumorParams } from './params.ts';
-import type { RumorNodeState } from './protocol.ts';
+import type { RumorStates } from './protocol.ts';
 
-export const isRumorNodeState = (state: unknown): state is RumorNodeState =>
-  typeof state === 'object' && state !== null && 'isInfective' in state;
-
-const nothingInvented: CorrectnessProperty<RumorParams> = {
+const nothingInvented: CorrectnessProperty<RumorParams, RumorStates> = {
   kind: 'always',
   description: 'Every node that has a version has the value that was written in that version.',
-  fold: (): PureMonitorReducer<Readonly<Record<number, string>>> => ({
+  fold: (): PureMonitorReducer<Readonly<Record<number, string>>, RumorStates> => ({
     start: {},
-    changed(valueByVersion, node, before, after) {
-      if (!isRumorNodeState(after) || !after.item || before?.item === after.item) return valueByVersion;
+    changed(valueByVersion, { role, node, before, after }) {
+      if (role !== 'node' || !after || !after.item || before?.item === after.item) return valueByVersion;
       const { version } = after.item;
       const value = after.item.value ?? 'deleted';
       if (valueByVersion[version] === undefined) return { ...valueByVersion, [version]: value };
@@ -23,14 +20,13 @@ const nothingInvented: CorrectnessProperty<RumorParams> = {
   }),
 };
 
-const noResurrection: CorrectnessProperty<RumorParams> = {
+const noResurrection: CorrectnessProperty<RumorParams, RumorStates> = {
   kind: 'always',
   description: 'A node never reverts to an older version, so deleted or overwritten values do not come back.',
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, RumorStates> => ({
     start: null,
-    changed(unchanged, node, before, after) {
-      if (!isRumorNodeState(before) || !isRumorNodeState(after) || before.item === after.item || !after.item)
-        return unchanged;
+    changed(unchanged, { role, node, before, after }) {
+      if (role !== 'node' || !before || !after || before.item === after.item || !after.item) return unchanged;
       if (after.item.version >= before.highestVersion) return unchanged;
       return `${node} reverts from version ${before.highestVersion} to version ${after.item.version}`;
     },
@@ -43,7 +39,7 @@ const noResurrection: CorrectnessProperty<RumorParams> = {
  */
 const getMaxSpreadRounds = (params: RumorParams) => 2 * estimatePushGossipRounds(params.nodes) + 16;
 
-const reachesAllNodes: CorrectnessProperty<RumorParams> = {
+const reachesAllNodes: CorrectnessProperty<RumorParams, RumorStates> = {
   kind: 'eventually',
   description: 'After the faults end, the latest version reaches every node.',
   isGuaranteed: (params) => params.interest === 0,
@@ -57,8 +53,8 @@ const reachesAllNodes: CorrectnessProperty<RumorParams> = {
         stablePeriod.observe(event);
         return undefined;
       },
-      changed(_node, _before, after, world) {
-        if (isRumorNodeState(after) && after.highestVersion > newest) {
+      changed({ role, after }, world) {
+        if (role === 'node' && after && after.highestVersion > newest) {
           newest = after.highestVersion;
           writtenAt = world.now;
         }
@@ -72,14 +68,11 @@ const reachesAllNodes: CorrectnessProperty<RumorParams> = {
         if (since === undefined || world.now - Math.max(since, writtenAt) < requiredUs) return undefined;
         // The newest version may have been lost with the only disk that held it, so we check the newest
         // surviving one.
-        const nodes = world.actors.filter((a) => a.role === 'node').map((a) => a.id);
-        const newestVersion = Math.max(
-          0,
-          ...nodes.map((id) => (world.state(id) as RumorNodeState).highestVersion),
-        );
-        const staleNodes = nodes.filter(
-          (id) => (world.state(id) as RumorNodeState).highestVersion < newestVersion,
-        );
+        const nodes = world.listStates('node');
+        const newestVersion = Math.max(0, ...nodes.map(({ state }) => state.highestVersion));
+        const staleNodes = nodes
+          .filter(({ state }) => state.highestVersion < newestVersion)
+          .map(({ id }) => id);
         return staleNodes.length > 0
           ? `${staleNodes.length} of ${nodes.length} nodes never receive version ${newestVersion}: ${staleNodes.slice(0, 5).join(', ')}`
           : undefined;
@@ -88,15 +81,15 @@ const reachesAllNodes: CorrectnessProperty<RumorParams> = {
   },
 };
 
-const redundantPush: CorrectnessProperty<RumorParams> = {
+const redundantPush: CorrectnessProperty<RumorParams, RumorStates> = {
   kind: 'sometimes',
   description: 'A node pushes the rumor to a node that already has it.',
   monitor: () => {
     const informedNodes = new Set<string>();
     return {
       eventKinds: ['send'],
-      changed(node, _before, after) {
-        if (isRumorNodeState(after) && after.item) informedNodes.add(node);
+      changed({ role, node, after }) {
+        if (role === 'node' && after?.item) informedNodes.add(node);
         return undefined;
       },
       event: (event) =>
@@ -107,7 +100,7 @@ const redundantPush: CorrectnessProperty<RumorParams> = {
   },
 };
 
-export const rumorProperties: Record<string, CorrectnessProperty<RumorParams>> = {
+export const rumorProperties: Record<string, CorrectnessProperty<RumorParams, RumorStates>> = {
   validity: nothingInvented,
   'no resurrected values': noResurrection,
   'eventual delivery': reachesAllNodes,

@@ -10,6 +10,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import { getFirstNodeIdWithRole, pickRandomElement } from '../../../src/sim/selection.ts';
 import { logEvent } from './facts.ts';
 import type { RumorMessage, VersionedRumorValue } from './messages.ts';
@@ -224,3 +225,7 @@ export const rumorWriterProtocol: Protocol<RumorWriterState, RumorMessage, 'writ
     },
   },
 };
+
+export const rumorRoles = { node: createRumorNodeProtocol(), writer: rumorWriterProtocol };
+
+export type RumorStates = StatesByRole<typeof rumorRoles>;

@@ -8,8 +8,8 @@ import {
   formatRumorHeadline,
   getRumorTimeWindow,
 } from './presentation.ts';
-import { isRumorNodeState, rumorProperties } from './properties.ts';
-import { createRumorNodeProtocol, DEFAULT_RUMOR_NODE_RULES, rumorWriterProtocol } from './protocol.ts';
+import { rumorProperties } from './properties.ts';
+import { createRumorNodeProtocol, DEFAULT_RUMOR_NODE_RULES, rumorRoles } from './protocol.ts';
 import { rumorQuestionGenerators } from './question-generators.ts';
 
 /** The gossip variant in which a single update spreads to every node. */
@@ -54,7 +54,7 @@ export const rumorScenarioVariant = defineVariant({
       ],
     },
   },
-  roles: { node: createRumorNodeProtocol(), writer: rumorWriterProtocol },
+  roles: rumorRoles,
   actors: (params) => [
     ...Array.from({ length: params.nodes }, (_, i) => ({ id: `n${i + 1}`, role: 'node' })),
     { id: 'c1', role: 'writer' },
@@ -64,11 +64,7 @@ export const rumorScenarioVariant = defineVariant({
   targets: {
     last: findHighestNumberedNode,
     /** Resolves the fault target `@ignorant` to the nodes that do not have the item. */
-    ignorant: (world) =>
-      world.actors.flatMap(({ id }) => {
-        const state: unknown = world.state(id);
-        return isRumorNodeState(state) && !state.item ? [id] : [];
-      }),
+    ignorant: (world) => world.listStates('node').flatMap(({ id, state }) => (state.item ? [] : [id])),
   },
   properties: rumorProperties,
   mutants: {

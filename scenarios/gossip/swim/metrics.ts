@@ -2,7 +2,7 @@ import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenar
 import { computeMean } from '../../../src/sim/trace-queries.ts';
 import { sharedGossipMetrics } from '../metrics.ts';
 import type { SwimParams } from './params.ts';
-import { isSwimMemberState } from './properties.ts';
+import type { SwimStates } from './protocol.ts';
 
 export const swimMetrics: Readonly<Record<string, MetricDefinition>> = {
   ...sharedGossipMetrics,
@@ -23,7 +23,7 @@ export const swimMetrics: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
-export function createSwimMetricsCollector(params: SwimParams): MetricsCollector {
+export function createSwimMetricsCollector(params: SwimParams): MetricsCollector<SwimStates> {
   const crashTimeByNode = new Map<string, number>();
   const detectionTimesUs: number[] = [];
   const detectedNodes = new Set<string>();
@@ -40,8 +40,7 @@ export function createSwimMetricsCollector(params: SwimParams): MetricsCollector
   let refutations = 0;
   return {
     eventKinds: ['send', 'deliver', 'drop'],
-    changed(node, before, after, world) {
-      if (!isSwimMemberState(before ?? after)) return undefined;
+    changed({ node, before, after }, world) {
       if (after === undefined) {
         crashTimeByNode.set(node, world.now);
         firstCrash ??= { node, at: world.now };
@@ -54,9 +53,7 @@ export function createSwimMetricsCollector(params: SwimParams): MetricsCollector
       }
       if (after.incarnation > before.incarnation) refutations++;
       if (before.view === after.view) return undefined;
-      for (const [member, current] of Object.entries(
-        (after as { view: Record<string, { status: string; incarnation: number }> }).view,
-      )) {
+      for (const [member, current] of Object.entries(after.view)) {
         const previousStatus = before.view[member]?.status;
         if (previousStatus === current.status) continue;
         if (current.status === 'suspect') suspicions++;
@@ -70,12 +67,9 @@ export function createSwimMetricsCollector(params: SwimParams): MetricsCollector
       }
       if (firstCrash && convergedUs === undefined && crashTimeByNode.has(firstCrash.node)) {
         const crashedNode = firstCrash.node;
-        const doAllAgree = world.actors.every(({ id }) => {
-          const state: unknown = world.state(id);
-          return (
-            !isSwimMemberState(state) || id === crashedNode || state.view[crashedNode]?.status === 'dead'
-          );
-        });
+        const doAllAgree = world
+          .listStates('member')
+          .every(({ id, state }) => id === crashedNode || state.view[crashedNode]?.status === 'dead');
         if (doAllAgree) convergedUs = world.now - firstCrash.at;
       }
       return undefined;

@@ -1,29 +1,20 @@
 import { formatUsAsMs } from '../../../src/lib/format.ts';
 import { parseDistribution } from '../../../src/sim/random.ts';
-import type {
-  CorrectnessProperty,
-  LiveSimulationState,
-  PureMonitorReducer,
-  ViolationMessage,
-} from '../../../src/sim/scenario.ts';
+import type { CorrectnessProperty, PureMonitorReducer, ViolationMessage } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import type { TraceEvent } from '../../../src/sim/trace.ts';
-import type { SwimMemberState } from './membership.ts';
 import { isNewerMembershipUpdate } from './messages.ts';
 import type { SwimParams } from './params.ts';
+import type { SwimStates } from './protocol.ts';
 
-export const isSwimMemberState = (state: unknown): state is SwimMemberState =>
-  typeof state === 'object' && state !== null && 'view' in state;
-
-const viewsAreMonotonic: CorrectnessProperty<SwimParams> = {
+const viewsAreMonotonic: CorrectnessProperty<SwimParams, SwimStates> = {
   kind: 'always',
   description:
     'A node never replaces a member’s status with an older one. Updates are ordered by incarnation, then alive < suspect < dead.',
-  fold: (): PureMonitorReducer<null> => ({
+  fold: (): PureMonitorReducer<null, SwimStates> => ({
     start: null,
-    changed(unchanged, node, before, after) {
-      if (!isSwimMemberState(before) || !isSwimMemberState(after) || before.view === after.view)
-        return unchanged;
+    changed(unchanged, { node, before, after }) {
+      if (!before || !after || before.view === after.view) return unchanged;
       for (const [member, current] of Object.entries(after.view)) {
         const previous = before.view[member];
         if (previous && previous !== current && isNewerMembershipUpdate(previous, current))
@@ -103,7 +94,7 @@ class RefutationConditions {
   }
 }
 
-const refutesInTime: CorrectnessProperty<SwimParams> = {
+const refutesInTime: CorrectnessProperty<SwimParams, SwimStates> = {
   kind: 'always',
   description:
     'With suspicion on and no message loss, a member is not declared dead if it is running or resumes in time to refute (SWIM, section 4.2).',
@@ -118,9 +109,8 @@ const refutesInTime: CorrectnessProperty<SwimParams> = {
         conditions.observe(event);
         return undefined;
       },
-      changed(node, before, after, world): ViolationMessage {
-        if (!isSwimMemberState(before) || !isSwimMemberState(after) || before.view === after.view)
-          return undefined;
+      changed({ node, before, after }, world): ViolationMessage {
+        if (!before || !after || before.view === after.view) return undefined;
         for (const [member, current] of Object.entries(after.view)) {
           if (current.status !== 'dead' || before.view[member]?.status === 'dead') continue;
           if (world.isUp(member) && conditions.getUndisruptedUs(world.now) > requiredUs)
@@ -132,18 +122,17 @@ const refutesInTime: CorrectnessProperty<SwimParams> = {
   },
 };
 
-const accuracy: CorrectnessProperty<SwimParams> = {
+const accuracy: CorrectnessProperty<SwimParams, SwimStates> = {
   kind: 'always',
   description:
     'No live member is ever declared dead. No failure detector can guarantee this, because a slow node looks the same as a dead one (Fischer, Lynch & Paterson 1985; Chandra & Toueg 1996).',
   isGuaranteed: () => false,
-  fold: (): PureMonitorReducer<readonly string[]> => ({
+  fold: (): PureMonitorReducer<readonly string[], SwimStates> => ({
     start: [],
-    changed(down, node, before, after) {
+    changed(down, { node, before, after }) {
       if (after === undefined) return [...down, node].sort();
       const stillDown = down.includes(node) ? down.filter((n) => n !== node) : down;
-      if (!isSwimMemberState(before) || !isSwimMemberState(after) || before.view === after.view)
-        return stillDown;
+      if (!before || !after || before.view === after.view) return stillDown;
       for (const [member, current] of Object.entries(after.view))
         if (
           current.status === 'dead' &&
@@ -167,7 +156,7 @@ const getDetectionBoundUs = (params: SwimParams): number =>
     (params.lifeguard ? 3 : 1) +
   (params.suspicion ? params.suspicionTimeout : 0) * 1000 * (params.lifeguard ? 3 : 1);
 
-const viewsConverge: CorrectnessProperty<SwimParams> = {
+const viewsConverge: CorrectnessProperty<SwimParams, SwimStates> = {
   kind: 'eventually',
   description: 'After the faults end, every live member lists exactly the crashed members as dead.',
   monitor(params) {
@@ -180,12 +169,13 @@ const viewsConverge: CorrectnessProperty<SwimParams> = {
       },
       end(world) {
         const up = world.actors.filter((a) => world.isUp(a.id));
-        const since = stablePeriod.getStableSinceUs(restrictToActors(world, up));
+        // A member that stays down is not an ongoing fault here, because detecting it is the protocol's job.
+        const since = stablePeriod.getStableSinceUs(world, up);
         const requiredUs =
           getDetectionBoundUs(params) + RECONNECT_PERIODS * params.period * 1000 * (params.loss > 0 ? 2 : 1);
         if (since === undefined || world.now - since < requiredUs) return undefined;
-        for (const { id } of up)
-          for (const [member, current] of Object.entries((world.state(id) as SwimMemberState).view)) {
+        for (const { id, state } of world.listStates('member'))
+          for (const [member, current] of Object.entries(state.view)) {
             if (!world.isUp(member) && current.status !== 'dead')
               return `${id} still lists ${member} as ${current.status}`;
             if (world.isUp(member) && current.status === 'dead') return `${id} still lists ${member} as dead`;
@@ -199,27 +189,12 @@ const viewsConverge: CorrectnessProperty<SwimParams> = {
 /** The number of periods allowed for the two sides of a healed partition to find each other. */
 const RECONNECT_PERIODS = 20;
 
-/**
- * Restricts the world to the given actors. A member that stays down is not an ongoing fault here, because
- * detecting it is the protocol's job.
- */
-const restrictToActors = (
-  world: LiveSimulationState,
-  actors: LiveSimulationState['actors'],
-): LiveSimulationState => ({
-  now: world.now,
-  traffic: world.traffic,
-  actors,
-  state: (id) => world.state(id),
-  isUp: (id) => world.isUp(id),
-});
-
-const suspectRefutes: CorrectnessProperty<SwimParams> = {
+const suspectRefutes: CorrectnessProperty<SwimParams, SwimStates> = {
   kind: 'sometimes',
   description: 'A suspected member refutes the suspicion in time.',
   monitor: () => ({
-    changed(node, before, after) {
-      if (!isSwimMemberState(before) || !isSwimMemberState(after)) return undefined;
+    changed({ node, before, after }) {
+      if (!before || !after) return undefined;
       const member = Object.keys(after.view).find(
         (id) => before.view[id]?.status === 'suspect' && after.view[id]?.status === 'alive',
       );
@@ -228,7 +203,7 @@ const suspectRefutes: CorrectnessProperty<SwimParams> = {
   }),
 };
 
-export const swimProperties: Record<string, CorrectnessProperty<SwimParams>> = {
+export const swimProperties: Record<string, CorrectnessProperty<SwimParams, SwimStates>> = {
   'monotonic membership updates': viewsAreMonotonic,
   'suspects get time to refute': refutesInTime,
   'no false positives': accuracy,

@@ -6,6 +6,7 @@ import {
   saveToDisk,
   setTimer,
 } from '../../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../../src/sim/selection.ts';
 import {
   adjustLocalHealthMultiplier,
@@ -235,3 +236,7 @@ export function createSwimProtocol(
     },
   };
 }
+
+export const swimRoles = { member: createSwimProtocol() };
+
+export type SwimStates = StatesByRole<typeof swimRoles>;

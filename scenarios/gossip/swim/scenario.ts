@@ -10,7 +10,7 @@ import {
   getSwimTimeWindow,
 } from './presentation.ts';
 import { swimProperties } from './properties.ts';
-import { createSwimProtocol } from './protocol.ts';
+import { createSwimProtocol, swimRoles } from './protocol.ts';
 import { swimQuestionGenerators } from './question-generators.ts';
 
 /** The gossip variant in which SWIM detects failed members and tells them apart from slow ones. */
@@ -63,7 +63,7 @@ export const swimScenarioVariant = defineVariant({
       faults: [{ at: 400, fault: 'delay', nodes: ['@last'], delay: 'fixed:60' }],
     },
   },
-  roles: { member: createSwimProtocol() },
+  roles: swimRoles,
   actors: (params) => Array.from({ length: params.nodes }, (_, i) => ({ id: `n${i + 1}`, role: 'member' })),
   durationMs: (params) => params.duration,
   network: (params) => ({ latency: params.latency, loss: params.loss, duplicate: params.duplicate }),

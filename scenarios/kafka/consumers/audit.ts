@@ -1,15 +1,8 @@
-import type { LiveSimulationState } from '../../../src/sim/scenario.ts';
+import type { LiveSimulationState, StateChange } from '../../../src/sim/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace.ts';
 import type { ClusterState } from './cluster.ts';
-import type { ConsumerState } from './consumer.ts';
-import { CLUSTER_ID, matchEvent, type TopicRecord } from './protocol.ts';
-
-export const listRunningConsumers = (world: LiveSimulationState) =>
-  world.actors.flatMap(({ id, role }) => {
-    const state: ConsumerState | undefined = world.state(id);
-    return role === 'consumer' && state ? [{ id, state }] : [];
-  });
-
+import { matchEvent, type TopicRecord } from './protocol.ts';
+import type { ConsumerGroupStates } from './roles.ts';
 /** Follows what the group has processed, for the properties and the metrics. */
 export class GroupAudit {
   /** The consumers that processed each record, by the record's sequence number. */
@@ -20,8 +13,8 @@ export class GroupAudit {
   partitions: ClusterState['partitions'] = [];
   readonly #newestByKey = new Map<string, number>();
 
-  observeState(node: string, after: ClusterState | undefined): void {
-    if (node === CLUSTER_ID && after) this.partitions = after.partitions;
+  observeState({ role, after }: StateChange<ConsumerGroupStates>): void {
+    if (role === 'cluster' && after) this.partitions = after.partitions;
   }
 
   /** Takes a trace event, and returns its data if it reports a processed record. */
@@ -38,8 +31,8 @@ export class GroupAudit {
   }
 
   /** Lists the unprocessed records below a committed offset that no running consumer still has in memory. */
-  listSkipped(world: LiveSimulationState): TopicRecord[] {
-    const inMemory = listRunningConsumers(world).flatMap(({ state }) => state.batch);
+  listSkipped(world: LiveSimulationState<ConsumerGroupStates>): TopicRecord[] {
+    const inMemory = world.listStates('consumer').flatMap(({ state }) => state.batch);
     return this.partitions
       .flatMap(({ records, committed }) => records.slice(0, committed))
       .filter((record) => !this.processors.has(record.sequence) && !inMemory.includes(record));

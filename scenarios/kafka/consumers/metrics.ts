@@ -2,6 +2,7 @@ import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell } from '../../../src/sim/e
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { GroupAudit } from './audit.ts';
 import { matchEvent, type TopicRecord } from './protocol.ts';
+import type { ConsumerGroupStates } from './roles.ts';
 
 export const groupMetrics: Record<string, MetricDefinition> = {
   records_processed: { title: 'processed', unit: 'records', description: 'records processed at least once' },
@@ -23,13 +24,13 @@ export const groupMetrics: Record<string, MetricDefinition> = {
   commits_rejected: { unit: 'requests', description: 'commits from a consumer that had lost the partition' },
 };
 
-export function createGroupMetricsCollector(): MetricsCollector {
+export function createGroupMetricsCollector(): MetricsCollector<ConsumerGroupStates> {
   const audit = new GroupAudit();
   let revoked = 0;
   let rejected = 0;
   return {
     eventKinds: ['note'],
-    changed: (node, _before, after) => void audit.observeState(node, after),
+    changed: (change) => void audit.observeState(change),
     event(event) {
       audit.observeEvent(event);
       if (matchEvent(event, 'revoke')) revoked++;

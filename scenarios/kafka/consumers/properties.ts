@@ -1,32 +1,33 @@
+import { requireDefined } from '../../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../../src/sim/protocol.ts';
 import type { CorrectnessProperty, LiveSimulationState, PlannedFault } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import { GroupAudit, listRunningConsumers } from './audit.ts';
-import type { ClusterState } from './cluster.ts';
+import { GroupAudit } from './audit.ts';
 import type { ConsumerParams } from './params.ts';
 import { CLUSTER_ID, matchEvent, type TopicRecord } from './protocol.ts';
+import type { ConsumerGroupStates } from './roles.ts';
 
 const describeRecord = ({ partition, offset }: TopicRecord) => `offset ${offset} of p${partition}`;
 
 const keepsCluster = (faults: readonly Omit<PlannedFault, 'at'>[]) =>
   !faults.some(({ wipe, nodes }) => wipe && nodes?.includes(CLUSTER_ID));
 
-export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams>> = {
+export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams, ConsumerGroupStates>> = {
   'no record is skipped': {
     kind: 'always',
     description: 'The group never moves past a record that nobody will process (at-least-once delivery).',
     isGuaranteed: (params, faults) => params.commit === 'after' && keepsCluster(faults),
     monitor() {
       const audit = new GroupAudit();
-      const check = (world: LiveSimulationState) => {
+      const check = (world: LiveSimulationState<ConsumerGroupStates>) => {
         const [skipped] = audit.listSkipped(world);
         return skipped && `${describeRecord(skipped)} is below the committed offset but was never processed`;
       };
       return {
         eventKinds: ['note'],
-        changed(node, _before, after, world) {
-          audit.observeState(node, after);
-          return after === undefined ? check(world) : undefined;
+        changed(change, world) {
+          audit.observeState(change);
+          return change.after === undefined ? check(world) : undefined;
         },
         event(event, world) {
           audit.observeEvent(event);
@@ -74,8 +75,8 @@ export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams>
     kind: 'always',
     description: 'A consumer that has lost a partition can’t overwrite the new owner’s committed offset.',
     monitor: () => ({
-      changed(node, before?: ClusterState, after?: ClusterState) {
-        if (node !== CLUSTER_ID || !before || !after) return undefined;
+      changed({ role, before, after }) {
+        if (role !== 'cluster' || !before || !after) return undefined;
         const partition = after.partitions.findIndex(
           ({ committed }, i) => committed < (before.partitions[i]?.committed ?? 0),
         );
@@ -91,14 +92,15 @@ export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams>
       // A member that was removed may hold stale partitions until it has applied a later assignment.
       const removedIn = new Map<string, number>();
       return {
-        changed(node, before, after, world) {
-          if (node === CLUSTER_ID) {
+        changed({ role, before, after }, world) {
+          if (role === 'cluster') {
             for (const id of Object.keys(before?.members ?? {}))
               if (after && !(id in after.members)) removedIn.set(id, after.version);
             return undefined;
           }
           if (before?.positions === after?.positions) return undefined;
-          const held = listRunningConsumers(world)
+          const held = world
+            .listStates('consumer')
             .filter(({ id, state }) => state.appliedVersion >= (removedIn.get(id) ?? 0))
             .flatMap(({ state }) => state.positions.map(({ partition }) => partition));
           const shared = held.find((partition, i) => held.indexOf(partition) < i);
@@ -123,18 +125,13 @@ export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams>
         end(world) {
           // The group must recover even if a crashed consumer never returns.
           const cluster = world.actors.filter(({ id }) => id === CLUSTER_ID);
-          const stableSinceUs = faults.getStableSinceUs({
-            ...world,
-            actors: cluster,
-            isUp: (id) => world.isUp(id),
-          });
-          const consumers = listRunningConsumers(world);
+          const stableSinceUs = faults.getStableSinceUs(world, cluster);
+          const consumers = world.listStates('consumer');
           if (stableSinceUs === undefined || consumers.length === 0) return undefined;
           if (world.now - Math.max(stableSinceUs, params.joinAt * US_PER_MS) < recoveryUs) return undefined;
           const held = consumers.flatMap(({ state }) => state.positions.map(({ partition }) => partition));
-          const orphan = (world.state(CLUSTER_ID) as ClusterState).partitions.findIndex(
-            (_, i) => !held.includes(i),
-          );
+          const { partitions } = requireDefined(world.getState('cluster'), 'the running cluster');
+          const orphan = partitions.findIndex((_, i) => !held.includes(i));
           return orphan < 0 ? undefined : `no running consumer holds p${orphan}`;
         },
       };

@@ -1,13 +1,13 @@
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { rejectSlowDisk } from '../params.ts';
 import { createClusterProtocol } from './cluster.ts';
-import { consumerProtocol } from './consumer.ts';
 import { createGroupMetricsCollector, groupMetrics } from './metrics.ts';
 import { consumerParams } from './params.ts';
 import { groupPresentation } from './presentation.ts';
 import { groupProperties } from './properties.ts';
 import { CLUSTER_ID, GROUP_RULES, type GroupRules } from './protocol.ts';
 import { groupCalculations, groupQuestionGenerators } from './question-generators.ts';
+import { consumerGroupRoles } from './roles.ts';
 
 const mutateCluster = (overrides: Partial<GroupRules>) => ({
   cluster: createClusterProtocol({ ...GROUP_RULES, ...overrides }),
@@ -74,7 +74,7 @@ export const consumersVariant = defineVariant({
       settings: { partitions: 1, records: 12, interval: 20, addPartitionAfter: 8, work: 60, duration: 900 },
     },
   },
-  roles: { cluster: createClusterProtocol(GROUP_RULES), consumer: consumerProtocol },
+  roles: consumerGroupRoles,
   actors: (params) => [
     { id: CLUSTER_ID, role: 'cluster' },
     ...Array.from({ length: params.consumers }, (_, i) => ({ id: `c${i + 1}`, role: 'consumer' })),

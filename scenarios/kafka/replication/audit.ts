@@ -1,6 +1,7 @@
+import type { StateChange } from '../../../src/sim/scenario.ts';
 import type { BrokerState } from './leader.ts';
-import type { ProducerState } from './producer.ts';
 import { BROKER_IDS, type LogEntry } from './protocol.ts';
+import type { ReplicationStates } from './roles.ts';
 
 /** Follows the brokers' logs from outside, for the properties and the metrics. */
 export class PartitionAudit {
@@ -15,9 +16,9 @@ export class PartitionAudit {
   completed = 0;
 
   /** Takes a state change, and returns the new state if it belongs to a running broker. */
-  observe(node: string, after: BrokerState | ProducerState | undefined): BrokerState | undefined {
-    if (after && 'completed' in after) this.completed = after.completed;
-    if (!after || !('log' in after)) return undefined;
+  observe({ role, node, after }: StateChange<ReplicationStates>): BrokerState | undefined {
+    if (role === 'producer' && after) this.completed = after.completed;
+    if (role !== 'broker' || !after) return undefined;
     this.logs.set(node, after.log);
     if (after.leadership && after.metadata.epoch >= this.leader.epoch) {
       this.leader = { id: node, epoch: after.metadata.epoch };

@@ -5,6 +5,7 @@ import { PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import { PartitionAudit } from './audit.ts';
 import type { ReplicationParams } from './params.ts';
 import { type LogEntry, matchEvent } from './protocol.ts';
+import type { ReplicationStates } from './roles.ts';
 
 export const replicationMetrics: Record<string, MetricDefinition> = {
   records_written: {
@@ -49,7 +50,9 @@ function buildLogsView(title: string, logs: BrokerLogs, marked: readonly number[
   return { title, first, rows };
 }
 
-export function createReplicationMetricsCollector(params: ReplicationParams): MetricsCollector {
+export function createReplicationMetricsCollector(
+  params: ReplicationParams,
+): MetricsCollector<ReplicationStates> {
   const audit = new PartitionAudit();
   const operations = new PendingOperationTracker();
   const completedAtUs: number[] = [];
@@ -69,7 +72,7 @@ export function createReplicationMetricsCollector(params: ReplicationParams): Me
       );
   return {
     eventKinds: ['invoke', 'return', 'note'],
-    changed: (node, _before, after) => void audit.observe(node, after),
+    changed: (change) => void audit.observe(change),
     event(event) {
       const call = operations.track(event);
       if (call) {

@@ -1,3 +1,4 @@
+import { requireDefined } from '../../../src/lib/invariants.ts';
 import { US_PER_MS } from '../../../src/sim/protocol.ts';
 import type {
   CorrectnessProperty,
@@ -7,24 +8,25 @@ import type {
 } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import { PartitionAudit } from './audit.ts';
-import type { ControllerState } from './controller.ts';
 import type { BrokerState } from './leader.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
-import { BROKER_IDS, CONTROLLER_ID, formatRecords, type LogEntry } from './protocol.ts';
+import { BROKER_IDS, formatRecords, type LogEntry } from './protocol.ts';
+import type { ReplicationStates } from './roles.ts';
 
 /** Creates a monitor that runs `check` whenever a log, a high watermark, a leader or the producer advances. */
 function monitorPartition(
   check: (audit: PartitionAudit, node: string, broker: BrokerState | undefined) => ViolationMessage,
-): PropertyMonitor {
+): PropertyMonitor<ReplicationStates> {
   const audit = new PartitionAudit();
   return {
-    changed(node, before, after) {
-      const isUnchanged =
-        before?.log === after?.log &&
-        before?.highWatermark === after?.highWatermark &&
-        before?.metadata === after?.metadata &&
-        before?.completed === after?.completed;
-      return isUnchanged ? undefined : check(audit, node, audit.observe(node, after));
+    changed(change) {
+      const { role, node, before, after } = change;
+      const isRelevant =
+        before?.metadata !== after?.metadata ||
+        (role === 'broker' &&
+          (before?.log !== after?.log || before?.highWatermark !== after?.highWatermark)) ||
+        (role === 'producer' && before?.completed !== after?.completed);
+      return isRelevant ? check(audit, node, audit.observe(change)) : undefined;
     },
   };
 }
@@ -37,7 +39,10 @@ const keepsDisks = (faults: readonly Omit<PlannedFault, 'at'>[]) => !faults.some
 const keepsCommittedRecords = (params: ReplicationParams, faults: readonly Omit<PlannedFault, 'at'>[]) =>
   !params.uncleanElection && keepsDisks(faults);
 
-export const replicationProperties: Record<string, CorrectnessProperty<ReplicationParams>> = {
+export const replicationProperties: Record<
+  string,
+  CorrectnessProperty<ReplicationParams, ReplicationStates>
+> = {
   'no acknowledged record is lost': {
     kind: 'always',
     description: 'Every record that the producer saw acknowledged is in the newest leader’s log.',
@@ -114,7 +119,10 @@ export const replicationProperties: Record<string, CorrectnessProperty<Replicati
         end(world) {
           const stableSinceUs = faults.getStableSinceUs(world);
           if (stableSinceUs === undefined || world.now - stableSinceUs < recoveryUs) return undefined;
-          const { leader, isr } = (world.state(CONTROLLER_ID) as ControllerState).metadata;
+          const { leader, isr } = requireDefined(
+            world.getState('controller'),
+            'the running controller',
+          ).metadata;
           if (leader === null) return 'every broker is healthy, but the partition is offline';
           return isr.length < BROKER_IDS.length
             ? `every broker is healthy, but the ISR has only ${isr.join(', ')}`

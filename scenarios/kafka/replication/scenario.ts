@@ -1,14 +1,14 @@
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { rejectSlowDisk } from '../params.ts';
 import { createBrokerProtocol } from './broker.ts';
-import { type ControllerState, createControllerProtocol } from './controller.ts';
+import { createControllerProtocol } from './controller.ts';
 import { createReplicationMetricsCollector, replicationMetrics } from './metrics.ts';
 import { replicationParams } from './params.ts';
 import { replicationPresentation } from './presentation.ts';
-import { producerProtocol } from './producer.ts';
 import { replicationProperties } from './properties.ts';
 import { BROKER_IDS, CONTROLLER_ID, REPLICATION_RULES, type ReplicationRules } from './protocol.ts';
 import { replicationCalculations, replicationQuestionGenerators } from './question-generators.ts';
+import { replicationRoles } from './roles.ts';
 
 const mutateBroker = (overrides: Partial<ReplicationRules>) => ({
   broker: createBrokerProtocol({ ...REPLICATION_RULES, ...overrides }),
@@ -101,11 +101,7 @@ export const replicationVariant = defineVariant({
       faults: LOST_ACK,
     },
   },
-  roles: {
-    producer: producerProtocol,
-    broker: createBrokerProtocol(REPLICATION_RULES),
-    controller: createControllerProtocol(REPLICATION_RULES),
-  },
+  roles: replicationRoles,
   actors: () => [
     { id: 'producer', role: 'producer' },
     ...BROKER_IDS.map((id) => ({ id, role: 'broker' })),
@@ -114,8 +110,7 @@ export const replicationVariant = defineVariant({
   durationMs: (params) => params.duration,
   network: (params) => ({ latency: params.latency }),
   targets: {
-    leader: (world) =>
-      (world.state(CONTROLLER_ID) as ControllerState | undefined)?.metadata?.leader ?? undefined,
+    leader: (world) => world.getState('controller')?.metadata.leader ?? undefined,
   },
   rejectFault: rejectSlowDisk,
   properties: replicationProperties,

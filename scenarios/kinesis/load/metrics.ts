@@ -1,7 +1,8 @@
 import type { MetricsCollector } from '../../../src/sim/scenario.ts';
 import { sharedKinesisMetrics } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
-import { getKinesisRecordStore, getProducerFleet, listStreamConsumers } from './properties.ts';
+import { getKinesisRecordStore, getProducerFleet } from './properties.ts';
+import type { KinesisLoadStates } from './roles.ts';
 import { getNextSequenceNumber } from './store.ts';
 
 export const kinesisLoadMetrics = {
@@ -68,7 +69,9 @@ export const kinesisLoadMetrics = {
   },
 } as const;
 
-export function createKinesisLoadMetricsCollector(params: KinesisLoadParams): MetricsCollector {
+export function createKinesisLoadMetricsCollector(
+  params: KinesisLoadParams,
+): MetricsCollector<KinesisLoadStates> {
   let maxIteratorAgeSeconds = 0;
   let peakOfferedRate = 0;
   return {
@@ -93,8 +96,8 @@ export function createKinesisLoadMetricsCollector(params: KinesisLoadParams): Me
       const capacity =
         params.recordsPerSecond *
         (params.shards * secondsBeforeReshard + store.openShards.length * (seconds - secondsBeforeReshard));
-      const polled = listStreamConsumers(world, 'consumer', 'reader');
-      const pushed = listStreamConsumers(world, 'enhanced', 'enhanced reader');
+      const polled = world.listStates('consumer', 'reader').map(({ state }) => state.consumer);
+      const pushed = world.listStates('enhanced', 'enhanced reader').map(({ state }) => state.consumer);
       const consumerId = world.actors.find((a) => a.role === 'consumer' || a.role === 'reader')?.id;
       const summarizeDelays = (consumers: typeof polled, prefix: string): Record<string, number> => {
         const count = consumers.reduce((n, c) => n + c.delay.count, 0);

@@ -1,29 +1,23 @@
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
 import { hashKeyCoveragePropertyBase } from '../shards.ts';
-import type { StreamConsumerState } from './consumer.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
-import type { ProducerFleetState } from './producers.ts';
+import type { KinesisLoadStates } from './roles.ts';
 import { getNextSequenceNumber, getRecordWriteTimeUs } from './store.ts';
-import { type KinesisStreamState, toDisplayedIteratorAge } from './stream.ts';
+import { toDisplayedIteratorAge } from './stream.ts';
 
-export const getKinesisRecordStore = (world: LiveSimulationState) =>
-  (world.state('stream') as KinesisStreamState | undefined)?.store;
-export const getProducerFleet = (world: LiveSimulationState) =>
-  world.actors
-    .filter((a) => a.role === 'producers' || a.role === 'crowd')
-    .map((a) => (world.state(a.id) as ProducerFleetState | undefined)?.producers)[0];
-export const listStreamConsumers = (world: LiveSimulationState, ...roles: string[]) =>
-  world.actors
-    .filter((a) => roles.includes(a.role))
-    .flatMap((a) => (world.state(a.id) as StreamConsumerState | undefined)?.consumer ?? []);
-
-const createAuditMonitor = (name: string) => (): PropertyMonitor => {
-  const findViolation = (world: LiveSimulationState) =>
+export const getKinesisRecordStore = (world: LiveSimulationState<KinesisLoadStates>) =>
+  (world.getState('stream') ?? world.getState('backstage'))?.store;
+export const getProducerFleet = (world: LiveSimulationState<KinesisLoadStates>) =>
+  (world.getState('producers') ?? world.getState('crowd'))?.producers;
+const createAuditMonitor = (name: string) => (): PropertyMonitor<KinesisLoadStates> => {
+  const findViolation = (world: LiveSimulationState<KinesisLoadStates>) =>
     getKinesisRecordStore(world)?.audit.violations.get(name);
   return { eventKinds: ['sample'], event: (_e, world) => findViolation(world), end: findViolation };
 };
 
-export const kinesisLoadProperties: Readonly<Record<string, CorrectnessProperty<KinesisLoadParams>>> = {
+export const kinesisLoadProperties: Readonly<
+  Record<string, CorrectnessProperty<KinesisLoadParams, KinesisLoadStates>>
+> = {
   'hash ranges partition the key space': {
     ...hashKeyCoveragePropertyBase,
     monitor: () => ({
@@ -49,7 +43,7 @@ export const kinesisLoadProperties: Readonly<Record<string, CorrectnessProperty<
     description:
       'Every record that a producer counts as sent is stored in a shard. PutRecords can partially fail, so producers must check each record (PutRecords API).',
     monitor() {
-      const findViolation = (world: LiveSimulationState) => {
+      const findViolation = (world: LiveSimulationState<KinesisLoadStates>) => {
         const [store, producers] = [getKinesisRecordStore(world), getProducerFleet(world)];
         if (!store || !producers) return undefined;
         const stored = store.shards.reduce((n, s) => n + getNextSequenceNumber(s), 0);
@@ -96,7 +90,7 @@ export const kinesisLoadProperties: Readonly<Record<string, CorrectnessProperty<
     isChecked: (params) => params.consumers > 0 && params.simSeconds > params.retentionPeriodHours * 3600,
     isGuaranteed: () => false,
     monitor() {
-      const findViolation = (world: LiveSimulationState) => {
+      const findViolation = (world: LiveSimulationState<KinesisLoadStates>) => {
         const store = getKinesisRecordStore(world);
         if (!store) return undefined;
         for (const a of world.actors) {

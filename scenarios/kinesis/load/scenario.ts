@@ -1,5 +1,4 @@
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { createStreamConsumerProtocol } from './consumer.ts';
 import { createKinesisLoadMetricsCollector, kinesisLoadMetrics } from './metrics.ts';
 import {
   canDrawEveryKinesisMessage,
@@ -9,29 +8,9 @@ import {
   validateKinesisLoadParams,
 } from './params.ts';
 import { kinesisLoadPresentation } from './presentation.ts';
-import {
-  createProducerFleetProtocol,
-  DEFAULT_KINESIS_PRODUCER_RULES,
-  type KinesisProducerRules,
-} from './producers.ts';
 import { kinesisLoadProperties } from './properties.ts';
 import { kinesisLoadQuestionGenerators } from './question-generators.ts';
-import { DEFAULT_RECORD_STORE_RULES, type KinesisRecordStoreRules } from './store.ts';
-import { createKinesisStreamProtocol } from './stream.ts';
-
-/**
- * Each protocol is registered under two roles, and only one of them is drawn. Large runs use the hidden role,
- * because their messages would fill the diagram.
- */
-const createStreamRoles = (rules: Partial<KinesisRecordStoreRules>) => {
-  const protocol = createKinesisStreamProtocol({ ...DEFAULT_RECORD_STORE_RULES, ...rules });
-  return { stream: protocol, backstage: protocol };
-};
-const createProducerRoles = (rules: Partial<KinesisProducerRules>) => {
-  const protocol = createProducerFleetProtocol({ ...DEFAULT_KINESIS_PRODUCER_RULES, ...rules });
-  return { producers: protocol, crowd: protocol };
-};
-const [shared, enhanced] = [createStreamConsumerProtocol('shared'), createStreamConsumerProtocol('enhanced')];
+import { createProducerRoles, createStreamRoles, kinesisLoadRoles } from './roles.ts';
 
 const createActors = (count: number, role: string, name: string) =>
   Array.from({ length: count }, (_, i) => ({ id: count === 1 ? name : `${name}${i + 1}`, role }));
@@ -113,14 +92,7 @@ export const kinesisLoadVariant = defineVariant({
       },
     },
   },
-  roles: {
-    ...createStreamRoles({}),
-    ...createProducerRoles({}),
-    consumer: shared,
-    reader: shared,
-    enhanced,
-    'enhanced reader': enhanced,
-  },
+  roles: kinesisLoadRoles,
   actors: listActors,
   durationMs: (params) => params.simSeconds * 1000,
   network: (params) => ({ latency: params.latency }),

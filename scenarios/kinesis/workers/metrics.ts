@@ -1,8 +1,8 @@
 import type { LiveSimulationState, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { sharedKinesisMetrics } from '../presentation.ts';
 import { buildDuplicateEvidence, type RecordProcessing } from './evidence.ts';
-import { asLeaseTableState, getNewlyProcessedRecords } from './properties.ts';
-import type { KclSourceStreamState } from './stream.ts';
+import { getChangedLeaseTable, getNewlyProcessedRecords } from './properties.ts';
+import type { KclStates } from './roles.ts';
 
 export const kclMetrics = {
   ...sharedKinesisMetrics,
@@ -29,7 +29,7 @@ export const kclMetrics = {
   },
 } as const;
 
-export function createKclMetricsCollector(): MetricsCollector {
+export function createKclMetricsCollector(): MetricsCollector<KclStates> {
   const processedIds = new Set<string>();
   const faultTimesUs = new Map<string, number>();
   const owners = new Map<string, string | null>();
@@ -45,22 +45,23 @@ export function createKclMetricsCollector(): MetricsCollector {
       if (e.kind === 'sample' && e.series.startsWith('age ')) ages.max = Math.max(ages.max, e.value);
       return undefined;
     },
-    changed(node, before, after, world) {
-      for (const record of getNewlyProcessedRecords(before, after)) {
+    changed(change, world) {
+      const { role, node, after } = change;
+      for (const record of getNewlyProcessedRecords(change)) {
         const id = `${record.shard} ${record.sequence}`;
         history.push({ ...record, worker: node, at: world.now, isDuplicate: processedIds.has(id) });
         processedIds.add(id);
         if (children.has(record.shard) && measured.reshardAt !== undefined)
           measured.childWait ??= world.now - measured.reshardAt;
       }
-      for (const row of asLeaseTableState(after)?.rows ?? []) {
+      for (const row of getChangedLeaseTable(change)?.rows ?? []) {
         const previousOwner = owners.get(row.shard);
         const faultAtUs = previousOwner ? faultTimesUs.get(previousOwner) : undefined;
         if (faultAtUs !== undefined && previousOwner !== row.owner)
           measured.takeover ??= world.now - faultAtUs;
         owners.set(row.shard, row.owner);
       }
-      const stream = node === 'stream' ? (after as KclSourceStreamState | undefined) : undefined;
+      const stream = role === 'log' ? after : undefined;
       if (stream?.wasResharded && measured.reshardAt === undefined) {
         measured.reshardAt = world.now;
         const closed = stream.shards.filter((shard) => !shard.open);
@@ -74,8 +75,8 @@ export function createKclMetricsCollector(): MetricsCollector {
       return undefined;
     },
     evidence: () => buildDuplicateEvidence(history),
-    end(world: LiveSimulationState) {
-      const shards = (world.state('stream') as KclSourceStreamState | undefined)?.shards ?? [];
+    end(world: LiveSimulationState<KclStates>) {
+      const shards = world.getState('log')?.shards ?? [];
       return {
         stored: shards.reduce((n, shard) => n + shard.records.length, 0),
         processed: processedIds.size,

@@ -1,49 +1,49 @@
 import { formatUsAsSeconds } from '../../../src/lib/format.ts';
-import type { CorrectnessProperty, PureMonitorReducer } from '../../../src/sim/scenario.ts';
+import type { CorrectnessProperty, PureMonitorReducer, StateChange } from '../../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import { findShardCoverageError, hashKeyCoveragePropertyBase } from '../shards.ts';
-import type { LeaseTableState } from './lease-table.ts';
 import type { KclParams } from './params.ts';
-import type { KclWorkerState, ProcessedKinesisRecord } from './state.ts';
-import type { KclSourceStreamState } from './stream.ts';
+import type { KclStates } from './roles.ts';
+import type { ProcessedKinesisRecord } from './state.ts';
 
 /** Returns the records that a worker processed in one step. A crash or restart yields none. */
-export function getNewlyProcessedRecords(before: unknown, after: unknown): readonly ProcessedKinesisRecord[] {
-  const previous = (before as KclWorkerState | undefined)?.processed;
-  const current = (after as KclWorkerState | undefined)?.processed;
+export function getNewlyProcessedRecords({
+  role,
+  before,
+  after,
+}: StateChange<KclStates>): readonly ProcessedKinesisRecord[] {
+  if (role !== 'worker') return [];
+  const previous = before?.processed;
+  const current = after?.processed;
   if (!current || previous === current) return [];
   return previous && current.length >= previous.length ? current.slice(previous.length) : current;
 }
 
-export const asLeaseTableState = (state: unknown): LeaseTableState | undefined =>
-  Array.isArray((state as LeaseTableState | undefined)?.rows) && 'by' in (state as LeaseTableState)
-    ? (state as LeaseTableState)
-    : undefined;
+export const getChangedLeaseTable = ({ role, after }: StateChange<KclStates>) =>
+  role === 'leases' ? after : undefined;
 
-export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParams>>> = {
+export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParams, KclStates>>> = {
   'hash ranges partition the key space': {
     ...hashKeyCoveragePropertyBase,
     monitor: () => ({
-      changed: (node, _before, after) =>
-        node === 'stream' && after
-          ? findShardCoverageError((after as KclSourceStreamState).shards)
-          : undefined,
+      changed: ({ role, after }) =>
+        role === 'log' && after ? findShardCoverageError(after.shards) : undefined,
     }),
   },
   'per-key ordering': {
     kind: 'always',
     description:
       'Ignoring duplicates, records with the same partition key are processed in the order they were written (KCL concepts).',
-    fold: (): PureMonitorReducer<Readonly<Record<string, number>>> => ({
+    fold: (): PureMonitorReducer<Readonly<Record<string, number>>, KclStates> => ({
       start: {},
-      changed(seen, node, before, after) {
+      changed(seen, change) {
         let next = seen;
-        for (const record of getNewlyProcessedRecords(before, after)) {
+        for (const record of getNewlyProcessedRecords(change)) {
           const highest = next[record.key] ?? 0;
           // A duplicate does not count as reordering. Gaps are checked by `no record is skipped`.
           if (record.keyOrdinal === highest + 1) next = { ...next, [record.key]: record.keyOrdinal };
           else if (record.keyOrdinal > highest)
-            return `${node} processed record ${record.keyOrdinal} of ${record.key} before record ${highest + 1}`;
+            return `${change.node} processed record ${record.keyOrdinal} of ${record.key} before record ${highest + 1}`;
         }
         return next;
       },
@@ -53,15 +53,15 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
     kind: 'always',
     description:
       'A record is processed only after every earlier record in its shard has been processed at least once.',
-    fold: (): PureMonitorReducer<Readonly<Record<string, number>>> => ({
+    fold: (): PureMonitorReducer<Readonly<Record<string, number>>, KclStates> => ({
       start: {},
-      changed(seen, node, before, after) {
+      changed(seen, change) {
         let next = seen;
-        for (const record of getNewlyProcessedRecords(before, after)) {
+        for (const record of getNewlyProcessedRecords(change)) {
           const highest = next[record.shard] ?? 0;
           if (record.sequence === highest) next = { ...next, [record.shard]: highest + 1 };
           else if (record.sequence > highest)
-            return `${node} processed #${record.sequence + 1} of ${record.shard}, but #${highest + 1} was never processed`;
+            return `${change.node} processed #${record.sequence + 1} of ${record.shard}, but #${highest + 1} was never processed`;
         }
         return next;
       },
@@ -71,14 +71,14 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
     kind: 'always',
     description:
       'A record is processed twice only if its shard’s lease changed hands (Developer Guide, Handle duplicate records).',
-    fold: (): PureMonitorReducer<Readonly<Record<string, string>>> => ({
+    fold: (): PureMonitorReducer<Readonly<Record<string, string>>, KclStates> => ({
       start: {},
-      changed(seen, node, before, after) {
+      changed(seen, change) {
         let next = seen;
-        for (const record of getNewlyProcessedRecords(before, after)) {
+        for (const record of getNewlyProcessedRecords(change)) {
           const id = `${record.shard} #${record.sequence + 1} under lease ${record.epoch}`;
-          if (next[id]) return `${node} processed ${id} a second time`;
-          next = { ...next, [id]: node };
+          if (next[id]) return `${change.node} processed ${id} a second time`;
+          next = { ...next, [id]: change.node };
         }
         return next;
       },
@@ -88,10 +88,10 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
     kind: 'always',
     description:
       'Conditional writes to the lease table ensure that only the lease owner can checkpoint and that a checkpoint never moves backward.',
-    fold: (): PureMonitorReducer<Readonly<Record<string, number>>> => ({
+    fold: (): PureMonitorReducer<Readonly<Record<string, number>>, KclStates> => ({
       start: {},
-      changed(seen, _node, _before, after) {
-        const table = asLeaseTableState(after);
+      changed(seen, change) {
+        const table = getChangedLeaseTable(change);
         if (!table) return seen;
         let next = seen;
         for (const row of table.rows) {
@@ -112,10 +112,10 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
     kind: 'always',
     description:
       'A child shard is leased only after all of its parents have reached SHARD_END (KCL, Lease lifecycle).',
-    fold: (): PureMonitorReducer<null> => ({
+    fold: (): PureMonitorReducer<null, KclStates> => ({
       start: null,
-      changed(seen, _node, _before, after) {
-        const rows = asLeaseTableState(after)?.rows ?? [];
+      changed(seen, change) {
+        const rows = getChangedLeaseTable(change)?.rows ?? [];
         for (const row of rows) {
           if (row.owner === null) continue;
           const unfinishedParent = row.parents.find((id) => !rows.find((r) => r.shard === id)?.ended);
@@ -138,8 +138,8 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
       // Allow for clock drift of up to 1%.
       const minLeaseAgeUs = params.failoverTimeMillis * 990;
       return {
-        changed(_node, _before, after, world) {
-          for (const row of asLeaseTableState(after)?.rows ?? []) {
+        changed(change, world) {
+          for (const row of getChangedLeaseTable(change)?.rows ?? []) {
             const previous = lastWrites.get(row.shard);
             if (previous?.counter === row.counter) continue;
             lastWrites.set(row.shard, {
@@ -178,14 +178,14 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
           stablePeriod.observe(e);
           return undefined;
         },
-        changed(_node, before, after) {
-          for (const record of getNewlyProcessedRecords(before, after))
+        changed(change) {
+          for (const record of getNewlyProcessedRecords(change))
             processedIds.add(`${record.shard} #${record.sequence + 1}`);
           return undefined;
         },
         end(world) {
           const since = stablePeriod.getStableSinceUs(world);
-          const shards = (world.state('stream') as KclSourceStreamState | undefined)?.shards;
+          const shards = world.getState('log')?.shards;
           if (since === undefined || !shards || world.now - since < graceUs + 5e6) return undefined;
           for (const shard of shards)
             for (const [i, record] of shard.records.entries())
@@ -203,8 +203,8 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
       const processedIds = new Set<string>();
       let hasDuplicate = false;
       return {
-        changed(_node, before, after) {
-          for (const record of getNewlyProcessedRecords(before, after)) {
+        changed(change) {
+          for (const record of getNewlyProcessedRecords(change)) {
             const id = `${record.shard} ${record.sequence}`;
             hasDuplicate ||= processedIds.has(id);
             processedIds.add(id);

@@ -5,9 +5,9 @@ import { findKclHighlightSpan, formatKclHeadline } from './headline.ts';
 import { createLeaseTableProtocol, DEFAULT_LEASE_TABLE_RULES } from './lease-table.ts';
 import { createKclMetricsCollector, kclMetrics } from './metrics.ts';
 import { kclParams, validateKclParams } from './params.ts';
-import { orderedProducerProtocol } from './producer.ts';
 import { kclProperties } from './properties.ts';
 import { kclQuestionGenerators } from './question-generators.ts';
+import { kclRoles } from './roles.ts';
 import { DEFAULT_KCL_WORKER_RULES, type KclWorkerRules, listOwnedLeases } from './state.ts';
 import { createKclSourceStreamProtocol } from './stream.ts';
 import { createKclWorkerProtocol } from './worker.ts';
@@ -91,12 +91,7 @@ export const kclWorkersVariant = defineVariant({
       seed: 3,
     },
   },
-  roles: {
-    writer: orderedProducerProtocol,
-    log: createKclSourceStreamProtocol(DEFAULT_RESHARDING_RULES),
-    leases: createLeaseTableProtocol(DEFAULT_LEASE_TABLE_RULES),
-    worker: createKclWorkerProtocol(DEFAULT_KCL_WORKER_RULES),
-  },
+  roles: kclRoles,
   actors: (params) => [
     { id: 'producer', role: 'writer' },
     { id: 'stream', role: 'log' },
@@ -108,12 +103,14 @@ export const kclWorkersVariant = defineVariant({
   targets: {
     /** Selects a worker that is between two checkpoints, with its batch partly processed. */
     processing: (world) =>
-      world.actors.find((a) =>
-        listOwnedLeases(world.state(a.id)).some(
-          (lease) => lease.processedCount >= 2 && lease.processedCount < lease.batch.length,
-        ),
-      )?.id,
-    owner: (world) => world.actors.find((a) => listOwnedLeases(world.state(a.id)).length > 0)?.id,
+      world
+        .listStates('worker')
+        .find(({ state }) =>
+          listOwnedLeases(state).some(
+            (lease) => lease.processedCount >= 2 && lease.processedCount < lease.batch.length,
+          ),
+        )?.id,
+    owner: (world) => world.listStates('worker').find(({ state }) => listOwnedLeases(state).length > 0)?.id,
   },
   properties: kclProperties,
   mutants: {

@@ -79,8 +79,8 @@ export type KclWorkerHandlerResult = HandlerResult<KclWorkerState, KclMessage, K
 export type KclWorkerEffect = ProtocolEffect<KclMessage, KclWorkerTimer>;
 
 /** Returns the leases in a worker's state, or an empty list for any other node. */
-export const listOwnedLeases = (state: unknown): readonly OwnedShardLease[] =>
-  Object.values((state as Partial<KclWorkerState> | undefined)?.leases ?? {});
+export const listOwnedLeases = (state: KclWorkerState): readonly OwnedShardLease[] =>
+  Object.values(state.leases);
 
 export const setOwnedLease = (state: KclWorkerState, lease: OwnedShardLease): KclWorkerState => ({
   ...state,

@@ -13,14 +13,13 @@ import {
   setStateLabel,
 } from '../../../src/sim/protocol.ts';
 import { LambdaInvocationAuditor } from '../audit.ts';
-import type { InvocationAuditorAndStats } from '../invocations.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';
 import type { AsyncInvocationParams } from './params.ts';
 import type { AsyncInvocationMessage } from './queue.ts';
 
 /** The function's environment pool, samplers, and recorders. They are mutable for speed. */
-class FunctionRuntime implements InvocationAuditorAndStats {
+class FunctionRuntime {
   readonly audit: LambdaInvocationAuditor;
   readonly stats: InvocationStats;
   readonly pool: LambdaEnvironmentPool;

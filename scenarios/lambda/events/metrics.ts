@@ -1,6 +1,6 @@
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { collectInvocationMetrics, invocationMetrics } from '../invocations.ts';
-import type { AsyncEventQueueState } from './queue.ts';
+import type { AsyncInvocationStates } from './roles.ts';
 
 export const asyncInvocationMetrics: Readonly<Record<string, MetricDefinition>> = {
   ...invocationMetrics,
@@ -23,9 +23,9 @@ export const asyncInvocationMetrics: Readonly<Record<string, MetricDefinition>> 
   runs: { unit: 'invocations', description: 'total invocations, including retries' },
 };
 
-export const createAsyncLambdaMetricsCollector = (): MetricsCollector => ({
+export const createAsyncLambdaMetricsCollector = (): MetricsCollector<AsyncInvocationStates> => ({
   end(world) {
-    const events = (world.state('queue') as AsyncEventQueueState | undefined)?.events ?? [];
+    const events = world.getState('queue')?.events ?? [];
     const count = (outcome: string) => events.filter((e) => e.outcome === outcome).length;
     return {
       ...collectInvocationMetrics(world),

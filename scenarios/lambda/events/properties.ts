@@ -2,44 +2,43 @@ import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
 import { invocationProperties } from '../invocations.ts';
 import type { AsyncInvocationParams } from './params.ts';
-import type { AsyncEventQueueState } from './queue.ts';
+import type { AsyncInvocationStates } from './roles.ts';
 
-export const asyncInvocationProperties: Readonly<Record<string, CorrectnessProperty<AsyncInvocationParams>>> =
-  {
-    ...invocationProperties,
-    'function errors are retried': {
-      kind: 'always',
-      description:
-        'An asynchronous event is discarded only after its retries are exhausted or it exceeds the maximum event age.',
-      monitor: (params) => ({
-        changed(node, _before, after, world) {
-          if (node !== 'queue' || !after) return undefined;
-          const event = (after as AsyncEventQueueState).events.find(
-            (x) =>
-              (x.outcome === 'dead' || x.outcome === 'lost') &&
-              x.errors <= params.retries &&
-              (world.now - x.at) / 1000 + params.throttleBackoffMax < params.eventAge,
-          );
-          return (
-            event && `e${event.id} was discarded after only ${event.errors} of ${params.retries + 1} attempts`
-          );
-        },
-      }),
-    },
-    'no silently dropped events': {
-      kind: 'always',
-      description: 'Every discarded event is sent to a dead-letter queue or on-failure destination.',
-      isGuaranteed: (params) => params.deadLetters,
-      monitor: () => ({
-        changed(_node, _before, after, world) {
-          const lost = (after as AsyncEventQueueState | undefined)?.events?.find(
-            (event) => event.outcome === 'lost',
-          );
-          return (
-            lost &&
-            `e${lost.id} was discarded at ${formatUsAsSeconds(world.now)} without being saved anywhere`
-          );
-        },
-      }),
-    },
-  };
+export const asyncInvocationProperties: Readonly<
+  Record<string, CorrectnessProperty<AsyncInvocationParams, AsyncInvocationStates>>
+> = {
+  ...invocationProperties,
+  'function errors are retried': {
+    kind: 'always',
+    description:
+      'An asynchronous event is discarded only after its retries are exhausted or it exceeds the maximum event age.',
+    monitor: (params) => ({
+      changed({ role, after }, world) {
+        if (role !== 'queue' || !after) return undefined;
+        const event = after.events.find(
+          (x) =>
+            (x.outcome === 'dead' || x.outcome === 'lost') &&
+            x.errors <= params.retries &&
+            (world.now - x.at) / 1000 + params.throttleBackoffMax < params.eventAge,
+        );
+        return (
+          event && `e${event.id} was discarded after only ${event.errors} of ${params.retries + 1} attempts`
+        );
+      },
+    }),
+  },
+  'no silently dropped events': {
+    kind: 'always',
+    description: 'Every discarded event is sent to a dead-letter queue or on-failure destination.',
+    isGuaranteed: (params) => params.deadLetters,
+    monitor: () => ({
+      changed({ role, after }, world) {
+        if (role !== 'queue') return undefined;
+        const lost = after?.events.find((event) => event.outcome === 'lost');
+        return (
+          lost && `e${lost.id} was discarded at ${formatUsAsSeconds(world.now)} without being saved anywhere`
+        );
+      },
+    }),
+  },
+};

@@ -1,13 +1,12 @@
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { deadLetterQueueProtocol } from '../dead-letters.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
-import { asyncInvokedLambdaProtocol } from './function.ts';
 import { findAsyncInvocationHighlightSpan, formatAsyncInvocationHeadline } from './headline.ts';
 import { asyncInvocationMetrics, createAsyncLambdaMetricsCollector } from './metrics.ts';
 import { asyncInvocationParams } from './params.ts';
 import { asyncInvocationProperties } from './properties.ts';
 import { asyncLambdaQuestionGenerators } from './question-generators.ts';
 import { createAsyncEventQueueProtocol, DEFAULT_ASYNC_EVENT_QUEUE_RULES } from './queue.ts';
+import { asyncInvocationRoles } from './roles.ts';
 
 /** Asynchronous invocation: Lambda queues events and retries them. */
 export const asyncInvocationVariant = defineVariant({
@@ -32,11 +31,7 @@ export const asyncInvocationVariant = defineVariant({
       },
     },
   },
-  roles: {
-    queue: createAsyncEventQueueProtocol(DEFAULT_ASYNC_EVENT_QUEUE_RULES),
-    function: asyncInvokedLambdaProtocol,
-    dlq: deadLetterQueueProtocol,
-  },
+  roles: asyncInvocationRoles,
   actors: (params) => [
     { id: 'queue', role: 'queue' },
     { id: 'function', role: 'function' },

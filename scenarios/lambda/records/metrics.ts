@@ -1,6 +1,5 @@
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
-import type { DeadLetterQueueState } from '../dead-letters.ts';
-import type { ShardPollerState } from './stream.ts';
+import type { EventSourceMappingStates } from './roles.ts';
 
 export const eventSourceMappingMetrics: Readonly<Record<string, MetricDefinition>> = {
   records: { unit: 'records', description: 'records written to the stream' },
@@ -23,7 +22,7 @@ export const eventSourceMappingMetrics: Readonly<Record<string, MetricDefinition
   },
 };
 
-export function createStreamLambdaMetricsCollector(): MetricsCollector {
+export function createStreamLambdaMetricsCollector(): MetricsCollector<EventSourceMappingStates> {
   const ages = new Map<string, number>();
   return {
     event(e) {
@@ -32,16 +31,14 @@ export function createStreamLambdaMetricsCollector(): MetricsCollector {
       return undefined;
     },
     end(world) {
-      const shards = world.actors
-        .filter((a) => a.role === 'shard')
-        .flatMap((a) => (world.state(a.id) as ShardPollerState | undefined) ?? []);
+      const shards = world.listStates('shard').map(({ state }) => state);
       const others = [...ages].filter(([name]) => name !== 'age shard1').map(([, age]) => age);
       return {
         records: shards.reduce((n, s) => n + s.arrivalTimesUs.length, 0),
         behind: shards.reduce((n, s) => n + s.arrivalTimesUs.length - s.checkpoint, 0),
         bad_shard_age_s: ages.get('age shard1') ?? 0,
         other_shards_age_s: Math.max(0, ...others),
-        discarded: (world.state('dlq') as DeadLetterQueueState | undefined)?.items.length ?? 0,
+        discarded: world.getState('dlq')?.items.length ?? 0,
       };
     },
   };

@@ -1,10 +1,11 @@
 import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
 import type { EventSourceMappingParams } from './params.ts';
-import type { ShardPollerState, StreamLambdaState } from './stream.ts';
+import type { EventSourceMappingStates } from './roles.ts';
+import type { StreamLambdaState } from './stream.ts';
 
 export const eventSourceMappingProperties: Readonly<
-  Record<string, CorrectnessProperty<EventSourceMappingParams>>
+  Record<string, CorrectnessProperty<EventSourceMappingParams, EventSourceMappingStates>>
 > = {
   'no silently dropped events': {
     kind: 'always',
@@ -12,8 +13,8 @@ export const eventSourceMappingProperties: Readonly<
       'Every discarded batch is reported to an on-failure destination. SQS and SNS receive only its metadata, while S3 also receives the records.',
     isGuaranteed: (params) => params.deadLetters,
     monitor: () => ({
-      changed(node, _before, after, world) {
-        const lostCount = (after as ShardPollerState | undefined)?.lost ?? 0;
+      changed({ role, node, after }, world) {
+        const lostCount = role === 'shard' && after ? after.lost : 0;
         return lostCount > 0
           ? `by ${formatUsAsSeconds(world.now)}, ${lostCount} records from ${node} had been discarded without being reported anywhere`
           : undefined;
@@ -28,9 +29,9 @@ export const eventSourceMappingProperties: Readonly<
       const processed = new Map<string, Set<number>>();
       let seen: StreamLambdaState['processed'] = [];
       return {
-        changed(node, before, after) {
-          const consumed = (after as StreamLambdaState | undefined)?.processed;
-          if (consumed) {
+        changed({ role, node, before, after }) {
+          if (role === 'consumer') {
+            const consumed = after?.processed ?? [];
             for (const batch of consumed.slice(seen.length)) {
               const recordNumbers = processed.get(batch.shard) ?? new Set();
               for (let i = batch.from; i <= batch.to; i++) recordNumbers.add(i);
@@ -38,13 +39,10 @@ export const eventSourceMappingProperties: Readonly<
             }
             seen = consumed;
           }
-          if (after === undefined && (before as StreamLambdaState | undefined)?.processed) seen = [];
-          const previousCheckpoint = (before as ShardPollerState | undefined)?.checkpoint;
-          const checkpoint = (after as ShardPollerState | undefined)?.checkpoint;
-          if (previousCheckpoint === undefined || checkpoint === undefined) return undefined;
-          const discarded = new Set((after as ShardPollerState).discarded);
-          for (let i = previousCheckpoint + 1; i <= checkpoint; i++)
-            if (!processed.get(node)?.has(i) && !discarded.has(i) && (after as ShardPollerState).lost === 0)
+          if (role !== 'shard' || !before || !after) return undefined;
+          const discarded = new Set(after.discarded);
+          for (let i = before.checkpoint + 1; i <= after.checkpoint; i++)
+            if (!processed.get(node)?.has(i) && !discarded.has(i) && after.lost === 0)
               return `${node} advanced past record #${i}, which was never processed`;
           return undefined;
         },

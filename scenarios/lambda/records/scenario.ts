@@ -1,10 +1,10 @@
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { deadLetterQueueProtocol } from '../dead-letters.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findBlockedShardSpan, formatEventSourceMappingHeadline } from './headline.ts';
 import { createStreamLambdaMetricsCollector, eventSourceMappingMetrics } from './metrics.ts';
 import { eventSourceMappingParams } from './params.ts';
 import { eventSourceMappingProperties } from './properties.ts';
+import { eventSourceMappingRoles } from './roles.ts';
 import {
   createShardPollerProtocol,
   createStreamLambdaProtocol,
@@ -36,11 +36,7 @@ export const eventSourceMappingVariant = defineVariant({
       },
     },
   },
-  roles: {
-    shard: createShardPollerProtocol(DEFAULT_SHARD_POLLER_RULES),
-    consumer: createStreamLambdaProtocol(DEFAULT_STREAM_LAMBDA_RULES),
-    dlq: deadLetterQueueProtocol,
-  },
+  roles: eventSourceMappingRoles,
   actors: (params) => [
     ...Array.from({ length: params.shards }, (_, i) => ({ id: `shard${i + 1}`, role: 'shard' })),
     { id: 'function', role: 'consumer' },

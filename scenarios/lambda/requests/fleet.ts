@@ -17,7 +17,6 @@ import {
   setTimer,
 } from '../../../src/sim/protocol.ts';
 import { LambdaInvocationAuditor } from '../audit.ts';
-import type { InvocationAuditorAndStats } from '../invocations.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';
@@ -36,7 +35,7 @@ const SAMPLES_PER_RUN = 160;
  * Simulates the whole pool as one actor, for runs of any size. Once per time slice, it processes that slice's
  * events in order and emits one sample per series, so the trace stays small regardless of the request count.
  */
-class EnvironmentFleet implements InvocationAuditorAndStats {
+class EnvironmentFleet {
   readonly audit: LambdaInvocationAuditor;
   readonly stats: InvocationStats;
   readonly pool: LambdaEnvironmentPool;

@@ -16,7 +16,6 @@ import {
   setTimer,
 } from '../../../src/sim/protocol.ts';
 import { LambdaInvocationAuditor } from '../audit.ts';
-import type { InvocationAuditorAndStats } from '../invocations.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';
@@ -44,7 +43,7 @@ export type SyncInvocationMessage =
     }
   | { readonly type: 'Result'; readonly request: number };
 
-class LambdaFrontend implements InvocationAuditorAndStats {
+class LambdaFrontend {
   readonly audit: LambdaInvocationAuditor;
   readonly stats: InvocationStats;
   readonly pool: LambdaEnvironmentPool;

@@ -3,14 +3,7 @@ import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createInvocationMetricsCollector, invocationMetrics, invocationProperties } from '../invocations.ts';
 import { estimateLambdaRequestCount, lambdaFunctionParams, validateLambdaFunctionParams } from '../params.ts';
 import { lambdaCalculations } from './calculations.ts';
-import { createLambdaFleetProtocol } from './fleet.ts';
-import {
-  countDrawnLambdaEnvironments,
-  createLambdaFrontendProtocol,
-  createLambdaMutantProtocols,
-  DEFAULT_LAMBDA_SERVICE_RULES,
-  executionEnvironmentProtocol,
-} from './frontend.ts';
+import { countDrawnLambdaEnvironments, createLambdaMutantProtocols } from './frontend.ts';
 import {
   findSyncInvocationHighlightSpan,
   formatLambdaAssumptionsFooter,
@@ -18,6 +11,7 @@ import {
 } from './headline.ts';
 import { canDrawEveryLambdaMessage } from './lanes.ts';
 import { syncLambdaQuestionGenerators } from './question-generators.ts';
+import { lambdaRequestRoles } from './roles.ts';
 
 const MAX_REQUESTS = 20_000_000;
 
@@ -94,11 +88,7 @@ export const syncInvocationVariant = defineVariant({
       },
     },
   },
-  roles: {
-    front: createLambdaFrontendProtocol(DEFAULT_LAMBDA_SERVICE_RULES),
-    fleet: createLambdaFleetProtocol(DEFAULT_LAMBDA_SERVICE_RULES),
-    env: executionEnvironmentProtocol,
-  },
+  roles: lambdaRequestRoles,
   actors: (params) =>
     canDrawEveryLambdaMessage(params)
       ? [

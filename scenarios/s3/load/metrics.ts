@@ -1,6 +1,7 @@
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import type { BucketLoadParams } from './params.ts';
 import { getBucketLoadModel } from './properties.ts';
+import type { BucketLoadStates } from './protocol.ts';
 
 export const bucketLoadMetrics: Readonly<Record<string, MetricDefinition>> = {
   requests: { unit: 'requests', description: 'requests received, excluding retries' },
@@ -36,7 +37,9 @@ export const bucketLoadMetrics: Readonly<Record<string, MetricDefinition>> = {
   },
 };
 
-export function createBucketLoadMetricsCollector(params: BucketLoadParams): MetricsCollector {
+export function createBucketLoadMetricsCollector(
+  params: BucketLoadParams,
+): MetricsCollector<BucketLoadStates> {
   return {
     end(world): Record<string, number> {
       const load = getBucketLoadModel(world);

@@ -1,15 +1,16 @@
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
 import type { BucketLoadParams } from './params.ts';
-import type { BucketLoadModel, BucketLoadState } from './protocol.ts';
+import type { BucketLoadModel, BucketLoadStates } from './protocol.ts';
 
-export const getBucketLoadModel = (world: LiveSimulationState): BucketLoadModel | undefined =>
-  (world.state('bucket') as BucketLoadState | undefined)?.load;
+export const getBucketLoadModel = (
+  world: LiveSimulationState<BucketLoadStates>,
+): BucketLoadModel | undefined => world.getState('bucket')?.load;
 
 /**
  * Reports the load model's violation of the named property. It checks on every sample and at the end of the
  * run.
  */
-const monitorLoadModel = (name: string) => (): PropertyMonitor => ({
+const monitorLoadModel = (name: string) => (): PropertyMonitor<BucketLoadStates> => ({
   eventKinds: ['sample'],
   event: (_event, world) => getBucketLoadModel(world)?.violations.get(name),
   end: (world) => getBucketLoadModel(world)?.violations.get(name),
@@ -23,7 +24,7 @@ function estimateScaleOutUs(params: BucketLoadParams): number {
   return rounds * params.splitAfter * 1000;
 }
 
-export const bucketLoadProperties: Record<string, CorrectnessProperty<BucketLoadParams>> = {
+export const bucketLoadProperties: Record<string, CorrectnessProperty<BucketLoadParams, BucketLoadStates>> = {
   'partition limits respected': {
     kind: 'always',
     description:

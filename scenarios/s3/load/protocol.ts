@@ -11,6 +11,7 @@ import {
   setTimer,
 } from '../../../src/sim/protocol.ts';
 import { createRandomStream } from '../../../src/sim/random.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import type { BucketLoadParams } from './params.ts';
 
 /**
@@ -176,7 +177,6 @@ export class BucketLoadModel {
 }
 
 export interface BucketLoadState {
-  readonly kind: 'load';
   readonly load: BucketLoadModel;
   readonly status: string;
 }
@@ -191,7 +191,7 @@ export function createBucketLoadProtocol(
 ): Protocol<BucketLoadState, never, Timer, BucketLoadParams> {
   return {
     start: (ctx) => [
-      { kind: 'load', load: new BucketLoadModel(ctx, rules), status: 'serving' },
+      { load: new BucketLoadModel(ctx, rules), status: 'serving' },
       setStateLabel('serving', '1 partition'),
       setTimer('slice', getSampleIntervalUs(ctx.params)),
     ],
@@ -241,3 +241,7 @@ export function createBucketLoadProtocol(
     },
   };
 }
+
+export const bucketLoadRoles = { bucket: createBucketLoadProtocol() };
+
+export type BucketLoadStates = StatesByRole<typeof bucketLoadRoles>;

@@ -3,7 +3,7 @@ import { bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.t
 import { bucketLoadParams, validateBucketLoadParams } from './params.ts';
 import { findLongestSlowDownSpan, formatBucketLoadHeadline } from './presentation.ts';
 import { bucketLoadProperties } from './properties.ts';
-import { CORRECT_BUCKET_LOAD_RULES, createBucketLoadProtocol } from './protocol.ts';
+import { bucketLoadRoles, CORRECT_BUCKET_LOAD_RULES, createBucketLoadProtocol } from './protocol.ts';
 
 /** A short run is enough to catch the mutants. */
 const SHORT_RUN = { simSeconds: 20 };
@@ -20,7 +20,7 @@ export const bucketLoadScenario = defineVariant({
         'Keys start with the date, so each new date lands on one partition no matter how many exist. Compare with keys=hashed.',
     },
   },
-  roles: { bucket: createBucketLoadProtocol() },
+  roles: bucketLoadRoles,
   actors: () => [{ id: 'bucket', role: 'bucket' }],
   durationMs: (params) => params.simSeconds * 1000,
   network: (params) => ({ latency: params.latency }),

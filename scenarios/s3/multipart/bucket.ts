@@ -66,7 +66,6 @@ interface MultipartUpload {
 }
 
 export interface MultipartBucketState {
-  readonly kind: 'vault';
   readonly uploads: readonly MultipartUpload[];
   /** The parts of each completed object, in byte order. */
   readonly objects: Readonly<Record<string, readonly StoredUploadPart[]>>;
@@ -97,7 +96,6 @@ type BucketStep = HandlerResult<MultipartBucketState, MultipartUploadMessage, Ti
 type Effects = ProtocolEffect<MultipartUploadMessage, Timer>[];
 
 const EMPTY_BUCKET: MultipartBucketState = {
-  kind: 'vault',
   uploads: [],
   objects: {},
   completed: [],

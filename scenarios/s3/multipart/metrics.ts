@@ -1,7 +1,7 @@
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
-import { getIncompleteUploadMib, type MultipartBucketState, UPLOAD_OBJECT_KEYS } from './bucket.ts';
+import { getIncompleteUploadMib, UPLOAD_OBJECT_KEYS } from './bucket.ts';
 import { matchEvent } from './facts.ts';
-import { getMultipartBucketState } from './properties.ts';
+import type { MultipartStates } from './roles.ts';
 
 export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
   visible_ms: {
@@ -21,7 +21,7 @@ export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
   aborted: { unit: 'uploads', description: 'uploads aborted by the lifecycle rule' },
 };
 
-export function createMultipartMetricsCollector(): MetricsCollector {
+export function createMultipartMetricsCollector(): MetricsCollector<MultipartStates> {
   let startedAt: number | undefined;
   let visibleAfterUs: number | undefined;
   let repeated = 0;
@@ -36,11 +36,10 @@ export function createMultipartMetricsCollector(): MetricsCollector {
   };
   return {
     eventKinds: ['invoke', 'note', 'send'],
-    changed(node, _before, after, world) {
-      const state = node === 'bucket' ? (after as MultipartBucketState | undefined) : undefined;
-      if (!state) return undefined;
-      accrueCost(world.now, getIncompleteUploadMib(state));
-      if (visibleAfterUs === undefined && startedAt !== undefined && state.objects[UPLOAD_OBJECT_KEYS[0]])
+    changed({ role, after }, world) {
+      if (role !== 'vault' || !after) return undefined;
+      accrueCost(world.now, getIncompleteUploadMib(after));
+      if (visibleAfterUs === undefined && startedAt !== undefined && after.objects[UPLOAD_OBJECT_KEYS[0]])
         visibleAfterUs = world.now - startedAt;
       return undefined;
     },
@@ -53,7 +52,7 @@ export function createMultipartMetricsCollector(): MetricsCollector {
     },
     end(world) {
       accrueCost(world.now, 0);
-      const state = getMultipartBucketState(world);
+      const state = world.getState('vault');
       return {
         ...(visibleAfterUs !== undefined && { visible_ms: visibleAfterUs / 1000 }),
         parts_repeated: repeated,

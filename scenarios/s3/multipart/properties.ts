@@ -1,18 +1,15 @@
-import type { CorrectnessProperty, LiveSimulationState } from '../../../src/sim/scenario.ts';
+import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../../src/sim/trace.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
-import { formatConfiguredObjectSize, type MultipartBucketState, sumPartsMib } from './bucket.ts';
+import { formatConfiguredObjectSize, sumPartsMib } from './bucket.ts';
 import { matchEvent } from './facts.ts';
 import { countUploadParts, type MultipartParams } from './params.ts';
-import type { MultipartUploaderState } from './uploader.ts';
-
-export const getMultipartBucketState = (world: LiveSimulationState) =>
-  world.state('bucket') as MultipartBucketState | undefined;
+import type { MultipartStates } from './roles.ts';
 
 /** Node clocks and timers may disagree by up to this much. */
 const CLOCK_TOLERANCE_US = 50_000;
 
-export const multipartProperties: Record<string, CorrectnessProperty<MultipartParams>> = {
+export const multipartProperties: Record<string, CorrectnessProperty<MultipartParams, MultipartStates>> = {
   'incomplete uploads are invisible': {
     kind: 'always',
     description:
@@ -45,10 +42,8 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
       'Parts are assembled in ascending order of part number, regardless of upload order (CompleteMultipartUpload).',
     fold: () => ({
       start: 0,
-      changed(_seen, node, _before, after) {
-        for (const [key, parts] of node === 'bucket' && after
-          ? Object.entries((after as MultipartBucketState).objects)
-          : [])
+      changed(_seen, { role, after }) {
+        for (const [key, parts] of role === 'vault' && after ? Object.entries(after.objects) : [])
           for (const [i, part] of parts.entries()) {
             const previous = parts[i - 1];
             if (previous && part.partNumber < previous.partNumber)
@@ -64,10 +59,8 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
       'An upload completes only if every listed part exists. Otherwise, S3 returns 400 InvalidPart.',
     fold: (params) => ({
       start: 0,
-      changed(_seen, node, _before, after) {
-        for (const [key, parts] of node === 'bucket' && after
-          ? Object.entries((after as MultipartBucketState).objects)
-          : [])
+      changed(_seen, { role, after }) {
+        for (const [key, parts] of role === 'vault' && after ? Object.entries(after.objects) : [])
           if (parts.length < countUploadParts(params))
             return `${key} was completed with only ${parts.length} of its ${countUploadParts(params)} parts (${sumPartsMib(parts)} MiB)`;
         return 0;
@@ -81,8 +74,8 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
     isGuaranteed: (params) => params.abortAfter > 0,
     monitor: (params) => ({
       end(world) {
-        for (const upload of getMultipartBucketState(world)?.uploads ?? []) {
-          const uploader = world.state(upload.uploaderId) as MultipartUploaderState | undefined;
+        for (const upload of world.getState('vault')?.uploads ?? []) {
+          const uploader = world.getState('uploader', upload.uploaderId);
           const isOverdue =
             params.abortAfter > 0 &&
             world.now - upload.startedAt > params.abortAfter * 1000 + CLOCK_TOLERANCE_US;

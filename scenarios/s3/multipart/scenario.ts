@@ -7,7 +7,8 @@ import { type MultipartParams, multipartParams, validateMultipartParams } from '
 import { findAbandonedPartsSpan, formatMultipartHeadline } from './presentation.ts';
 import { multipartProperties } from './properties.ts';
 import { multipartQuestionGenerators } from './question-generators.ts';
-import { BUCKET_NODE_ID, multipartUploaderProtocol, objectPollerProtocol } from './uploader.ts';
+import { multipartRoles } from './roles.ts';
+import { BUCKET_NODE_ID } from './uploader.ts';
 
 /**
  * Returns the distribution of a part's transfer time in ms, which is its size divided by the connection
@@ -41,11 +42,7 @@ export const multipartUploadScenario = defineVariant({
       faults: [{ at: 1900, fault: 'crash', nodes: ['u2'] }],
     },
   },
-  roles: {
-    vault: createMultipartBucketProtocol(),
-    uploader: multipartUploaderProtocol,
-    viewer: objectPollerProtocol,
-  },
+  roles: multipartRoles,
   actors: (params) => [
     ...createNumberedNodes(params.uploads, 'u', 'uploader'),
     { id: BUCKET_NODE_ID, role: 'vault' },

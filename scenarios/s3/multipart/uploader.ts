@@ -28,7 +28,6 @@ import { countUploadParts, type MultipartParams } from './params.ts';
  * the upload.
  */
 export interface MultipartUploaderState {
-  readonly kind: 'uploader';
   readonly op: number | null;
   readonly upload: number | null;
   /** Parts 1 through this number have been sent at least once. */
@@ -44,7 +43,6 @@ type UploaderStep = HandlerResult<MultipartUploaderState, MultipartUploadMessage
 type Context = NodeContext<MultipartParams>;
 
 const INITIAL_STATE: MultipartUploaderState = {
-  kind: 'uploader',
   op: null,
   upload: null,
   sent: 0,

@@ -23,7 +23,6 @@ import type { S3RegionParams } from './params.ts';
  * outcome.
  */
 export interface S3ClientState {
-  readonly kind: 'client';
   readonly startedCount: number;
   /** The number of puts so far, which is also the value of the latest one. */
   readonly putCount: number;
@@ -76,7 +75,7 @@ export const s3ClientProtocol: Protocol<
   'Reply' | 'Refused'
 > = {
   start(ctx) {
-    const state: S3ClientState = { kind: 'client', startedCount: 0, putCount: 0, op: null };
+    const state: S3ClientState = { startedCount: 0, putCount: 0, op: null };
     return [state, setTimer('think', ctx.sampleUs(ctx.params.think))];
   },
   onMessage: {

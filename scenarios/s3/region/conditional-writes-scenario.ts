@@ -2,22 +2,15 @@ import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { METADATA_INDEX_NODE_ID, WITNESS_NODE_ID } from './messages.ts';
-import {
-  CORRECT_METADATA_INDEX_RULES,
-  createMetadataIndexProtocol,
-  createS3WitnessProtocol,
-} from './metadata.ts';
+import { CORRECT_METADATA_INDEX_RULES, createMetadataIndexProtocol } from './metadata.ts';
 import { conditionalWriteMetrics, createConditionalWriteMetricsCollector } from './metrics.ts';
 import { s3RegionParams } from './params.ts';
 import { findSlowestUpdateSpan, formatConditionalWriteHeadline } from './presentation.ts';
 import { conditionalWriteProperties } from './properties.ts';
 import { failedPreconditionQuestion } from './question-generators.ts';
-import { s3RegionMessageStyles, s3RegionProtocols, s3RegionStateStyles } from './shared.ts';
-import {
-  CORRECT_CONDITIONAL_WRITER_RULES,
-  createConditionalWriterProtocol,
-  sharedObjectReaderProtocol,
-} from './writer.ts';
+import { conditionalWriteRoles } from './roles.ts';
+import { s3RegionMessageStyles, s3RegionStateStyles } from './shared.ts';
+import { CORRECT_CONDITIONAL_WRITER_RULES, createConditionalWriterProtocol } from './writer.ts';
 
 /** Shows writers that read an object, append to it, and put it back only if it has not changed. */
 export const conditionalWritesScenario = defineVariant({
@@ -46,12 +39,7 @@ export const conditionalWritesScenario = defineVariant({
       seed: 9,
     },
   },
-  roles: {
-    writer: createConditionalWriterProtocol(),
-    reader: sharedObjectReaderProtocol,
-    ...s3RegionProtocols,
-    barrier: createS3WitnessProtocol(),
-  },
+  roles: conditionalWriteRoles,
   actors: (params) => [
     ...createNumberedNodes(params.writers, 'w', 'writer'),
     ...createNumberedNodes(params.fronts, 'front', 'front'),

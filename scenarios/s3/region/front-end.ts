@@ -30,7 +30,6 @@ import type { S3RegionParams } from './params.ts';
  * or if the witness does not respond, the front end reads from the persistence tier.
  */
 export interface S3FrontEndState {
-  readonly kind: 'front';
   readonly cache: ObjectMetadataByKey;
   /** The keys that an eventually consistent LIST returns, as learned from change notices. */
   readonly listing: ObjectMetadataByKey;
@@ -67,7 +66,6 @@ type FrontEndStep = HandlerResult<S3FrontEndState, S3RegionMessage, Timer>;
 type Context = NodeContext<S3RegionParams>;
 
 const INITIAL_STATE: S3FrontEndState = {
-  kind: 'front',
   cache: {},
   listing: {},
   pending: [],

@@ -29,7 +29,6 @@ import type { S3RegionParams } from './params.ts';
  * only then makes it readable.
  */
 export interface MetadataIndexState {
-  readonly kind: 'index';
   readonly objects: ObjectMetadataByKey;
   /** The writes that the witness has not acknowledged yet. */
   readonly pending: readonly PendingWrite[];
@@ -126,7 +125,7 @@ export function createMetadataIndexProtocol(
   return {
     start(ctx, disk) {
       const objects = (disk as ObjectMetadataByKey | undefined) ?? {};
-      const state: MetadataIndexState = { kind: 'index', objects, pending: [], epoch: 0, pendingNotices: 0 };
+      const state: MetadataIndexState = { objects, pending: [], epoch: 0, pendingNotices: 0 };
       return [
         state,
         setStoredObjectsLabel('index', objects),
@@ -280,7 +279,6 @@ function isPreconditionMet(
  * version of a key that it does not know.
  */
 export interface S3WitnessState {
-  readonly kind: 'witness';
   readonly epoch: number;
   readonly newest: Readonly<Record<string, number>>;
 }
@@ -297,7 +295,7 @@ export const createS3WitnessProtocol = (
   start(ctx) {
     const epoch = ctx.nextId();
     return [
-      { kind: 'witness', epoch, newest: {} },
+      { epoch, newest: {} },
       setStateLabel('witness'),
       send<S3RegionMessage>(METADATA_INDEX_NODE_ID, { type: 'Hello', epoch }, 'hello'),
     ];

@@ -4,7 +4,7 @@ import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
 import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import { classifyReadAnomaly, findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { matchEvent } from './facts.ts';
-import type { ConditionalWriterState } from './writer.ts';
+import type { ConditionalWriteStates } from './roles.ts';
 
 /** The metrics of the scenario in which clients read and write objects in one Region. */
 
@@ -132,11 +132,11 @@ export function createReadConsistencyMetricsCollector(): MetricsCollector {
 }
 
 /** Counts acknowledged updates, rejected attempts and lost updates. */
-export function createConditionalWriteMetricsCollector(): MetricsCollector {
+export function createConditionalWriteMetricsCollector(): MetricsCollector<ConditionalWriteStates> {
   const responses = new ResponseStats();
   const acknowledged = new Set<string>();
-  const listLostLines = (world: LiveSimulationState) => {
-    const content = String(world.state('index')?.objects.log?.value ?? '');
+  const listLostLines = (world: LiveSimulationState<ConditionalWriteStates>) => {
+    const content = String(world.getState('index')?.objects.log?.value ?? '');
     return [...acknowledged].filter((line) => !content.includes(line));
   };
   return {
@@ -155,11 +155,9 @@ export function createConditionalWriteMetricsCollector(): MetricsCollector {
       );
     },
     end(world) {
-      const writers = world.actors.flatMap((node) =>
-        node.role === 'writer' ? ((world.state(node.id) as ConditionalWriterState | undefined) ?? []) : [],
-      );
+      const writers = world.listStates('writer');
       const countRejections = (status: 409 | 412) =>
-        writers.reduce((total, writer) => total + writer.refusals[status], 0);
+        writers.reduce((total, { state }) => total + state.refusals[status], 0);
       return {
         ...responses.getMetrics(),
         updates: acknowledged.size,

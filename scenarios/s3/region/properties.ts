@@ -8,12 +8,11 @@ import {
   S3KeyOperationRecorder,
 } from '../history.ts';
 import { matchEvent } from './facts.ts';
-import type { S3FrontEndState } from './front-end.ts';
 import { formatObjectVersions } from './messages.ts';
-import type { MetadataIndexState } from './metadata.ts';
 import type { S3RegionParams } from './params.ts';
+import type { S3RegionStates } from './roles.ts';
 
-const strongReadAfterWrite: CorrectnessProperty<S3RegionParams> = {
+const strongReadAfterWrite: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
   kind: 'always',
   description:
     'After a successful PUT or DELETE, every GET, HEAD and LIST reflects that change to the key (Amazon S3 data consistency model).',
@@ -21,7 +20,7 @@ const strongReadAfterWrite: CorrectnessProperty<S3RegionParams> = {
   monitor: createS3LinearizabilityMonitor,
 };
 
-const atomicAppends: CorrectnessProperty<S3RegionParams> = {
+const atomicAppends: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
   kind: 'always',
   description:
     'Each read-modify-write appears to happen in one step, so appends and reads are linearizable (Herlihy & Wing 1990).',
@@ -33,11 +32,11 @@ const atomicAppends: CorrectnessProperty<S3RegionParams> = {
  * Before December 2020, S3 guaranteed read-after-write consistency only for new keys that had not been read
  * before.
  */
-const readAfterCreate: CorrectnessProperty<S3RegionParams> = {
+const readAfterCreate: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
   kind: 'always',
   description:
     'Every GET after the first PUT of a key returns the object, unless the key was requested before it existed. This was S3’s guarantee before 2020.',
-  monitor(): PropertyMonitor {
+  monitor(): PropertyMonitor<S3RegionStates> {
     const history = new S3KeyOperationRecorder();
     const firstReadAt = new Map<string, number>();
     const checkRead = (read: S3KeyOperation): string | undefined => {
@@ -70,7 +69,7 @@ const readAfterCreate: CorrectnessProperty<S3RegionParams> = {
   },
 };
 
-const cachesConverge: CorrectnessProperty<S3RegionParams> = {
+const cachesConverge: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
   kind: 'eventually',
   description:
     'Once writes stop, every front end’s cache eventually has the latest version. This is what eventual consistency guarantees.',
@@ -86,7 +85,7 @@ const cachesConverge: CorrectnessProperty<S3RegionParams> = {
         return undefined;
       },
       end(world) {
-        const index = world.state('index') as MetadataIndexState | undefined;
+        const index = world.getState('index');
         const stableSince = stablePeriod.getStableSinceUs(world);
         // A crash loses pending change notices, so only runs without faults are checked.
         if (stableSince === undefined || stableSince > 0 || !index || index.pendingNotices > 0)
@@ -98,12 +97,10 @@ const cachesConverge: CorrectnessProperty<S3RegionParams> = {
   },
 };
 
-function findStaleCache(world: LiveSimulationState): string | undefined {
-  const index = world.state('index') as MetadataIndexState | undefined;
+function findStaleCache(world: LiveSimulationState<S3RegionStates>): string | undefined {
+  const index = world.getState('index');
   if (!index) return undefined;
-  for (const { id, role } of world.actors) {
-    const state = world.state(id) as S3FrontEndState | undefined;
-    if (role !== 'front' || !state) continue;
+  for (const { id, state } of world.listStates('front')) {
     for (const [key, entry] of Object.entries(state.cache)) {
       const current = index.objects[key];
       if (current && entry.version < current.version)
@@ -114,15 +111,15 @@ function findStaleCache(world: LiveSimulationState): string | undefined {
 }
 
 /** Every acknowledged line must appear in all later versions of the object in the index. */
-const noLostUpdate: CorrectnessProperty<S3RegionParams> = {
+const noLostUpdate: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
   kind: 'always',
   description: 'Once an append is acknowledged, its line stays in the object.',
   isGuaranteed: (params) => params.condition,
-  monitor(): PropertyMonitor {
+  monitor(): PropertyMonitor<S3RegionStates> {
     const lines = new Map<number, { line: string; by: string }>();
     const acknowledged = new Map<number, { line: string; by: string }>();
-    const check = (world: LiveSimulationState): string | undefined => {
-      const index = world.state('index') as MetadataIndexState | undefined;
+    const check = (world: LiveSimulationState<S3RegionStates>): string | undefined => {
+      const index = world.getState('index');
       if (!index) return undefined;
       const content = String(index.objects.log?.value ?? '');
       for (const [op, { line, by }] of acknowledged)
@@ -144,19 +141,24 @@ const noLostUpdate: CorrectnessProperty<S3RegionParams> = {
         }
         return undefined;
       },
-      changed: (node, _before, _after, world) => (node === 'index' ? check(world) : undefined),
+      changed: ({ role }, world) => (role === 'index' ? check(world) : undefined),
       getCounterexample: () => (violatingOp === undefined ? undefined : [violatingOp]),
     };
   },
 };
 
-const monitorOccurrence = (eventType: 'behind' | 'precondition failed' | 'conflict'): PropertyMonitor => ({
+const monitorOccurrence = (
+  eventType: 'behind' | 'precondition failed' | 'conflict',
+): PropertyMonitor<S3RegionStates> => ({
   eventKinds: ['note'],
   event: (event) => matchEvent(event, eventType)?.text,
 });
 
 /** The consistency properties of objects within one Region. */
-export const readConsistencyProperties: Record<string, CorrectnessProperty<S3RegionParams>> = {
+export const readConsistencyProperties: Record<
+  string,
+  CorrectnessProperty<S3RegionParams, S3RegionStates>
+> = {
   'read-after-create consistency': readAfterCreate,
   'strong read-after-write': strongReadAfterWrite,
   'cache convergence': cachesConverge,
@@ -169,7 +171,10 @@ export const readConsistencyProperties: Record<string, CorrectnessProperty<S3Reg
 };
 
 /** The properties that conditional writes provide. */
-export const conditionalWriteProperties: Record<string, CorrectnessProperty<S3RegionParams>> = {
+export const conditionalWriteProperties: Record<
+  string,
+  CorrectnessProperty<S3RegionParams, S3RegionStates>
+> = {
   'no lost updates': noLostUpdate,
   'atomic appends': atomicAppends,
   'a precondition fails': {

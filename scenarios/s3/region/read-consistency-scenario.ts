@@ -2,7 +2,6 @@ import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
-import { s3ClientProtocol } from './client.ts';
 import { CORRECT_S3_FRONT_END_RULES, createS3FrontEndProtocol } from './front-end.ts';
 import { METADATA_INDEX_NODE_ID, WITNESS_NODE_ID } from './messages.ts';
 import {
@@ -15,7 +14,8 @@ import { s3RegionParams } from './params.ts';
 import { findReadConsistencySpan, formatReadConsistencyHeadline } from './presentation.ts';
 import { readConsistencyProperties } from './properties.ts';
 import { staleCacheReadQuestion } from './question-generators.ts';
-import { s3RegionMessageStyles, s3RegionProtocols, s3RegionStateStyles } from './shared.ts';
+import { readConsistencyRoles } from './roles.ts';
+import { s3RegionMessageStyles, s3RegionStateStyles } from './shared.ts';
 
 /** Shows what a read returns after a write in one Region, both today and before December 2020. */
 export const readConsistencyScenario = defineVariant({
@@ -37,7 +37,7 @@ export const readConsistencyScenario = defineVariant({
       seed: 6,
     },
   },
-  roles: { client: s3ClientProtocol, ...s3RegionProtocols, witness: createS3WitnessProtocol() },
+  roles: readConsistencyRoles,
   actors: (params) => [
     ...createNumberedNodes(params.fronts, 'front', 'front'),
     ...(params.consistency === 'strong' ? [{ id: WITNESS_NODE_ID, role: 'witness' }] : []),

@@ -23,7 +23,6 @@ import type { S3RegionParams } from './params.ts';
  * retries. After a timeout, it also checks whether its line is already there.
  */
 export interface ConditionalWriterState {
-  readonly kind: 'writer';
   /** The number of updates that have finished, successfully or not. */
   readonly finishedUpdates: number;
   readonly op: number | null;
@@ -116,7 +115,6 @@ export function createConditionalWriterProtocol(
   return {
     start(ctx) {
       const state: State = {
-        kind: 'writer',
         finishedUpdates: 0,
         op: null,
         line: '',

@@ -3,7 +3,7 @@ import { highlightLostOperations } from '../../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { UnreplicatedWriteTracker } from './properties.ts';
-import { REPLICA_REGION, type ReplicatedBucketState, SOURCE_REGION } from './protocol.ts';
+import { REPLICA_REGION, type S3ReplicationStates, SOURCE_REGION } from './protocol.ts';
 
 export const s3ReplicationMetrics: Readonly<Record<string, MetricDefinition>> = {
   versions: { unit: 'versions', description: 'versions acknowledged in the source Region' },
@@ -38,7 +38,7 @@ export const s3ReplicationMetrics: Readonly<Record<string, MetricDefinition>> = 
   },
 };
 
-export function createS3ReplicationMetricsCollector(): MetricsCollector {
+export function createS3ReplicationMetricsCollector(): MetricsCollector<S3ReplicationStates> {
   const unreplicated = new UnreplicatedWriteTracker();
   const history = new S3KeyOperationRecorder();
   const writtenAt = new Map<number, number>();
@@ -47,15 +47,15 @@ export function createS3ReplicationMetricsCollector(): MetricsCollector {
   const puts = new Set<number>();
   return {
     eventKinds: ['invoke', 'return'],
-    changed(node, before, after, world) {
-      unreplicated.onStateChange(node, before, after, world.now);
+    changed(change, world) {
+      const { role, node, before, after } = change;
+      unreplicated.onStateChange(change, world.now);
+      if (role !== 'site') return undefined;
       if (node === SOURCE_REGION)
-        for (const version of (after as ReplicatedBucketState | undefined)?.queue ?? [])
-          writtenAt.set(version.id, version.writtenAt);
-      const previouslyReceived = (before as ReplicatedBucketState | undefined)?.received?.length ?? 0;
+        for (const version of after?.queue ?? []) writtenAt.set(version.id, version.writtenAt);
+      const previouslyReceived = before?.received.length ?? 0;
       if (node === REPLICA_REGION)
-        for (const id of (after as ReplicatedBucketState | undefined)?.received.slice(previouslyReceived) ??
-          []) {
+        for (const id of after?.received.slice(previouslyReceived) ?? []) {
           const writtenAtUs = writtenAt.get(id);
           if (writtenAtUs !== undefined) lags.push(world.now - writtenAtUs);
         }
@@ -74,7 +74,7 @@ export function createS3ReplicationMetricsCollector(): MetricsCollector {
       const all = history.all;
       const lost = unreplicated.getLostVersions(world);
       const oldest = lost?.versions[0];
-      const source = world.state(SOURCE_REGION) as ReplicatedBucketState | undefined;
+      const source = world.getState('site', SOURCE_REGION);
       const sorted = [...lags].sort((a, b) => a - b);
       return {
         versions: acknowledged,

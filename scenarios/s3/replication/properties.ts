@@ -1,29 +1,25 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
+import type {
+  CorrectnessProperty,
+  LiveSimulationState,
+  PropertyMonitor,
+  StateChange,
+} from '../../../src/sim/scenario.ts';
 import { createS3LinearizabilityMonitor } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { matchEvent } from './facts.ts';
 import type { S3ReplicationParams } from './params.ts';
-import {
-  REPLICA_REGION,
-  type ReplicatedBucketState,
-  type S3ObjectVersion,
-  SOURCE_REGION,
-} from './protocol.ts';
-
-const getBucketState = (world: LiveSimulationState, id: string) =>
-  world.state(id) as ReplicatedBucketState | undefined;
-
+import { REPLICA_REGION, type S3ObjectVersion, type S3ReplicationStates, SOURCE_REGION } from './protocol.ts';
 /** Tracks the versions that the source Region had not yet replicated when it failed. */
 export class UnreplicatedWriteTracker {
   #queue: readonly S3ObjectVersion[] = [];
   #lostAt = 0;
   #isDown = false;
 
-  onStateChange(node: string, before: unknown, after: unknown, now: number): void {
-    if (node !== SOURCE_REGION) return;
+  onStateChange({ role, node, before, after }: StateChange<S3ReplicationStates>, now: number): void {
+    if (role !== 'site' || node !== SOURCE_REGION) return;
     this.#isDown = after === undefined;
-    if (after !== undefined) return;
-    this.#queue = (before as ReplicatedBucketState).queue;
+    if (after || !before) return;
+    this.#queue = before.queue;
     this.#lostAt = now;
   }
 
@@ -32,26 +28,29 @@ export class UnreplicatedWriteTracker {
    * µs.
    */
   getLostVersions(
-    world: LiveSimulationState,
+    world: LiveSimulationState<S3ReplicationStates>,
   ): { versions: readonly S3ObjectVersion[]; at: number } | undefined {
-    const replica = getBucketState(world, REPLICA_REGION);
+    const replica = world.getState('site', REPLICA_REGION);
     if (!this.#isDown || !replica) return undefined;
     const versions = this.#queue.filter((version) => !replica.received.includes(version.id));
     return { versions, at: this.#lostAt };
   }
 }
 
-export const s3ReplicationProperties: Record<string, CorrectnessProperty<S3ReplicationParams>> = {
+export const s3ReplicationProperties: Record<
+  string,
+  CorrectnessProperty<S3ReplicationParams, S3ReplicationStates>
+> = {
   'monotonic replication': {
     kind: 'always',
     description:
       'The replica Region never replaces the current version of a key with an older one, regardless of arrival order.',
     fold: () => ({
       start: {} as Readonly<Record<string, number>>,
-      changed(newest: Readonly<Record<string, number>>, node, _before, after) {
-        if (node !== REPLICA_REGION || !after) return newest;
+      changed(newest: Readonly<Record<string, number>>, { role, node, after }) {
+        if (role !== 'site' || node !== REPLICA_REGION || !after) return newest;
         let next = newest;
-        for (const version of Object.values((after as ReplicatedBucketState).current)) {
+        for (const version of Object.values(after.current)) {
           const previousStamp = newest[version.key] ?? Number.NEGATIVE_INFINITY;
           if (version.stamp < previousStamp)
             return `${REPLICA_REGION} reverted to the older version ${version.key}=${version.value}`;
@@ -66,10 +65,11 @@ export const s3ReplicationProperties: Record<string, CorrectnessProperty<S3Repli
     description:
       'A version stays in the source Region’s replication queue until the replica has stored it durably.',
     monitor: () => ({
-      changed(node, before, after, world) {
-        const queueBefore = (before as ReplicatedBucketState | undefined)?.queue;
-        const queueAfter = (after as ReplicatedBucketState | undefined)?.queue;
-        const replica = getBucketState(world, REPLICA_REGION);
+      changed({ role, node, before, after }, world) {
+        if (role !== 'site') return undefined;
+        const queueBefore = before?.queue;
+        const queueAfter = after?.queue;
+        const replica = world.getState('site', REPLICA_REGION);
         if (node !== SOURCE_REGION || !queueBefore || !queueAfter || !replica) return undefined;
         const dropped = queueBefore.find(
           (version) =>
@@ -90,11 +90,11 @@ export const s3ReplicationProperties: Record<string, CorrectnessProperty<S3Repli
       'Every acknowledged write survives the loss of its Region, which means a recovery point objective (RPO) of zero.',
     // Replication is asynchronous, so the latest acknowledged writes may not have been copied yet.
     isGuaranteed: () => false,
-    monitor(): PropertyMonitor {
+    monitor(): PropertyMonitor<S3ReplicationStates> {
       const unreplicated = new UnreplicatedWriteTracker();
       return {
-        changed(node, before, after, world) {
-          unreplicated.onStateChange(node, before, after, world.now);
+        changed(change, world) {
+          unreplicated.onStateChange(change, world.now);
           return undefined;
         },
         end(world) {

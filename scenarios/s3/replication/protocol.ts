@@ -15,6 +15,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import type { OperationValue } from '../../../src/sim/trace.ts';
 import { formatRoundedDuration, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from '../values.ts';
 import { logEvent } from './facts.ts';
@@ -51,7 +52,6 @@ export interface S3ObjectVersion {
 }
 
 export interface ReplicatedBucketState {
-  readonly kind: 'site';
   readonly current: Readonly<Record<string, S3ObjectVersion>>;
   /** The versions written here that the replica has not confirmed yet. */
   readonly queue: readonly S3ObjectVersion[];
@@ -85,7 +85,6 @@ const MAX_RESEND_DELAY_US = 300e6;
 const SAMPLES_PER_RUN = 120;
 
 const EMPTY_BUCKET: ReplicatedBucketState = {
-  kind: 'site',
   current: {},
   queue: [],
   received: [],
@@ -287,7 +286,6 @@ const formatObjects = (current: ReplicatedBucketState['current']): string =>
  * second client reads from the replica Region.
  */
 export interface RegionFailoverClientState {
-  readonly kind: 'visitor';
   readonly startedCount: number;
   readonly region: string;
   readonly op: { readonly id: number; readonly f: 'put' | 'get' } | null;
@@ -304,7 +302,6 @@ export const regionFailoverClientProtocol: Protocol<
 > = {
   start: (ctx) => [
     {
-      kind: 'visitor',
       startedCount: 0,
       region: ctx.nodeId === 'c1' ? SOURCE_REGION : REPLICA_REGION,
       op: null,
@@ -356,3 +353,10 @@ export const regionFailoverClientProtocol: Protocol<
     },
   },
 };
+
+export const s3ReplicationRoles = {
+  site: createReplicatedBucketProtocol(),
+  visitor: regionFailoverClientProtocol,
+};
+
+export type S3ReplicationStates = StatesByRole<typeof s3ReplicationRoles>;

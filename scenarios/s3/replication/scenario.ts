@@ -10,8 +10,8 @@ import {
   CORRECT_S3_REPLICATION_RULES,
   createReplicatedBucketProtocol,
   REPLICA_REGION,
-  regionFailoverClientProtocol,
   SOURCE_REGION,
+  s3ReplicationRoles,
 } from './protocol.ts';
 
 const IN_REGION_LATENCY = parseDistribution('uniform:5:15');
@@ -58,7 +58,7 @@ export const crossRegionReplicationScenario = defineVariant({
       ],
     },
   },
-  roles: { site: createReplicatedBucketProtocol(), visitor: regionFailoverClientProtocol },
+  roles: s3ReplicationRoles,
   actors: (params) => [
     { id: SOURCE_REGION, role: 'site' },
     { id: REPLICA_REGION, role: 'site' },

@@ -10,19 +10,21 @@
  */
 
 import { requireDefined } from '../../lib/invariants.ts';
-import {
-  type AnyParamDefinitions,
-  type CorrectnessProperty,
-  defineScenario,
-  type LiveSimulationState,
-  type ParamValues,
-  type PropertyMonitor,
-  type Scenario,
-  type ScenarioDisplayConfig,
+import type {
+  AnyParamDefinitions,
+  CorrectnessProperty,
+  LiveSimulationState,
+  ParamValues,
+  PropertyMonitor,
+  ProtocolsByRole,
+  Scenario,
+  ScenarioDisplayConfig,
+  StatesByRole,
 } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import type { ExerciseGraderDefinition } from '../exercise.ts';
+import { defineScenarioWithSubmission, type ExerciseGraderDefinition } from '../exercise.ts';
 import { createViolationHeadlineGetter } from '../scenario-helpers.ts';
+import type { SubmissionStates } from '../submission-adapter.ts';
 
 /**
  * Maps each stage to its property names and their descriptions. If two properties are violated, the earlier
@@ -38,25 +40,29 @@ export type ExerciseRuleName<R extends RulesByStage> = { [S in keyof R]: keyof R
 export type ViolationReporter<Rule extends string> = (rule: Rule, detail: string, op?: number) => void;
 
 /** Checks all rules of an exercise over one run, because the rules share their bookkeeping. */
-export interface ExerciseRuleMonitor {
-  onEvent(event: TraceEvent, world: LiveSimulationState): void;
-  onEnd?(world: LiveSimulationState): void;
+export interface ExerciseRuleMonitor<S = SubmissionStates> {
+  onEvent(event: TraceEvent, world: LiveSimulationState<S>): void;
+  onEnd?(world: LiveSimulationState<S>): void;
 }
 
-interface AuditGraderDefinition<P extends AnyParamDefinitions, R extends RulesByStage>
-  extends Pick<
-      Scenario<P>,
-      'id' | 'title' | 'params' | 'presets' | 'roles' | 'actors' | 'durationMs' | 'network'
-    >,
+interface AuditGraderDefinition<
+  P extends AnyParamDefinitions,
+  R extends RulesByStage,
+  Roles extends ProtocolsByRole,
+> extends Pick<Scenario<P>, 'id' | 'title' | 'params' | 'presets' | 'actors' | 'durationMs' | 'network'>,
     Pick<ExerciseGraderDefinition, 'getLookBackMs' | 'churn'> {
   /** The scenario that teaches the pattern. It supplies the topic and sources. */
   readonly lesson: Scenario;
+  readonly roles: Roles;
   readonly rules: R;
   /** The liveness rules, which are checked when the run ends. */
   readonly eventually?: readonly ExerciseRuleName<R>[];
   /** The presets of each stage. */
   readonly stages: Readonly<Record<keyof R, readonly string[]>>;
-  createAudit(report: ViolationReporter<ExerciseRuleName<R>>, params: ParamValues<P>): ExerciseRuleMonitor;
+  createAudit(
+    report: ViolationReporter<ExerciseRuleName<R>>,
+    params: ParamValues<P>,
+  ): ExerciseRuleMonitor<NoInfer<StatesByRole<Roles>> & SubmissionStates>;
   /** Whether the audit also sees `deliver` events, which makes a run slower. */
   readonly observesDeliveries?: boolean;
   /** The roles that the submission may send messages to. */
@@ -67,9 +73,11 @@ interface AuditGraderDefinition<P extends AnyParamDefinitions, R extends RulesBy
 }
 
 /** Builds a grader from an audit. The submission plays the role `server`. */
-export function defineRuleMonitorGrader<const P extends AnyParamDefinitions, const R extends RulesByStage>(
-  definition: AuditGraderDefinition<P, R>,
-): ExerciseGraderDefinition {
+export function defineRuleMonitorGrader<
+  const P extends AnyParamDefinitions,
+  const R extends RulesByStage,
+  Roles extends ProtocolsByRole,
+>(definition: AuditGraderDefinition<P, R, Roles>): ExerciseGraderDefinition {
   const {
     lesson,
     rules,
@@ -83,7 +91,10 @@ export function defineRuleMonitorGrader<const P extends AnyParamDefinitions, con
     churn,
     ...scenarioFields
   } = definition;
-  const createProperty = (rule: string, description: string): CorrectnessProperty<ParamValues<P>> => ({
+  const createProperty = (
+    rule: string,
+    description: string,
+  ): CorrectnessProperty<ParamValues<P>, StatesByRole<Roles> & SubmissionStates> => ({
     kind: eventually.includes(rule as ExerciseRuleName<R>) ? 'eventually' : 'always',
     description,
     monitor: (params) => createRuleMonitor(rule, (report) => createAudit(report, params), observesDeliveries),
@@ -94,7 +105,7 @@ export function defineRuleMonitorGrader<const P extends AnyParamDefinitions, con
     serviceRoles,
     getLookBackMs,
     churn,
-    scenario: defineScenario({
+    scenario: defineScenarioWithSubmission<P, Roles>({
       ...scenarioFields,
       summary: lesson.summary,
       topic: lesson.topic,
@@ -119,11 +130,11 @@ export function defineRuleMonitorGrader<const P extends AnyParamDefinitions, con
   };
 }
 
-function createRuleMonitor(
+function createRuleMonitor<S>(
   rule: string,
-  createAudit: (report: ViolationReporter<string>) => ExerciseRuleMonitor,
+  createAudit: (report: ViolationReporter<string>) => ExerciseRuleMonitor<S>,
   observesDeliveries: boolean,
-): PropertyMonitor {
+): PropertyMonitor<S> {
   let violation: { readonly detail: string; readonly op: number | undefined } | undefined;
   const audit = createAudit((name, detail, op) => {
     if (name === rule) violation ??= { detail, op };

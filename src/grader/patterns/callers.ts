@@ -13,7 +13,7 @@ import {
 import type { LiveSimulationState } from '../../sim/scenario.ts';
 import type { OperationOutcome, OperationValue } from '../../sim/trace.ts';
 import { createFixedClientLatencyNetwork } from '../scenario-helpers.ts';
-import type { SubmissionNodeState } from '../submission-adapter.ts';
+import type { SubmissionStates } from '../submission-adapter.ts';
 
 export const createLowLatencyCallerNetwork = createFixedClientLatencyNetwork(1, 'callers');
 
@@ -86,8 +86,7 @@ export function createOpenLoopCallers<P extends ParamValues<ReturnType<typeof de
  * Returns the node that received the request, has not crashed since, and has not replied. No fault excuses
  * such a missing reply.
  */
-export const findNodeOwingReply = (world: LiveSimulationState, op: number): string | undefined =>
-  world.actors.find(
-    ({ id, role }) =>
-      role === 'server' && (world.state(id) as SubmissionNodeState | undefined)?.pendingRequests.has(op),
-  )?.id;
+export const findNodeOwingReply = (
+  world: LiveSimulationState<SubmissionStates>,
+  op: number,
+): string | undefined => world.listStates('server').find(({ state }) => state.pendingRequests.has(op))?.id;

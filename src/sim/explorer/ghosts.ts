@@ -56,11 +56,13 @@ export class PropertyGhostStateTracker {
   // biome-ignore-start lint/style/noNonNullAssertion: This runs per transition, over parallel arrays with one entry per fold.
   applyChange(ghost: number, node: number, before: unknown, after: unknown): number | PropertyViolation {
     const foldStateIds = this.#combinedStates.values[ghost] as readonly number[];
+    const { id, role } = this.#actors[node]!;
+    const change = { role, node: id, before, after };
     let next: number[] | undefined;
     for (let f = 0; f < foldStateIds.length; f++) {
       const { name, fold } = this.#folds[f]!;
       const foldState = this.#foldStates.values[foldStateIds[f]!];
-      const nextFoldState = fold.changed(foldState, this.#actors[node]!.id, before, after);
+      const nextFoldState = fold.changed(foldState, change);
       if (typeof nextFoldState === 'string') return { property: name, detail: nextFoldState };
       if (nextFoldState === foldState) continue;
       next ??= [...foldStateIds];

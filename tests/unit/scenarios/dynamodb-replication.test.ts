@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/dynamodb/copies/replicas/facts.ts';
-import type { AccountItemState } from '../../../scenarios/dynamodb/copies/transactions/account.ts';
+import type { DynamoDbTransactionStates } from '../../../scenarios/dynamodb/copies/transactions/roles.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
 import { extractOperationHistory } from '../../../src/sim/history.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
+import type { SimulationRun, StateChange } from '../../../src/sim/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (
@@ -85,12 +85,8 @@ describe('transactions', () => {
             kind: 'always' as const,
             description: 'collects',
             monitor: () => ({
-              changed(
-                node: string,
-                before: AccountItemState | undefined,
-                after: AccountItemState | undefined,
-              ) {
-                if (after?.kind === 'account' && before && before.version !== after.version)
+              changed({ role, node, before, after }: StateChange<DynamoDbTransactionStates>) {
+                if (role === 'account' && after && before && before.version !== after.version)
                   stamps[node] = [...(stamps[node] ?? []), after.stamp.us];
                 return undefined;
               },

@@ -80,8 +80,8 @@ const electionScenario = defineScenario({
       kind: 'always',
       description: 'At most one leader in a term.',
       fold: () => ({
-        start: {} as Readonly<Record<number, string>>,
-        changed(leaders, node, before: State | undefined, after: State | undefined) {
+        start: {},
+        changed(leaders: Readonly<Record<number, string>>, { node, before, after }) {
           if (after?.role !== 'leader' || before?.role === 'leader') return leaders;
           const other = leaders[after.term];
           if (other !== undefined && other !== node)

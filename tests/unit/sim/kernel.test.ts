@@ -64,7 +64,7 @@ const createPingScenario = (
     properties: {},
     mutants: {},
     metrics: { got: { unit: '', description: 'pongs n1 got' } },
-    createMetricsCollector: () => ({ end: (world) => ({ got: world.state('n1')?.got ?? -1 }) }),
+    createMetricsCollector: () => ({ end: (world) => ({ got: world.getState('node')?.got ?? -1 }) }),
     presentation: { lanes: ['node'], states: {}, messages: {}, headline: () => 'pings' },
   });
 

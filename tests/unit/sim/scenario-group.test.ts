@@ -32,7 +32,7 @@ const createVariant = (name: string, metrics = { height }) => {
       'is itself': {
         kind: 'always',
         description: 'the sea is what was asked for',
-        monitor: () => ({ end: (world) => (world.state('sea') === name ? undefined : 'it is not') }),
+        monitor: () => ({ end: (world) => (world.getState(name) === name ? undefined : 'it is not') }),
       },
     },
     mutants: {},

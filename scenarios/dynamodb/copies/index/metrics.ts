@@ -6,7 +6,7 @@ import {
   unsuccessfulOperationMetrics,
 } from '../metrics.ts';
 import { createStaleQueryMonitor } from './properties.ts';
-import { isBaseTableState, isGsiState } from './protocol.ts';
+import type { GsiStates } from './roles.ts';
 
 export const gsiMetrics: Readonly<Record<string, MetricDefinition>> = {
   ...appLatencyMetrics,
@@ -24,7 +24,7 @@ export const gsiMetrics: Readonly<Record<string, MetricDefinition>> = {
   ...unsuccessfulOperationMetrics,
 };
 
-export function createGsiMetricsCollector(): MetricsCollector {
+export function createGsiMetricsCollector(): MetricsCollector<GsiStates> {
   const operationStats = new AppOperationStats({ stale_queries: 0 });
   const queries = createStaleQueryMonitor(() => operationStats.add('stale_queries'));
   const lags = new ReplicationLagTracker();
@@ -32,14 +32,14 @@ export function createGsiMetricsCollector(): MetricsCollector {
   const latestVersions = new Map<string, number>();
   return {
     eventKinds: ['invoke', 'return'],
-    changed(node, _before, after, { now }) {
-      if (isBaseTableState(after))
+    changed({ role, node, after }, { now }) {
+      if (role === 'base' && after)
         for (const [id, { version }] of Object.entries(after.items)) {
           if (version <= (latestVersions.get(id) ?? 0)) continue;
           latestVersions.set(id, version);
           lags.recordSent(`${id} ${version}`, now, ['index']);
         }
-      else if (isGsiState(after))
+      else if (role === 'gsi' && after)
         for (const [id, { version }] of Object.entries(after.items))
           for (let v = 1; v <= version; v++) lags.recordArrival(`${id} ${v}`, node, now);
       return undefined;

@@ -1,13 +1,13 @@
 import type { CorrectnessProperty, PropertyMonitor } from '../../../../src/sim/scenario.ts';
-import { createSettledEndOfRunMonitor, listNodeStates } from '../properties.ts';
+import { createSettledEndOfRunMonitor } from '../properties.ts';
 import type { GsiParams } from './params.ts';
-import { isBaseTableState, isGsiState } from './protocol.ts';
+import type { GsiStates } from './roles.ts';
 
 /**
  * An index is guaranteed to catch up and never to go back to an older version. It is not guaranteed to be
  * current.
  */
-export const gsiProperties: Readonly<Record<string, CorrectnessProperty<GsiParams>>> = {
+export const gsiProperties: Readonly<Record<string, CorrectnessProperty<GsiParams, GsiStates>>> = {
   'no stale index queries': {
     kind: 'always',
     description: 'Index queries reflect the latest table writes. DynamoDB does not guarantee this.',
@@ -19,8 +19,8 @@ export const gsiProperties: Readonly<Record<string, CorrectnessProperty<GsiParam
     description: 'The index never replaces an item with an older version.',
     fold: () => ({
       start: null,
-      changed(seen, node, before, after) {
-        if (!isGsiState(before) || !isGsiState(after)) return seen;
+      changed(seen, { role, node, before, after }) {
+        if (role !== 'gsi' || !before || !after) return seen;
         for (const [id, item] of Object.entries(before.items)) {
           const current = after.items[id];
           if (current && current.version < item.version)
@@ -38,8 +38,8 @@ export const gsiProperties: Readonly<Record<string, CorrectnessProperty<GsiParam
       // exponential tail.
       (params) => 8 * params.indexLag.mean + 130 + 8 * params.azDelay.mean,
       (world) => {
-        const table = listNodeStates(world, isBaseTableState)[0]?.state;
-        const index = listNodeStates(world, isGsiState)[0]?.state;
+        const table = world.getState('base');
+        const index = world.getState('gsi');
         if (!table || !index) return undefined;
         for (const [id, item] of Object.entries(table.items))
           if (index.items[id]?.version !== item.version)
@@ -53,7 +53,9 @@ export const gsiProperties: Readonly<Record<string, CorrectnessProperty<GsiParam
 /**
  * Reports a query that wrongly omits or includes an item whose last write finished before the query started.
  */
-export function createStaleQueryMonitor(onStaleQuery?: (isMissing: boolean) => void): PropertyMonitor {
+export function createStaleQueryMonitor(
+  onStaleQuery?: (isMissing: boolean) => void,
+): PropertyMonitor<GsiStates> {
   const items = new Map<string, { value: unknown; pendingWrites: number }>();
   const puts = new Map<number, { key: string; value: unknown }>();
   const queries = new Map<number, { process: string; key: string; settledValues: Map<string, unknown> }>();

@@ -18,7 +18,6 @@ import {
   sendDynamoDbResponse,
   withAttemptIfNew,
 } from '../messages.ts';
-import { createStateKindTypeGuard } from '../properties.ts';
 import type { GsiParams } from './params.ts';
 
 /**
@@ -49,7 +48,6 @@ interface VersionedItem {
 }
 
 export interface BaseTableState {
-  readonly kind: 'base';
   readonly items: Readonly<Record<string, VersionedItem>>;
   /** The versions of each item that the index has not confirmed, with their write times in µs. */
   readonly outbox: Readonly<Record<string, readonly (VersionedItem & { readonly at: number })[]>>;
@@ -57,12 +55,8 @@ export interface BaseTableState {
 }
 
 export interface GsiState {
-  readonly kind: 'index';
   readonly items: Readonly<Record<string, VersionedItem>>;
 }
-
-export const isBaseTableState = createStateKindTypeGuard<BaseTableState>('base');
-export const isGsiState = createStateKindTypeGuard<GsiState>('index');
 
 /** The rules that correct index propagation follows. Each mutant turns one of them off. */
 export interface GsiPropagationRules {
@@ -105,7 +99,7 @@ export function createBaseTableProtocol(
     start(_ctx, saved) {
       const { items, outbox } = (saved as Disk | undefined) ?? { items: {}, outbox: {} };
       return [
-        { kind: 'base', items, outbox, seen: {} },
+        { items, outbox, seen: {} },
         showOrderStatus(items),
         setTimer('sample', SAMPLE_INTERVAL_US),
         ...(rules.resendsUnconfirmed ? [setTimer<Timer>('again', RESEND_INTERVAL_MS * US_PER_MS)] : []),
@@ -179,7 +173,7 @@ export function createGsiProtocol(
   return {
     start(_ctx, saved) {
       const items = (saved as GsiState['items'] | undefined) ?? {};
-      return [{ kind: 'index', items }, showOrderStatus(items)];
+      return [{ items }, showOrderStatus(items)];
     },
     onMessage: {
       Change(state, message, from) {

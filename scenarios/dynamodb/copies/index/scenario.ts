@@ -2,12 +2,12 @@ import { defineVariant } from '../../../../src/sim/scenario-group.ts';
 import { createDynamoDbAppNodes } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
-import { orderAppProtocol } from './apps.ts';
 import { createGsiMetricsCollector, gsiMetrics } from './metrics.ts';
 import { gsiParams } from './params.ts';
 import { findLongestIndexLagSpan, formatGsiHeadline } from './presentation.ts';
 import { gsiProperties } from './properties.ts';
 import { CORRECT_GSI_RULES, createBaseTableProtocol, createGsiProtocol } from './protocol.ts';
+import { gsiRoles } from './roles.ts';
 
 /** Shows how a global secondary index lags behind its base table. */
 export const gsiLagScenario = defineVariant({
@@ -33,7 +33,7 @@ export const gsiLagScenario = defineVariant({
       ],
     },
   },
-  roles: { base: createBaseTableProtocol(), gsi: createGsiProtocol(), 'index app': orderAppProtocol },
+  roles: gsiRoles,
   actors: (params) => [
     { id: 'table', role: 'base' },
     { id: 'index', role: 'gsi' },

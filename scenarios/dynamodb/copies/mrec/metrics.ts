@@ -3,12 +3,12 @@ import type { MetricsCollector } from '../../../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../../../src/sim/trace-queries.ts';
 import { findLostWrites, RegionsByWriteTracker, ZEROED_GLOBAL_TABLE_METRICS } from '../global-tables.ts';
 import { AppOperationStats, ReplicationLagTracker, StaleReadTracker } from '../metrics.ts';
-import { AcknowledgedPutTracker, listNodeStates } from '../properties.ts';
+import { AcknowledgedPutTracker } from '../properties.ts';
 import { matchEvent } from './facts.ts';
 import { listSurvivingMrecWrites } from './properties.ts';
-import { isMrecRegionState } from './protocol.ts';
+import type { MrecStates } from './roles.ts';
 
-export function createMrecMetricsCollector(): MetricsCollector {
+export function createMrecMetricsCollector(): MetricsCollector<MrecStates> {
   const operationStats = new AppOperationStats(ZEROED_GLOBAL_TABLE_METRICS);
   const reads = new StaleReadTracker();
   const puts = new AcknowledgedPutTracker();
@@ -19,11 +19,11 @@ export function createMrecMetricsCollector(): MetricsCollector {
   const lostToOlderWrite = new Set<number>();
   return {
     eventKinds: ['invoke', 'return', 'note'],
-    changed(node, _before, after, world) {
-      if (!isMrecRegionState(after)) return undefined;
+    changed({ role, node, after }, world) {
+      if (role !== 'region' || !after) return undefined;
       for (const { op, predecessors } of Object.values(after.items)) {
         if (locations.getRegions(op).length === 0) {
-          const regions = listNodeStates(world, isMrecRegionState).map(({ id }) => id);
+          const regions = world.listStates('region').map(({ id }) => id);
           lags.recordSent(
             `${op}`,
             world.now,

@@ -1,16 +1,13 @@
 import type { CorrectnessProperty, LiveSimulationState } from '../../../../src/sim/scenario.ts';
 import { createNoLostWriteProperty, strongReadsSeeRegionWritesProperty } from '../global-tables.ts';
-import {
-  createSettledEndOfRunMonitor,
-  linearizableStrongReadsProperty,
-  listNodeStates,
-} from '../properties.ts';
+import { createSettledEndOfRunMonitor, linearizableStrongReadsProperty } from '../properties.ts';
 import type { MrecParams } from './params.ts';
-import { isMrecRegionState } from './protocol.ts';
+import type { MrecStates } from './roles.ts';
 
 /** Lists the writes that some Region stores, has yet to replicate, or had seen before it overwrote them. */
-export const listSurvivingMrecWrites = (world: LiveSimulationState): number[] =>
-  listNodeStates(world, isMrecRegionState)
+export const listSurvivingMrecWrites = (world: LiveSimulationState<MrecStates>): number[] =>
+  world
+    .listStates('region')
     .flatMap(({ state }) => [
       ...Object.values(state.items),
       ...state.outbox.map((shipment) => shipment.version),
@@ -18,7 +15,7 @@ export const listSurvivingMrecWrites = (world: LiveSimulationState): number[] =>
     .flatMap((version) => [version.op, ...version.predecessors]);
 
 /** The properties of multi-Region eventual consistency, including two that it does not guarantee. */
-export const mrecProperties: Readonly<Record<string, CorrectnessProperty<MrecParams>>> = {
+export const mrecProperties: Readonly<Record<string, CorrectnessProperty<MrecParams, MrecStates>>> = {
   'strong reads are linearizable': { ...linearizableStrongReadsProperty, isGuaranteed: () => false },
   'read-your-writes within a Region': strongReadsSeeRegionWritesProperty,
   'no acknowledged write is lost': {
@@ -32,7 +29,7 @@ export const mrecProperties: Readonly<Record<string, CorrectnessProperty<MrecPar
       // A change is sent after the lag and resent every 120 ms. The factor of 8 covers the exponential tail.
       (params) => 8 * params.regionLag.mean + 380 + 4 * params.regionDelay.mean,
       (world) => {
-        const [first, ...others] = listNodeStates(world, isMrecRegionState).map(({ id, state }) => {
+        const [first, ...others] = world.listStates('region').map(({ id, state }) => {
           const versions = Object.values(state.items);
           return {
             id,

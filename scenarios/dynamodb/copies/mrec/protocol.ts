@@ -18,7 +18,6 @@ import {
   sendDynamoDbResponse,
   withAttemptIfNew,
 } from '../messages.ts';
-import { createStateKindTypeGuard } from '../properties.ts';
 import { logEvent } from './facts.ts';
 import type { MrecParams } from './params.ts';
 
@@ -50,7 +49,6 @@ interface MrecItemVersion {
 }
 
 export interface MrecRegionState {
-  readonly kind: 'region';
   readonly items: Readonly<Record<string, MrecItemVersion>>;
   /** The versions that other Regions have not confirmed yet. */
   readonly outbox: readonly Shipment[];
@@ -62,8 +60,6 @@ interface Shipment {
   readonly version: MrecItemVersion;
   readonly at: number;
 }
-
-export const isMrecRegionState = createStateKindTypeGuard<MrecRegionState>('region');
 
 /** The rules that a correct Region follows. Each mutant changes one of them. */
 export interface MrecRules {
@@ -105,7 +101,7 @@ export function createMrecRegionProtocol(
   return {
     start(_ctx, saved) {
       const stored = (saved as Disk | undefined) ?? { items: {}, outbox: [] };
-      const state: MrecRegionState = { kind: 'region', ...stored, seen: {} };
+      const state: MrecRegionState = { ...stored, seen: {} };
       return [
         state,
         setStateLabel('Region', formatItems(state.items)),

@@ -5,7 +5,6 @@ import {
   GLOBAL_TABLE_REGIONS,
   globalTableMetrics,
   oregonPartitionAndHealFaults,
-  regionalAppProtocol,
   regionStateStyles,
 } from '../global-tables.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
@@ -16,6 +15,7 @@ import { findMrecHighlightSpan, formatMrecHeadline } from './presentation.ts';
 import { mrecProperties } from './properties.ts';
 import { CORRECT_MREC_RULES, createMrecRegionProtocol } from './protocol.ts';
 import { mrecQuestionGenerators } from './question-generators.ts';
+import { mrecRoles } from './roles.ts';
 
 /**
  * Shows a global table with multi-Region eventual consistency: Regions respond on their own and converge
@@ -50,7 +50,7 @@ export const mrecGlobalTableScenario = defineVariant({
       faults: [{ at: 0, fault: 'clock', nodes: ['oregon'], offsetMs: 400, driftPpm: 0 }],
     },
   },
-  roles: { region: createMrecRegionProtocol(), 'region app': regionalAppProtocol },
+  roles: mrecRoles,
   actors: (params) => [
     ...createNodesWithRole('region', GLOBAL_TABLE_REGIONS),
     ...createDynamoDbAppNodes('region app', params),

@@ -4,17 +4,17 @@ import { AppOperationStats, StaleReadTracker } from '../metrics.ts';
 import { AcknowledgedPutTracker } from '../properties.ts';
 import { matchEvent } from './facts.ts';
 import { listSurvivingMrscWrites, listWritesInRegion } from './properties.ts';
-import { isMrscRegionState } from './state.ts';
+import type { MrscStates } from './roles.ts';
 
-export function createMrscMetricsCollector(): MetricsCollector {
+export function createMrscMetricsCollector(): MetricsCollector<MrscStates> {
   const operationStats = new AppOperationStats(ZEROED_GLOBAL_TABLE_METRICS);
   const reads = new StaleReadTracker();
   const puts = new AcknowledgedPutTracker();
   const locations = new RegionsByWriteTracker();
   return {
     eventKinds: ['invoke', 'return', 'note'],
-    changed(node, _before, after) {
-      if (isMrscRegionState(after)) locations.recordStored(listWritesInRegion(after), node);
+    changed({ role, node, after }) {
+      if (role === 'strong' && after) locations.recordStored(listWritesInRegion(after), node);
       return undefined;
     },
     event(event) {

@@ -5,18 +5,19 @@ import {
   RegionsByWriteTracker,
   strongReadsSeeRegionWritesProperty,
 } from '../global-tables.ts';
-import { AcknowledgedPutTracker, linearizableStrongReadsProperty, listNodeStates } from '../properties.ts';
-import { isMrscRegionState, type MrscRegionState } from './state.ts';
+import { AcknowledgedPutTracker, linearizableStrongReadsProperty } from '../properties.ts';
+import type { MrscStates } from './roles.ts';
+import type { MrscRegionState } from './state.ts';
 
 /** Lists the writes behind a Region's current values, including the earlier writes that they build on. */
 export const listWritesInRegion = ({ registers }: MrscRegionState): number[] =>
   Object.values(registers).flatMap(({ accepted }) => accepted.ops);
 
-export const listSurvivingMrscWrites = (world: LiveSimulationState): number[] =>
-  listNodeStates(world, isMrscRegionState).flatMap(({ state }) => listWritesInRegion(state));
+export const listSurvivingMrscWrites = (world: LiveSimulationState<MrscStates>): number[] =>
+  world.listStates('strong').flatMap(({ state }) => listWritesInRegion(state));
 
 /** The guarantees of multi-Region strong consistency. */
-export const mrscProperties: Readonly<Record<string, CorrectnessProperty<GlobalTableParams>>> = {
+export const mrscProperties: Readonly<Record<string, CorrectnessProperty<GlobalTableParams, MrscStates>>> = {
   'strong reads are linearizable': linearizableStrongReadsProperty,
   'read-your-writes within a Region': strongReadsSeeRegionWritesProperty,
   'acknowledged writes are in two Regions': {
@@ -28,8 +29,8 @@ export const mrscProperties: Readonly<Record<string, CorrectnessProperty<GlobalT
       const locations = new RegionsByWriteTracker();
       return {
         eventKinds: ['invoke', 'return'],
-        changed(node, _before, after) {
-          if (isMrscRegionState(after)) locations.recordStored(listWritesInRegion(after), node);
+        changed({ role, node, after }) {
+          if (role === 'strong' && after) locations.recordStored(listWritesInRegion(after), node);
           return undefined;
         },
         event(event) {

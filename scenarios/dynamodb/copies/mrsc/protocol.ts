@@ -54,7 +54,6 @@ export function createMrscRegionProtocol(
     start(_ctx, saved) {
       const slots = (saved as Disk | undefined) ?? {};
       const state: MrscRegionState = {
-        kind: 'strong',
         registers: slots,
         rounds: [],
         seen: {},

@@ -6,7 +6,6 @@ import {
   globalTableMetrics,
   globalTableParams,
   oregonPartitionAndHealFaults,
-  regionalAppProtocol,
   regionStateStyles,
 } from '../global-tables.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
@@ -15,6 +14,7 @@ import { createMrscMetricsCollector } from './metrics.ts';
 import { findFirstWriteSpan, formatMrscHeadline } from './presentation.ts';
 import { mrscProperties } from './properties.ts';
 import { createMrscRegionProtocol } from './protocol.ts';
+import { mrscRoles } from './roles.ts';
 import { CORRECT_MRSC_RULES } from './state.ts';
 
 /** Shows a global table with multi-Region strong consistency: Regions agree before they respond. */
@@ -36,7 +36,7 @@ export const mrscGlobalTableScenario = defineVariant({
       faults: oregonPartitionAndHealFaults,
     },
   },
-  roles: { strong: createMrscRegionProtocol(), 'region app': regionalAppProtocol },
+  roles: mrscRoles,
   actors: (params) => [
     ...createNodesWithRole('strong', GLOBAL_TABLE_REGIONS),
     ...createDynamoDbAppNodes('region app', params),

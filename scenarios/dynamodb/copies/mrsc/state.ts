@@ -8,7 +8,6 @@ import {
 import type { OperationValue } from '../../../../src/sim/trace.ts';
 import type { GlobalTableParams } from '../global-tables.ts';
 import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
-import { createStateKindTypeGuard } from '../properties.ts';
 
 /**
  * Models a global table with multi-Region strong consistency (MRSC) across three Regions. A write is stored
@@ -87,7 +86,6 @@ export interface PaxosRegister {
 const EMPTY_REGISTER: PaxosRegister = { promised: ZERO_BALLOT, accepted: NO_VALUE, writeStartedAt: 0 };
 
 export interface MrscRegionState {
-  readonly kind: 'strong';
   readonly registers: Readonly<Record<string, PaxosRegister>>;
   readonly rounds: readonly MrscPaxosRound[];
   readonly seen: LatestAttemptBySender;
@@ -138,8 +136,6 @@ export type MrscTimer = 'timeout' | 'again';
 export type MrscHandlerResult = HandlerResult<MrscRegionState, MrscMessage, MrscTimer>;
 export type MrscEffects = ProtocolEffect<MrscMessage, MrscTimer>[];
 export type MrscContext = NodeContext<GlobalTableParams>;
-
-export const isMrscRegionState = createStateKindTypeGuard<MrscRegionState>('strong');
 
 export const getPaxosRegister = (state: MrscRegionState, key: string): PaxosRegister =>
   state.registers[key] ?? EMPTY_REGISTER;

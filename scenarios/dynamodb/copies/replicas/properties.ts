@@ -6,7 +6,8 @@ import {
   linearizableStrongReadsProperty,
 } from '../properties.ts';
 import type { ReplicationGroupParams } from './params.ts';
-import { isPartitionReplicaState, type PartitionLogEntry } from './state.ts';
+import type { ReplicationGroupStates } from './roles.ts';
+import type { PartitionLogEntry } from './state.ts';
 
 /** The properties of eventually consistent reads are checked only if the run has such reads. */
 
@@ -16,7 +17,7 @@ const describeEntry = (entry: PartitionLogEntry) =>
   entry.op === 0 ? `the first entry of term ${entry.term}` : `${entry.key}=${entry.value}`;
 
 export const replicationGroupProperties: Readonly<
-  Record<string, CorrectnessProperty<ReplicationGroupParams>>
+  Record<string, CorrectnessProperty<ReplicationGroupParams, ReplicationGroupStates>>
 > = {
   'strong reads are linearizable': linearizableStrongReadsProperty,
   'no stale eventual reads': {
@@ -39,8 +40,8 @@ export const replicationGroupProperties: Readonly<
     description: 'No two replicas commit different entries at the same log index.',
     fold: () => ({
       start: [] as readonly PartitionLogEntry[],
-      changed(seen: readonly PartitionLogEntry[], node, _before, after) {
-        if (!isPartitionReplicaState(after)) return seen;
+      changed(seen: readonly PartitionLogEntry[], { role, node, after }) {
+        if (role !== 'replica' || !after) return seen;
         const committed = after.disk.log.slice(0, after.commit);
         const i = committed.findIndex((entry, index) => seen[index] && !isSameEntry(entry, seen[index]));
         if (i >= 0)
@@ -60,13 +61,8 @@ export const replicationGroupProperties: Readonly<
           puts.observe(event);
           return undefined;
         },
-        changed(node, before, after) {
-          if (
-            !isPartitionReplicaState(after) ||
-            !after.isServing ||
-            (isPartitionReplicaState(before) && before.isServing)
-          )
-            return undefined;
+        changed({ role, node, before, after }) {
+          if (role !== 'replica' || !after?.isServing || before?.isServing) return undefined;
           const ops = new Set(after.disk.log.map((entry) => entry.op));
           for (const [op, { process }] of puts.acknowledged)
             if (!ops.has(op))
@@ -80,8 +76,8 @@ export const replicationGroupProperties: Readonly<
     kind: 'sometimes',
     description: 'A new leader is elected before the old leader’s lease expires.',
     monitor: () => ({
-      changed: (node, _before, after) =>
-        isPartitionReplicaState(after) && after.role === 'leader' && !after.isServing
+      changed: ({ role, node, after }) =>
+        role === 'replica' && after?.role === 'leader' && !after.isServing
           ? `${node} is waiting for the old lease to expire`
           : undefined,
     }),

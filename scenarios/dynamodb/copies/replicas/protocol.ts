@@ -81,7 +81,6 @@ export function createPartitionReplicaProtocol(
       const first = getFirstNodeIdWithRole(ctx, 'replica');
       const disk = (saved as ReplicaDurableState | undefined) ?? { term: 1, votedFor: first, log: [] };
       const state: PartitionReplicaState = {
-        kind: 'replica',
         role: 'follower',
         disk,
         commit: 0,

@@ -3,19 +3,19 @@ import { defineVariant } from '../../../../src/sim/scenario-group.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
-import { replicationGroupAppProtocol } from './apps.ts';
 import { createReplicaMetricsCollector, replicationGroupMetrics } from './metrics.ts';
 import { replicationGroupParams } from './params.ts';
 import { findFailoverOrStaleReadSpan, formatReplicationGroupHeadline } from './presentation.ts';
 import { replicationGroupProperties } from './properties.ts';
 import { createPartitionReplicaProtocol } from './protocol.ts';
 import { replicaQuestionGenerators } from './question-generators.ts';
-import { CORRECT_REPLICATION_GROUP_RULES, isPartitionReplicaState } from './state.ts';
+import { type ReplicationGroupStates, replicationGroupRoles } from './roles.ts';
+import { CORRECT_REPLICATION_GROUP_RULES } from './state.ts';
 
-const selectReplicas = (isLeader: boolean) => (world: LiveSimulationState) =>
-  world.actors
-    .map(({ id }) => ({ id, state: world.state(id) as unknown }))
-    .filter(({ state }) => isPartitionReplicaState(state) && (state.role === 'leader') === isLeader)
+const selectReplicas = (isLeader: boolean) => (world: LiveSimulationState<ReplicationGroupStates>) =>
+  world
+    .listStates('replica')
+    .filter(({ state }) => (state.role === 'leader') === isLeader)
     .map(({ id }) => id);
 
 /** Shows the three replicas of one partition and what reads from them can return. */
@@ -76,7 +76,7 @@ export const replicationGroupScenario = defineVariant({
       ],
     },
   },
-  roles: { replica: createPartitionReplicaProtocol(), 'replica app': replicationGroupAppProtocol },
+  roles: replicationGroupRoles,
   actors: (params) => [
     ...createNodesWithRole('replica', ['az1', 'az2', 'az3']),
     ...createDynamoDbAppNodes('replica app', params),

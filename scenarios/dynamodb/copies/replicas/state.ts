@@ -6,7 +6,6 @@ import {
 } from '../../../../src/sim/protocol.ts';
 import type { OperationValue } from '../../../../src/sim/trace.ts';
 import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
-import { createStateKindTypeGuard } from '../properties.ts';
 import type { ReplicationGroupParams } from './params.ts';
 
 /**
@@ -64,7 +63,6 @@ export interface ReplicaDurableState {
 }
 
 export interface PartitionReplicaState {
-  readonly kind: 'replica';
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly disk: ReplicaDurableState;
   readonly commit: number;
@@ -112,8 +110,6 @@ export type PartitionReplicaHandlerResult = HandlerResult<
 >;
 export type DynamoDbReplicaEffects = ProtocolEffect<ReplicationGroupMessage, PartitionReplicaTimer>[];
 export type PartitionReplicaContext = NodeContext<ReplicationGroupParams>;
-
-export const isPartitionReplicaState = createStateKindTypeGuard<PartitionReplicaState>('replica');
 
 /** Returns the value of `key` after the first `commit` log entries, or null if it was never written. */
 export function getCommittedValue(

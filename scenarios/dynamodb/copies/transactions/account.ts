@@ -12,7 +12,6 @@ import {
   sendDynamoDbResponse,
   withAttemptIfNew,
 } from '../messages.ts';
-import { createStateKindTypeGuard } from '../properties.ts';
 import { logEvent } from './facts.ts';
 import {
   type DynamoDbTransactionMessage,
@@ -27,7 +26,6 @@ import type { DynamoDbTransactionParams } from './params.ts';
  * partition.
  */
 export interface AccountItemState {
-  readonly kind: 'account';
   readonly balance: number;
   readonly openingBalance: number;
   /** The number of writes applied to the item. */
@@ -51,15 +49,13 @@ interface PreparedTransaction {
   readonly newBalance: number;
 }
 
-export const isAccountItemState = createStateKindTypeGuard<AccountItemState>('account');
-
 export interface AccountItemRules {
   /** An item that is prepared for one transaction rejects all others. */
   readonly rejectsConflicts: boolean;
 }
 export const CORRECT_ACCOUNT_RULES: AccountItemRules = { rejectsConflicts: true };
 
-type Disk = Omit<AccountItemState, 'kind' | 'seen'>;
+type Disk = Omit<AccountItemState, 'seen'>;
 type AccountStep = HandlerResult<AccountItemState, DynamoDbTransactionMessage, never>;
 
 export function createAccountItemProtocol(
@@ -73,7 +69,7 @@ export function createAccountItemProtocol(
 > {
   const showBalance = (state: AccountItemState) =>
     setStateLabel(state.pending.length > 0 ? 'prepared' : 'item', `${state.balance}`);
-  const toDisk = ({ kind: _kind, seen: _seen, ...stored }: AccountItemState): Disk => stored;
+  const toDisk = ({ seen: _seen, ...stored }: AccountItemState): Disk => stored;
   const finishTransaction = (
     state: AccountItemState,
     tx: string,
@@ -111,7 +107,7 @@ export function createAccountItemProtocol(
         pending: [],
         outcomes: {},
       };
-      const state: AccountItemState = { kind: 'account', ...stored, seen: {} };
+      const state: AccountItemState = { ...stored, seen: {} };
       return [state, showBalance(state)];
     },
     onMessage: {

@@ -32,7 +32,6 @@ import type { DynamoDbTransactionParams } from './params.ts';
  * ledger table.
  */
 export interface TransactionCoordinatorState {
-  readonly kind: 'coordinator';
   readonly ledger: Readonly<Record<string, TransactionLedgerEntry>>;
   /** The latest timestamp assigned to a transaction. No timestamp is assigned twice. */
   readonly lastTimestampUs: number;
@@ -248,7 +247,6 @@ export function createTransactionCoordinatorProtocol(
     start(ctx, saved) {
       const stored = (saved as Disk | undefined) ?? { ledger: {}, lastTimestampUs: ctx.clockUs };
       const state: TransactionCoordinatorState = {
-        kind: 'coordinator',
         ...stored,
         reads: {},
         waiting: {},

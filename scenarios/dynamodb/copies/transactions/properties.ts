@@ -1,9 +1,9 @@
 import { getElementOrThrow } from '../../../../src/lib/invariants.ts';
 import type { CorrectnessProperty } from '../../../../src/sim/scenario.ts';
-import { createSettledEndOfRunMonitor, listNodeStates } from '../properties.ts';
-import { isAccountItemState } from './account.ts';
+import { createSettledEndOfRunMonitor } from '../properties.ts';
 import { matchEvent } from './facts.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';
+import type { DynamoDbTransactionStates } from './roles.ts';
 
 /**
  * For each item, the balance change of every finished transaction. A change of 0 means that it was canceled.
@@ -15,7 +15,7 @@ const createConsistentSumProperty = (
   f: 'transact-get' | 'get-each',
   description: string,
   isGuaranteed: boolean,
-): CorrectnessProperty<DynamoDbTransactionParams> => ({
+): CorrectnessProperty<DynamoDbTransactionParams, DynamoDbTransactionStates> => ({
   kind: 'always',
   description,
   isGuaranteed: () => isGuaranteed,
@@ -37,16 +37,15 @@ const createConsistentSumProperty = (
 });
 
 export const dynamoDbTransactionProperties: Readonly<
-  Record<string, CorrectnessProperty<DynamoDbTransactionParams>>
+  Record<string, CorrectnessProperty<DynamoDbTransactionParams, DynamoDbTransactionStates>>
 > = {
   atomicity: {
     kind: 'always',
     description: 'A transaction is never applied to one item and canceled on another.',
     fold: () => ({
       start: {} as OutcomesByItem,
-      changed(seen: OutcomesByItem, node, before, after) {
-        if (!isAccountItemState(after) || (isAccountItemState(before) && before.outcomes === after.outcomes))
-          return seen;
+      changed(seen: OutcomesByItem, { role, node, before, after }) {
+        if (role !== 'account' || !after || before?.outcomes === after.outcomes) return seen;
         for (const [tx, delta] of Object.entries(after.outcomes))
           for (const [other, outcomes] of Object.entries(seen))
             if (other !== node && tx in outcomes && (outcomes[tx] === 0) !== (delta === 0)) {
@@ -62,8 +61,8 @@ export const dynamoDbTransactionProperties: Readonly<
     description: 'Each item’s balance equals its opening balance plus all the transactions applied to it.',
     fold: () => ({
       start: null,
-      changed(seen, node, _before, after) {
-        if (!isAccountItemState(after)) return seen;
+      changed(seen, { role, node, after }) {
+        if (role !== 'account' || !after) return seen;
         const sum = Object.values(after.outcomes).reduce(
           (total, delta) => total + delta,
           after.openingBalance,
@@ -80,8 +79,8 @@ export const dynamoDbTransactionProperties: Readonly<
     isGuaranteed: (params) => params.tokens === 'same' && params.tokenMinutes * 60_000 > params.copiesMs,
     fold: () => ({
       start: null,
-      changed(seen, node, _before, after) {
-        if (!isAccountItemState(after)) return seen;
+      changed(seen, { role, node, after }) {
+        if (role !== 'account' || !after) return seen;
         const applied = Object.entries(after.outcomes).flatMap(([tx, delta]) =>
           delta === 0 ? [] : [tx.replace(/\..*/, '')],
         );
@@ -108,7 +107,7 @@ export const dynamoDbTransactionProperties: Readonly<
     monitor: createSettledEndOfRunMonitor(
       (params) => 60 + 20 * params.azDelay.mean,
       (world) => {
-        const stuck = listNodeStates(world, isAccountItemState).find(({ state }) => state.pending.length > 0);
+        const stuck = world.listStates('account').find(({ state }) => state.pending.length > 0);
         return stuck && `${stuck.id} is still prepared for ${getElementOrThrow(stuck.state.pending, 0).tx}`;
       },
     ),

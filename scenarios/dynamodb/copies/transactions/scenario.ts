@@ -3,7 +3,6 @@ import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles } from '../presentation.ts';
 import { CORRECT_ACCOUNT_RULES, createAccountItemProtocol } from './account.ts';
-import { bankingAppProtocol } from './apps.ts';
 import { CORRECT_COORDINATOR_RULES, createTransactionCoordinatorProtocol } from './coordinator.ts';
 import { createTransactionMetricsCollector, transactionMetrics } from './metrics.ts';
 import { ACCOUNT_IDS, dynamoDbTransactionParams } from './params.ts';
@@ -14,6 +13,7 @@ import {
 } from './presentation.ts';
 import { dynamoDbTransactionProperties } from './properties.ts';
 import { transactionQuestionGenerators } from './question-generators.ts';
+import { dynamoDbTransactionRoles } from './roles.ts';
 
 /** Shows transactions across three items, each in its own partition. */
 export const dynamoDbTransactionsScenario = defineVariant({
@@ -47,11 +47,7 @@ export const dynamoDbTransactionsScenario = defineVariant({
       ],
     },
   },
-  roles: {
-    coordinator: createTransactionCoordinatorProtocol(),
-    account: createAccountItemProtocol(),
-    'transaction app': bankingAppProtocol,
-  },
+  roles: dynamoDbTransactionRoles,
   actors: (params) => [
     ...createNodesWithRole('coordinator', ['tc1', 'tc2']),
     ...createNodesWithRole('account', ACCOUNT_IDS),

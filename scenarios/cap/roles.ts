@@ -1,0 +1,43 @@
+import { createRetryingClient } from '../../src/sim/client.ts';
+import type { NodeContext } from '../../src/sim/protocol.ts';
+import type { StatesByRole } from '../../src/sim/scenario.ts';
+import { pickRandomElement } from '../../src/sim/selection.ts';
+import { createApReplicaProtocol } from './ap-replica.ts';
+import { createCpReplicaProtocol } from './cp-replica.ts';
+import type { CapParams } from './params.ts';
+
+const KEYS = ['x', 'y', 'z'];
+
+/**
+ * Each client talks only to its nearby replica, so the run shows whether that one replica stays available.
+ */
+const clientProtocol = createRetryingClient<CapParams>({
+  servers: listReplicas,
+  preferredServer: (ctx) => getHomeReplica(ctx.nodeId, ctx.params.nodes, ctx.params.clients),
+  thinkTime: (params) => params.think,
+  retryMs: (params) => params.clientTimeout,
+  timeoutMs: (params) => params.clientTimeout,
+  failover: 'up',
+  nextOperation(ctx, _n, op) {
+    if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * 1000) return undefined;
+    const key = pickRandomElement(ctx, KEYS.slice(0, ctx.params.keys));
+    const isWrite = ctx.random() < ctx.params.writes;
+    return isWrite ? { f: 'put', key, value: op } : { f: 'get', key, value: null };
+  },
+});
+
+function listReplicas(ctx: NodeContext<CapParams>): readonly string[] {
+  return ctx.nodesWithRole(ctx.params.mode === 'cp' ? 'quorum' : 'eventual');
+}
+
+/** Spreads clients evenly over the replicas, so that a partition leaves some on each side. */
+const getHomeReplica = (name: string, nodes: number, clientCount: number): string =>
+  `n${1 + Math.floor(((Number(name.slice(1)) - 1) * nodes) / Math.max(1, clientCount))}`;
+
+export const capRoles = {
+  quorum: createCpReplicaProtocol(),
+  eventual: createApReplicaProtocol(),
+  client: clientProtocol,
+};
+
+export type CapStates = StatesByRole<typeof capRoles>;

@@ -1,0 +1,7 @@
+import type { StatesByRole } from '../../../../src/sim/scenario.ts';
+import { regionalAppProtocol } from '../global-tables.ts';
+import { createMrecRegionProtocol } from './protocol.ts';
+
+export const mrecRoles = { region: createMrecRegionProtocol(), 'region app': regionalAppProtocol };
+
+export type MrecStates = StatesByRole<typeof mrecRoles>;

@@ -1,0 +1,7 @@
+import type { StatesByRole } from '../../../../src/sim/scenario.ts';
+import { regionalAppProtocol } from '../global-tables.ts';
+import { createMrscRegionProtocol } from './protocol.ts';
+
+export const mrscRoles = { strong: createMrscRegionProtocol(), 'region app': regionalAppProtocol };
+
+export type MrscStates = StatesByRole<typeof mrscRoles>;

@@ -1,0 +1,7 @@
+import type { StatesByRole } from '../../src/sim/scenario.ts';
+import { clientProtocol } from './client.ts';
+import { createServerProtocol } from './server.ts';
+
+export const isolationRoles = { client: clientProtocol, database: createServerProtocol() };
+
+export type IsolationStates = StatesByRole<typeof isolationRoles>;

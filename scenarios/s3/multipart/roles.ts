@@ -1,0 +1,11 @@
+import type { StatesByRole } from '../../../src/sim/scenario.ts';
+import { createMultipartBucketProtocol } from './bucket.ts';
+import { multipartUploaderProtocol, objectPollerProtocol } from './uploader.ts';
+
+export const multipartRoles = {
+  vault: createMultipartBucketProtocol(),
+  uploader: multipartUploaderProtocol,
+  viewer: objectPollerProtocol,
+};
+
+export type MultipartStates = StatesByRole<typeof multipartRoles>;
