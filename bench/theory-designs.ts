@@ -74,7 +74,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
         [
           'refused',
           findComponent(result, 'a').refused / findComponent(result, 'a').visits,
-          queue === 0 ? computeErlangB(12, 10) : solveMmckQueue(80, 0.15, 10, 15).rejected,
+          queue === 0 ? computeErlangB(12, 10) : solveMmckQueue(80, 0.15, 10, 15).rejectedShare,
           2,
         ],
       ],

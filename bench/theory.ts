@@ -140,7 +140,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     assumes: 'Poisson calls, exponential times',
     settings: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
     metric: 'rejected_share',
-    theory: finiteQueue.rejected,
+    theory: finiteQueue.rejectedShare,
     tolerance: 0.04,
   },
   {
@@ -149,7 +149,7 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     assumes: 'as above',
     settings: createQueueParams({ rate: 18, meanMs: 500, servers: 10, queue: 6, seconds: 40_000 }),
     metric: 'waited_share',
-    theory: finiteQueue.waited,
+    theory: finiteQueue.waitedShare,
     tolerance: 0.02,
   },
   {

@@ -22,7 +22,7 @@ interface CartRead {
   readonly cart: OperationValue;
   readonly adds: readonly RequestWithVectorClock[];
   readonly removes: readonly RequestWithVectorClock[];
-  mustKnow(change: RequestWithVectorClock, at: RequestWithVectorClock): boolean;
+  mustHaveSeen(change: RequestWithVectorClock, at: RequestWithVectorClock): boolean;
 }
 
 /** How long a change may take to reach every replica when nothing fails. */
@@ -42,7 +42,7 @@ const defineReadProperty = (
     let horizonUs = 0;
     /** With a slow disk, a crash may lose a change that was never acknowledged. */
     const possiblyLost = new Set<RequestWithVectorClock>();
-    const mustKnow = (change: RequestWithVectorClock, at: RequestWithVectorClock) =>
+    const mustHaveSeen = (change: RequestWithVectorClock, at: RequestWithVectorClock) =>
       !possiblyLost.has(change) &&
       change.arrivedAtUs < (change.node === at.node ? at.arrivedAtUs : (convergedUpToUs.get(at) ?? 0));
     return createServedRequestMonitor(
@@ -59,7 +59,7 @@ const defineReadProperty = (
           cart,
           adds: filterByOperation('add'),
           removes: filterByOperation('remove'),
-          mustKnow,
+          mustHaveSeen,
         });
       },
       { onFault: (fault) => stablePeriod.observe(fault) },
@@ -72,7 +72,7 @@ const getItems = (cart: OperationValue): readonly OperationValue[] => (Array.isA
 export const noAddLostProperty = defineReadProperty(
   'An item stays in the cart as long as it has an add that no remove has observed (Shapiro et al. 2011, §3.3.5).',
   () =>
-    ({ read, cart, adds, removes, mustKnow }) => {
+    ({ read, cart, adds, removes, mustHaveSeen }) => {
       if (!Array.isArray(cart))
         return `${read.node} returned an invalid cart: a read must return an array of items, but it returned ${formatSubmissionValue(cart)}`;
       const findVisibleRemoves = (add: RequestWithVectorClock) =>
@@ -80,7 +80,7 @@ export const noAddLostProperty = defineReadProperty(
       const lost = adds.findLast(
         (add) =>
           !cart.includes(add.key) &&
-          mustKnow(add, read) &&
+          mustHaveSeen(add, read) &&
           !findVisibleRemoves(add).some((remove) => happenedBefore(add, remove)),
       );
       if (!lost) return undefined;
@@ -99,13 +99,13 @@ export const noAddLostProperty = defineReadProperty(
 export const removedItemsStayRemovedProperty = defineReadProperty(
   'An item leaves the cart once every one of its adds has been observed by a remove.',
   () =>
-    ({ read, cart, adds, removes, mustKnow }) => {
+    ({ read, cart, adds, removes, mustHaveSeen }) => {
       for (const item of getItems(cart)) {
         const matchingRemoves = adds
           .filter((add) => add.key === item && happenedBefore(add, read))
           .map((add) =>
             removes.findLast(
-              (remove) => remove.key === item && mustKnow(add, remove) && mustKnow(remove, read),
+              (remove) => remove.key === item && mustHaveSeen(add, remove) && mustHaveSeen(remove, read),
             ),
           );
         if (matchingRemoves.includes(undefined)) continue;
@@ -125,9 +125,9 @@ export const replicasAgreeProperty = defineReadProperty(
   'Replicas that have received the same changes return the same cart (Shapiro et al. 2011, §2.3).',
   () => {
     const firstReads = new Map<number, { read: RequestWithVectorClock; items: string[] }>();
-    return ({ read, cart, adds, removes, mustKnow }) => {
+    return ({ read, cart, adds, removes, mustHaveSeen }) => {
       const changes = [...adds, ...removes];
-      if (!changes.every((change) => mustKnow(change, read))) return undefined;
+      if (!changes.every((change) => mustHaveSeen(change, read))) return undefined;
       const items = getItems(cart).map(formatSubmissionValue);
       const other = firstReads.get(changes.length) ?? { read, items };
       firstReads.set(changes.length, other);

@@ -113,7 +113,7 @@ export default defineRuleMonitorGrader({
       Appended: { style: 'grant', legend: 'appended' },
       Conflict: { style: 'bad', legend: 'conflict' },
     },
-    tracks: [
+    charts: [
       {
         title: 'balance',
         unit: '',
@@ -121,7 +121,7 @@ export default defineRuleMonitorGrader({
           name,
           legend: name,
           tone: i === 0 ? 'strong' : 'secondary',
-          as: 'step',
+          chartType: 'step',
         })),
       },
     ],

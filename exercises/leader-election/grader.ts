@@ -23,7 +23,7 @@ import { intParam, numberParam } from '../../src/sim/params.ts';
 const params = {
   nodes: intParam({ description: 'number of nodes', default: 5, min: 1, max: 5, unit: 'nodes' }),
   ...defineNetworkAndDiskParams(8000),
-  patience: numberParam({
+  livenessTimeout: numberParam({
     description: 'time allowed to elect a leader after the last fault',
     default: 3000,
     min: 1,

@@ -14,7 +14,7 @@ const callLockServer = (ctx: ClientContext, f: string, token: OperationValue) =>
   callAndWait(ctx, 'lock', { f, key: 'lock', value: token }, REQUEST_TIMEOUT_MS, {
     f,
     key: token === null ? '' : 'token',
-    refusable: f !== 'release',
+    canBeRejected: f !== 'release',
     value: token,
   });
 
@@ -29,7 +29,7 @@ function* incrementCounter(ctx: ClientContext, token: number): ClientScript<bool
     ? yield* callAndWait(ctx, 'store', { f: 'read', key, value: token }, REQUEST_TIMEOUT_MS, {
         f: 'read',
         key: '',
-        refusable: true,
+        canBeRejected: true,
         value: null,
       })
     : 0;
@@ -41,7 +41,7 @@ function* incrementCounter(ctx: ClientContext, token: number): ClientScript<bool
     (yield* callAndWait(ctx, 'store', { f: 'write', key, value: { token, value } }, REQUEST_TIMEOUT_MS, {
       f: 'write',
       key: '',
-      refusable: true,
+      canBeRejected: true,
       value,
     })) === true
   );

@@ -40,7 +40,7 @@ export const params = {
     unit: 'ms',
   }),
   ...defineNetworkAndDiskParams(8000),
-  patience: numberParam({
+  livenessTimeout: numberParam({
     description: 'time allowed to elect a leader after the last fault',
     default: 3000,
     min: 1,

@@ -155,13 +155,13 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
     else if (kind === 'undo' && (k >= SAGA_PIVOT_STEP || stepsInEffect.includes(SAGA_PIVOT_STEP)))
       this.#report(
         'no compensation after the pivot',
-        `An order was compensated after the pivot: "${getSagaStep(k).undo}" ran for ${saga} after the courier was booked`,
+        `An order was compensated after the pivot: "${getSagaStep(k).compensationName}" ran for ${saga} after the courier was booked`,
         op,
       );
     else if (kind === 'undo' && laterSteps.length > 0)
       this.#report(
         'compensations run in reverse order',
-        `Compensations ran out of order: "${getSagaStep(k).undo}" ran for ${saga} with ${formatStepNames(laterSteps)} still in effect`,
+        `Compensations ran out of order: "${getSagaStep(k).compensationName}" ran for ${saga} with ${formatStepNames(laterSteps)} still in effect`,
         op,
       );
   }

@@ -34,7 +34,7 @@ const adaptedService: typeof baseService = {
       const [state, ...effects] = baseService.onTimer.commit(...args);
       return [
         state,
-        ...effects.map((effect) => (effect.do === 'save' ? saveToDisk(effect.disk, 0) : effect)),
+        ...effects.map((effect) => (effect.do === 'save-to-disk' ? saveToDisk(effect.disk, 0) : effect)),
       ];
     },
   },

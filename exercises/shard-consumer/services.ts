@@ -154,7 +154,7 @@ const createUnownedLeases = (split: boolean): LeaseTableState => ({
     ended: false,
     children: [],
   })),
-  by: {},
+  checkpointWriters: {},
 });
 const leaseWriteSchema = z.object({ shard, counter: countSchema });
 

@@ -88,11 +88,11 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
           `A participant was left in doubt: ${[...inDoubt].join(', ')} voted yes on ${id} and never got a decision`,
           request.op,
         );
-    const { disk } = requireDefined(world.getState('server'), 'the running coordinator');
-    if (disk > MAX_VALUES_ON_DISK)
+    const { diskValueCount } = requireDefined(world.getState('server'), 'the running coordinator');
+    if (diskValueCount > MAX_VALUES_ON_DISK)
       this.#report(
         'finished transactions are forgotten',
-        `The log was not cleaned up: the coordinator ended with ${disk} values on disk, and the limit is ${MAX_VALUES_ON_DISK}`,
+        `The log was not cleaned up: the coordinator ended with ${diskValueCount} values on disk, and the limit is ${MAX_VALUES_ON_DISK}`,
       );
   }
 

@@ -3,8 +3,8 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** The structured data attached to this scenario's trace notes. */
 type BulkheadEventData =
   /** A dependency became slow. */
-  | { readonly eventType: 'slow' }
+  | { readonly eventType: 'slow down' }
   /** The service started to reject calls to the `catalog` dependency. */
-  | { readonly eventType: 'refuse' };
+  | { readonly eventType: 'start rejecting' };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<BulkheadEventData>();

@@ -33,19 +33,19 @@ export interface BulkheadServiceState {
 
 export function createBulkheadProtocol(
   rules: BulkheadRules,
-): Protocol<BulkheadServiceState, never, 'slice', BulkheadParams> {
+): Protocol<BulkheadServiceState, never, 'timeSlice', BulkheadParams> {
   return {
     start(ctx) {
       const sliceUs = Math.max(1000, Math.floor((ctx.params.simSeconds * 1e6) / SAMPLES_PER_RUN));
       return [
         { service: new BulkheadService(ctx, rules), sliceUs, status: 'serving' },
         setStateLabel('serving'),
-        setTimer('slice', sliceUs),
+        setTimer('timeSlice', sliceUs),
       ];
     },
     onMessage: {},
     onTimer: {
-      slice(state, ctx) {
+      timeSlice(state, ctx) {
         const service = state.service;
         service.advance(ctx.uptimeUs);
         service.auditor.checkPermitBalance(service.now, service.permitsInUse);
@@ -63,7 +63,7 @@ export function createBulkheadProtocol(
           (catalogRejections + reportsRejections) * (state.status === 'shedding' ? 50 : 15) >
           service.sliceArrivals[CATALOG_DEPENDENCY_INDEX];
         const status = isRejectingCatalog ? 'rejecting' : isShedding ? 'shedding' : 'serving';
-        const effects: ProtocolEffect<never, 'slice'>[] = [
+        const effects: ProtocolEffect<never, 'timeSlice'>[] = [
           recordSample('catalog in use', service.countInFlight(CATALOG_DEPENDENCY_INDEX)),
           recordSample(
             'catalog served',
@@ -93,12 +93,12 @@ export function createBulkheadProtocol(
             effects.push(
               logEvent(
                 `starts rejecting calls to catalog; catalog holds ${service.countInFlight(CATALOG_DEPENDENCY_INDEX)} permits and reports holds ${service.countInFlight(REPORTS_DEPENDENCY_INDEX)}`,
-                { eventType: 'refuse' },
+                { eventType: 'start rejecting' },
               ),
             );
           else if (state.status === 'rejecting') effects.push(addTraceNote('accepts calls to catalog again'));
         }
-        return [{ ...state, status }, ...effects, setTimer('slice', state.sliceUs)];
+        return [{ ...state, status }, ...effects, setTimer('timeSlice', state.sliceUs)];
       },
     },
   };
@@ -108,7 +108,7 @@ export function createBulkheadProtocol(
 export const dependencyHealthDisplayProtocol: Protocol<
   { readonly slow: boolean },
   never,
-  'slow' | 'well',
+  'slowDown' | 'recover',
   BulkheadParams
 > = {
   start(ctx) {
@@ -122,22 +122,22 @@ export const dependencyHealthDisplayProtocol: Protocol<
       { slow: false },
       setStateLabel('healthy'),
       ...(becomesSlow
-        ? [setTimer('slow', params.slowFrom * 1e6), setTimer('well', params.slowUntil * 1e6)]
+        ? [setTimer('slowDown', params.slowFrom * 1e6), setTimer('recover', params.slowUntil * 1e6)]
         : []),
     ];
   },
   onMessage: {},
   onTimer: {
-    slow: (_state, ctx) => [
+    slowDown: (_state, ctx) => [
       { slow: true },
       setStateLabel('slow', describeDurationDistribution(ctx.params.slowService.text)),
       logEvent(
         `slows down, and calls now take ${describeDurationDistribution(ctx.params.slowService.text)}`,
         {
-          eventType: 'slow',
+          eventType: 'slow down',
         },
       ),
     ],
-    well: () => [{ slow: false }, setStateLabel('healthy'), addTraceNote('recovers')],
+    recover: () => [{ slow: false }, setStateLabel('healthy'), addTraceNote('recovers')],
   },
 };

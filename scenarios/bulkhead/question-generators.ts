@@ -10,8 +10,8 @@ const sharedPoolQuestion: QuestionGenerator<BulkheadParams> = {
   level: 3,
   preset: 'shared-pool-collapse',
   generate(run) {
-    const [slow] = findEvents(run, 'slow');
-    const [firstRejection] = findEvents(run, 'refuse');
+    const [slow] = findEvents(run, 'slow down');
+    const [firstRejection] = findEvents(run, 'start rejecting');
     const rejectedShare = run.metrics.rejected_share ?? 0;
     if (!slow || !firstRejection || rejectedShare === 0) return undefined;
     const params = run.params;
@@ -23,26 +23,26 @@ const sharedPoolQuestion: QuestionGenerator<BulkheadParams> = {
       choices: [
         {
           text: 'Many are rejected as the pool is exhausted',
-          right: true,
-          why: `The reports service now needs ${permitsNeeded} permits (rate × latency). Calls to catalog start being rejected at ${formatUsAsSeconds(firstRejection.at)}, and ${(rejectedShare * 100).toFixed(0)}% are rejected over the run.`,
+          isCorrect: true,
+          explanation: `The reports service now needs ${permitsNeeded} permits (rate × latency). Calls to catalog start being rejected at ${formatUsAsSeconds(firstRejection.at)}, and ${(rejectedShare * 100).toFixed(0)}% are rejected over the run.`,
         },
         {
           text: 'They keep their normal latency and error rate',
-          right: false,
-          why: 'Calls to catalog need permits too, and the slow calls hold all of them.',
+          isCorrect: false,
+          explanation: 'Calls to catalog need permits too, and the slow calls hold all of them.',
         },
         {
           text: 'Their latency rises as they queue, but all succeed',
-          right: false,
-          why:
+          isCorrect: false,
+          explanation:
             params.queue + params.otherQueue === 0
               ? 'This pool has no queue to wait in.'
               : 'The queue is bounded, and it fills up.',
         },
         {
           text: 'They get priority while calls to reports are shed',
-          right: false,
-          why: 'A shared pool treats calls to both dependencies the same way.',
+          isCorrect: false,
+          explanation: 'A shared pool treats calls to both dependencies the same way.',
         },
       ],
       explanation: `By Little’s law, concurrency = rate × latency. At ${params.otherRate} calls per second and ${params.slowService.mean / 1000} s per call, reports needs ${permitsNeeded} permits, which is more than the pool has. A separate pool for each dependency limits the blast radius.`,
@@ -64,21 +64,21 @@ const littlesLawQuestion: QuestionGenerator<BulkheadParams> = {
       until: run.durationUs * 0.2,
       prompt: `The catalog service gets ${params.arrivals.rate} calls per second, and each takes ${params.service.mean} ms on average. If no call is rejected, how many permits are in use on average?`,
       choices: [
-        { text: `${load}`, right: true, why: 'By Little’s law, concurrency = rate × latency.' },
+        { text: `${load}`, isCorrect: true, explanation: 'By Little’s law, concurrency = rate × latency.' },
         {
           text: `${params.servers}`,
-          right: false,
-          why: `That is the pool size, which includes headroom. Even so, ${(rejectedShare * 100).toFixed(1)}% of calls find the pool full.`,
+          isCorrect: false,
+          explanation: `That is the pool size, which includes headroom. Even so, ${(rejectedShare * 100).toFixed(1)}% of calls find the pool full.`,
         },
         {
           text: `${params.arrivals.rate}`,
-          right: false,
-          why: 'That is the arrival rate. Each call holds a permit for only a fraction of a second.',
+          isCorrect: false,
+          explanation: 'That is the arrival rate. Each call holds a permit for only a fraction of a second.',
         },
         {
           text: `${Math.max(1, Math.round(load / 10))}`,
-          right: false,
-          why: 'This is off by a factor of 10. Check the conversion from milliseconds to seconds.',
+          isCorrect: false,
+          explanation: 'This is off by a factor of 10. Check the conversion from milliseconds to seconds.',
         },
       ],
       explanation:

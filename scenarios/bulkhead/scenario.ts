@@ -221,24 +221,24 @@ export default defineScenario({
       slow: { tone: 'accent', legend: 'slow dependency' },
     },
     messages: {},
-    tracks: [
+    charts: [
       {
         title: 'permits in use',
         unit: 'calls in flight',
         series: [
-          { name: 'catalog in use', legend: 'catalog', tone: 'strong', as: 'line' },
-          { name: 'reports in use', legend: 'reports', tone: 'accent', as: 'line' },
-          { name: 'permits', legend: 'catalog’s limit', tone: 'quiet', as: 'step' },
-          { name: 'shared permits', legend: 'shared limit', tone: 'quiet', as: 'step' },
+          { name: 'catalog in use', legend: 'catalog', tone: 'strong', chartType: 'line' },
+          { name: 'reports in use', legend: 'reports', tone: 'accent', chartType: 'line' },
+          { name: 'permits', legend: 'catalog’s limit', tone: 'quiet', chartType: 'step' },
+          { name: 'shared permits', legend: 'shared limit', tone: 'quiet', chartType: 'step' },
         ],
       },
       {
         title: 'calls',
         unit: 'per second',
         series: [
-          { name: 'catalog served', legend: 'catalog served', tone: 'good', as: 'area' },
-          { name: 'catalog rejected', legend: 'catalog rejected', tone: 'bad', as: 'line' },
-          { name: 'reports rejected', legend: 'reports rejected', tone: 'accent', as: 'line' },
+          { name: 'catalog served', legend: 'catalog served', tone: 'good', chartType: 'area' },
+          { name: 'catalog rejected', legend: 'catalog rejected', tone: 'bad', chartType: 'line' },
+          { name: 'reports rejected', legend: 'reports rejected', tone: 'accent', chartType: 'line' },
         ],
       },
       {
@@ -249,7 +249,7 @@ export default defineScenario({
       {
         title: 'queue depth',
         unit: 'calls',
-        series: [{ name: 'waiting', legend: 'queued for catalog', tone: 'secondary', as: 'area' }],
+        series: [{ name: 'waiting', legend: 'queued for catalog', tone: 'secondary', chartType: 'area' }],
         limit: { legend: 'queue capacity', param: 'queue' },
       },
     ],

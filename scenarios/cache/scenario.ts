@@ -17,8 +17,8 @@ export default mergeVariantsIntoScenario(
     ],
     warnings: [
       { metric: 'stale_reads', text: 'stale reads' },
-      { metric: 'scan_hit_ratio_drop', above: 0.1, text: 'LRU hit ratio fell' },
-      { metric: 'shift_hit_ratio_drop', above: 0.1, text: 'LFU hit ratio fell' },
+      { metric: 'scan_hit_ratio_drop', threshold: 0.1, text: 'LRU hit ratio fell' },
+      { metric: 'shift_hit_ratio_drop', threshold: 0.1, text: 'LFU hit ratio fell' },
     ],
     faultModel: NON_BYZANTINE_FAULTS,
     describeNode,

@@ -51,7 +51,7 @@ export interface VectorClockedVersion {
 export interface ApReplicaState {
   /** The concurrent versions of each key. A key has more than one only when there is a conflict. */
   readonly data: Readonly<Record<string, readonly VectorClockedVersion[]>>;
-  readonly seen: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 /** The protocol rules that a mutant can disable or replace. */
@@ -89,13 +89,13 @@ export function createApReplicaProtocol(
       const data = (disk as ApReplicaState['data'] | undefined) ?? {};
       const effects: Effects = [setReplicaDataLabel('serving', formatData(data))];
       if (rules.hasAntiEntropy) effects.push(scheduleSync(ctx));
-      return [{ data, seen: {} }, ...effects];
+      return [{ data, latestAttempts: {} }, ...effects];
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = recordAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const deduplicatedState = { ...state, seen };
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const deduplicatedState = { ...state, latestAttempts };
         if (!rules.canAnswerLocally) return [deduplicatedState, sendRejection(from, message, null)];
         const versions = state.data[message.key] ?? [];
         if (message.f === 'get')
@@ -214,7 +214,7 @@ function reportConflicts(
       const lost = `${key}=${version.value}`;
       effects.push(
         logEvent(`overwrites ${lost} with ${kept} from ${from}, which has a later timestamp`, {
-          eventType: 'drop',
+          eventType: 'discard version',
           lost,
           kept,
           from,

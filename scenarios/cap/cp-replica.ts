@@ -58,7 +58,7 @@ const isNewerAbdVersion = (a: AbdVersion, b: AbdVersion): boolean =>
 export interface CpReplicaState {
   readonly data: Readonly<Record<string, AbdVersion>>;
   readonly rounds: readonly AbdOperation[];
-  readonly seen: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
   /** Whether the last request that this replica coordinated failed to reach a majority. */
   readonly isRefusing: boolean;
 }
@@ -154,15 +154,15 @@ export function createCpReplicaProtocol(
     start(_ctx, disk) {
       const data = (disk as CpReplicaState['data'] | undefined) ?? {};
       return [
-        { data, rounds: [], seen: {}, isRefusing: false },
+        { data, rounds: [], latestAttempts: {}, isRefusing: false },
         setReplicaDataLabel('serving', formatData(data)),
       ];
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = recordAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const deduplicatedState = { ...state, seen };
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const deduplicatedState = { ...state, latestAttempts };
         const best = state.data[message.key] ?? INITIAL_VERSION;
         if (message.f === 'get' && !rules.shouldReadFromQuorum)
           return [deduplicatedState, sendResponse(from, message.serial, best.value)];

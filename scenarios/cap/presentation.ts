@@ -38,7 +38,7 @@ function findSiblingSpan(run: CapRun) {
   const healed = getFaultEvents(run, 'heal')[0];
   if (!healed) return undefined;
   for (const event of run.events) {
-    const snapshot = event.at > healed.at ? matchEvent(event, 'hold') : undefined;
+    const snapshot = event.at > healed.at ? matchEvent(event, 'hold data') : undefined;
     const conflict = snapshot?.data.split(' ').find((entry) => entry.includes('|'));
     if (!conflict) continue;
     const [key, values = ''] = conflict.split('=');
@@ -53,7 +53,7 @@ function findLostWriteSpan(run: CapRun) {
   const lostOps = run.evidence && 'ops' in run.evidence ? run.evidence.ops : [];
   const write = getCompletedOperations(run).findLast(({ call }) => lostOps.includes(call.op));
   if (!write) return undefined;
-  const drop = findEvents(run, 'drop').findLast(
+  const drop = findEvents(run, 'discard version').findLast(
     ({ lost }) => lost === `${write.call.key}=${write.call.value}`,
   );
   return drop && { from: write.end.at, to: drop.at, label: `${drop.lost} is overwritten by ${drop.kept}` };

@@ -30,23 +30,23 @@ const minorityClientQuestion: QuestionGenerator<CapParams> = {
       choices: [
         {
           text: 'The read fails with a quorum error',
-          right: true,
-          why: `${request.to} cannot tell whether ${localData} is still current, because the majority side may have accepted a write.`,
+          isCorrect: true,
+          explanation: `${request.to} cannot tell whether ${localData} is still current, because the majority side may have accepted a write.`,
         },
         {
           text: localData,
-          right: false,
-          why: 'That could be a stale read, which linearizability does not allow.',
+          isCorrect: false,
+          explanation: 'That could be a stale read, which linearizability does not allow.',
         },
         {
           text: 'The read blocks until the partition heals',
-          right: false,
-          why: `This replica does not wait indefinitely. It rejects the request after its ${run.params.quorumTimeout} ms quorum timeout.`,
+          isCorrect: false,
+          explanation: `This replica does not wait indefinitely. It rejects the request after its ${run.params.quorumTimeout} ms quorum timeout.`,
         },
         {
           text: 'The read is forwarded to the majority side',
-          right: false,
-          why: 'No messages can cross the partition.',
+          isCorrect: false,
+          explanation: 'No messages can cross the partition.',
         },
       ],
       explanation:
@@ -64,7 +64,7 @@ const survivingWriteQuestion: QuestionGenerator<CapParams> = {
   generate(run) {
     const heal = getFaultEvents(run, 'heal')[0];
     if (!heal) return undefined;
-    const dropped = findEvents(run, 'drop').find((event) => event.at >= heal.at);
+    const dropped = findEvents(run, 'discard version').find((event) => event.at >= heal.at);
     if (!dropped) return undefined;
     const { lost, kept } = dropped;
     const sides = [
@@ -84,23 +84,24 @@ const survivingWriteQuestion: QuestionGenerator<CapParams> = {
       choices: [
         {
           text: kept,
-          right: true,
-          why: `It has the later timestamp, so ${dropped.node} overwrites ${lost} with ${kept} from ${dropped.from}.`,
+          isCorrect: true,
+          explanation: `It has the later timestamp, so ${dropped.node} overwrites ${lost} with ${kept} from ${dropped.from}.`,
         },
         {
           text: lost,
-          right: false,
-          why: 'It has the earlier timestamp, so it is discarded even though it was acknowledged.',
+          isCorrect: false,
+          explanation: 'It has the earlier timestamp, so it is discarded even though it was acknowledged.',
         },
         {
           text: 'Both, as siblings',
-          right: false,
-          why: 'That would happen with merge=siblings. Last write wins keeps only one version.',
+          isCorrect: false,
+          explanation: 'That would happen with merge=siblings. Last write wins keeps only one version.',
         },
         {
           text: 'Neither; they stay diverged',
-          right: false,
-          why: 'The replicas exchange data through anti-entropy and all apply the same rule, so they converge.',
+          isCorrect: false,
+          explanation:
+            'The replicas exchange data through anti-entropy and all apply the same rule, so they converge.',
         },
       ],
       explanation:
@@ -113,7 +114,7 @@ function getReplicaDataAt(run: SimulationRun<CapParams>, node: string, at: numbe
   let label = '';
   for (const event of run.events) {
     if (event.at > at) break;
-    const snapshot = matchEvent(event, 'hold');
+    const snapshot = matchEvent(event, 'hold data');
     if (snapshot?.node === node) label = snapshot.data;
   }
   return label === '' ? 'nothing' : label;

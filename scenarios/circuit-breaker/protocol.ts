@@ -58,7 +58,7 @@ export interface BreakerCallerState {
    */
   readonly generation: number;
   readonly inFlight: Readonly<Record<number, { readonly at: number; readonly generation: number }>>;
-  readonly calls: number;
+  readonly callCount: number;
   /** The number of outcomes recorded so far. When it grows, monitors read `lastOutcome`. */
   readonly outcomeCount: number;
   readonly lastOutcome: BreakerCallOutcome | null;
@@ -99,7 +99,7 @@ export const CORRECT_BREAKER_RULES: CircuitBreakerRules = {
 };
 
 const SAMPLE_INTERVAL_US = 150_000;
-type Timer = 'arrive' | 'timeout' | 'slice';
+type Timer = 'arrive' | 'timeout' | 'timeSlice';
 type Effects = ProtocolEffect<CircuitBreakerMessage, Timer>[];
 type Context = NodeContext<CircuitBreakerParams>;
 
@@ -246,7 +246,7 @@ export function createBreakerCallerProtocol(
         breaker: { status: 'closed', window: [] },
         generation: 0,
         inFlight: {},
-        calls: 0,
+        callCount: 0,
         outcomeCount: 0,
         lastOutcome: null,
         counts: zeroCounts,
@@ -257,7 +257,7 @@ export function createBreakerCallerProtocol(
         state,
         setStateLabel(ctx.params.breaker === 'off' ? 'no breaker' : 'closed'),
         ...scheduleNextCall(state),
-        setTimer('slice', SAMPLE_INTERVAL_US),
+        setTimer('timeSlice', SAMPLE_INTERVAL_US),
       ];
     },
     onMessage: {
@@ -283,10 +283,10 @@ export function createBreakerCallerProtocol(
     onTimer: {
       arrive(state, ctx) {
         const [admitted, isPermitted, ...effects] = tryAcquirePermission(state, ctx);
-        const id = state.calls + 1;
+        const id = state.callCount + 1;
         if (!isPermitted) {
           const counts = { ...state.counts, rejected: state.counts.rejected + 1 };
-          const rejected: BreakerCallerState = { ...admitted, calls: id, counts };
+          const rejected: BreakerCallerState = { ...admitted, callCount: id, counts };
           if (!rules.countsRejections) return [rejected, ...effects, ...scheduleNextCall(state)];
           // This mutant counts a rejection as a failure, which keeps an open breaker open forever.
           const until = ctx.uptimeUs + ctx.params.openFor * 1000;
@@ -298,7 +298,7 @@ export function createBreakerCallerProtocol(
         }
         const started: BreakerCallerState = {
           ...admitted,
-          calls: id,
+          callCount: id,
           inFlight: { ...admitted.inFlight, [id]: { at: ctx.uptimeUs, generation: admitted.generation } },
         };
         if (ctx.params.bulkhead > 0 && Object.keys(state.inFlight).length >= ctx.params.bulkhead) {
@@ -323,7 +323,7 @@ export function createBreakerCallerProtocol(
         const outcome = rules.countsTimeouts ? { failed: true, slow: true } : { failed: false, slow: false };
         return finishCall(state, data as number, outcome, counts, ctx);
       },
-      slice(state) {
+      timeSlice(state) {
         const getRate = (select: (counts: BreakerCallCounts) => number) =>
           ((select(state.counts) - select(state.countsAtLastSample)) * 1e6) / SAMPLE_INTERVAL_US;
         return [
@@ -341,7 +341,7 @@ export function createBreakerCallerProtocol(
             getRate((counts) => counts.rejected),
           ),
           recordSample('waiting', Object.keys(state.inFlight).length),
-          setTimer('slice', SAMPLE_INTERVAL_US),
+          setTimer('timeSlice', SAMPLE_INTERVAL_US),
         ];
       },
     },

@@ -24,27 +24,27 @@ const halfOpenQuestion: QuestionGenerator<CircuitBreakerParams> = {
       choices: [
         {
           text: 'It reopens for another full wait period',
-          right: !closes,
-          why: closes
+          isCorrect: !closes,
+          explanation: closes
             ? 'The probes succeeded.'
             : 'The probes failed, and the usual failure threshold applies to them.',
         },
         {
           text: 'It closes and lets all traffic through',
-          right: closes,
-          why: closes
+          isCorrect: closes,
+          explanation: closes
             ? 'All probes completed, and their failure rate was below the threshold.'
             : 'It closes only if the failure rate of the probes is below the threshold.',
         },
         {
           text: 'It stays half-open until a probe succeeds',
-          right: false,
-          why: 'Once its probes complete, a half-open breaker always either opens or closes.',
+          isCorrect: false,
+          explanation: 'Once its probes complete, a half-open breaker always either opens or closes.',
         },
         {
           text: 'It waits for the dependency’s health check to pass',
-          right: false,
-          why: 'A breaker sees only the results of its own calls.',
+          isCorrect: false,
+          explanation: 'A breaker sees only the results of its own calls.',
         },
       ],
       explanation:
@@ -67,23 +67,24 @@ const openBreakerQuestion: QuestionGenerator<CircuitBreakerParams> = {
       choices: [
         {
           text: 'It fails fast without a network call',
-          right: true,
-          why: 'Failing fast frees up the caller and gives the dependency time to recover.',
+          isCorrect: true,
+          explanation: 'Failing fast frees up the caller and gives the dependency time to recover.',
         },
         {
           text: `It fails after the ${run.params.timeout} ms timeout`,
-          right: false,
-          why: 'That is what would happen with a timeout but no breaker.',
+          isCorrect: false,
+          explanation: 'That is what would happen with a timeout but no breaker.',
         },
         {
           text: 'It is queued until the breaker closes',
-          right: false,
-          why: 'A breaker does not queue calls. A backlog would hit the dependency all at once when it recovered.',
+          isCorrect: false,
+          explanation:
+            'A breaker does not queue calls. A backlog would hit the dependency all at once when it recovered.',
         },
         {
           text: 'It is sent to the dependency as a probe',
-          right: false,
-          why: 'Probes are sent only after the open period has ended.',
+          isCorrect: false,
+          explanation: 'Probes are sent only after the open period has ended.',
         },
       ],
       explanation:

@@ -218,20 +218,20 @@ export default defineScenario({
       degraded: { tone: 'accent', legend: 'degraded' },
     },
     messages: { Call: { style: 'quiet', legend: 'request' }, Answer: { style: 'reply', legend: 'response' } },
-    tracks: [
+    charts: [
       {
         title: 'calls',
         unit: 'per second',
         series: [
-          { name: 'succeeded', legend: 'succeeded', tone: 'good', as: 'area' },
-          { name: 'rejected', legend: 'rejected', tone: 'warning', as: 'line' },
-          { name: 'failed', legend: 'failed', tone: 'bad', as: 'line' },
+          { name: 'succeeded', legend: 'succeeded', tone: 'good', chartType: 'area' },
+          { name: 'rejected', legend: 'rejected', tone: 'warning', chartType: 'line' },
+          { name: 'failed', legend: 'failed', tone: 'bad', chartType: 'line' },
         ],
       },
       {
         title: 'concurrency',
         unit: 'calls in flight',
-        series: [{ name: 'waiting', legend: 'in flight', tone: 'secondary', as: 'area' }],
+        series: [{ name: 'waiting', legend: 'in flight', tone: 'secondary', chartType: 'area' }],
       },
     ],
     headline: formatHeadline,
@@ -271,17 +271,17 @@ function createMetricsCollector(params: CircuitBreakerParams): MetricsCollector<
     },
     end(world) {
       const caller = world.getState('caller');
-      if (!caller || caller.calls === 0) return {};
+      if (!caller || caller.callCount === 0) return {};
       if (notClosedSince !== undefined) notClosedUs += world.now - notClosedSince;
       return {
-        rejected_share: caller.counts.rejected / caller.calls,
-        failed_share: caller.counts.failed / caller.calls,
+        rejected_share: caller.counts.rejected / caller.callCount,
+        failed_share: caller.counts.failed / caller.callCount,
         opened,
         open_ms: notClosedUs / 1000,
         ...(recoveryUs !== undefined &&
           params.degradedUntil > params.degradedFrom && { recovered_ms: recoveryUs / 1000 }),
-        waited_ms: totalWaitUs / 1000 / caller.calls,
-        calls: caller.calls,
+        waited_ms: totalWaitUs / 1000 / caller.callCount,
+        calls: caller.callCount,
       };
     },
   };

@@ -25,10 +25,10 @@ export const describeNode = describeNodesByRole<ClocksStates, ClocksParams>({
   lock: ({ holder, grant }) => ({
     fields: { 'Lease holder': holder, 'Leases granted': grant },
   }),
-  holder: ({ lease, work, lastMeasurement }) => ({
+  holder: ({ lease, currentTask, lastMeasurement }) => ({
     fields: {
       Lease: lease?.grant ?? null,
-      Working: work !== null,
+      Working: currentTask !== null,
       'Last NTP offset': lastMeasurement ? formatUsAsMs(lastMeasurement.offset) : undefined,
       'NTP round trip': lastMeasurement ? formatUsAsMs(lastMeasurement.roundTrip) : undefined,
     },

@@ -33,15 +33,16 @@ export const accurateDurationsProperty: CorrectnessProperty<ClocksParams, Clocks
   isChecked: isLeaseWorkload,
   isGuaranteed: (params) => params.timer === 'monotonic',
   monitor() {
-    const taskByNode = new Map<string, { piece: number; at: number }>();
+    const taskByNode = new Map<string, { taskId: number; at: number }>();
     return {
       changed({ role, node, after }, world) {
         if (role !== 'holder' || !after) return undefined;
-        const { work, lastDuration } = after;
+        const { currentTask, lastDuration } = after;
         const start = taskByNode.get(node);
         const actualUs =
-          lastDuration && start?.piece === lastDuration.taskId ? world.now - start.at : undefined;
-        if (work && start?.piece !== work.taskId) taskByNode.set(node, { piece: work.taskId, at: world.now });
+          lastDuration && start?.taskId === lastDuration.taskId ? world.now - start.at : undefined;
+        if (currentTask && start?.taskId !== currentTask.taskId)
+          taskByNode.set(node, { taskId: currentTask.taskId, at: world.now });
         if (
           lastDuration === null ||
           actualUs === undefined ||

@@ -63,7 +63,7 @@ export interface LeaseServerState {
 export const leaseServerProtocol: Protocol<
   LeaseServerState,
   ClocksLeaseMessage,
-  'over',
+  'leaseExpiry',
   ClocksParams,
   'Acquire'
 > = {
@@ -78,7 +78,7 @@ export const leaseServerProtocol: Protocol<
         `${state.holder} #${state.grant}`,
         toEventData({ eventType: 'grant', to: state.holder, grant: state.grant }),
       ),
-      setTimer('over', ctx.params.lease * 1000),
+      setTimer('leaseExpiry', ctx.params.lease * 1000),
     ];
   },
   onMessage: {
@@ -90,7 +90,7 @@ export const leaseServerProtocol: Protocol<
       const next: LeaseServerState = { ...state, grant, holder: from };
       return [
         next,
-        setTimer('over', durationUs),
+        setTimer('leaseExpiry', durationUs),
         saveToDisk(next),
         setStateLabel(
           'lease granted',
@@ -106,7 +106,7 @@ export const leaseServerProtocol: Protocol<
     },
   },
   onTimer: {
-    over(state) {
+    leaseExpiry(state) {
       const next: LeaseServerState = { ...state, holder: null };
       return [
         next,
@@ -137,7 +137,11 @@ export interface LeaseHolderState {
     readonly durationUs: number;
   } | null;
   /** The task in progress, with its start time on both clocks. */
-  readonly work: { readonly taskId: number; readonly wallUs: number; readonly monotonicUs: number } | null;
+  readonly currentTask: {
+    readonly taskId: number;
+    readonly wallUs: number;
+    readonly monotonicUs: number;
+  } | null;
   /** The last task that this node completed, and the grant under which it did so. */
   readonly lastTask: { readonly taskId: number; readonly grant: number } | null;
   /** The duration that this node measured for its last task. */
@@ -162,7 +166,7 @@ export const LEASE_HOLDER_RULES: LeaseHolderRules = {
   computeOffset: computeNtpOffset,
 };
 
-type Timer = 'ask' | 'work' | 'end' | 'poll';
+type Timer = 'acquire' | 'work' | 'checkLeaseExpiry' | 'poll';
 type Transition = HandlerResult<LeaseHolderState, ClocksLeaseMessage, Timer>;
 type Effects = ProtocolEffect<ClocksLeaseMessage, Timer>[];
 
@@ -185,15 +189,15 @@ export function createLeaseHolderProtocol(
     return state.lease.durationUs - margin * 1000 - elapsedUs;
   };
   const releaseLease = (state: LeaseHolderState): Transition => [
-    { ...state, lease: null, work: null },
+    { ...state, lease: null, currentTask: null },
     setStateLabel('waiting'),
     ...(state.lease ? [addTraceNote(`considers lease #${state.lease.grant} expired`)] : []),
-    setTimer('ask', RETRY_DELAY_US),
+    setTimer('acquire', RETRY_DELAY_US),
   ];
   const startTask = (state: LeaseHolderState, ctx: NodeContext<ClocksParams>): Transition => {
     const taskId = ctx.nextId();
     return [
-      { ...state, work: { taskId, ...readClocks(state, ctx) } },
+      { ...state, currentTask: { taskId, ...readClocks(state, ctx) } },
       setTimer('work', ctx.sampleUs(ctx.params.think), taskId),
     ];
   };
@@ -208,12 +212,12 @@ export function createLeaseHolderProtocol(
         lastMeasurement: null,
         pendingRequest: null,
         lease: null,
-        work: null,
+        currentTask: null,
         lastTask: null,
         lastDuration: null,
       },
       setStateLabel('waiting'),
-      setTimer('ask', ctx.sampleUs(ctx.params.think)),
+      setTimer('acquire', ctx.sampleUs(ctx.params.think)),
       setTimer('poll', ctx.params.poll * 1000),
     ],
     onMessage: {
@@ -231,16 +235,16 @@ export function createLeaseHolderProtocol(
           setStateLabel(
             'holds the lease',
             `#${message.grant}`,
-            toEventData({ eventType: 'hold', grant: message.grant }),
+            toEventData({ eventType: 'hold lease', grant: message.grant }),
           ),
           addTraceNote(`acquires lease #${message.grant}`),
-          setTimer('end', remainingUs),
+          setTimer('checkLeaseExpiry', remainingUs),
           ...effects,
         ];
       },
       Busy: (state, message) =>
         state.pendingRequest?.requestId === message.requestId
-          ? [{ ...state, pendingRequest: null }, setTimer('ask', RETRY_DELAY_US)]
+          ? [{ ...state, pendingRequest: null }, setTimer('acquire', RETRY_DELAY_US)]
           : [state],
       Time(state, message, _from, ctx) {
         if (state.pollSentAt !== message.t0) return [state];
@@ -262,7 +266,7 @@ export function createLeaseHolderProtocol(
               setStateLabel(
                 'holds the lease',
                 `#${state.lease.grant}, ${offset < 0 ? '−' : '+'}${offsetText}`,
-                toEventData({ eventType: 'hold', grant: state.lease.grant }),
+                toEventData({ eventType: 'hold lease', grant: state.lease.grant }),
               ),
             );
         }
@@ -270,24 +274,24 @@ export function createLeaseHolderProtocol(
       },
     },
     onTimer: {
-      ask(state, ctx) {
+      acquire(state, ctx) {
         if (state.lease || isSettling(ctx)) return [state];
         const requestId = ctx.nextId();
         return [
           { ...state, pendingRequest: { requestId, ...readClocks(state, ctx) } },
           send<ClocksLeaseMessage>('lock', { type: 'Acquire', requestId }, 'acquire'),
           // The request is retried in case the response is lost.
-          setTimer('ask', 4 * RETRY_DELAY_US),
+          setTimer('acquire', 4 * RETRY_DELAY_US),
         ];
       },
       work(state, ctx, taskId) {
-        const { work, lease } = state;
-        if (!work || work.taskId !== taskId || !lease) return [state];
+        const { currentTask, lease } = state;
+        if (!currentTask || currentTask.taskId !== taskId || !lease) return [state];
         const now = readClocks(state, ctx);
-        const monotonicUs = now.monotonicUs - work.monotonicUs;
+        const monotonicUs = now.monotonicUs - currentTask.monotonicUs;
         const usesWallClock = ctx.params.timer === 'wall' || !rules.shouldUseConfiguredClock;
-        const durationUs = usesWallClock ? now.wallUs - work.wallUs : monotonicUs;
-        const lastDuration = { taskId: work.taskId, durationUs };
+        const durationUs = usesWallClock ? now.wallUs - currentTask.wallUs : monotonicUs;
+        const lastDuration = { taskId: currentTask.taskId, durationUs };
         const notes: Effects =
           durationUs < 0
             ? [
@@ -296,23 +300,23 @@ export function createLeaseHolderProtocol(
                 ),
               ]
             : [];
-        const finishedState: LeaseHolderState = { ...state, work: null, lastDuration };
+        const finishedState: LeaseHolderState = { ...state, currentTask: null, lastDuration };
         if (rules.shouldCheckExpiry && getRemainingLeaseUs(finishedState, ctx) <= 0) {
           const [next, ...effects] = releaseLease(finishedState);
           return [next, ...notes, ...effects];
         }
         const recordedState: LeaseHolderState = {
           ...finishedState,
-          lastTask: { taskId: work.taskId, grant: lease.grant },
+          lastTask: { taskId: currentTask.taskId, grant: lease.grant },
         };
         const [next, ...effects] = startTask(recordedState, ctx);
         return [next, ...notes, ...effects];
       },
-      end(state, ctx) {
+      checkLeaseExpiry(state, ctx) {
         if (!state.lease) return [state];
         const remainingUs = getRemainingLeaseUs(state, ctx);
         if (!rules.shouldCheckExpiry) return [state];
-        return remainingUs > 0 ? [state, setTimer('end', remainingUs)] : releaseLease(state);
+        return remainingUs > 0 ? [state, setTimer('checkLeaseExpiry', remainingUs)] : releaseLease(state);
       },
       poll(state, ctx) {
         if (isSettling(ctx)) return [state];

@@ -74,7 +74,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
   const commitWaits = { sum: 0, n: 0 };
   let clocks: WallClockReconstructor | undefined;
   let grant = { n: 0, at: 0 };
-  const taskByNode = new Map<string, { piece: number; at: number }>();
+  const taskByNode = new Map<string, { taskId: number; at: number }>();
   return {
     eventKinds: [...CAUSALITY_EVENT_KINDS, 'invoke', 'return'],
     event(event, world) {
@@ -86,7 +86,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
         const current = oracle.observe(event);
         if (!current) return undefined;
         add('events', 1);
-        for (const [node, count] of current.past) {
+        for (const [node, count] of current.causalPast) {
           const predecessor =
             oracle.history.get(node)?.[(node === current.node ? current.index - 1 : count) - 1];
           if (!predecessor || isTimestampBefore(predecessor.stamp, current.stamp, params.clock)) continue;
@@ -124,14 +124,14 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
         if (
           after.lastDuration &&
           after.lastDuration !== before?.lastDuration &&
-          start?.piece === after.lastDuration.taskId
+          start?.taskId === after.lastDuration.taskId
         )
           add(
             'false_durations',
             Math.abs(after.lastDuration.durationUs - (world.now - start.at)) > 1000 ? 1 : 0,
           );
-        if (after.work && start?.piece !== after.work.taskId)
-          taskByNode.set(node, { piece: after.work.taskId, at: world.now });
+        if (after.currentTask && start?.taskId !== after.currentTask.taskId)
+          taskByNode.set(node, { taskId: after.currentTask.taskId, at: world.now });
       }
       return undefined;
     },

@@ -92,8 +92,11 @@ export const clocksMutants: Readonly<Record<string, ClocksMutant>> = {
     description: 'the logical counter is always 0',
     breaks: CLOCK_CONDITION,
     roles: mutateClock(hybrid, {
-      tick: (localStamp, local) => [Math.max(localStamp[0], local.pt), 0],
-      receive: (localStamp, remoteStamp, local) => [Math.max(localStamp[0], remoteStamp[0], local.pt), 0],
+      tick: (localStamp, local) => [Math.max(localStamp[0], local.physicalTimeMs), 0],
+      receive: (localStamp, remoteStamp, local) => [
+        Math.max(localStamp[0], remoteStamp[0], local.physicalTimeMs),
+        0,
+      ],
     }),
     preset: 'hybrid',
   },
@@ -101,7 +104,10 @@ export const clocksMutants: Readonly<Record<string, ClocksMutant>> = {
     description: 'a receiver resets the counter to 0 even when the time component (l) is unchanged',
     breaks: CLOCK_CONDITION,
     roles: mutateClock(hybrid, {
-      receive: (localStamp, remoteStamp, local) => [Math.max(localStamp[0], remoteStamp[0], local.pt), 0],
+      receive: (localStamp, remoteStamp, local) => [
+        Math.max(localStamp[0], remoteStamp[0], local.physicalTimeMs),
+        0,
+      ],
     }),
     preset: 'hybrid',
   },
@@ -110,7 +116,7 @@ export const clocksMutants: Readonly<Record<string, ClocksMutant>> = {
       'the time component (l) is computed from the wall clock and the message, ignoring its previous value',
     breaks: 'monotonic timestamps',
     roles: mutateClock(hybrid, {
-      tick: ([l, c = 0], local) => [local.pt, local.pt === l ? c + 1 : 0],
+      tick: ([l, c = 0], local) => [local.physicalTimeMs, local.physicalTimeMs === l ? c + 1 : 0],
       receive: ([, c = 0], remoteStamp, local) => hybrid.receive([0, c], remoteStamp, local),
     }),
     preset: 'hybrid',
@@ -120,7 +126,7 @@ export const clocksMutants: Readonly<Record<string, ClocksMutant>> = {
     breaks: 'never behind the wall clock',
     roles: mutateClock(hybrid, {
       receive: (localStamp, remoteStamp, local) =>
-        hybrid.receive(localStamp, remoteStamp, { ...local, pt: 0 }),
+        hybrid.receive(localStamp, remoteStamp, { ...local, physicalTimeMs: 0 }),
     }),
     preset: 'hybrid',
   },
@@ -128,9 +134,9 @@ export const clocksMutants: Readonly<Record<string, ClocksMutant>> = {
     description: 'a process increments the time component (l) instead of the counter',
     breaks: 'bounded drift from wall clocks',
     roles: mutateClock(hybrid, {
-      tick: (localStamp, local) => [Math.max(localStamp[0] + 1, local.pt), 0],
+      tick: (localStamp, local) => [Math.max(localStamp[0] + 1, local.physicalTimeMs), 0],
       receive: (localStamp, remoteStamp, local) => [
-        Math.max(localStamp[0] + 1, remoteStamp[0] + 1, local.pt),
+        Math.max(localStamp[0] + 1, remoteStamp[0] + 1, local.physicalTimeMs),
         0,
       ],
     }),

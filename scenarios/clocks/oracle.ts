@@ -17,7 +17,7 @@ export interface CausalEvent {
    * How many events of each node happened before this one. The count for its own node includes the event
    * itself.
    */
-  readonly past: ReadonlyMap<string, number>;
+  readonly causalPast: ReadonlyMap<string, number>;
 }
 
 /**
@@ -27,7 +27,7 @@ export interface CausalEvent {
  */
 export class HappensBeforeOracle {
   readonly #past = new Map<string, Map<string, number>>();
-  readonly #inFlight = new Map<number, { to: string; past: ReadonlyMap<string, number> }>();
+  readonly #inFlight = new Map<number, { to: string; causalPast: ReadonlyMap<string, number> }>();
   /**
    * Messages that were delivered but whose receive event has not appeared yet, because of a pending disk
    * write.
@@ -43,12 +43,13 @@ export class HappensBeforeOracle {
     switch (event.kind) {
       case 'send':
         if (event.type === 'Event')
-          this.#inFlight.set(event.id, { to: event.to, past: new Map(this.#getPast(event.from)) });
+          this.#inFlight.set(event.id, { to: event.to, causalPast: new Map(this.#getPast(event.from)) });
         return undefined;
       case 'deliver': {
         const message = this.#inFlight.get(event.id);
         this.#inFlight.delete(event.id);
-        if (message) this.#arrived.set(message.to, [...(this.#arrived.get(message.to) ?? []), message.past]);
+        if (message)
+          this.#arrived.set(message.to, [...(this.#arrived.get(message.to) ?? []), message.causalPast]);
         return undefined;
       }
       case 'drop':
@@ -93,8 +94,8 @@ export class HappensBeforeOracle {
         ? this.#arrived.get(node)?.shift()
         : undefined;
     if (kind === REFUSED_EVENT_LABEL) return undefined;
-    const { stamp, shown: text } = requireDefined(
-      matchEvent(event, 'stamp'),
+    const { stamp, label: text } = requireDefined(
+      matchEvent(event, 'timestamp'),
       'the timestamp of a process event',
     );
     const past = this.#getPast(node);
@@ -104,7 +105,7 @@ export class HappensBeforeOracle {
     const predecessorCount = [...past.values()].reduce((sum, n) => sum + n, 0) - 1;
     this.#orderedPairs += predecessorCount;
     this.#eventCount++;
-    const causalEvent = { node, kind, index, at, text, stamp, past: new Map(past) };
+    const causalEvent = { node, kind, index, at, text, stamp, causalPast: new Map(past) };
     const nodeEvents = this.history.get(node);
     if (nodeEvents) nodeEvents.push(causalEvent);
     else this.history.set(node, [causalEvent]);

@@ -75,7 +75,7 @@ const findLamportRestart = (run: SimulationRun<ClocksParams>) =>
 /** Finds the interval between a node's last timestamp before a restart and its first one afterward. */
 function findRestartSpan(run: SimulationRun<ClocksParams>, restart: TraceEventOfKind<'fault'>) {
   const stamps = getEventsOfKind(run, 'state').flatMap((e) =>
-    e.node === restart.nodes[0] ? (matchEvent(e, 'stamp') ?? []) : [],
+    e.node === restart.nodes[0] ? (matchEvent(e, 'timestamp') ?? []) : [],
   );
   const before = stamps.findLast(({ at }) => at < restart.at);
   const after = stamps.find(({ at }) => at >= restart.at);
@@ -83,7 +83,7 @@ function findRestartSpan(run: SimulationRun<ClocksParams>, restart: TraceEventOf
   return {
     from: before.at,
     to: after.at,
-    label: `${after.node} stops at ${before.shown} and resumes at ${after.shown}`,
+    label: `${after.node} stops at ${before.label} and resumes at ${after.label}`,
   };
 }
 
@@ -126,7 +126,7 @@ export function findClocksHighlightSpan(run: SimulationRun<ClocksParams>) {
   if (restart) return findRestartSpan(run, restart);
   const jump = run.params.clock === 'hybrid' ? findBackwardClockJump(run) : undefined;
   if (!jump) return undefined;
-  const nodeEvents = states.flatMap((e) => (e.node === jump.node ? (matchEvent(e, 'stamp') ?? []) : []));
+  const nodeEvents = states.flatMap((e) => (e.node === jump.node ? (matchEvent(e, 'timestamp') ?? []) : []));
   const before = nodeEvents.filter((e) => e.at <= jump.at).at(-1);
   const firstAdvance = before && nodeEvents.find((e) => e.at > jump.at && e.stamp[0] > before.stamp[0]);
   return (
@@ -145,7 +145,7 @@ function isStillHolding(
   { to, grant }: { readonly to: string; readonly grant: number },
 ): boolean {
   const last = states.filter((e) => e.node === to && e.at <= at).at(-1);
-  return last !== undefined && matchEvent(last, 'hold')?.grant === grant;
+  return last !== undefined && matchEvent(last, 'hold lease')?.grant === grant;
 }
 
 /** Crops the timeline shortly after the last operation, because replicas only repeat themselves afterward. */

@@ -59,27 +59,27 @@ export const TIMESTAMPING_PROCESS_RULES: TimestampingProcessRules = {
 };
 
 export const getLocalClockInputs = (ctx: NodeContext<ClocksParams>): NodeTimestampInputs => ({
-  pt: Math.floor(ctx.clockUs / 1000),
+  physicalTimeMs: Math.floor(ctx.clockUs / 1000),
   nodeIndex: [...ctx.peers, ctx.nodeId].sort().indexOf(ctx.nodeId),
 });
 
 export function createTimestampingProcessProtocol(
   rules: TimestampingProcessRules = TIMESTAMPING_PROCESS_RULES,
-): Protocol<TimestampingProcessState, TimestampedMessage, 'act', ClocksParams> {
+): Protocol<TimestampingProcessState, TimestampedMessage, 'nextEvent', ClocksParams> {
   const describeStamp = (stamp: ClockTimestamp, ctx: NodeContext<ClocksParams>) => {
     const text = formatClockTimestamp(stamp, ctx.params.clock);
-    return [text, toEventData({ eventType: 'stamp', stamp, shown: text })] as const;
+    return [text, toEventData({ eventType: 'timestamp', stamp, label: text })] as const;
   };
   const getClockAlgorithm = (ctx: NodeContext<ClocksParams>) =>
     rules.algorithm ?? CLOCK_ALGORITHMS[ctx.params.clock];
   const scheduleNextEvent = (ctx: NodeContext<ClocksParams>) =>
-    setTimer('act', ctx.sampleUs(ctx.params.think));
+    setTimer('nextEvent', ctx.sampleUs(ctx.params.think));
   /** Persists the timestamp before showing the event, so that a crash cannot undo a visible event. */
   const recordEvent = (
     stamp: ClockTimestamp,
     label: string,
     ctx: NodeContext<ClocksParams>,
-  ): [TimestampingProcessState, ...ProtocolEffect<TimestampedMessage, 'act'>[]] => {
+  ): [TimestampingProcessState, ...ProtocolEffect<TimestampedMessage, 'nextEvent'>[]] => {
     const next: TimestampingProcessState = { stamp };
     const display = setStateLabel(label, ...describeStamp(stamp, ctx));
     return rules.shouldPersist ? [next, saveToDisk(next), display] : [next, display];
@@ -95,7 +95,7 @@ export function createTimestampingProcessProtocol(
     onMessage: {
       Event(state, message, from, ctx) {
         const local = getLocalClockInputs(ctx);
-        const aheadMs = message.stamp[0] - local.pt;
+        const aheadMs = message.stamp[0] - local.physicalTimeMs;
         if (rules.shouldEnforceMaxOffset && ctx.params.clock === 'hybrid' && aheadMs > ctx.params.maxAhead)
           return [
             state,
@@ -110,7 +110,7 @@ export function createTimestampingProcessProtocol(
       },
     },
     onTimer: {
-      act(state, ctx) {
+      nextEvent(state, ctx) {
         if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * 1000) return [state];
         const stamp = getClockAlgorithm(ctx).tick(state.stamp, getLocalClockInputs(ctx));
         if (ctx.random() < ctx.params.local)
@@ -141,7 +141,7 @@ function describeReceive(
     case 'vector':
       return `merges ${formatForClock(remoteStamp)} from ${from} with its own ${formatForClock(localStamp)} to get ${formatForClock(next)}`;
     case 'hybrid':
-      return `receives timestamp ${formatForClock(remoteStamp)} from ${from} at wall time ${local.pt} and advances its clock from ${formatForClock(localStamp)} to ${formatForClock(next)}`;
+      return `receives timestamp ${formatForClock(remoteStamp)} from ${from} at wall time ${local.physicalTimeMs} and advances its clock from ${formatForClock(localStamp)} to ${formatForClock(next)}`;
     case 'lamport':
       return `receives timestamp ${formatForClock(remoteStamp)} from ${from} and advances its clock from ${formatForClock(localStamp)} to ${formatForClock(next)}`;
     default:

@@ -40,7 +40,7 @@ function collectEvents(run: SimulationRun<ClocksParams>): { all: CausalEvent[]; 
       received.push({
         ...causalEvent,
         localStamp: previous.stamp,
-        remoteStamp: requireDefined(matchEvent(delivered, 'stamp'), 'the timestamp of a message').stamp,
+        remoteStamp: requireDefined(matchEvent(delivered, 'timestamp'), 'the timestamp of a message').stamp,
         from: delivered.from,
       });
   }
@@ -49,8 +49,8 @@ function collectEvents(run: SimulationRun<ClocksParams>): { all: CausalEvent[]; 
 
 interface Choice {
   readonly text: string;
-  readonly right: boolean;
-  readonly why: string;
+  readonly isCorrect: boolean;
+  readonly explanation: string;
 }
 
 /**
@@ -80,23 +80,23 @@ const lamportReceiveQuestion: QuestionGenerator<ClocksParams> = {
       choices: normalizeChoices([
         {
           text: `${remoteStamp + 1}`,
-          right: true,
-          why: `Taking max(${localStamp}, ${remoteStamp}) + 1 orders the receive after both earlier events.`,
+          isCorrect: true,
+          explanation: `Taking max(${localStamp}, ${remoteStamp}) + 1 orders the receive after both earlier events.`,
         },
         {
           text: `${localStamp + 1}`,
-          right: false,
-          why: 'The receive must have a higher timestamp than the send that caused it.',
+          isCorrect: false,
+          explanation: 'The receive must have a higher timestamp than the send that caused it.',
         },
         {
           text: `${remoteStamp}`,
-          right: false,
-          why: 'The receive is a separate event, so it cannot share a timestamp with its cause.',
+          isCorrect: false,
+          explanation: 'The receive is a separate event, so it cannot share a timestamp with its cause.',
         },
         {
           text: `${localStamp + remoteStamp}`,
-          right: false,
-          why: 'A Lamport clock takes the maximum of the two counters, not their sum.',
+          isCorrect: false,
+          explanation: 'A Lamport clock takes the maximum of the two counters, not their sum.',
         },
       ]),
       explanation:
@@ -112,7 +112,8 @@ const concurrentEventQuestion: QuestionGenerator<ClocksParams> = {
   preset: 'vector',
   generate(run, rng) {
     const { all } = collectEvents(run);
-    const happensBefore = (a: CausalEvent, b: CausalEvent) => a !== b && (b.past.get(a.node) ?? 0) >= a.index;
+    const happensBefore = (a: CausalEvent, b: CausalEvent) =>
+      a !== b && (b.causalPast.get(a.node) ?? 0) >= a.index;
     const candidates = all.flatMap((b) => {
       const concurrent = all.filter((a) => a !== b && !happensBefore(a, b) && !happensBefore(b, a));
       const related = all.filter((a) => a.node !== b.node && (happensBefore(a, b) || happensBefore(b, a)));
@@ -136,13 +137,14 @@ const concurrentEventQuestion: QuestionGenerator<ClocksParams> = {
       choices: normalizeChoices([
         {
           text: describeEvent(right),
-          right: true,
-          why: 'Each timestamp is ahead in at least one entry, so neither event happened before the other.',
+          isCorrect: true,
+          explanation:
+            'Each timestamp is ahead in at least one entry, so neither event happened before the other.',
         },
         ...wrong.map((event) => ({
           text: describeEvent(event),
-          right: false,
-          why: happensBefore(event, b)
+          isCorrect: false,
+          explanation: happensBefore(event, b)
             ? `It is less than or equal in every entry, so it happened before ${describeEvent(b)}.`
             : `It is greater than or equal in every entry, so it happened after ${describeEvent(b)}.`,
         })),
@@ -172,8 +174,8 @@ const hybridReceiveQuestion: QuestionGenerator<ClocksParams> = {
       rng,
     );
     if (!receipt) return undefined;
-    const pt = getOrThrow(wallClockMsByTime, receipt.at);
-    const local = { pt, nodeIndex: 0 };
+    const physicalTimeMs = getOrThrow(wallClockMsByTime, receipt.at);
+    const local = { physicalTimeMs, nodeIndex: 0 };
     const formatHybrid = (stamp: ClockTimestamp) => formatClockTimestamp(stamp, 'hybrid');
     const [l = 0, c = 0] = receipt.stamp;
     if (
@@ -183,35 +185,35 @@ const hybridReceiveQuestion: QuestionGenerator<ClocksParams> = {
       return undefined;
     return {
       until: receipt.at - 1,
-      prompt: `${receipt.node}’s last hybrid timestamp is ${formatHybrid(receipt.localStamp)}, written as l.c (time, then counter). Its wall clock reads ${pt} when a message with timestamp ${formatHybrid(receipt.remoteStamp)} arrives. What timestamp does the receive event get?`,
+      prompt: `${receipt.node}’s last hybrid timestamp is ${formatHybrid(receipt.localStamp)}, written as l.c (time, then counter). Its wall clock reads ${physicalTimeMs} when a message with timestamp ${formatHybrid(receipt.remoteStamp)} arrives. What timestamp does the receive event get?`,
       choices: normalizeChoices([
         {
           text: formatHybrid([l, c]),
-          right: true,
-          why: `l is the maximum of ${receipt.localStamp[0]}, ${receipt.remoteStamp[0]} and ${pt}, and c continues from the timestamp that had that l.`,
+          isCorrect: true,
+          explanation: `l is the maximum of ${receipt.localStamp[0]}, ${receipt.remoteStamp[0]} and ${physicalTimeMs}, and c continues from the timestamp that had that l.`,
         },
         {
           text: formatHybrid([l, 0]),
-          right: false,
-          why: 'The counter resets to 0 only when l advances to the wall clock time.',
+          isCorrect: false,
+          explanation: 'The counter resets to 0 only when l advances to the wall clock time.',
         },
         {
           text: formatHybrid([l + 1, 0]),
-          right: false,
-          why: 'l is never incremented, because it would drift ahead of every wall clock.',
+          isCorrect: false,
+          explanation: 'l is never incremented, because it would drift ahead of every wall clock.',
         },
         {
-          text: formatHybrid([pt, 0]),
-          right: false,
-          why: 'The wall clock is behind l, so using it would order the effect before its cause.',
+          text: formatHybrid([physicalTimeMs, 0]),
+          isCorrect: false,
+          explanation: 'The wall clock is behind l, so using it would order the effect before its cause.',
         },
         {
           text: formatHybrid([
             l,
             getElementOrThrow(receipt.localStamp, 1) + getElementOrThrow(receipt.remoteStamp, 1) + 2,
           ]),
-          right: false,
-          why: 'The two counters are never added together.',
+          isCorrect: false,
+          explanation: 'The two counters are never added together.',
         },
       ]),
       explanation:
@@ -227,7 +229,7 @@ const survivingWriteQuestion: QuestionGenerator<ClocksParams> = {
   preset: 'skew',
   generate(run) {
     const { events } = run;
-    const [lostWrite] = findEvents(run, 'keep');
+    const [lostWrite] = findEvents(run, 'keep other version');
     if (!lostWrite) return undefined;
     const { value, stamp } = lostWrite;
     const reply = events.find(
@@ -251,23 +253,25 @@ const survivingWriteQuestion: QuestionGenerator<ClocksParams> = {
       choices: normalizeChoices([
         {
           text: `${value}`,
-          right: true,
-          why: `${stamp} is higher than ${now}, so last write wins keeps x=${value} and discards the acknowledged write.`,
+          isCorrect: true,
+          explanation: `${stamp} is higher than ${now}, so last write wins keeps x=${value} and discards the acknowledged write.`,
         },
         {
           text: `${writtenValue}`,
-          right: false,
-          why: 'It is the later write in real time, but this replica’s clock is behind, so it gets the lower timestamp.',
+          isCorrect: false,
+          explanation:
+            'It is the later write in real time, but this replica’s clock is behind, so it gets the lower timestamp.',
         },
         {
           text: 'An error',
-          right: false,
-          why: 'Last write wins never reports a conflict and silently picks one value.',
+          isCorrect: false,
+          explanation: 'Last write wins never reports a conflict and silently picks one value.',
         },
         {
           text: 'Both',
-          right: false,
-          why: 'Keeping both would require version vectors, because a single timestamp cannot detect a conflict.',
+          isCorrect: false,
+          explanation:
+            'Keeping both would require version vectors, because a single timestamp cannot detect a conflict.',
         },
       ]),
       explanation:

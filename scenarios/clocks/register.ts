@@ -108,7 +108,7 @@ export const LWW_REPLICA_RULES: LwwReplicaRules = {
   getCommitTimestampUs: (clockUs, uncertaintyUs) => clockUs + uncertaintyUs,
 };
 
-type Timer = 'sync' | 'passed';
+type Timer = 'sync' | 'commitWaitEnd';
 type Transition = HandlerResult<LwwReplicaState, LwwRegisterMessage, Timer>;
 type Effects = ProtocolEffect<LwwRegisterMessage, Timer>[];
 
@@ -187,7 +187,7 @@ export function createLwwReplicaProtocol(
       setStateLabel(
         LOST_WRITE_LABEL,
         formatVersion(current, ctx),
-        toEventData({ eventType: 'keep', value: current.value, stamp: current.stamp }),
+        toEventData({ eventType: 'keep other version', value: current.value, stamp: current.stamp }),
       ),
       lossNote,
       reply,
@@ -203,7 +203,7 @@ export function createLwwReplicaProtocol(
     if (!due) {
       const shortestWaitUs = Math.min(...state.pendingCommits.map(getRemainingWaitUs));
       return state.pendingCommits.length > 0
-        ? [state, setTimer('passed', Math.max(1, shortestWaitUs))]
+        ? [state, setTimer('commitWaitEnd', Math.max(1, shortestWaitUs))]
         : [state];
     }
     const remainingState: LwwReplicaState = {
@@ -213,7 +213,7 @@ export function createLwwReplicaProtocol(
     };
     const [next, ...effects] = commit(remainingState, due.version, due.client, ctx);
     return remainingState.pendingCommits.length > 0
-      ? [next, ...effects, setTimer('passed', 1)]
+      ? [next, ...effects, setTimer('commitWaitEnd', 1)]
       : [next, ...effects];
   };
 
@@ -272,7 +272,7 @@ export function createLwwReplicaProtocol(
       },
     },
     onTimer: {
-      passed: (state, ctx) => commitIfWaitIsOver(state, ctx),
+      commitWaitEnd: (state, ctx) => commitIfWaitIsOver(state, ctx),
       sync: (state, ctx) => [
         state,
         ...broadcastVersion(state, ctx),

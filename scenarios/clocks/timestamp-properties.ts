@@ -11,7 +11,7 @@ const describeEvent = (event: CausalEvent) =>
   `${event.node}’s event ${event.index} (timestamp ${event.text})`;
 /** Yields, for each node, the latest event that happened before the given event. */
 function* getCausalFrontier(event: CausalEvent, history: ReadonlyMap<string, readonly CausalEvent[]>) {
-  for (const [node, count] of event.past) {
+  for (const [node, count] of event.causalPast) {
     const before = history.get(node)?.[(node === event.node ? event.index - 1 : count) - 1];
     if (before) yield before;
   }
@@ -62,7 +62,7 @@ export const strongClockConditionProperty: CorrectnessProperty<ClocksParams, Clo
         if (node === b.node) continue;
         // Among this node's concurrent events, the first has the lowest timestamp and the last has the
         // highest.
-        const firstConcurrent = nodeEvents[b.past.get(node) ?? 0];
+        const firstConcurrent = nodeEvents[b.causalPast.get(node) ?? 0];
         if (!firstConcurrent) continue;
         const last = getElementOrThrow(nodeEvents, -1);
         if (isTimestampBefore(firstConcurrent.stamp, b.stamp, params.clock))

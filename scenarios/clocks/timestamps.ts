@@ -16,7 +16,7 @@ export type ClockKind = ClocksParams['clock'];
 /** The local information that a node uses to compute a timestamp. */
 export interface NodeTimestampInputs {
   /** The node's physical time (its wall clock) in whole milliseconds. */
-  readonly pt: number;
+  readonly physicalTimeMs: number;
   /** The node's slot in a vector clock, starting at 0. */
   readonly nodeIndex: number;
 }
@@ -35,8 +35,8 @@ export interface ClockAlgorithm {
 
 const wall: ClockAlgorithm = {
   createInitial: () => [0],
-  tick: (_localStamp, local) => [local.pt],
-  receive: (_localStamp, _remoteStamp, local) => [local.pt],
+  tick: (_localStamp, local) => [local.physicalTimeMs],
+  receive: (_localStamp, _remoteStamp, local) => [local.physicalTimeMs],
 };
 
 const lamport: ClockAlgorithm = {
@@ -68,13 +68,13 @@ const hybrid: ClockAlgorithm = {
   createInitial: () => [0, 0],
   tick(localStamp, local) {
     const [l, c] = localStamp as readonly [number, number];
-    const next = Math.max(l, local.pt);
+    const next = Math.max(l, local.physicalTimeMs);
     return [next, next === l ? c + 1 : 0];
   },
   receive(localStamp, remoteStamp, local) {
     const [l, c] = localStamp as readonly [number, number];
     const [lm, cm] = remoteStamp as readonly [number, number];
-    const next = Math.max(l, lm, local.pt);
+    const next = Math.max(l, lm, local.physicalTimeMs);
     if (next === l && next === lm) return [next, Math.max(c, cm) + 1];
     if (next === l) return [next, c + 1];
     return [next, next === lm ? cm + 1 : 0];

@@ -48,16 +48,16 @@ export interface SessionClientState {
 }
 
 interface SessionToken {
-  readonly count: number;
+  readonly lamportCounter: number;
   readonly position: number;
-  readonly causes: DependencyVector;
+  readonly dependencies: DependencyVector;
   /** The newest version of each key that the session has read; `writes` holds the same for its writes. */
   readonly reads: Readonly<Record<string, LamportStamp>>;
   readonly writes: Readonly<Record<string, LamportStamp>>;
 }
 
 type ClientMessage = SessionRequest | SessionResponse;
-type Timer = 'think' | 'silence';
+type Timer = 'think' | 'responseTimeout';
 
 /** A get fails after it has tried every replica this many times. */
 const MAX_PASSES = 3;
@@ -84,11 +84,11 @@ const pickNewerStamp = (a: LamportStamp | undefined, b: LamportStamp): LamportSt
 
 function sendRequest(state: SessionClientState, ctx: NodeContext<ConsistencyParams>) {
   const { id, operation, value } = requireDefined(state.op, 'the pending operation');
-  const { count, position, causes } = state.token;
+  const { lamportCounter, position, dependencies } = state.token;
   const requirements: SessionCatchUpRequirements = {
-    count,
+    count: lamportCounter,
     position,
-    dependencies: causes,
+    dependencies,
     minStamp: getMinimumStamp(state.token, operation.key, ctx),
   };
   const to = getElementOrThrow(listReplicas(ctx), state.replicaIndex);
@@ -99,7 +99,7 @@ function sendRequest(state: SessionClientState, ctx: NodeContext<ConsistencyPara
       { type: 'Request', serial: id, ...operation, value, requirements },
       operation.f === 'put' ? `put ${operation.key}=${value}` : `get ${operation.key}`,
     ),
-    setTimer<Timer>('silence', ctx.params.clientTimeout * US_PER_MS),
+    setTimer<Timer>('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
   ] as const;
 }
 
@@ -113,7 +113,7 @@ export const sessionClientProtocol: Protocol<
   start(ctx) {
     const state: SessionClientState = {
       progress: { startedCount: 0, lastValueByKey: {}, writtenKeys: [], polls: 0 },
-      token: { count: 0, position: 0, causes: {}, reads: {}, writes: {} },
+      token: { lamportCounter: 0, position: 0, dependencies: {}, reads: {}, writes: {} },
       replicaIndex: getSessionClientIndex(ctx) % listReplicas(ctx).length,
       op: null,
     };
@@ -137,9 +137,9 @@ export const sessionClientProtocol: Protocol<
             ? (state.replicaIndex + 1) % replicaCount
             : state.replicaIndex,
           token: {
-            count: Math.max(token.count, message.stamp.count),
+            lamportCounter: Math.max(token.lamportCounter, message.stamp.count),
             position: Math.max(token.position, message.observed.position ?? 0),
-            causes: mergeDependencyVectors(token.causes, message.observed.dependencies ?? {}),
+            dependencies: mergeDependencyVectors(token.dependencies, message.observed.dependencies ?? {}),
             reads: f === 'get' ? updatedStamps : token.reads,
             writes: f === 'put' ? updatedStamps : token.writes,
           },
@@ -152,7 +152,7 @@ export const sessionClientProtocol: Protocol<
           },
         },
         recordReturn(op.id, 'ok', f === 'get' ? message.value : null),
-        cancelTimer('silence'),
+        cancelTimer('responseTimeout'),
         setTimer('think', ctx.sampleUs(ctx.params.think)),
       ];
     },
@@ -170,7 +170,7 @@ export const sessionClientProtocol: Protocol<
       );
       return [nextState, recordInvocation(id, operation.f, operation.key, value), ...effects];
     },
-    silence(state, ctx) {
+    responseTimeout(state, ctx) {
       const { op } = state;
       if (!op) return [state];
       const replicas = listReplicas(ctx);
@@ -196,7 +196,7 @@ export const sessionClientProtocol: Protocol<
       return [
         nextState,
         logEvent(`times out waiting for ${silentReplica} and retries on ${replica}`, {
-          eventType: 'ask another',
+          eventType: 'retry at another replica',
           replica,
         }),
         ...effects,

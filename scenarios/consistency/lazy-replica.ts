@@ -56,7 +56,7 @@ export interface LazyReplicaState {
 
 interface Disk {
   readonly store: VersionedKeyValueStore;
-  readonly count: number;
+  readonly lamportCounter: number;
   /** The highest sequence number applied from each replica. With level=causal there are no gaps below it. */
   readonly applied: DependencyVector;
   readonly localWrites: readonly ReplicatedWrite[];
@@ -87,13 +87,13 @@ export const LAZY_REPLICA_RULES: LazyReplicaRules = {
   shouldRetransmit: true,
 };
 
-type Timer = 'mail' | 'again';
+type Timer = 'sendUpdate' | 'retransmit';
 type Effects = ProtocolEffect<LazyReplicaMessage, Timer>[];
 type Transition = readonly [LazyReplicaState, ...Effects];
 
 const EMPTY_DISK: Disk = {
   store: {},
-  count: 0,
+  lamportCounter: 0,
   applied: {},
   localWrites: [],
   deferredWrites: [],
@@ -122,7 +122,7 @@ export function createLazyReplicaProtocol(
     return {
       ...disk,
       store: isNewer ? { ...disk.store, [write.key]: version } : disk.store,
-      count: Math.max(disk.count, write.stamp.count),
+      lamportCounter: Math.max(disk.lamportCounter, write.stamp.count),
       applied: mergeDependencyVectors(disk.applied, { [write.origin]: write.seq }),
       deferredWrites: disk.deferredWrites.filter((w) => w !== write),
     };
@@ -176,7 +176,7 @@ export function createLazyReplicaProtocol(
       seq: disk.localWrites.length + 1,
       key: request.key,
       value: request.value,
-      stamp: { count: Math.max(disk.count, request.requirements.count) + 1, by: ctx.nodeId },
+      stamp: { count: Math.max(disk.lamportCounter, request.requirements.count) + 1, by: ctx.nodeId },
       dependencies: ctx.params.level === 'causal' ? rules.getDependencies(disk.applied, ctx.nodeId) : {},
     };
     const updatedDisk: Disk = {
@@ -198,9 +198,12 @@ export function createLazyReplicaProtocol(
       saveToDisk(updatedDisk),
       reply,
       ...ctx.peers.map((peer) =>
-        scheduleUncancelableTimer<Timer>('mail', ctx.sampleUs(ctx.params.lag), { peer, seq: write.seq }),
+        scheduleUncancelableTimer<Timer>('sendUpdate', ctx.sampleUs(ctx.params.lag), {
+          peer,
+          seq: write.seq,
+        }),
       ),
-      setTimer('again', ctx.params.sync * 1000),
+      setTimer('retransmit', ctx.params.sync * 1000),
     ];
   };
 
@@ -231,7 +234,7 @@ export function createLazyReplicaProtocol(
         peer,
         { type: 'Update', write },
         formatWrite(write),
-        toEventData({ eventType: 'pass on', write: formatWrite(write), to: peer }),
+        toEventData({ eventType: 'replicate', write: formatWrite(write), to: peer }),
       ),
     ];
   };
@@ -242,7 +245,7 @@ export function createLazyReplicaProtocol(
       return [
         { kind: 'mailed', disk, acknowledged: {}, blockedRequests: [] },
         showStatus(disk),
-        ...(disk.localWrites.length > 0 && rules.shouldRetransmit ? [setTimer<Timer>('again', 0)] : []),
+        ...(disk.localWrites.length > 0 && rules.shouldRetransmit ? [setTimer<Timer>('retransmit', 0)] : []),
       ];
     },
     onMessage: {
@@ -254,7 +257,7 @@ export function createLazyReplicaProtocol(
             : `the session’s latest version of ${message.key}`;
         return [
           { ...state, blockedRequests: [...state.blockedRequests, { request: message, client: from }] },
-          logEvent(`blocks ${from}’s request until it receives ${missing}`, { eventType: 'let wait' }),
+          logEvent(`blocks ${from}’s request until it receives ${missing}`, { eventType: 'delay request' }),
         ];
       },
       Update(state, message, from, ctx) {
@@ -277,7 +280,7 @@ export function createLazyReplicaProtocol(
           ...(isDeferred
             ? [
                 logEvent(`buffers ${formatWrite(write)} until its causal dependencies arrive`, {
-                  eventType: 'hold back',
+                  eventType: 'defer write',
                   write: formatWrite(write),
                 }),
               ]
@@ -293,11 +296,11 @@ export function createLazyReplicaProtocol(
       ],
     },
     onTimer: {
-      mail(state, _ctx, data) {
+      sendUpdate(state, _ctx, data) {
         const { peer, seq } = data as { peer: string; seq: number };
         return [state, ...sendUpdate(state, seq, peer)];
       },
-      again(state, ctx) {
+      retransmit(state, ctx) {
         if (!rules.shouldRetransmit) return [state];
         const retransmissions = ctx.peers.flatMap((peer) =>
           state.disk.localWrites.flatMap((write) => sendUpdate(state, write.seq, peer)),
@@ -308,7 +311,7 @@ export function createLazyReplicaProtocol(
               state,
               saveToDisk(state.disk),
               ...retransmissions,
-              setTimer<Timer>('again', ctx.params.sync * 1000),
+              setTimer<Timer>('retransmit', ctx.params.sync * 1000),
             ];
       },
     },

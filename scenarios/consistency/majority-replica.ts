@@ -72,7 +72,7 @@ export const MAJORITY_REPLICA_RULES: MajorityReplicaRules = {
   shouldWriteBack: true,
 };
 
-type Effects = ProtocolEffect<MajorityReplicaMessage, 'again'>[];
+type Effects = ProtocolEffect<MajorityReplicaMessage, 'retransmit'>[];
 type Transition = readonly [MajorityReplicaState, ...Effects];
 
 const areStampsEqual = (a: LamportStamp, b: LamportStamp) => a.count === b.count && a.by === b.by;
@@ -82,7 +82,7 @@ export function createMajorityReplicaProtocol(
 ): Protocol<
   MajorityReplicaState,
   MajorityReplicaMessage,
-  'again',
+  'retransmit',
   ConsistencyParams,
   'Request' | 'Query' | 'Newest' | 'Store' | 'Stored'
 > {
@@ -189,7 +189,7 @@ export function createMajorityReplicaProtocol(
           saveToDisk(next.disk),
           ...sendPhaseMessages(round, ctx.peers),
           ...effects,
-          setTimer('again', ctx.params.sync * 1000),
+          setTimer('retransmit', ctx.params.sync * 1000),
         ];
       },
       Query: (state, message, from) => [
@@ -229,7 +229,7 @@ export function createMajorityReplicaProtocol(
       },
     },
     onTimer: {
-      again(state, ctx) {
+      retransmit(state, ctx) {
         if (state.rounds.length === 0) return [state];
         const listSilentPeers = (round: Round) =>
           ctx.peers.filter((peer) => !round.responders.includes(peer));
@@ -237,7 +237,7 @@ export function createMajorityReplicaProtocol(
           state,
           saveToDisk(state.disk),
           ...state.rounds.flatMap((r) => sendPhaseMessages(r, listSilentPeers(r))),
-          setTimer('again', ctx.params.sync * 1000),
+          setTimer('retransmit', ctx.params.sync * 1000),
         ];
       },
     },

@@ -41,7 +41,7 @@ export function chooseConsistencyHighlight(run: ConsistencyRun): RunHighlight {
     };
   const violatedGuarantee = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   if (violatedGuarantee) return { headline: `Guarantee violated: ${violatedGuarantee.property}` };
-  const hasWaited = findEvents(run, 'let wait').length > 0;
+  const hasWaited = findEvents(run, 'delay request').length > 0;
   const isReplyProgram = run.params.program === 'reply';
   switch (run.params.level) {
     case 'linearizable':
@@ -160,7 +160,7 @@ function findStaleReadSpan(run: ConsistencyRun): Span | undefined {
 
 /** Finds the first period in which a replica holds a write back until its dependencies arrive. */
 function findBufferingSpan(run: ConsistencyRun): Span | undefined {
-  const [held] = findEvents(run, 'hold back');
+  const [held] = findEvents(run, 'defer write');
   if (!held) return undefined;
   const released = getEventsOfKind(run, 'state').find(
     ({ node, at, state }) => node === held.node && at > held.at && state !== 'buffering',

@@ -43,8 +43,8 @@ const createStrongestModelQuestion = (id: string, preset: string): QuestionGener
       choices: [
         ...MODELS.map((model, i) => ({
           text: ADJECTIVES[model],
-          right: model === strongestModel,
-          why:
+          isCorrect: model === strongestModel,
+          explanation:
             violations[i] ??
             (model === strongestModel
               ? EXPLANATIONS[model]
@@ -52,8 +52,8 @@ const createStrongestModelQuestion = (id: string, preset: string): QuestionGener
         })),
         {
           text: 'none of these',
-          right: strongestModel === undefined,
-          why: strongestModel
+          isCorrect: strongestModel === undefined,
+          explanation: strongestModel
             ? `The history is ${ADJECTIVES[strongestModel]}, because ${EXPLANATIONS[strongestModel]}.`
             : 'A client saw a write but then missed a write that it depends on.',
         },
@@ -71,7 +71,7 @@ const failoverQuestion: QuestionGenerator<ConsistencyParams> = {
   preset: 'read-your-writes-violated',
   generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
-    const [retry] = findEvents(run, 'ask another');
+    const [retry] = findEvents(run, 'retry at another replica');
     if (crash?.kind !== 'fault' || crash.fault !== 'crash' || !retry) return undefined;
     const newReplica = retry.replica;
     const history = getCompletedOperations(run);
@@ -95,25 +95,26 @@ const failoverQuestion: QuestionGenerator<ConsistencyParams> = {
       choices: [
         {
           text: 'The read returns a stale value or no value',
-          right: !sawOwnWrite,
-          why: `${newReplica} responds from its local data and has no way to know that this client wrote.`,
+          isCorrect: !sawOwnWrite,
+          explanation: `${newReplica} responds from its local data and has no way to know that this client wrote.`,
         },
         {
           text: `The read returns the acknowledged value, ${value}`,
-          right: sawOwnWrite,
-          why: sawOwnWrite
+          isCorrect: sawOwnWrite,
+          explanation: sawOwnWrite
             ? 'The write had already reached this replica.'
             : 'An acknowledgment from one replica does not mean that the others have the write.',
         },
         {
           text: 'The read blocks until the write is replicated',
-          right: false,
-          why: 'Without a session token, the replica cannot tell that it is missing a write.',
+          isCorrect: false,
+          explanation: 'Without a session token, the replica cannot tell that it is missing a write.',
         },
         {
           text: 'The read fails with a retryable error',
-          right: false,
-          why: 'An eventually consistent replica does not check whether another replica has newer data.',
+          isCorrect: false,
+          explanation:
+            'An eventually consistent replica does not check whether another replica has newer data.',
         },
       ],
       explanation:
@@ -128,10 +129,10 @@ const missingDependencyQuestion: QuestionGenerator<ConsistencyParams> = {
   level: 3,
   preset: 'causal',
   generate(run) {
-    const [deferred] = findEvents(run, 'hold back');
+    const [deferred] = findEvents(run, 'defer write');
     if (!deferred) return undefined;
     const { write } = deferred;
-    const update = findEvents(run, 'pass on').find((e) => e.to === deferred.node && e.write === write);
+    const update = findEvents(run, 'replicate').find((e) => e.to === deferred.node && e.write === write);
     if (!update) return undefined;
     return {
       until: deferred.at - 1,
@@ -139,23 +140,26 @@ const missingDependencyQuestion: QuestionGenerator<ConsistencyParams> = {
       choices: [
         {
           text: `It buffers ${write} until the post arrives`,
-          right: true,
-          why: 'The reply lists the post as a dependency. Applying it first would violate causal order.',
+          isCorrect: true,
+          explanation:
+            'The reply lists the post as a dependency. Applying it first would violate causal order.',
         },
         {
           text: `It applies ${write} now, using last write wins`,
-          right: false,
-          why: 'Timestamps only resolve conflicts on a single key. They do not order writes to different keys.',
+          isCorrect: false,
+          explanation:
+            'Timestamps only resolve conflicts on a single key. They do not order writes to different keys.',
         },
         {
           text: 'It rejects all reads until the post arrives',
-          right: false,
-          why: 'A causally consistent store stays available and keeps serving the data it already has.',
+          isCorrect: false,
+          explanation:
+            'A causally consistent store stays available and keeps serving the data it already has.',
         },
         {
           text: `It drops ${write} and waits for a retransmission`,
-          right: false,
-          why: 'The write arrived safely and is stored. It just is not visible yet.',
+          isCorrect: false,
+          explanation: 'The write arrived safely and is stored. It just is not visible yet.',
         },
       ],
       explanation:

@@ -63,7 +63,7 @@ export const SEQUENCED_REPLICA_RULES: SequencedReplicaRules = {
   shouldWaitForSession: true,
 };
 
-type Effects = ProtocolEffect<SequencedReplicaMessage, 'ship' | 'again'>[];
+type Effects = ProtocolEffect<SequencedReplicaMessage, 'replicate' | 'retransmit'>[];
 type Transition = readonly [SequencedReplicaState, ...Effects];
 
 const getSequencer = (ctx: NodeContext<ConsistencyParams>) => getFirstNodeIdWithRole(ctx, 'ordered');
@@ -82,7 +82,7 @@ export function createSequencedReplicaProtocol(
 ): Protocol<
   SequencedReplicaState,
   SequencedReplicaMessage,
-  'ship' | 'again',
+  'replicate' | 'retransmit',
   ConsistencyParams,
   'Request' | 'Forward' | 'Log' | 'Have'
 > {
@@ -145,9 +145,9 @@ export function createSequencedReplicaProtocol(
         (peer): Effects =>
           peer === entry.origin
             ? sendMissingEntries(next, peer)
-            : [scheduleUncancelableTimer('ship', ctx.sampleUs(ctx.params.lag), peer)],
+            : [scheduleUncancelableTimer('replicate', ctx.sampleUs(ctx.params.lag), peer)],
       ),
-      setTimer('again', ctx.params.sync * 1000),
+      setTimer('retransmit', ctx.params.sync * 1000),
     ];
   };
 
@@ -157,7 +157,7 @@ export function createSequencedReplicaProtocol(
       return [
         { kind: 'ordered', log, logLengthByReplica: {}, pendingPuts: [], blockedGets: [] },
         setStoreContentsLabel(replayLog(log)),
-        ...(ctx.nodeId === getSequencer(ctx) && log.length > 0 ? [setTimer('again' as const, 0)] : []),
+        ...(ctx.nodeId === getSequencer(ctx) && log.length > 0 ? [setTimer('retransmit' as const, 0)] : []),
       ];
     },
     onMessage: {
@@ -168,7 +168,7 @@ export function createSequencedReplicaProtocol(
           return [
             { ...state, blockedGets: [...state.blockedGets, { request: message, client: from }] },
             logEvent(`blocks ${from}’s read until it catches up with that client’s log position`, {
-              eventType: 'let wait',
+              eventType: 'delay request',
             }),
           ];
         }
@@ -188,7 +188,7 @@ export function createSequencedReplicaProtocol(
           pendingState,
           ...earlyAnswers,
           send(getSequencer(ctx), { type: 'Forward', entry }, `${message.key}=${message.value}`),
-          setTimer('again', ctx.params.sync * 1000),
+          setTimer('retransmit', ctx.params.sync * 1000),
         ];
       },
       Forward: (state, message, _from, ctx) => appendToLog(state, message.entry, ctx),
@@ -212,8 +212,12 @@ export function createSequencedReplicaProtocol(
       ],
     },
     onTimer: {
-      ship: (state, _ctx, peer) => [state, saveToDisk(state.log), ...sendMissingEntries(state, String(peer))],
-      again(state, ctx) {
+      replicate: (state, _ctx, peer) => [
+        state,
+        saveToDisk(state.log),
+        ...sendMissingEntries(state, String(peer)),
+      ],
+      retransmit(state, ctx) {
         const sequencer = getSequencer(ctx);
         const laggingPeers =
           ctx.nodeId === sequencer
@@ -233,7 +237,7 @@ export function createSequencedReplicaProtocol(
               `${put.entry.key}=${put.entry.value}`,
             ),
           ),
-          setTimer('again', ctx.params.sync * 1000),
+          setTimer('retransmit', ctx.params.sync * 1000),
         ];
       },
     },

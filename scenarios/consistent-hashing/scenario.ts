@@ -17,8 +17,8 @@ export default mergeVariantsIntoScenario(
       'Valkey cluster specification, https://valkey.io/topics/cluster-spec/',
     ],
     warnings: [
-      { metric: 'peak_to_mean', above: 1.4, text: 'uneven load' },
-      { metric: 'blocked_ms', above: 100, text: 'long outage' },
+      { metric: 'peak_to_mean', threshold: 1.4, text: 'uneven load' },
+      { metric: 'blocked_ms', threshold: 100, text: 'long outage' },
     ],
     faultModel: NON_BYZANTINE_FAULTS,
     describeNode,

@@ -13,9 +13,9 @@ const sum = (slots: readonly number[]) => slots.reduce((a, b) => a + b, 0);
 function pickOverlappingMerge(run: SimulationRun<CrdtParams>, rng: () => number) {
   const { updates, merges } = extractCrdtUpdatesAndMerges(run);
   const merge = pickRandom(
-    merges.filter(({ local, remote }) => {
-      const shared = local.filter((op) => remote.includes(op)).length;
-      return shared > 0 && shared < Math.min(local.length, remote.length);
+    merges.filter(({ localUpdateIds, remoteUpdateIds }) => {
+      const shared = localUpdateIds.filter((op) => remoteUpdateIds.includes(op)).length;
+      return shared > 0 && shared < Math.min(localUpdateIds.length, remoteUpdateIds.length);
     }),
     rng,
   );
@@ -41,10 +41,10 @@ const gCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
   generate(run, rng) {
     const merge = pickOverlappingMerge(run, rng);
     if (!merge) return undefined;
-    const remote = sum(merge.getSlots(merge.remote, 'inc'));
+    const remote = sum(merge.getSlots(merge.remoteUpdateIds, 'inc'));
     const shared = sum(
       merge.getSlots(
-        merge.local.filter((op) => merge.remote.includes(op)),
+        merge.localUpdateIds.filter((op) => merge.remoteUpdateIds.includes(op)),
         'inc',
       ),
     );
@@ -65,14 +65,18 @@ const pnCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
   generate(run, rng) {
     const merge = pickOverlappingMerge(run, rng);
     if (!merge || merge.after === merge.before) return undefined;
-    const { local, remote, getSlots } = merge;
+    const { localUpdateIds, remoteUpdateIds, getSlots } = merge;
     const formatSlots = (ops: readonly number[]) =>
       `increments [${getSlots(ops, 'inc').join(', ')}] and decrements [${getSlots(ops, 'dec').join(', ')}]`;
     const sumMergedSlots = (f: string) =>
-      sum(getSlots(local, f).map((n, i) => Math.max(n, getElementOrThrow(getSlots(remote, f), i))));
+      sum(
+        getSlots(localUpdateIds, f).map((n, i) =>
+          Math.max(n, getElementOrThrow(getSlots(remoteUpdateIds, f), i)),
+        ),
+      );
     if (sumMergedSlots('dec') === 0) return undefined;
     return {
-      prompt: `A PN-Counter has one entry per replica. ${merge.to} has ${formatSlots(local)}, and it receives ${formatSlots(remote)} from ${merge.from}. What is the counter’s value at ${merge.to} after the merge?`,
+      prompt: `A PN-Counter has one entry per replica. ${merge.to} has ${formatSlots(localUpdateIds)}, and it receives ${formatSlots(remoteUpdateIds)} from ${merge.from}. What is the counter’s value at ${merge.to} after the merge?`,
       answer: sumMergedSlots('inc') - sumMergedSlots('dec'),
       measured: Number(merge.after),
       explanation: `Both vectors only grow, so the merge takes the maximum of each entry, even for decrements. The value is the difference of their sums, ${sumMergedSlots('inc')} − ${sumMergedSlots('dec')}. Nothing in the merge stops the value from going negative.`,

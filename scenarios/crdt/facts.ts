@@ -5,7 +5,7 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
  * Structured data attached to a state event: the value that a replica shows after a local update or a merge.
  */
 interface CrdtEventData {
-  readonly eventType: 'show';
+  readonly eventType: 'show value';
   readonly value: string;
 }
 
@@ -13,4 +13,5 @@ const { toEventData, matchEvent } = createScenarioEventHelpers<CrdtEventData>();
 
 export { toEventData };
 
-export const getDisplayedCrdtValue = (event: TraceEvent): string => matchEvent(event, 'show')?.value ?? '';
+export const getDisplayedCrdtValue = (event: TraceEvent): string =>
+  matchEvent(event, 'show value')?.value ?? '';

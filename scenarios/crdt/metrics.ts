@@ -87,7 +87,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
       if ('gone' in after.data) tombstones = Math.max(tombstones, Object.keys(after.data.gone).length);
       if (params.type === 'pn-counter')
         lowest = Math.min(lowest, Number(CRDT_DEFINITIONS[params.type].value(after.data)));
-      if (before?.data === after.data && before.seen === after.seen) return undefined;
+      if (before?.data === after.data && before.appliedUpdateIds === after.appliedUpdateIds) return undefined;
       if (convergedAt === undefined && haveCrdtReplicasConverged(world, params)) convergedAt = world.now;
       return undefined;
     },
@@ -109,7 +109,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
         updates: updates.length,
         ...(refused > 0 && { refused }),
         ...(replicas.length > 0 && {
-          lost: updates.filter((op) => !replicas.some((state) => state.seen.includes(op))).length,
+          lost: updates.filter((op) => !replicas.some((state) => state.appliedUpdateIds.includes(op))).length,
         }),
         ...(convergedAt !== undefined && { converged_ms: Math.max(0, convergedAt - lastChangeAt) / 1000 }),
         messages: (sent.get('State') ?? 0) + (sent.get('Digest') ?? 0),

@@ -29,7 +29,7 @@ export function withNewLocalUpdate(
     return registry;
   return {
     ...registry,
-    [lastLocalUpdate.op]: { ...lastLocalUpdate, observedOps: before?.seen ?? [] },
+    [lastLocalUpdate.op]: { ...lastLocalUpdate, observedOps: before?.appliedUpdateIds ?? [] },
   };
 }
 
@@ -38,7 +38,9 @@ interface Observations {
   /**
    * Each replica's observable state and the ids of the updates it has seen, both serialized for comparison.
    */
-  readonly replicas: Readonly<Record<string, { readonly seen: string; readonly visible: string }>>;
+  readonly replicas: Readonly<
+    Record<string, { readonly updateIds: string; readonly observableState: string }>
+  >;
 }
 
 /** Builds a property fold that checks each replica change against all updates made so far. */
@@ -54,14 +56,15 @@ function foldOverUpdates(
         const { [node]: _crashed, ...replicas } = observations.replicas;
         return { ...observations, replicas };
       }
-      if (before?.data === after.data && before.seen === after.seen) return observations;
+      if (before?.data === after.data && before.appliedUpdateIds === after.appliedUpdateIds)
+        return observations;
       const next: Observations = {
         registry: withNewLocalUpdate(observations.registry, before, after),
         replicas: {
           ...observations.replicas,
           [node]: {
-            seen: after.seen.join(' '),
-            visible: JSON.stringify(CRDT_DEFINITIONS[params.type].observableState(after.data)),
+            updateIds: after.appliedUpdateIds.join(' '),
+            observableState: JSON.stringify(CRDT_DEFINITIONS[params.type].observableState(after.data)),
           },
         },
       };
@@ -77,8 +80,12 @@ const strongEventualConsistency: CorrectnessProperty<CrdtParams, CrdtStates> = {
     foldOverUpdates((node, state, { replicas }) => {
       const local = requireDefined(replicas[node], `the state of ${node}`);
       for (const [other, remote] of Object.entries(replicas))
-        if (other !== node && remote.seen === local.seen && remote.visible !== local.visible)
-          return `${node} and ${other} have received the same ${state.seen.length} updates, but ${node} has ${CRDT_DEFINITIONS[params.type].value(state.data)} and ${other} has a different state`;
+        if (
+          other !== node &&
+          remote.updateIds === local.updateIds &&
+          remote.observableState !== local.observableState
+        )
+          return `${node} and ${other} have received the same ${state.appliedUpdateIds.length} updates, but ${node} has ${CRDT_DEFINITIONS[params.type].value(state.data)} and ${other} has a different state`;
       return undefined;
     }, params),
 };
@@ -90,10 +97,10 @@ const matchesSpecification: CorrectnessProperty<CrdtParams, CrdtStates> = {
   fold: (params) =>
     foldOverUpdates((node, state, { registry }) => {
       const value = CRDT_DEFINITIONS[params.type].value(state.data);
-      const expected = computeExpectedCrdtValue(params.type, state.seen, registry);
+      const expected = computeExpectedCrdtValue(params.type, state.appliedUpdateIds, registry);
       return value === expected
         ? undefined
-        : `${node} has the value ${value} after ${state.seen.length} updates, but the correct value is ${expected}`;
+        : `${node} has the value ${value} after ${state.appliedUpdateIds.length} updates, but the correct value is ${expected}`;
     }, params),
 };
 
@@ -176,7 +183,7 @@ export function haveCrdtReplicasConverged(
     const state = world.getState(role, id);
     return state
       ? [
-          `${state.seen.join(' ')} ${JSON.stringify(CRDT_DEFINITIONS[params.type].observableState(state.data))}`,
+          `${state.appliedUpdateIds.join(' ')} ${JSON.stringify(CRDT_DEFINITIONS[params.type].observableState(state.data))}`,
         ]
       : [id];
   });

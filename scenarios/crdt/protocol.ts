@@ -73,7 +73,7 @@ export interface CrdtReplicaState {
   /** The number of gossip messages sent, which selects the next peer in round-robin order. */
   readonly gossipCount: number;
   /** The ids of the updates in `data`, ascending. Only the property checks use this and `lastLocalUpdate`. */
-  readonly seen: readonly number[];
+  readonly appliedUpdateIds: readonly number[];
   readonly lastLocalUpdate: AppliedCrdtUpdate | null;
 }
 
@@ -126,7 +126,7 @@ export function createCrdtReplicaProtocol(
   const scheduleGossip = (ctx: Context) => setTimer('gossip', ctx.randomInt(500, 1500) * ctx.params.gossip);
   const showValue = (state: CrdtReplicaState, label: string, ctx: Context) => {
     const value = rules.getDefinition(ctx.params.type).value(state.data);
-    return setStateLabel(label, value, toEventData({ eventType: 'show', value }));
+    return setStateLabel(label, value, toEventData({ eventType: 'show value', value }));
   };
   const shouldCollectTombstones = (ctx: Context) => ctx.params.type === 'or-set' && ctx.params.collect;
   const collectTombstones = (state: CrdtReplicaState, ctx: Context): CrdtReplicaState => {
@@ -172,7 +172,7 @@ export function createCrdtReplicaProtocol(
         peerVersions: {},
         lastOpByClient: {},
         gossipCount: 0,
-        seen: [],
+        appliedUpdateIds: [],
         lastLocalUpdate: null,
       };
       const effects: Effects = restored ? [] : [saveToDisk(state)];
@@ -216,7 +216,7 @@ export function createCrdtReplicaProtocol(
           ...recordedState,
           data: definition.update(state.data, update),
           versions: { ...state.versions, [state.id]: counter },
-          seen: [...state.seen, message.serial].sort((a, b) => a - b),
+          appliedUpdateIds: [...state.appliedUpdateIds, message.serial].sort((a, b) => a - b),
           lastLocalUpdate: update,
         };
         return [
@@ -236,7 +236,7 @@ export function createCrdtReplicaProtocol(
           ...recordPeerVersions(state, from, message.id, message.versions),
           data: definition.merge(state.data, message.data),
           versions: joinVersionVectors(state.versions, message.versions),
-          seen: union(state.seen, message.seen),
+          appliedUpdateIds: union(state.appliedUpdateIds, message.seen),
         };
         const next = collectTombstones(merged, ctx);
         const after = definition.value(next.data);
@@ -260,7 +260,7 @@ export function createCrdtReplicaProtocol(
         const definition = rules.getDefinition(ctx.params.type);
         const advancedState: CrdtReplicaState = { ...state, gossipCount: state.gossipCount + 1 };
         const peerVersions = state.peerVersions[to]?.versions ?? {};
-        const { id, versions, seen } = state;
+        const { id, versions, appliedUpdateIds } = state;
         if (ctx.params.sync === 'delta' && dominatesVersionVector(peerVersions, versions)) {
           const digest = send<CrdtReplicaMessage>(to, { type: 'Digest', id, versions });
           return [
@@ -283,7 +283,14 @@ export function createCrdtReplicaProtocol(
                 },
               }
             : advancedState;
-        const message: CrdtReplicaMessage = { type: 'State', id, versions, base, data, seen };
+        const message: CrdtReplicaMessage = {
+          type: 'State',
+          id,
+          versions,
+          base,
+          data,
+          seen: appliedUpdateIds,
+        };
         const effects: Effects = [
           saveToDisk(next),
           send(to, message, definition.value(state.data)),

@@ -9,8 +9,8 @@ import { extractCrdtUpdatesAndMerges, type TracedCrdtUpdate } from './replay.ts'
 
 interface Choice {
   readonly text: string;
-  readonly right: boolean;
-  readonly why: string;
+  readonly isCorrect: boolean;
+  readonly explanation: string;
 }
 
 /**
@@ -42,10 +42,10 @@ const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
     const formatSlots = (slots: ReadonlyMap<string, number>) => `[${[...slots.values()].join(', ')}]`;
     const chosenMerge = pickRandom(
       merges.filter((merge) => {
-        const remote = sumSlots(getSlots(merge.remote));
+        const remote = sumSlots(getSlots(merge.remoteUpdateIds));
         return (
-          merge.local.length > 1 &&
-          merge.remote.length > 1 &&
+          merge.localUpdateIds.length > 1 &&
+          merge.remoteUpdateIds.length > 1 &&
           merge.after !== merge.before &&
           Number(merge.after) !== remote
         );
@@ -53,8 +53,8 @@ const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
       rng,
     );
     if (!chosenMerge) return undefined;
-    const local = getSlots(chosenMerge.local);
-    const remote = getSlots(chosenMerge.remote);
+    const local = getSlots(chosenMerge.localUpdateIds);
+    const remote = getSlots(chosenMerge.remoteUpdateIds);
     if (String(sumSlots(local)) !== chosenMerge.before) return undefined;
     return {
       until: chosenMerge.at - 1,
@@ -62,23 +62,23 @@ const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
       choices: normalizeChoices([
         {
           text: chosenMerge.after,
-          right: true,
-          why: 'The merge takes the maximum of each entry, and the value is their sum.',
+          isCorrect: true,
+          explanation: 'The merge takes the maximum of each entry, and the value is their sum.',
         },
         {
           text: String(sumSlots(local) + sumSlots(remote)),
-          right: false,
-          why: 'Adding the vectors double-counts increments that both replicas already had.',
+          isCorrect: false,
+          explanation: 'Adding the vectors double-counts increments that both replicas already had.',
         },
         {
           text: String(sumSlots(remote)),
-          right: false,
-          why: 'Replacing the local state loses increments that only this replica had.',
+          isCorrect: false,
+          explanation: 'Replacing the local state loses increments that only this replica had.',
         },
         {
           text: String(Math.max(sumSlots(local), sumSlots(remote))),
-          right: false,
-          why: 'Taking the larger total loses increments that only the other replica had.',
+          isCorrect: false,
+          explanation: 'Taking the larger total loses increments that only the other replica had.',
         },
       ]),
       explanation:
@@ -98,9 +98,9 @@ const addWinsQuestion: QuestionGenerator<CrdtParams> = {
     const areConcurrent = (a: TracedCrdtUpdate, b: TracedCrdtUpdate) =>
       !a.observedOps.includes(b.op) && !b.observedOps.includes(a.op);
     const cases = merges.flatMap((merge) => {
-      const local = merge.local.flatMap((op) => updates.get(op) ?? []);
-      const remote = merge.remote
-        .filter((op) => !merge.local.includes(op))
+      const local = merge.localUpdateIds.flatMap((op) => updates.get(op) ?? []);
+      const remote = merge.remoteUpdateIds
+        .filter((op) => !merge.localUpdateIds.includes(op))
         .flatMap((op) => updates.get(op) ?? []);
       return local.flatMap((remove) => {
         const add = remote.find((u) => u.f === 'add' && u.arg === remove.arg && areConcurrent(u, remove));
@@ -119,27 +119,27 @@ const addWinsQuestion: QuestionGenerator<CrdtParams> = {
       choices: normalizeChoices([
         {
           text: 'Yes, a remove only deletes observed tags',
-          right: isPresent,
-          why: isPresent
+          isCorrect: isPresent,
+          explanation: isPresent
             ? 'The add has a unique tag that no remove has observed.'
             : 'That is true of this remove, but a different remove observed the tag.',
         },
         {
           text: 'No, a tombstone blocks the element permanently',
-          right: false,
-          why: 'That describes a 2P-Set. An OR-Set keeps tombstones for tags, not elements.',
+          isCorrect: false,
+          explanation: 'That describes a 2P-Set. An OR-Set keeps tombstones for tags, not elements.',
         },
         {
           text: 'No, another remove observed that add’s tag',
-          right: !isPresent,
-          why: isPresent
+          isCorrect: !isPresent,
+          explanation: isPresent
             ? 'No remove in this state observed the tag.'
             : 'The incoming state includes that remove’s tombstone for the tag.',
         },
         {
           text: 'Only if the add has the later timestamp',
-          right: false,
-          why: 'An OR-Set does not use timestamps.',
+          isCorrect: false,
+          explanation: 'An OR-Set does not use timestamps.',
         },
       ]),
       explanation:
@@ -186,23 +186,23 @@ const survivingWriteQuestion: QuestionGenerator<CrdtParams> = {
       choices: normalizeChoices([
         {
           text: `${winner[1].value}, and the other write is silently lost`,
-          right: true,
-          why: `${winner[1].value} has the later timestamp, and the register keeps only one value.`,
+          isCorrect: true,
+          explanation: `${winner[1].value} has the later timestamp, and the register keeps only one value.`,
         },
         {
           text: `${loser[1].value}, and the other write is silently lost`,
-          right: false,
-          why: 'That write has the earlier timestamp.',
+          isCorrect: false,
+          explanation: 'That write has the earlier timestamp.',
         },
         {
           text: 'Both, as siblings until the next write',
-          right: false,
-          why: 'That describes a multi-value register, which uses version vectors.',
+          isCorrect: false,
+          explanation: 'That describes a multi-value register, which uses version vectors.',
         },
         {
           text: 'Different values, because the writes conflict',
-          right: false,
-          why: 'The merge is deterministic, so replicas that received the same writes converge.',
+          isCorrect: false,
+          explanation: 'The merge is deterministic, so replicas that received the same writes converge.',
         },
       ]),
       explanation:

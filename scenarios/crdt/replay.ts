@@ -21,9 +21,9 @@ export interface TracedCrdtMerge {
   readonly to: string;
   readonly before: string;
   readonly after: string;
-  /** The ids of the updates that the receiver had seen; `remote` lists those that the message carried. */
-  readonly local: readonly number[];
-  readonly remote: readonly number[];
+  /** The ids of the updates that the receiver had seen; `remoteUpdateIds` lists those that the message carried. */
+  readonly localUpdateIds: readonly number[];
+  readonly remoteUpdateIds: readonly number[];
 }
 
 /**
@@ -46,16 +46,16 @@ export function extractCrdtUpdatesAndMerges(run: SimulationRun<CrdtParams>): {
     else if (event.kind === 'deliver') {
       arrived = inFlight.get(event.id);
       if (arrived?.type !== 'State') continue;
-      const local = seen.get(arrived.to) ?? [];
-      seen.set(arrived.to, [...new Set([...local, ...arrived.seen])]);
+      const localUpdateIds = seen.get(arrived.to) ?? [];
+      seen.set(arrived.to, [...new Set([...localUpdateIds, ...arrived.seen])]);
       merges.push({
         at: event.at,
         from: arrived.from,
         to: arrived.to,
         before: valueByNode.get(arrived.to) ?? '',
         after: '',
-        local,
-        remote: arrived.seen,
+        localUpdateIds,
+        remoteUpdateIds: arrived.seen,
       });
     } else if (event.kind === 'state' && event.state === LOCAL_UPDATE_LABEL && arrived) {
       const call = calls.get(arrived.from);

@@ -42,8 +42,8 @@ type DnsRaceEventData =
   | { readonly eventType: 'overwrite' }
   | { readonly eventType: 'refuse'; readonly plan: number }
   | { readonly eventType: 'check'; readonly plan: number }
-  | { readonly eventType: 'spare'; readonly plan: number }
-  | { readonly eventType: 'empty' }
+  | { readonly eventType: 'keep active plan'; readonly plan: number }
+  | { readonly eventType: 'empty record' }
   | { readonly eventType: 'repair' };
 const { logEvent, ...eventQueries } = createScenarioEventHelpers<DnsRaceEventData>();
 export const { findEvents, matchEvent } = eventQueries;
@@ -211,14 +211,14 @@ export const createDnsServiceProtocol = (
         return [
           record,
           logEvent(`keeps plan ${record.plan} because it is active`, {
-            eventType: 'spare',
+            eventType: 'keep active plan',
             plan: record.plan,
           }),
         ];
       return [
         ...writeRecord({ ...record, empty: true }, ctx),
         logEvent(`deletes the active plan ${record.plan} at ${from}’s request, leaving the record empty`, {
-          eventType: 'empty',
+          eventType: 'empty record',
         }),
       ];
     },
@@ -239,26 +239,33 @@ export const createDnsServiceProtocol = (
 const CLIENT_GROUP_COUNT = 10;
 
 export const dnsClientsProtocol: Protocol<
-  { next: number; failing: readonly number[] },
+  { nextGroup: number; failingGroups: readonly number[] },
   DnsRaceMessage,
   'expire',
   DnsRaceParams,
   'Answer'
 > = {
-  start: () => [{ next: 0, failing: [] }, recordSample('connect', 100), setTimer('expire', US_PER_MS)],
+  start: () => [
+    { nextGroup: 0, failingGroups: [] },
+    recordSample('connect', 100),
+    setTimer('expire', US_PER_MS),
+  ],
   onMessage: {
     Answer(state, { group, empty }) {
-      const failing = [...state.failing.filter((other) => other !== group), ...(empty ? [group] : [])];
+      const failingGroups = [
+        ...state.failingGroups.filter((other) => other !== group),
+        ...(empty ? [group] : []),
+      ];
       return [
-        { ...state, failing },
-        recordSample('connect', 100 - (100 * failing.length) / CLIENT_GROUP_COUNT),
+        { ...state, failingGroups },
+        recordSample('connect', 100 - (100 * failingGroups.length) / CLIENT_GROUP_COUNT),
       ];
     },
   },
   onTimer: {
     expire: (state, { params }) => [
-      { ...state, next: (state.next + 1) % CLIENT_GROUP_COUNT },
-      send(DNS_NODE_ID, { type: 'Lookup', group: state.next }),
+      { ...state, nextGroup: (state.nextGroup + 1) % CLIENT_GROUP_COUNT },
+      send(DNS_NODE_ID, { type: 'Lookup', group: state.nextGroup }),
       setTimer('expire', (params.ttl * US_PER_MS) / CLIENT_GROUP_COUNT),
     ],
   },

@@ -32,7 +32,7 @@ const monitorDnsRecord =
   });
 
 function findOutageSpan(run: SimulationRun) {
-  const from = findEvents(run, 'empty')[0]?.at;
+  const from = findEvents(run, 'empty record')[0]?.at;
   const to = findEvents(run, 'repair')[0]?.at ?? run.durationUs;
   return from === undefined
     ? undefined
@@ -41,7 +41,7 @@ function findOutageSpan(run: SimulationRun) {
 
 /** Finds the period in which a stale plan was active and was protected from cleanup. */
 function findSparedPlanSpan(run: SimulationRun) {
-  const [spared] = findEvents(run, 'spare');
+  const [spared] = findEvents(run, 'keep active plan');
   if (!spared) return undefined;
   const changes = getEventsOfKind(run, 'state').filter(({ node }) => node === DNS_NODE_ID);
   const active = changes.findLast(({ at }) => at <= spared.at);
@@ -67,7 +67,8 @@ function formatHeadline(run: SimulationRun): string {
   const outage = findOutageSpan(run);
   if (outage)
     return `A race condition leaves the DNS record empty for ${formatUsAsSeconds(outage.to - outage.from, 0)}`;
-  if (findEvents(run, 'spare').length > 0) return 'Cleanup skips the stale plan because it is active';
+  if (findEvents(run, 'keep active plan').length > 0)
+    return 'Cleanup skips the stale plan because it is active';
   if (findEvents(run, 'overwrite').length > 0) return 'A stale plan overwrites a newer one';
   return findEvents(run, 'refuse').length > 0
     ? 'A conditional write rejects the stale plan'
@@ -192,7 +193,7 @@ export default defineScenario({
       Lookup: { style: 'quiet', legend: 'read or ack', noun: 'DNS query' },
       Answer: { style: 'quiet', legend: 'read or ack', noun: 'DNS response' },
     },
-    tracks: [
+    charts: [
       {
         title: 'Clients',
         unit: '%',
@@ -202,8 +203,8 @@ export default defineScenario({
         title: 'DNS plan',
         unit: 'version',
         series: [
-          { name: 'newest', legend: 'newest', tone: 'warning', as: 'step' },
-          { name: 'active', legend: 'active', tone: 'strong', as: 'step' },
+          { name: 'newest', legend: 'newest', tone: 'warning', chartType: 'step' },
+          { name: 'active', legend: 'active', tone: 'strong', chartType: 'step' },
         ],
       },
     ],

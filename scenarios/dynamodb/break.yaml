@@ -10,5 +10,5 @@
     A client that times out cannot tell a lost request from a lost response. Retrying is safe only with an
     idempotency key that the service remembers. For TransactWriteItems, that key is the ClientRequestToken.
   mutant: ignores-tokens
-  kinds: [crash, restart, reboot, isolate, heal]
+  faultKinds: [crash, restart, reboot, isolate, heal]
   par: { moves: 1, failsAtUs: 32411, answer: 'reboot.tc1@17737' }

@@ -18,8 +18,11 @@ import type { MrscStates } from './copies/mrsc/roles.ts';
 import type { ReplicationGroupStates } from './copies/replicas/roles.ts';
 import type { DynamoDbTransactionStates } from './copies/transactions/roles.ts';
 
-const describeApp = ({ active }: DynamoDbAppState): NodeDescription => ({
-  fields: { Request: active && formatOperationCall(active.operation), Attempt: active?.attempt },
+const describeApp = ({ activeOperation }: DynamoDbAppState): NodeDescription => ({
+  fields: {
+    Request: activeOperation && formatOperationCall(activeOperation.operation),
+    Attempt: activeOperation?.attempt,
+  },
 });
 
 const listItems = (items: GsiState['items']) =>

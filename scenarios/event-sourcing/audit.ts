@@ -68,7 +68,7 @@ export const createStateMatchesLogMonitor =
 
 /** Returns the command that a handler is working on after the change. */
 export const getActiveAccountCommand = ({ role, after }: StateChange<EventSourcingStates>) =>
-  role === 'handler' ? after?.active : undefined;
+  role === 'handler' ? after?.activeCommand : undefined;
 
 /** The mailer is a projection too, with an outbox. */
 export const isProjectionChange = (change: StateChange<EventSourcingStates>) =>
@@ -79,5 +79,5 @@ export function getHighestSeenLogPosition(change: StateChange<EventSourcingState
   if (isProjectionChange(change))
     return Math.max(change.after?.handledPosition ?? 0, change.after?.inbox.at(-1)?.position ?? 0);
   if (change.role === 'client') return change.after?.lastResult?.position ?? 0;
-  return getActiveAccountCommand(change)?.tail.at(-1)?.position ?? 0;
+  return getActiveAccountCommand(change)?.eventsAfterBase.at(-1)?.position ?? 0;
 }

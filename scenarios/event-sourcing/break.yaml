@@ -10,5 +10,5 @@
     A projection receives events at least once, so it must be idempotent. Store the last applied version in
     the same write as the data, and skip any event that is not newer.
   mutant: double-applies
-  kinds: [crash, restart, reboot, pause, resume]
+  faultKinds: [crash, restart, reboot, pause, resume]
   par: { moves: 1, failsAtUs: 98925, answer: 'reboot.balances@74085' }

@@ -59,7 +59,7 @@ export interface BalanceRead {
 }
 
 type Message = AccountCommandMessage | BalanceQueryMessage;
-type Timer = 'next' | 'again';
+type Timer = 'next' | 'retry';
 type ClientStep = HandlerResult<AccountClientState, Message, Timer>;
 
 /** After this many attempts the client gives up and the outcome is unknown. */
@@ -100,7 +100,7 @@ function sendRequest(
     { ...state, pending: next },
     ...extraEffects,
     effect,
-    setTimer('again', Math.round(ctx.params.timeout * 4000)),
+    setTimer('retry', Math.round(ctx.params.timeout * 4000)),
   ];
 }
 
@@ -140,7 +140,7 @@ export const accountClientProtocol: Protocol<
         formatStreamVersion({ stream: account, version: message.version }),
       );
       const next: AccountClientState = { ...state, pending: null, lastResult };
-      if (!ctx.params.reads) return [next, returnEffect, cancelTimer('again'), scheduleNextCommand(ctx)];
+      if (!ctx.params.reads) return [next, returnEffect, cancelTimer('retry'), scheduleNextCommand(ctx)];
       const op = ctx.nextId();
       const [queryState, ...effects] = sendRequest(
         next,
@@ -171,7 +171,7 @@ export const accountClientProtocol: Protocol<
               ),
             ]
           : []),
-        cancelTimer('again'),
+        cancelTimer('retry'),
         scheduleNextCommand(ctx),
       ];
     },
@@ -197,7 +197,7 @@ export const accountClientProtocol: Protocol<
       );
       return [next, saveToDisk(commandCount, 0), ...effects];
     },
-    again(state, ctx) {
+    retry(state, ctx) {
       const { pending } = state;
       if (!pending) return [state];
       if (pending.attempts < MAX_ATTEMPTS) return sendRequest(state, pending, ctx);

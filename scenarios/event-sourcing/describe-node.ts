@@ -28,8 +28,12 @@ const describeProjection = ({
 });
 
 export const describeNode = describeNodesByRole<EventSourcingStates>({
-  handler: ({ active, queue }) => ({
-    fields: { Phase: active?.phase ?? 'idle', Retries: active?.retries, 'Queued commands': queue.length },
+  handler: ({ activeCommand, queue }) => ({
+    fields: {
+      Phase: activeCommand?.phase ?? 'idle',
+      Retries: activeCommand?.retries,
+      'Queued commands': queue.length,
+    },
   }),
   cache: ({ snapshots }) => ({ fields: { Snapshots: listBalances(snapshots) } }),
   store: ({ log, subscribers }) => ({

@@ -5,13 +5,13 @@ type EventData =
   /** The store rejected a handler's append because the stream has a newer version. */
   | { readonly eventType: 'conflict' }
   /** An append timed out, so the handler reloads the stream to learn whether it was stored. */
-  | { readonly eventType: 'doubt' }
+  | { readonly eventType: 'append timed out' }
   /** A handler found its own command in the stream. */
-  | { readonly eventType: 'find stored' }
+  | { readonly eventType: 'find own command' }
   /** A withdrawal was declined for insufficient funds. */
   | { readonly eventType: 'decline' }
   /** A handler folded a whole stream without a snapshot. */
-  | { readonly eventType: 'fold all' }
+  | { readonly eventType: 'replay whole stream' }
   /** A projection restarted and resumes after its checkpoint, which is a log position. */
   | { readonly eventType: 'resume'; readonly checkpoint: number }
   /** A projection ignored a duplicate event. */

@@ -32,7 +32,7 @@ import {
 /** A handler processes one command at a time and queues the rest. */
 
 export interface CommandHandlerState {
-  readonly active: ActiveAccountCommand | null;
+  readonly activeCommand: ActiveAccountCommand | null;
   /** Commands that wait for the active one to finish. */
   readonly queue: readonly QueuedAccountCommand[];
 }
@@ -51,10 +51,10 @@ export interface ActiveAccountCommand extends QueuedAccountCommand {
   /** The number of conflicts and timeouts so far. */
   readonly retries: number;
   /** The state that the fold starts from: an empty account, a snapshot, or the state before a conflict. */
-  readonly base: AccountAggregate;
-  /** The events after `base`, upcast to the current schema. */
-  readonly tail: readonly CurrentSchemaAccountEvent[];
-  /** The result of folding `tail` into `base`. The decision is based on it. */
+  readonly baseAggregate: AccountAggregate;
+  /** The events after `baseAggregate`, upcast to the current schema. */
+  readonly eventsAfterBase: readonly CurrentSchemaAccountEvent[];
+  /** The result of folding `eventsAfterBase` into `baseAggregate`. The decision is based on it. */
   readonly account: AccountAggregate | null;
   readonly draft: UncommittedAccountEvent | null;
 }
@@ -63,7 +63,7 @@ export interface ActiveAccountCommand extends QueuedAccountCommand {
 export interface CommandHandlerRules {
   readonly upcast: EventUpcaster;
   /** `reload` reads the stream and decides again. `insist` appends the old decision at the new version. */
-  readonly onConflict: 'reload' | 'insist';
+  readonly onConflict: 'reload' | 'append-anyway';
   readonly deduplicatesCommands: boolean;
   readonly respondsWhen: 'appended' | 'decided';
   /** This is added to the version that a snapshot is labeled with. Only 0 is correct. */
@@ -80,7 +80,7 @@ export const DEFAULT_COMMAND_HANDLER_RULES: CommandHandlerRules = {
 };
 
 export type CommandHandlerMessage = AccountCommandMessage | EventStoreMessage | SnapshotCacheMessage;
-export type CommandHandlerTimer = 'wait' | 'think';
+export type CommandHandlerTimer = 'responseTimeout' | 'think';
 export type CommandHandlerEffect = ProtocolEffect<CommandHandlerMessage, CommandHandlerTimer>;
 export type CommandHandlerTransition = HandlerResult<
   CommandHandlerState,
@@ -102,19 +102,23 @@ export function beginAccountCommand(
     phase: 'load',
     requestCount: 0,
     retries: 0,
-    base: EMPTY_ACCOUNT,
-    tail: [],
+    baseAggregate: EMPTY_ACCOUNT,
+    eventsAfterBase: [],
     account: null,
     draft: null,
   };
   if (ctx.params.snapshotEvery === 0) return requestStreamEvents(state, initial, ctx);
-  const active: ActiveAccountCommand = { ...initial, phase: 'cache', requestCount: 1 };
+  const activeCommand: ActiveAccountCommand = { ...initial, phase: 'cache', requestCount: 1 };
   const { account } = queued.command;
   return [
-    { ...state, active },
+    { ...state, activeCommand },
     setStateLabel('loading', `account ${account}`),
-    send(SNAPSHOT_CACHE_NODE, { type: 'Get', account, requestId: getEventStoreRequestId(active) }, account),
-    setTimer('wait', Math.round(ctx.params.cacheWait * 1000)),
+    send(
+      SNAPSHOT_CACHE_NODE,
+      { type: 'Get', account, requestId: getEventStoreRequestId(activeCommand) },
+      account,
+    ),
+    setTimer('responseTimeout', Math.round(ctx.params.cacheWait * 1000)),
   ];
 }
 
@@ -125,28 +129,28 @@ export function requestStreamEvents(
   ctx: NodeContext<EventSourcingParams>,
   ...extraEffects: CommandHandlerEffect[]
 ): CommandHandlerTransition {
-  const active: ActiveAccountCommand = {
+  const activeCommand: ActiveAccountCommand = {
     ...previous,
     phase: 'load',
     requestCount: previous.requestCount + 1,
   };
   const status = previous.retries > 0 ? 'reloading' : 'loading';
-  const { account } = active.command;
-  const after = active.base.version;
+  const { account } = activeCommand.command;
+  const after = activeCommand.baseAggregate.version;
   const range =
     after === 0
       ? `account ${account}`
       : `events after ${formatStreamVersion({ stream: account, version: after })}`;
   return [
-    { ...state, active },
+    { ...state, activeCommand },
     ...extraEffects,
     setStateLabel(status, range),
     send(
       EVENT_STORE_NODE,
-      { type: 'Read', account, after, requestId: getEventStoreRequestId(active) },
+      { type: 'Read', account, after, requestId: getEventStoreRequestId(activeCommand) },
       range,
     ),
-    setTimer('wait', getStoreTimeoutUs(active, ctx)),
+    setTimer('responseTimeout', getStoreTimeoutUs(activeCommand, ctx)),
   ];
 }
 
@@ -183,14 +187,14 @@ export function requestEventAppend(
   };
   const target = formatStreamVersion({ stream: draft.stream, version: expected + 1 });
   return [
-    { ...state, active: next },
+    { ...state, activeCommand: next },
     setStateLabel('appending', target),
     send(
       EVENT_STORE_NODE,
       { type: 'Append', expectedVersion: expected, draft, requestId: getEventStoreRequestId(next) },
       `${target} ${describeAccountEvent(draft)}`,
     ),
-    setTimer('wait', getStoreTimeoutUs(next, ctx)),
+    setTimer('responseTimeout', getStoreTimeoutUs(next, ctx)),
     ...(rules.respondsWhen === 'decided' ? [sendCommandResult(active, draft.type, expected + 1, 0)] : []),
   ];
 }
@@ -212,10 +216,10 @@ export function createStreamLoadedTraceNotes(
       ),
     ];
   if (ctx.params.snapshotEvery === 0 || active.retries > 0) return [];
-  const snapshot = formatStreamVersion({ stream: account, version: active.base.version });
+  const snapshot = formatStreamVersion({ stream: account, version: active.baseAggregate.version });
   return [
-    active.base.version === 0
-      ? logEvent(`replays all ${count} events for ${account}`, { eventType: 'fold all' })
+    active.baseAggregate.version === 0
+      ? logEvent(`replays all ${count} events for ${account}`, { eventType: 'replay whole stream' })
       : addTraceNote(`loads snapshot ${snapshot} and replays ${formatCountWithNoun(count, 'event')}`),
   ];
 }

@@ -57,20 +57,26 @@ export function createCommandHandlerProtocol(
     ...extraEffects: CommandHandlerEffect[]
   ): CommandHandlerTransition => {
     const [next, ...queue] = state.queue;
-    const idle: CommandHandlerState = { active: null, queue };
+    const idle: CommandHandlerState = { activeCommand: null, queue };
     if (!next)
-      return [idle, ...extraEffects, setStateLabel('idle'), cancelTimer('wait'), cancelTimer('think')];
+      return [
+        idle,
+        ...extraEffects,
+        setStateLabel('idle'),
+        cancelTimer('responseTimeout'),
+        cancelTimer('think'),
+      ];
     const [started, ...effects] = beginAccountCommand(idle, next, ctx);
-    return [started, ...extraEffects, cancelTimer('wait'), cancelTimer('think'), ...effects];
+    return [started, ...extraEffects, cancelTimer('responseTimeout'), cancelTimer('think'), ...effects];
   };
 
   const decideCommand = (
     state: CommandHandlerState,
     ctx: NodeContext<EventSourcingParams>,
   ): CommandHandlerTransition => {
-    const { active } = state;
-    if (!active?.account) return [state];
-    const { account, command } = active;
+    const { activeCommand } = state;
+    if (!activeCommand?.account) return [state];
+    const { account, command } = activeCommand;
     const processed = rules.deduplicatesCommands ? account.processedCommands[command.id] : undefined;
     if (processed)
       return finishCommand(
@@ -78,12 +84,12 @@ export function createCommandHandlerProtocol(
         ctx,
         logEvent(
           `finds that ${command.id} was already stored as ${formatStreamVersion({ stream: command.account, version: processed.version })}`,
-          { eventType: 'find stored' },
+          { eventType: 'find own command' },
         ),
-        sendCommandResult(active, processed.type, processed.version, processed.position),
+        sendCommandResult(activeCommand, processed.type, processed.version, processed.position),
       );
     const draft = decideAccountEvent(account, command, ctx.clockUs);
-    const [next, ...effects] = requestEventAppend(state, active, draft, account.version, rules, ctx);
+    const [next, ...effects] = requestEventAppend(state, activeCommand, draft, account.version, rules, ctx);
     const balanceText = `${command.account} has only ${formatCentsAsEuros(account.cents)}`;
     return draft.type === 'Declined'
       ? [
@@ -99,23 +105,27 @@ export function createCommandHandlerProtocol(
   /** Retries after a store timeout or a version conflict. */
   const retryCommand = (
     state: CommandHandlerState,
-    active: ActiveAccountCommand,
+    activeCommand: ActiveAccountCommand,
     ctx: NodeContext<EventSourcingParams>,
     reason: CommandHandlerEffect,
   ): CommandHandlerTransition => {
-    const tries = active.retries + 1;
-    const { id } = active.command;
+    const tries = activeCommand.retries + 1;
+    const { id } = activeCommand.command;
     if (tries >= ctx.params.attempts)
       return finishCommand(
         state,
         ctx,
         addTraceNote(`fails ${id} after ${tries} attempts`),
-        send(active.from, { type: 'Busy', id }, 'busy'),
+        send(activeCommand.from, { type: 'Busy', id }, 'busy'),
       );
     // Events are immutable, so the state folded earlier is still valid and only newer events need to be read.
     return requestStreamEvents(
       state,
-      { ...active, retries: tries, base: active.account ?? active.base },
+      {
+        ...activeCommand,
+        retries: tries,
+        baseAggregate: activeCommand.account ?? activeCommand.baseAggregate,
+      },
       ctx,
       reason,
     );
@@ -127,39 +137,51 @@ export function createCommandHandlerProtocol(
     requestId: string,
     phase: ActiveAccountCommand['phase'],
   ): ActiveAccountCommand | undefined =>
-    state.active?.phase === phase && getEventStoreRequestId(state.active) === requestId
-      ? state.active
+    state.activeCommand?.phase === phase && getEventStoreRequestId(state.activeCommand) === requestId
+      ? state.activeCommand
       : undefined;
 
   return {
-    start: () => [{ active: null, queue: [] }, setStateLabel('idle')],
+    start: () => [{ activeCommand: null, queue: [] }, setStateLabel('idle')],
     onMessage: {
       Command(state, message, from, ctx) {
         const queued: QueuedAccountCommand = { command: message.command, from };
         const isSameCommand = (a: QueuedAccountCommand | null) => a?.command.id === message.command.id;
-        if (isSameCommand(state.active) || state.queue.some(isSameCommand)) return [state];
-        if (state.active) return [{ ...state, queue: [...state.queue, queued] }];
+        if (isSameCommand(state.activeCommand) || state.queue.some(isSameCommand)) return [state];
+        if (state.activeCommand) return [{ ...state, queue: [...state.queue, queued] }];
         return beginAccountCommand(state, queued, ctx);
       },
       Cached(state, message, _from, ctx) {
-        const active = matchActiveCommand(state, message.requestId, 'cache');
-        return active
-          ? requestStreamEvents(state, { ...active, base: message.snapshot ?? EMPTY_ACCOUNT }, ctx)
+        const activeCommand = matchActiveCommand(state, message.requestId, 'cache');
+        return activeCommand
+          ? requestStreamEvents(
+              state,
+              { ...activeCommand, baseAggregate: message.snapshot ?? EMPTY_ACCOUNT },
+              ctx,
+            )
           : [state];
       },
       Stream(state, message, _from, ctx) {
-        const active = matchActiveCommand(state, message.requestId, 'load');
-        if (!active || message.after !== active.base.version) return [state];
-        const head = message.events.at(-1)?.version ?? active.base.version;
-        const tail = message.events.flatMap((e) => rules.upcast(e) ?? []);
-        const folded = (rules.readsTail || active.base === EMPTY_ACCOUNT ? tail : []).reduce(
-          applyAccountEvent,
-          active.base,
-        );
+        const activeCommand = matchActiveCommand(state, message.requestId, 'load');
+        if (!activeCommand || message.after !== activeCommand.baseAggregate.version) return [state];
+        const head = message.events.at(-1)?.version ?? activeCommand.baseAggregate.version;
+        const eventsAfterBase = message.events.flatMap((e) => rules.upcast(e) ?? []);
+        const folded = (
+          rules.readsTail || activeCommand.baseAggregate === EMPTY_ACCOUNT ? eventsAfterBase : []
+        ).reduce(applyAccountEvent, activeCommand.baseAggregate);
         const account: AccountAggregate = { ...folded, version: head };
-        const next: CommandHandlerState = { ...state, active: { ...active, phase: 'decide', tail, account } };
+        const next: CommandHandlerState = {
+          ...state,
+          activeCommand: { ...activeCommand, phase: 'decide', eventsAfterBase, account },
+        };
         const legacyCount = message.events.filter((e) => e.schema === 1).length;
-        const notes = createStreamLoadedTraceNotes(active, message.events.length, legacyCount, rules, ctx);
+        const notes = createStreamLoadedTraceNotes(
+          activeCommand,
+          message.events.length,
+          legacyCount,
+          rules,
+          ctx,
+        );
         const thinkUs = ctx.sampleUs(ctx.params.think);
         if (thinkUs === 0) {
           const [decidedState, ...effects] = decideCommand(next, ctx);
@@ -171,30 +193,32 @@ export function createCommandHandlerProtocol(
           legacyCount > 0
             ? setStateLabel('upcasting', formatCountWithNoun(legacyCount, 'event'))
             : setStateLabel('validating', `a balance of ${formatCentsAsEuros(account.cents)}`),
-          cancelTimer('wait'),
+          cancelTimer('responseTimeout'),
           setTimer('think', thinkUs),
         ];
       },
       Appended(state, message, _from, ctx) {
-        const active = matchActiveCommand(state, message.requestId, 'append');
-        if (!active?.account) return [state];
+        const activeCommand = matchActiveCommand(state, message.requestId, 'append');
+        if (!activeCommand?.account) return [state];
         const event = upcastEvent(message.event);
         const { position, version, stream } = event;
         // A response to a request sent before this handler restarted may report another version. It is valid,
         // but no snapshot can be based on it.
-        const isNextVersion = version === active.account.version + 1;
+        const isNextVersion = version === activeCommand.account.version + 1;
         const snapshotInterval = ctx.params.snapshotEvery;
         const isSnapshotDue =
-          isNextVersion && snapshotInterval > 0 && version - active.base.version >= snapshotInterval;
+          isNextVersion &&
+          snapshotInterval > 0 &&
+          version - activeCommand.baseAggregate.version >= snapshotInterval;
         const snapshot: AccountAggregate = {
-          ...applyAccountEvent(active.account, event),
+          ...applyAccountEvent(activeCommand.account, event),
           version: version + rules.snapshotVersionOffset,
         };
         return finishCommand(
           state,
           ctx,
           ...(rules.respondsWhen === 'appended'
-            ? [sendCommandResult(active, event.type, version, position)]
+            ? [sendCommandResult(activeCommand, event.type, version, position)]
             : []),
           ...(isSnapshotDue
             ? [
@@ -211,13 +235,13 @@ export function createCommandHandlerProtocol(
         );
       },
       Conflict(state, message, _from, ctx) {
-        const active = matchActiveCommand(state, message.requestId, 'append');
-        if (!active?.draft) return [state];
-        if (rules.onConflict === 'insist') {
+        const activeCommand = matchActiveCommand(state, message.requestId, 'append');
+        if (!activeCommand?.draft) return [state];
+        if (rules.onConflict === 'append-anyway') {
           const retryStep = requestEventAppend(
             state,
-            active,
-            active.draft,
+            activeCommand,
+            activeCommand.draft,
             message.currentVersion,
             rules,
             ctx,
@@ -230,29 +254,29 @@ export function createCommandHandlerProtocol(
             ...retryStep.slice(1),
           ] as unknown as CommandHandlerTransition;
         }
-        const reason = `gets a version conflict, reloads ${active.command.account}, and revalidates the command`;
-        return retryCommand(state, active, ctx, logEvent(reason, { eventType: 'conflict' }));
+        const reason = `gets a version conflict, reloads ${activeCommand.command.account}, and revalidates the command`;
+        return retryCommand(state, activeCommand, ctx, logEvent(reason, { eventType: 'conflict' }));
       },
     },
     onTimer: {
-      think: (state, ctx) => (state.active?.phase === 'decide' ? decideCommand(state, ctx) : [state]),
-      wait(state, ctx) {
-        const { active } = state;
-        if (!active || active.phase === 'decide') return [state];
-        if (active.phase === 'cache')
+      think: (state, ctx) => (state.activeCommand?.phase === 'decide' ? decideCommand(state, ctx) : [state]),
+      responseTimeout(state, ctx) {
+        const { activeCommand } = state;
+        if (!activeCommand || activeCommand.phase === 'decide') return [state];
+        if (activeCommand.phase === 'cache')
           return requestStreamEvents(
             state,
-            active,
+            activeCommand,
             ctx,
             addTraceNote('times out on the snapshot cache and reads the whole stream'),
           );
         const reason =
-          active.phase === 'append'
+          activeCommand.phase === 'append'
             ? logEvent('times out on the append and rereads the stream to see if it was stored', {
-                eventType: 'doubt',
+                eventType: 'append timed out',
               })
             : addTraceNote('times out and retries the read');
-        return retryCommand(state, active, ctx, reason);
+        return retryCommand(state, activeCommand, ctx, reason);
       },
     },
   };

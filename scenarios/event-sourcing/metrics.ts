@@ -91,9 +91,16 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
       if (after === undefined) return undefined;
       if (role === 'store' && after.log !== log) recordStoreState(after, now);
       if (role === 'provider') sentMails = after.sent;
-      if (role === 'handler' && after.active?.phase === 'decide' && before?.active?.phase === 'load') {
-        const { active } = after;
-        loads.push({ cached: active.retries === 0 && active.base.version > 0, count: active.tail.length });
+      if (
+        role === 'handler' &&
+        after.activeCommand?.phase === 'decide' &&
+        before?.activeCommand?.phase === 'load'
+      ) {
+        const { activeCommand } = after;
+        loads.push({
+          cached: activeCommand.retries === 0 && activeCommand.baseAggregate.version > 0,
+          count: activeCommand.eventsAfterBase.length,
+        });
       }
       if (role === 'projection' || role === 'mailer') {
         // The counter resets on restart, so only increases are added to the total.

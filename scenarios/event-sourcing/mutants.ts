@@ -34,7 +34,10 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
       'after a version conflict, the handler retries the same event without revalidating the command',
     breaks: 'no overdrafts',
     roles: {
-      handler: createCommandHandlerProtocol({ ...DEFAULT_COMMAND_HANDLER_RULES, onConflict: 'insist' }),
+      handler: createCommandHandlerProtocol({
+        ...DEFAULT_COMMAND_HANDLER_RULES,
+        onConflict: 'append-anyway',
+      }),
     },
     preset: 'concurrency-conflict',
   },

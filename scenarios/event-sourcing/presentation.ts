@@ -46,14 +46,14 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
     Mail: { style: 'request', legend: 'request', noun: 'email request' },
     Mailed: { style: 'reply', legend: 'response' },
   },
-  tracks: [
+  charts: [
     {
       title: 'account A balance',
       unit: '€',
       limit: { legend: 'minimum', value: 0 },
       series: [
-        { name: 'event store', legend: 'event store', tone: 'strong', as: 'step' },
-        { name: READ_MODEL_SERIES, legend: 'read model', tone: 'warning', as: 'step' },
+        { name: 'event store', legend: 'event store', tone: 'strong', chartType: 'step' },
+        { name: READ_MODEL_SERIES, legend: 'read model', tone: 'warning', chartType: 'step' },
       ],
     },
   ],
@@ -113,7 +113,7 @@ function formatHeadline(run: SimulationRun<EventSourcingParams>): string {
     return `A snapshot cuts the replay from ${formatCountWithNoun(getMetric('most_read'), 'event')} to at most ${getMetric('tail_read')}`;
   if (countLegacyEvents(run) > 0)
     return `Upcasting reads ${formatCountWithNoun(countLegacyEvents(run), 'old event')} without rewriting the log`;
-  const inDoubtCount = findEvents(run, 'doubt').length;
+  const inDoubtCount = findEvents(run, 'append timed out').length;
   if (inDoubtCount > 0)
     return `Each command takes effect once despite ${formatCountWithNoun(inDoubtCount, 'append timeout')}`;
   const duplicateCount = findEvents(run, 'skip').length;
@@ -142,7 +142,7 @@ function findHighlightSpan(run: SimulationRun<EventSourcingParams>) {
     'to rebuild the view',
   );
   if (replay) return replay;
-  const fullFold = findEvents(run, 'fold all').at(-1);
+  const fullFold = findEvents(run, 'replay whole stream').at(-1);
   const loadStart =
     fullFold && listStateEvents(run, fullFold.node, 'loading').findLast((e) => e.at < fullFold.at);
   if (fullFold) return createSpan(loadStart, fullFold, 'to load without a snapshot');
@@ -156,8 +156,8 @@ function findHighlightSpan(run: SimulationRun<EventSourcingParams>) {
       to: upcastEnd.at,
       label: `${upcast.node} upcasts ${formatCountWithNoun(countLegacyEvents(run), 'old event')} in memory`,
     };
-  const [doubt] = findEvents(run, 'doubt');
-  const found = doubt && findEvents(run, 'find stored').find((e) => e.at > doubt.at);
+  const [doubt] = findEvents(run, 'append timed out');
+  const found = doubt && findEvents(run, 'find own command').find((e) => e.at > doubt.at);
   if (doubt && found) return createSpan(doubt, found, 'to confirm the append');
   const resume = findForReadModel(findEvents(run, 'resume'));
   const lagStart =

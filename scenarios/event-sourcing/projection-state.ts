@@ -94,7 +94,7 @@ export const DEFAULT_PROJECTION_RULES: ProjectionRules = {
 };
 
 export type ProjectionMessage = EventSubscriptionMessage | BalanceQueryMessage | ReceiptMailMessage;
-export type ProjectionTimer = 'apply' | 'ask' | 'rebuild';
+export type ProjectionTimer = 'apply' | 'resubscribe' | 'rebuild';
 export type ProjectionEffect = ProtocolEffect<ProjectionMessage, ProjectionTimer>;
 export type ProjectionHandlerResult = HandlerResult<ProjectionState, ProjectionMessage, ProjectionTimer>;
 
@@ -181,4 +181,4 @@ export const getNextEventToApply = (state: ProjectionState): StoredAccountEvent 
 export const subscribeToEventStore = (after: number): ProjectionEffect =>
   send(EVENT_STORE_NODE, { type: 'Subscribe', after }, after === 0 ? 'from the start' : `after ${after}`);
 export const scheduleResubscribe = (ctx: NodeContext<EventSourcingParams>): ProjectionEffect =>
-  setTimer('ask', Math.round(ctx.params.resubscribeEvery * 1000));
+  setTimer('resubscribe', Math.round(ctx.params.resubscribeEvery * 1000));

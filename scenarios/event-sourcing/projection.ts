@@ -264,7 +264,7 @@ export function createProjectionProtocol(
     },
     onTimer: {
       apply: applyReadyEvents,
-      ask: (state, ctx) => [
+      resubscribe: (state, ctx) => [
         state,
         ...(rules.resubscribes
           ? [subscribeToEventStore(getLastContiguousPosition(state)), scheduleResubscribe(ctx)]

@@ -223,9 +223,9 @@ export const eventSourcingProperties: Record<
       if (!active?.account || active.phase === 'load' || active.phase === 'cache') return undefined;
       const skipped = getStreamEvents(log, active.command.account).find(
         (e) =>
-          e.version > active.base.version &&
+          e.version > active.baseAggregate.version &&
           e.version <= (active.account?.version ?? 0) &&
-          !active.tail.some((f) => f.version === e.version),
+          !active.eventsAfterBase.some((f) => f.version === e.version),
       );
       return skipped
         ? `${change.node} ignores ${formatStreamVersion(skipped)}, a schema v${skipped.schema} event, when it validates a command`

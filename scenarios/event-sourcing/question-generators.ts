@@ -37,23 +37,24 @@ const afterConflictQuestion: QuestionGenerator<EventSourcingParams> = {
       choices: [
         {
           text: 'Reload the stream, revalidate, and decline the withdrawal',
-          right: true,
-          why: `${declined.node} does this at ${formatUsAsMs(declined.at)}. A decision is valid only for the version it was based on.`,
+          isCorrect: true,
+          explanation: `${declined.node} does this at ${formatUsAsMs(declined.at)}. A decision is valid only for the version it was based on.`,
         },
         {
           text: 'Retry the same append with the new expected version',
-          right: false,
-          why: `The append would succeed and overdraw the account by €${amount.mean - balance}, because the balance was never rechecked.`,
+          isCorrect: false,
+          explanation: `The append would succeed and overdraw the account by €${amount.mean - balance}, because the balance was never rechecked.`,
         },
         {
           text: 'Append without an expected version and report success',
-          right: false,
-          why: `The withdrawal was valid for a balance of €${opening}. The expected version is what ensures that this balance is still current.`,
+          isCorrect: false,
+          explanation: `The withdrawal was valid for a balance of €${opening}. The expected version is what ensures that this balance is still current.`,
         },
         {
           text: 'Check the balance in the read model, then append if it is enough',
-          right: false,
-          why: 'The read model lags behind the log, so commands must be validated against the stream.',
+          isCorrect: false,
+          explanation:
+            'The read model lags behind the log, so commands must be validated against the stream.',
         },
       ],
       explanation:
@@ -84,23 +85,24 @@ const staleReadQuestion: QuestionGenerator<EventSourcingParams> = {
       choices: [
         {
           text: balanceText,
-          right: true,
-          why: `The projection has not applied the event yet when it responds at ${formatUsAsMs(answer.at)}.`,
+          isCorrect: true,
+          explanation: `The projection has not applied the event yet when it responds at ${formatUsAsMs(answer.at)}.`,
         },
         {
           text: formatCentsAsEuros(stored * 100),
-          right: false,
-          why: 'That is the balance in the event store. The read model catches up later.',
+          isCorrect: false,
+          explanation: 'That is the balance in the event store. The read model catches up later.',
         },
         {
           text: formatCentsAsEuros((stored - (before - stored)) * 100),
-          right: false,
-          why: 'A lagging read model is missing events. It does not apply them twice.',
+          isCorrect: false,
+          explanation: 'A lagging read model is missing events. It does not apply them twice.',
         },
         {
           text: 'A version conflict error',
-          right: false,
-          why: 'The query does not include a version, so the read model returns whatever it currently has.',
+          isCorrect: false,
+          explanation:
+            'The query does not include a version, so the read model returns whatever it currently has.',
         },
       ],
       explanation:
@@ -129,23 +131,24 @@ const afterCrashQuestion: QuestionGenerator<EventSourcingParams> = {
       choices: [
         {
           text: `At ${checkpoint + 1}, skipping events through ${lastAppliedPosition} as duplicates`,
-          right: true,
-          why: `The store redelivers ${duplicates.length} of the events, starting at ${formatUsAsMs(duplicates[0]?.at ?? 0)}.`,
+          isCorrect: true,
+          explanation: `The store redelivers ${duplicates.length} of the events, starting at ${formatUsAsMs(duplicates[0]?.at ?? 0)}.`,
         },
         {
           text: `At ${lastAppliedPosition + 1}, because the store tracks each subscriber’s offset`,
-          right: false,
-          why: 'This store does not track its subscribers’ offsets. A subscription starts at the position that the subscriber requests.',
+          isCorrect: false,
+          explanation:
+            'This store does not track its subscribers’ offsets. A subscription starts at the position that the subscriber requests.',
         },
         {
           text: `At ${checkpoint + 1}, applying events through ${lastAppliedPosition} a second time`,
-          right: false,
-          why: 'That would happen only if the projection did not store a version with each row.',
+          isCorrect: false,
+          explanation: 'That would happen only if the projection did not store a version with each row.',
         },
         {
           text: 'At 1, rebuilding the read model from scratch',
-          right: false,
-          why: 'That would be correct but slow. The checkpoint exists to avoid it.',
+          isCorrect: false,
+          explanation: 'That would be correct but slow. The checkpoint exists to avoid it.',
         },
       ],
       explanation:

@@ -138,7 +138,7 @@ export default defineScenario({
   }),
   targets: {
     appending: (world) =>
-      world.listStates('handler').find(({ state }) => state.active?.phase === 'append')?.id,
+      world.listStates('handler').find(({ state }) => state.activeCommand?.phase === 'append')?.id,
   },
   faultModel: [...NON_BYZANTINE_FAULTS, 'delay'],
   properties: eventSourcingProperties,

@@ -28,11 +28,11 @@ export interface RowVersion {
 export interface StatementExecution {
   readonly statement: Statement;
   /** The position of the version that the statement saw of each row, whether or not the row matched. */
-  readonly seen: Record<string, number>;
+  readonly visibleVersionByRow: Record<string, number>;
   /** The positions of the matching versions that it has yet to process. */
-  readonly remaining: number[];
+  readonly remainingVersions: number[];
   /** The positions of the versions that it has selected or written. */
-  readonly processed: number[];
+  readonly processedVersions: number[];
   result?: StatementResult;
 }
 
@@ -46,8 +46,8 @@ export interface Transaction {
   /** Commits are numbered from 1. */
   commitNumber?: number;
   readonly executions: StatementExecution[];
-  /** `number` counts all of the database's waits, so it gives the order of the queue. */
-  wait?: { readonly holder: string; readonly rowId: string; readonly number: number };
+  /** `queuePosition` counts all of the database's waits, so it gives the order of the queue. */
+  wait?: { readonly holder: string; readonly rowId: string; readonly queuePosition: number };
   /** What a serializable transaction has read (PostgreSQL's SIREAD locks). These locks never block anyone. */
   readonly readLocks: { table: boolean; index: boolean; versions: number[] };
   /** Another transaction has chosen this one to abort, which it does at its next read, write or commit. */

@@ -81,7 +81,12 @@ export class Engine {
   execute(transaction: Transaction, statement: Statement): void {
     if (!isAtLeast(this.#level, 'repeatable-read') || this.#removedRule === 'transaction-snapshot')
       transaction.snapshot = this.#db.commitCount;
-    const execution: StatementExecution = { statement, seen: {}, remaining: [], processed: [] };
+    const execution: StatementExecution = {
+      statement,
+      visibleVersionByRow: {},
+      remainingVersions: [],
+      processedVersions: [],
+    };
     transaction.executions.push(execution);
     this.#advance(transaction, () => {
       if ('where' in statement) this.#scan(transaction, execution, statement.where);
@@ -124,21 +129,25 @@ export class Engine {
     if (transaction.status !== 'active') this.#releaseLocks(transaction);
   }
 
-  #scan(transaction: Transaction, { seen, remaining }: StatementExecution, where: Predicate): void {
+  #scan(
+    transaction: Transaction,
+    { visibleVersionByRow, remainingVersions }: StatementExecution,
+    where: Predicate,
+  ): void {
     const visible = listVisibleVersions(this.#db, transaction, this.#level);
     for (const { row, position } of visible) {
-      seen[row.id] = position;
-      if (matchesPredicate(row, where)) remaining.push(position);
+      visibleVersionByRow[row.id] = position;
+      if (matchesPredicate(row, where)) remainingVersions.push(position);
     }
     if (this.#removedRule === 'predicate-locks')
-      for (const position of remaining)
+      for (const position of remainingVersions)
         this.#tracker?.recordRead(transaction, visible, getVersion(this.#db, position).row.id);
     else this.#tracker?.recordRead(transaction, visible, typeof where.id === 'string' ? where.id : undefined);
   }
 
   /** Returns undefined if the statement has to wait. */
   #continueStatement(transaction: Transaction, execution: StatementExecution): StatementResult | undefined {
-    const { statement, remaining, processed } = execution;
+    const { statement, remainingVersions, processedVersions } = execution;
     switch (statement.kind) {
       case 'commit':
         this.#tracker?.prepareCommit(transaction);
@@ -155,13 +164,13 @@ export class Engine {
           this.#tracker?.recordWrite(transaction, version);
           return this.#write(transaction, applyAssignments(version.row, statement.set), version.position);
         })
-          ? { count: processed.length }
+          ? { count: processedVersions.length }
           : undefined;
       case 'select': {
-        if (!statement.forUpdate) processed.push(...remaining.splice(0));
+        if (!statement.forUpdate) processedVersions.push(...remainingVersions.splice(0));
         if (!this.#lockMatches(transaction, execution, statement.where, ({ position }) => position))
           return undefined;
-        const rows = processed.map((position) => getVersion(this.#db, position).row);
+        const rows = processedVersions.map((position) => getVersion(this.#db, position).row);
         return { rows: selectColumns(rows, statement.columns) };
       }
     }
@@ -170,12 +179,12 @@ export class Engine {
   /** Locks and processes the remaining rows one at a time. Returns false if it has to wait for one. */
   #lockMatches(
     transaction: Transaction,
-    { remaining, processed, seen }: StatementExecution,
+    { remainingVersions, processedVersions, visibleVersionByRow }: StatementExecution,
     where: Predicate,
     processVersion: (version: RowVersion) => number,
   ): boolean {
     const db = this.#db;
-    for (const position of [...remaining]) {
+    for (const position of [...remainingVersions]) {
       const found = getVersion(db, position);
       const { id } = found.row;
       this.#enforceFirstUpdaterWins(found);
@@ -185,13 +194,13 @@ export class Engine {
         return false;
       }
       db.rowLocks[id] = transaction.name;
-      remaining.shift();
+      remainingVersions.shift();
       // The row may have changed since the scan, so the condition is evaluated again on its latest version.
       const latest = findLatestVersion(db, id);
       if (latest === undefined) continue;
-      seen[id] = latest.position;
+      visibleVersionByRow[id] = latest.position;
       if (this.#removedRule === 'recheck' || matchesPredicate(latest.row, where))
-        processed.push(processVersion(latest));
+        processedVersions.push(processVersion(latest));
     }
     return true;
   }
@@ -205,7 +214,7 @@ export class Engine {
 
   #insert(
     transaction: Transaction,
-    { processed }: StatementExecution,
+    { processedVersions }: StatementExecution,
     row: Row,
   ): StatementResult | undefined {
     this.#tracker?.recordWrite(transaction, 'table');
@@ -219,7 +228,7 @@ export class Engine {
     this.#tracker?.recordWrite(transaction, 'index');
     if (existing) throw new AbortError('23505', `row ${row.id} already exists`);
     this.#db.rowLocks[row.id] = transaction.name;
-    processed.push(this.#write(transaction, row));
+    processedVersions.push(this.#write(transaction, row));
     return { count: 1 };
   }
 
@@ -230,7 +239,7 @@ export class Engine {
   }
 
   #startWaiting(transaction: Transaction, holder: string, rowId: string): void {
-    transaction.wait = { holder, rowId, number: ++this.#db.waitCount };
+    transaction.wait = { holder, rowId, queuePosition: ++this.#db.waitCount };
     this.events.push({ kind: 'wait', transaction, wait: transaction.wait });
   }
 
@@ -241,7 +250,7 @@ export class Engine {
     for (const [id, holder] of Object.entries(rowLocks)) if (holder === ended.name) delete rowLocks[id];
     const waiters = transactions
       .filter(({ wait }) => wait?.holder === ended.name)
-      .sort((a, b) => (a.wait?.number ?? 0) - (b.wait?.number ?? 0));
+      .sort((a, b) => (a.wait?.queuePosition ?? 0) - (b.wait?.queuePosition ?? 0));
     for (const waiter of waiters) {
       waiter.wait = undefined;
       this.#advance(waiter);

@@ -18,7 +18,7 @@ interface Register {
   readonly key: string;
   readonly rowId: string;
   /** It is missing if the register is the row itself. */
-  readonly search?: Predicate;
+  readonly predicate?: Predicate;
 }
 
 function listRegisters(db: Database): Register[] {
@@ -31,10 +31,10 @@ function listRegisters(db: Database): Register[] {
   );
   return [...new Set(db.versions.map(({ row }) => row.id))].flatMap((rowId) => [
     { key: rowId, rowId },
-    ...[...searches].map(([text, search]) => ({
+    ...[...searches].map(([text, predicate]) => ({
       key: `${rowId} (in the search for ${text})`,
       rowId,
-      search,
+      predicate,
     })),
   ]);
 }
@@ -42,11 +42,11 @@ function listRegisters(db: Database): Register[] {
 const findPrevious = (db: Database, { previous }: RowVersion) =>
   previous === undefined ? undefined : getVersion(db, previous);
 
-const isWriteTo = (db: Database, { rowId, search }: Register, version: RowVersion): boolean =>
+const isWriteTo = (db: Database, { rowId, predicate }: Register, version: RowVersion): boolean =>
   version.writer !== undefined &&
   version.row.id === rowId &&
-  (!search ||
-    matchesPredicate(version.row, search) !== matchesPredicate(findPrevious(db, version)?.row, search));
+  (!predicate ||
+    matchesPredicate(version.row, predicate) !== matchesPredicate(findPrevious(db, version)?.row, predicate));
 
 /** Returns the position of the write that gave the register its value as of a version, or null if there was none. */
 function findWrite(db: Database, register: Register, version: RowVersion | undefined): number | null {
@@ -70,13 +70,13 @@ function createOperation(
 function listOperations(
   db: Database,
   registers: readonly Register[],
-  { statement, seen, processed }: StatementExecution,
+  { statement, visibleVersionByRow, processedVersions }: StatementExecution,
 ): MicroOperation[] {
   const text = 'where' in statement ? formatPredicate(statement.where) : undefined;
   const searchReads = registers
-    .filter(({ search }) => search && formatPredicate(search) === text)
-    .map((register) => createOperation(db, 'read', register, seen[register.rowId]));
-  const rowOperations = processed.flatMap((position) => {
+    .filter(({ predicate }) => predicate && formatPredicate(predicate) === text)
+    .map((register) => createOperation(db, 'read', register, visibleVersionByRow[register.rowId]));
+  const rowOperations = processedVersions.flatMap((position) => {
     const version = getVersion(db, position);
     return statement.kind === 'select'
       ? createOperation(db, 'read', { key: version.row.id, rowId: version.row.id }, position)
@@ -109,7 +109,7 @@ export function findAnomalies(db: Database): TransactionAnomaly[] {
         .map(({ position }) => `version ${position + 1}`),
     ]),
   );
-  const isSearch = (key?: string) => registers.some((register) => register.search && register.key === key);
+  const isSearch = (key?: string) => registers.some((register) => register.predicate && register.key === key);
   const { anomalies } = checkTransactions(history, {
     model: 'rw-register',
     isolation: 'serializable',

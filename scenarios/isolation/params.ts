@@ -61,4 +61,4 @@ export const isolationParams = {
 export type IsolationParams = ParamValues<typeof isolationParams>;
 
 export const getTurnOrder = ({ order, workload }: IsolationParams): string =>
-  order === 'auto' ? workload.order : order;
+  order === 'auto' ? workload.turnOrder : order;

@@ -79,7 +79,7 @@ function buildTranscript(run: Run): Transcript {
     ),
     ...listStatementEntries(run),
   ].sort((a, b) => a.at - b.at);
-  const last = findEvents(run, 'table').at(-1);
+  const last = findEvents(run, 'committed rows').at(-1);
   return {
     columns: run.actors.filter(({ role }) => role === 'client').map(({ id }) => id),
     entries: [

@@ -91,7 +91,7 @@ export const properties: Record<string, CorrectnessProperty<IsolationParams, Iso
   [CHECKS.invariant]: {
     kind: 'always',
     description: 'The application’s own rule holds, such as that at least one doctor is on call.',
-    isGuaranteed: ({ level, workload }) => isAtLeast(level, workload.safeFrom),
+    isGuaranteed: ({ level, workload }) => isAtLeast(level, workload.weakestSafeLevel),
     monitor: ({ workload }) => monitorOutcomes((db) => workload.findViolation(getCommittedState(db))),
   },
   [CHECKS.level]: {

@@ -34,7 +34,7 @@ type IsolationEvent =
   | ({ readonly eventType: 'wait'; readonly holder: string } & StatementEvent)
   | ({ readonly eventType: 'result'; readonly result: StatementResult } & StatementEvent)
   /** The committed rows, at startup and after each commit. */
-  | { readonly eventType: 'table'; readonly rows: readonly Row[] }
+  | { readonly eventType: 'committed rows'; readonly rows: readonly Row[] }
   | { readonly eventType: 'retry' };
 
 export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<IsolationEvent>();

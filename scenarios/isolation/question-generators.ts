@@ -28,10 +28,10 @@ const askForResult = ({
     if (!target?.statement) return undefined;
     const choices = candidates.map(([result, why]) => ({
       text: `${result.error ? 'It fails with' : result.rows ? 'It returns' : 'It changes'} ${formatResult(result)}`,
-      right: formatResult(result) === formatResult(target.result),
-      why,
+      isCorrect: formatResult(result) === formatResult(target.result),
+      explanation: why,
     }));
-    if (!choices.some(({ right }) => right)) return undefined;
+    if (!choices.some(({ isCorrect }) => isCorrect)) return undefined;
     const sql = `\`${formatSql(target.statement, run.params.workload.table)}\``;
     const holder = findEvents(run, 'wait').findLast(({ at }) => at < target.at)?.holder;
     const action = target.hasWaited

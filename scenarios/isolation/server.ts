@@ -28,7 +28,7 @@ import type { SqlState, StatementResult } from './sql.ts';
 export interface ServerState {
   readonly db: Database;
   /** Why each closed connection was closed, by transaction. */
-  readonly closed: Readonly<Record<string, SqlState>>;
+  readonly closeReasons: Readonly<Record<string, SqlState>>;
 }
 
 type Timer = 'deadlock' | 'idle';
@@ -40,7 +40,7 @@ type Step = HandlerResult<ServerState, IsolationMessage, Timer>;
 type TimerData = readonly [name: string, progress: number];
 
 const labelTable = (db: Database): Effect =>
-  setStateLabel('up', '', toEventData({ eventType: 'table', rows: listCommittedRows(db) }));
+  setStateLabel('up', '', toEventData({ eventType: 'committed rows', rows: listCommittedRows(db) }));
 
 /** `before` is the database as it was before the engine ran. */
 function reportEvent(event: EngineEvent, before: Database, { params }: Context): Effect[] {
@@ -56,14 +56,14 @@ function reportEvent(event: EngineEvent, before: Database, { params }: Context):
     ...(!wasIdle && { statement: execution?.statement }),
   };
   if (event.kind === 'wait') {
-    const { holder, rowId, number } = event.wait;
+    const { holder, rowId, queuePosition } = event.wait;
     return [
       logEvent(`makes ${name} wait for ${holder}, which has locked row ${rowId}`, {
         eventType: 'wait',
         holder,
         ...details,
       }),
-      scheduleUncancelableTimer('deadlock', DEADLOCK_TIMEOUT_MS * US_PER_MS, [name, number]),
+      scheduleUncancelableTimer('deadlock', DEADLOCK_TIMEOUT_MS * US_PER_MS, [name, queuePosition]),
     ];
   }
   const { result, reason } = event;
@@ -104,8 +104,10 @@ export function createServerProtocol(
     reason: string,
   ): Step {
     if (findTransaction(state.db, name)?.status !== 'active') return [state];
-    return runEngine({ ...state, closed: { ...state.closed, [name]: error } }, ctx, (engine, db) =>
-      engine.abort(getTransaction(db, name), error, reason),
+    return runEngine(
+      { ...state, closeReasons: { ...state.closeReasons, [name]: error } },
+      ctx,
+      (engine, db) => engine.abort(getTransaction(db, name), error, reason),
     );
   }
 
@@ -118,7 +120,7 @@ export function createServerProtocol(
       return [
         {
           db: { ...db, rowLocks: {} },
-          closed: Object.fromEntries(db.transactions.map(({ name }) => [name, '08006' as const])),
+          closeReasons: Object.fromEntries(db.transactions.map(({ name }) => [name, '08006' as const])),
         },
         labelTable(db),
         ...interrupted.map(({ name, client }) =>
@@ -142,7 +144,7 @@ export function createServerProtocol(
                 send(client, { type: 'Result', transaction: name, index, result }),
               ]
             : [state];
-        const error = state.closed[name];
+        const error = state.closeReasons[name];
         if (error) return reply({ error });
         const executions = findTransaction(state.db, name)?.executions ?? [];
         // Only a wiped disk makes the database forget a transaction's earlier statements.
@@ -158,7 +160,7 @@ export function createServerProtocol(
     onTimer: {
       deadlock(state, ctx, data) {
         const [name, waitNumber] = data as TimerData;
-        if (findTransaction(state.db, name)?.wait?.number !== waitNumber) return [state];
+        if (findTransaction(state.db, name)?.wait?.queuePosition !== waitNumber) return [state];
         return runEngine(state, ctx, (engine, db) => engine.checkForDeadlock(getTransaction(db, name)));
       },
       idle(state, ctx, data) {

@@ -18,9 +18,9 @@ export interface Workload {
   /** The programs of T1, T2 and so on. */
   readonly programs: readonly Program[];
   /** The clients' turns by number, such as `1212`. */
-  readonly order: string;
+  readonly turnOrder: string;
   /** The weakest level at which the invariant holds in every interleaving. */
-  readonly safeFrom: IsolationLevel;
+  readonly weakestSafeLevel: IsolationLevel;
   /** Says in a few words how the application's invariant is broken, or returns false if it holds. */
   findViolation(state: CommittedState): string | false;
 }
@@ -62,12 +62,17 @@ const ALICE = { id: 'alice' };
 const BOB = { id: 'bob' };
 
 /** Each client sells one of ten TVs. */
-const defineSale = (program: Program, order: string, safeFrom: IsolationLevel, columns = {}): Workload => ({
+const defineSale = (
+  program: Program,
+  turnOrder: string,
+  weakestSafeLevel: IsolationLevel,
+  columns = {},
+): Workload => ({
   table: 'items',
   rows: [{ ...TV, stock: 10, ...columns }],
   programs: [program, program],
-  order,
-  safeFrom,
+  turnOrder,
+  weakestSafeLevel,
   findViolation(state) {
     const [sold, left] = [countCommits(state), sumColumn(state.rows, 'stock')];
     return sold + left !== 10 && `${sold} of 10 TVs are sold, but the stock is ${left}`;
@@ -113,7 +118,7 @@ const defineBooking = (
   otherBooking: Row,
   createRow: (guest: string) => Row,
   where: Predicate,
-  safeFrom: IsolationLevel,
+  weakestSafeLevel: IsolationLevel,
 ): Workload => ({
   table: 'bookings',
   rows: [otherBooking],
@@ -121,8 +126,8 @@ const defineBooking = (
     select('id', where),
     ([found]) => (countRows(found) === 0 ? insert(createRow(guest)) : COMMIT),
   ]),
-  order: '121212',
-  safeFrom,
+  turnOrder: '121212',
+  weakestSafeLevel,
   findViolation: ({ rows }) => rows.length > 2 && 'room 7 is booked twice',
 });
 
@@ -131,8 +136,8 @@ export const WORKLOADS = {
     table: 'accounts',
     rows: [{ ...ALICE, balance: 50 }],
     programs: [[update({ balance: { add: 100 } }, ALICE), ROLLBACK], [select('balance', ALICE)]],
-    order: '1212',
-    safeFrom: 'read-committed',
+    turnOrder: '1212',
+    weakestSafeLevel: 'read-committed',
     findViolation: ({ results: { T2 } }) =>
       T2 !== undefined && readNumber(T2[0], 'balance') !== 50 && 'T2 reports a deposit that never committed',
   },
@@ -140,8 +145,8 @@ export const WORKLOADS = {
     table: 'items',
     rows: [{ ...TV, price: 400 }],
     programs: [[select('price', TV), select('price', TV)], [update({ price: 500 }, TV)]],
-    order: '12211',
-    safeFrom: 'repeatable-read',
+    turnOrder: '12211',
+    weakestSafeLevel: 'repeatable-read',
     findViolation({ results: { T1 } }) {
       const [quoted, charged] = [readNumber(T1?.[0], 'price'), readNumber(T1?.[1], 'price')];
       return T1 !== undefined && quoted !== charged && `T1 quotes ${quoted} but charges ${charged}`;
@@ -150,8 +155,8 @@ export const WORKLOADS = {
   audit: {
     ...ACCOUNTS,
     programs: [[select('balance', ALICE), select('balance', BOB)], transfer(30, ALICE, BOB)],
-    order: '122211',
-    safeFrom: 'repeatable-read',
+    turnOrder: '122211',
+    weakestSafeLevel: 'repeatable-read',
     findViolation({ results: { T1 } }) {
       const total = readNumber(T1?.[0], 'balance') + readNumber(T1?.[1], 'balance');
       return T1 !== undefined && total !== 100 && `T1 finds a total of ${total} instead of 100`;
@@ -164,8 +169,8 @@ export const WORKLOADS = {
     table: 'items',
     rows: [{ ...TV, stock: 1 }],
     programs: [sellIfInStock, sellIfInStock],
-    order: '1212',
-    safeFrom: 'read-uncommitted',
+    turnOrder: '1212',
+    weakestSafeLevel: 'read-uncommitted',
     findViolation: ({ rows }) => sumColumn(rows, 'stock') < 0 && 'the last TV is sold twice',
   },
   'on-call': {
@@ -175,8 +180,8 @@ export const WORKLOADS = {
       { ...BOB, on_call: true },
     ],
     programs: [goOffCall(ALICE), goOffCall(BOB)],
-    order: '12121222',
-    safeFrom: 'serializable',
+    turnOrder: '12121222',
+    weakestSafeLevel: 'serializable',
     findViolation: ({ rows }) => !rows.some((row) => row.on_call) && 'no doctor is left on call',
   },
   'order-report': {
@@ -186,8 +191,8 @@ export const WORKLOADS = {
       [select('id', { total: { atLeast: 100 } }), select('id', { total: { atLeast: 100 } })],
       [insert({ id: 'o2', total: 150 })],
     ],
-    order: '12211',
-    safeFrom: 'repeatable-read',
+    turnOrder: '12211',
+    weakestSafeLevel: 'repeatable-read',
     findViolation({ results: { T1 } }) {
       const [first, second] = [countRows(T1?.[0]), countRows(T1?.[1])];
       return first !== second && `the same search finds ${first} order and then ${second}`;
@@ -219,8 +224,8 @@ export const WORKLOADS = {
         ([open]) => (readNumber(open, 'value') > 12 ? select('value', { id: 'total_12' }) : COMMIT),
       ],
     ],
-    order: '12233311',
-    safeFrom: 'serializable',
+    turnOrder: '12233311',
+    weakestSafeLevel: 'serializable',
     findViolation({ rows, results: { T3 } }) {
       const [reported, actual] = [T3?.[1]?.rows?.[0]?.value, rows.find(({ id }) => id === 'total_12')?.value];
       return (
@@ -233,8 +238,8 @@ export const WORKLOADS = {
   transfers: {
     ...ACCOUNTS,
     programs: [transfer(10, ALICE, BOB), transfer(20, BOB, ALICE)],
-    order: '12121222',
-    safeFrom: 'read-uncommitted',
+    turnOrder: '12121222',
+    weakestSafeLevel: 'read-uncommitted',
     findViolation: ({ rows }) => sumColumn(rows, 'balance') !== 100 && 'the balances no longer add up to 100',
   },
 } satisfies Record<string, Workload>;

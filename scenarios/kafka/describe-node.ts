@@ -38,8 +38,8 @@ export const describeNode = describeNodesByRole<ConsumerGroupStates & Replicatio
     fields: {
       'Group members': Object.keys(members),
       Owners: listByPartition(partitions, ({ owner }) => owner?.member ?? 'none'),
-      'Committed offsets': listByPartition(partitions, ({ committed }) => committed),
-      Lag: listByPartition(partitions, ({ records, committed }) => records.length - committed),
+      'Committed offsets': listByPartition(partitions, ({ committedOffset }) => committedOffset),
+      Lag: listByPartition(partitions, ({ records, committedOffset }) => records.length - committedOffset),
     },
   }),
   consumer: ({ step, positions, batch }) => ({

@@ -19,7 +19,7 @@ export default mergeVariantsIntoScenario(
     faultModel: NON_BYZANTINE_FAULTS.filter((fault) => fault !== 'slow-disk'),
     warnings: [
       { metric: 'records_lost', text: 'records lost' },
-      { metric: 'offline_ms', above: 100, text: 'partition offline' },
+      { metric: 'offline_ms', threshold: 100, text: 'partition offline' },
       { metric: 'writes_rejected', text: 'writes rejected' },
     ],
     describeNode,

@@ -10,5 +10,5 @@
     Checkpointing before processing gives you at-most-once delivery, and checkpointing afterward gives you
     at-least-once delivery. Checkpoint afterward, and make the processing idempotent.
   mutant: checkpoints-first
-  kinds: [crash, restart, pause, resume]
+  faultKinds: [crash, restart, pause, resume]
   par: { moves: 1, failsAtUs: 17473291, answer: 'crash.w2@1651663' }

@@ -71,7 +71,7 @@ export const kinesisStreamParams = {
     max: 1_000_000,
   }),
   latency: distributionParam({
-    description: KINESIS_ASSUMPTIONS.latency.why,
+    description: KINESIS_ASSUMPTIONS.latency.rationale,
     default: KINESIS_ASSUMPTIONS.latency.value,
     max: 10_000,
   }),

@@ -18,14 +18,14 @@ export const createChartSeriesPerShard = (
     name: getName(`shard${i}`),
     legend: getLegend(i),
     tone: pickRoundRobin(TONES, i),
-    as: 'line' as const,
+    chartType: 'line' as const,
   }));
 
 export const iteratorAgeChart: MetricChartDefinition = {
   title: 'iterator age',
   unit: 's',
   series: [
-    { name: 'age', legend: 'age of last record read', tone: 'secondary', as: 'area' },
+    { name: 'age', legend: 'age of last record read', tone: 'secondary', chartType: 'area' },
     ...createChartSeriesPerShard(
       (id) => `age ${id}`,
       (i) => `shard${i}`,
@@ -36,7 +36,7 @@ export const iteratorAgeChart: MetricChartDefinition = {
 export const openShardCountChart: MetricChartDefinition = {
   title: 'shards',
   unit: 'open',
-  series: [{ name: 'open', legend: 'open', tone: 'good', as: 'step' }],
+  series: [{ name: 'open', legend: 'open', tone: 'good', chartType: 'step' }],
 };
 
 export const kinesisPollingMessageStyles = {

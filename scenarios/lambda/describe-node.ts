@@ -9,9 +9,9 @@ import type { LambdaRequestStates } from './requests/roles.ts';
 import type { InvocationStats } from './stats.ts';
 
 const describeFunction = ({
-  account: { pool, stats },
+  runtime: { pool, stats },
 }: {
-  account: { pool: LambdaEnvironmentPool; stats: InvocationStats };
+  runtime: { pool: LambdaEnvironmentPool; stats: InvocationStats };
 }): NodeDescription => ({
   fields: {
     Concurrency: pool.busy[0],

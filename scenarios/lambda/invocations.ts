@@ -16,7 +16,7 @@ type InvocationStates = Partial<LambdaRequestStates & AsyncInvocationStates>;
 
 /** Returns the auditor and statistics, which are kept by whichever node of the run plays Lambda itself. */
 const getRecorders = (world: LiveSimulationState<InvocationStates>) =>
-  (world.getState('front') ?? world.getState('fleet') ?? world.getState('function'))?.account;
+  (world.getState('front') ?? world.getState('fleet') ?? world.getState('function'))?.runtime;
 
 /** Creates a monitor that checks the audit at every sample and state event, and at the end of the run. */
 const createAuditMonitor = (name: string): (() => PropertyMonitor<InvocationStates>) => {

@@ -26,11 +26,11 @@ export const lambdaFunctionParams = {
   }),
   duration: distributionParam({ description: 'execution time of the handler', default: 'exp:250' }),
   coldStart: distributionParam({
-    description: `time to initialize a new environment (INIT); ${LAMBDA_ASSUMPTIONS.coldStart.why}`,
+    description: `time to initialize a new environment (INIT); ${LAMBDA_ASSUMPTIONS.coldStart.rationale}`,
     default: LAMBDA_ASSUMPTIONS.coldStart.value,
   }),
   idleLifetime: distributionParam({
-    description: `how long an idle environment is kept; this is an assumption, since ${LAMBDA_ASSUMPTIONS.idleLifetime.why}`,
+    description: `how long an idle environment is kept; this is an assumption, since ${LAMBDA_ASSUMPTIONS.idleLifetime.rationale}`,
     default: LAMBDA_ASSUMPTIONS.idleLifetime.value,
   }),
   concurrencyLimit: intParam({

@@ -18,7 +18,7 @@ export default mergeVariantsIntoScenario(
       { metric: 'neighbour_throttled_share', text: 'requests throttled' },
       { metric: 'timed_out', text: 'invocations timed out' },
       { metric: 'events_dead', text: 'events dead-lettered' },
-      { metric: 'bad_shard_age_s', above: 10, text: 'shard blocked' },
+      { metric: 'bad_shard_age_s', threshold: 10, text: 'shard blocked' },
     ],
     sources: [
       'AWS Lambda Developer Guide: Understanding Lambda function scaling, https://docs.aws.amazon.com/lambda/latest/dg/lambda-concurrency.html',

@@ -10,7 +10,7 @@
     A fencing token is only as reliable as the counter behind it. The counter must be durable before a token is
     issued, which is why lock services derive it from a replicated log.
   mutant: token-forgotten
-  kinds: [crash, restart, reboot, pause, resume, isolate, heal]
+  faultKinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 45914, answer: 'reboot.l1@31838' }
 
 - id: late-write
@@ -26,5 +26,5 @@
     a stale holder, by tracking the highest fencing token it has seen and rejecting lower ones.
   mutant: token-not-checked
   settings: { gap: 'uniform:25:35', compute: 'uniform:4:8', duration: 420 }
-  kinds: [pause, resume]
+  faultKinds: [pause, resume]
   par: { moves: 2, failsAtUs: 251241, answer: 'pause.c1@67015 resume.c1@243748' }

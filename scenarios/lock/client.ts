@@ -69,7 +69,7 @@ export const DEFAULT_LOCK_CLIENT_RULES: LockClientRules = {
   stopsInTime: true,
 };
 
-type Timer = 'pause' | 'retry' | 'renew' | 'lapse' | 'compute' | 'write' | 'again';
+type Timer = 'acquire' | 'retry' | 'renew' | 'leaseExpiry' | 'compute' | 'write' | 'retransmit';
 type NodeEffect = ProtocolEffect<LockMessage, Timer>;
 type Transition = readonly [LockClientState, ...NodeEffect[]];
 
@@ -86,9 +86,9 @@ export function createLockClientProtocol(
   const becomeIdle = (state: LockClientState, ctx: NodeContext<LockParams>): Transition => [
     { ...state, pendingAcquire: null, pendingRenew: null, lease: null, completedUpdates: 0 },
     setStateLabel('idle'),
-    cancelTimer<Timer>('lapse'),
+    cancelTimer<Timer>('leaseExpiry'),
     cancelTimer<Timer>('renew'),
-    ...(state.update ? [] : [setTimer<Timer>('pause', ctx.sampleUs(ctx.params.think))]),
+    ...(state.update ? [] : [setTimer<Timer>('acquire', ctx.sampleUs(ctx.params.think))]),
   ];
 
   const requestLock = (state: LockClientState, ctx: NodeContext<LockParams>): Transition => {
@@ -104,7 +104,7 @@ export function createLockClientProtocol(
     state.lease && rules.stopsInTime
       ? [
           setTimer<Timer>(
-            'lapse',
+            'leaseExpiry',
             convertDriftedToTimerDelayUs(ctx, 'client', state.lease.expiresAtUs - readClock(ctx)),
           ),
         ]
@@ -130,14 +130,18 @@ export function createLockClientProtocol(
       { ...state, update: { op, requestId, token, step: 'reading', version: 0, value: 0 } },
       recordInvocation(op, 'add', '', 1),
       send<LockMessage>(STORAGE_NODE_ID, { type: 'Read', requestId, token }, `token ${token}`),
-      setTimer<Timer>('again', STORAGE_RETRY_US),
+      setTimer<Timer>('retransmit', STORAGE_RETRY_US),
     ];
   };
 
   const abandonUpdate = (state: LockClientState): Transition => [
     { ...state, update: null },
     ...(state.update
-      ? [recordReturn(state.update.op, 'fail'), cancelTimer<Timer>('compute'), cancelTimer<Timer>('again')]
+      ? [
+          recordReturn(state.update.op, 'fail'),
+          cancelTimer<Timer>('compute'),
+          cancelTimer<Timer>('retransmit'),
+        ]
       : []),
   ];
 
@@ -175,7 +179,7 @@ export function createLockClientProtocol(
         update: null,
         completedUpdates: 0,
       };
-      return [state, setStateLabel('idle'), setTimer<Timer>('pause', ctx.sampleUs(ctx.params.think))];
+      return [state, setStateLabel('idle'), setTimer<Timer>('acquire', ctx.sampleUs(ctx.params.think))];
     },
     onMessage: {
       Granted(state, { requestId, token }, from, ctx) {
@@ -241,7 +245,7 @@ export function createLockClientProtocol(
         if (state.update?.requestId !== requestId || state.update.step !== 'reading') return [state];
         return [
           { ...state, update: { ...state.update, step: 'computing', version, value } },
-          cancelTimer<Timer>('again'),
+          cancelTimer<Timer>('retransmit'),
           setTimer<Timer>('compute', ctx.sampleUs(ctx.params.compute)),
         ];
       },
@@ -251,7 +255,7 @@ export function createLockClientProtocol(
           { ...state, update: null, completedUpdates: state.completedUpdates + 1 },
           ctx,
         );
-        return [next, recordReturn(state.update.op, 'ok'), cancelTimer<Timer>('again'), ...effects];
+        return [next, recordReturn(state.update.op, 'ok'), cancelTimer<Timer>('retransmit'), ...effects];
       },
       Fenced(state, { requestId }, _from, ctx) {
         if (state.update?.requestId !== requestId) return [state];
@@ -263,7 +267,7 @@ export function createLockClientProtocol(
       },
     },
     onTimer: {
-      pause(state, ctx) {
+      acquire(state, ctx) {
         if (state.lease || state.pendingAcquire || state.update) return [state];
         const [next, ...effects] = requestLock(state, ctx);
         return [next, setStateLabel('waiting'), ...effects];
@@ -294,11 +298,11 @@ export function createLockClientProtocol(
           ),
         ];
       },
-      lapse(state, ctx) {
+      leaseExpiry(state, ctx) {
         if (!state.lease) return [state];
         if (readClock(ctx) < state.lease.expiresAtUs) return [state, ...scheduleExpiry(state, ctx)];
         const explanation = `stops because its lease (token ${state.lease.token}) has expired according to its own clock`;
-        return loseLease(state, logEvent(explanation, { eventType: 'lapse' }), ctx);
+        return loseLease(state, logEvent(explanation, { eventType: 'lease expired' }), ctx);
       },
       compute(state, ctx) {
         if (state.update?.step !== 'computing') return [state];
@@ -309,7 +313,7 @@ export function createLockClientProtocol(
             ? loseLease(
                 next,
                 logEvent('skips its write because the lease is about to expire', {
-                  eventType: 'hold back',
+                  eventType: 'skip write',
                 }),
                 ctx,
               )
@@ -332,7 +336,7 @@ export function createLockClientProtocol(
                 logEvent(`writes with token ${update.token}, unaware that its lease has expired`, {
                   eventType: 'write late',
                   token: update.token,
-                  read: update.value,
+                  readValue: update.value,
                 }),
               ]
             : []),
@@ -347,10 +351,10 @@ export function createLockClientProtocol(
             },
             `token ${update.token}`,
           ),
-          setTimer<Timer>('again', STORAGE_RETRY_US),
+          setTimer<Timer>('retransmit', STORAGE_RETRY_US),
         ];
       },
-      again(state) {
+      retransmit(state) {
         const { update } = state;
         if (update?.step === 'reading')
           return [
@@ -360,7 +364,7 @@ export function createLockClientProtocol(
               { type: 'Read', requestId: update.requestId, token: update.token },
               `token ${update.token}`,
             ),
-            setTimer<Timer>('again', STORAGE_RETRY_US),
+            setTimer<Timer>('retransmit', STORAGE_RETRY_US),
           ];
         if (update?.step !== 'writing') return [state];
         return [
@@ -376,7 +380,7 @@ export function createLockClientProtocol(
             },
             `token ${update.token}`,
           ),
-          setTimer<Timer>('again', STORAGE_RETRY_US),
+          setTimer<Timer>('retransmit', STORAGE_RETRY_US),
         ];
       },
     },

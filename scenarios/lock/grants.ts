@@ -42,7 +42,7 @@ export function commitLockChangeAndRespond(
       effects.push(
         setStateLabel('held', `token ${lock.token}, ${lock.holder}`),
         logEvent(`takes over and waits for ${lock.holder}’s lease (token ${lock.token}) to expire`, {
-          eventType: 'wait out',
+          eventType: 'wait for old lease',
         }),
       );
   } else if (request.action === 'release') {

@@ -77,22 +77,23 @@ export function formatLockHeadline(run: SimulationRun<LockParams>): string {
   if (overlap && hasDeposedLeaderRenewed(run))
     return `A deposed leader renews a lease, ${getMetric('updates_lost') > 0 ? 'and an update is lost' : 'leaving two lock holders'}`;
   const [fenced] = findEvents(run, 'fence');
-  if (overlap && fenced) return `Fencing: storage has seen token ${fenced.seen} and rejects the stale write`;
+  if (overlap && fenced)
+    return `Fencing: storage has seen token ${fenced.highestToken} and rejects the stale write`;
   if (overlap && getMetric('updates_lost') > 0)
     return `${overlap.first.node} pauses past its lease and overwrites a newer update`;
   if (overlap)
     return `Two clients both believe they hold the lock for ${formatUsAsMs(overlap.to - overlap.from)}`;
   const gap = findLongestUnheldGap(run);
-  const leaders = new Set(findEvents(run, 'lead').map((lead) => lead.node)).size;
+  const leaders = new Set(findEvents(run, 'become leader').map((lead) => lead.node)).size;
   if (leaders > 1 && gap) return 'Only the majority side of the partition can grant the lock';
-  if (findEvents(run, 'wait out').length > 0 && gap)
+  if (findEvents(run, 'wait for old lease').length > 0 && gap)
     return 'The lock service recovers and waits for the old lease to expire';
   const { drift, margin } = run.params;
   if (drift > 0 && gap)
     return margin >= getLeaseDriftMarginFraction(run.params)
       ? `The ${Math.round(margin * 100)}% margin keeps leases apart despite ${drift / 10_000}% clock drift`
       : `With ${drift / 10_000}% clock drift, leases avoid overlapping only by luck`;
-  if (findEvents(run, 'lapse').length > 0 && gap)
+  if (findEvents(run, 'lease expired').length > 0 && gap)
     return `${gap.node} stops ${formatUsAsMs(gap.to - gap.from)} before ${gap.next} acquires the lock`;
   const crash = getFaultEvents(run, 'crash')[0];
   if (crash && gap)
@@ -103,7 +104,7 @@ export function formatLockHeadline(run: SimulationRun<LockParams>): string {
 
 /** Checks whether a server renewed a lease after another server had replaced it as leader. */
 function hasDeposedLeaderRenewed(run: SimulationRun<LockParams>): boolean {
-  const elections = findEvents(run, 'lead');
+  const elections = findEvents(run, 'become leader');
   return findEvents(run, 'renew from memory').some(({ node, at }) => {
     const latest = elections.findLast((election) => election.at <= at);
     return latest !== undefined && latest.node !== node;
@@ -131,7 +132,7 @@ export function findLockHighlightSpan(run: SimulationRun<LockParams>) {
       to: overlap.to,
       label: `${formatUsAsMs(overlap.to - overlap.from)} with two holders`,
     };
-  const wait = findEvents(run, 'wait out').at(-1);
+  const wait = findEvents(run, 'wait for old lease').at(-1);
   const grant = wait && findEvents(run, 'grant').find(({ node, at }) => node === wait.node && at > wait.at);
   if (wait && grant)
     return {

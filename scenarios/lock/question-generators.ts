@@ -30,24 +30,26 @@ const lateWriteFenced: QuestionGenerator<LockParams> = {
       prompt: `${first.node} resumes from a pause at ${formatUsAsMs(late.write.at)} and sends its write with token ${late.write.token}. In the meantime, ${second.node} has acquired the lock and accessed storage, which checks fencing tokens. What happens to the write?`,
       choices: [
         {
-          text: `Storage rejects it because it has already seen token ${fenced.seen}`,
-          right: true,
-          why: 'Every request carries a fencing token, and storage compares it with the highest one it has seen.',
+          text: `Storage rejects it because it has already seen token ${fenced.highestToken}`,
+          isCorrect: true,
+          explanation:
+            'Every request carries a fencing token, and storage compares it with the highest one it has seen.',
         },
         {
           text: `The lock server blocks it because ${first.node}’s lease has expired`,
-          right: false,
-          why: 'The write goes directly to storage and never passes through the lock server.',
+          isCorrect: false,
+          explanation: 'The write goes directly to storage and never passes through the lock server.',
         },
         {
           text: `${first.node} cancels it because it checks its lease first`,
-          right: false,
-          why: 'It checked before the pause, and there is always a gap between the check and the write.',
+          isCorrect: false,
+          explanation:
+            'It checked before the pause, and there is always a gap between the check and the write.',
         },
         {
           text: `Storage accepts it because ${first.node} has a token for the lock`,
-          right: false,
-          why: 'That would happen without fencing, but this storage service rejects stale tokens.',
+          isCorrect: false,
+          explanation: 'That would happen without fencing, but this storage service rejects stale tokens.',
         },
       ],
       explanation:
@@ -73,7 +75,7 @@ const lostUpdate: QuestionGenerator<LockParams> = {
       (e) => e.kind === 'send' && e.type === 'Written' && e.at <= late.write.at,
     ).length;
     if (!read) return undefined;
-    const readValue = late.write.read;
+    const readValue = late.write.readValue;
     if (currentValue <= readValue + 1) return undefined;
     return {
       until: late.write.at + 1,
@@ -81,18 +83,18 @@ const lostUpdate: QuestionGenerator<LockParams> = {
       choices: [
         {
           text: String(readValue + 1),
-          right: true,
-          why: `It writes the result it computed from ${readValue}, so ${currentValue - readValue} update${currentValue - readValue > 1 ? 's are' : ' is'} silently lost.`,
+          isCorrect: true,
+          explanation: `It writes the result it computed from ${readValue}, so ${currentValue - readValue} update${currentValue - readValue > 1 ? 's are' : ' is'} silently lost.`,
         },
         {
           text: String(currentValue + 1),
-          right: false,
-          why: 'The client did the addition before the pause, using the old value.',
+          isCorrect: false,
+          explanation: 'The client did the addition before the pause, using the old value.',
         },
         {
           text: String(currentValue),
-          right: false,
-          why: 'That would require a fencing token check or a conditional write.',
+          isCorrect: false,
+          explanation: 'That would require a fencing token check or a conditional write.',
         },
       ],
       explanation:
@@ -112,7 +114,8 @@ const partitionedHolder: QuestionGenerator<LockParams> = {
     if (!partition || !heal) return undefined;
     const holding = listLockHoldIntervals(run).find((h) => h.from < partition.at && h.to > partition.at);
     const next = holding && listLockHoldIntervals(run).find((h) => h.from > holding.to);
-    const stopped = holding && findEvents(run, 'lapse', 'hold back').find((n) => n.at === holding.to);
+    const stopped =
+      holding && findEvents(run, 'lease expired', 'skip write').find((n) => n.at === holding.to);
     if (!holding || !next || !stopped || next.node === holding.node || next.from >= heal.at) return undefined;
     return {
       until: partition.at + 20_000,
@@ -120,23 +123,23 @@ const partitionedHolder: QuestionGenerator<LockParams> = {
       choices: [
         {
           text: 'Until its lease expires according to its own clock',
-          right: true,
-          why: `It stops at ${formatUsAsMs(holding.to)}, and the majority does not grant the lock to ${next.node} until ${formatUsAsMs(next.from)}.`,
+          isCorrect: true,
+          explanation: `It stops at ${formatUsAsMs(holding.to)}, and the majority does not grant the lock to ${next.node} until ${formatUsAsMs(next.from)}.`,
         },
         {
           text: 'For as long as the old leader keeps renewing its lease',
-          right: false,
-          why: 'In this lock service, a renewal needs a majority, which the old leader cannot reach.',
+          isCorrect: false,
+          explanation: 'In this lock service, a renewal needs a majority, which the old leader cannot reach.',
         },
         {
           text: 'Until the partition heals and the lock is revoked',
-          right: false,
-          why: 'Another client will have acquired the lock long before then.',
+          isCorrect: false,
+          explanation: 'Another client will have acquired the lock long before then.',
         },
         {
           text: 'Not at all, because the partition voids its lease',
-          right: false,
-          why: 'It cannot detect a partition instantly, and its lease stays valid until it expires.',
+          isCorrect: false,
+          explanation: 'It cannot detect a partition instantly, and its lease stays valid until it expires.',
         },
       ],
       explanation:

@@ -182,7 +182,7 @@ export function becomeLockLeader(
     setStateLabel('free', formatLeaderTermLabel(role, ctx)),
     cancelTimer<LockServerTimer>('election'),
     ...(ctx.peers.length > 0
-      ? [logEvent(`becomes the leader of ${formatBallotTerm(ballot)}`, { eventType: 'lead' })]
+      ? [logEvent(`becomes the leader of ${formatBallotTerm(ballot)}`, { eventType: 'become leader' })]
       : []),
     ...broadcast(ctx.peers, { type: 'Heartbeat', ballot } as LockMessage, formatBallotTerm(ballot)),
     setTimer<LockServerTimer>('heartbeat', ctx.params.heartbeat * 1000),

@@ -80,7 +80,7 @@ export function createFencedStorageProtocol(
               `rejects ${from}’s write with token ${token} because it has seen token ${state.disk.highestToken}`,
               {
                 eventType: 'fence',
-                seen: state.disk.highestToken,
+                highestToken: state.disk.highestToken,
               },
             ),
             send<LockMessage>(from, { type: 'Fenced', requestId }, `token ${token}`),

@@ -11,5 +11,5 @@
     A chosen value exists only in the state of a majority of acceptors. An acceptor must write promises and
     accepted values to disk before responding. If it loses its disk, it must not rejoin under the same identity.
   mutant: no-durable-state
-  kinds: [reboot]
+  faultKinds: [reboot]
   par: { moves: 2, failsAtUs: 226176, answer: 'reboot.a3@33328 reboot.a1@52341' }

@@ -18,7 +18,7 @@ export const persistPaxosStateBeforeEffects = <T extends string>(
 /** Ballot numbers are reserved in batches, so that starting a ballot rarely needs a disk write. */
 const BALLOT_BATCH_SIZE = 1000;
 
-export const INITIAL_BALLOT_RESERVATION: BallotReservation = { reserved: BALLOT_BATCH_SIZE };
+export const INITIAL_BALLOT_RESERVATION: BallotReservation = { reservedBallot: BALLOT_BATCH_SIZE };
 
 /** Returns this proposer's next ballot above every one it has seen, and the reservation that covers it. */
 export function allocateBallot(
@@ -36,6 +36,7 @@ export function allocateBallot(
     proposers.indexOf(ctx.nodeId),
     proposers.length,
   );
-  const disk = ballot <= state.disk.reserved ? state.disk : { reserved: ballot + BALLOT_BATCH_SIZE };
+  const disk =
+    ballot <= state.disk.reservedBallot ? state.disk : { reservedBallot: ballot + BALLOT_BATCH_SIZE };
   return { ballot, disk };
 }

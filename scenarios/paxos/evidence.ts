@@ -67,7 +67,7 @@ export class PaxosLeaderChangeVoteRecorder {
 function buildLogs(
   title: string,
   votes: Votes,
-  first: number,
+  firstIndex: number,
   slots: readonly number[],
 ): ReplicaLogsAtMoment {
   const last = Math.max(
@@ -76,12 +76,14 @@ function buildLogs(
   );
   const rows = [...votes].map(([acceptor, accepted]) => ({
     node: acceptor,
-    cells: Array.from({ length: Math.min(MAX_VISIBLE_LOG_ENTRIES, last - first + 1) }, (_, i) => {
-      const vote = accepted[first + i];
+    cells: Array.from({ length: Math.min(MAX_VISIBLE_LOG_ENTRIES, last - firstIndex + 1) }, (_, i) => {
+      const vote = accepted[firstIndex + i];
       const text = vote?.command.id === PAXOS_NO_OP_COMMAND.id ? 'nop' : (vote?.command.op?.f ?? '');
-      return { text, era: vote?.ballot, marked: slots.includes(first + i) };
+      return { text, term: vote?.ballot, isHighlighted: slots.includes(firstIndex + i) };
     }),
-    more: Object.keys(accepted).filter((slot) => Number(slot) >= first + MAX_VISIBLE_LOG_ENTRIES).length,
+    hiddenEntryCount: Object.keys(accepted).filter(
+      (slot) => Number(slot) >= firstIndex + MAX_VISIBLE_LOG_ENTRIES,
+    ).length,
   }));
-  return { title, first, rows };
+  return { title, firstIndex, rows };
 }

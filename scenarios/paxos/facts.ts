@@ -9,12 +9,12 @@ type EventData =
       readonly ballot: number;
       readonly value: string;
       /** The value that the proposer originally wanted. */
-      readonly own: string;
+      readonly ownValue: string;
       readonly promises: PaxosProposerState['promises'];
     }
   /** A ballot is abandoned. `promised` is the higher ballot that preempted it, or null after a timeout. */
   | {
-      readonly eventType: 'lose';
+      readonly eventType: 'abandon ballot';
       readonly ballot: number;
       readonly phase: PaxosProposerState['phase'];
       readonly promised: number | null;
@@ -22,9 +22,9 @@ type EventData =
   /** A proposer learns that its ballot succeeded. */
   | { readonly eventType: 'succeed'; readonly value: string }
   /** A new leader proposes no-ops for the slots in which no acceptor reported a value. */
-  | { readonly eventType: 'fill'; readonly slots: readonly number[] }
-  /** A slot is chosen before slot `due`, which is the next one to be applied. */
-  | { readonly eventType: 'choose early'; readonly slot: number; readonly due: number }
+  | { readonly eventType: 'fill gaps'; readonly slots: readonly number[] }
+  /** A slot is chosen before slot `nextSlot`, which is the next one to be applied. */
+  | { readonly eventType: 'choose out of order'; readonly slot: number; readonly nextSlot: number }
   /** A learner applies several slots at once. */
   | { readonly eventType: 'apply'; readonly from: number; readonly to: number };
 

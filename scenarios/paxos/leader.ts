@@ -55,7 +55,7 @@ export function createMultiPaxosLeader(
       const state: MultiPaxosLeaderState = {
         disk,
         role: 'standby',
-        ballot: persisted === undefined ? 0 : disk.reserved,
+        ballot: persisted === undefined ? 0 : disk.reservedBallot,
         highestSeenBallot: 0,
         leader: null,
         fromSlot: 1,
@@ -63,7 +63,7 @@ export function createMultiPaxosLeader(
         nextSlot: 1,
         inFlight: {},
         replica: EMPTY_PAXOS_REPLICA,
-        seen: {},
+        latestAttempts: {},
       };
       const isInitialLeader = persisted === undefined && ctx.nodesWithRole('leader')[0] === ctx.nodeId;
       return [
@@ -134,8 +134,10 @@ export function createMultiPaxosLeader(
           : [state, send(from, { type: 'Chosen', decisions } as const, formatSlotRange(decisions))];
       },
       Request(state, message, from, ctx) {
-        const seen = recordAttemptIfNew(state.seen, from, message);
-        return seen ? onClientRequest({ ...state, seen }, message, from, ctx, rules) : [state];
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
+        return latestAttempts
+          ? onClientRequest({ ...state, latestAttempts }, message, from, ctx, rules)
+          : [state];
       },
     },
     onTimer: {
@@ -255,7 +257,7 @@ function becomeLeader(
       ? [addTraceNote(`re-proposes the values reported for ${formatSlotList(adopted)}`)]
       : []),
     ...(gaps.length > 0
-      ? [logEvent(`fills ${formatSlotList(gaps)} with a no-op`, { eventType: 'fill', slots: gaps })]
+      ? [logEvent(`fills ${formatSlotList(gaps)} with a no-op`, { eventType: 'fill gaps', slots: gaps })]
       : []),
     cancelTimer('election'),
     ...Object.entries(inFlight).flatMap(([slot, proposal]) =>
@@ -334,9 +336,9 @@ function onAccepted(
   if (getNextSlotToApply(next.replica) < slot)
     effects.push(
       logEvent(`sees that slot ${slot} is chosen before slot ${getNextSlotToApply(next.replica)}`, {
-        eventType: 'choose early',
+        eventType: 'choose out of order',
         slot,
-        due: getNextSlotToApply(next.replica),
+        nextSlot: getNextSlotToApply(next.replica),
       }),
     );
   return [next, ...effects];

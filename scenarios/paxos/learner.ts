@@ -22,7 +22,7 @@ import {
   sendToAcceptors,
 } from './state.ts';
 
-type Timer = 'ask';
+type Timer = 'catchUp';
 
 /**
  * Creates a learner. In basic Paxos it counts acceptances itself, and in Multi-Paxos the leader tells it what
@@ -77,7 +77,7 @@ export function createPaxosLearner(
       },
     },
     onTimer: {
-      ask(state, ctx, previousTarget) {
+      catchUp(state, ctx, previousTarget) {
         const from = getNextSlotToApply(state.replica);
         if (ctx.params.multi) {
           if (!isBehind(state)) return [state];
@@ -104,7 +104,9 @@ export function createPaxosLearner(
   };
 
   function scheduleCatchUp(ctx: PaxosContext, previousTarget?: string): PaxosEffects<Timer> {
-    return rules.catchesUp ? [setTimer('ask', Math.round(ctx.params.catchUp * 1000), previousTarget)] : [];
+    return rules.catchesUp
+      ? [setTimer('catchUp', Math.round(ctx.params.catchUp * 1000), previousTarget)]
+      : [];
   }
 }
 
@@ -131,7 +133,7 @@ function learnDecisions(
       next,
       setStateLabel('knows', id),
       addTraceNote(`learns that ${id} is chosen`),
-      cancelTimer('ask'),
+      cancelTimer('catchUp'),
     ];
   }
   const effects: PaxosEffects<Timer> = [];
@@ -141,7 +143,10 @@ function learnDecisions(
     effects.push(logEvent(`applies slots ${from} to ${to} in order`, { eventType: 'apply', from, to }));
   }
   if (!isBehind(next))
-    effects.push(setStateLabel('learning', `slot ${getNextSlotToApply(replica)} next`), cancelTimer('ask'));
+    effects.push(
+      setStateLabel('learning', `slot ${getNextSlotToApply(replica)} next`),
+      cancelTimer('catchUp'),
+    );
   else if (newlyApplied > 0 || !isBehind(state))
     effects.push(setStateLabel('gap', `slot ${getNextSlotToApply(replica)}`));
   if (isBehind(next) && !isBehind(state))
@@ -149,7 +154,7 @@ function learnDecisions(
       addTraceNote(
         `has learned slot ${getHighestChosenSlot(replica)} but must wait for slot ${getNextSlotToApply(replica)}`,
       ),
-      ...(rules.catchesUp ? [setTimer('ask' as const, Math.round(ctx.params.catchUp * 1000))] : []),
+      ...(rules.catchesUp ? [setTimer('catchUp' as const, Math.round(ctx.params.catchUp * 1000))] : []),
     );
   return [next, ...effects];
 }

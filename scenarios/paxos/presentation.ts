@@ -68,8 +68,8 @@ function formatBasicHeadline(run: SimulationRun<PaxosParams>, timeline: Timeline
     return `No value is chosen after ${timeline.ballotCount} ballot${timeline.ballotCount === 1 ? '' : 's'}`;
   const adopted = findAdoptedProposal(run);
   if (adopted) {
-    const { node, own, value } = adopted;
-    return `${node} adopts the accepted value ${value} instead of proposing ${own}`;
+    const { node, ownValue, value } = adopted;
+    return `${node} adopts the accepted value ${value} instead of proposing ${ownValue}`;
   }
   if (timeline.ballotCount > 1)
     return `Value ${success.value} is chosen after ${timeline.ballotCount} ballots`;
@@ -105,7 +105,9 @@ export function findHeadlineNoOpSlots(run: SimulationRun<PaxosParams>) {
   )
     return undefined;
   const { successor } = buildTimeline(run);
-  return successor && findEvents(run, 'fill').find((n) => n.node === successor.node && n.at === successor.at);
+  return (
+    successor && findEvents(run, 'fill gaps').find((n) => n.node === successor.node && n.at === successor.at)
+  );
 }
 
 /** Finds the learner that applied the most slots at once. */
@@ -116,7 +118,7 @@ const findLargestCatchUp = (run: SimulationRun<PaxosParams>) =>
 
 /** Finds the first ballot that had to adopt another proposer's value. */
 export const findAdoptedProposal = (run: SimulationRun<PaxosParams>) =>
-  findEvents(run, 'propose').find((n) => n.value !== n.own);
+  findEvents(run, 'propose').find((n) => n.value !== n.ownValue);
 
 export function findPaxosHighlightSpan(run: SimulationRun<PaxosParams>) {
   const timeline = buildTimeline(run);

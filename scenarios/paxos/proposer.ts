@@ -16,7 +16,7 @@ import {
 /** Basic Paxos decides a single value, which is stored in this slot. */
 const SINGLE_SLOT = 1;
 
-type Timer = 'begin' | 'round';
+type Timer = 'begin' | 'roundTimeout';
 
 /**
  * Creates a basic Paxos proposer. It learns in phase 1 what may already be chosen, and proposes in phase 2
@@ -33,7 +33,7 @@ export function createPaxosProposer(
         disk,
         ownCommand: { id: 'ABCDE'.charAt(index) },
         phase: 'idle',
-        ballot: persisted === undefined ? 0 : disk.reserved,
+        ballot: persisted === undefined ? 0 : disk.reservedBallot,
         highestSeenBallot: 0,
         promises: [],
         command: null,
@@ -97,13 +97,13 @@ export function createPaxosProposer(
           { ...state, acceptedBy: accepted, phase: 'done' },
           setStateLabel('done', id),
           logEvent(`completes ballot ${state.ballot}, and ${outcome}`, { eventType: 'succeed', value: id }),
-          cancelTimer('round'),
+          cancelTimer('roundTimeout'),
         ];
       },
     },
     onTimer: {
       begin: (state, ctx) => startPhase1(state, ctx, rules),
-      round(state, ctx) {
+      roundTimeout(state, ctx) {
         if (state.phase !== 'prepare' && state.phase !== 'accept') return [state];
         return abandonBallot(
           state,
@@ -141,7 +141,7 @@ function startPhase1(
   return [
     next,
     setStateLabel('phase 1', `ballot ${ballot}`),
-    setTimer('round', Math.round(ctx.params.timeout * 1000)),
+    setTimer('roundTimeout', Math.round(ctx.params.timeout * 1000)),
     ...persistPaxosStateBeforeEffects(disk, [addTraceNote(`prepares ballot ${ballot}`), ...requests], rules),
   ];
 }
@@ -162,9 +162,15 @@ function startPhase2(
       isAdopted
         ? `must propose ${command.id} instead of ${state.ownCommand.id}, because an acceptor in its quorum already accepted ${command.id}`
         : `proposes ${command.id} with ballot ${ballot}`,
-      { eventType: 'propose', ballot, value: command.id, own: state.ownCommand.id, promises: state.promises },
+      {
+        eventType: 'propose',
+        ballot,
+        value: command.id,
+        ownValue: state.ownCommand.id,
+        promises: state.promises,
+      },
     ),
-    setTimer('round', Math.round(ctx.params.timeout * 1000)),
+    setTimer('roundTimeout', Math.round(ctx.params.timeout * 1000)),
     ...sendToAcceptors(
       ctx,
       { type: 'Accept', ballot, slot: SINGLE_SLOT, command },
@@ -185,7 +191,12 @@ function abandonBallot(
   reason: string,
   promised: number | null,
 ): PaxosTransition<PaxosProposerState, Timer> {
-  const eventData = { eventType: 'lose', ballot: state.ballot, phase: state.phase, promised } as const;
+  const eventData = {
+    eventType: 'abandon ballot',
+    ballot: state.ballot,
+    phase: state.phase,
+    promised,
+  } as const;
   const next: PaxosProposerState = {
     ...state,
     phase: 'waiting',
@@ -202,7 +213,7 @@ function abandonBallot(
     next,
     setStateLabel('waits', `${Math.round(backoffUs / 1000)} ms`),
     logEvent(`${reason} and backs off for ${Math.round(backoffUs / 1000)} ms`, eventData),
-    cancelTimer('round'),
+    cancelTimer('roundTimeout'),
     setTimer('begin', backoffUs),
   ];
 }

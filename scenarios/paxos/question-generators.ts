@@ -15,31 +15,32 @@ const adoptValue: QuestionGenerator<PaxosParams> = {
     const report = adoption?.promises.find((p) => p.vote?.command.id === adoption.value);
     const emptyPromise = adoption?.promises.find((p) => !p.vote);
     if (!adoption || !report?.vote || !emptyPromise) return undefined;
-    const { ballot, value: otherValue, own } = adoption;
+    const { ballot, value: otherValue, ownValue } = adoption;
     const earlierBallot = report.vote.ballot;
     return {
       until: adoption.at - 1,
-      prompt: `${adoption.node} wants to propose ${own} and has prepared ballot ${ballot}. ${report.from} promises and reports that it accepted ${otherValue} in ballot ${earlierBallot}. ${emptyPromise.from} promises and reports no accepted value. What does ${adoption.node} send in phase 2?`,
+      prompt: `${adoption.node} wants to propose ${ownValue} and has prepared ballot ${ballot}. ${report.from} promises and reports that it accepted ${otherValue} in ballot ${earlierBallot}. ${emptyPromise.from} promises and reports no accepted value. What does ${adoption.node} send in phase 2?`,
       choices: [
         {
           text: `Accept ${otherValue} with ballot ${ballot}`,
-          right: true,
-          why: `${otherValue} may already have been chosen by ${report.from} and an unreachable acceptor, so it is the only safe value to propose.`,
+          isCorrect: true,
+          explanation: `${otherValue} may already have been chosen by ${report.from} and an unreachable acceptor, so it is the only safe value to propose.`,
         },
         {
-          text: `Accept ${own} with ballot ${ballot}`,
-          right: false,
-          why: `That is allowed only if no acceptor in the quorum reports a value; ${otherValue} was already chosen, so this would choose a second value.`,
+          text: `Accept ${ownValue} with ballot ${ballot}`,
+          isCorrect: false,
+          explanation: `That is allowed only if no acceptor in the quorum reports a value; ${otherValue} was already chosen, so this would choose a second value.`,
         },
         {
           text: `Accept ${otherValue} with ballot ${earlierBallot}`,
-          right: false,
-          why: `A proposer always uses its own ballot, and ${report.from} just promised to reject ballots below ${ballot}.`,
+          isCorrect: false,
+          explanation: `A proposer always uses its own ballot, and ${report.from} just promised to reject ballots below ${ballot}.`,
         },
         {
           text: 'Nothing until the third acceptor responds',
-          right: false,
-          why: 'A quorum has already responded, and waiting for every acceptor would let a single crash block progress.',
+          isCorrect: false,
+          explanation:
+            'A quorum has already responded, and waiting for every acceptor would let a single crash block progress.',
         },
       ],
       explanation:
@@ -55,7 +56,9 @@ const lateAccept: QuestionGenerator<PaxosParams> = {
   level: 2,
   preset: 'dueling',
   generate(run, rng) {
-    const refusals = findEvents(run, 'lose').filter((n) => n.phase === 'accept' && n.promised !== null);
+    const refusals = findEvents(run, 'abandon ballot').filter(
+      (n) => n.phase === 'accept' && n.promised !== null,
+    );
     const preempted = refusals[Math.floor(rng() * Math.min(6, refusals.length))];
     const accept = findEvents(run, 'propose').find((n) => n.ballot === preempted?.ballot);
     if (!preempted || !accept) return undefined;
@@ -67,23 +70,23 @@ const lateAccept: QuestionGenerator<PaxosParams> = {
       choices: [
         {
           text: `The acceptors reject it because they have promised ballot ${higherBallot}`,
-          right: true,
-          why: `Promising ballot ${higherBallot} means rejecting every lower ballot from then on.`,
+          isCorrect: true,
+          explanation: `Promising ballot ${higherBallot} means rejecting every lower ballot from then on.`,
         },
         {
           text: `The acceptors accept ${value} because they promised ballot ${ballot} first`,
-          right: false,
-          why: 'Only the highest promise counts, because honoring both could choose two values.',
+          isCorrect: false,
+          explanation: 'Only the highest promise counts, because honoring both could choose two values.',
         },
         {
           text: `The acceptors accept ${value} and tell the other proposer to adopt it`,
-          right: false,
-          why: `After promising ballot ${higherBallot}, they can no longer accept a lower ballot.`,
+          isCorrect: false,
+          explanation: `After promising ballot ${higherBallot}, they can no longer accept a lower ballot.`,
         },
         {
           text: `The acceptors queue it and accept it if ballot ${higherBallot} fails`,
-          right: false,
-          why: 'Acceptors do not queue proposals, so the proposer has to retry with a higher ballot.',
+          isCorrect: false,
+          explanation: 'Acceptors do not queue proposals, so the proposer has to retry with a higher ballot.',
         },
       ],
       explanation:
@@ -99,33 +102,33 @@ const applyOrder: QuestionGenerator<PaxosParams> = {
   level: 3,
   preset: 'multi',
   generate(run) {
-    const [earlyChoice] = findEvents(run, 'choose early');
-    if (!earlyChoice || earlyChoice.due < 2) return undefined;
-    const { slot, due } = earlyChoice;
-    const appliedSlots = `slots 1 to ${due - 1}`;
+    const [earlyChoice] = findEvents(run, 'choose out of order');
+    if (!earlyChoice || earlyChoice.nextSlot < 2) return undefined;
+    const { slot, nextSlot } = earlyChoice;
+    const appliedSlots = `slots 1 to ${nextSlot - 1}`;
     return {
       until: earlyChoice.at,
-      prompt: `${earlyChoice.node} is the leader. At ${formatUsAsMs(earlyChoice.at)}, a quorum has accepted slot ${slot} but not slot ${due}. Which slots can its state machine have applied?`,
+      prompt: `${earlyChoice.node} is the leader. At ${formatUsAsMs(earlyChoice.at)}, a quorum has accepted slot ${slot} but not slot ${nextSlot}. Which slots can its state machine have applied?`,
       choices: [
         {
           text: `Only ${appliedSlots}`,
-          right: true,
-          why: `Slot ${slot} is chosen and cannot change, but it cannot be applied until slot ${due} is.`,
+          isCorrect: true,
+          explanation: `Slot ${slot} is chosen and cannot change, but it cannot be applied until slot ${nextSlot} is.`,
         },
         {
           text: `${appliedSlots.charAt(0).toUpperCase()}${appliedSlots.slice(1)}, and slot ${slot}`,
-          right: false,
-          why: `A replica that learns slot ${due} first would apply them in the opposite order, and the replicas would diverge.`,
+          isCorrect: false,
+          explanation: `A replica that learns slot ${nextSlot} first would apply them in the opposite order, and the replicas would diverge.`,
         },
         {
-          text: `${appliedSlots.charAt(0).toUpperCase()}${appliedSlots.slice(1)}, then slot ${slot} moved into slot ${due}`,
-          right: false,
-          why: 'A chosen value never moves, because the acceptors have stored it in that slot.',
+          text: `${appliedSlots.charAt(0).toUpperCase()}${appliedSlots.slice(1)}, then slot ${slot} moved into slot ${nextSlot}`,
+          isCorrect: false,
+          explanation: 'A chosen value never moves, because the acceptors have stored it in that slot.',
         },
         {
-          text: `None, because the gap means that slot ${due} has failed`,
-          right: false,
-          why: `Slot ${due} is just slower, and its Accepted messages are still in flight.`,
+          text: `None, because the gap means that slot ${nextSlot} has failed`,
+          isCorrect: false,
+          explanation: `Slot ${nextSlot} is just slower, and its Accepted messages are still in flight.`,
         },
       ],
       explanation:

@@ -68,9 +68,9 @@ export interface PaxosAcceptorState {
   readonly disk: PaxosAcceptorDurableState;
 }
 
-/** Ballots up to `reserved` may have been used, so a restarted proposer continues above it. */
+/** Ballots up to `reservedBallot` may have been used, so a restarted proposer continues above it. */
 export interface BallotReservation {
-  readonly reserved: number;
+  readonly reservedBallot: number;
 }
 
 export interface PaxosProposerState {
@@ -117,7 +117,7 @@ export interface MultiPaxosLeaderState {
   readonly nextSlot: number;
   readonly inFlight: Readonly<Record<number, PaxosInFlightProposal>>;
   readonly replica: PaxosLogAndStateMachine;
-  readonly seen: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 export interface PaxosInFlightProposal {

@@ -38,8 +38,9 @@ interface PendingRequest {
 
 export function createPbftClient(
   rules: PbftRules,
-): Protocol<PbftClientState, PbftMessage, 'pause' | 'retry', PbftParams, 'Reply'> {
-  const schedulePause = (ctx: PbftContext) => setTimer('pause' as const, ctx.sampleUs(ctx.params.think));
+): Protocol<PbftClientState, PbftMessage, 'nextRequest' | 'retry', PbftParams, 'Reply'> {
+  const schedulePause = (ctx: PbftContext) =>
+    setTimer('nextRequest' as const, ctx.sampleUs(ctx.params.think));
   const scheduleRetry = (ctx: PbftContext) => setTimer('retry' as const, Math.round(ctx.params.retry * 1000));
   return {
     start: (ctx) => [{ view: 0, pending: null, suspectedReplicas: [] }, schedulePause(ctx)],
@@ -68,7 +69,7 @@ export function createPbftClient(
       },
     },
     onTimer: {
-      pause(state, ctx) {
+      nextRequest(state, ctx) {
         const serial = ctx.nextId();
         const isWrite = ctx.random() < ctx.params.writes;
         const operation = {

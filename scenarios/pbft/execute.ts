@@ -90,7 +90,7 @@ export function sendPbftReply(
 
 /** After progress, the timer restarts if any request is still pending and stops otherwise. */
 function restartViewChangeTimer(state: PbftReplicaState, step: PbftStepContext): PbftReplicaState {
-  if (state.isTimerRunning) step.effects.push(cancelTimer('suspect'));
+  if (state.isTimerRunning) step.effects.push(cancelTimer('viewChangeTimeout'));
   return state.mode === 'normal'
     ? startViewChangeTimerIfNeeded({ ...state, isTimerRunning: false }, step)
     : { ...state, isTimerRunning: false };

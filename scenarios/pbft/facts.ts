@@ -3,15 +3,20 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** Structured data attached to PBFT's trace events. */
 type EventData =
   /** The primary assigns a sequence number to a client's request. */
-  | { readonly eventType: 'number'; readonly seq: number; readonly client: string; readonly f: string }
+  | {
+      readonly eventType: 'assign sequence number';
+      readonly seq: number;
+      readonly client: string;
+      readonly f: string;
+    }
   /** A replica asks for a later view. `prepared` is the number of certificates that it sends. */
-  | { readonly eventType: 'ask for view'; readonly view: number; readonly prepared: number }
-  /** A new primary starts its view. `again` is the number of requests that it proposes again. */
-  | { readonly eventType: 'lead'; readonly view: number; readonly again: number }
+  | { readonly eventType: 'request view change'; readonly view: number; readonly prepared: number }
+  /** A new primary starts its view. `reproposedCount` is the number of requests that it proposes again. */
+  | { readonly eventType: 'start view'; readonly view: number; readonly reproposedCount: number }
   /** Marks a PrePrepare, Prepare or Commit message with its sequence number. */
-  | { readonly eventType: 'agree'; readonly seq: number }
+  | { readonly eventType: 'agreement message'; readonly seq: number }
   /** Marks a state change with the view in which the replica is primary or backup. */
-  | { readonly eventType: 'be'; readonly view: number }
+  | { readonly eventType: 'enter view'; readonly view: number }
   /** A replica that fell behind installs state that a quorum has signed. */
   | { readonly eventType: 'catch up' };
 

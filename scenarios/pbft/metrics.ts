@@ -91,7 +91,7 @@ export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
       if (event.kind === 'send') {
         tally.add('messages');
         tally.add(METRIC_BY_MESSAGE_TYPE[event.type] ?? 'messages');
-        const seq = matchEvent(event, 'agree')?.seq;
+        const seq = matchEvent(event, 'agreement message')?.seq;
         if (seq !== undefined) messagesBySeq.set(seq, (messagesBySeq.get(seq) ?? 0) + 1);
       } else if (event.kind === 'drop') tally.add('messages_lost');
       const call = calls.track(event);

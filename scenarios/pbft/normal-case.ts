@@ -68,13 +68,18 @@ function assignSequenceNumber(
   );
   const { client, f } = request;
   step.effects.push(
-    logEvent(`assigns sequence number ${seq} to ${client}’s ${f}`, { eventType: 'number', seq, client, f }),
+    logEvent(`assigns sequence number ${seq} to ${client}’s ${f}`, {
+      eventType: 'assign sequence number',
+      seq,
+      client,
+      f,
+    }),
   );
   multicastToReplicas(
     step,
     { type: 'PrePrepare', view: state.view, seq, digest, request, signature },
     `#${seq}`,
-    toEventData({ eventType: 'agree', seq }),
+    toEventData({ eventType: 'agreement message', seq }),
   );
   const entry: PbftLogEntry = {
     ...(state.log[seq] ?? EMPTY_PBFT_LOG_ENTRY),
@@ -159,7 +164,7 @@ export function acceptPrePrepareAndSendPrepare(
     step,
     { type: 'Prepare', view: state.view, seq, digest, signature },
     `#${seq}`,
-    toEventData({ eventType: 'agree', seq }),
+    toEventData({ eventType: 'agreement message', seq }),
   );
   const prepares = { ...existing.prepares, [step.ctx.nodeId]: { digest, signature } };
   const entry: PbftLogEntry = {
@@ -260,7 +265,7 @@ export function advancePbftAgreementPhase(
         step,
         { type: 'Commit', view: state.view, seq, digest, signature },
         `#${seq}`,
-        toEventData({ eventType: 'agree', seq }),
+        toEventData({ eventType: 'agreement message', seq }),
       );
   }
   if (!entry.isPrepared || entry.isCommitted) return next;

@@ -41,7 +41,7 @@ function buildTimeline(run: SimulationRun<PbftParams>): Timeline {
       (e): e is Timed<'state'> =>
         e.kind === 'state' &&
         e.state === 'primary' &&
-        matchEvent(e, 'be')?.view !== 0 &&
+        matchEvent(e, 'enter view')?.view !== 0 &&
         !byzantineNodes.includes(e.node),
     ),
     partition: faults.find((e) => e.fault === 'partition' || e.fault === 'cut'),
@@ -51,7 +51,7 @@ function buildTimeline(run: SimulationRun<PbftParams>): Timeline {
 export function formatPbftHeadline(run: SimulationRun<PbftParams>): string {
   const violation = run.verdicts.find((v) => !v.holds);
   const { byzantine, crash, successor } = buildTimeline(run);
-  const reproposal = findEvents(run, 'lead').find((e) => e.again > 0);
+  const reproposal = findEvents(run, 'start view').find((e) => e.reproposedCount > 0);
   if (violation?.property === 'agreement') {
     const seq = /#(\d+)/.exec(violation.detail)?.[1];
     return `Two honest replicas execute different requests as #${seq}`;

@@ -96,7 +96,7 @@ export function createPbftReplica(rules: PbftRules = DEFAULT_PBFT_RULES): PbftRe
         setStateLabel(
           state.mode === 'changing' ? 'changing' : role,
           `view ${state.view}`,
-          toEventData({ eventType: 'be', view: state.view }),
+          toEventData({ eventType: 'enter view', view: state.view }),
         ),
         ...(state.mode === 'changing' ? [setTimer('resend', Math.round(ctx.params.timeout * 1000))] : []),
         ...(state.isTimerRunning ? [createViewChangeTimerEffect(state, ctx)] : []),
@@ -125,7 +125,7 @@ export function createPbftReplica(rules: PbftRules = DEFAULT_PBFT_RULES): PbftRe
         ),
     },
     onTimer: {
-      suspect: (state, ctx) =>
+      viewChangeTimeout: (state, ctx) =>
         runStep(state, ctx, (step) =>
           startViewChange({ ...state, isTimerRunning: false }, state.view + 1, step),
         ),

@@ -29,7 +29,10 @@ const prepared: QuestionGenerator<PbftParams> = {
     const backup = `r${1 + Math.floor(rng() * 3)}`;
     const filterReceived = (type: string) =>
       deliveries.filter(
-        (m) => m.sent.type === type && m.sent.to === backup && matchEvent(m.sent, 'agree')?.seq === seq,
+        (m) =>
+          m.sent.type === type &&
+          m.sent.to === backup &&
+          matchEvent(m.sent, 'agreement message')?.seq === seq,
       );
     const proposal = filterReceived('PrePrepare')[0];
     const votes = filterReceived('Prepare');
@@ -37,7 +40,10 @@ const prepared: QuestionGenerator<PbftParams> = {
     const last = votes[needed - 1];
     const commit = run.events.find(
       (e) =>
-        e.kind === 'send' && e.type === 'Commit' && e.from === backup && matchEvent(e, 'agree')?.seq === seq,
+        e.kind === 'send' &&
+        e.type === 'Commit' &&
+        e.from === backup &&
+        matchEvent(e, 'agreement message')?.seq === seq,
     );
     if (!proposal || !last || !commit || last.at < proposal.at || commit.at !== last.at) return undefined;
     const { f, replicas } = run.params;
@@ -47,23 +53,25 @@ const prepared: QuestionGenerator<PbftParams> = {
       choices: [
         {
           text: `It broadcasts a commit for ${seqLabel} to all replicas`,
-          right: true,
-          why: `${seqLabel} is prepared once there is a pre-prepare and 2f = ${2 * f} matching prepares, including the replica’s own.`,
+          isCorrect: true,
+          explanation: `${seqLabel} is prepared once there is a pre-prepare and 2f = ${2 * f} matching prepares, including the replica’s own.`,
         },
         {
           text: `It executes ${seqLabel} and replies to the client`,
-          right: false,
-          why: 'Being prepared fixes the order only within this view, and the next view might not learn about it.',
+          isCorrect: false,
+          explanation:
+            'Being prepared fixes the order only within this view, and the next view might not learn about it.',
         },
         {
           text: 'It waits for a prepare from the third backup',
-          right: false,
-          why: `Waiting for all ${replicas} replicas would let one silent Byzantine replica block progress.`,
+          isCorrect: false,
+          explanation: `Waiting for all ${replicas} replicas would let one silent Byzantine replica block progress.`,
         },
         {
           text: 'It waits for a prepare from the primary',
-          right: false,
-          why: 'The pre-prepare counts as the primary’s vote, so the primary does not send a prepare.',
+          isCorrect: false,
+          explanation:
+            'The pre-prepare counts as the primary’s vote, so the primary does not send a prepare.',
         },
       ],
       explanation:
@@ -79,8 +87,8 @@ const successor: QuestionGenerator<PbftParams> = {
   level: 2,
   preset: 'silent-primary',
   generate(run) {
-    const viewChange = findEvents(run, 'ask for view').find((e) => e.view === 1 && e.node !== 'r0');
-    const newView = findEvents(run, 'lead').find((e) => e.view === 1);
+    const viewChange = findEvents(run, 'request view change').find((e) => e.view === 1 && e.node !== 'r0');
+    const newView = findEvents(run, 'start view').find((e) => e.view === 1);
     if (!viewChange || !newView) return undefined;
     const first = viewChange.node === 'r1' ? 'r3' : viewChange.node;
     return {
@@ -89,23 +97,23 @@ const successor: QuestionGenerator<PbftParams> = {
       choices: [
         {
           text: 'r1, because the primary rotates in a fixed order',
-          right: true,
-          why: `The primary of view v is replica v mod n, and r1 starts the view once it has ${getPbftQuorumSize(run.params)} ViewChange messages, including its own.`,
+          isCorrect: true,
+          explanation: `The primary of view v is replica v mod n, and r1 starts the view once it has ${getPbftQuorumSize(run.params)} ViewChange messages, including its own.`,
         },
         {
           text: `${first}, because it is the first backup to time out`,
-          right: false,
-          why: 'A Byzantine replica could then make itself primary at any time by timing out early.',
+          isCorrect: false,
+          explanation: 'A Byzantine replica could then make itself primary at any time by timing out early.',
         },
         {
           text: 'The one with the longest log, by majority vote',
-          right: false,
-          why: 'That resembles a Raft election, but a Byzantine replica could lie about its log.',
+          isCorrect: false,
+          explanation: 'That resembles a Raft election, but a Byzantine replica could lie about its log.',
         },
         {
           text: 'The one that a quorum of the clients nominates',
-          right: false,
-          why: 'Clients only rebroadcast their requests and take no part in view changes.',
+          isCorrect: false,
+          explanation: 'Clients only rebroadcast their requests and take no part in view changes.',
         },
       ],
       explanation:
@@ -121,11 +129,13 @@ const carriedOver: QuestionGenerator<PbftParams> = {
   level: 4,
   preset: 'view-change',
   generate(run) {
-    const viewChanges = findEvents(run, 'ask for view').filter((e) => e.view === 1);
-    const newView = findEvents(run, 'lead').find((e) => e.view === 1);
+    const viewChanges = findEvents(run, 'request view change').filter((e) => e.view === 1);
+    const newView = findEvents(run, 'start view').find((e) => e.view === 1);
     const maxPrepared = Math.max(0, ...viewChanges.map((c) => c.prepared));
     const [holder, ...otherHolders] = viewChanges.filter((c) => c.prepared === maxPrepared);
-    const assignment = findEvents(run, 'number').find((e) => e.seq === maxPrepared && e.node === 'r0');
+    const assignment = findEvents(run, 'assign sequence number').find(
+      (e) => e.seq === maxPrepared && e.node === 'r0',
+    );
     if (!newView || !holder || otherHolders.length > 0 || !assignment) return undefined;
     const requestName = `${assignment.client}’s ${assignment.f}`;
     return {
@@ -134,23 +144,26 @@ const carriedOver: QuestionGenerator<PbftParams> = {
       choices: [
         {
           text: `${requestName}, with the same sequence number`,
-          right: true,
-          why: 'One valid certificate is enough, because an unreachable replica such as the old primary might have executed the request.',
+          isCorrect: true,
+          explanation:
+            'One valid certificate is enough, because an unreachable replica such as the old primary might have executed the request.',
         },
         {
           text: 'A null request, with that sequence number',
-          right: false,
-          why: 'Null requests only fill sequence numbers that have no certificate, and this one has one.',
+          isCorrect: false,
+          explanation:
+            'Null requests only fill sequence numbers that have no certificate, and this one has one.',
         },
         {
           text: 'The oldest request that is still pending, from any client',
-          right: false,
-          why: `If the old primary executed ${requestName} as #${maxPrepared}, the replicas would diverge.`,
+          isCorrect: false,
+          explanation: `If the old primary executed ${requestName} as #${maxPrepared}, the replicas would diverge.`,
         },
         {
           text: `${requestName}, with the next unused sequence number`,
-          right: false,
-          why: 'Sequence numbers carry over between views, so a request that may have been executed must keep its number.',
+          isCorrect: false,
+          explanation:
+            'Sequence numbers carry over between views, so a request that may have been executed must keep its number.',
         },
       ],
       explanation:

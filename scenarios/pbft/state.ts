@@ -202,7 +202,7 @@ export interface PbftReplicaState {
   readonly isTimerRunning: boolean;
 }
 
-type PbftTimer = 'suspect' | 'resend';
+type PbftTimer = 'viewChangeTimeout' | 'resend';
 export type PbftContext = NodeContext<PbftParams>;
 export type PbftEffects = ProtocolEffect<PbftMessage, PbftTimer>[];
 export type PbftReplicaProtocol = Protocol<
@@ -246,7 +246,7 @@ export const serializeViewChange = (
  */
 export const createViewChangeTimerEffect = (state: PbftReplicaState, ctx: PbftContext) =>
   setTimer(
-    'suspect' as const,
+    'viewChangeTimeout' as const,
     Math.round(
       ctx.params.timeout *
         1000 *

@@ -49,7 +49,7 @@ export function startViewChange(
     ...body,
     signature: createSimulatedSignature(ctx.nodeId, serializeViewChange(body)),
   };
-  if (state.isTimerRunning) step.effects.push(cancelTimer('suspect'));
+  if (state.isTimerRunning) step.effects.push(cancelTimer('viewChangeTimeout'));
   const oldPrimary = getPrimaryOfView(view - 1, ctx);
   const isOutvoted = Object.keys(state.futureViewChanges).length > ctx.params.f;
   const reason =
@@ -62,7 +62,7 @@ export function startViewChange(
     setStateLabel('changing', `view ${view}`),
     logEvent(
       `${reason} and requests view ${view}${prepared.length > 0 ? ` with ${formatCountWithNoun(prepared.length, 'prepared request')}` : ''}`,
-      { eventType: 'ask for view', view, prepared: prepared.length },
+      { eventType: 'request view change', view, prepared: prepared.length },
     ),
   );
   const next: PbftReplicaState = {
@@ -172,9 +172,9 @@ function sendNewView(
     logEvent(
       `becomes the primary of view ${view}${reproposedCount > 0 ? ` and re-proposes ${formatCountWithNoun(reproposedCount, 'request')}` : ''}`,
       {
-        eventType: 'lead',
+        eventType: 'start view',
         view,
-        again: reproposedCount,
+        reproposedCount,
       },
     ),
   );
@@ -182,7 +182,7 @@ function sendNewView(
 }
 
 interface NewViewPlan {
-  readonly stable: StableCheckpoint;
+  readonly stableCheckpoint: StableCheckpoint;
   readonly proposals: readonly { seq: number; digest: string; request: PbftClientRequest | null }[];
 }
 
@@ -190,20 +190,20 @@ interface NewViewPlan {
  * Computes a new view's proposals from the ViewChange messages alone, so that every backup can verify them.
  */
 function planNewView(changes: readonly PbftViewChangeMessage[]): NewViewPlan {
-  const stable = changes.reduce(
+  const stableCheckpoint = changes.reduce(
     (best, c) => (c.stableCheckpoint.seq > best.seq ? c.stableCheckpoint : best),
     getElementOrThrow(changes, 0).stableCheckpoint,
   );
   const newest = new Map<number, PreparedCertificate>();
   for (const c of changes.flatMap((change) => change.prepared))
-    if (c.seq > stable.seq && c.view >= (newest.get(c.seq)?.view ?? 0)) newest.set(c.seq, c);
-  const last = Math.max(stable.seq, ...newest.keys());
-  const proposals = Array.from({ length: last - stable.seq }, (_, i) => {
-    const seq = stable.seq + 1 + i;
+    if (c.seq > stableCheckpoint.seq && c.view >= (newest.get(c.seq)?.view ?? 0)) newest.set(c.seq, c);
+  const last = Math.max(stableCheckpoint.seq, ...newest.keys());
+  const proposals = Array.from({ length: last - stableCheckpoint.seq }, (_, i) => {
+    const seq = stableCheckpoint.seq + 1 + i;
     const request = newest.get(seq)?.request ?? null;
     return { seq, digest: computePbftRequestDigest(request), request };
   });
-  return { stable, proposals };
+  return { stableCheckpoint, proposals };
 }
 
 export function handlePbftNewView(
@@ -258,29 +258,29 @@ function enterView(
   step: PbftStepContext,
 ): PbftReplicaState {
   const { ctx } = step;
-  const { stable } = planNewView(message.viewChanges.map((c) => c.change));
+  const { stableCheckpoint } = planNewView(message.viewChanges.map((c) => c.change));
   const isNewPrimary = getPrimaryOfView(message.view, ctx) === ctx.nodeId;
-  if (state.isTimerRunning) step.effects.push(cancelTimer('suspect'));
+  if (state.isTimerRunning) step.effects.push(cancelTimer('viewChangeTimeout'));
   step.effects.push(
     setStateLabel(
       isNewPrimary ? 'primary' : 'backup',
       `view ${message.view}`,
-      toEventData({ eventType: 'be', view: message.view }),
+      toEventData({ eventType: 'enter view', view: message.view }),
     ),
     cancelTimer('resend'),
   );
   let next: PbftReplicaState = {
-    ...adoptCheckpointAndTrimLog(state, stable),
+    ...adoptCheckpointAndTrimLog(state, stableCheckpoint),
     view: message.view,
     mode: 'normal',
     log: {},
-    lastAssignedSeq: Math.max(stable.seq, ...message.proposals.map((proposal) => proposal.seq)),
+    lastAssignedSeq: Math.max(stableCheckpoint.seq, ...message.proposals.map((proposal) => proposal.seq)),
     newView: message,
     isTimerRunning: false,
     viewChanges: {},
     futureViewChanges: filterViewChanges(state.futureViewChanges, (c) => c.view > message.view),
   };
-  if (stable.seq > state.lastExecutedSeq) requestStateTransfer(stable.seq, step);
+  if (stableCheckpoint.seq > state.lastExecutedSeq) requestStateTransfer(stableCheckpoint.seq, step);
   for (const proposal of message.proposals)
     next = isNewPrimary
       ? logOwnProposal(next, proposal)

@@ -10,5 +10,5 @@
     Replication alone does not make a write durable, because a power outage wipes every in-memory copy at once.
     Always say whether an acknowledgment means that the write was received or that it is on disk.
   mutant: acks-from-memory
-  kinds: [reboot]
+  faultKinds: [reboot]
   par: { moves: 3, failsAtUs: 16907, answer: 'reboot.n2@10248 reboot.n1@12530 reboot.n3@16782' }

@@ -32,7 +32,7 @@ import {
   type QuorumMessage,
 } from './protocol.ts';
 
-type Timer = 'write' | 'read' | 'suspect' | 'timeout';
+type Timer = 'write' | 'read' | 'hintTimeout' | 'timeout';
 type CoordinatorEffect = ProtocolEffect<QuorumMessage, Timer>;
 type Transition = readonly [QuorumCoordinatorState, ...CoordinatorEffect[]];
 
@@ -58,7 +58,7 @@ export function createQuorumCoordinatorProtocol(
     ctx: NodeContext<QuorumParams>,
   ): CoordinatorEffect[] =>
     ctx.params.sloppy && stage !== 'back'
-      ? [scheduleUncancelableTimer('suspect', toUs(ctx.params.suspectAfter), { id, stage })]
+      ? [scheduleUncancelableTimer('hintTimeout', toUs(ctx.params.suspectAfter), { id, stage })]
       : [];
 
   const beginOperation = (
@@ -291,7 +291,7 @@ export function createQuorumCoordinatorProtocol(
         const [next, ...moreEffects] = sendReads(started, op, ctx);
         return [next, ...effects, ...moreEffects];
       },
-      suspect(state, ctx, data) {
+      hintTimeout(state, ctx, data) {
         const { id, stage } = data as { id: number; stage: QuorumOperation['stage'] };
         // A write is watched even after it commits, because a home replica that is down still needs a hint
         // (Dynamo, §4.6).

@@ -39,27 +39,28 @@ const firstReplyQuestion: QuestionGenerator<QuorumParams> = {
       choices: [
         {
           text: 'x=0',
-          right: !hasWrite,
-          why: hasWrite
+          isCorrect: !hasWrite,
+          explanation: hasWrite
             ? `${reply.from} already had the write when it responded.`
             : `With R=1, the read returns the first response, and ${reply.from} still had the old value.`,
         },
         {
           text: 'x=1',
-          right: hasWrite,
-          why: hasWrite
+          isCorrect: hasWrite,
+          explanation: hasWrite
             ? `With R=1, the read returns the first response, and ${reply.from} had the write.`
             : `The write is committed, but ${reply.from} does not have it and the read does not wait for other replicas.`,
         },
         {
           text: 'Nothing until the replicas converge',
-          right: false,
-          why: 'A read waits for R responses, whether or not they match.',
+          isCorrect: false,
+          explanation: 'A read waits for R responses, whether or not they match.',
         },
         {
           text: 'A conflict error',
-          right: false,
-          why: 'It is normal for replicas to differ in a leaderless store. Timestamps determine which version is newer.',
+          isCorrect: false,
+          explanation:
+            'It is normal for replicas to differ in a leaderless store. Timestamps determine which version is newer.',
         },
       ],
       explanation:
@@ -84,8 +85,8 @@ const smallestReadQuorumQuestion: QuestionGenerator<QuorumParams> = {
       prompt: `In this run, N=${n} and the write committed after one acknowledgment. With W=${w}, what is the smallest read quorum that can never miss a committed write?`,
       choices: Array.from({ length: n }, (_, i) => i + 1).map((r) => ({
         text: `R=${r}`,
-        right: r === needed,
-        why:
+        isCorrect: r === needed,
+        explanation:
           r < needed
             ? `Up to ${n - w} of the ${n} replicas may be missing the write, and a read quorum of ${r} could include only those.`
             : r > needed
@@ -117,17 +118,19 @@ const fastClockQuestion: QuestionGenerator<QuorumParams> = {
       until: read.at,
       prompt: `Versions are ordered by the writer’s clock, and ${clock.nodes.join()}’s clock is ${clock.offsetMs} ms ahead. After its write, ${write.process} wrote x=${write.value}, which ${run.params.w} replicas acknowledged at ${formatUsAsMs(commit.at)}. What does ${write.process} get when it reads at ${formatUsAsMs(read.at)}?`,
       choices: [
-        { text: 'x=1', right: readValue === 1, why: explainValue(1) },
-        { text: 'x=2', right: readValue === 2, why: explainValue(2) },
+        { text: 'x=1', isCorrect: readValue === 1, explanation: explainValue(1) },
+        { text: 'x=2', isCorrect: readValue === 2, explanation: explainValue(2) },
         {
           text: 'x=1 and x=2',
-          right: false,
-          why: 'Keeping siblings requires version vectors to detect concurrent writes. Timestamps always pick a single winner.',
+          isCorrect: false,
+          explanation:
+            'Keeping siblings requires version vectors to detect concurrent writes. Timestamps always pick a single winner.',
         },
         {
           text: 'A conflict error',
-          right: false,
-          why: 'A replica acknowledges a write with an older timestamp and discards it, as if it had been overwritten immediately.',
+          isCorrect: false,
+          explanation:
+            'A replica acknowledges a write with an older timestamp and discards it, as if it had been overwritten immediately.',
         },
       ],
       explanation:
@@ -155,22 +158,23 @@ const sloppyQuorumQuestion: QuestionGenerator<QuorumParams> = {
       choices: [
         {
           text: 'The old value',
-          right: isStale,
-          why: isStale
+          isCorrect: isStale,
+          explanation: isStale
             ? 'Hinted handoff has not run yet, so the read quorum and the write quorum have no node in common.'
             : 'Hinted handoff had already delivered the write.',
         },
         {
           text: 'The new value',
-          right: !isStale,
-          why: isStale
+          isCorrect: !isStale,
+          explanation: isStale
             ? `R + W > N only guarantees overlap among the same ${n} nodes, and ${standIns} are not among them.`
             : 'Hinted handoff delivered the write before the read.',
         },
         {
           text: 'A conflict error',
-          right: false,
-          why: 'A sloppy quorum counts acknowledgments from fallback nodes, so the write succeeded and there is no error.',
+          isCorrect: false,
+          explanation:
+            'A sloppy quorum counts acknowledgments from fallback nodes, so the write succeeded and there is no error.',
         },
       ],
       explanation:

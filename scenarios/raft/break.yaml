@@ -13,7 +13,7 @@
   preset: election
   seed: 2
   settings: { nodes: 4, clients: 0, duration: 600 }
-  kinds: [crash, restart, reboot, pause, resume, isolate, heal]
+  faultKinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 216474, answer: 'isolate.n1.n4@170672' }
 
 - id: two-leaders
@@ -30,7 +30,7 @@
   mutant: forgets-vote
   seed: 3
   settings: { nodes: 3, clients: 0, duration: 260 }
-  kinds: [crash, restart, reboot, pause, resume, isolate, heal]
+  faultKinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 175159, answer: 'reboot.n2@159329' }
 
 - id: lost-commit
@@ -46,5 +46,5 @@
     is behind its own, and every majority includes a server that has the committed entry.
   mutant: no-election-restriction
   settings: { nodes: 3, clients: 1, duration: 800 }
-  kinds: [isolate, heal]
+  faultKinds: [isolate, heal]
   par: { moves: 2, failsAtUs: 455482, answer: 'isolate.n2@196834 isolate.n1@284899' }

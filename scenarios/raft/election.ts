@@ -53,7 +53,7 @@ function startPreVote(state: RaftServerState, ctx: RaftContext, rules: RaftRules
     ...(state.role.kind === 'candidate' && !state.role.isPreVote
       ? [setStateLabel('follower', `term ${state.disk.currentTerm}`)]
       : []),
-    logEvent(`requests pre-votes for term ${term}`, { eventType: 'canvass' }),
+    logEvent(`requests pre-votes for term ${term}`, { eventType: 'start pre-vote' }),
     resetRaftElectionTimer(ctx, rules),
     ...broadcast(getOtherMembers(state, ctx), request, `T${term}?`),
   ];
@@ -75,7 +75,7 @@ function startElection(state: RaftServerState, ctx: RaftContext, rules: RaftRule
     lastLogTerm: log.lastTerm,
   };
   const requests = broadcast(getOtherMembers(state, ctx), request, `T${term}`);
-  const announcement = logEvent(`starts an election for term ${term}`, { eventType: 'stand', term });
+  const announcement = logEvent(`starts an election for term ${term}`, { eventType: 'start election', term });
   return [
     next,
     setStateLabel('candidate', `term ${term}`),
@@ -234,9 +234,9 @@ function becomeLeader(state: RaftServerState, ctx: RaftContext, rules: RaftRules
   };
   const effects: RaftEffects = [
     setStateLabel('leader', `term ${currentTerm}`),
-    logEvent(`wins the election for term ${currentTerm}`, { eventType: 'lead', term: currentTerm }),
+    logEvent(`wins the election for term ${currentTerm}`, { eventType: 'become leader', term: currentTerm }),
     cancelTimer('election'),
-    setTimer('quorum', ctx.sampleUs(ctx.params.electionTimeout)),
+    setTimer('checkQuorum', ctx.sampleUs(ctx.params.electionTimeout)),
   ];
   return [broadcastAppendEntries(next, ctx, rules, effects), ...effects];
 }

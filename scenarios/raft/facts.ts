@@ -3,10 +3,10 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** Structured data attached to Raft's trace events. */
 type EventData =
   /** A server starts a pre-vote, without incrementing its term. */
-  | { readonly eventType: 'canvass' }
-  | { readonly eventType: 'stand'; readonly term: number }
+  | { readonly eventType: 'start pre-vote' }
+  | { readonly eventType: 'start election'; readonly term: number }
   | { readonly eventType: 'vote'; readonly for: string; readonly term: number }
-  | { readonly eventType: 'lead'; readonly term: number }
+  | { readonly eventType: 'become leader'; readonly term: number }
   /**
    * A follower deletes entries that conflict with the leader's. `index` and `term` identify the first of
    * them.

@@ -102,7 +102,7 @@ export function findOverwriteSpan(
   run: RaftRun,
   removal: NodeAtTime & { readonly index: number },
 ): LabeledSpan | undefined {
-  const leader = findEvents(run, 'lead').findLast(({ at }) => at < removal.at);
+  const leader = findEvents(run, 'become leader').findLast(({ at }) => at < removal.at);
   return (
     leader && {
       from: leader.at,
@@ -114,7 +114,7 @@ export function findOverwriteSpan(
 
 /** Finds the last pre-vote that a server started while `leader` stayed in charge. */
 export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): KeyEvent | undefined {
-  const preVote = findEvents(run, 'canvass').findLast(({ at }) => at > leader.at);
+  const preVote = findEvents(run, 'start pre-vote').findLast(({ at }) => at > leader.at);
   if (!preVote) return undefined;
   const response = listSends(run, 'PreVoteResponse').findLast(
     (e) => e.to === preVote.node && e.at > preVote.at,
@@ -131,7 +131,7 @@ export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): KeyEvent | 
 
 /** Finds a server that votes, restarts and then rejects another candidate in the same term. */
 export function findVoteKeptAcrossRestart(run: RaftRun): KeyEvent | undefined {
-  const candidacies = findEvents(run, 'stand');
+  const candidacies = findEvents(run, 'start election');
   const rejections = listSends(run, 'RequestVoteResponse').filter(({ label }) => label === 'no');
   for (const vote of findEvents(run, 'vote')) {
     const restart = getFaultEvents(run, 'restart').find((e) => e.at > vote.at && e.nodes.includes(vote.node));

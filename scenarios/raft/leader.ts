@@ -254,7 +254,7 @@ export function stepDownIfQuorumLost(
   rules: RaftRules,
 ): RaftTransition {
   if (state.role.kind !== 'leader') return [state];
-  const nextCheck = setTimer('quorum', ctx.sampleUs(ctx.params.electionTimeout));
+  const nextCheck = setTimer('checkQuorum', ctx.sampleUs(ctx.params.electionTimeout));
   const now = ctx.uptimeUs;
   if (
     !rules.checksQuorum ||

@@ -67,9 +67,9 @@ export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElection
   let leaderLoss: LeaderLoss | undefined;
   const injectedTimes = new Set(run.runConfig.interventions.map(({ atUs }) => atUs));
   for (const event of run.events) {
-    const eventData = matchEvent(event, 'stand', 'lead');
-    if (eventData?.eventType === 'lead') leaderships.push(eventData);
-    if (eventData?.eventType === 'stand') {
+    const eventData = matchEvent(event, 'start election', 'become leader');
+    if (eventData?.eventType === 'become leader') leaderships.push(eventData);
+    if (eventData?.eventType === 'start election') {
       const candidates = candidatesByTerm.get(eventData.term) ?? [];
       if (!candidates.includes(eventData.node))
         candidatesByTerm.set(eventData.term, [...candidates, eventData.node]);
@@ -336,20 +336,20 @@ export class RaftLogChangeRecorder {
         : `Each voter compares its last entry with ${nodeList}’s.`,
     }[kind];
     const drawLogs = (title: string, logs: LogChange['logs'], shouldMark: boolean): ReplicaLogsAtMoment => {
-      const first = Math.max(1, index - 3);
+      const firstIndex = Math.max(1, index - 3);
       const rows = [...logs].map(([node, log]) => {
-        const length = Math.max(0, log.lastIndex - first + 1);
+        const length = Math.max(0, log.lastIndex - firstIndex + 1);
         const cells = Array.from({ length: Math.min(length, MAX_VISIBLE_LOG_ENTRIES) }, (_, i) => {
-          const era = log.entryAt(first + i)?.term;
+          const era = log.entryAt(firstIndex + i)?.term;
           return {
             text: String(era ?? 'S'),
-            era,
-            marked: shouldMark && first + i === index && era === term && nodes.has(node),
+            term: era,
+            isHighlighted: shouldMark && firstIndex + i === index && era === term && nodes.has(node),
           };
         });
-        return { node, cells, more: length - cells.length };
+        return { node, cells, hiddenEntryCount: length - cells.length };
       });
-      return { title, first, rows };
+      return { title, firstIndex, rows };
     };
     return {
       at,

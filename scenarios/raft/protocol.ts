@@ -96,11 +96,11 @@ export function createRaftProtocol(rules: RaftRules = DEFAULT_RAFT_RULES): RaftP
       InstallSnapshot: (state, message, from, ctx) =>
         handleRaftInstallSnapshot(state, message, from, ctx, rules),
       Request(state, message, from, ctx) {
-        const seen = recordAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
         const { disk, role, commitIndex, machine, leaderContactUs } = state;
         return handleRaftClientRequest(
-          createRaftState(disk, role, commitIndex, machine, leaderContactUs, seen),
+          createRaftState(disk, role, commitIndex, machine, leaderContactUs, latestAttempts),
           message,
           from,
           ctx,
@@ -112,7 +112,7 @@ export function createRaftProtocol(rules: RaftRules = DEFAULT_RAFT_RULES): RaftP
     onTimer: {
       election: (state, ctx) => handleRaftElectionTimeout(state, ctx, rules),
       heartbeat: (state, ctx) => handleRaftHeartbeatTimer(state, ctx, rules),
-      quorum: (state, ctx) => stepDownIfQuorumLost(state, ctx, rules),
+      checkQuorum: (state, ctx) => stepDownIfQuorumLost(state, ctx, rules),
       written(state, ctx, index) {
         if (state.role.kind !== 'leader') return becomeLeaderIfSoleVoter(state, ctx, rules);
         const effects: RaftEffects = [];

@@ -21,7 +21,7 @@ const whoWins: QuestionGenerator<RaftParams> = {
     const [term, candidates] = [...candidatesByTerm][0] ?? [];
     if (term === undefined || candidates === undefined || candidates.length < 2) return undefined;
     const winner = leaderships.find((r) => r.term === term);
-    const nextElection = findEvents(run, 'stand').find((n) => n.term === term + 1);
+    const nextElection = findEvents(run, 'start election').find((n) => n.term === term + 1);
     // The election is traced only once the new term is on disk, but the state change to candidate comes
     // earlier.
     const nextCandidacy = run.events.findLast(
@@ -50,16 +50,16 @@ const whoWins: QuestionGenerator<RaftParams> = {
       choices: [
         ...candidates.map((node) => ({
           text: node,
-          right: winner?.node === node,
-          why:
+          isCorrect: winner?.node === node,
+          explanation:
             winner?.node === node
               ? `${describeVotes(node)}, which is a majority.`
               : `${describeVotes(node)}, but it needs ${majority}.`,
         })),
         {
           text: 'No server',
-          right: !winner,
-          why: winner
+          isCorrect: !winner,
+          explanation: winner
             ? `${describeVotes(winner.node)}, which is a majority.`
             : `${describeSplitVote()}. The winner needs ${majority}, and a server votes only once per term.`,
         },
@@ -96,23 +96,26 @@ const cutOffWrite: QuestionGenerator<RaftParams> = {
       choices: [
         {
           text: 'The write may or may not have been committed',
-          right: true,
-          why: 'A timeout does not mean failure. The entry may be in a log that survives, or it may be lost.',
+          isCorrect: true,
+          explanation:
+            'A timeout does not mean failure. The entry may be in a log that survives, or it may be lost.',
         },
         {
           text: 'The write failed and can never be committed',
-          right: false,
-          why: `${leaderLoss.node} could not commit it, but the client also retried on other servers, and the entry may still be committed later.`,
+          isCorrect: false,
+          explanation: `${leaderLoss.node} could not commit it, but the client also retried on other servers, and the entry may still be committed later.`,
         },
         {
           text: 'The write is committed but not yet visible',
-          right: false,
-          why: 'A leader appends an entry before committing it. Only a successful response proves that a majority stored it.',
+          isCorrect: false,
+          explanation:
+            'A leader appends an entry before committing it. Only a successful response proves that a majority stored it.',
         },
         {
           text: 'The write is safe to retry as a new command',
-          right: false,
-          why: 'A new command could be executed twice. The retry must reuse the original serial number.',
+          isCorrect: false,
+          explanation:
+            'A new command could be executed twice. The retry must reuse the original serial number.',
         },
       ],
       explanation:
@@ -142,23 +145,24 @@ const afterHealing: QuestionGenerator<RaftParams> = {
       choices: [
         {
           text: `They are truncated and replaced with ${successor.node}’s`,
-          right: true,
-          why: `${leaderLoss.node}’s log conflicts with the new leader’s starting at entry ${removed.index}. These writes were never acknowledged.`,
+          isCorrect: true,
+          explanation: `${leaderLoss.node}’s log conflicts with the new leader’s starting at entry ${removed.index}. These writes were never acknowledged.`,
         },
         {
           text: `They are forwarded to ${successor.node}, which appends them`,
-          right: false,
-          why: 'Entries flow only from the leader to its followers, never the other way.',
+          isCorrect: false,
+          explanation: 'Entries flow only from the leader to its followers, never the other way.',
         },
         {
           text: 'They are merged into the log in timestamp order',
-          right: false,
-          why: 'Raft entries have no timestamps, and an entry never moves to a different index.',
+          isCorrect: false,
+          explanation: 'Raft entries have no timestamps, and an entry never moves to a different index.',
         },
         {
           text: `They are kept, and ${leaderLoss.node} becomes leader again`,
-          right: false,
-          why: 'The term of the last entry matters more than log length, and a leader steps down as soon as it sees a higher term.',
+          isCorrect: false,
+          explanation:
+            'The term of the last entry matters more than log length, and a leader steps down as soon as it sees a higher term.',
         },
       ],
       explanation:
@@ -187,13 +191,13 @@ const whoCannotWin: QuestionGenerator<RaftParams> = {
       choices: [
         {
           text: `n${loser}`,
-          right: true,
-          why: `Only servers whose logs are no longer than its own will vote for it. That is ${loser} of ${nodes}, including itself, and it needs ${majority}.`,
+          isCorrect: true,
+          explanation: `Only servers whose logs are no longer than its own will vote for it. That is ${loser} of ${nodes}, including itself, and it needs ${majority}.`,
         },
         ...eligible.map((k) => ({
           text: `n${k}`,
-          right: false,
-          why: `n1 through n${k} can vote for it. That is ${k} of ${nodes}, and it needs only ${majority}.`,
+          isCorrect: false,
+          explanation: `n1 through n${k} can vote for it. That is ${k} of ${nodes}, and it needs only ${majority}.`,
         })),
       ],
       explanation:

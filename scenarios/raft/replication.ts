@@ -215,7 +215,7 @@ function followLeader(
       state.commitIndex,
       state.machine,
       leaderContactUs,
-      state.seen,
+      state.latestAttempts,
     );
   let next = state;
   if (state.role.kind !== 'follower') {
@@ -224,7 +224,14 @@ function followLeader(
     effects.push(...moreEffects);
   }
   const role = { kind: 'follower', leader: from } as const;
-  return createRaftState(next.disk, role, next.commitIndex, next.machine, leaderContactUs, next.seen);
+  return createRaftState(
+    next.disk,
+    role,
+    next.commitIndex,
+    next.machine,
+    leaderContactUs,
+    next.latestAttempts,
+  );
 }
 
 export function handleRaftInstallSnapshot(
@@ -251,7 +258,14 @@ export function handleRaftInstallSnapshot(
   if (snapshot.index > state.commitIndex) {
     const disk = { currentTerm, votedFor: next.disk.votedFor, log: log.withSnapshot(snapshot) };
     const machine = rules.restoreSnapshot(snapshot.machine);
-    next = createRaftState(disk, next.role, snapshot.index, machine, next.leaderContactUs, next.seen);
+    next = createRaftState(
+      disk,
+      next.role,
+      snapshot.index,
+      machine,
+      next.leaderContactUs,
+      next.latestAttempts,
+    );
     afterPersist.push(
       logEvent(`installs the leader’s snapshot, which covers entries up to ${snapshot.index}`, {
         eventType: 'install snapshot',
@@ -294,7 +308,7 @@ export function applyCommittedEntries(
     commitIndex,
     machine,
     state.leaderContactUs,
-    state.seen,
+    state.latestAttempts,
   );
   const { log } = state.disk;
   const snapshotInterval = ctx.params.snapshotEvery;

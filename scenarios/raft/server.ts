@@ -99,7 +99,7 @@ export interface RaftServerState {
   readonly machine: RaftStateMachine;
   /** The local time of the last message from a leader of any term, or null if there was none. */
   readonly leaderContactUs: number | null;
-  readonly seen: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 export type RaftRole = RaftFollower | RaftCandidateRole | RaftLeaderRole;
@@ -155,14 +155,28 @@ export const createRaftState = (
   commitIndex: number,
   machine: RaftStateMachine,
   leaderContactUs: number | null,
-  seen: LatestAttemptByClient,
-): RaftServerState => ({ disk, role, commitIndex, machine, leaderContactUs, seen });
+  latestAttempts: LatestAttemptByClient,
+): RaftServerState => ({ disk, role, commitIndex, machine, leaderContactUs, latestAttempts });
 
 export const replaceRaftRole = (state: RaftServerState, role: RaftRole): RaftServerState =>
-  createRaftState(state.disk, role, state.commitIndex, state.machine, state.leaderContactUs, state.seen);
+  createRaftState(
+    state.disk,
+    role,
+    state.commitIndex,
+    state.machine,
+    state.leaderContactUs,
+    state.latestAttempts,
+  );
 
 export const replacePersistentState = (state: RaftServerState, disk: RaftPersistentState): RaftServerState =>
-  createRaftState(disk, state.role, state.commitIndex, state.machine, state.leaderContactUs, state.seen);
+  createRaftState(
+    disk,
+    state.role,
+    state.commitIndex,
+    state.machine,
+    state.leaderContactUs,
+    state.latestAttempts,
+  );
 
 export const createRaftLeaderRole = (
   noopIndex: number,
@@ -196,7 +210,7 @@ export interface RaftJoiningServer {
   readonly roundStartUs: number;
 }
 
-type RaftTimer = 'election' | 'heartbeat' | 'quorum' | 'written';
+type RaftTimer = 'election' | 'heartbeat' | 'checkQuorum' | 'written';
 /** The messages that servers receive. All others go to clients. */
 export type MessageToRaftServer = Exclude<RaftMessage, OperationResponse | OperationRejection>;
 export type RaftProtocol = Protocol<
@@ -259,7 +273,7 @@ export function adoptHigherTerm(
       state.commitIndex,
       state.machine,
       state.leaderContactUs,
-      state.seen,
+      state.latestAttempts,
     ),
     ctx,
     rules,
@@ -278,7 +292,7 @@ export function becomeRaftFollower(
   const next = replaceRaftRole(state, { kind: 'follower', leader: null });
   const effects: RaftEffects = [setStateLabel('follower', `term ${state.disk.currentTerm}`)];
   if (role.kind === 'leader') {
-    effects.push(cancelTimer('heartbeat'), cancelTimer('quorum'), resetRaftElectionTimer(ctx, rules));
+    effects.push(cancelTimer('heartbeat'), cancelTimer('checkQuorum'), resetRaftElectionTimer(ctx, rules));
     // A pending read has no side effects, so it can safely be refused. A command in the log might still
     // commit.
     for (const read of role.pendingReads) effects.push(sendRejection(read.from, read.request, null));

@@ -31,30 +31,30 @@ export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams> =
     Value: { style: 'quiet', legend: 'store call', noun: 'count' },
     Set: { style: 'quiet', legend: 'store call', noun: 'write' },
   },
-  tracks: [
+  charts: [
     {
       title: 'requests in the last second',
       unit: 'requests',
       series: [
-        { name: 'allowed', legend: 'allowed', tone: 'good', as: 'step' },
-        { name: 'sent', legend: 'sent', tone: 'strong', as: 'step' },
+        { name: 'allowed', legend: 'allowed', tone: 'good', chartType: 'step' },
+        { name: 'sent', legend: 'sent', tone: 'strong', chartType: 'step' },
       ],
       limit: { legend: 'limit', param: 'limit' },
     },
     {
       title: 'tokens in the bucket',
       unit: 'tokens',
-      series: [{ name: 'tokens', legend: 'tokens', tone: 'secondary', as: 'area' }],
+      series: [{ name: 'tokens', legend: 'tokens', tone: 'secondary', chartType: 'area' }],
     },
     {
       title: 'requests in the queue',
       unit: 'requests',
-      series: [{ name: 'queued', legend: 'queued', tone: 'secondary', as: 'area' }],
+      series: [{ name: 'queued', legend: 'queued', tone: 'secondary', chartType: 'area' }],
     },
     {
       title: 'the limiter’s count',
       unit: 'requests',
-      series: [{ name: 'counted', legend: 'count', tone: 'secondary', as: 'area' }],
+      series: [{ name: 'counted', legend: 'count', tone: 'secondary', chartType: 'area' }],
     },
   ],
   headline: formatHeadline,

@@ -19,22 +19,22 @@ const nextRequestQuestion: QuestionGenerator<RateLimiterParams> = {
     const gapMs = Math.round((response.at - lastAllowed.at) / 1000);
     if (gapMs === refillMs) return undefined;
     const isAllowed = response.eventType === 'allow';
-    const why = `A token takes ${refillMs} ms to refill, and ${gapMs} ms have passed.`;
+    const explanation = `A token takes ${refillMs} ms to refill, and ${gapMs} ms have passed.`;
     return {
       until: response.at - 1,
       prompt: `A token bucket holds one token and refills at ${limit} per second. The next request arrives ${gapMs} ms after the last one that was allowed. What happens to it?`,
       choices: [
-        { text: 'It is allowed and empties the bucket', right: isAllowed, why },
-        { text: 'It is rejected and takes no token', right: !isAllowed, why },
+        { text: 'It is allowed and empties the bucket', isCorrect: isAllowed, explanation },
+        { text: 'It is rejected and takes no token', isCorrect: !isAllowed, explanation },
         {
           text: 'It waits in a queue for its turn',
-          right: false,
-          why: 'A leaky bucket queues requests. This limiter decides at once.',
+          isCorrect: false,
+          explanation: 'A leaky bucket queues requests. This limiter decides at once.',
         },
         {
           text: 'It depends on the count for this second',
-          right: false,
-          why: 'A token bucket has no windows. Only the tokens that it holds matter.',
+          isCorrect: false,
+          explanation: 'A token bucket has no windows. Only the tokens that it holds matter.',
         },
       ],
       explanation: `With a capacity of one, the limit is a minimum gap of ${refillMs} ms between requests. Real traffic is uneven, so give the bucket room for a burst.`,

@@ -196,7 +196,7 @@ export function createAppServerProtocol(
             connection.to,
             { type: 'Write', op, transactionCount: count, key: '', value: op },
             formatCountWithNoun(count, 'commit'),
-            toEventData({ eventType: 'ask', n: count }),
+            toEventData({ eventType: 'send commits', count }),
           ),
           scheduleUncancelableTimer('timeout', getCallerTimeoutMs(params) * US_PER_MS, op),
         ];

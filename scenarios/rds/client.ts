@@ -32,7 +32,7 @@ export interface DbClientState {
   readonly pending: {
     readonly op: number;
     readonly operation: 'put' | 'get';
-    readonly side: 'writer' | 'reader';
+    readonly endpoint: 'writer' | 'reader';
     readonly to: string | null;
   } | null;
 }
@@ -56,14 +56,14 @@ export function createDbClientProtocol(
     const { pending } = state;
     if (!pending) return [state];
     const { connection, effects } = connectOrQueryDns(
-      state[pending.side],
-      pending.side === 'reader',
+      state[pending.endpoint],
+      pending.endpoint === 'reader',
       ctx,
       rules,
     );
     const next: DbClientState = {
       ...state,
-      [pending.side]: connection,
+      [pending.endpoint]: connection,
       pending: { ...pending, to: connection.to },
     };
     if (connection.to === null) return [next, ...effects];
@@ -97,38 +97,43 @@ export function createDbClientProtocol(
     ],
     onMessage: {
       Resolved(state, message, _from, ctx) {
-        const side = message.isReaderEndpoint ? 'reader' : 'writer';
+        const endpoint = message.isReaderEndpoint ? 'reader' : 'writer';
         const updated = {
           ...state,
-          [side]: cacheDnsAnswer(state[side], message.addresses, isLastNodeOfRole(ctx, 'client'), ctx),
+          [endpoint]: cacheDnsAnswer(
+            state[endpoint],
+            message.addresses,
+            isLastNodeOfRole(ctx, 'client'),
+            ctx,
+          ),
         };
-        return updated.pending?.side === side && updated.pending.to === null
+        return updated.pending?.endpoint === endpoint && updated.pending.to === null
           ? sendPendingOperation(updated, ctx)
           : [updated];
       },
       Done(state, message, from, ctx): ClientStep {
         if (state.pending?.op !== message.op) return [state];
-        const connection = markConnectionVerified(state[state.pending.side], from);
+        const connection = markConnectionVerified(state[state.pending.endpoint], from);
         return [
-          { ...finishOperation(state), [state.pending.side]: connection },
+          { ...finishOperation(state), [state.pending.endpoint]: connection },
           recordReturn(message.op, 'ok'),
           scheduleNextOperation(ctx),
         ];
       },
       Value(state, message, from, ctx): ClientStep {
         if (state.pending?.op !== message.op) return [state];
-        const connection = markConnectionVerified(state[state.pending.side], from);
+        const connection = markConnectionVerified(state[state.pending.endpoint], from);
         return [
-          { ...finishOperation(state), [state.pending.side]: connection },
+          { ...finishOperation(state), [state.pending.endpoint]: connection },
           recordReturn(message.op, 'ok', message.value),
           scheduleNextOperation(ctx),
         ];
       },
       Refused(state, message, from, ctx): ClientStep {
         if (state.pending?.op !== message.op) return [state];
-        const connection = markConnectionLost(state[state.pending.side], from);
+        const connection = markConnectionLost(state[state.pending.endpoint], from);
         return [
-          { ...finishOperation(state), [state.pending.side]: connection },
+          { ...finishOperation(state), [state.pending.endpoint]: connection },
           recordReturn(message.op, message.isInDoubt ? 'unknown' : 'fail'),
           scheduleNextOperation(ctx),
         ];
@@ -138,9 +143,9 @@ export function createDbClientProtocol(
       next(state, ctx): ClientStep {
         const op = ctx.nextId();
         const operation = state.operationCount % 2 === 0 ? 'put' : 'get';
-        const side = operation === 'get' && ctx.params.reads === 'reader' ? 'reader' : 'writer';
+        const endpoint = operation === 'get' && ctx.params.reads === 'reader' ? 'reader' : 'writer';
         const [sending, ...effects] = sendPendingOperation(
-          { ...state, pending: { op, operation, side, to: null } },
+          { ...state, pending: { op, operation, endpoint, to: null } },
           ctx,
         );
         return [
@@ -154,10 +159,12 @@ export function createDbClientProtocol(
         const { pending } = state;
         if (!pending || pending.op !== op) return [state];
         const connection =
-          pending.to === null ? state[pending.side] : markConnectionLost(state[pending.side], pending.to);
+          pending.to === null
+            ? state[pending.endpoint]
+            : markConnectionLost(state[pending.endpoint], pending.to);
         const outcome = pending.operation === 'put' && pending.to !== null ? 'unknown' : 'fail';
         return [
-          { ...finishOperation(state), [pending.side]: connection },
+          { ...finishOperation(state), [pending.endpoint]: connection },
           recordReturn(pending.op, outcome),
           scheduleNextOperation(ctx),
         ];

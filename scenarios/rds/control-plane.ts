@@ -59,10 +59,10 @@ export function createRdsControlPlaneProtocol(
         state,
         setStateLabel(phase === 'watching' ? 'watching' : phase === 'alarm' ? 'alarm' : 'failing over', ''),
         saveToDisk(disk),
-        setTimer('watch', params.deadAfter * US_PER_MS),
-        ...(saved ? [setTimer<RdsControlPlaneTimer>('again', 0)] : []),
+        setTimer('checkHealth', params.deadAfter * US_PER_MS),
+        ...(saved ? [setTimer<RdsControlPlaneTimer>('retry', 0)] : []),
         ...(phase === 'alarm' && params.operator > 0
-          ? [setTimer<RdsControlPlaneTimer>('operator', params.operator * 1000 * US_PER_MS)]
+          ? [setTimer<RdsControlPlaneTimer>('operatorResponse', params.operator * 1000 * US_PER_MS)]
           : []),
       ];
     },
@@ -100,7 +100,7 @@ export function createRdsControlPlaneProtocol(
         return [
           next,
           send(from, { type: 'Lease', generation: message.generation, renewalId: message.renewalId }),
-          setTimer('watch', params.deadAfter * US_PER_MS),
+          setTimer('checkHealth', params.deadAfter * US_PER_MS),
           ...(alarmCleared === state ? [] : [setStateLabel('watching')]),
           ...(next.disk === disk ? [] : [saveToDisk(next.disk)]),
           ...(haveReadersChanged ? sendDnsUpdate(endpoints) : []),
@@ -158,7 +158,7 @@ export function createRdsControlPlaneProtocol(
           { ...state, disk: next },
           saveToDisk(next),
           setStateLabel('watching'),
-          setTimer('watch', params.deadAfter * US_PER_MS),
+          setTimer('checkHealth', params.deadAfter * US_PER_MS),
           send(from, { type: 'Assign', generation, writer, view, inSync }, 'continue'),
         ];
       },
@@ -209,7 +209,7 @@ export function createRdsControlPlaneProtocol(
           next,
           setStateLabel('watching'),
           saveToDisk(next.disk),
-          setTimer('watch', ctx.params.deadAfter * US_PER_MS),
+          setTimer('checkHealth', ctx.params.deadAfter * US_PER_MS),
           ...sendDnsUpdate(endpoints),
         ];
       },
@@ -220,11 +220,11 @@ export function createRdsControlPlaneProtocol(
       ],
     },
     onTimer: {
-      watch(state, ctx) {
+      checkHealth(state, ctx) {
         const { phase } = state.disk;
         if (phase === 'watching' && rules.failsOver) return startFailover(state, rules, ctx);
         if (phase !== 'promoting' || ctx.params.mode === 'instance' || ctx.params.mode === 'replica')
-          return [state, setTimer('watch', ctx.params.deadAfter * US_PER_MS)];
+          return [state, setTimer('checkHealth', ctx.params.deadAfter * US_PER_MS)];
         // The instance being promoted has failed too, so start another failover in a newer generation.
         const promotionMs = (
           ctx.params.mode === 'cluster' ? ctx.params.promoteCluster : ctx.params.promoteAurora
@@ -232,9 +232,9 @@ export function createRdsControlPlaneProtocol(
         const timeoutUs = (ctx.params.deadAfter + 3 * promotionMs) * US_PER_MS;
         return ctx.uptimeUs - state.phaseStartUs > timeoutUs
           ? startFailover(state, rules, ctx)
-          : [state, setTimer('watch', ctx.params.deadAfter * US_PER_MS)];
+          : [state, setTimer('checkHealth', ctx.params.deadAfter * US_PER_MS)];
       },
-      again(state, ctx) {
+      retry(state, ctx) {
         const { disk } = state;
         if (disk.phase === 'fencing') {
           const missing = listWriterCandidates(ctx.params).filter((id) => !state.logsByInstance[id]);
@@ -245,17 +245,17 @@ export function createRdsControlPlaneProtocol(
               { type: 'Fence', generation: disk.generation },
               `generation ${disk.generation}`,
             ),
-            setTimer('again', CONTROL_PLANE_RETRY_DELAY_US),
+            setTimer('retry', CONTROL_PLANE_RETRY_DELAY_US),
           ];
         }
         // A promotion is slow, so its request is retried less often than the others.
         if (disk.phase === 'promoting')
-          return [state, ...sendPromotionRequest(disk), setTimer('again', 10 * CONTROL_PLANE_RETRY_DELAY_US)];
+          return [state, ...sendPromotionRequest(disk), setTimer('retry', 10 * CONTROL_PLANE_RETRY_DELAY_US)];
         return state.confirmedDnsVersion < disk.endpoints.version
           ? [state, ...sendDnsUpdate(disk.endpoints)]
           : [state];
       },
-      operator(state, ctx) {
+      operatorResponse(state, ctx) {
         const { disk } = state;
         if (disk.phase !== 'alarm') return [state];
         const replica =

@@ -68,7 +68,7 @@ export function createDbInstanceProtocol(
         const memberIds = listWriterCandidates(params);
         const initial: DbInstanceState = {
           ...INITIAL_DB_VOLATILE_STATE,
-          role: isInitialPrimary ? 'primary' : 'copy',
+          role: isInitialPrimary ? 'primary' : 'replica',
           isReady: isInitialPrimary,
           disk: {
             generation: 1,
@@ -201,7 +201,7 @@ export function createDbInstanceProtocol(
         const syncNote = isSynchronous
           ? addTraceNote(`resumes synchronous replication now that ${peer} has caught up`)
           : logEvent(`continues without ${peer}, which is no longer a failover target`, {
-              eventType: 'go alone',
+              eventType: 'commit without standby',
             });
         if (state.role !== 'primary')
           return [next, saveToDisk(getDbInstanceStateToPersist(next, ctx.params))];
@@ -223,7 +223,7 @@ export function createDbInstanceProtocol(
           return becomePrimary({ ...updated, appliedLsn: updated.disk.log.length }, ctx);
         }
         const [demoted, ...demotionEffects] = demoteIfPrimary(updated, ctx);
-        const next: DbInstanceState = { ...demoted, role: 'copy' };
+        const next: DbInstanceState = { ...demoted, role: 'replica' };
         return [
           next,
           cancelTimer('hello'),
@@ -245,7 +245,7 @@ export function createDbInstanceProtocol(
         );
         const next: DbInstanceState =
           message.generation > state.disk.generation && demoted.role === 'promoting'
-            ? { ...demoted, role: 'copy' }
+            ? { ...demoted, role: 'replica' }
             : demoted;
         return [
           next,
@@ -328,7 +328,7 @@ export function createDbInstanceProtocol(
       },
       lag: measureReplicaLag,
       promoted: (state, ctx) => finishPromotionIfReady({ ...state, isRecovered: true }, ctx, rules),
-      again: retryStorageFencing,
+      retry: retryStorageFencing,
     },
   };
 }

@@ -30,7 +30,7 @@ function describeInstance(state: DbInstanceState): NodeDescription {
   const isPrimary = state.role === 'primary';
   return {
     fields: {
-      Role: state.role === 'copy' ? 'replica' : state.role,
+      Role: state.role,
       Generation: state.disk.generation,
       'Flushed LSN': state.flushedLsn,
       ...(isPrimary ? { 'Committed LSN': state.committedLsn } : { 'Applied LSN': state.appliedLsn }),

@@ -40,7 +40,7 @@ export const endpointDnsProtocol: Protocol<
         ...(hasWriterChanged
           ? [
               setStateLabel(`→ ${message.record.writer}`),
-              logEvent(`now resolves the endpoint to ${message.record.writer}`, { eventType: 'repoint' }),
+              logEvent(`now resolves the endpoint to ${message.record.writer}`, { eventType: 'update dns' }),
             ]
           : []),
         confirmation,

@@ -19,11 +19,11 @@ export function buildLostCommitEvidence(
     node,
     cells: log
       .slice(from, from + MAX_VISIBLE_LOG_ENTRIES)
-      .map((r) => ({ text: String(r.transactionCount), era: r.generation, marked: isLost(r) })),
-    more: Math.max(0, log.length - from - MAX_VISIBLE_LOG_ENTRIES),
+      .map((r) => ({ text: String(r.transactionCount), term: r.generation, isHighlighted: isLost(r) })),
+    hiddenEntryCount: Math.max(0, log.length - from - MAX_VISIBLE_LOG_ENTRIES),
   }));
   return {
     text: `These commits were acknowledged by ${oldPrimary.node} but are missing on ${newest.node}. Each cell shows the size of one commit group.`,
-    logs: [{ title: 'Where the logs diverge', first: from + 1, rows }],
+    logs: [{ title: 'Where the logs diverge', firstIndex: from + 1, rows }],
   };
 }

@@ -3,20 +3,20 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** Structured data that the control plane, the instances, and their callers attach to trace events. */
 type EventData =
   /** A primary started accepting writes. */
-  | { readonly eventType: 'open' }
+  | { readonly eventType: 'accept writes' }
   /** A primary fenced itself because RDS did not renew its lease. */
   | { readonly eventType: 'fence' }
   /** A primary started committing without its standby. */
-  | { readonly eventType: 'go alone' }
+  | { readonly eventType: 'commit without standby' }
   /** RDS cannot fail over because the standby is missing commits. */
-  | { readonly eventType: 'wait' }
+  | { readonly eventType: 'failover blocked' }
   /** RDS chose a new primary. */
   | { readonly eventType: 'fail over' }
   /** The DNS record now points to another writer. */
-  | { readonly eventType: 'repoint' }
+  | { readonly eventType: 'update dns' }
   /** An application server is committing again. */
   | { readonly eventType: 'recover' }
-  /** An application server sent a group of `n` commits. */
-  | { readonly eventType: 'ask'; readonly n: number };
+  /** An application server sent a group of `count` commits. */
+  | { readonly eventType: 'send commits'; readonly count: number };
 
 export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();

@@ -45,7 +45,7 @@ export interface RdsControlPlaneState {
   readonly phaseStartUs: number;
 }
 
-export type RdsControlPlaneTimer = 'watch' | 'again' | 'operator';
+export type RdsControlPlaneTimer = 'checkHealth' | 'retry' | 'operatorResponse';
 
 /** Each mutant changes one of these rules. */
 export interface RdsControlPlaneRules {
@@ -90,7 +90,7 @@ export function listReaderInstances(
 
 export const sendDnsUpdate = (endpoints: RdsEndpoints): RdsControlPlaneEffects => [
   send(DNS_NODE, { type: 'Point', record: endpoints }, `writer ${endpoints.writer}`),
-  setTimer('again', CONTROL_PLANE_RETRY_DELAY_US),
+  setTimer('retry', CONTROL_PLANE_RETRY_DELAY_US),
 ];
 
 export const sendPromotionRequest = (disk: RdsControlPlaneDurableState): RdsControlPlaneEffects => [
@@ -99,7 +99,7 @@ export const sendPromotionRequest = (disk: RdsControlPlaneDurableState): RdsCont
     { type: 'Promote', generation: disk.generation, view: disk.view, inSync: disk.inSync },
     `generation ${disk.generation}`,
   ),
-  setTimer('again', CONTROL_PLANE_RETRY_DELAY_US),
+  setTimer('retry', CONTROL_PLANE_RETRY_DELAY_US),
 ];
 
 /** Starts a new phase. The caller must save the returned `disk`. */
@@ -156,10 +156,10 @@ export function startFailover(
           logEvent(
             `loses contact with ${writer} but cannot fail over because ${standby} is missing commits`,
             {
-              eventType: 'wait',
+              eventType: 'failover blocked',
             },
           ),
-          setTimer('watch', params.deadAfter * US_PER_MS),
+          setTimer('checkHealth', params.deadAfter * US_PER_MS),
         ];
       return startWriterPromotion(
         state,
@@ -183,7 +183,7 @@ export function startFailover(
           { type: 'Fence', generation: generation + 1 },
           `generation ${generation + 1}`,
         ),
-        setTimer('again', CONTROL_PLANE_RETRY_DELAY_US),
+        setTimer('retry', CONTROL_PLANE_RETRY_DELAY_US),
       ];
     }
     case 'replica': {
@@ -196,7 +196,7 @@ export function startFailover(
         ),
         saveToDisk(next.disk),
         ...(params.operator > 0
-          ? [setTimer<RdsControlPlaneTimer>('operator', params.operator * 1000 * US_PER_MS)]
+          ? [setTimer<RdsControlPlaneTimer>('operatorResponse', params.operator * 1000 * US_PER_MS)]
           : []),
       ];
     }

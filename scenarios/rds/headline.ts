@@ -89,12 +89,12 @@ export function getReplicaLagAt(run: SimulationRun<RdsParams>, at: number): numb
 /** Returns the times (µs) at which the old primary fenced itself and at which RDS chose a new one. */
 function findSelfFencing(
   run: SimulationRun<RdsParams>,
-): { node: string; stopped: number; chosen: number } | undefined {
+): { node: string; fencedAt: number; failoverAt: number } | undefined {
   // This applies only to a writer that was cut off by the network.
   if (getFaultEvents(run, 'partition', 'cut').length === 0) return undefined;
   const [stop] = findEvents(run, 'fence');
   const choice = findEvents(run, 'fail over').find((event) => stop && event.at > stop.at);
-  return stop && choice ? { node: stop.node, stopped: stop.at, chosen: choice.at } : undefined;
+  return stop && choice ? { node: stop.node, fencedAt: stop.at, failoverAt: choice.at } : undefined;
 }
 
 export function formatRdsHeadline(run: SimulationRun<RdsParams>): string {
@@ -119,7 +119,7 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams>): string {
     return `No write quorum on either side: ${formatUsAsSeconds(getDurationUs(worst), 0)} outage, no data loss`;
   const fence = findSelfFencing(run);
   if (fence && getMetric(run, 'failovers') > 0)
-    return `Network partition: ${fence.node} fences itself ${((fence.chosen - fence.stopped) / 1e6).toFixed(1)} s before failover`;
+    return `Network partition: ${fence.node} fences itself ${((fence.failoverAt - fence.fencedAt) / 1e6).toFixed(1)} s before failover`;
   if (params.proxy && getMetric(run, 'failovers') > 0)
     return `${formatUsAsSeconds(getDurationUs(worst), 0)} outage with RDS Proxy: ${formatCountWithNoun(getMetric(run, 'refused'), 'commit')} rejected, ${getMetric(run, 'unknown')} in doubt`;
   if (outages.length > 1 && getDurationUs(worst) > getDurationUs(best) + 15e6)
@@ -171,9 +171,9 @@ function findSelfFencingSpan(run: SimulationRun<RdsParams>) {
   const fence = run.params.mode !== 'aurora' && getMetric(run, 'failovers') > 0 && findSelfFencing(run);
   if (!fence) return undefined;
   return {
-    from: fence.stopped,
-    to: fence.chosen,
-    label: `${fence.node} stops serving, and failover starts ${formatUsAsSeconds(fence.chosen - fence.stopped)} later`,
+    from: fence.fencedAt,
+    to: fence.failoverAt,
+    label: `${fence.node} stops serving, and failover starts ${formatUsAsSeconds(fence.failoverAt - fence.fencedAt)} later`,
   };
 }
 

@@ -24,7 +24,7 @@ export interface DbInstanceDurableState {
   readonly wasPrimary: boolean;
 }
 
-type DbInstanceRole = 'starting' | 'copy' | 'promoting' | 'primary' | 'fenced';
+type DbInstanceRole = 'starting' | 'replica' | 'promoting' | 'primary' | 'fenced';
 
 export interface DbInstanceState {
   readonly role: DbInstanceRole;
@@ -51,7 +51,7 @@ export interface DbInstanceState {
    * The number of transactions that each asynchronous replica's link may carry now. It is negative after an
    * oversized group.
    */
-  readonly credit: Readonly<Record<string, number>>;
+  readonly sendCreditByReplica: Readonly<Record<string, number>>;
   /** On a replica, the last log position that the writer reported. */
   readonly writerLsn: number;
   /** On a reader, the most recent ReplicaLag measurement. */
@@ -79,7 +79,7 @@ export type DbInstanceTimer =
   | 'apply'
   | 'lag'
   | 'promoted'
-  | 'again';
+  | 'retry';
 
 /** Each mutant changes one of these rules. */
 export interface DbInstanceRules extends LogReplicationRules {
@@ -120,7 +120,7 @@ export function getNonWriterRoleName(self: string, params: RdsParams): 'standby'
 
 export function showInstanceRole(state: DbInstanceState, ctx: RdsNodeContext): DbInstanceEffects {
   const { generation } = state.disk;
-  if (state.role === 'copy') return [setStateLabel(getNonWriterRoleName(ctx.nodeId, ctx.params))];
+  if (state.role === 'replica') return [setStateLabel(getNonWriterRoleName(ctx.nodeId, ctx.params))];
   if (state.role === 'primary' && state.isReady)
     return [
       setStateLabel(
@@ -141,7 +141,7 @@ export const INITIAL_DB_VOLATILE_STATE = {
   isSynchronous: false,
   sentLsn: {},
   ackedLsn: {},
-  credit: {},
+  sendCreditByReplica: {},
   writerLsn: 0,
   lagSeconds: 0,
   lastHeardUs: {},

@@ -56,7 +56,7 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<R
   const totals = new Map<string, { committed: number; refused: number; unknown: number }>();
   /** The last acknowledged value of each row, by key. */
   const rows = new Map<string, number>();
-  const gets = new Map<number, { key: string; floor: number }>();
+  const gets = new Map<number, { key: string; minFreshValue: number }>();
   const puts = new Map<number, string>();
   /** The time at which each commit group was sent. */
   const sentAtUs = new Map<number, number>();
@@ -109,7 +109,7 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<R
           break;
         case 'invoke':
           if (event.f === 'put') puts.set(event.op, event.key);
-          else gets.set(event.op, { key: event.key, floor: rows.get(event.key) ?? 0 });
+          else gets.set(event.op, { key: event.key, minFreshValue: rows.get(event.key) ?? 0 });
           break;
         case 'return': {
           const key = puts.get(event.op);
@@ -117,7 +117,7 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<R
           const get = gets.get(event.op);
           if (get && event.outcome === 'ok') {
             reads++;
-            if (Number(event.value ?? 0) < get.floor) staleReads++;
+            if (Number(event.value ?? 0) < get.minFreshValue) staleReads++;
           }
           break;
         }

@@ -106,7 +106,9 @@ export function acknowledgeDurableWrites(
     ? []
     : [
         ...showInstanceRole(next, ctx),
-        logEvent(`starts accepting writes as generation ${state.disk.generation}`, { eventType: 'open' }),
+        logEvent(`starts accepting writes as generation ${state.disk.generation}`, {
+          eventType: 'accept writes',
+        }),
         send(RDS_CONTROL_PLANE_NODE, { type: 'Promoted', generation: state.disk.generation }, 'open'),
       ];
   if (ctx.params.link > 0) return [next, ...responses, ...openingEffects];
@@ -143,7 +145,7 @@ export function shipWalToReplicas(
     if (asyncReplicas.includes(id) && ctx.params.link > 0) {
       // A group larger than the remaining credit is still sent, and the deficit carries over to the following
       // seconds.
-      let remainingCredit = state.credit[id] ?? 0;
+      let remainingCredit = state.sendCreditByReplica[id] ?? 0;
       let endLsn = from;
       while (endLsn < end && remainingCredit > 0)
         remainingCredit -= getElementOrThrow(log, endLsn++).transactionCount;
@@ -175,7 +177,7 @@ export function shipWalToReplicas(
       ...state,
       sentLsn: { ...state.sentLsn, ...sent },
       lastSentUs: { ...state.lastSentUs, ...lastSentUs },
-      credit: { ...state.credit, ...credit },
+      sendCreditByReplica: { ...state.sendCreditByReplica, ...credit },
     },
     ...sends,
   ];
@@ -248,7 +250,7 @@ export function becomePrimary(
       isSynchronous: params.mode === 'instance' && state.disk.inSync.includes(peer),
       sentLsn: initialSentLsn,
       ackedLsn: {},
-      credit: {},
+      sendCreditByReplica: {},
       // Every target is assumed to be alive until it fails to respond.
       lastHeardUs: Object.fromEntries(Object.keys(initialSentLsn).map((id) => [id, ctx.uptimeUs])),
       lastSentUs: {},
@@ -282,8 +284,8 @@ export function becomePrimary(
 export function stepDownAsPrimary(
   state: DbInstanceState,
   ctx: RdsNodeContext,
-  to: 'fenced' | 'copy',
-  hasSeenNewerPrimary = to === 'copy',
+  to: 'fenced' | 'replica',
+  hasSeenNewerPrimary = to === 'replica',
 ): DbInstanceHandlerResult {
   if (state.role !== 'primary') return [state];
   const next: DbInstanceState = {
@@ -369,8 +371,10 @@ export function shipWalWithinBandwidthLimit(
   const { link } = ctx.params;
   if (state.role !== 'primary' || link === 0) return [state];
   const to = listReplicationTargets(ctx, 'async');
-  const credit = Object.fromEntries(to.map((id) => [id, Math.min(link, (state.credit[id] ?? 0) + link)]));
-  const [next, ...sends] = shipWalToReplicas({ ...state, credit }, to, ctx);
+  const sendCreditByReplica = Object.fromEntries(
+    to.map((id) => [id, Math.min(link, (state.sendCreditByReplica[id] ?? 0) + link)]),
+  );
+  const [next, ...sends] = shipWalToReplicas({ ...state, sendCreditByReplica }, to, ctx);
   return [next, ...sends, setTimer('stream', 1000 * US_PER_MS)];
 }
 

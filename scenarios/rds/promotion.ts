@@ -66,7 +66,7 @@ export function startPromotionToWriter(
             { type: 'Fence', generation: message.generation },
             `generation ${message.generation}`,
           ),
-          setTimer<DbInstanceTimer>('again', 2000 * US_PER_MS),
+          setTimer<DbInstanceTimer>('retry', 2000 * US_PER_MS),
         ]
       : []),
   ];
@@ -123,6 +123,6 @@ export function retryStorageFencing(state: DbInstanceState, ctx: RdsNodeContext)
       { type: 'Fence', generation: state.disk.generation },
       `generation ${state.disk.generation}`,
     ),
-    setTimer('again', 2000 * US_PER_MS),
+    setTimer('retry', 2000 * US_PER_MS),
   ];
 }

@@ -34,7 +34,7 @@ interface ProxiedRequest {
   readonly message: Extract<RdsMessage, { type: 'Write' | 'Read' }>;
 }
 
-export type RdsProxyTimer = 'look' | 'silent' | 'borrow';
+export type RdsProxyTimer = 'discoverWriter' | 'responseTimeout' | 'borrowTimeout';
 const DISCOVERY_INTERVAL_US = 1000 * US_PER_MS;
 
 type ProxyStep = RdsNodeStep<RdsProxyState, RdsProxyTimer>;
@@ -47,7 +47,11 @@ const forwardRequest = (request: ProxiedRequest, ctx: RdsNodeContext): RdsNodeEf
       ? formatCountWithNoun(request.message.transactionCount, 'commit')
       : 'get',
   ),
-  scheduleUncancelableTimer<RdsProxyTimer>('silent', ctx.params.timeout * US_PER_MS, request.requestId),
+  scheduleUncancelableTimer<RdsProxyTimer>(
+    'responseTimeout',
+    ctx.params.timeout * US_PER_MS,
+    request.requestId,
+  ),
 ];
 
 const discoverWriter = (ctx: RdsNodeContext): RdsNodeEffects<RdsProxyTimer> => [
@@ -55,7 +59,7 @@ const discoverWriter = (ctx: RdsNodeContext): RdsNodeEffects<RdsProxyTimer> => [
     listWriterCandidates(ctx.params).filter((id) => ctx.nodesWithRole('db').includes(id)),
     { type: 'Who' },
   ),
-  setTimer<RdsProxyTimer>('look', DISCOVERY_INTERVAL_US),
+  setTimer<RdsProxyTimer>('discoverWriter', DISCOVERY_INTERVAL_US),
 ];
 
 /** Drops the connection to the writer. New requests wait until another writer is found. */
@@ -132,8 +136,8 @@ export const rdsProxyProtocol: Protocol<
     },
   },
   onTimer: {
-    look: (state, ctx) => (state.writer === null ? [state, ...discoverWriter(ctx)] : [state]),
-    silent(state, ctx, requestId): ProxyStep {
+    discoverWriter: (state, ctx) => (state.writer === null ? [state, ...discoverWriter(ctx)] : [state]),
+    responseTimeout(state, ctx, requestId): ProxyStep {
       const request = state.inFlight.find((o) => o.requestId === requestId);
       if (!request) return [state];
       const [next, ...effects] = handleWriterLost(
@@ -151,7 +155,7 @@ export const rdsProxyProtocol: Protocol<
         ...effects,
       ];
     },
-    borrow(state, _ctx, requestId): ProxyStep {
+    borrowTimeout(state, _ctx, requestId): ProxyStep {
       const request = state.waiting.find((w) => w.requestId === requestId);
       if (!request) return [state];
       return [
@@ -175,7 +179,7 @@ function handleRequest(
   if (state.writer === null)
     return [
       { ...state, waiting: [...state.waiting, request] },
-      scheduleUncancelableTimer('borrow', ctx.params.borrow * 1000 * US_PER_MS, request.requestId),
+      scheduleUncancelableTimer('borrowTimeout', ctx.params.borrow * 1000 * US_PER_MS, request.requestId),
     ];
   return [{ ...state, inFlight: [...state.inFlight, request] }, ...forwardRequest(request, ctx)];
 }

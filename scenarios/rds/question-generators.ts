@@ -16,8 +16,8 @@ function listAcknowledgedGroups(run: SimulationRun<RdsParams>, until: number): {
     (event): event is TraceEventOfKind<'send'> => event.kind === 'send' && event.at <= until,
   );
   for (const event of sends) {
-    const request = matchEvent(event, 'ask');
-    if (request) pendingGroups.set(event.at, request.n);
+    const request = matchEvent(event, 'send commits');
+    if (request) pendingGroups.set(event.at, request.count);
     else if (event.type === 'Done' && event.to.startsWith('app')) {
       const first = [...pendingGroups][0];
       if (!first) continue;
@@ -36,7 +36,7 @@ const standbyDataLossQuestion: QuestionGenerator<RdsParams> = {
   preset: 'multi-az-failover',
   generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
-    const [open] = findEvents(run, 'open');
+    const [open] = findEvents(run, 'accept writes');
     if (!crash || !open || run.metrics.lost_commits !== 0) return undefined;
     const groups = listAcknowledgedGroups(run, crash.at);
     const total = groups.reduce((n, g) => n + g.n, 0);
@@ -51,23 +51,26 @@ const standbyDataLossQuestion: QuestionGenerator<RdsParams> = {
       choices: [
         {
           text: 'None of them, even the most recent',
-          right: true,
-          why: 'Replication is synchronous, so a commit is acknowledged only after the standby has written it to disk.',
+          isCorrect: true,
+          explanation:
+            'Replication is synchronous, so a commit is acknowledged only after the standby has written it to disk.',
         },
         {
           text: `The last ${last}, which were still in flight`,
-          right: false,
-          why: 'In-flight commits had not been acknowledged. Every acknowledged commit is already on the standby.',
+          isCorrect: false,
+          explanation:
+            'In-flight commits had not been acknowledged. Every acknowledged commit is already on the standby.',
         },
         {
           text: `About ${recent}, those since the last heartbeat`,
-          right: false,
-          why: 'Heartbeats are used for failure detection. They have no effect on replication.',
+          isCorrect: false,
+          explanation: 'Heartbeats are used for failure detection. They have no effect on replication.',
         },
         {
           text: `All ${total}, because the standby restores a snapshot`,
-          right: false,
-          why: 'The standby is a live replica. Restoring from a snapshot applies to a Single-AZ instance.',
+          isCorrect: false,
+          explanation:
+            'The standby is a live replica. Restoring from a snapshot applies to a Single-AZ instance.',
         },
       ],
       explanation: `${open.node} starts accepting writes after ${formatUsAsSeconds(open.at - crash.at, 0)} and has every acknowledged commit. However, the application does not know the outcome of requests that got no response.`,
@@ -102,23 +105,25 @@ const replicaDataLossQuestion: QuestionGenerator<RdsParams> = {
       choices: [
         {
           text: `About ${guesses[0]}`,
-          right: true,
-          why: `Everything db2 had not received is lost. That is roughly the replication lag times the write rate: ${lag} s × ${rate}.`,
+          isCorrect: true,
+          explanation: `Everything db2 had not received is lost. That is roughly the replication lag times the write rate: ${lag} s × ${rate}.`,
         },
         {
           text: 'None, because db2 catches up before promotion',
-          right: false,
-          why: 'db2 can apply only what it has received. The rest existed only on db1.',
+          isCorrect: false,
+          explanation: 'db2 can apply only what it has received. The rest existed only on db1.',
         },
         {
           text: `About ${guesses[1]}`,
-          right: false,
-          why: 'Nothing is acknowledged during the outage. Those requests fail, and the clients know it.',
+          isCorrect: false,
+          explanation:
+            'Nothing is acknowledged during the outage. Those requests fail, and the clients know it.',
         },
         {
           text: `About ${guesses[2]}`,
-          right: false,
-          why: 'That is the number in flight at the time of the crash, and those were never acknowledged. The lost commits were acknowledged much earlier.',
+          isCorrect: false,
+          explanation:
+            'That is the number in flight at the time of the crash, and those were never acknowledged. The lost commits were acknowledged much earlier.',
         },
       ],
       explanation: `${lost} commits were lost. Asynchronous replication puts no bound on data loss, so your recovery point is whatever ReplicaLag was at the time of the crash.`,
@@ -150,23 +155,25 @@ const staleReadQuestion: QuestionGenerator<RdsParams> = {
           choices: [
             {
               text: `${readValue}`,
-              right: true,
-              why: `That is the latest value db2 has applied. It may have received ${lastWrite.value} already, but it has not applied it.`,
+              isCorrect: true,
+              explanation: `That is the latest value db2 has applied. It may have received ${lastWrite.value} already, but it has not applied it.`,
             },
             {
               text: `${lastWrite.value}`,
-              right: false,
-              why: 'A replica does not guarantee read-your-writes consistency. It returns whatever it has applied so far.',
+              isCorrect: false,
+              explanation:
+                'A replica does not guarantee read-your-writes consistency. It returns whatever it has applied so far.',
             },
             {
               text: `${lastWrite.value}, after blocking for ${getReplicaLagAt(run, event.at).toFixed(0)} s`,
-              right: false,
-              why: 'The replica does not know what this client wrote, so it has no reason to wait.',
+              isCorrect: false,
+              explanation: 'The replica does not know what this client wrote, so it has no reason to wait.',
             },
             {
               text: 'A replica lag error',
-              right: false,
-              why: 'A replica serves reads no matter how far behind it is. You have to monitor ReplicaLag yourself.',
+              isCorrect: false,
+              explanation:
+                'A replica serves reads no matter how far behind it is. You have to monitor ReplicaLag yourself.',
             },
           ],
           explanation: `c1 reads ${readValue}. When users must see their own changes, read from the writer, or pin their reads to the writer for a while after each write.`,
@@ -184,7 +191,7 @@ const cachedDnsQuestion: QuestionGenerator<RdsParams> = {
   level: 3,
   preset: 'cached-dns',
   generate(run) {
-    const [dnsUpdate] = findEvents(run, 'repoint');
+    const [dnsUpdate] = findEvents(run, 'update dns');
     const recovery = findEvents(run, 'recover').find((n) => n.node === 'app2');
     const { ttl, clientTtl } = run.params;
     if (!dnsUpdate || !recovery || clientTtl < 60) return undefined;
@@ -198,23 +205,25 @@ const cachedDnsQuestion: QuestionGenerator<RdsParams> = {
       choices: [
         {
           text: `At about ${formatUsAsSeconds(recovery.at, 0)}`,
-          right: true,
-          why: `It keeps connecting to the old address until its cache entry expires, ${clientTtl} s after the lookup.`,
+          isCorrect: true,
+          explanation: `It keeps connecting to the old address until its cache entry expires, ${clientTtl} s after the lookup.`,
         },
         {
           text: `At about ${formatUsAsSeconds(afterRecordTtlUs, 0)}`,
-          right: false,
-          why: 'That would be right if app2 honored the record’s TTL, but its runtime caches the address for longer.',
+          isCorrect: false,
+          explanation:
+            'That would be right if app2 honored the record’s TTL, but its runtime caches the address for longer.',
         },
         {
           text: `At about ${formatUsAsSeconds(afterClientTtlUs, 0)}`,
-          right: false,
-          why: 'The cache entry’s lifetime starts at the lookup, not when the record changes.',
+          isCorrect: false,
+          explanation: 'The cache entry’s lifetime starts at the lookup, not when the record changes.',
         },
         {
           text: 'Immediately, as its connection moves to db2',
-          right: false,
-          why: 'A TCP connection is tied to one address. Only a proxy can keep the client’s connection open through a failover.',
+          isCorrect: false,
+          explanation:
+            'A TCP connection is tied to one address. Only a proxy can keep the client’s connection open through a failover.',
         },
       ],
       explanation: `app2 resumes committing at ${formatUsAsSeconds(recovery.at, 0)}. AWS recommends caching DNS for at most 60 s. It is better still to honor the record’s TTL or use RDS Proxy.`,

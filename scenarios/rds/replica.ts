@@ -46,7 +46,7 @@ export function scheduleLogApply(state: DbInstanceState, ctx: RdsNodeContext): D
 }
 
 export const demoteIfPrimary = (state: DbInstanceState, ctx: RdsNodeContext): DbInstanceHandlerResult =>
-  state.role === 'primary' ? stepDownAsPrimary(state, ctx, 'copy') : [state];
+  state.role === 'primary' ? stepDownAsPrimary(state, ctx, 'replica') : [state];
 
 /**
  * Stores log records from the writer. A writer from an older generation is notified that it has been
@@ -74,7 +74,7 @@ export function storeShippedLogRecords(
     ctx,
   );
   const role =
-    demoted.role === 'promoting' && message.generation === state.disk.generation ? demoted.role : 'copy';
+    demoted.role === 'promoting' && message.generation === state.disk.generation ? demoted.role : 'replica';
   const merged = mergeShippedRecords(demoted.disk.log, message, rules);
   const isUnchanged = merged.log === demoted.disk.log;
   const disk = isUnchanged ? demoted.disk : { ...demoted.disk, log: merged.log, wasPrimary: false };
@@ -122,7 +122,7 @@ export function serveOrRefuseRowRead(
   const canServe =
     state.role === 'primary'
       ? canAcceptWrites(state, ctx, rules)
-      : (state.role === 'copy' || state.role === 'promoting') &&
+      : (state.role === 'replica' || state.role === 'promoting') &&
         (roleName !== 'standby' || !rules.standbyRejectsReads);
   if (!canServe)
     return [state, send(from, { type: 'Refused', op: message.op, isInDoubt: false }, 'not readable')];
@@ -156,7 +156,7 @@ export function measureReplicaLag(state: DbInstanceState, ctx: RdsNodeContext): 
   // A reader that keeps up gets no line in the chart.
   const shouldSample = name === 'read replica' || lagSeconds > 0 || state.lagSeconds > 0;
   const isFarBehind = lagSeconds > HIGH_LAG_SECONDS;
-  const hasStatusChanged = isFarBehind !== state.lagSeconds > HIGH_LAG_SECONDS && state.role === 'copy';
+  const hasStatusChanged = isFarBehind !== state.lagSeconds > HIGH_LAG_SECONDS && state.role === 'replica';
   return [
     lagSeconds === state.lagSeconds ? state : { ...state, lagSeconds },
     ...(shouldSample ? [recordSample(`lag ${ctx.nodeId}`, lagSeconds)] : []),

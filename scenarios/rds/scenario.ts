@@ -166,24 +166,24 @@ export default defineScenario({
       }),
       Refused: { style: 'bad', legend: 'rejected' },
     },
-    tracks: [
+    charts: [
       {
         title: 'commits',
         unit: 'per second',
         series: [
-          { name: 'committed', legend: 'acknowledged', tone: 'good', as: 'area' },
-          { name: 'failed', legend: 'failed', tone: 'bad', as: 'line' },
-          { name: 'committed app2', legend: 'acknowledged (app2)', tone: 'secondary', as: 'line' },
-          { name: 'failed app2', legend: 'failed (app2)', tone: 'warning', as: 'line' },
+          { name: 'committed', legend: 'acknowledged', tone: 'good', chartType: 'area' },
+          { name: 'failed', legend: 'failed', tone: 'bad', chartType: 'line' },
+          { name: 'committed app2', legend: 'acknowledged (app2)', tone: 'secondary', chartType: 'line' },
+          { name: 'failed app2', legend: 'failed (app2)', tone: 'warning', chartType: 'line' },
         ],
       },
       {
         title: 'ReplicaLag',
         unit: 's',
         series: [
-          { name: 'lag db2', legend: 'db2', tone: 'bad', as: 'line' },
-          { name: 'lag db3', legend: 'db3', tone: 'accent', as: 'line' },
-          { name: 'lag db4', legend: 'db4', tone: 'secondary', as: 'line' },
+          { name: 'lag db2', legend: 'db2', tone: 'bad', chartType: 'line' },
+          { name: 'lag db3', legend: 'db3', tone: 'accent', chartType: 'line' },
+          { name: 'lag db4', legend: 'db4', tone: 'secondary', chartType: 'line' },
         ],
       },
     ],

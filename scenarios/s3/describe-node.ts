@@ -16,8 +16,8 @@ import type { S3ReplicationStates } from './replication/protocol.ts';
 const listObjects = (objects: ObjectMetadataByKey) =>
   listAssignments(objects, ({ value, version }) => `${value ?? 'absent'} (version ${version})`);
 
-const describeWitness = ({ newest, epoch }: S3WitnessState): NodeDescription => ({
-  fields: { 'Newest versions': listAssignments(newest), Epoch: epoch },
+const describeWitness = ({ newestVersions, epoch }: S3WitnessState): NodeDescription => ({
+  fields: { 'Newest versions': listAssignments(newestVersions), Epoch: epoch },
 });
 
 export const describeNode = describeNodesByRole<
@@ -53,8 +53,8 @@ export const describeNode = describeNodesByRole<
       'Waiting to retry': load.pendingRetries,
     },
   }),
-  uploader: ({ phase, upload, stored }) => ({
-    fields: { Phase: phase, 'Upload ID': upload, 'Parts stored': stored.length },
+  uploader: ({ phase, upload, storedParts }) => ({
+    fields: { Phase: phase, 'Upload ID': upload, 'Parts storedParts': storedParts.length },
   }),
   vault: ({ uploads, objects, aborted }) => ({
     fields: {

@@ -128,16 +128,16 @@ export function findWriteMissedByRead(
 }
 
 /** A read returned an outdated value (`old`), a false 404 (`missing`), or a deleted object (`ghost`). */
-export type S3ReadAnomaly = 'old' | 'missing' | 'ghost';
+export type S3ReadAnomaly = 'old' | 'missing' | 'deleted';
 export const classifyReadAnomaly = (read: S3KeyOperation, write: S3KeyOperation): S3ReadAnomaly =>
-  write.op.value === null ? 'ghost' : read.op.value === null ? 'missing' : 'old';
+  write.op.value === null ? 'deleted' : read.op.value === null ? 'missing' : 'old';
 
 function describeAnomaly(read: S3KeyOperation, write: S3KeyOperation): string {
   const { process, key, value, invoke } = read.op;
   const ago = `${formatRoundedDuration(invoke - getReturnTimeUs(write))} earlier`;
   const isListing = read.f === 'list';
   switch (classifyReadAnomaly(read, write)) {
-    case 'ghost':
+    case 'deleted':
       return `${process} ${isListing ? 'listed' : 'read'} ${key}=${value}, which had been deleted ${ago}.`;
     case 'missing':
       return `${process} ${isListing ? 'got a listing without' : 'got a 404 for'} ${key}, which had been written ${ago}.`;

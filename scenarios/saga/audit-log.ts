@@ -26,7 +26,7 @@ export function updateSagaAuditLog(audit: SagaAuditLog, change: StateChange<Saga
   const { role, node, after } = change;
   if (role === 'customer' && after) {
     const { order, phase, result } = after;
-    if (phase !== 'told' || !result || audit.reportedResults[order] === result) return audit;
+    if (phase !== 'finished' || !result || audit.reportedResults[order] === result) return audit;
     return { ...audit, reportedResults: { ...audit.reportedResults, [order]: result } };
   }
   const entries = getChangedLedger(change)?.entries;

@@ -10,5 +10,5 @@
     A timeout means that the outcome is unknown, not that the step failed. Compensate the step that timed out
     too, and have the compensation block the original request if it arrives late.
   mutant: timeout-means-failed
-  kinds: [pause, resume, reboot]
+  faultKinds: [pause, resume, reboot]
   par: { moves: 2, failsAtUs: 58125, answer: 'pause.stock@10000 resume.stock@51391' }

@@ -279,10 +279,10 @@ export function createChoreographedServiceProtocol(
         if (result.outcome === 'busy') return [state, setSagaServiceLabel(state.ledger), traceNote];
         const name =
           result.outcome === 'done'
-            ? definition.done
+            ? definition.doneEvent
             : result.outcome === 'rejected'
-              ? definition.refused
-              : definition.undone;
+              ? definition.refusedEvent
+              : definition.compensatedEvent;
         const events = result.isFirstAttempt && name ? [createSagaDomainEvent(name, saga)] : [];
         const next: ChoreographedServiceState = {
           ledger: result.ledger,

@@ -20,7 +20,7 @@ import type { SagaCustomerMessage, SagaResult } from './plan.ts';
 export interface SagaCustomerState {
   readonly order: string;
   readonly op: number;
-  readonly phase: 'waiting' | 'placing' | 'accepted' | 'told' | 'escalated';
+  readonly phase: 'waiting' | 'placing' | 'accepted' | 'finished' | 'escalated';
   readonly result: SagaResult | undefined;
 }
 
@@ -32,7 +32,7 @@ const getOrderEndpoint = (ctx: NodeContext<SagaParams>): string =>
 export const sagaCustomerProtocol: Protocol<
   SagaCustomerState,
   SagaCustomerMessage,
-  'begin' | 'ask' | 'deadline',
+  'begin' | 'poll' | 'deadline',
   SagaParams,
   'Accepted' | 'Outcome'
 > = {
@@ -48,7 +48,7 @@ export const sagaCustomerProtocol: Protocol<
     Outcome(state, message) {
       if (state.phase !== 'placing' && state.phase !== 'accepted') return [state];
       return [
-        { ...state, phase: 'told', result: message.result },
+        { ...state, phase: 'finished', result: message.result },
         recordReturn(state.op, OUTCOME_BY_RESULT[message.result], message.result),
       ];
     },
@@ -60,12 +60,12 @@ export const sagaCustomerProtocol: Protocol<
         { ...state, op, phase: 'placing' },
         recordInvocation(op, 'order', state.order),
         send(getOrderEndpoint(ctx), { type: 'Place', saga: state.order }, `place ${state.order}`),
-        setTimer('ask', POLL_INTERVAL_US),
+        setTimer('poll', POLL_INTERVAL_US),
         setTimer('deadline', Math.round(ctx.params.deadline * 1000)),
       ];
     },
-    ask(state, ctx) {
-      if (state.phase === 'told' || state.phase === 'escalated') return [state];
+    poll(state, ctx) {
+      if (state.phase === 'finished' || state.phase === 'escalated') return [state];
       const type = state.phase === 'accepted' ? 'Ask' : 'Place';
       return [
         state,
@@ -74,11 +74,11 @@ export const sagaCustomerProtocol: Protocol<
           { type, saga: state.order },
           `${type === 'Ask' ? 'poll' : 'place'} ${state.order}`,
         ),
-        setTimer('ask', POLL_INTERVAL_US),
+        setTimer('poll', POLL_INTERVAL_US),
       ];
     },
     deadline(state, ctx) {
-      if (state.phase === 'told') return [state];
+      if (state.phase === 'finished') return [state];
       const effects: ProtocolEffect<never, never>[] = [
         addTraceNote(
           `gets no result for ${state.order} within ${ctx.params.deadline} ms and escalates to an operator`,

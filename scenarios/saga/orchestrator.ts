@@ -103,7 +103,7 @@ export function createSagaOrchestratorProtocol(
       all.find((s) => s.phase.kind === 'backward') ?? all.find((s) => s.phase.kind === 'forward');
     const stuck = all.find((s) => s.phase.kind === 'stuck');
     if (active?.phase.kind === 'backward')
-      return setStateLabel(`C${active.phase.step + 1}`, getSagaStep(active.phase.step).undo);
+      return setStateLabel(`C${active.phase.step + 1}`, getSagaStep(active.phase.step).compensationName);
     if (active?.phase.kind === 'forward')
       return setStateLabel(`T${active.phase.step + 1}`, getSagaStep(active.phase.step).name);
     if (stuck) return setStateLabel('stuck', `${stuck.id} escalated`);

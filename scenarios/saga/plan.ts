@@ -11,10 +11,10 @@
 export interface SagaStepDefinition {
   readonly service: SagaServiceName;
   readonly name: string;
-  readonly undo: string;
-  readonly done: SagaEventName;
-  readonly refused: SagaEventName | undefined;
-  readonly undone: SagaEventName | undefined;
+  readonly compensationName: string;
+  readonly doneEvent: SagaEventName;
+  readonly refusedEvent: SagaEventName | undefined;
+  readonly compensatedEvent: SagaEventName | undefined;
 }
 
 export type SagaServiceName = 'stock' | 'payment' | 'shipping';
@@ -36,34 +36,34 @@ export const SAGA_STEPS: readonly SagaStepDefinition[] = [
   {
     service: 'stock',
     name: 'reserve stock',
-    undo: 'release stock',
-    done: 'StockReserved',
-    refused: 'StockRefused',
-    undone: 'StockReleased',
+    compensationName: 'release stock',
+    doneEvent: 'StockReserved',
+    refusedEvent: 'StockRefused',
+    compensatedEvent: 'StockReleased',
   },
   {
     service: 'payment',
     name: 'charge card',
-    undo: 'refund card',
-    done: 'CardCharged',
-    refused: 'CardRefused',
-    undone: 'CardRefunded',
+    compensationName: 'refund card',
+    doneEvent: 'CardCharged',
+    refusedEvent: 'CardRefused',
+    compensatedEvent: 'CardRefunded',
   },
   {
     service: 'shipping',
     name: 'book courier',
-    undo: 'cancel courier',
-    done: 'CourierBooked',
-    refused: 'CourierRefused',
-    undone: undefined,
+    compensationName: 'cancel courier',
+    doneEvent: 'CourierBooked',
+    refusedEvent: 'CourierRefused',
+    compensatedEvent: undefined,
   },
   {
     service: 'stock',
     name: 'confirm stock',
-    undo: 'unconfirm stock',
-    done: 'StockConfirmed',
-    refused: undefined,
-    undone: undefined,
+    compensationName: 'unconfirm stock',
+    doneEvent: 'StockConfirmed',
+    refusedEvent: undefined,
+    compensatedEvent: undefined,
   },
 ];
 
@@ -79,7 +79,7 @@ export const getSagaStep = (index: number): SagaStepDefinition => {
 
 /** Returns a title such as "T2 charge card" or "C2 refund card". */
 export const formatSagaStepTitle = (index: number, kind: 'do' | 'undo'): string =>
-  `${kind === 'do' ? 'T' : 'C'}${index + 1} ${kind === 'do' ? getSagaStep(index).name : getSagaStep(index).undo}`;
+  `${kind === 'do' ? 'T' : 'C'}${index + 1} ${kind === 'do' ? getSagaStep(index).name : getSagaStep(index).compensationName}`;
 
 export type SagaResult = 'done' | 'compensated' | 'stuck';
 

@@ -151,7 +151,7 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
             return undefined;
           const stuck = listStuckOrders(world);
           for (const customer of observer.customers.values()) {
-            if (customer.phase === 'told' || stuck.has(customer.order)) continue;
+            if (customer.phase === 'finished' || stuck.has(customer.order)) continue;
             if (customer.phase === 'waiting' || customer.phase === 'placing') continue;
             return `${customer.order} was accepted but never finishes, even with all nodes up: ${isSagaFullyUndone(observer.audit, customer.order) ? 'no step is in effect' : describeUncompensatedSteps(observer.audit, customer.order)}`;
           }

@@ -17,7 +17,7 @@ const afterRefusal: QuestionGenerator<SagaParams> = {
     const refused = listSends(run, 'Refused')[0];
     const undo = listSends(run, 'Undo')[0];
     if (!refused || !undo || undo.at < refused.at) return undefined;
-    const refusedStep = SAGA_STEPS.findIndex((s) => s.service === refused.from && s.refused);
+    const refusedStep = SAGA_STEPS.findIndex((s) => s.service === refused.from && s.refusedEvent);
     if (refusedStep < 1) return undefined;
     const forwardOrder = SAGA_STEPS.slice(0, refusedStep).map((_, i) => formatSagaStepTitle(i, 'undo'));
     const reverseOrder = [...forwardOrder].reverse();
@@ -27,27 +27,28 @@ const afterRefusal: QuestionGenerator<SagaParams> = {
       choices: [
         {
           text: reverseOrder.join(', then '),
-          right: true,
-          why: `Compensations run in reverse order. The first one, ${reverseOrder[0]}, is sent at ${formatUsAsMs(undo.at)}.`,
+          isCorrect: true,
+          explanation: `Compensations run in reverse order. The first one, ${reverseOrder[0]}, is sent at ${formatUsAsMs(undo.at)}.`,
         },
         {
           text: `${formatSagaStepTitle(refusedStep, 'undo')}, then ${reverseOrder.join(', then ')}`,
-          right: false,
-          why: 'A rejected step had no effect, so it needs no compensation. A step with an unknown outcome would need one.',
+          isCorrect: false,
+          explanation:
+            'A rejected step had no effect, so it needs no compensation. A step with an unknown outcome would need one.',
         },
         ...(forwardOrder.length > 1
           ? [
               {
                 text: forwardOrder.join(', then '),
-                right: false,
-                why: 'Later steps may depend on earlier ones, so they are compensated first.',
+                isCorrect: false,
+                explanation: 'Later steps may depend on earlier ones, so they are compensated first.',
               },
             ]
           : []),
         {
           text: `${formatSagaStepTitle(refusedStep, 'do')} again, with exponential backoff`,
-          right: false,
-          why: 'A business rejection is not a transient failure, so retrying will not help.',
+          isCorrect: false,
+          explanation: 'A business rejection is not a transient failure, so retrying will not help.',
         },
       ],
       explanation:
@@ -72,23 +73,25 @@ const whenStuck: QuestionGenerator<SagaParams> = {
       choices: [
         {
           text: 'The order is stuck and has been escalated',
-          right: true,
-          why: 'The charge may still be in effect. The outcome is unknown, so an operator has to resolve it.',
+          isCorrect: true,
+          explanation:
+            'The charge may still be in effect. The outcome is unknown, so an operator has to resolve it.',
         },
         {
           text: 'The order failed and was fully compensated',
-          right: false,
-          why: 'The card was charged, and the refund has not been confirmed.',
+          isCorrect: false,
+          explanation: 'The card was charged, and the refund has not been confirmed.',
         },
         {
           text: 'The order committed and will be shipped',
-          right: false,
-          why: 'The shipping service rejected the order, so it will not be delivered.',
+          isCorrect: false,
+          explanation: 'The shipping service rejected the order, so it will not be delivered.',
         },
         {
           text: 'Nothing, since the orchestrator rolls back the charge',
-          right: false,
-          why: 'The charge is committed in the payment service’s database, and only that service can reverse it.',
+          isCorrect: false,
+          explanation:
+            'The charge is committed in the payment service’s database, and only that service can reverse it.',
         },
       ],
       explanation:
@@ -115,18 +118,19 @@ const duplicates: QuestionGenerator<SagaParams> = {
       choices: [
         {
           text: 'Once',
-          right: true,
-          why: 'Each request carries an idempotency key (order, step). The service recognizes the key and returns the stored response without charging again.',
+          isCorrect: true,
+          explanation:
+            'Each request carries an idempotency key (order, step). The service recognizes the key and returns the stored response without charging again.',
         },
         {
           text: `${copies.length} times`,
-          right: false,
-          why: 'That is what would happen without an idempotency key.',
+          isCorrect: false,
+          explanation: 'That is what would happen without an idempotency key.',
         },
         {
           text: 'Not at all',
-          right: false,
-          why: 'The first request to arrive is executed. Only the duplicates are ignored.',
+          isCorrect: false,
+          explanation: 'The first request to arrive is executed. Only the duplicates are ignored.',
         },
       ],
       explanation:

@@ -65,7 +65,7 @@ export const logLocalTransaction = (
   });
 
 function describeLocalTransaction(result: LocalTransactionResult, work: Omit<Work, 'from'>): string {
-  const action = work.kind === 'do' ? getSagaStep(work.step).name : getSagaStep(work.step).undo;
+  const action = work.kind === 'do' ? getSagaStep(work.step).name : getSagaStep(work.step).compensationName;
   if (!result.isFirstAttempt)
     return `ignores a duplicate “${action}” request for ${work.saga} (${result.reason})`;
   if (result.outcome === 'rejected')

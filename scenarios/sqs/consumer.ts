@@ -29,7 +29,7 @@ interface Job extends SqsReceiptHandle {
   readonly body: SqsMessageBody;
 }
 
-type ConsumerTimer = 'poll' | 'work' | 'beat' | 'overdue' | 'give-up';
+type ConsumerTimer = 'poll' | 'work' | 'heartbeat' | 'visibilityTimeout' | 'responseTimeout';
 type ConsumerStep = HandlerResult<SqsConsumerState, SqsProtocolMessage, ConsumerTimer>;
 
 /** Each mutant changes one of these rules. */
@@ -52,9 +52,9 @@ function startPoll(ctx: NodeContext<SqsParams>): ConsumerStep {
     { phase: 'polling', serial, job: null },
     setStateLabel('polling'),
     cancelTimer('work'),
-    cancelTimer('beat'),
-    cancelTimer('overdue'),
-    cancelTimer('give-up'),
+    cancelTimer('heartbeat'),
+    cancelTimer('visibilityTimeout'),
+    cancelTimer('responseTimeout'),
     send<SqsProtocolMessage>(getQueueNode(ctx), { type: 'Receive', serial, waitUs }, 'receive'),
     setTimer('poll', waitUs + RESPONSE_TIMEOUT_US),
   ];
@@ -97,14 +97,14 @@ export function createSqsConsumerProtocol(
           setStateLabel(
             receives > 1 ? 'redelivered' : status,
             body.key,
-            toEventData({ eventType: 'hold', key: body.key }),
+            toEventData({ eventType: 'process', key: body.key }),
           ),
           ...(rules.deletesAfterProcessing ? [] : [sendDelete(job, ctx)]),
           cancelTimer('poll'),
           setTimer('work', ctx.sampleUs(ctx.params.work)),
           heartbeat > 0
-            ? setTimer('beat', Math.round(heartbeat * 1000))
-            : setTimer('overdue', Math.round(visibility * 1000)),
+            ? setTimer('heartbeat', Math.round(heartbeat * 1000))
+            : setTimer('visibilityTimeout', Math.round(visibility * 1000)),
         ];
       },
       Empty(state, message, _from, ctx) {
@@ -117,7 +117,7 @@ export function createSqsConsumerProtocol(
         return [
           { ...state, phase: 'deleting' },
           sendDelete(state.job, ctx),
-          setTimer('give-up', RESPONSE_TIMEOUT_US),
+          setTimer('responseTimeout', RESPONSE_TIMEOUT_US),
         ];
       },
       Deleted: (state, message, _from, ctx) => handleDeleteResponse(state, message, ctx),
@@ -144,10 +144,10 @@ export function createSqsConsumerProtocol(
             { type: 'Write', key, receipt: job.receipt },
             `write ${key}`,
           ),
-          setTimer('give-up', RESPONSE_TIMEOUT_US),
+          setTimer('responseTimeout', RESPONSE_TIMEOUT_US),
         ];
       },
-      beat(state, ctx) {
+      heartbeat(state, ctx) {
         const { job } = state;
         if (!job) return [state];
         return [
@@ -157,26 +157,26 @@ export function createSqsConsumerProtocol(
             { type: 'Extend', id: job.id, receipt: job.receipt },
             `extend ${job.body.key}`,
           ),
-          setTimer('beat', Math.round(ctx.params.heartbeat * 1000)),
+          setTimer('heartbeat', Math.round(ctx.params.heartbeat * 1000)),
         ];
       },
-      overdue: (state) =>
+      visibilityTimeout: (state) =>
         state.job
           ? [
               state,
               setStateLabel(
                 'overdue',
                 state.job.body.key,
-                toEventData({ eventType: 'hold', key: state.job.body.key }),
+                toEventData({ eventType: 'process', key: state.job.body.key }),
               ),
               logEvent(`is still processing ${state.job.body.key} when its visibility timeout expires`, {
-                eventType: 'overrun',
+                eventType: 'exceed visibility timeout',
                 key: state.job.body.key,
               }),
             ]
           : [state],
       // No cleanup is needed, because the message reappears when its visibility timeout expires.
-      'give-up': (_state, ctx) => startPoll(ctx),
+      responseTimeout: (_state, ctx) => startPoll(ctx),
     },
   };
 }

@@ -21,8 +21,8 @@ function describeQueue({ messages, deadLetters, longPolls }: SqsQueueState): Nod
 
 export const describeNode = describeNodesByRole<SqsStates>({
   queue: describeQueue,
-  producer: ({ next, pending, confirmed }) => ({
-    fields: { Sent: next, Confirmed: confirmed.length, Unconfirmed: Object.keys(pending).length },
+  producer: ({ nextIndex, pending, confirmed }) => ({
+    fields: { Sent: nextIndex, Confirmed: confirmed.length, Unconfirmed: Object.keys(pending).length },
   }),
   consumer: ({ phase, job }) => ({
     fields: { Phase: phase, Message: job?.body.key ?? null, 'Receive count': job?.receives },

@@ -3,7 +3,7 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 /** Structured data that the queue and the consumers attach to trace events. `key` identifies the message. */
 type EventData =
   /** A consumer was still processing the message when its visibility timeout expired. */
-  | { readonly eventType: 'overrun'; readonly key: string }
+  | { readonly eventType: 'exceed visibility timeout'; readonly key: string }
   /** A consumer failed on the poison message. */
   | { readonly eventType: 'poisoned'; readonly key: string }
   /** The message became visible again because `holder` did not delete it in time. */
@@ -12,6 +12,6 @@ type EventData =
   /** The queue delivered the message to a consumer. */
   | { readonly eventType: 'deliver'; readonly key: string }
   /** A consumer is processing the message. */
-  | { readonly eventType: 'hold'; readonly key: string };
+  | { readonly eventType: 'process'; readonly key: string };
 
 export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();

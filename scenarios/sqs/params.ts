@@ -68,7 +68,7 @@ export const sqsParams = {
     max: SQS_DEFAULTS.inFlightLimit.value,
   }),
   maxReceives: intParam({
-    description: `number of receives before a message moves to the dead-letter queue (maxReceiveCount); ${SQS_ASSUMPTIONS.maxReceives.why}`,
+    description: `number of receives before a message moves to the dead-letter queue (maxReceiveCount); ${SQS_ASSUMPTIONS.maxReceives.rationale}`,
     unit: 'receives',
     default: SQS_ASSUMPTIONS.maxReceives.value,
     min: 1,
@@ -107,7 +107,7 @@ export const sqsParams = {
     max: 3_600_000,
   }),
   copies: numberParam({
-    description: `fraction of deletes that miss a replica in a standard queue, so the message is redelivered; ${SQS_ASSUMPTIONS.copies.why}`,
+    description: `fraction of deletes that miss a replica in a standard queue, so the message is redelivered; ${SQS_ASSUMPTIONS.copies.rationale}`,
     unit: 'share',
     default: SQS_ASSUMPTIONS.copies.value,
     min: 0,
@@ -161,14 +161,14 @@ export const sqsParams = {
     max: 3_600_000,
   }),
   noisyWindow: numberParam({
-    description: `window over which a fair queue measures processing time; ${SQS_ASSUMPTIONS.noisyWindow.why}`,
+    description: `window over which a fair queue measures processing time; ${SQS_ASSUMPTIONS.noisyWindow.rationale}`,
     unit: 'ms',
     default: SQS_ASSUMPTIONS.noisyWindow.value,
     min: 100,
     max: 3_600_000,
   }),
   latency: distributionParam({
-    description: `one-way network latency; ${SQS_ASSUMPTIONS.latency.why}`,
+    description: `one-way network latency; ${SQS_ASSUMPTIONS.latency.rationale}`,
     default: SQS_ASSUMPTIONS.latency.value,
     max: 10_000,
   }),

@@ -19,7 +19,7 @@ export interface SqsProducerState {
   /** The messages to send, with their times in µs since the start of the run. */
   readonly plan: readonly PlannedSend[];
   /** The index of the next message in the plan. */
-  readonly next: number;
+  readonly nextIndex: number;
   /** The sends that have not been confirmed, by message key. */
   readonly pending: Readonly<Record<string, PendingSend>>;
   readonly confirmed: readonly string[];
@@ -77,7 +77,7 @@ function planSends(ctx: NodeContext<SqsParams>): PlannedSend[] {
 }
 
 const scheduleTimers = (state: SqsProducerState, ctx: NodeContext<SqsParams>) => {
-  const due = state.plan[state.next];
+  const due = state.plan[state.nextIndex];
   return [
     ...(due === undefined ? [] : [setTimer('next', Math.max(1, Math.ceil(due.at - ctx.uptimeUs)))]),
     ...(Object.keys(state.pending).length > 0 ? [setTimer('retry', RETRY_DELAY_US)] : []),
@@ -101,7 +101,7 @@ export const sqsProducerProtocol: Protocol<
   start(ctx, disk) {
     const state: SqsProducerState = (disk as SqsProducerState | undefined) ?? {
       plan: planSends(ctx),
-      next: 0,
+      nextIndex: 0,
       pending: {},
       confirmed: [],
     };
@@ -117,11 +117,15 @@ export const sqsProducerProtocol: Protocol<
   },
   onTimer: {
     next(state, ctx) {
-      const first = state.plan[state.next];
+      const first = state.plan[state.nextIndex];
       if (first === undefined) return [state];
-      const due = state.plan.slice(state.next).filter((m) => m.at <= first.at);
+      const due = state.plan.slice(state.nextIndex).filter((m) => m.at <= first.at);
       const pending = Object.fromEntries(due.map(({ body }) => [body.key, { body, attempts: 1 }]));
-      const next = { ...state, next: state.next + due.length, pending: { ...state.pending, ...pending } };
+      const next = {
+        ...state,
+        nextIndex: state.nextIndex + due.length,
+        pending: { ...state.pending, ...pending },
+      };
       const flood =
         due.length > 1 ? [addTraceNote(`sends a burst of ${due.length} messages for tenant A`)] : [];
       return [

@@ -11,7 +11,7 @@ const slowConsumerQuestion: QuestionGenerator<SqsParams> = {
   level: 2,
   preset: 'visibility-timeout',
   generate(run) {
-    const [overrun] = findEvents(run, 'overrun');
+    const [overrun] = findEvents(run, 'exceed visibility timeout');
     if (!overrun) return undefined;
     const { node, key } = overrun;
     return {
@@ -21,23 +21,25 @@ const slowConsumerQuestion: QuestionGenerator<SqsParams> = {
       choices: [
         {
           text: `SQS makes ${key} visible again, and ${node} keeps processing it`,
-          right: true,
-          why: 'SQS knows only that the timeout expired. Nothing stops the first consumer, so two consumers may apply the side effect.',
+          isCorrect: true,
+          explanation:
+            'SQS knows only that the timeout expired. Nothing stops the first consumer, so two consumers may apply the side effect.',
         },
         {
           text: `SQS tells ${node} to stop and delivers ${key} to another consumer`,
-          right: false,
-          why: 'Consumers poll the queue, and SQS has no way to interrupt them.',
+          isCorrect: false,
+          explanation: 'Consumers poll the queue, and SQS has no way to interrupt them.',
         },
         {
           text: `SQS keeps ${key} invisible until ${node} finishes processing it`,
-          right: false,
-          why: 'SQS does not know that the consumer is still alive. Only ChangeMessageVisibility extends the timeout.',
+          isCorrect: false,
+          explanation:
+            'SQS does not know that the consumer is still alive. Only ChangeMessageVisibility extends the timeout.',
         },
         {
           text: `SQS moves ${key} to the dead-letter queue`,
-          right: false,
-          why: `That happens only after maxReceiveCount (${run.params.maxReceives}) receives, and this was the first.`,
+          isCorrect: false,
+          explanation: `That happens only after maxReceiveCount (${run.params.maxReceives}) receives, and this was the first.`,
         },
       ],
       explanation: `${key} becomes visible again at ${formatRoundedSeconds(overrun.at)}. Set the visibility timeout above your processing time and extend it during long jobs. Neither rules out duplicates, so make the consumer idempotent too.`,
@@ -63,23 +65,23 @@ const poisonMessageQuestion: QuestionGenerator<SqsParams> = {
       choices: [
         {
           text: formatReceives(receives),
-          right: true,
-          why: `SQS moved it at ${formatRoundedSeconds(moved.at)}.`,
+          isCorrect: true,
+          explanation: `SQS moved it at ${formatRoundedSeconds(moved.at)}.`,
         },
         {
           text: formatReceives(receives + 1),
-          right: false,
-          why: 'maxReceiveCount counts every receive, including the first.',
+          isCorrect: false,
+          explanation: 'maxReceiveCount counts every receive, including the first.',
         },
         {
           text: formatReceives(receives - 1),
-          right: false,
-          why: 'At that point, the message is still allowed one more receive.',
+          isCorrect: false,
+          explanation: 'At that point, the message is still allowed one more receive.',
         },
         {
           text: 'Indefinitely, unless a consumer moves it',
-          right: false,
-          why: 'SQS counts the receives and moves the message automatically.',
+          isCorrect: false,
+          explanation: 'SQS counts the receives and moves the message automatically.',
         },
       ],
       explanation: `Every receive counts, whether the consumer failed, crashed or was just slow. Each retry waits for the ${formatRoundedSeconds(run.params.visibility * 1000)} visibility timeout, so ${key} stayed in the queue for another ${formatRoundedSeconds(moved.at - failed.at)}.`,
@@ -97,7 +99,9 @@ const blockedGroupQuestion: QuestionGenerator<SqsParams> = {
     const crash = getFaultEvents(run, 'crash')[0];
     if (crash?.kind !== 'fault') return undefined;
     const crashedConsumer = crash.nodes[0];
-    const processing = findEvents(run, 'hold').findLast((e) => e.node === crashedConsumer && e.at < crash.at);
+    const processing = findEvents(run, 'process').findLast(
+      (e) => e.node === crashedConsumer && e.at < crash.at,
+    );
     const reappeared = findEvents(run, 'reappear').find(
       (e) => e.at > crash.at && e.holder === crashedConsumer,
     );
@@ -123,23 +127,23 @@ const blockedGroupQuestion: QuestionGenerator<SqsParams> = {
       choices: [
         {
           text: `After ${key} is redelivered and then deleted`,
-          right: true,
-          why: `${key} became visible again at ${formatRoundedSeconds(reappeared.at)}, and ${nextKey} was delivered at ${formatRoundedSeconds(nextDelivery.at)}.`,
+          isCorrect: true,
+          explanation: `${key} became visible again at ${formatRoundedSeconds(reappeared.at)}, and ${nextKey} was delivered at ${formatRoundedSeconds(nextDelivery.at)}.`,
         },
         {
           text: `Immediately, because SQS skips ${key}`,
-          right: false,
-          why: 'While a message is in flight, SQS delivers no later messages from the same group.',
+          isCorrect: false,
+          explanation: 'While a message is in flight, SQS delivers no later messages from the same group.',
         },
         {
           text: `As soon as SQS detects that ${crashedConsumer} has crashed`,
-          right: false,
-          why: 'SQS does not monitor consumers. It only waits for the visibility timeout to expire.',
+          isCorrect: false,
+          explanation: 'SQS does not monitor consumers. It only waits for the visibility timeout to expire.',
         },
         {
           text: 'Never, because the whole queue is blocked',
-          right: false,
-          why: `Only that group is blocked. ${otherGroupDelivery.key} was delivered at ${formatRoundedSeconds(otherGroupDelivery.at)}.`,
+          isCorrect: false,
+          explanation: `Only that group is blocked. ${otherGroupDelivery.key} was delivered at ${formatRoundedSeconds(otherGroupDelivery.at)}.`,
         },
       ],
       explanation: `FIFO ordering is per message group, so one stuck message causes head-of-line blocking for its whole group. Here, group ${group} was blocked until ${formatRoundedSeconds(reappeared.at)}. Using more groups limits the impact.`,

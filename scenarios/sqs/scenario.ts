@@ -56,8 +56,8 @@ export default defineScenario({
   warnings: [
     { metric: 'duplicates', text: 'duplicate processing' },
     { metric: 'dlq', text: 'messages dead-lettered' },
-    { metric: 'wait_max_ms', above: 20_000, text: 'messages delayed' },
-    { metric: 'backlog_max', above: 10, text: 'queue backlog' },
+    { metric: 'wait_max_ms', threshold: 20_000, text: 'messages delayed' },
+    { metric: 'backlog_max', threshold: 10, text: 'queue backlog' },
   ],
   describeNode,
   presentation: {
@@ -90,14 +90,14 @@ export default defineScenario({
       Write: { style: 'grant', legend: 'side effect', noun: 'write' },
       Written: { style: 'quiet', legend: 'poll or response', noun: 'write response' },
     },
-    tracks: [
+    charts: [
       {
         title: 'Messages in the queue',
         unit: 'messages',
         series: [
-          { name: 'visible', legend: 'visible', tone: 'warning', as: 'step' },
-          { name: 'in flight', legend: 'in flight', tone: 'secondary', as: 'step' },
-          { name: 'dead', legend: 'dead letters', tone: 'bad', as: 'step' },
+          { name: 'visible', legend: 'visible', tone: 'warning', chartType: 'step' },
+          { name: 'in flight', legend: 'in flight', tone: 'secondary', chartType: 'step' },
+          { name: 'dead', legend: 'dead letters', tone: 'bad', chartType: 'step' },
         ],
       },
       {

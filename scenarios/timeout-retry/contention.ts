@@ -88,7 +88,7 @@ export const createContendingClientProtocol = (
 ): Protocol<
   ContendingClientState,
   ContendedRowMessage,
-  'try',
+  'attempt',
   TimeoutRetryParams,
   'Row' | 'Written' | 'Conflict'
 > => ({
@@ -127,12 +127,12 @@ export const createContendingClientProtocol = (
       );
       return [
         { ...state, lastBackoffMs: backoffMs },
-        scheduleUncancelableTimer('try', Math.round(backoffMs * 1000)),
+        scheduleUncancelableTimer('attempt', Math.round(backoffMs * 1000)),
       ];
     },
   },
   onTimer: {
-    try: (state, ctx) => [
+    attempt: (state, ctx) => [
       { ...state, attempt: state.attempt + 1 },
       ...sendRead(getFirstNodeIdWithRole(ctx, 'table')),
     ],

@@ -17,27 +17,27 @@ const metastableFailureQuestion: QuestionGenerator<TimeoutRetryParams> = {
       choices: [
         {
           text: 'The backlog drains and latency returns to normal',
-          right: recovers,
-          why: recovers
+          isCorrect: recovers,
+          explanation: recovers
             ? 'In this run, the load including retries stayed below the service’s capacity.'
             : 'It would drain if only new requests arrived, but every request that times out is retried.',
         },
         {
           text: 'The backlog persists and most requests time out',
-          right: !recovers,
-          why: recovers
+          isCorrect: !recovers,
+          explanation: recovers
             ? 'That can happen, but it did not in this run.'
             : 'The service spends all of its capacity on requests that have already timed out. This is a metastable failure.',
         },
         {
           text: 'The backlog grows until the service runs out of memory',
-          right: false,
-          why: 'A queue of this length fits easily in memory. The problem is the queueing delay.',
+          isCorrect: false,
+          explanation: 'A queue of this length fits easily in memory. The problem is the queueing delay.',
         },
         {
           text: 'Clients detect the recovery and stop retrying',
-          right: false,
-          why: 'A client sees only its own timeouts, so it cannot tell that the slowdown has ended.',
+          isCorrect: false,
+          explanation: 'A client sees only its own timeouts, so it cannot tell that the slowdown has ended.',
         },
       ],
       explanation:
@@ -64,8 +64,8 @@ const attemptCountQuestion: QuestionGenerator<TimeoutRetryParams> = {
       prompt: `${clientCount} clients each update the same row with compare-and-set, starting at the same time. After a conflict, a client backs off for min(cap, ${run.params.base} ms · 2ⁿ), with no jitter. How many attempts do they make in total?`,
       choices: options.map((count) => ({
         text: `${count}`,
-        right: count === calls,
-        why:
+        isCorrect: count === calls,
+        explanation:
           count === calls
             ? 'This is the number of attempts in this run.'
             : count === clientCount

@@ -189,7 +189,7 @@ export default defineScenario({
   createMetricsCollector,
   warnings: [
     { metric: 'failed_share', text: 'requests failed' },
-    { metric: 'latency_p99_ms', above: 1000, text: 'high tail latency' },
+    { metric: 'latency_p99_ms', threshold: 1000, text: 'high tail latency' },
   ],
   describeNode,
   presentation: {
@@ -213,20 +213,20 @@ export default defineScenario({
       Written: { style: 'decide', legend: 'success' },
       Conflict: { style: 'bad', legend: 'conflict' },
     },
-    tracks: [
+    charts: [
       {
         title: 'calls',
         unit: 'per second',
         series: [
-          { name: 'attempts', legend: 'attempts', tone: 'warning', as: 'line' },
-          { name: 'requests', legend: 'requests', tone: 'strong', as: 'line' },
-          { name: 'goodput', legend: 'goodput', tone: 'good', as: 'area' },
+          { name: 'attempts', legend: 'attempts', tone: 'warning', chartType: 'line' },
+          { name: 'requests', legend: 'requests', tone: 'strong', chartType: 'line' },
+          { name: 'goodput', legend: 'goodput', tone: 'good', chartType: 'area' },
         ],
       },
       {
         title: 'queue depth',
         unit: 'attempts',
-        series: [{ name: 'queue', legend: 'queued at the service', tone: 'secondary', as: 'area' }],
+        series: [{ name: 'queue', legend: 'queued at the service', tone: 'secondary', chartType: 'area' }],
       },
       {
         title: 'caller latency, including timeouts',
@@ -237,8 +237,8 @@ export default defineScenario({
         title: 'writes',
         unit: 'running total',
         series: [
-          { name: 'conflicts', legend: 'conflicts', tone: 'bad', as: 'step' },
-          { name: 'successful writes', legend: 'succeeded', tone: 'good', as: 'step' },
+          { name: 'conflicts', legend: 'conflicts', tone: 'bad', chartType: 'step' },
+          { name: 'successful writes', legend: 'succeeded', tone: 'good', chartType: 'step' },
         ],
       },
     ],

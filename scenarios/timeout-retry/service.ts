@@ -85,7 +85,7 @@ class RetryLoadModel {
   recoveredAt: number | undefined;
   unhealthySince: number | undefined;
   readonly violations = new Map<string, string>();
-  countsAtLastSample = { came: 0, attempts: 0, ok: 0 };
+  countsAtLastSample = { arrivals: 0, attempts: 0, ok: 0 };
   /** The arrivals and successes in each time slice of roughly the last second. */
   readonly recentSlices: { arrivals: number; ok: number }[] = [];
   readonly drawGapUs: () => number | undefined;
@@ -103,7 +103,7 @@ class RetryLoadModel {
   }
 }
 
-type Timer = 'arrive' | 'done' | 'timeout' | 'retry' | 'slice';
+type Timer = 'arrive' | 'done' | 'timeout' | 'retry' | 'timeSlice';
 type Effects = ProtocolEffect<never, Timer>[];
 export interface RetryLoadState {
   readonly model: RetryLoadModel;
@@ -243,7 +243,7 @@ export function createRetryLoadProtocol(
         { model, status: 'healthy' },
         setStateLabel('healthy'),
         ...(gapUs === undefined ? [] : [setTimer('arrive' as const, gapUs)]),
-        setTimer('slice', getSampleIntervalUs(params)),
+        setTimer('timeSlice', getSampleIntervalUs(params)),
       ];
     },
     onMessage: {},
@@ -287,14 +287,14 @@ export function createRetryLoadProtocol(
         state.model.retrying--;
         return [state, ...submitAttempt(state.model, data as Request, ctx.uptimeUs, ctx.params)];
       },
-      slice(state, ctx) {
+      timeSlice(state, ctx) {
         const { model } = state;
         const { params } = ctx;
         const perSecond = 1e6 / getSampleIntervalUs(params);
-        const arrivals = model.arrivals - model.countsAtLastSample.came;
+        const arrivals = model.arrivals - model.countsAtLastSample.arrivals;
         const ok = model.ok - model.countsAtLastSample.ok;
         const attempts = model.attempts - model.countsAtLastSample.attempts;
-        model.countsAtLastSample = { came: model.arrivals, attempts: model.attempts, ok: model.ok };
+        model.countsAtLastSample = { arrivals: model.arrivals, attempts: model.attempts, ok: model.ok };
         const isAfterSlowdown = ctx.uptimeUs > params.triggerUntil * 1000 && hasSlowdown(params);
         model.recentSlices.push({ arrivals, ok });
         if (model.recentSlices.length > RECENT_SLICE_COUNT) model.recentSlices.shift();
@@ -322,7 +322,7 @@ export function createRetryLoadProtocol(
           recordSample('goodput', Math.round(ok * perSecond)),
           recordSample('queue', model.queued),
           ...flushPercentileSamples(model.sliceLatency),
-          setTimer('slice', getSampleIntervalUs(params)),
+          setTimer('timeSlice', getSampleIntervalUs(params)),
           ...(status === state.status ? [] : [setStateLabel(status), addTraceNote(STATUS_NOTES[status])]),
         ];
       },
@@ -336,7 +336,7 @@ export function createRetryLoadProtocol(
 export const slowdownIndicatorProtocol: Protocol<
   { readonly slow: boolean },
   never,
-  'slow' | 'well',
+  'slowDown' | 'recover',
   TimeoutRetryParams
 > = {
   start({ params }) {
@@ -344,18 +344,18 @@ export const slowdownIndicatorProtocol: Protocol<
       { slow: false },
       setStateLabel('normal'),
       ...(hasSlowdown(params)
-        ? [setTimer('slow', params.triggerFrom * 1000), setTimer('well', params.triggerUntil * 1000)]
+        ? [setTimer('slowDown', params.triggerFrom * 1000), setTimer('recover', params.triggerUntil * 1000)]
         : []),
     ];
   },
   onMessage: {},
   onTimer: {
-    slow: (_state, { params }) => [
+    slowDown: (_state, { params }) => [
       { slow: true },
       setStateLabel('slow', `${params.slowdown}×`),
       addTraceNote(`slows down by a factor of ${params.slowdown}`),
     ],
-    well: () => [{ slow: false }, setStateLabel('normal'), addTraceNote('returns to normal speed')],
+    recover: () => [{ slow: false }, setStateLabel('normal'), addTraceNote('returns to normal speed')],
   },
 };
 

@@ -77,13 +77,13 @@ export const CORRECT_COMMIT_PARTICIPANT_RULES: CommitParticipantRules = {
   keepsLock: true,
 };
 
-export type ParticipantTimer = 'logged' | 'work' | 'unasked' | 'doubt';
+export type ParticipantTimer = 'logged' | 'work' | 'prepareTimeout' | 'inDoubtTimeout';
 export type ParticipantEffect = ProtocolEffect<TwoPhaseCommitMessage, ParticipantTimer>;
 export type ParticipantTransition = readonly [CommitParticipantState, ...ParticipantEffect[]];
 export interface ForcedWriteCompletion {
   readonly tx: string;
   readonly status: ParticipantLogRecord['status'];
-  readonly image: ParticipantLog;
+  readonly writtenLog: ParticipantLog;
 }
 
 /** Until it votes, a participant may abort at any time. */
@@ -98,7 +98,7 @@ const readRow = (state: CommitParticipantState): number =>
   );
 
 export const setBranchStatusLabel = (status: TransactionBranchStatus, tx: string) =>
-  setStateLabel(status, tx, toEventData({ eventType: 'stand', tx, as: status }));
+  setStateLabel(status, tx, toEventData({ eventType: 'change status', tx, status }));
 
 export const replaceTransactionBranch = (
   state: CommitParticipantState,
@@ -184,7 +184,11 @@ export function abortBranchDurably(
   );
   return [
     next,
-    ...forceLogWrite(next.log, { tx, status: 'aborted', image: next.log } satisfies ForcedWriteCompletion),
+    ...forceLogWrite(next.log, {
+      tx,
+      status: 'aborted',
+      writtenLog: next.log,
+    } satisfies ForcedWriteCompletion),
   ];
 }
 
@@ -195,9 +199,9 @@ export function startBranchCommit(
   rules: CommitParticipantRules,
 ): ParticipantTransition {
   const next = appendUnforcedLogRecord(setBranchStage(state, tx, 'committing'), tx, 'committed');
-  const logged: ForcedWriteCompletion = { tx, status: 'committed', image: next.log };
+  const logged: ForcedWriteCompletion = { tx, status: 'committed', writtenLog: next.log };
   if (rules.forcesCommit) return [next, ...forceLogWrite(next.log, logged)];
-  return [next, ...skipLogWrite({ ...logged, image: state.disk })];
+  return [next, ...skipLogWrite({ ...logged, writtenLog: state.disk })];
 }
 /**
  * Asks the coordinator for the decision, and the peers too under cooperative termination, and schedules a
@@ -211,5 +215,5 @@ export const askForCommitDecision = (
   ...(ctx.params.cooperative
     ? ctx.peers.map((p) => send<TwoPhaseCommitMessage>(p, { type: 'Inquire', tx }, tx))
     : []),
-  scheduleUncancelableTimer<ParticipantTimer>('doubt', ctx.params.doubt * 1000, tx),
+  scheduleUncancelableTimer<ParticipantTimer>('inDoubtTimeout', ctx.params.doubt * 1000, tx),
 ];

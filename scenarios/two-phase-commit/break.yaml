@@ -11,7 +11,7 @@
     A participant that voted yes cannot commit or abort on its own. It has to wait while holding its locks,
     which is why two-phase commit is a blocking protocol.
   mutant: commits-on-timeout
-  kinds: [crash, restart, reboot, pause, resume, isolate, heal]
+  faultKinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 129592, answer: 'isolate.p1@55831' }
 
 - id: false-receipt
@@ -26,5 +26,5 @@
     A transaction commits when the decision reaches the coordinator’s disk, not when the last vote arrives. The
     coordinator must not announce it any earlier.
   mutant: responds-too-soon
-  kinds: [crash, restart, reboot, pause, resume, isolate, heal]
+  faultKinds: [crash, restart, reboot, pause, resume, isolate, heal]
   par: { moves: 1, failsAtUs: 143947, answer: 'reboot.coordinator@78064' }

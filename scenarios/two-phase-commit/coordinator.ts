@@ -62,7 +62,7 @@ interface CoordinatedTransaction {
 export interface CommitCoordinatorState {
   readonly log: CoordinatorLog;
   readonly transactions: Readonly<Record<string, CoordinatedTransaction>>;
-  readonly seen: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 /** The coordinator's rules. A mutant breaks one of them. */
@@ -253,7 +253,7 @@ export function createCommitCoordinatorProtocol(
       const participants = getParticipants(ctx);
       const transactions: Record<string, CoordinatedTransaction> = {};
       const effects: NodeEffect[] = [];
-      let state: CommitCoordinatorState = { log, transactions, seen: {} };
+      let state: CommitCoordinatorState = { log, transactions, latestAttempts: {} };
       const volatileFields = { responded: [], client: null, votedNo: [] };
       for (const [tx, record] of Object.entries(log.records)) {
         if (record === 'started') {
@@ -278,10 +278,10 @@ export function createCommitCoordinatorProtocol(
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = recordAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
         const tx = state.log.incarnation === 1 ? message.key : `${message.key}/${state.log.incarnation}`;
-        if (state.transactions[tx]) return [{ ...state, seen }];
+        if (state.transactions[tx]) return [{ ...state, latestAttempts }];
         const { serial, attempt } = message;
         const transaction: CoordinatedTransaction = {
           phase: 'starting',
@@ -291,10 +291,14 @@ export function createCommitCoordinatorProtocol(
         };
         const deadline = scheduleUncancelableTimer<Timer>('deadline', ctx.params.timeout * 1000, tx);
         if (ctx.params.presume === 'nothing') {
-          const next = replaceTransaction(appendRecord({ ...state, seen }, tx, 'started'), tx, transaction);
+          const next = replaceTransaction(
+            appendRecord({ ...state, latestAttempts }, tx, 'started'),
+            tx,
+            transaction,
+          );
           return [next, deadline, ...forceLogWrite(next.log, { tx, record: 'started' })];
         }
-        const [next, ...effects] = beginWork({ ...state, seen }, tx, transaction, ctx);
+        const [next, ...effects] = beginWork({ ...state, latestAttempts }, tx, transaction, ctx);
         return [next, deadline, ...effects];
       },
       Worked(state, { tx }, from, ctx) {

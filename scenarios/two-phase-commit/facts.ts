@@ -16,6 +16,6 @@ type EventData =
   /** The coordinator has received every acknowledgment and forgets the transaction. */
   | { readonly eventType: 'forget'; readonly tx: string }
   /** Marks a state change with the participant's status in a transaction. */
-  | { readonly eventType: 'stand'; readonly tx: string; readonly as: TransactionBranchStatus };
+  | { readonly eventType: 'change status'; readonly tx: string; readonly status: TransactionBranchStatus };
 
 export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();

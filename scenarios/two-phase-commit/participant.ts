@@ -92,7 +92,7 @@ export function createCommitParticipantProtocol(
                   holder: state.lockHolder,
                 }),
               ]),
-          scheduleUncancelableTimer<ParticipantTimer>('unasked', ctx.params.unasked * 1000, tx),
+          scheduleUncancelableTimer<ParticipantTimer>('prepareTimeout', ctx.params.unasked * 1000, tx),
         ];
       },
       Prepare(state, { tx }, _from, ctx) {
@@ -123,12 +123,12 @@ export function createCommitParticipantProtocol(
           );
         }
         const next = appendUnforcedLogRecord(setBranchStage(state, tx, 'preparing'), tx, 'prepared');
-        const logged: ForcedWriteCompletion = { tx, status: 'prepared', image: next.log };
+        const logged: ForcedWriteCompletion = { tx, status: 'prepared', writtenLog: next.log };
         return [
           next,
           ...(rules.forcesVote
             ? forceLogWrite(next.log, logged)
-            : skipLogWrite({ ...logged, image: state.disk })),
+            : skipLogWrite({ ...logged, writtenLog: state.disk })),
         ];
       },
       Commit(state, { tx }, from) {
@@ -181,7 +181,7 @@ export function createCommitParticipantProtocol(
           send<TwoPhaseCommitMessage>(COORDINATOR_NODE_ID, { type: 'Worked', tx }),
         ];
       },
-      unasked(state, ctx, data) {
+      prepareTimeout(state, ctx, data) {
         const tx = data as string;
         const branch = state.branches[tx];
         if (!branch || !BRANCH_STAGES_BEFORE_VOTE.includes(branch.stage)) return [state];
@@ -194,7 +194,7 @@ export function createCommitParticipantProtocol(
           ...effects,
         ];
       },
-      doubt(state, ctx, data) {
+      inDoubtTimeout(state, ctx, data) {
         const tx = data as string;
         if (state.branches[tx]?.stage !== 'prepared' || rules.inDoubtPolicy === 'wait') return [state];
         if (rules.inDoubtPolicy === 'commit') {
@@ -212,9 +212,9 @@ export function createCommitParticipantProtocol(
         ];
       },
       logged(state, ctx, data) {
-        const { tx, status, image } = data as ForcedWriteCompletion;
+        const { tx, status, writtenLog } = data as ForcedWriteCompletion;
         const branch = state.branches[tx];
-        const durable = { ...state, disk: image };
+        const durable = { ...state, disk: writtenLog };
         if (status === 'prepared') {
           if (branch?.stage !== 'preparing') return [durable];
           const [next, ...effects] = rules.keepsLock ? [durable] : releaseRowLock(durable, tx, ctx);
@@ -227,7 +227,7 @@ export function createCommitParticipantProtocol(
               yes: true,
             }),
             send<TwoPhaseCommitMessage>(COORDINATOR_NODE_ID, { type: 'Yes', tx }, tx),
-            scheduleUncancelableTimer<ParticipantTimer>('doubt', ctx.params.doubt * 1000, tx),
+            scheduleUncancelableTimer<ParticipantTimer>('inDoubtTimeout', ctx.params.doubt * 1000, tx),
             ...effects,
           ];
         }

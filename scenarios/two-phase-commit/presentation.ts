@@ -28,13 +28,13 @@ export interface InDoubtInterval {
 function listInDoubtIntervals(run: SimulationRun<TwoPhaseCommitParams>): InDoubtInterval[] {
   const open = new Map<string, { tx: string; from: number }>();
   const intervals: InDoubtInterval[] = [];
-  for (const event of findEvents(run, 'stand')) {
+  for (const event of findEvents(run, 'change status')) {
     const before = open.get(event.node);
-    if (event.as === 'in doubt') {
+    if (event.status === 'in doubt') {
       if (!before) open.set(event.node, { tx: event.tx, from: event.at });
     } else if (before) {
       open.delete(event.node);
-      intervals.push({ node: event.node, ...before, to: event.at, outcome: event.as });
+      intervals.push({ node: event.node, ...before, to: event.at, outcome: event.status });
     }
   }
   for (const [node, doubt] of open) intervals.push({ node, ...doubt, to: run.durationUs });
@@ -114,8 +114,8 @@ export function findHighlightSpan(run: SimulationRun<TwoPhaseCommitParams>) {
   const deadlock = findDeadlock(run);
   const timeout =
     deadlock &&
-    findEvents(run, 'stand').find(
-      (e) => e.as === 'aborted' && e.at > deadlock.at && [deadlock.tx, deadlock.holder].includes(e.tx),
+    findEvents(run, 'change status').find(
+      (e) => e.status === 'aborted' && e.at > deadlock.at && [deadlock.tx, deadlock.holder].includes(e.tx),
     );
   if (deadlock && timeout)
     return {
@@ -125,10 +125,10 @@ export function findHighlightSpan(run: SimulationRun<TwoPhaseCommitParams>) {
     };
   const first = run.events.find((e) => e.kind === 'invoke' && e.f === 'transfer');
   const tx = first?.kind === 'invoke' ? first.key : undefined;
-  const ends = findEvents(run, 'stand').filter((e) => e.tx === tx && e.as !== 'in doubt');
+  const ends = findEvents(run, 'change status').filter((e) => e.tx === tx && e.status !== 'in doubt');
   const last = ends.at(-1);
   if (!first || !last) return undefined;
-  const suffix = last.as === 'committed' ? 'to commit everywhere' : 'to abort everywhere';
+  const suffix = last.status === 'committed' ? 'to commit everywhere' : 'to abort everywhere';
   return { from: first.at, to: last.at, label: `${formatUsAsMs(last.at - first.at)} ${suffix}` };
 }
 

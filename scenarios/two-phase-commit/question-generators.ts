@@ -28,23 +28,24 @@ const commitPoint: QuestionGenerator<TwoPhaseCommitParams> = {
     const choices = [
       {
         text: `${formatUsAsMs(decided.at)}, when the coordinator’s decision is on disk`,
-        right: true,
-        why: 'From then on, no crash can turn it into an abort, even if no participant knows yet.',
+        isCorrect: true,
+        explanation: 'From then on, no crash can turn it into an abort, even if no participant knows yet.',
       },
       {
         text: `${formatUsAsMs(getElementOrThrow(votes, -1).at)}, when the last participant votes yes`,
-        right: false,
-        why: 'If the coordinator had crashed before logging its decision, it would have aborted on recovery.',
+        isCorrect: false,
+        explanation:
+          'If the coordinator had crashed before logging its decision, it would have aborted on recovery.',
       },
       {
         text: `${formatUsAsMs(getElementOrThrow(participantCommits, -1).at)}, when the last participant commits on disk`,
-        right: false,
-        why: 'The outcome was already final by then, and the participants were only applying it.',
+        isCorrect: false,
+        explanation: 'The outcome was already final by then, and the participants were only applying it.',
       },
       {
         text: `${formatUsAsMs(ended.at)}, when the last acknowledgment arrives`,
-        right: false,
-        why: 'Acknowledgments only let the coordinator discard its record.',
+        isCorrect: false,
+        explanation: 'Acknowledgments only let the coordinator discard its record.',
       },
     ];
     if (new Set(choices.map((c) => c.text)).size < choices.length) return undefined;
@@ -75,23 +76,25 @@ const inDoubt: QuestionGenerator<TwoPhaseCommitParams> = {
       choices: [
         {
           text: 'Hold the lock and keep asking, for as long as it takes',
-          right: true,
-          why: 'A yes vote is a commitment to accept either outcome, and only the coordinator’s log has that outcome.',
+          isCorrect: true,
+          explanation:
+            'A yes vote is a commitment to accept either outcome, and only the coordinator’s log has that outcome.',
         },
         {
           text: `Abort ${tx} and release the lock after a timeout`,
-          right: false,
-          why: 'The coordinator may have committed and notified another participant just before crashing.',
+          isCorrect: false,
+          explanation:
+            'The coordinator may have committed and notified another participant just before crashing.',
         },
         {
           text: `Commit ${tx} and release the lock, to match its own vote`,
-          right: false,
-          why: 'Another participant may have voted no, or a vote may have been lost.',
+          isCorrect: false,
+          explanation: 'Another participant may have voted no, or a vote may have been lost.',
         },
         {
           text: 'Release the lock but keep the transaction open',
-          right: false,
-          why: 'Other transactions could read or overwrite data that may have to be rolled back.',
+          isCorrect: false,
+          explanation: 'Other transactions could read or overwrite data that may have to be rolled back.',
         },
       ],
       explanation:
@@ -120,19 +123,23 @@ const mayAbort: QuestionGenerator<TwoPhaseCommitParams> = {
       choices: [
         {
           text: `Only ${unilateralAbort.node}`,
-          right: true,
-          why: 'It has not voted, and the coordinator cannot commit without its yes vote.',
+          isCorrect: true,
+          explanation: 'It has not voted, and the coordinator cannot commit without its yes vote.',
         },
-        { text: `Only ${first}`, right: false, why: `${first} gave up that right when it voted yes.` },
+        {
+          text: `Only ${first}`,
+          isCorrect: false,
+          explanation: `${first} gave up that right when it voted yes.`,
+        },
         {
           text: `${first} and ${second}`,
-          right: false,
-          why: 'Both voted yes, so as far as they know, the transaction may have committed.',
+          isCorrect: false,
+          explanation: 'Both voted yes, so as far as they know, the transaction may have committed.',
         },
         {
           text: 'All of them',
-          right: false,
-          why: 'A timeout does not reveal what the coordinator decided.',
+          isCorrect: false,
+          explanation: 'A timeout does not reveal what the coordinator decided.',
         },
       ],
       explanation:

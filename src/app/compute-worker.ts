@@ -34,7 +34,7 @@ function toTimeout(error: unknown, jobName: string): JobTimeoutResponse | undefi
     status: 'timed-out',
     progress: {
       reached: formatVirtualDuration(error.at),
-      total: formatVirtualDuration(error.until),
+      total: formatVirtualDuration(error.endUs),
       suggestedSetting: error.suggestedSetting,
     },
   };

@@ -20,7 +20,7 @@ export function configureCliCommand(command: Command): void {
         const keyCount = await createBackup(source, folder, now.getTime());
         if (keyCount === 0)
           process.stderr.write(
-            `No certificate keys were found in ${source.data}. To back them up too, run this command on the bot's machine.\n`,
+            `No certificate keys were found in ${source.dataFolder}. To back them up too, run this command on the bot's machine.\n`,
           );
         writeOutput(
           `Backed up the database and ${formatCountWithNoun(keyCount, 'certificate key')} to ${folder}`,

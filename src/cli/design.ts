@@ -210,7 +210,7 @@ function formatReport(report: DesignReport): string {
     report.load,
     '',
     ...report.targets.map(formatTargetResult),
-    ...report.cost.lines.map((line) => `  ${formatCostLine(line)} (${line.source}, ${line.on})`),
+    ...report.cost.lines.map((line) => `  ${formatCostLine(line)} (${line.source}, ${line.accessedOn})`),
     `  ${formatDollars(report.cost.dollars)} per month. ${report.cost.note}`,
     ...(report.tried > 0
       ? [

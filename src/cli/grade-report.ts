@@ -67,7 +67,11 @@ export function formatGradeAsJson(report: GradeReport): string {
   const { failure, ...grade } = report.grade;
   return JSON.stringify({
     ...grade,
-    ...(failure && { runConfig: failure.runConfig, repeats: failure.repeats, diagnosis: failure.diagnosis }),
+    ...(failure && {
+      runConfig: failure.runConfig,
+      isDeterministic: failure.isDeterministic,
+      diagnosis: failure.diagnosis,
+    }),
     ...(grade.line !== undefined && locateSourceLine(code.source, grade.line)),
     ...(grade.stack && { stack: getStack(report) }),
     ...(trace.length > 0 && { trace: getShownTrace(report) }),
@@ -133,7 +137,7 @@ function formatVerdict(report: GradeReport): string[] {
     `✗ ${stage}: ${passed} of ${judged} runs passed.`,
     `  ${property}: ${detail} (seed ${seed})`,
     ...(grade.failure?.diagnosis ? [`  ${formatDiagnosis(grade.failure.diagnosis)}`] : []),
-    ...(grade.failure?.repeats === false ? [`  ${NONDETERMINISM_HINT}`] : []),
+    ...(grade.failure?.isDeterministic === false ? [`  ${NONDETERMINISM_HINT}`] : []),
     ...(imageFile ? [`  Diagram of the failing run: ${imageFile}`] : []),
     ...notices,
   ];

@@ -132,7 +132,7 @@ async function testGraders(ids: readonly string[], { seeds, format, out }: Optio
     }
   if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE);
   writeOutput(format === 'json' ? JSON.stringify(rows) : formatSelfTestTable(rows), out);
-  if (!rows.every((row) => row.proven)) process.exitCode = EXIT_FAILURE;
+  if (!rows.every((row) => row.isAsExpected)) process.exitCode = EXIT_FAILURE;
 }
 
 async function gradeSubmission(

@@ -33,7 +33,7 @@ export function serializeRun(run: SimulationRun) {
     durationUs: run.durationUs,
     verdicts: run.verdicts,
     metrics: run.metrics,
-    ...(run.cut !== undefined && { cut: run.cut }),
+    ...(run.truncationReason !== undefined && { truncationReason: run.truncationReason }),
     events: run.events,
   };
 }
@@ -49,7 +49,7 @@ export function formatRunReport(run: SimulationRun): string {
     '',
     ...summary.verdicts.map((v) => `${v.holds ? '✓' : '✗'} ${formatVerdict(v)}`),
     ...summary.metrics.map((m) => `  ${m.name} = ${m.value}${m.unit ? ` ${m.unit}` : ''}`),
-    ...(summary.cut ? [`Note: ${summary.cut}.`] : []),
+    ...(summary.truncationReason ? [`Note: ${summary.truncationReason}.`] : []),
   ].join('\n');
 }
 
@@ -79,7 +79,7 @@ export function formatModelCheckReport(
 ): string {
   const rate = Math.round(result.visited / Math.max(seconds, 1e-9));
   return [
-    `${result.states} distinct states, ${result.visited} visited, ${rate} per second, up to ${result.depth} events deep: ${result.ended}`,
+    `${result.states} distinct states, ${result.visited} visited, ${rate} per second, up to ${result.depth} events deep: ${result.stopReason}`,
     ...result.properties.map((p) => `${result.violation?.property === p ? '✗' : '✓'} ${p}`),
     ...(run ? ['', 'Shortest counterexample:', formatRunReport(run)] : []),
   ].join('\n');

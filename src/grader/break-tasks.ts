@@ -45,13 +45,13 @@ const breakTaskSchema = z.strictObject({
   preset: z.string().optional(),
   seed: z.int().optional(),
   settings: z.record(z.string(), z.coerce.string()).optional(),
-  kinds: z.array(z.enum(FAULT_OPTION_KINDS)).min(1),
+  faultKinds: z.array(z.enum(FAULT_OPTION_KINDS)).min(1),
   par: parSchema,
 });
 
 export interface BreakItTask
   extends FaultPuzzle,
-    Omit<z.infer<typeof breakTaskSchema>, 'kinds' | 'preset' | 'seed' | 'settings'> {
+    Omit<z.infer<typeof breakTaskSchema>, 'faultKinds' | 'preset' | 'seed' | 'settings'> {
   /**
    * Every variant of the task, starting with the run in `break.yaml`. All of them have the same number of
    * moves as their par.

@@ -38,9 +38,9 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 /** A submission's variables are out of reach, so a node is described by the last value that it persisted. */
 function createNodeDescriber(): (state: SubmissionNodeState) => NodeDescription {
   const descriptions = new WeakMap<object, NodeDescription>();
-  return ({ image }) => {
-    const description = descriptions.get(image) ?? describeDisk(image.image);
-    descriptions.set(image, description);
+  return ({ lastDiskWrite }) => {
+    const description = descriptions.get(lastDiskWrite) ?? describeDisk(lastDiskWrite.image);
+    descriptions.set(lastDiskWrite, description);
     return description;
   };
 }

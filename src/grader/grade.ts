@@ -71,7 +71,7 @@ export interface GradingPropertyViolation extends Partial<RenderedGradingViolati
   /** The run config, shrunk to the fewest faults that still cause the violation. */
   readonly runConfig?: RunConfig;
   /** False if the submission behaves differently when given the same events again. */
-  readonly repeats?: boolean;
+  readonly isDeterministic?: boolean;
   readonly diagnosis?: FailureDiagnosis | undefined;
 }
 

@@ -148,7 +148,7 @@ export function createGradingService(
     let spentMs = 0;
     const runTask = async (work: GradingOperation) => {
       const result = await threads.run({ ...code, ...work }, ticket);
-      spentMs += result.targetMs;
+      spentMs += result.elapsedMs;
       return result;
     };
     return {
@@ -165,7 +165,7 @@ export function createGradingService(
         const {
           runConfig,
           story,
-          repeats,
+          isDeterministic,
           diagnosis = failed.diagnosis,
         } = await runTask({ kind: 'explain', failed, shrinkMs: limits.shrinkMs });
         const { seed, property, livelock } = failed;
@@ -175,7 +175,7 @@ export function createGradingService(
           property,
           detail: livelock ? `${detail.replace(/\.$/, '')}. ${describeRepeatedActivity(livelock)}` : detail,
           runConfig,
-          repeats,
+          isDeterministic,
           diagnosis,
           ...(story && (await renderFailure(story).catch(ignoreRenderOverload))),
         };
@@ -240,7 +240,7 @@ function ignoreRenderOverload(error: unknown): undefined {
  * How long a batch of interleaved seeds should occupy a thread, and the smallest batch that is worth
  * interleaving.
  */
-const INTERLEAVING = { targetMs: 5000, minTrials: 3 };
+const INTERLEAVING = { elapsedMs: 5000, minTrials: 3 };
 
 /**
  * Runs many seeds at once, and fewer after each submission error, which the batch size may have caused. Only
@@ -257,10 +257,10 @@ function createInterleavedRunner(
     const result = await runTask({ kind: 'interleave', trials });
     maxTrialsInTime = Math.max(
       2 * INTERLEAVING.minTrials,
-      (trials.length * INTERLEAVING.targetMs) / result.targetMs,
+      (trials.length * INTERLEAVING.elapsedMs) / result.elapsedMs,
     );
     if (!result.submissionError) return result;
     maxTrials = Math.min(maxTrials, trials.length / 3);
-    return { targetMs: result.targetMs, seeds: [] };
+    return { elapsedMs: result.elapsedMs, seeds: [] };
   };
 }

@@ -122,11 +122,11 @@ export class SubmissionJudge {
     return requireDefined(this.runSeedIncrementally(stage, seed).next().value, 'the result of the run');
   }
 
-  /** Works like `runSeed`, but yields after every `stride` events. */
+  /** Works like `runSeed`, but yields after every `eventsPerYield` events. */
   *runSeedIncrementally(
     stage: string,
     seed: number,
-    stride?: number,
+    eventsPerYield?: number,
   ): Generator<undefined, SeedGradingResult> {
     const runConfig = this.createRunConfig(stage, seed);
     try {
@@ -138,10 +138,10 @@ export class SubmissionJudge {
       const isCheckRequired = optionalCheck && this.#getRequiredProperties(stage).has(optionalCheck.property);
       const activity = new RecentActivity();
       const run = yield* this.#runIncrementally(runConfig, {
-        recorded: false,
+        isRecorded: false,
         activity,
-        stride,
-        watch: isCheckRequired ? watch : undefined,
+        eventsPerYield,
+        onActions: isCheckRequired ? watch : undefined,
       });
       const violation = this.#findViolation(run, stage);
       if (!violation)
@@ -187,7 +187,7 @@ export class SubmissionJudge {
       property === undefined ? undefined : locateViolation(this.run(runConfig, true), property);
     const recorder = new RunTraceRecorder(violation?.at);
     try {
-      this.#runIncrementally(runConfig, { recorded: true, recorder }).next();
+      this.#runIncrementally(runConfig, { isRecorded: true, recorder }).next();
       return recorder.finish(violation?.text);
     } catch (error) {
       if (!(error instanceof SubmittedProgramError)) throw error;
@@ -213,11 +213,11 @@ export class SubmissionJudge {
    */
   run(
     runConfig: RunConfig,
-    recorded = false,
+    isRecorded = false,
     onActions?: SubmissionAdapterOptions['onActions'],
   ): SimulationRun {
     return requireDefined(
-      this.#runIncrementally(runConfig, { recorded, watch: onActions }).next().value,
+      this.#runIncrementally(runConfig, { isRecorded, onActions }).next().value,
       'the result of the run',
     );
   }
@@ -225,7 +225,7 @@ export class SubmissionJudge {
   /** Works like a recorded `run`, and also shows node states and message bodies to an inspector. */
   inspect(runConfig: RunConfig, inspection: RunInspection): SimulationRun {
     return requireDefined(
-      this.#runIncrementally(runConfig, { recorded: true, inspection }).next().value,
+      this.#runIncrementally(runConfig, { isRecorded: true, inspection }).next().value,
       'the result of the run',
     );
   }
@@ -233,16 +233,16 @@ export class SubmissionJudge {
   *#runIncrementally(
     runConfig: RunConfig,
     {
-      recorded,
-      watch: onActions,
-      stride,
+      isRecorded,
+      onActions,
+      eventsPerYield,
       recorder,
       inspection,
       activity = new RecentActivity(),
     }: {
-      recorded: boolean;
-      watch?: SubmissionAdapterOptions['onActions'];
-      stride?: number;
+      isRecorded: boolean;
+      onActions?: SubmissionAdapterOptions['onActions'];
+      eventsPerYield?: number;
       recorder?: RunTraceRecorder;
       inspection?: RunInspection;
       activity?: RecentActivity;
@@ -259,7 +259,7 @@ export class SubmissionJudge {
       services: Object.fromEntries(
         serviceRoles.map((name) => [name, requireDefined(scenario.roles[name], 'the service role')]),
       ),
-      runOptions: { recorded },
+      runOptions: { isRecorded },
       onCall: (node, event) => {
         activity.recordCall(node, event);
         recorder?.recordCall(node, event);
@@ -269,7 +269,7 @@ export class SubmissionJudge {
         recorder?.recordActions(node, actions);
         this.onEvent();
         // Notes exist only in a recorded run, which must reach the limit at the same point as any other.
-        actionCount += recorded ? actions.filter((action) => action.do !== 'note').length : actions.length;
+        actionCount += isRecorded ? actions.filter((action) => action.do !== 'note').length : actions.length;
         if (actionCount > MAX_ACTIONS_PER_RUN)
           throw createRunLimitError(
             `The nodes exceeded the limit of ${MAX_ACTIONS_PER_RUN.toLocaleString('en')} actions in one run. Check for messages or timers that each trigger many more.`,
@@ -282,7 +282,7 @@ export class SubmissionJudge {
       ...addSubmissionToScenario(this.grader, protocol),
       describeNode: inspection?.describeNode,
       ...(diagnoser &&
-        !recorded && {
+        !isRecorded && {
           createMetricsCollector: () => ({
             eventKinds: diagnoser.eventKinds,
             event: (event) => void keptEvents.push(event),
@@ -292,9 +292,9 @@ export class SubmissionJudge {
     };
     try {
       const run = yield* simulateOrReportLivelock(fullScenario, runConfig, {
-        stride,
+        eventsPerYield,
         stepLimit: MAX_STEPS_PER_RUN,
-        traceLimit: recorded && !recorder ? MAX_ACTIONS_PER_RUN : 0,
+        traceLimit: isRecorded && !recorder ? MAX_ACTIONS_PER_RUN : 0,
         observer: recorder?.observer,
         inspector: inspection?.inspector,
       });
@@ -303,7 +303,7 @@ export class SubmissionJudge {
         throw createRunLimitError(
           `The nodes reached the limit of ${MAX_STEPS_PER_RUN.toLocaleString('en')} events only ${Math.round(run.durationUs / 1000)} ms into the run. Check for messages that each trigger several more, or for a timer that restarts with no delay.`,
         );
-      return recorded ? run : { ...run, events: keptEvents };
+      return isRecorded ? run : { ...run, events: keptEvents };
     } catch (error) {
       if (!(error instanceof SubmittedProgramError)) throw error;
       if (activity.latest) recorder?.recordInterruptedCall(activity.latest.node, error);
@@ -346,13 +346,13 @@ export class SubmissionJudge {
    * not.
    */
   isDeterministic(runConfig: RunConfig): boolean {
-    const [first, second] = [false, true].map((recorded) => {
+    const [first, second] = [false, true].map((isRecorded) => {
       const hash = createHash('sha1');
       const onActions: SubmissionAdapterOptions['onActions'] = (node, actions) => {
         for (const action of actions)
           if (action.do !== 'note') hash.update(node + JSON.stringify({ ...action, label: '' }));
       };
-      return runUnlessSubmissionError(() => this.run(runConfig, recorded, onActions)) && hash.digest('hex');
+      return runUnlessSubmissionError(() => this.run(runConfig, isRecorded, onActions)) && hash.digest('hex');
     });
     return first !== undefined && first === second;
   }

@@ -27,9 +27,9 @@ export interface SubmissionRunOptions {
   /** The names of the submission's nodes, in order. */
   readonly nodes: readonly string[];
   /** The names of the scenario's other nodes that the submission may send messages to. */
-  readonly others: readonly string[];
+  readonly otherNodes: readonly string[];
   /** False if the trace will not be shown, in which case labels and notes may be omitted. */
-  readonly recorded: boolean;
+  readonly isRecorded: boolean;
 }
 
 export type SubmissionNodeEvent = {
@@ -64,8 +64,8 @@ export type SubmissionNodeAction =
     }
   | { readonly do: 'set'; readonly timer: string; readonly ms: number }
   | { readonly do: 'cancel'; readonly timer: string }
-  /** `values` is the number of primitive values in the write, or 0 if nothing will read the count. */
-  | { readonly do: 'persist'; readonly image: unknown; readonly values: number }
+  /** `valueCount` is the number of primitive values in the write, or 0 if nothing will read the count. */
+  | { readonly do: 'persist'; readonly image: unknown; readonly valueCount: number }
   | { readonly do: 'reply'; readonly id: number; readonly value: OperationValue }
   | { readonly do: 'redirect'; readonly id: number; readonly to: string | null }
   | { readonly do: 'become'; readonly state: string; readonly detail: string | number }

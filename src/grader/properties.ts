@@ -50,7 +50,7 @@ export const oneLeaderPerTermProperty: CorrectnessProperty<unknown, SubmissionSt
 
 interface LivenessParams {
   /** How many milliseconds must pass without faults before progress is required. */
-  readonly patience: number;
+  readonly livenessTimeout: number;
 }
 
 /** Returns a view without the crashed nodes if a majority is up, because progress must not depend on them. */
@@ -106,7 +106,7 @@ export const leaderElectedProperty: CorrectnessProperty<
 > = {
   kind: 'eventually',
   description: 'A leader is elected after the faults end.',
-  monitor({ patience: timeoutMs, loss }) {
+  monitor({ livenessTimeout: timeoutMs, loss }) {
     let lastLedAtUs = Number.NEGATIVE_INFINITY;
     let hasEverLed = false;
     return createStablePeriodMonitor(
@@ -134,7 +134,7 @@ const STEP_DOWN_GRACE_US = 1_000_000;
 export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams, SubmissionStates> = {
   kind: 'eventually',
   description: 'After the faults end, every leader except the newest one steps down.',
-  monitor({ patience: timeoutMs }) {
+  monitor({ livenessTimeout: timeoutMs }) {
     let newestTerm = 0;
     let electedAtUs = 0;
     return createStablePeriodMonitor(
@@ -162,7 +162,7 @@ export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams, Sub
 export const stableLeaderProperty: CorrectnessProperty<LivenessParams, SubmissionStates> = {
   kind: 'eventually',
   description: 'The leader does not change as long as there are no faults.',
-  monitor({ patience: timeoutMs }) {
+  monitor({ livenessTimeout: timeoutMs }) {
     let last: { readonly node: string; readonly term: number; readonly at: number } | undefined;
     return createStablePeriodMonitor(
       (stableMs, stableSinceUs) =>
@@ -190,7 +190,7 @@ export const linearizableStoreProperty: CorrectnessProperty<unknown> = {
 export const answersAfterFaultsProperty: CorrectnessProperty<LivenessParams, SubmissionStates> = {
   kind: 'eventually',
   description: 'Client requests succeed again after the faults end.',
-  monitor({ patience: timeoutMs }) {
+  monitor({ livenessTimeout: timeoutMs }) {
     let lastSuccessAtUs = 0;
     const stableMonitor = createStablePeriodMonitor((stableMs, _since, world) =>
       stableMs < timeoutMs || lastSuccessAtUs > world.now - timeoutMs * 1000
@@ -246,7 +246,7 @@ export const createBoundedDiskProperty = (
   description: `A node stores at most ${maxValues} values on disk.`,
   monitor: () => ({
     changed: ({ role, node, after }) => {
-      const size = role === 'server' && after ? after.disk : 0;
+      const size = role === 'server' && after ? after.diskValueCount : 0;
       return size > maxValues ? `${node} persisted ${size} values, but the limit is ${maxValues}` : undefined;
     },
   }),

@@ -26,7 +26,7 @@ export async function predictSandboxProblem(
   ];
   let msPerStep = Number.POSITIVE_INFINITY;
   for (const { stage, seed, steps } of samples) {
-    const { seeds, submissionError, targetMs } = await runSandboxed([
+    const { seeds, submissionError, elapsedMs } = await runSandboxed([
       { stage, seed, shouldCheckDeterminism: false },
     ]);
     const problem = submissionError ?? seeds?.find((result) => result.verdict !== 'pass');
@@ -35,7 +35,7 @@ export async function predictSandboxProblem(
       return `Warning: this solution passes here, but it would fail in chat, where it runs in a sandbox with stricter limits (stage ${stage}, seed ${seed}). ${formatErrorLocation(source, line)}${problem.detail}`;
     }
     // The first run includes the sandbox's warm-up, so the faster one is the better estimate.
-    msPerStep = Math.min(msPerStep, targetMs / steps);
+    msPerStep = Math.min(msPerStep, elapsedMs / steps);
   }
   const meanSteps = meanBy(runs, ({ steps }) => steps);
   const estimatedMs = msPerStep * meanSteps * chatLimits.seeds;

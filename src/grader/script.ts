@@ -44,10 +44,10 @@ export function* sleep(ms: number): ClientScript {
 }
 
 /**
- * An operation as it appears in the history and the timeline. If it is `refusable`, a response of null or
+ * An operation as it appears in the history and the timeline. If `canBeRejected` is set, a response of null or
  * false counts as a failure.
  */
-type RecordedOperation = ClientOperationCall & { readonly refusable?: boolean };
+type RecordedOperation = ClientOperationCall & { readonly canBeRejected?: boolean };
 
 /** Sends a request and returns the response, or undefined if none arrives within the timeout. */
 export function* callAndWait(
@@ -65,7 +65,8 @@ export function* callAndWait(
   yield recordInvocation(op, recorded.f, recorded.key, recorded.value);
   yield send<ClientMessage>(to, { type: 'Request', serial, attempt: 1, ...request }, request.f);
   const answer = yield { do: 'wait', ms: timeoutMs, serial };
-  if (recorded.refusable && (answer === null || answer === false)) yield recordReturn(op, 'fail', { answer });
+  if (recorded.canBeRejected && (answer === null || answer === false))
+    yield recordReturn(op, 'fail', { answer });
   else yield recordReturn(op, answer === undefined ? 'unknown' : 'ok', answer);
   return answer;
 }
@@ -82,7 +83,7 @@ function resume(
       client.awaitedSerial = step.serial;
       return [client, ...effects, setTimer('wake', step.ms * US_PER_MS)];
     }
-    if (step.do === 'become') client.state = step.state;
+    if (step.do === 'set-state-label') client.state = step.state;
     effects.push(step);
   }
   return [client, ...effects];

@@ -23,7 +23,7 @@ const MAX_BATCH_SIZE = 25;
 
 interface ScheduledTrial extends GradingStageSeed {
   /** Rounds 0 and 1 are the early runs, and round 2 is all the others. */
-  readonly round: number;
+  readonly priority: number;
   /** The position when sorted by stage and then by seed. */
   readonly position: number;
   isClaimed?: boolean;
@@ -82,11 +82,11 @@ export class GradingTrialScheduler {
           stage,
           seed,
           shouldCheckDeterminism: n + 1 === seeds.length,
-          round: n < EARLY_RUN_COUNT / length ? 0 : n < EARLY_RUN_COUNT ? 1 : 2,
+          priority: n < EARLY_RUN_COUNT / length ? 0 : n < EARLY_RUN_COUNT ? 1 : 2,
         })),
       )
       .map((entry, position) => ({ ...entry, position }));
-    this.#queue = this.#entries.toSorted((a, b) => a.round - b.round);
+    this.#queue = this.#entries.toSorted((a, b) => a.priority - b.priority);
     this.#lastPosition = this.#entries.length;
   }
 
@@ -131,7 +131,7 @@ export class GradingTrialScheduler {
     const batch = open.slice(
       0,
       Math.min(
-        getElementOrThrow([2, 5, MAX_BATCH_SIZE], getElementOrThrow(open, 0).round),
+        getElementOrThrow([2, 5, MAX_BATCH_SIZE], getElementOrThrow(open, 0).priority),
         Math.ceil(open.length / 2),
       ),
     );

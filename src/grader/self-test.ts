@@ -11,7 +11,7 @@ export interface GraderSelfTestResult {
   readonly exercise: string;
   readonly solution: string;
   /** Whether the solution was accepted or rejected as expected. */
-  readonly proven: boolean;
+  readonly isAsExpected: boolean;
   /** The property that rejected the solution, or that should have. */
   readonly property?: string;
   /** The stage in which the solution was rejected. `detail` has the message. */
@@ -48,7 +48,7 @@ function findRejection(
   source: string,
   trials: readonly StageSeed[],
   property?: string,
-): Omit<GraderSelfTestResult, 'exercise' | 'solution' | 'proven'> {
+): Omit<GraderSelfTestResult, 'exercise' | 'solution' | 'isAsExpected'> {
   const judge = new SubmissionJudge(grader, createNativeProgram(source, getMaxSubmissionNodeCount(grader)));
   try {
     for (const { stage, seed } of trials) {
@@ -77,7 +77,7 @@ export async function* testIncorrectSolutions(
   const seeds = stages.map(([stage]) => [stage, Math.ceil(SEEDS_PER_GRADING / stages.length)] as const);
   for (const [solution, source] of Object.entries({ starter, ...TRIVIAL_SOLUTIONS })) {
     const result = findRejection(grader, source, interleaveStages(seeds.slice(0, 1)));
-    yield { exercise: id, solution, proven: result.property !== undefined, ...result };
+    yield { exercise: id, solution, isAsExpected: result.property !== undefined, ...result };
   }
   for (const { id: solution, breaks, knownFailingRun, source } of mutants) {
     const relevantStages = seeds.slice(
@@ -88,7 +88,7 @@ export async function* testIncorrectSolutions(
       ({ stage, seed }) => direct && stage === knownFailingRun?.stage && seed === knownFailingRun.seed,
     );
     const result = findRejection(grader, source, [...knownTrials, ...trials], breaks);
-    yield { exercise: id, solution, proven: result.property === breaks, ...result, property: breaks };
+    yield { exercise: id, solution, isAsExpected: result.property === breaks, ...result, property: breaks };
   }
 }
 
@@ -104,7 +104,7 @@ export async function* testCorrectSolutions(id: string, seeds = 0): AsyncGenerat
   );
   for (const [solution, source] of Object.entries({ reference, ...alternativeSolutions })) {
     const result = findRejection(grader, source, interleaveStages(seedsPerStage));
-    yield { exercise: id, solution, proven: result.stage === undefined, ...result };
+    yield { exercise: id, solution, isAsExpected: result.stage === undefined, ...result };
   }
 }
 
@@ -118,7 +118,7 @@ export function formatSelfTestTable(rows: readonly GraderSelfTestResult[]): stri
       row.property ?? (row.stage ? 'an error' : 'nothing (passed)'),
       row.stage ?? '',
       String(row.runs),
-      row.proven ? '' : `UNEXPECTED: ${row.detail ?? 'the bug was not caught'}`,
+      row.isAsExpected ? '' : `UNEXPECTED: ${row.detail ?? 'the bug was not caught'}`,
     ]),
   ];
   const getColumnWidth = (column: number) =>

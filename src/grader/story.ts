@@ -61,8 +61,8 @@ export function buildFailureStory(
       configLine,
       story: summarizeRun({ ...run, events: events.filter((e, i) => e.kind === 'invoke' || isVisible(i)) })
         .story,
-      moments: summary.moments.filter(isVisible),
-      turningPoints: [...summary.turningPoints, ...blamed].filter(isVisible).sort((a, b) => a - b),
+      stepIndexes: summary.stepIndexes.filter(isVisible),
+      keyEventIndexes: [...summary.keyEventIndexes, ...blamed].filter(isVisible).sort((a, b) => a - b),
     },
   };
 }

@@ -39,12 +39,12 @@ export interface SubmissionNodeState {
   /** When the node entered its current state. */
   readonly sinceUs: number;
   /** The number of primitive values on the node's disk. */
-  readonly disk: number;
+  readonly diskValueCount: number;
   /** The most recent write that the node started. */
-  readonly image: DiskImage;
+  readonly lastDiskWrite: DiskImage;
   /** The unanswered requests by id, each with its client and attempt number. */
   readonly pendingRequests: ReadonlyMap<number, { readonly client: string; readonly attempt: number }>;
-  readonly seen: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 /**
@@ -61,7 +61,7 @@ export const getTerm = ({ detail }: SubmissionNodeState): number =>
 interface DiskImage {
   readonly image: unknown;
   /** The number of primitive values in the image. */
-  readonly values: number;
+  readonly valueCount: number;
 }
 
 interface PeerMessage extends ProtocolMessage {
@@ -77,13 +77,15 @@ type Handler = (
 ) => AdapterResult;
 
 /** The contents of a disk before the first `persist`. */
-const EMPTY_DISK: DiskImage = { image: null, values: 0 };
+const EMPTY_DISK: DiskImage = { image: null, valueCount: 0 };
 /**
  * Applied entries, which are the only notes with structured data, count as external. A leader may apply an entry
  * while its own copy is still being written, and that is harmless as long as a crash also undoes the report.
  */
 const isExternalEffect = (effect: ProtocolEffect<ProtocolMessage>): boolean =>
-  effect.do === 'save' || effect.do === 'send' || (effect.do === 'note' && effect.eventData !== undefined);
+  effect.do === 'save-to-disk' ||
+  effect.do === 'send' ||
+  (effect.do === 'note' && effect.eventData !== undefined);
 
 const isApplyAction = (action: SubmissionNodeAction) => action.do === 'apply';
 
@@ -91,10 +93,10 @@ const INITIAL_STATE: SubmissionNodeState = {
   state: '',
   detail: '',
   sinceUs: 0,
-  disk: 0,
-  image: EMPTY_DISK,
+  diskValueCount: 0,
+  lastDiskWrite: EMPTY_DISK,
   pendingRequests: new Map(),
-  seen: {},
+  latestAttempts: {},
 };
 
 export interface SubmissionAdapterOptions {
@@ -103,7 +105,7 @@ export interface SubmissionAdapterOptions {
   /** The protocols of the other roles that the submission may send messages to. */
   readonly services?: Readonly<Record<string, AnyProtocol>>;
   /** The options passed to the program when a run begins. */
-  runOptions: Pick<SubmissionRunOptions, 'recorded'>;
+  runOptions: Pick<SubmissionRunOptions, 'isRecorded'>;
   /** Receives the program's actions in order. Two runs of the same seed must produce the same actions. */
   readonly onActions?: ((node: string, actions: readonly SubmissionNodeAction[]) => void) | undefined;
   /** Receives each event before the program does. */
@@ -145,7 +147,7 @@ class SubmissionAdapter implements SubmissionProtocol {
       this.#firstNodeContext = ctx;
       this.#program.beginRun({
         nodes,
-        others: Object.keys(services).flatMap((name) => ctx.nodesWithRole(name)),
+        otherNodes: Object.keys(services).flatMap((name) => ctx.nodesWithRole(name)),
         ...runOptions,
       });
     }
@@ -154,7 +156,7 @@ class SubmissionAdapter implements SubmissionProtocol {
     // Even if the submission never persists anything, an empty disk is saved so that the next start counts as
     // a restart.
     const [state, ...effects] = this.#dispatch(
-      saved ? { ...INITIAL_STATE, image: saved, disk: saved.values } : INITIAL_STATE,
+      saved ? { ...INITIAL_STATE, lastDiskWrite: saved, diskValueCount: saved.valueCount } : INITIAL_STATE,
       ctx,
       event,
     );
@@ -172,11 +174,11 @@ class SubmissionAdapter implements SubmissionProtocol {
     if (message.type !== 'Request')
       return this.#dispatch(state, ctx, { kind: 'message', from, body: message });
     const request = message as Extract<ClientMessage, { type: 'Request' }>;
-    const seen = recordAttemptIfNew(state.seen, from, request);
-    if (!seen) return [state];
+    const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, request);
+    if (!latestAttempts) return [state];
     const { serial: id, f: op, key, value, attempt } = request;
     const pendingRequests = new Map(state.pendingRequests).set(id, { client: from, attempt });
-    return this.#dispatch({ ...state, seen, pendingRequests }, ctx, {
+    return this.#dispatch({ ...state, latestAttempts, pendingRequests }, ctx, {
       kind: 'client',
       request: { id, client: from, op, key, value },
     });
@@ -205,19 +207,20 @@ class SubmissionAdapter implements SubmissionProtocol {
     // changes do not wait, or an older handler's timer could start after a newer handler has canceled it.
     const step: [SubmissionNodeState, ...ProtocolEffect<ProtocolMessage>[]] = [next];
     for (const effect of effects) if (!isExternalEffect(effect)) step.push(effect);
-    if ((effects.find(isExternalEffect)?.do ?? 'save') !== 'save') step.push(saveToDisk(state.image, 0));
+    if ((effects.find(isExternalEffect)?.do ?? 'save-to-disk') !== 'save-to-disk')
+      step.push(saveToDisk(state.lastDiskWrite, 0));
     for (const effect of effects) if (isExternalEffect(effect)) step.push(effect);
     return step;
   }
 
   #persist(
     state: SubmissionNodeState,
-    { image, values }: PersistAction,
+    { image, valueCount }: PersistAction,
     effects: ProtocolEffect<ProtocolMessage>[],
   ): SubmissionNodeState {
-    const diskImage: DiskImage = { image, values };
+    const diskImage: DiskImage = { image, valueCount };
     effects.push(saveToDisk(diskImage));
-    return { ...state, disk: values, image: diskImage };
+    return { ...state, diskValueCount: valueCount, lastDiskWrite: diskImage };
   }
 
   #send({ to, type, body, label }: SendAction, ctx: NodeContext): ProtocolEffect<ProtocolMessage> {

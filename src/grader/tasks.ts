@@ -64,7 +64,7 @@ export interface FailureStory {
 
 export interface GradingTaskResult {
   /** The compute time that the task used. */
-  readonly targetMs: number;
+  readonly elapsedMs: number;
   /** The results of the first trials, which may be fewer than were requested. */
   readonly seeds?: readonly SeedGradingResult[];
   /** An error in the submission that is not tied to a particular run. */
@@ -75,6 +75,6 @@ export interface GradingTaskResult {
   readonly story?: FailureStory;
   readonly playback?: Playback;
   readonly diagnosis?: FailureDiagnosis | undefined;
-  readonly repeats?: boolean;
+  readonly isDeterministic?: boolean;
   readonly trace?: readonly RunTraceLine[];
 }

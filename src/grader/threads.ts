@@ -83,7 +83,7 @@ export class GradingThreadPool {
       );
     } catch (error) {
       if (!(error instanceof SubmittedProgramError)) throw error;
-      return { targetMs: 0, submissionError: { detail: error.message, line: error.line } };
+      return { elapsedMs: 0, submissionError: { detail: error.message, line: error.line } };
     }
   }
 
@@ -101,7 +101,7 @@ export class GradingThreadPool {
       ? startWatchdog(heartbeat, NATIVE_LIMITS)
       : startWatchdog(heartbeat, { eventTimeoutMs: this.#eventTimeoutMs });
     const blameSubmission = (detail: string): GradingTaskResult => ({
-      targetMs: this.#eventTimeoutMs,
+      elapsedMs: this.#eventTimeoutMs,
       submissionError: { detail },
     });
     try {

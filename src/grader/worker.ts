@@ -67,12 +67,12 @@ export default async function runGradingJob(job: GradingTaskWithHeartbeat): Prom
     };
     const result = await performTask(judge, job, stopwatch, connection);
     if ('run' in job || result.seeds?.at(-1)?.verdict === 'error') judgeCache.delete(getCacheKey(job));
-    return { ...result, targetMs: stopwatch.spentMs };
+    return { ...result, elapsedMs: stopwatch.spentMs };
   } catch (error) {
     // The sandbox is unusable after an exception.
     judgeCache.delete(getCacheKey(job));
     if (!(error instanceof SubmittedProgramError)) throw error;
-    return { submissionError: { detail: error.message, line: error.line }, targetMs: stopwatch.spentMs };
+    return { submissionError: { detail: error.message, line: error.line }, elapsedMs: stopwatch.spentMs };
   } finally {
     connection?.close();
   }
@@ -83,7 +83,7 @@ async function performTask(
   task: GradingTask,
   stopwatch: CpuStopwatch,
   connection?: SubmissionPipeConnection,
-): Promise<Omit<GradingTaskResult, 'targetMs'>> {
+): Promise<Omit<GradingTaskResult, 'elapsedMs'>> {
   if (task.kind === 'judge')
     return { seeds: runTrials(judge, task.trials, () => stopwatch.hasExceeded(TIME_SLICE_MS)) };
   if (task.kind === 'interleave') {
@@ -120,7 +120,7 @@ async function performTask(
     runConfig,
     story,
     diagnosis: judge.diagnose(run, property, stage),
-    repeats: story !== undefined && judge.isDeterministic(runConfig),
+    isDeterministic: story !== undefined && judge.isDeterministic(runConfig),
   };
 }
 

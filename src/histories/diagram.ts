@@ -110,15 +110,15 @@ export function buildRecordingTimeline(
     lanes,
     faults: buildFaults(recording, nodes, frame),
     processes,
-    ...(counterexample && { blame: sanitizeLabel(counterexample.detail, 240) }),
+    ...(counterexample && { anomalyExplanation: sanitizeLabel(counterexample.detail, 240) }),
     messages: [],
     violations: [],
-    tracks: [],
+    charts: [],
     legend: {
       states: states.map(({ legend, tone }) => ({ label: legend, tone, isLabeled: false })),
       outcomes: [...new Set(drawn.map(getOperationStyle))],
       messages: [],
-      lost: false,
+      hasLostMessages: false,
     },
     footer: [
       ...(metadata.timeUnit ? [] : ['The axis shows the order of events, without a time unit']),
@@ -199,7 +199,7 @@ function buildFaults({ faults }: Recording, nodes: readonly string[], frame: Fra
         to: frame.toAxis(to ?? frame.to),
         labels: [...(detail ? [`${fault} ${detail}`] : []), fault].map((label) => sanitizeLabel(label, 80)),
         ...(affected && { lanes: affected.flatMap((node) => lanes.get(node) ?? []) }),
-        cuts: findPartitionBoundaries(groups ?? [], lanes),
+        partitionBoundaries: findPartitionBoundaries(groups ?? [], lanes),
       };
     });
 }
@@ -208,7 +208,7 @@ interface Row {
   readonly process: string;
   readonly operations: ClientOperationView[];
   /** The stretches of the axis that the counterexample's operations and their labels occupy. */
-  readonly reserved: TimeWindow[];
+  readonly reservedSpans: TimeWindow[];
 }
 
 /**
@@ -223,30 +223,30 @@ function buildRows(
 ): ClientRowView[] {
   const [start, end] = [frame.toAxis(frame.from), frame.toAxis(frame.to)];
   const isFree = (row: Row, { from, to }: TimeWindow) =>
-    row.reserved.every((other) => to < other.from || from > other.to);
+    row.reservedSpans.every((other) => to < other.from || from > other.to);
   const rows: Row[] = [];
   for (const op of labeled.filter((op) => visible.includes(op))) {
     const label = formatLabel(op);
-    const view = { ...toOperationView(op, frame), labels: [label], blamed: true };
+    const view = { ...toOperationView(op, frame), labels: [label], isInCounterexample: true };
     const room = ((measureTextWidth(label, 20, 600) + LABEL_PADDING_PX) / PLOT_WIDTH_PX) * (end - start);
     const needed = reserveRoom(view, room, end);
     const row = rows.find((row) => row.process === op.process && isFree(row, needed));
-    if (!row) rows.push({ process: op.process, operations: [view], reserved: [needed] });
+    if (!row) rows.push({ process: op.process, operations: [view], reservedSpans: [needed] });
     row?.operations.push(view);
-    row?.reserved.push(needed);
+    row?.reservedSpans.push(needed);
   }
   // A client that times out often continues under a new name, so the busiest ones show the most of the period.
   const counts = new Map<string, number>();
   for (const { process } of visible) counts.set(process, (counts.get(process) ?? 0) + 1);
   for (const [process] of [...counts].sort(([, a], [, b]) => b - a))
     if (rows.length < MAX_ROWS && !rows.some((row) => row.process === process))
-      rows.push({ process, operations: [], reserved: [] });
+      rows.push({ process, operations: [], reservedSpans: [] });
   for (const op of visible) {
     if (labeled.includes(op)) continue;
     const view = {
       ...toOperationView(op, frame),
       labels: labeled.length > 0 ? [] : [formatLabel(op)],
-      blamed: counterexampleNumbers.has(op.op),
+      isInCounterexample: counterexampleNumbers.has(op.op),
     };
     const row = rows.find(({ process }) => process === op.process);
     if (row && isFree(row, view)) row.operations.push(view);
@@ -259,7 +259,10 @@ function buildRows(
         process: rows[i - 1]?.process === process ? '' : sanitizeLabel(process, 40),
         operations: operations
           .sort((a, b) => a.from - b.from)
-          .filter(({ blamed, labels }, j) => (blamed && labels.length > 0) || j % stride === 0),
+          .filter(
+            ({ isInCounterexample, labels }, j) =>
+              (isInCounterexample && labels.length > 0) || j % stride === 0,
+          ),
       };
     });
 }
@@ -275,7 +278,7 @@ const toOperationView = (op: HistoryOperation, frame: Frame): Omit<ClientOperati
   from: frame.toAxis(op.invoke),
   to: frame.toAxis(op.return ?? op.invoke),
   outcome: op.outcome,
-  blamed: false,
+  isInCounterexample: false,
 });
 
 /** The row already names the process, and the bar's style shows the outcome. */

@@ -96,7 +96,7 @@ export async function renderLabDiagram(
   { format, theme }: { readonly format: 'png' | 'svg'; readonly theme: ColorTheme },
 ): Promise<string | Uint8Array> {
   // The real run has no metrics or logs to compare these with, and they would double the height.
-  const { logs: _, ...simulated } = { ...buildTimelineView(simulation), tracks: [] };
+  const { logs: _, ...simulated } = { ...buildTimelineView(simulation), charts: [] };
   const wasMissed = variant.isAnomalyExpected && report.outcome === 'no-violation';
   const layouts = [
     layoutBanner(

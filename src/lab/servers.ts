@@ -13,7 +13,7 @@ export interface ServerRequirement {
   /** The products that will do, in order of preference. `program` must print its version when given `--version`. */
   readonly products: readonly { readonly name: string; readonly program: string }[];
   /** Other programs that must be in the same folder, such as `initdb`. */
-  readonly companions?: readonly string[];
+  readonly companionPrograms?: readonly string[];
   /** Glob patterns for the folders to search after the PATH. Newer versions are tried first. */
   readonly extraFolders?: readonly string[];
   /** When the lab is run as root, the server's processes and files belong to `nobody` instead. */
@@ -40,14 +40,14 @@ export async function findServer(
   requirement: ServerRequirement,
   env: ServerEnvironment,
 ): Promise<InstalledServer> {
-  const { products, companions = [], extraFolders = [], refusesRoot = false } = requirement;
+  const { products, companionPrograms = [], extraFolders = [], refusesRoot = false } = requirement;
   const folders = [
     ...(env.PATH ?? '').split(delimiter).filter((folder) => folder !== ''),
     ...globSync([...extraFolders]).sort((a, b) => b.localeCompare(a, 'en', { numeric: true })),
   ];
   for (const { name, program } of products) {
     const folder = folders.find((candidate) =>
-      [program, ...companions].every((file) => isExecutable(join(candidate, file))),
+      [program, ...companionPrograms].every((file) => isExecutable(join(candidate, file))),
     );
     if (folder === undefined) continue;
     const path = resolve(folder, program);

@@ -6,9 +6,9 @@ import type { Scenario } from './scenario.ts';
 
 /** Thrown when the caller's abort callback in `RunOptions` stops a run. */
 export class RunAbortedError extends InvalidInputError {
-  /** The virtual time reached, in µs. `until` is the run's full length. */
+  /** The virtual time reached, in µs. `endUs` is the run's full length. */
   readonly at: number;
-  readonly until: number;
+  readonly endUs: number;
   /**
    * A setting that would let the run finish within the same budget, such as `duration=20000`, or undefined if
    * there is none.
@@ -19,7 +19,7 @@ export class RunAbortedError extends InvalidInputError {
       `The run was stopped at ${formatVirtualDuration(at)} of ${formatVirtualDuration(until)}${suggestedSetting === undefined ? '' : `; try ${suggestedSetting}`}`,
     );
     this.at = at;
-    this.until = until;
+    this.endUs = until;
     this.suggestedSetting = suggestedSetting;
   }
 }
@@ -62,9 +62,9 @@ export class SimulationProgressWatchdog {
    */
   check(now: number): void {
     this.nextCheckStep += CHECK_INTERVAL_STEPS;
-    const { scenario, params, until, shouldAbort } = this.#options;
+    const { scenario, params, endUs, shouldAbort } = this.#options;
     if (shouldAbort?.())
-      throw new RunAbortedError(now, until, suggestSettingToShortenRun(scenario, params, now / until));
+      throw new RunAbortedError(now, endUs, suggestSettingToShortenRun(scenario, params, now / endUs));
     if (this.nextCheckStep < this.#nextScanStep) return;
     this.#nextScanStep += NODE_SCAN_INTERVAL_STEPS;
     this.#nodes.forEach((node, i) => {
@@ -83,7 +83,7 @@ interface WatchdogOptions {
   readonly scenario: Scenario;
   readonly params: ParamValues<AnyParamDefinitions>;
   /** The length of the run, in µs. */
-  readonly until: number;
+  readonly endUs: number;
   readonly shouldAbort?: (() => boolean) | undefined;
 }
 

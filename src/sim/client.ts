@@ -129,7 +129,7 @@ interface PendingOperation {
   readonly mayHaveHappened: boolean;
 }
 
-export type RetryingClientTimer = 'pause' | 'retry' | 'giveUp';
+export type RetryingClientTimer = 'nextOperation' | 'retry' | 'giveUp';
 
 /**
  * A rejection that names no leader suggests that an election is in progress, so an immediate retry would only
@@ -177,7 +177,7 @@ export function createRetryingClient<P>(
       { ...state, pending: null },
       recordReturn(requireDefined(state.pending, 'the pending operation').op, outcome, value),
       cancelTimer<RetryingClientTimer>('retry'),
-      setTimer<RetryingClientTimer>('pause', ctx.sampleUs(options.thinkTime(ctx.params))),
+      setTimer<RetryingClientTimer>('nextOperation', ctx.sampleUs(options.thinkTime(ctx.params))),
     ] as const;
   const pickNextServer = (server: number, ctx: NodeContext<P>) =>
     options.failover === 'same' ? server : (server + 1) % options.servers(ctx).length;
@@ -190,7 +190,7 @@ export function createRetryingClient<P>(
         home === undefined ? getClientIndex(ctx) % servers.length : Math.max(0, servers.indexOf(home));
       return [
         { server, startedCount: 0, pending: null },
-        setTimer<RetryingClientTimer>('pause', ctx.sampleUs(options.thinkTime(ctx.params))),
+        setTimer<RetryingClientTimer>('nextOperation', ctx.sampleUs(options.thinkTime(ctx.params))),
       ];
     },
     onMessage: {
@@ -220,7 +220,7 @@ export function createRetryingClient<P>(
       },
     },
     onTimer: {
-      pause(state, ctx) {
+      nextOperation(state, ctx) {
         const op = ctx.nextId();
         const operation = options.nextOperation(ctx, state.startedCount, op);
         if (!operation) return [state];

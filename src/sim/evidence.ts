@@ -25,15 +25,15 @@ export interface HighlightedReplicaLogs {
   readonly logs: readonly ReplicaLogsAtMoment[];
 }
 
-/** The nodes' logs at one moment, starting at index `first`. */
+/** The nodes' logs at one moment, starting at index `firstIndex`. */
 export interface ReplicaLogsAtMoment {
   readonly title: string;
-  readonly first: number;
-  /** Each row has at most `MAX_VISIBLE_LOG_ENTRIES` cells, and `more` counts the entries after them. */
+  readonly firstIndex: number;
+  /** Each row has at most `MAX_VISIBLE_LOG_ENTRIES` cells, and `hiddenEntryCount` counts the entries after them. */
   readonly rows: readonly {
     readonly node: string;
     readonly cells: readonly ReplicaLogCell[];
-    readonly more: number;
+    readonly hiddenEntryCount: number;
   }[];
 }
 
@@ -44,8 +44,8 @@ export interface ReplicaLogCell {
    * The term or generation in which the entry was written, which sets its color. It is omitted for a gap or
    * an entry replaced by a snapshot.
    */
-  readonly era?: number;
-  readonly marked?: boolean;
+  readonly term?: number;
+  readonly isHighlighted?: boolean;
 }
 
 /** Which node owns which part of the hash space, and the load that results. */

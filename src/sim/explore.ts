@@ -43,10 +43,10 @@ export interface ModelCheckResult {
   /** The length of the longest path explored. */
   readonly depth: number;
   /**
-   * True if every state within the bounds was explored. Otherwise `ended` explains what stopped the search.
+   * True if every state within the bounds was explored. Otherwise `stopReason` explains what stopped the search.
    */
-  readonly whole: boolean;
-  readonly ended: string;
+  readonly isExhaustive: boolean;
+  readonly stopReason: string;
   readonly properties: readonly string[];
   readonly violation?: { readonly property: string; readonly detail: string; readonly runConfig: RunConfig };
 }
@@ -87,7 +87,7 @@ class Explorer {
   readonly #inFlightOffset: number;
   #visited = 0;
   /** Set when the search stops before its queue is empty. */
-  #stop: Pick<ModelCheckResult, 'ended' | 'violation'> | undefined;
+  #stop: Pick<ModelCheckResult, 'stopReason' | 'violation'> | undefined;
 
   constructor(
     scenario: Scenario,
@@ -107,7 +107,7 @@ class Explorer {
       const after = this.#ghosts.applyChange(before, i, undefined, record.state);
       return typeof after === 'number' ? after : before;
     }, this.#ghosts.start);
-    const inFlight = booted.flatMap(({ sent }) => sent).sort((a, b) => a - b);
+    const inFlight = booted.flatMap(({ sentEnvelopeIds }) => sentEnvelopeIds).sort((a, b) => a - b);
     const start = [0, 0, 0, ghost, ...booted.map(({ record }) => record.id), ...inFlight];
     this.#states.reserve(start.length).set(start, StateVectorSet.FIRST);
     this.#states.commit(start.length, NONE, NONE);
@@ -127,14 +127,14 @@ class Explorer {
         nextLevelStart = states.end;
       }
       if (depth < this.#bounds.depth) this.#expand(state);
-      else this.#stop = { ended: `some paths reached the depth limit of ${depth} events` };
+      else this.#stop = { stopReason: `some paths reached the depth limit of ${depth} events` };
     }
     return {
       states: states.size,
       visited: this.#visited,
       depth,
-      whole: !this.#stop,
-      ended: 'every ordering within the bounds was explored',
+      isExhaustive: !this.#stop,
+      stopReason: 'every ordering within the bounds was explored',
       properties: this.#ghosts.properties,
       ...this.#stop,
     };
@@ -180,12 +180,12 @@ class Explorer {
     const ghost = this.#ghosts.applyMove(states.data[state + GHOST]!, move);
     if (typeof ghost !== 'number') {
       const runConfig = { ...this.#runConfig, schedule: this.#buildSchedule(state, moveCode) };
-      this.#stop = { ended: 'a violation was found', violation: { ...ghost, runConfig } };
+      this.#stop = { stopReason: 'a violation was found', violation: { ...ghost, runConfig } };
       return;
     }
-    const { sent } = move;
+    const { sentEnvelopeIds } = move;
     const length = states.length(state);
-    const words = states.reserve(length + sent.length);
+    const words = states.reserve(length + sentEnvelopeIds.length);
     const next = states.end;
     let from = state;
     let to = next;
@@ -195,15 +195,16 @@ class Explorer {
     words[next + RECORDS + move.node] = move.record.id;
     let sentIndex = 0;
     for (; from < state + length; from++) {
-      while (sentIndex < sent.length && sent[sentIndex]! < words[from]!) words[to++] = sent[sentIndex++]!;
+      while (sentIndex < sentEnvelopeIds.length && sentEnvelopeIds[sentIndex]! < words[from]!)
+        words[to++] = sentEnvelopeIds[sentIndex++]!;
       if (from !== deliveredIndex) words[to++] = words[from]!;
     }
-    while (sentIndex < sent.length) words[to++] = sent[sentIndex++]!;
+    while (sentIndex < sentEnvelopeIds.length) words[to++] = sentEnvelopeIds[sentIndex++]!;
     if (!states.commit(to - next, state, moveCode)) return;
     if (states.size % 4096 === 0) this.#onProgress(states.size);
     if (states.size >= this.#bounds.states)
       this.#stop = {
-        ended: `the limit of ${this.#bounds.states} states was reached; raise it to explore further`,
+        stopReason: `the limit of ${this.#bounds.states} states was reached; raise it to explore further`,
       };
   }
 
@@ -215,13 +216,13 @@ class Explorer {
     const moveCodes = [last];
     for (let at = state; at !== StateVectorSet.FIRST; at = this.#states.parent(at))
       moveCodes.push(this.#states.move(at));
-    const { moves } = this.#nodes;
+    const { transitions } = this.#nodes;
     return moveCodes
       .reverse()
       .map((moveCode) =>
         moveCode < 0
-          ? ({ ...moves[~moveCode]!.choice, do: 'repeat' } as ModelCheckStep)
-          : moves[moveCode]!.choice,
+          ? ({ ...transitions[~moveCode]!.step, do: 'repeat' } as ModelCheckStep)
+          : transitions[moveCode]!.step,
       );
   }
 }

@@ -17,7 +17,7 @@ export function generateRandomFaults(
 ): InjectedFault[] {
   const kinds = scenario.faultModel ?? [];
   if (kinds.length === 0) return [];
-  const { actors, until: untilUs } = validateAndResolveRunConfig(scenario, runConfig);
+  const { actors, endUs: untilUs } = validateAndResolveRunConfig(scenario, runConfig);
   const nodeIds = actors.filter((a) => scenario.presentation.lanes.includes(a.role)).map((a) => a.id);
   if (nodeIds.length === 0) return [];
   const random = createRandomStream(seed, 'faults');
@@ -95,16 +95,16 @@ export function minimizeInjectedFaults(
   runConfig: RunConfig,
   property: string,
   maxRuns = 400,
-): { runConfig: RunConfig; tried: number } {
-  let tried = 0;
+): { runConfig: RunConfig; runCount: number } {
+  let runCount = 0;
   const stillFails = (interventions: readonly InjectedFault[]) => {
-    if (tried >= maxRuns) return false;
-    tried++;
+    if (runCount >= maxRuns) return false;
+    runCount++;
     const { verdicts } = simulate(scenario, { ...runConfig, interventions }, { traceLimit: 0 });
     return verdicts.some((v) => v.property === property && !v.holds);
   };
   const interventions = findMinimalFailingSubset(runConfig.interventions, stillFails);
-  return { runConfig: { ...runConfig, interventions }, tried };
+  return { runConfig: { ...runConfig, interventions }, runCount };
 }
 
 /**

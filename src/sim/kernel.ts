@@ -36,9 +36,9 @@ export interface KernelOptions extends TraceRecorderOptions {
   readonly seed: number;
   readonly actors: readonly Actor[];
   readonly network: NetworkConfig;
-  readonly faults: readonly (PlannedFault & { readonly atUs: number; readonly last?: boolean })[];
+  readonly faults: readonly (PlannedFault & { readonly atUs: number; readonly isLastAtInstant?: boolean })[];
   /** The time at which the run ends, in µs. */
-  readonly until: number;
+  readonly endUs: number;
   /** The maximum number of handler calls. A run that reaches it is reported as cut short. */
   readonly stepLimit: number;
   /** Polled every few steps. Returning true aborts the run with a RunAbortedError. */
@@ -59,7 +59,7 @@ export interface RunInspector {
 
 type AnyStep = HandlerResult<unknown, ProtocolMessage, string>;
 type AnyEffect = ProtocolEffect<ProtocolMessage, string>;
-type SaveEffect = Extract<AnyEffect, { do: 'save' }>;
+type SaveEffect = Extract<AnyEffect, { do: 'save-to-disk' }>;
 
 export class SimulationKernel implements LiveSimulationState, NodeHost {
   readonly options: KernelOptions;
@@ -98,7 +98,8 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     this.traffic = this.transport.traffic;
     if (options.schedule) this.firedTimers = 0;
     // An injected fault runs after all other events of its instant, and a planned fault runs before them.
-    for (const fault of options.faults) this.queue.add('fault', fault.atUs, undefined, '', fault, fault.last);
+    for (const fault of options.faults)
+      this.queue.add('fault', fault.atUs, undefined, '', fault, fault.isLastAtInstant);
     options.inspector?.onStart(this);
     for (const node of this.nodes) this.boot(node, undefined);
   }
@@ -129,19 +130,19 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
   run(maxEvents = Number.POSITIVE_INFINITY): boolean {
     if (this.options.schedule) {
       replayModelCheckSchedule(this.options.schedule, this);
-      this.now = this.options.until;
+      this.now = this.options.endUs;
       return true;
     }
-    const { until, stepLimit } = this.options;
+    const { endUs, stepLimit } = this.options;
     const queue = this.queue;
     this.#watchdog ??= new SimulationProgressWatchdog(this.nodes, this.options);
     const watchdog = this.#watchdog;
     for (let processed = 0; ; processed++) {
       if (processed >= maxEvents) return false;
       const next = queue.peek();
-      if (next === undefined || next.at > until) break;
+      if (next === undefined || next.at > endUs) break;
       if (this.steps >= stepLimit) {
-        this.recorder.cut = `the run was stopped after ${formatThousands(stepLimit)} steps, at ${formatVirtualDuration(this.now)} of ${formatVirtualDuration(until)}`;
+        this.recorder.truncationReason = `the run was stopped after ${formatThousands(stepLimit)} steps, at ${formatVirtualDuration(this.now)} of ${formatVirtualDuration(endUs)}`;
         return true;
       }
       if (this.steps >= watchdog.nextCheckStep) watchdog.check(this.now);
@@ -150,7 +151,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
       this.now = next.at;
       this.dispatch(next);
     }
-    this.now = until;
+    this.now = endUs;
     return true;
   }
 
@@ -178,7 +179,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
       case 'disk':
         if (next.epoch !== node!.epoch) return;
         node!.disk = (next.data as DiskWrite).disk;
-        this.#performEffects(node!, (next.data as DiskWrite).rest, 0);
+        this.#performEffects(node!, (next.data as DiskWrite).waitingEffects, 0);
         return;
       case 'fault':
         injectFault(next, this);
@@ -242,23 +243,23 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
         case 'send':
           this.transport.send(node, effect);
           break;
-        case 'set': {
+        case 'set-timer': {
           const running = node.timers.get(effect.timer);
           if (running) running.isCanceled = true;
-          const at = this.now + node.toVirtualDurationUs(effect.us);
+          const at = this.now + node.toVirtualDurationUs(effect.durationUs);
           node.timers.set(effect.timer, this.queue.add('timer', at, node, effect.timer, effect.data));
           break;
         }
-        case 'later':
+        case 'schedule-timer':
           this.queue.add(
             'timer',
-            this.now + node.toVirtualDurationUs(effect.us),
+            this.now + node.toVirtualDurationUs(effect.durationUs),
             node,
             effect.timer,
             effect.data,
           );
           break;
-        case 'cancel': {
+        case 'cancel-timer': {
           const running = node.timers.get(effect.timer);
           if (running) {
             running.isCanceled = true;
@@ -266,7 +267,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
           }
           break;
         }
-        case 'save': {
+        case 'save-to-disk': {
           const doneAtUs = this.#reserveDisk(node, effect);
           if (doneAtUs === this.now) {
             node.disk = effect.disk;
@@ -276,8 +277,9 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
           // could overtake them, and an older image would end up on the disk.
           let write = this.#queueWrite(node, effect, doneAtUs);
           for (const later of effects.slice(i + 1))
-            if (later.do === 'save') write = this.#queueWrite(node, later, this.#reserveDisk(node, later));
-            else write.rest.push(later);
+            if (later.do === 'save-to-disk')
+              write = this.#queueWrite(node, later, this.#reserveDisk(node, later));
+            else write.waitingEffects.push(later);
           return;
         }
         default:
@@ -287,20 +289,20 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
   }
 
   /** Returns when the write will be complete. A disk performs one write at a time. */
-  #reserveDisk(node: SimulatedNode, { disk, us }: SaveEffect): number {
+  #reserveDisk(node: SimulatedNode, { disk, durationUs }: SaveEffect): number {
     // Saving an image that is already written or being written only waits for that write.
     const isAlreadyWritten = disk === node.latestDiskImage;
     node.latestDiskImage = disk;
     const writeUs =
       this.firedTimers === undefined && !isAlreadyWritten
-        ? (us ?? (node.diskLatency ? node.sampleUs(node.diskLatency) : 0))
+        ? (durationUs ?? (node.diskLatency ? node.sampleUs(node.diskLatency) : 0))
         : 0;
     node.diskFreeAtUs = Math.max(this.now, node.diskFreeAtUs) + Math.max(0, Math.round(writeUs));
     return node.diskFreeAtUs;
   }
 
   #queueWrite(node: SimulatedNode, { disk }: SaveEffect, doneAtUs: number): DiskWrite {
-    const write: DiskWrite = { disk, rest: [] };
+    const write: DiskWrite = { disk, waitingEffects: [] };
     this.queue.add('disk', doneAtUs, node, '', write);
     return write;
   }
@@ -318,5 +320,5 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
 interface DiskWrite {
   readonly disk: unknown;
   /** The effects that wait for this write. */
-  readonly rest: AnyEffect[];
+  readonly waitingEffects: AnyEffect[];
 }

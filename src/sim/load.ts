@@ -128,8 +128,8 @@ export function flushPercentileSamples(histogram: LatencyHistogram): SampleEffec
 
 /** The chart series for the p50 and p99 samples. */
 export const PERCENTILE_SERIES: MetricChartDefinition['series'] = [
-  { name: 'p50', legend: 'p50', tone: 'good', as: 'line' },
-  { name: 'p99', legend: 'p99', tone: 'warning', as: 'line' },
+  { name: 'p50', legend: 'p50', tone: 'good', chartType: 'line' },
+  { name: 'p99', legend: 'p99', tone: 'warning', chartType: 'line' },
 ];
 
 /** Percentiles are accurate only to 1%, so more digits would be meaningless. */

@@ -56,7 +56,7 @@ export function simulateSeeds(
   for (let i = 0; i < runs; i++) {
     const seed = runConfig.seed + i;
     const run = simulate(scenario, { ...runConfig, seed }, { ...options, traceLimit: 0 });
-    if (run.cut !== undefined) stopped++;
+    if (run.truncationReason !== undefined) stopped++;
     for (const { property, kind, holds, detail, isGuaranteed } of run.verdicts) {
       let tally = tallies.get(property);
       if (!tally) {
@@ -67,7 +67,7 @@ export function simulateSeeds(
       if (holds) continue;
       if (tally.count++ === 0) Object.assign(tally, { holds: false, detail, seed });
     }
-    for (const [property, wasSeen] of Object.entries(run.seen)) {
+    for (const [property, wasSeen] of Object.entries(run.observedProperties)) {
       let tally = tallies.get(property);
       if (!tally) {
         const detail = scenario.properties[property]?.description ?? '';

@@ -14,7 +14,7 @@ export const formatAllChecksPassed = (count: number): string =>
 
 /** Returns the first of the scenario's warnings that applies to the run, such as `requests throttled`. */
 export const findRunWarning = ({ scenario, metrics }: SimulationRun): string | undefined =>
-  scenario.warnings?.find(({ metric, above = 0 }) => (metrics[metric] ?? 0) > above)?.text;
+  scenario.warnings?.find(({ metric, threshold = 0 }) => (metrics[metric] ?? 0) > threshold)?.text;
 
 /** Returns whether an operation failed or timed out, or a node entered a state that is drawn as a failure. */
 export const hasVisibleFailure = ({ events, scenario }: SimulationRun): boolean =>

@@ -64,7 +64,7 @@ export class PlaybackRecorder implements RunInspector {
   }
 
   onSend(id: number, message: ProtocolMessage): void {
-    if (this.#remainingBodyValues <= 0 || this.#kernel?.recorder.cut !== undefined) return;
+    if (this.#remainingBodyValues <= 0 || this.#kernel?.recorder.truncationReason !== undefined) return;
     const budget = { values: BODY_LIMITS.valuesPerMessage };
     this.#messageBodies[id] = copyAsJson(message, budget, 0);
     this.#remainingBodyValues -= BODY_LIMITS.valuesPerMessage - budget.values;
@@ -77,7 +77,7 @@ export class PlaybackRecorder implements RunInspector {
     if (now < this.#nextSampleUs) return;
     this.#describePendingNodes();
     if (steps > EXACT_LIMITS.steps || this.#snapshotCount > EXACT_LIMITS.snapshots)
-      this.#nextSampleUs = now + options.until / SAMPLE_COUNT;
+      this.#nextSampleUs = now + options.endUs / SAMPLE_COUNT;
   }
 
   /** Returns the playback of a run that ended normally. */
@@ -117,11 +117,11 @@ export class PlaybackRecorder implements RunInspector {
       durationUs: at,
       events: [...recorder.events, ...notes.map((note) => ({ at, kind: 'note' as const, ...note }))],
       verdicts: [],
-      seen: {},
+      observedProperties: {},
       metrics: {},
       actors,
       steps,
-      ...(recorder.cut !== undefined && { cut: recorder.cut }),
+      ...(recorder.truncationReason !== undefined && { truncationReason: recorder.truncationReason }),
     };
     const playback = this.#assemble(run, summarizeRun(run));
     return { ...playback, keyMoments: [...playback.keyMoments, { at, kind: 'violation', text: failure }] };
@@ -177,7 +177,7 @@ export class PlaybackRecorder implements RunInspector {
   #assemble(run: SimulationRun, summary: RunSummary): Playback {
     this.#describePendingNodes();
     const { scenario, runConfig, params, events } = run;
-    const { lanes, states, messages, tracks = [] } = scenario.presentation;
+    const { lanes, states, messages, charts = [] } = scenario.presentation;
     // A run that follows the model checker's schedule has no clock, so a fault cannot be placed in it.
     const listAllowedFaults = (faults: readonly FaultName[], nodes?: readonly string[]) =>
       runConfig.schedule ? [] : faults.filter((fault) => !scenario.rejectFault?.(params, { fault, nodes }));
@@ -207,21 +207,21 @@ export class PlaybackRecorder implements RunInspector {
       events,
       messageBodies: this.#messageBodies,
       logEntries: this.#logEntries,
-      steps: summary.moments,
+      steps: summary.stepIndexes,
       keyMoments: listKeyMoments(run, summary),
       verdicts: run.verdicts,
       ...(summary.warning !== undefined && { warning: summary.warning }),
       metrics: summary.metrics.filter(({ value }) => Number.isFinite(value)),
-      charts: tracks.flatMap((track) => buildChart(track, run)),
+      charts: charts.flatMap((track) => buildChart(track, run)),
       networkFaults: events.some(({ kind }) => kind === 'send') ? listAllowedFaults(NETWORK_FAULTS) : [],
-      ...(run.cut !== undefined && { cut: run.cut }),
+      ...(run.truncationReason !== undefined && { truncationReason: run.truncationReason }),
     };
   }
 }
 
-function listKeyMoments(run: SimulationRun, { turningPoints }: RunSummary): KeyMoment[] {
+function listKeyMoments(run: SimulationRun, { keyEventIndexes }: RunSummary): KeyMoment[] {
   const narrator = new TraceNarrator(run);
-  const changes = turningPoints.flatMap((eventIndex): KeyMoment[] => {
+  const changes = keyEventIndexes.flatMap((eventIndex): KeyMoment[] => {
     const event = run.events[eventIndex];
     if (event?.kind !== 'fault' && event?.kind !== 'state') return [];
     return [{ at: event.at, eventIndex, kind: event.kind, text: narrator.describe(event) }];
@@ -246,10 +246,10 @@ function listKeyMoments(run: SimulationRun, { turningPoints }: RunSummary): KeyM
 /** Returns no chart if the run has no data for it. */
 function buildChart(track: MetricChartDefinition, { events, params }: SimulationRun): PlaybackChart[] {
   const series = track.series
-    .map(({ name, legend, tone, as = 'line', states }) => ({
+    .map(({ name, legend, tone, chartType = 'line', states }) => ({
       legend,
       tone,
-      as,
+      chartType,
       points: states
         ? countNodesInStates(events, states)
         : events.flatMap((event) =>

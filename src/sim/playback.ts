@@ -55,7 +55,7 @@ export interface Playback {
   /** The faults that can be injected into the network. A node's own are in `PlaybackNode.faults`. */
   readonly networkFaults: readonly FaultName[];
   /** The reason that the run or its trace was cut short. */
-  readonly cut?: string;
+  readonly truncationReason?: string;
 }
 
 export interface PlaybackNode {
@@ -101,7 +101,7 @@ export interface PlaybackChart {
   readonly series: readonly {
     readonly legend: string;
     readonly tone: StateStyle;
-    readonly as: 'line' | 'area' | 'step';
+    readonly chartType: 'line' | 'area' | 'step';
     readonly points: readonly (readonly [at: number, value: number])[];
   }[];
   readonly limit?: { readonly legend: string; readonly value: number };

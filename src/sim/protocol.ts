@@ -114,19 +114,19 @@ export type ProtocolEffect<M extends ProtocolMessage = ProtocolMessage, T extend
       readonly eventData: TraceEventData | undefined;
     }
   /**
-   * Starts or restarts the named timer, of which only one runs at a time. `us` is measured on the node's own
+   * Starts or restarts the named timer, of which only one runs at a time. `durationUs` is measured on the node's own
    * clock.
    */
-  | { readonly do: 'set'; readonly timer: T; readonly us: number; readonly data: unknown }
+  | { readonly do: 'set-timer'; readonly timer: T; readonly durationUs: number; readonly data: unknown }
   /** Schedules an independent firing of the timer's handler, which cannot be replaced or canceled. */
-  | { readonly do: 'later'; readonly timer: T; readonly us: number; readonly data: unknown }
-  | { readonly do: 'cancel'; readonly timer: T }
+  | { readonly do: 'schedule-timer'; readonly timer: T; readonly durationUs: number; readonly data: unknown }
+  | { readonly do: 'cancel-timer'; readonly timer: T }
   /**
    * Writes to disk. Later effects in the list wait for the write, and a crash before it completes loses both.
    */
-  | { readonly do: 'save'; readonly disk: unknown; readonly us: number | undefined }
+  | { readonly do: 'save-to-disk'; readonly disk: unknown; readonly durationUs: number | undefined }
   | {
-      readonly do: 'become';
+      readonly do: 'set-state-label';
       readonly state: string;
       readonly detail: string;
       readonly eventData: TraceEventData | undefined;
@@ -169,9 +169,9 @@ export const setTimer = <T extends string>(
   durationUs: number,
   data?: unknown,
 ): ProtocolEffect<never, T> => ({
-  do: 'set',
+  do: 'set-timer',
   timer,
-  us: durationUs,
+  durationUs,
   data,
 });
 /** Schedules an extra firing of a timer. Unlike `setTimer`, it replaces nothing and cannot be canceled. */
@@ -180,13 +180,13 @@ export const scheduleUncancelableTimer = <T extends string>(
   durationUs: number,
   data?: unknown,
 ): ProtocolEffect<never, T> => ({
-  do: 'later',
+  do: 'schedule-timer',
   timer,
-  us: durationUs,
+  durationUs,
   data,
 });
 export const cancelTimer = <T extends string>(timer: T): ProtocolEffect<never, T> => ({
-  do: 'cancel',
+  do: 'cancel-timer',
   timer,
 });
 /**
@@ -195,9 +195,9 @@ export const cancelTimer = <T extends string>(timer: T): ProtocolEffect<never, T
  * reply.
  */
 export const saveToDisk = (disk: unknown, durationUs?: number): ProtocolEffect<never, never> => ({
-  do: 'save',
+  do: 'save-to-disk',
   disk,
-  us: durationUs,
+  durationUs,
 });
 /**
  * Labels the node's bar in the diagram, such as `leader` with the detail `term 3`. If code needs the detail,
@@ -208,7 +208,7 @@ export const setStateLabel = (
   detail = '',
   eventData?: TraceEventData,
 ): ProtocolEffect<never, never> => ({
-  do: 'become',
+  do: 'set-state-label',
   state,
   detail,
   eventData,

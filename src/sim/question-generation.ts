@@ -21,7 +21,11 @@ export interface GeneratedQuestion {
   readonly moment?: { readonly runConfig: RunConfig; readonly until?: number };
   readonly prompt: string;
   /** Exactly one choice is correct, and the order is random. The list is empty for a numeric question. */
-  readonly choices: readonly { readonly text: string; readonly right: boolean; readonly why: string }[];
+  readonly choices: readonly {
+    readonly text: string;
+    readonly isCorrect: boolean;
+    readonly explanation: string;
+  }[];
   /** The numeric answer in the question bank's format, such as `287 ms ± 10`. */
   readonly answer?: string;
   readonly explanation: string;

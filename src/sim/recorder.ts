@@ -14,7 +14,7 @@ export interface AttachedPropertyMonitor {
 
 export interface TraceRecorderOptions {
   readonly scenario: Scenario;
-  readonly watchers: readonly AttachedPropertyMonitor[];
+  readonly monitors: readonly AttachedPropertyMonitor[];
   /**
    * The maximum number of trace events to store, or 0 for none. Operation events have a separate allowance of
    * the same size.
@@ -23,7 +23,10 @@ export interface TraceRecorderOptions {
 }
 
 /** The effects that only feed the trace and the history, without changing the run. */
-type TraceEffect = Extract<ProtocolEffect, { do: 'become' | 'note' | 'sample' | 'invoke' | 'return' }>;
+type TraceEffect = Extract<
+  ProtocolEffect,
+  { do: 'set-state-label' | 'note' | 'sample' | 'invoke' | 'return' }
+>;
 
 /** Stores a run's trace and passes every event and state change to its monitors. */
 export class TraceRecorder {
@@ -31,7 +34,7 @@ export class TraceRecorder {
   /** Whether the trace or a monitor needs each kind of event. Other kinds need not be constructed. */
   readonly isNeeded: Readonly<Record<EventKind, boolean>>;
   /** The reason that the run or its trace was cut short. */
-  cut: string | undefined;
+  truncationReason: string | undefined;
   readonly #world: LiveSimulationState;
   readonly #options: TraceRecorderOptions;
   #stateWatchers: AttachedPropertyMonitor[];
@@ -41,9 +44,9 @@ export class TraceRecorder {
   constructor(world: LiveSimulationState, options: TraceRecorderOptions) {
     this.#world = world;
     this.#options = options;
-    this.#stateWatchers = options.watchers.filter((w) => w.monitor.changed);
+    this.#stateWatchers = options.monitors.filter((w) => w.monitor.changed);
     const getListeners = (kind: EventKind) =>
-      options.watchers.filter((w) => w.monitor.event && (w.monitor.eventKinds?.includes(kind) ?? true));
+      options.monitors.filter((w) => w.monitor.event && (w.monitor.eventKinds?.includes(kind) ?? true));
     this.#listeners = mapEventKinds(getListeners);
     this.isNeeded = mapEventKinds((kind) => options.traceLimit > 0 || this.#listeners[kind].length > 0);
   }
@@ -78,7 +81,7 @@ export class TraceRecorder {
       }
     } else if (this.events.length - this.#operationEventCount < limit) this.events.push(event);
     else if (limit > 0)
-      this.cut ??= `the trace was truncated after ${formatThousands(limit)} events, at ${formatVirtualDuration(this.#world.now)}, but the checks covered the whole run`;
+      this.truncationReason ??= `the trace was truncated after ${formatThousands(limit)} events, at ${formatVirtualDuration(this.#world.now)}, but the checks covered the whole run`;
     for (const watcher of this.#listeners[event.kind]) {
       if (watcher.violation !== undefined) continue;
       // biome-ignore lint/style/noNonNullAssertion: Only monitors that define `event` are listeners.
@@ -90,7 +93,7 @@ export class TraceRecorder {
   recordEffect(node: string, effect: TraceEffect): void {
     const at = this.#world.now;
     switch (effect.do) {
-      case 'become':
+      case 'set-state-label':
         if (this.isNeeded.state)
           this.emit({
             at,

@@ -139,8 +139,8 @@ export interface PreparedRun {
   readonly scenario: Scenario;
   readonly params: ParamValues<AnyParamDefinitions>;
   readonly actors: readonly Actor[];
-  readonly faults: readonly (PlannedFault & { readonly atUs: number; readonly last?: boolean })[];
-  readonly until: number;
+  readonly faults: readonly (PlannedFault & { readonly atUs: number; readonly isLastAtInstant?: boolean })[];
+  readonly endUs: number;
 }
 
 /**
@@ -170,7 +170,7 @@ export function validateAndResolveRunConfig(
   const contradiction = scenario.validateParams?.(params);
   if (contradiction !== undefined) throw new InvalidInputError(contradiction);
   const actors = scenario.actors(params);
-  const until = runConfig.schedule
+  const endUs = runConfig.schedule
     ? (runConfig.schedule.length + 2) * MODEL_CHECK_STEP_SPACING_US
     : Math.round(scenario.durationMs(params) * 1000);
   const planned = runConfig.schedule
@@ -192,10 +192,10 @@ export function validateAndResolveRunConfig(
     scenario,
     params,
     actors,
-    until,
+    endUs,
     faults: [
       ...planned.map((fault) => ({ ...fault, atUs: Math.round(fault.at * 1000) })),
-      ...runConfig.interventions.map((fault) => ({ ...fault, at: fault.atUs / 1000, last: true })),
+      ...runConfig.interventions.map((fault) => ({ ...fault, at: fault.atUs / 1000, isLastAtInstant: true })),
     ],
   };
 }

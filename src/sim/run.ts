@@ -61,21 +61,21 @@ export function simulate(
 }
 
 /**
- * Works like `simulate` but yields after every `stride` events, so that several runs can be interleaved.
- * Without a stride, it never yields.
+ * Works like `simulate` but yields after every `eventsPerYield` events, so that several runs can be interleaved.
+ * Without it, it never yields.
  */
 export function* simulateIncrementally(
   scenario: Scenario,
   requestedConfig: RunConfig,
-  options: SimulationOptions & { readonly stride?: number },
+  options: SimulationOptions & { readonly eventsPerYield?: number },
 ): Generator<undefined, SimulationRun> {
   const runConfig = resolveConfigAliases(scenario, requestedConfig);
-  const { params, actors, faults, until } = validateAndResolveRunConfig(scenario, runConfig, options);
+  const { params, actors, faults, endUs } = validateAndResolveRunConfig(scenario, runConfig, options);
   const properties = createPropertyMonitors(scenario, params);
   const collector: MetricsCollector | undefined = scenario.createMetricsCollector?.(params);
-  const watchers: AttachedPropertyMonitor[] = [...properties];
-  if (collector?.changed || collector?.event) watchers.push({ monitor: collector, violation: undefined });
-  if (options.observer) watchers.push({ monitor: options.observer, violation: undefined });
+  const monitors: AttachedPropertyMonitor[] = [...properties];
+  if (collector?.changed || collector?.event) monitors.push({ monitor: collector, violation: undefined });
+  if (options.observer) monitors.push({ monitor: options.observer, violation: undefined });
   const kernel = new SimulationKernel({
     scenario,
     roles: { ...scenario.roles, ...getMutant(scenario, runConfig.mutant)?.roles },
@@ -84,30 +84,30 @@ export function* simulateIncrementally(
     actors,
     network: scenario.network?.(params) ?? { latency: MINIMAL_LATENCY },
     faults,
-    watchers,
-    until,
+    monitors,
+    endUs,
     stepLimit: options.stepLimit ?? DEFAULT_STEP_LIMIT,
     shouldAbort: options.shouldAbort,
     inspector: options.inspector,
     traceLimit: options.traceLimit ?? DEFAULT_TRACE_LIMIT,
     ...(runConfig.schedule && { schedule: runConfig.schedule }),
   });
-  while (!kernel.run(options.stride)) yield;
-  const { events, cut } = kernel.recorder;
+  while (!kernel.run(options.eventsPerYield)) yield;
+  const { events, truncationReason } = kernel.recorder;
   const isComplete = kernel.steps < (options.stepLimit ?? DEFAULT_STEP_LIMIT);
   const suggestedSetting = isComplete
     ? undefined
-    : suggestSettingToShortenRun(scenario, params, kernel.now / until);
+    : suggestSettingToShortenRun(scenario, params, kernel.now / endUs);
   // A preset that runs a mutant exists to demonstrate the violation.
   const isMutantPreset =
     runConfig.mutant !== undefined && runConfig.mutant === getPreset(scenario, runConfig.preset).mutant;
   const verdicts: PropertyVerdict[] = [];
-  const seen: Record<string, boolean> = {};
+  const observedProperties: Record<string, boolean> = {};
   for (const { name, property, monitor, ...watched } of properties) {
     const text = watched.violation === undefined ? monitor.end?.(kernel) : undefined;
     const violation = text === undefined ? watched.violation : { text, at: kernel.now };
     const ops = violation && monitor.getCounterexample?.();
-    if (property.kind === 'sometimes') seen[name] = violation !== undefined;
+    if (property.kind === 'sometimes') observedProperties[name] = violation !== undefined;
     // Liveness cannot be checked on a run that stopped early.
     else if (property.kind === 'always' || (isComplete && !runConfig.schedule))
       verdicts.push({
@@ -127,10 +127,12 @@ export function* simulateIncrementally(
     durationUs: kernel.now,
     events,
     verdicts,
-    seen,
+    observedProperties,
     metrics: normalizeMetrics(scenario, collector?.end(kernel) ?? {}),
     actors,
-    ...(cut !== undefined && { cut: suggestedSetting ? `${cut}; try ${suggestedSetting}` : cut }),
+    ...(truncationReason !== undefined && {
+      truncationReason: suggestedSetting ? `${truncationReason}; try ${suggestedSetting}` : truncationReason,
+    }),
     steps: kernel.steps,
   });
 }

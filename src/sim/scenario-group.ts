@@ -22,7 +22,7 @@ export interface ScenarioVariant<P extends AnyParamDefinitions = AnyParamDefinit
   > {
   createMetricsCollector(params: ParamValues<P>): MetricsCollector<S>;
   /** The parameter values that select this variant. */
-  readonly when: { readonly [K in keyof P]?: string };
+  readonly selectedBy: { readonly [K in keyof P]?: string };
 }
 
 type GroupInfo = Pick<
@@ -50,8 +50,8 @@ export function mergeVariantsIntoScenario(info: GroupInfo, variants: readonly Sc
     isSame?: (a: T, b: T) => boolean,
   ) => mergeRecords(`${info.id}: ${label}`, variants.map(getField), isSame);
   const selectVariant = (params: ParamValues<AnyParamDefinitions>): ScenarioVariant => {
-    const found = variants.find(({ when }) =>
-      Object.entries(when).every(([option, value]) => params[option] === value),
+    const found = variants.find(({ selectedBy }) =>
+      Object.entries(selectedBy).every(([option, value]) => params[option] === value),
     );
     if (found) return found;
     throw new Error(
@@ -63,7 +63,7 @@ export function mergeVariantsIntoScenario(info: GroupInfo, variants: readonly Sc
     params: mergeField('parameter', (variant) => variant.params),
     listActiveParams: (params) => [
       ...new Set([
-        ...variants.flatMap(({ when }) => Object.keys(when)),
+        ...variants.flatMap(({ selectedBy }) => Object.keys(selectedBy)),
         ...Object.keys(selectVariant(params).params),
       ]),
     ],
@@ -88,7 +88,7 @@ export function mergeVariantsIntoScenario(info: GroupInfo, variants: readonly Sc
       lanes: mergeOrderedLists(variants.map((variant) => variant.presentation.lanes)),
       states: mergeField('state', (variant) => variant.presentation.states, isSameJson),
       messages: mergeField('message', (variant) => variant.presentation.messages, isSameJson),
-      tracks: [...new Set(variants.flatMap((variant) => variant.presentation.tracks ?? []))],
+      charts: [...new Set(variants.flatMap((variant) => variant.presentation.charts ?? []))],
       headline: (run) => selectVariant(run.params).presentation.headline(run),
       headlineChecks: (run) => selectVariant(run.params).presentation.headlineChecks?.(run),
       span: (run) => selectVariant(run.params).presentation.span?.(run),
@@ -104,11 +104,11 @@ export function mergeVariantsIntoScenario(info: GroupInfo, variants: readonly Sc
 }
 
 /** Returns the variant's presets, each with the parameter values that select the variant. */
-const getVariantPresets = ({ presets, when }: ScenarioVariant): Scenario['presets'] =>
+const getVariantPresets = ({ presets, selectedBy }: ScenarioVariant): Scenario['presets'] =>
   Object.fromEntries(
     Object.entries(presets).map(([name, preset]) => [
       name,
-      { ...preset, settings: { ...when, ...preset.settings } },
+      { ...preset, settings: { ...selectedBy, ...preset.settings } },
     ]),
   );
 

@@ -189,7 +189,7 @@ export interface MetricDefinition {
 interface RunWarning {
   readonly metric: string;
   /** The warning applies if the metric exceeds this value. The default is 0. */
-  readonly above?: number;
+  readonly threshold?: number;
   /** A short lowercase phrase, such as `requests throttled`. */
   readonly text: string;
 }
@@ -227,7 +227,7 @@ export interface ScenarioDisplayConfig<P> {
    */
   readonly messages: Readonly<Record<string, { style: MessageStyle; legend: string; noun?: string }>>;
   /** The charts of `sample` events, drawn below the lanes. */
-  readonly tracks?: readonly MetricChartDefinition[];
+  readonly charts?: readonly MetricChartDefinition[];
   /** Lists the nodes' actions as a table, which is drawn below the lanes. */
   transcript?(run: SimulationRun<P>): Transcript;
   /** Summarizes the run in about 60 characters or fewer, such as `The majority elects a new leader`. */
@@ -258,7 +258,7 @@ export interface MetricChartDefinition {
     readonly name: string;
     readonly legend: string;
     readonly tone: StateStyle;
-    readonly as?: 'line' | 'area' | 'step';
+    readonly chartType?: 'line' | 'area' | 'step';
     /** If set, the series counts the nodes in any of these states instead of plotting samples. */
     readonly states?: readonly string[];
   }[];
@@ -281,7 +281,11 @@ export interface QuestionGenerator<P> {
         /** The run is shown up to and including this time (µs) before the question is asked. */
         readonly until: number;
         readonly prompt: string;
-        readonly choices: readonly { readonly text: string; readonly right: boolean; readonly why: string }[];
+        readonly choices: readonly {
+          readonly text: string;
+          readonly isCorrect: boolean;
+          readonly explanation: string;
+        }[];
         readonly explanation: string;
       }
     | undefined;
@@ -395,11 +399,11 @@ export interface SimulationRun<P = any> {
   readonly events: readonly TraceEvent[];
   readonly verdicts: readonly PropertyVerdict[];
   /** Whether each `sometimes` property was observed. */
-  readonly seen: Readonly<Record<string, boolean>>;
+  readonly observedProperties: Readonly<Record<string, boolean>>;
   readonly metrics: Readonly<Record<string, number>>;
   readonly actors: readonly Actor[];
   /** The reason that the run or its trace was cut short, or undefined if it was not. */
-  readonly cut?: string;
+  readonly truncationReason?: string;
   readonly steps: number;
   readonly evidence?: HeadlineEvidence;
 }

@@ -30,9 +30,9 @@ export interface RunSummary {
   /** The number of events in the trace. */
   readonly events: number;
   /** The indexes of the events that a reader steps through, in order. */
-  readonly moments: readonly number[];
+  readonly stepIndexes: readonly number[];
   /** The indexes of the events worth jumping to: state changes, faults, and violations. */
-  readonly turningPoints: readonly number[];
+  readonly keyEventIndexes: readonly number[];
   /**
    * The highlighted event, with its description, its time, and the faults that could be injected after it.
    */
@@ -42,7 +42,7 @@ export interface RunSummary {
     readonly text: string;
     readonly faultOptions: readonly FaultOption[];
   };
-  readonly cut?: string;
+  readonly truncationReason?: string;
 }
 
 export interface MetricValue {
@@ -60,8 +60,8 @@ export function summarizeRun(
 ): RunSummary {
   const narrator = new TraceNarrator(run);
   const storyIndexes: number[] = [];
-  const moments: number[] = [];
-  const turningPoints: number[] = [];
+  const stepIndexes: number[] = [];
+  const keyEventIndexes: number[] = [];
   const violationTimes = new Set(
     run.verdicts.flatMap(({ holds, at }) => (holds || at === undefined ? [] : [at])),
   );
@@ -83,14 +83,14 @@ export function summarizeRun(
     if (narrator.isStoryEvent(event)) storyIndexes.push(i);
     // Initial states are neither steps nor turning points.
     if (isRepeatedState(event) || (event.kind === 'state' && event.at === 0)) return;
-    if (narrator.isStepEvent(event)) moments.push(i);
-    if (event.kind === 'fault' || event.kind === 'state') turningPoints.push(i);
-    else if (violationTimes.has(event.at) && event.kind !== 'sample') turningPoints.push(i);
+    if (narrator.isStepEvent(event)) stepIndexes.push(i);
+    if (event.kind === 'fault' || event.kind === 'state') keyEventIndexes.push(i);
+    else if (violationTimes.has(event.at) && event.kind !== 'sample') keyEventIndexes.push(i);
   });
   const story = storyIndexes
     .map((i) => getElementOrThrow(run.events, i))
     .map((event) => `${formatVirtualTime(event.at)}  ${narrator.describe(event)}`);
-  const violationIndex = findViolationIndex(run, [...storyIndexes, ...moments]);
+  const violationIndex = findViolationIndex(run, [...storyIndexes, ...stepIndexes]);
   const { from, to } = run.scenario.presentation.window?.(run) ?? { from: 0, to: run.durationUs };
   const warning = findRunWarning(run);
   const selectedEvent = options.step === undefined ? undefined : run.events[options.step];
@@ -114,8 +114,8 @@ export function summarizeRun(
     storyEventIndexes: storyIndexes,
     drawnRange: [run.events.findIndex((e) => e.at >= from), run.events.findLastIndex((e) => e.at <= to)],
     ...(violationIndex !== undefined && { violationIndex }),
-    moments,
-    turningPoints,
+    stepIndexes,
+    keyEventIndexes,
     ...(options.step !== undefined &&
       selectedEvent && {
         step: {
@@ -125,7 +125,7 @@ export function summarizeRun(
           faultOptions: listInjectableFaults(run, selectedEvent.at),
         },
       }),
-    ...(run.cut !== undefined && { cut: run.cut }),
+    ...(run.truncationReason !== undefined && { truncationReason: run.truncationReason }),
   };
 }
 

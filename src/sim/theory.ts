@@ -26,9 +26,9 @@ export function computeErlangC(load: number, servers: number): number {
 
 export interface MmckQueueStats {
   /** The fraction of calls rejected because the system is full. */
-  readonly rejected: number;
+  readonly rejectedShare: number;
   /** The fraction of all calls that wait before being served. */
-  readonly waited: number;
+  readonly waitedShare: number;
   /** The mean number of calls waiting or in service. */
   readonly meanInSystem: number;
   /** The mean wait of an accepted call, in seconds. */
@@ -66,11 +66,11 @@ export function solveMmckQueue(
       weight = 1;
     }
   }
-  const rejected = weight / total;
-  const accepted = rate * (1 - rejected);
+  const rejectedShare = weight / total;
+  const accepted = rate * (1 - rejectedShare);
   return {
-    rejected,
-    waited: waits / total,
+    rejectedShare,
+    waitedShare: waits / total,
     meanInSystem: inSystem / total,
     meanWait: accepted > 0 ? queued / total / accepted : 0,
   };

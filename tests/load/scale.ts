@@ -224,7 +224,7 @@ function formatReport(units: UnitCosts): string {
       ['Component', 'Price and date checked', 'Usage', '$'],
       lines.map((l) => [
         l.component,
-        `[${l.what}](${l.url}), ${l.on}`,
+        `[${l.description}](${l.url}), ${l.accessedOn}`,
         `${formatValue(l.quantity)} ${l.unit} × $${l.price}`,
         formatValue(l.dollars),
       ]),

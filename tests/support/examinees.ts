@@ -33,7 +33,7 @@ export const generateStubQuestion: GenerateQuestionFunction = async (_scenario, 
   prompt: `What happens next in ${id}?`,
   explanation: '',
   sources: [],
-  choices: [0, 1, 2, 3].map((i) => ({ text: `Outcome ${i}`, right: i === seed % 4, why: '' })),
+  choices: [0, 1, 2, 3].map((i) => ({ text: `Outcome ${i}`, isCorrect: i === seed % 4, explanation: '' })),
 });
 
 /** Sets up the exam with the real question bank and a clock that the test controls. */

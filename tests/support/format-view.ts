@@ -59,7 +59,7 @@ function addRunSections(view: RunDiagramView, addSection: AddSection): void {
     'faults',
     view.faults.map(
       (f) =>
-        `${formatSpan(f.from, f.to)} ${f.labels.join(' / ')}${f.lanes ? ` on ${f.lanes.map(getLaneName).join(' ')}` : ''}${f.cuts.map((lane) => ` | above ${getLaneName(lane)}`).join('')}`,
+        `${formatSpan(f.from, f.to)} ${f.labels.join(' / ')}${f.lanes ? ` on ${f.lanes.map(getLaneName).join(' ')}` : ''}${f.partitionBoundaries.map((lane) => ` | above ${getLaneName(lane)}`).join('')}`,
     ),
   );
   addSection('measured', view.span ? [`${formatSpan(view.span.from, view.span.to)} ${view.span.label}`] : []);
@@ -79,8 +79,8 @@ function addRunSections(view: RunDiagramView, addSection: AddSection): void {
   addSection(
     'messages',
     view.messages.map((m) => {
-      const fate = { arrived: '', lost: ` × ${m.reach}`, open: ` … ${m.reach}` }[m.fate];
-      return `${formatSpan(m.sent, m.ended)} ${getLaneName(m.from)} → ${getLaneName(m.to)}  ${m.ink}: ${[m.name, m.label].filter(Boolean).join(' ')}${fate}`;
+      const fate = { arrived: '', lost: ` × ${m.traveledShare}`, open: ` … ${m.traveledShare}` }[m.outcome];
+      return `${formatSpan(m.sentAt, m.endedAt)} ${getLaneName(m.from)} → ${getLaneName(m.to)}  ${m.style}: ${[m.name, m.label].filter(Boolean).join(' ')}${fate}`;
     }),
   );
   addSection(
@@ -88,18 +88,18 @@ function addRunSections(view: RunDiagramView, addSection: AddSection): void {
     view.processes.flatMap((p) =>
       p.operations.map(
         (op, i) =>
-          `${(i === 0 ? p.process : '').padEnd(6)} ${formatSpan(op.from, op.to)} ${op.outcome}: ${op.labels.join(' / ')}${op.blamed ? ' (blamed)' : ''}`,
+          `${(i === 0 ? p.process : '').padEnd(6)} ${formatSpan(op.from, op.to)} ${op.outcome}: ${op.labels.join(' / ')}${op.isInCounterexample ? ' (blamed)' : ''}`,
       ),
     ),
   );
-  addSection('blame', view.blame === undefined ? [] : [view.blame]);
+  addSection('blame', view.anomalyExplanation === undefined ? [] : [view.anomalyExplanation]);
   addSection(
     'tracks',
-    view.tracks.flatMap((track) => [
+    view.charts.flatMap((track) => [
       `${track.title} (${track.unit})${track.limits.map((limit) => `, ${limit.legend} ${limit.value}`).join('')}`,
       ...track.series.map((s) => {
         const values = s.points.map(([, value]) => value);
-        return `  ${s.legend}: ${s.as}, ${s.tone}, ${s.points.length} points from ${Math.min(...values)} to ${Math.max(...values)}`;
+        return `  ${s.legend}: ${s.chartType}, ${s.tone}, ${s.points.length} points from ${Math.min(...values)} to ${Math.max(...values)}`;
       }),
     ]),
   );

@@ -79,8 +79,8 @@ export function generateInterleaving(seed: number, level: IsolationLevel): Inter
     table: 'items',
     rows: ['a', 'b', 'c'].map((id, i) => ({ id, value: 10 * (i + 1) })),
     programs,
-    order: shuffleList(turns, random).join(''),
-    safeFrom: 'serializable',
+    turnOrder: shuffleList(turns, random).join(''),
+    weakestSafeLevel: 'serializable',
     findViolation: () => false,
   };
   return { name: `seed ${seed}`, workload, level, retries: 0 };
@@ -117,7 +117,7 @@ export function observeSimulation({ workload, level, retries }: Interleaving) {
   const broken = run.verdicts.find(({ property, holds }) => property === 'application invariant' && !holds);
   const observation: Observation = {
     steps: turns.map((turn) => formatStep(turn.client, turn.finished, turn.waiting)),
-    rows: findEvents(run, 'table').at(-1)?.rows ?? [],
+    rows: findEvents(run, 'committed rows').at(-1)?.rows ?? [],
     violation: broken?.detail ?? false,
   };
   return {

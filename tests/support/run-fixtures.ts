@@ -190,13 +190,13 @@ export function createAllFaultsRun(): SimulationRun {
     params: { concurrency: 35 },
     look: {
       ...raftPresentation,
-      tracks: [
+      charts: [
         {
           title: 'Concurrency',
           unit: 'executions',
           series: [
-            { name: 'running', legend: 'running', tone: 'strong', as: 'step' },
-            { name: 'queue', legend: 'queued', tone: 'warning', as: 'area' },
+            { name: 'running', legend: 'running', tone: 'strong', chartType: 'step' },
+            { name: 'queue', legend: 'queued', tone: 'warning', chartType: 'area' },
           ],
           limit: { legend: 'limit', param: 'concurrency' },
         },

@@ -97,7 +97,7 @@ export class TraceBuilder {
     readonly verdicts?: readonly PropertyVerdict[];
     readonly params?: Readonly<Record<string, unknown>>;
     readonly title?: string;
-    readonly cut?: string;
+    readonly truncationReason?: string;
   }): SimulationRun {
     const events = [...this.#events]
       .sort((a, b) => a.at - b.at || a.order - b.order)
@@ -123,14 +123,14 @@ export class TraceBuilder {
       durationUs: options.lengthMs * 1000,
       events,
       verdicts: options.verdicts ?? [],
-      seen: {},
+      observedProperties: {},
       metrics: {},
       actors: [
         ...options.nodes.map((id) => ({ id, role: 'server' })),
         ...(options.clients ?? []).map((id) => ({ id, role: 'client' })),
       ],
       steps: events.length,
-      ...(options.cut !== undefined && { cut: options.cut }),
+      ...(options.truncationReason !== undefined && { truncationReason: options.truncationReason }),
     };
   }
 }

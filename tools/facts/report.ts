@@ -20,7 +20,7 @@ import { type DocumentedAwsConstant, TRACKED_AWS_SERVICES, type TrackedAwsServic
 const CONSTANT_NAMES = new Map(
   TRACKED_AWS_SERVICES.flatMap(({ tables }) => Object.entries(tables)).flatMap(([table, rows]) =>
     Object.entries(rows).flatMap(([key, tableRow]) =>
-      'read' in tableRow ? [[tableRow as AwsPublishedValue, `${table}.${key}`] as const] : [],
+      'accessedOn' in tableRow ? [[tableRow as AwsPublishedValue, `${table}.${key}`] as const] : [],
     ),
   ),
 );
@@ -151,12 +151,12 @@ export function formatAwsFactsByReviewDate(
   );
   const findReadDate = (markdown: string) =>
     /\bread (20\d\d(?:-\d\d)?)\b/.exec(markdown)?.[1] ??
-    [...CONSTANT_NAMES.keys()].find(({ url }) => markdown.includes(url))?.read;
+    [...CONSTANT_NAMES.keys()].find(({ url }) => markdown.includes(url))?.accessedOn;
   const categories: Record<string, (readonly [name: string, read: string | undefined])[]> = {
     'Constants not documented in any client': [...CONSTANT_NAMES]
       .filter(([one]) => !documentedConstants.has(one))
-      .map(([{ read, url }, name]) => [`${name} ${url}`, read]),
-    Prices: Object.entries({ ...AWS_PRICES, ...INSTANCE_PRICES }).map(([name, { on }]) => [
+      .map(([{ accessedOn, url }, name]) => [`${name} ${url}`, accessedOn]),
+    Prices: Object.entries({ ...AWS_PRICES, ...INSTANCE_PRICES }).map(([name, { accessedOn: on }]) => [
       name,
       on.slice(0, 7),
     ]),
@@ -166,10 +166,10 @@ export function formatAwsFactsByReviewDate(
   };
   return Object.entries(categories).flatMap(([title, list]) => [
     `${title}: ${list.length}`,
-    ...[...new Set(list.map(([, read]) => read))].sort().flatMap((read) => {
-      const names = list.filter((one) => one[1] === read).map(([name]) => name);
+    ...[...new Set(list.map(([, accessedOn]) => accessedOn))].sort().flatMap((accessedOn) => {
+      const names = list.filter((one) => one[1] === accessedOn).map(([name]) => name);
       return [
-        formatLine(String(names.length), formatAge(read, now)),
+        formatLine(String(names.length), formatAge(accessedOn, now)),
         ...formatLocations(shouldListAll ? names : []),
       ];
     }),

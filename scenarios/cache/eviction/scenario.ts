@@ -48,8 +48,8 @@ const scanQuestion: QuestionGenerator<EvictionParams> = {
       prompt: `A batch job is about to read through this cache. For every user read, it reads ${SCAN_READS_PER_USER_READ} keys that nobody will read again. Which entry should a full cache evict to give users the highest hit ratio during the job?`,
       choices: POLICIES.map((policy) => ({
         text: victims[policy],
-        right: policy === best,
-        why: `With ${POLICY_NAMES[policy]} eviction, ${formatHitRatio(run, policy)} of user reads hit during the scan.`,
+        isCorrect: policy === best,
+        explanation: `With ${POLICY_NAMES[policy]} eviction, ${formatHitRatio(run, policy)} of user reads hit during the scan.`,
       })),
       explanation:
         'A key that was just scanned is recent but not frequent. LFU evicts the scan’s keys first, while the other policies let them push out popular ones. It is even better for the job to bypass the cache.',
@@ -59,7 +59,7 @@ const scanQuestion: QuestionGenerator<EvictionParams> = {
 
 /** The variant that compares eviction policies on the same reads. */
 export const evictionVariant = defineVariant({
-  when: { mode: 'eviction' },
+  selectedBy: { mode: 'eviction' },
   params: evictionParams,
   presets: {
     eviction: {
@@ -168,7 +168,7 @@ export const evictionVariant = defineVariant({
       'new keys': { tone: 'warning', legend: 'new keys are popular', verb: 'is serving new keys' },
     },
     messages: {},
-    tracks: [
+    charts: [
       {
         title: 'hit ratio',
         unit: '%',

@@ -96,11 +96,11 @@ export const singleKeyPresentation: ScenarioDisplayConfig<SingleKeyParams> = {
     Update: { style: 'decide', legend: 'write or delete', noun: 'write' },
     Delete: { style: 'decide', legend: 'write or delete', noun: 'delete' },
   },
-  tracks: [
+  charts: [
     {
       title: 'database load',
       unit: 'queries',
-      series: [{ name: 'queries', legend: 'running', tone: 'strong', as: 'step' }],
+      series: [{ name: 'queries', legend: 'running', tone: 'strong', chartType: 'step' }],
       limit: { legend: 'needed', value: 1 },
     },
   ],

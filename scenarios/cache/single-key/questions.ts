@@ -24,17 +24,17 @@ export const nextReadQuestion: QuestionGenerator<SingleKeyParams> = {
       until,
       prompt: `This cache has no leases. app1 read $${OLD_PRICE} from the database, and a writer then committed $${NEW_PRICE}. app1’s fill reached the cache at ${formatUsAsMs(fill.at)}, and the writer’s delete at ${formatUsAsMs(deletion.at)}. What happens to the next read?`,
       choices: [
-        { text: `It hits and returns $${OLD_PRICE}`, right: isStale, why: order },
-        { text: `It misses and loads $${NEW_PRICE}`, right: !isStale, why: order },
+        { text: `It hits and returns $${OLD_PRICE}`, isCorrect: isStale, explanation: order },
+        { text: `It misses and loads $${NEW_PRICE}`, isCorrect: !isStale, explanation: order },
         {
           text: `It hits and returns $${NEW_PRICE}`,
-          right: false,
-          why: 'The writer only deletes the key, and no reader has loaded the new price yet.',
+          isCorrect: false,
+          explanation: 'The writer only deletes the key, and no reader has loaded the new price yet.',
         },
         {
           text: `It misses and loads $${OLD_PRICE}`,
-          right: false,
-          why: 'The write has committed, so a miss would load the new price.',
+          isCorrect: false,
+          explanation: 'The write has committed, so a miss would load the new price.',
         },
       ],
       explanation:

@@ -16,7 +16,7 @@ const RACE_SEED = 6;
 
 /** The variant in which application servers use cache-aside for one key. */
 export const singleKeyVariant = defineVariant({
-  when: { mode: 'single-key' },
+  selectedBy: { mode: 'single-key' },
   params: singleKeyParams,
   presets: {
     stampede: {

@@ -22,23 +22,23 @@ const hotKeyQuestion: QuestionGenerator<PlacementParams> = {
       choices: [
         {
           text: formatChoice(expected),
-          right: true,
-          why: `It has the hot key and its share of the rest. This run measured ${formatPercent(after)}.`,
+          isCorrect: true,
+          explanation: `It has the hot key and its share of the rest. This run measured ${formatPercent(after)}.`,
         },
         {
           text: formatChoice(1 / (servers + 1)),
-          right: false,
-          why: 'Virtual nodes even out the number of keys, not the number of requests.',
+          isCorrect: false,
+          explanation: 'Virtual nodes even out the number of keys, not the number of requests.',
         },
         {
           text: formatChoice(hottest),
-          right: false,
-          why: 'The hot key’s owner also serves its share of the other keys.',
+          isCorrect: false,
+          explanation: 'The hot key’s owner also serves its share of the other keys.',
         },
         {
           text: formatChoice(hottest + 1 / (servers + 1)),
-          right: false,
-          why: `The other keys account for only ${formatPercent(1 - hottest)} of the requests.`,
+          isCorrect: false,
+          explanation: `The other keys account for only ${formatPercent(1 - hottest)} of the requests.`,
         },
       ],
       explanation:

@@ -32,7 +32,7 @@ function findRecoverySpan(run: SimulationRun) {
 }
 
 export const placementVariant = defineVariant({
-  when: { mode: 'placement' },
+  selectedBy: { mode: 'placement' },
   params: placementParams,
   presets: {
     ring: {
@@ -114,7 +114,7 @@ export const placementVariant = defineVariant({
     lanes: [],
     states: {},
     messages: {},
-    tracks: [
+    charts: [
       { title: 'Cache hit rate', unit: '%', series: [{ name: 'hit_rate', legend: 'hits', tone: 'strong' }] },
     ],
     headline: formatHeadline,

@@ -52,7 +52,7 @@ const { logEvent, ...eventQueries } = createScenarioEventHelpers<
   | { readonly eventType: 'copy' }
   | { readonly eventType: 'block' }
   | { readonly eventType: 'hand-off'; readonly changedKeys: number }
-  | { readonly eventType: 'own' }
+  | { readonly eventType: 'take ownership' }
   | { readonly eventType: 'redirect' }
 >();
 export const { findEvents, matchEvent } = eventQueries;
@@ -219,7 +219,7 @@ export const newOwnerProtocol: Protocol<
         state,
         saveToDisk(state),
         setStateLabel('owner'),
-        logEvent('takes over the range', { eventType: 'own' }),
+        logEvent('takes over the range', { eventType: 'take ownership' }),
         acknowledgment,
         // Some client always misses an update of the shard map. Here it is c2.
         send('c1', { type: 'ShardMap' }),

@@ -20,7 +20,7 @@ const HANDOFF_SEED = 1;
 
 function findBlockedSpan(run: SimulationRun) {
   const [block] = findEvents(run, 'block');
-  const to = findEvents(run, 'own')[0]?.at ?? run.durationUs;
+  const to = findEvents(run, 'take ownership')[0]?.at ?? run.durationUs;
   return block && { from: block.at, to, label: `unavailable for ${formatUsAsMs(to - block.at)}` };
 }
 
@@ -44,7 +44,7 @@ function createMetricsCollector(): MetricsCollector<ReshardingStates> {
     eventKinds: ['note'],
     event(event) {
       blockedAt ??= matchEvent(event, 'block')?.at;
-      ownedAt ??= matchEvent(event, 'own')?.at;
+      ownedAt ??= matchEvent(event, 'take ownership')?.at;
       changedKeys = matchEvent(event, 'hand-off')?.changedKeys ?? changedKeys;
       if (matchEvent(event, 'redirect')) redirects++;
       return undefined;
@@ -71,23 +71,23 @@ const cutoverQuestion: QuestionGenerator<ReshardingParams> = {
       choices: [
         {
           text: 's1 blocks requests and sends the changes',
-          right: true,
-          why: `Nothing can change after that, so s2 starts with every write. The range is unavailable for ${Math.round(run.metrics.blocked_ms ?? 0)} ms.`,
+          isCorrect: true,
+          explanation: `Nothing can change after that, so s2 starts with every write. The range is unavailable for ${Math.round(run.metrics.blocked_ms ?? 0)} ms.`,
         },
         {
           text: 's2 starts serving and fetches the rest later',
-          right: false,
-          why: 'Until the changes arrive, reads at s2 would miss acknowledged writes.',
+          isCorrect: false,
+          explanation: 'Until the changes arrive, reads at s2 would miss acknowledged writes.',
         },
         {
           text: 'Clients switch as their cached maps expire',
-          right: false,
-          why: 'Both servers would accept writes to the same keys in the meantime.',
+          isCorrect: false,
+          explanation: 'Both servers would accept writes to the same keys in the meantime.',
         },
         {
           text: 's1 takes a new snapshot to replace it',
-          right: false,
-          why: 'Clients keep writing, so the next snapshot would be out of date too.',
+          isCorrect: false,
+          explanation: 'Clients keep writing, so the next snapshot would be out of date too.',
         },
       ],
       explanation:
@@ -97,7 +97,7 @@ const cutoverQuestion: QuestionGenerator<ReshardingParams> = {
 };
 
 export const reshardingVariant = defineVariant({
-  when: { mode: 'resharding' },
+  selectedBy: { mode: 'resharding' },
   params: reshardingParams,
   presets: {
     'live-resharding': {

@@ -7,7 +7,7 @@ type CapacityEventData =
   /** The table started to use burst capacity to serve more than its provisioned throughput. */
   | { readonly eventType: 'burst' }
   /** The burst capacity ran out after the given number of seconds. */
-  | { readonly eventType: 'exhaust'; readonly seconds: number }
+  | { readonly eventType: 'exhaust burst'; readonly seconds: number }
   | { readonly eventType: 'throttle' };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<CapacityEventData>();

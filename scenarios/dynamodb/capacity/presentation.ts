@@ -16,10 +16,10 @@ const createUnitTracks = (kind: 'read' | 'write'): MetricChartDefinition[] => [
     title: `${kind} units`,
     unit: 'per second',
     series: [
-      { name: `${kind} served`, legend: 'served', tone: 'good', as: 'area' },
-      { name: `${kind} asked`, legend: 'requested', tone: 'strong', as: 'line' },
-      { name: `${kind} refused`, legend: 'throttled', tone: 'bad', as: 'line' },
-      { name: `${kind} limit`, legend: 'table capacity', tone: 'quiet', as: 'step' },
+      { name: `${kind} served`, legend: 'served', tone: 'good', chartType: 'area' },
+      { name: `${kind} asked`, legend: 'requested', tone: 'strong', chartType: 'line' },
+      { name: `${kind} refused`, legend: 'throttled', tone: 'bad', chartType: 'line' },
+      { name: `${kind} limit`, legend: 'table capacity', tone: 'quiet', chartType: 'step' },
     ],
   },
   {
@@ -29,7 +29,7 @@ const createUnitTracks = (kind: 'read' | 'write'): MetricChartDefinition[] => [
       name: `${kind} p${i + 1}`,
       legend: `p${i + 1}`,
       tone: PARTITION_STYLES[i] ?? 'quiet',
-      as: 'line' as const,
+      chartType: 'line' as const,
     })),
     limit: {
       legend: 'partition limit',
@@ -45,9 +45,9 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
     title: 'burst capacity',
     unit: 'seconds',
     series: [
-      { name: 'write saved', legend: 'write burst capacity', tone: 'secondary', as: 'area' },
-      { name: 'read saved', legend: 'read burst capacity', tone: 'accent', as: 'line' },
-      { name: 'index saved', legend: 'index burst capacity', tone: 'secondary', as: 'area' },
+      { name: 'write saved', legend: 'write burst capacity', tone: 'secondary', chartType: 'area' },
+      { name: 'read saved', legend: 'read burst capacity', tone: 'accent', chartType: 'line' },
+      { name: 'index saved', legend: 'index burst capacity', tone: 'secondary', chartType: 'area' },
     ],
     limit: { legend: 'maximum', param: 'burstSeconds' },
   },
@@ -55,14 +55,14 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
     title: 'throttled',
     unit: 'units per second',
     series: [
-      { name: 'refused hot', legend: 'hottest key', tone: 'bad', as: 'line' },
-      { name: 'refused others', legend: 'all other keys', tone: 'warning', as: 'line' },
+      { name: 'refused hot', legend: 'hottest key', tone: 'bad', chartType: 'line' },
+      { name: 'refused others', legend: 'all other keys', tone: 'warning', chartType: 'line' },
     ],
   },
   {
     title: 'index',
     unit: 'units per second',
-    series: [{ name: 'index applied', legend: 'updates applied', tone: 'secondary', as: 'area' }],
+    series: [{ name: 'index applied', legend: 'updates applied', tone: 'secondary', chartType: 'area' }],
     limit: { legend: 'index capacity', param: 'indexCapacity' },
   },
   {
@@ -72,14 +72,14 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
       name: `index i${i + 1}`,
       legend: `i${i + 1}`,
       tone: PARTITION_STYLES[i] ?? 'quiet',
-      as: 'line' as const,
+      chartType: 'line' as const,
     })),
     limit: { legend: 'partition limit', param: 'partitionWrites' },
   },
   {
     title: 'index backlog',
     unit: 'units',
-    series: [{ name: 'index waits', legend: 'pending updates', tone: 'accent', as: 'area' }],
+    series: [{ name: 'index waits', legend: 'pending updates', tone: 'accent', chartType: 'area' }],
     limit: { legend: 'backpressure threshold', param: 'indexBuffer' },
   },
 ];
@@ -150,7 +150,7 @@ export function formatTableCapacityHeadline(run: SimulationRun<TableCapacityPara
  * throttling.
  */
 export function findBurstOrThrottlingSpan(run: SimulationRun<TableCapacityParams>) {
-  const [burst] = findEvents(run, 'exhaust');
+  const [burst] = findEvents(run, 'exhaust burst');
   if (burst?.seconds)
     return {
       from: burst.at - burst.seconds * 1e6,

@@ -112,7 +112,7 @@ function isBurstRelevant(params: TableCapacityParams): boolean {
 
 export function createTableCapacityProtocol(
   rules: TableCapacityRules,
-): Protocol<TableCapacityState, PartitionStatusMessage, 'slice', TableCapacityParams, never> {
+): Protocol<TableCapacityState, PartitionStatusMessage, 'timeSlice', TableCapacityParams, never> {
   return {
     start(ctx) {
       const sliceUs = getSampleIntervalUs(ctx.params);
@@ -127,12 +127,12 @@ export function createTableCapacityProtocol(
           isBurstExhausted: false,
         },
         setStateLabel('serving'),
-        setTimer('slice', sliceUs),
+        setTimer('timeSlice', sliceUs),
       ];
     },
     onMessage: {},
     onTimer: {
-      slice(state, ctx) {
+      timeSlice(state, ctx) {
         const { params } = ctx;
         const table = state.table;
         table.advance(ctx.uptimeUs);
@@ -155,7 +155,7 @@ export function createTableCapacityProtocol(
           ...effects,
           ...lanes.effects,
           ...burst.effects,
-          setTimer('slice', state.sliceUs),
+          setTimer('timeSlice', state.sliceUs),
         ];
       },
     },
@@ -377,7 +377,7 @@ function trackBurstUsage(state: TableCapacityState, table: DynamoDbTableModel, p
     const lastedSeconds = Math.round((table.now - burstStartedAt) / 1e6);
     effects.push(
       logEvent(`runs out of burst capacity after ${lastedSeconds} s`, {
-        eventType: 'exhaust',
+        eventType: 'exhaust burst',
         seconds: lastedSeconds,
       }),
     );

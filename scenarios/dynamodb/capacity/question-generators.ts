@@ -42,23 +42,24 @@ const hotKeyQuestion: QuestionGenerator<TableCapacityParams> = {
       choices: [
         {
           text: `They are still throttled above ${formatThousands(params.partitionWrites)} WCU, even on ${to}`,
-          right: true,
-          why: `After the split, ${formatThousands(hotKeyThrottledAfter)} WCU of writes to key 1 are still throttled, compared with ${formatThousands(otherKeysThrottled)} for all other keys.`,
+          isCorrect: true,
+          explanation: `After the split, ${formatThousands(hotKeyThrottledAfter)} WCU of writes to key 1 are still throttled, compared with ${formatThousands(otherKeysThrottled)} for all other keys.`,
         },
         {
           text: 'They all succeed, thanks to adaptive capacity',
-          right: false,
-          why: 'Adaptive capacity can raise a partition’s throughput only as far as the partition limit.',
+          isCorrect: false,
+          explanation:
+            'Adaptive capacity can raise a partition’s throughput only as far as the partition limit.',
         },
         {
           text: `They are still throttled until ${to} is split once or twice more`,
-          right: false,
-          why: 'A single item lives in one partition, so it cannot be split any further.',
+          isCorrect: false,
+          explanation: 'A single item lives in one partition, so it cannot be split any further.',
         },
         {
           text: 'They all succeed once you provision more WCU',
-          right: false,
-          why: 'The partition limit does not depend on the table’s provisioned capacity.',
+          isCorrect: false,
+          explanation: 'The partition limit does not depend on the table’s provisioned capacity.',
         },
       ],
       explanation:
@@ -76,7 +77,7 @@ const burstDurationQuestion: QuestionGenerator<TableCapacityParams> = {
   generate(run) {
     const params = run.params;
     const [burstStart] = findEvents(run, 'burst');
-    const [burstEnd] = findEvents(run, 'exhaust');
+    const [burstEnd] = findEvents(run, 'exhaust burst');
     if (!burstStart || !burstEnd) return undefined;
     const actualSeconds = burstEnd.seconds;
     const from = burstEnd.at - actualSeconds * 1e6;
@@ -91,23 +92,24 @@ const burstDurationQuestion: QuestionGenerator<TableCapacityParams> = {
       choices: [
         {
           text: `About ${roundToFive(expectedSeconds)} s`,
-          right: true,
-          why: `The ${formatThousands(burstUnits)} burst units drain at ${requestedUnits} − ${params.writeCapacity} per second. In this run, they lasted ${actualSeconds} s.`,
+          isCorrect: true,
+          explanation: `The ${formatThousands(burstUnits)} burst units drain at ${requestedUnits} − ${params.writeCapacity} per second. In this run, they lasted ${actualSeconds} s.`,
         },
         {
           text: `About ${roundToFive(burstUnits / requestedUnits)} s`,
-          right: false,
-          why: `This ignores the ${params.writeCapacity} provisioned units that the table still gets every second.`,
+          isCorrect: false,
+          explanation: `This ignores the ${params.writeCapacity} provisioned units that the table still gets every second.`,
         },
         {
           text: `${params.burstSeconds} s`,
-          right: false,
-          why: 'That is how long the burst capacity took to accumulate. How fast it drains depends on the traffic.',
+          isCorrect: false,
+          explanation:
+            'That is how long the burst capacity took to accumulate. How fast it drains depends on the traffic.',
         },
         {
           text: 'About 1 s',
-          right: false,
-          why: 'DynamoDB retains up to 300 seconds of unused capacity on a best-effort basis.',
+          isCorrect: false,
+          explanation: 'DynamoDB retains up to 300 seconds of unused capacity on a best-effort basis.',
         },
       ],
       explanation:
@@ -134,23 +136,24 @@ const indexBackPressureQuestion: QuestionGenerator<TableCapacityParams> = {
       choices: [
         {
           text: 'The GSI has exhausted its burst capacity',
-          right: true,
-          why: `The exception names the index. In this run, ${formatPercent(throttledShare)} of writes are throttled even though table utilization is only ${formatPercent(requestedUnits / params.writeCapacity)}.`,
+          isCorrect: true,
+          explanation: `The exception names the index. In this run, ${formatPercent(throttledShare)} of writes are throttled even though table utilization is only ${formatPercent(requestedUnits / params.writeCapacity)}.`,
         },
         {
           text: 'A table partition has reached its throughput limit',
-          right: false,
-          why: `Spread across ${getInitialPartitionCount(params)} partitions, ${formatThousands(requestedUnits)} WCU is far below the limit of 1,000 per partition.`,
+          isCorrect: false,
+          explanation: `Spread across ${getInitialPartitionCount(params)} partitions, ${formatThousands(requestedUnits)} WCU is far below the limit of 1,000 per partition.`,
         },
         {
           text: 'The table has exhausted its burst capacity',
-          right: false,
-          why: 'Traffic is below the table’s provisioned capacity, so the table never uses its burst capacity.',
+          isCorrect: false,
+          explanation:
+            'Traffic is below the table’s provisioned capacity, so the table never uses its burst capacity.',
         },
         {
           text: 'The table is the bottleneck, since a GSI can only lag',
-          right: false,
-          why: 'A GSI can fall only so far behind before backpressure throttles writes to the table.',
+          isCorrect: false,
+          explanation: 'A GSI can fall only so far behind before backpressure throttles writes to the table.',
         },
       ],
       explanation:

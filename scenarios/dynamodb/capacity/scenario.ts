@@ -36,7 +36,7 @@ const FIXED_LATENCY = parseDistribution('fixed:1');
 
 /** Shows which requests a table serves and which it throttles under load. */
 export const tableCapacityScenario = defineVariant({
-  when: { view: 'capacity' },
+  selectedBy: { view: 'capacity' },
   params: tableCapacityParams,
   validateParams(params) {
     const requestCount = estimateTableRequestCount(params);
@@ -236,7 +236,7 @@ export const tableCapacityScenario = defineVariant({
     lanes: ['table', 'partition', 'index'],
     states: capacityStateStyles,
     messages: capacityMessageStyles,
-    tracks: tableCapacityMetricCharts,
+    charts: tableCapacityMetricCharts,
     headline: formatTableCapacityHeadline,
     span: findBurstOrThrottlingSpan,
     footer: formatDynamoDbAssumptionsFooter,

@@ -65,7 +65,7 @@ export interface DynamoDbAppState {
   /** Counts all timeouts so far, so that the application tries a different replica after each one. */
   readonly timeoutCount: number;
   readonly startedCount: number;
-  readonly active: ActiveOperation | null;
+  readonly activeOperation: ActiveOperation | null;
   /** An operation that a conflict canceled. It is retried as a new operation. */
   readonly retryOperation: PlannedDynamoDbOperation | null;
 }
@@ -81,7 +81,7 @@ interface ActiveOperation {
   readonly itemsRead: Readonly<Record<string, number>>;
 }
 
-type Timer = 'think' | 'silence' | 'retry' | 'giveUp';
+type Timer = 'think' | 'responseTimeout' | 'retry' | 'giveUp';
 type AppStep = HandlerResult<DynamoDbAppState, DynamoDbApiMessage, Timer>;
 
 const BACKOFF_MS = 5;
@@ -96,54 +96,67 @@ const WRITE_OPERATIONS: readonly DynamoDbOperationName[] = ['put', 'transfer'];
 export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
   workload: DynamoDbAppWorkload<P>,
 ): Protocol<DynamoDbAppState, DynamoDbApiMessage, Timer, P, 'Answer' | 'Refusal'> {
-  const sendAttempt = (state: DynamoDbAppState, active: ActiveOperation, ctx: NodeContext<P>): AppStep => {
-    const next: ActiveOperation = { ...active, attempt: active.attempt + 1, wasRejected: false };
-    const { f, key, value } = active.operation;
+  const sendAttempt = (
+    state: DynamoDbAppState,
+    activeOperation: ActiveOperation,
+    ctx: NodeContext<P>,
+  ): AppStep => {
+    const next: ActiveOperation = {
+      ...activeOperation,
+      attempt: activeOperation.attempt + 1,
+      wasRejected: false,
+    };
+    const { f, key, value } = activeOperation.operation;
     const usesFreshToken = next.attempt > 1 && workload.usesFreshTokens?.(ctx.params);
     const request: DynamoDbRequest = {
       type: 'Request',
-      serial: active.op,
+      serial: activeOperation.op,
       attempt: next.attempt,
       f,
       key,
       value,
-      token: active.op * 100 + (usesFreshToken ? next.attempt : 0),
+      token: activeOperation.op * 100 + (usesFreshToken ? next.attempt : 0),
     };
     const { leader, timeoutCount } = state;
     return [
-      { ...state, active: next },
+      { ...state, activeOperation: next },
       ...workload
         .chooseServers(ctx, { ...next, leader, timeoutCount }, Number(ctx.nodeId.slice(3)) - 1)
         .map((to) =>
           send<DynamoDbApiMessage>(to, request, value === null ? `${f} ${key}` : `${f} ${key} ${value}`),
         ),
-      setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
+      setTimer('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
     ];
   };
 
   const onRejected = (
     state: DynamoDbAppState,
-    active: ActiveOperation,
+    activeOperation: ActiveOperation,
     message: DynamoDbRejection,
     ctx: NodeContext<P>,
   ): AppStep => {
-    const rejected = { ...active, wasRejected: true };
-    const next: DynamoDbAppState = { ...state, leader: message.leader, active: rejected };
-    const outcome = active.hasTimedOut && WRITE_OPERATIONS.includes(active.operation.f) ? 'unknown' : 'fail';
+    const rejected = { ...activeOperation, wasRejected: true };
+    const next: DynamoDbAppState = { ...state, leader: message.leader, activeOperation: rejected };
+    const outcome =
+      activeOperation.hasTimedOut && WRITE_OPERATIONS.includes(activeOperation.operation.f)
+        ? 'unknown'
+        : 'fail';
     switch (message.reason) {
       case 'elsewhere':
       case 'unavailable':
         // Without a leader, there is no other server to try: an isolated Region's application gets the error.
-        if (!workload.followsLeader || active.attempt >= 3 * MAX_ATTEMPTS)
+        if (!workload.followsLeader || activeOperation.attempt >= 3 * MAX_ATTEMPTS)
           return finishOperation(next, outcome, null, ctx);
         if (message.leader !== null) return sendAttempt(next, rejected, ctx);
-        return [next, cancelTimer('silence'), setTimer('retry', BACKOFF_MS * US_PER_MS)];
+        return [next, cancelTimer('responseTimeout'), setTimer('retry', BACKOFF_MS * US_PER_MS)];
       case 'unsure':
         return finishOperation(next, 'unknown', null, ctx);
       case 'conflict':
       case 'condition': {
         const retryOperation =
-          message.reason === 'conflict' && active.operation.f !== 'get' ? active.operation : null;
+          message.reason === 'conflict' && activeOperation.operation.f !== 'get'
+            ? activeOperation.operation
+            : null;
         return finishOperation({ ...next, retryOperation }, outcome, null, ctx);
       }
     }
@@ -155,7 +168,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
         leader: null,
         timeoutCount: 0,
         startedCount: 0,
-        active: null,
+        activeOperation: null,
         retryOperation: null,
       };
       // An application does not resume its work after a crash.
@@ -163,27 +176,33 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
     },
     onMessage: {
       Answer(state, message, from, ctx) {
-        const { active } = state;
-        if (active?.op !== message.serial) return [state];
-        if (active.operation.f !== 'get-each') {
+        const { activeOperation } = state;
+        if (activeOperation?.op !== message.serial) return [state];
+        if (activeOperation.operation.f !== 'get-each') {
           const withLeader =
-            workload.followsLeader && active.operation.f !== 'read' ? { ...state, leader: from } : state;
+            workload.followsLeader && activeOperation.operation.f !== 'read'
+              ? { ...state, leader: from }
+              : state;
           return finishOperation(withLeader, 'ok', message.value, ctx);
         }
-        if (from in active.itemsRead) return [state];
+        if (from in activeOperation.itemsRead) return [state];
         // Each item is read by a separate GetItem call, so the first may change before the last is read.
-        const itemsRead = { ...active.itemsRead, [from]: Number(message.value) };
-        const progressed = { ...active, itemsRead };
-        if (Object.keys(itemsRead).length < splitMultiItemKey(active.operation.key).length)
+        const itemsRead = { ...activeOperation.itemsRead, [from]: Number(message.value) };
+        const progressed = { ...activeOperation, itemsRead };
+        if (Object.keys(itemsRead).length < splitMultiItemKey(activeOperation.operation.key).length)
           return sendAttempt(state, progressed, ctx);
         const sum = Object.values(itemsRead).reduce((a, b) => a + b, 0);
-        return finishOperation({ ...state, active: progressed }, 'ok', sum, ctx);
+        return finishOperation({ ...state, activeOperation: progressed }, 'ok', sum, ctx);
       },
       Refusal(state, message, _from, ctx) {
-        const { active } = state;
-        if (active?.op !== message.serial || active.attempt !== message.attempt || active.wasRejected)
+        const { activeOperation } = state;
+        if (
+          activeOperation?.op !== message.serial ||
+          activeOperation.attempt !== message.attempt ||
+          activeOperation.wasRejected
+        )
           return [state];
-        return onRejected(state, active, message, ctx);
+        return onRejected(state, activeOperation, message, ctx);
       },
     },
     onTimer: {
@@ -194,7 +213,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
           ? withFreshValue(state.retryOperation, op)
           : workload.planNext(ctx, state.startedCount, op);
         if (!next) return [state];
-        const active: ActiveOperation = {
+        const activeOperation: ActiveOperation = {
           op,
           operation: next,
           attempt: 0,
@@ -204,7 +223,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
         };
         const [attempting, ...effects] = sendAttempt(
           { ...state, retryOperation: null, startedCount: state.startedCount + 1 },
-          active,
+          activeOperation,
           ctx,
         );
         return [
@@ -214,26 +233,28 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
           scheduleUncancelableTimer('giveUp', 4 * ctx.params.clientTimeout * US_PER_MS, op),
         ];
       },
-      silence(state, ctx) {
-        const { active } = state;
-        if (!active) return [state];
+      responseTimeout(state, ctx) {
+        const { activeOperation } = state;
+        if (!activeOperation) return [state];
         const next = { ...state, leader: null, timeoutCount: state.timeoutCount + 1 };
-        const canRetry = active.operation.f !== 'put' && active.attempt < MAX_ATTEMPTS;
+        const canRetry = activeOperation.operation.f !== 'put' && activeOperation.attempt < MAX_ATTEMPTS;
         return canRetry
-          ? sendAttempt(next, { ...active, hasTimedOut: true }, ctx)
+          ? sendAttempt(next, { ...activeOperation, hasTimedOut: true }, ctx)
           : finishOperation(
               next,
-              WRITE_OPERATIONS.includes(active.operation.f) ? 'unknown' : 'fail',
+              WRITE_OPERATIONS.includes(activeOperation.operation.f) ? 'unknown' : 'fail',
               null,
               ctx,
             );
       },
-      retry: (state, ctx) => (state.active ? sendAttempt(state, state.active, ctx) : [state]),
+      retry: (state, ctx) =>
+        state.activeOperation ? sendAttempt(state, state.activeOperation, ctx) : [state],
       giveUp(state, ctx, op) {
-        const { active } = state;
-        if (!active || active.op !== op) return [state];
+        const { activeOperation } = state;
+        if (!activeOperation || activeOperation.op !== op) return [state];
         const isInDoubt =
-          WRITE_OPERATIONS.includes(active.operation.f) && (active.hasTimedOut || !active.wasRejected);
+          WRITE_OPERATIONS.includes(activeOperation.operation.f) &&
+          (activeOperation.hasTimedOut || !activeOperation.wasRejected);
         return finishOperation(state, isInDoubt ? 'unknown' : 'fail', null, ctx);
       },
     },
@@ -250,16 +271,16 @@ function finishOperation(
   value: OperationValue,
   ctx: NodeContext<DynamoDbAppParams>,
 ): AppStep {
-  const { op, operation } = requireDefined(state.active, 'the active operation');
+  const { op, operation } = requireDefined(state.activeOperation, 'the active operation');
   const effects: ProtocolEffect<DynamoDbApiMessage, Timer>[] = [
     recordReturn(op, outcome, WRITE_OPERATIONS.includes(operation.f) ? null : value),
-    cancelTimer('silence'),
+    cancelTimer('responseTimeout'),
     cancelTimer('retry'),
     setTimer('think', ctx.sampleUs(ctx.params.think)),
   ];
   // An operation with an unknown outcome must not be run a second time.
   return [
-    { ...state, active: null, retryOperation: outcome === 'fail' ? state.retryOperation : null },
+    { ...state, activeOperation: null, retryOperation: outcome === 'fail' ? state.retryOperation : null },
     ...effects,
   ];
 }

@@ -81,10 +81,10 @@ export const sendDynamoDbRejection = (
 export type LatestAttemptBySender = Readonly<Record<string, number>>;
 /** Returns the updated record, or undefined if this attempt or a later one has already been received. */
 export function withAttemptIfNew(
-  seen: LatestAttemptBySender,
+  latestAttempts: LatestAttemptBySender,
   from: string,
   request: DynamoDbRequest,
 ): LatestAttemptBySender | undefined {
   const order = request.serial * 1000 + request.attempt;
-  return order > (seen[from] ?? 0) ? { ...seen, [from]: order } : undefined;
+  return order > (latestAttempts[from] ?? 0) ? { ...latestAttempts, [from]: order } : undefined;
 }

@@ -7,7 +7,7 @@ type RumorEventData =
    * A node learns a version of the item from a peer, or deletes the item. A null value is a death
    * certificate.
    */
-  | ({ readonly eventType: 'hear' } & VersionedRumorValue)
+  | ({ readonly eventType: 'learn value' } & VersionedRumorValue)
   | { readonly eventType: 'delete'; readonly version: number };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<RumorEventData>();

@@ -23,7 +23,7 @@ export function listRumorArrivalTimes(run: SimulationRun<RumorParams>): { node: 
 /** Finds the deletion event and the last event in which a node learned of it. */
 function findDeletion(run: SimulationRun<RumorParams>) {
   const [deleted] = findEvents(run, 'delete');
-  const last = findEvents(run, 'hear').findLast(
+  const last = findEvents(run, 'learn value').findLast(
     (event) => event.value === null && event.version === deleted?.version,
   );
   return { deleted, last };

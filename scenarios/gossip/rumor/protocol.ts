@@ -88,7 +88,7 @@ export function createRumorNodeProtocol(
       next,
       saveToDisk(stored),
       showItem(stored),
-      logEvent(`receives ${formatItem(item)} from ${from}`, { eventType: 'hear', ...item }),
+      logEvent(`receives ${formatItem(item)} from ${from}`, { eventType: 'learn value', ...item }),
     ];
   };
 

@@ -28,18 +28,18 @@ const nextRoundQuestion: QuestionGenerator<RumorParams> = {
         choices: [
           {
             text: String(2 * informedCount),
-            right: true,
-            why: `Each of the ${informedCount} can reach at most one new node; this run gets to ${nextCount}, because pushes can go to the same node or to one that already has the update.`,
+            isCorrect: true,
+            explanation: `Each of the ${informedCount} can reach at most one new node; this run gets to ${nextCount}, because pushes can go to the same node or to one that already has the update.`,
           },
           {
             text: String(informedCount + 1),
-            right: false,
-            why: 'That assumes a single sender, but every informed node pushes.',
+            isCorrect: false,
+            explanation: 'That assumes a single sender, but every informed node pushes.',
           },
           {
             text: String(nodes),
-            right: false,
-            why: `${informedCount} senders can reach at most ${informedCount} other nodes in one round.`,
+            isCorrect: false,
+            explanation: `${informedCount} senders can reach at most ${informedCount} other nodes in one round.`,
           },
         ],
         explanation:

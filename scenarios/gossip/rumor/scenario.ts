@@ -14,7 +14,7 @@ import { rumorQuestionGenerators } from './question-generators.ts';
 
 /** The gossip variant in which a single update spreads to every node. */
 export const rumorScenarioVariant = defineVariant({
-  when: { mode: 'rumor' },
+  selectedBy: { mode: 'rumor' },
   params: rumorParams,
   validateParams(params) {
     if (params.interest > 0 && params.exchange !== 'push')
@@ -118,7 +118,7 @@ export const rumorScenarioVariant = defineVariant({
       News: { style: 'data', legend: 'update', noun: 'update' },
       Known: { style: 'quiet', legend: 'request or ack', noun: 'duplicate notice' },
     },
-    tracks: [
+    charts: [
       {
         title: 'Spread',
         unit: 'nodes',
@@ -127,14 +127,14 @@ export const rumorScenarioVariant = defineVariant({
             name: 'know',
             legend: 'informed',
             tone: 'strong',
-            as: 'step',
+            chartType: 'step',
             states: ['informed', 'updated', 'inactive'],
           },
           {
             name: 'gone',
             legend: 'have the tombstone',
             tone: 'accent',
-            as: 'step',
+            chartType: 'step',
             states: ['deleted'],
           },
         ],

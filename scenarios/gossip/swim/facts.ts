@@ -8,7 +8,7 @@ type SwimEventData =
    * probe or timeout.
    */
   | {
-      readonly eventType: 'believe';
+      readonly eventType: 'update status';
       readonly member: string;
       readonly status: SwimMembershipUpdate['status'];
       readonly from: string | null;

@@ -49,7 +49,7 @@ export interface SwimMemberState {
   /** Lifeguard's local health multiplier. It is 0 when the member is healthy, and timeouts grow with it. */
   readonly localHealthMultiplier: number;
   /** The text currently shown for this member in the timeline. */
-  readonly displayed: string;
+  readonly stateLabel: string;
 }
 
 /** The protocol rules that a mutant can disable. */
@@ -67,7 +67,7 @@ export const DEFAULT_SWIM_RULES: SwimRules = {
   shouldConfirmDeath: true,
 };
 
-export type SwimTimer = 'period' | 'overdue' | 'suspicion';
+export type SwimTimer = 'period' | 'probeTimeout' | 'suspicion';
 export type SwimEffect = ProtocolEffect<SwimMessage, SwimTimer>;
 export type SwimTransition = readonly [SwimMemberState, ...SwimEffect[]];
 
@@ -109,9 +109,9 @@ export function showWorstPeerStatus(
   const [label, members] =
     dead.length > 0 ? ['dead', dead] : suspect.length > 0 ? ['suspects', suspect] : ['seeing all alive', []];
   const detail = members.length > 3 ? `${members.length} members` : members.join(' ');
-  const displayed = `${label} ${detail}`;
-  if (displayed === state.displayed) return [state, ...effects];
-  return [{ ...state, displayed }, setStateLabel(label as string, detail), ...effects];
+  const stateLabel = `${label} ${detail}`;
+  if (stateLabel === state.stateLabel) return [state, ...effects];
+  return [{ ...state, stateLabel }, setStateLabel(label as string, detail), ...effects];
 }
 
 /**
@@ -162,7 +162,7 @@ export function applyAndQueueMembershipUpdate(
     next,
     ...(previousStatus === status
       ? []
-      : [logEvent(`${descriptions[status]}${source}`, { eventType: 'believe', member, status, from })]),
+      : [logEvent(`${descriptions[status]}${source}`, { eventType: 'update status', member, status, from })]),
     ...(status === 'suspect' && rules.shouldConfirmDeath
       ? [
           scheduleUncancelableTimer<SwimTimer>(

@@ -29,7 +29,7 @@ export function formatSwimHeadline(run: SimulationRun<SwimParams>): string {
   const failure = findFirstCrashOrPause(run);
   const slow = getFaultEvents(run, 'delay')[0];
   if (slow?.nodes[0]) {
-    const suspicionCount = findEvents(run, 'believe').filter(
+    const suspicionCount = findEvents(run, 'update status').filter(
       (event) => event.node === slow.nodes[0] && event.status === 'suspect' && event.from === null,
     ).length;
     return falsePositives > 0
@@ -55,7 +55,7 @@ export function findSwimHighlightSpan(run: SimulationRun<SwimParams>) {
   const failure = findFirstCrashOrPause(run);
   if (!failure) return undefined;
   if (failure.fault === 'crash') {
-    const to = findEvents(run, 'believe').find(
+    const to = findEvents(run, 'update status').find(
       ({ member, status, at }) => member === failure.node && status === 'dead' && at >= failure.at,
     );
     return (
@@ -66,7 +66,7 @@ export function findSwimHighlightSpan(run: SimulationRun<SwimParams>) {
       }
     );
   }
-  const statusChanges = findEvents(run, 'believe').filter((event) => event.member === failure.node);
+  const statusChanges = findEvents(run, 'update status').filter((event) => event.member === failure.node);
   const accusation = statusChanges.find((event) => event.status !== 'alive');
   const recovery =
     accusation && statusChanges.find((event) => event.status === 'alive' && event.at > accusation.at);

@@ -96,7 +96,7 @@ export function createSwimProtocol(
         pendingUpdates: [],
         indirectProbes: {},
         localHealthMultiplier: 0,
-        displayed: '',
+        stateLabel: '',
       };
       const announcedState = isRestart
         ? queueMembershipUpdate(state, { member: ctx.nodeId, status: 'alive', incarnation }, ctx)
@@ -178,7 +178,7 @@ export function createSwimProtocol(
           effects.push(
             ...moreEffects,
             setTimer<SwimTimer>(
-              'overdue',
+              'probeTimeout',
               toHealthScaledTimeoutUs(ctx.params.ackTimeout, current, ctx),
               current.seq,
             ),
@@ -199,7 +199,7 @@ export function createSwimProtocol(
         effects.push(setTimer<SwimTimer>('period', toHealthScaledTimeoutUs(ctx.params.period, current, ctx)));
         return showWorstPeerStatus(current, effects);
       },
-      overdue(state, ctx, data) {
+      probeTimeout(state, ctx, data) {
         if (!state.probe || state.probe.seq !== data || state.probe.isAcked) return [state];
         const { target, seq } = state.probe;
         const helpers = shuffle(

@@ -11,7 +11,7 @@ const failedProbeQuestion: QuestionGenerator<SwimParams> = {
   level: 2,
   preset: 'failure-suspicion',
   generate(run) {
-    const suspicion = findEvents(run, 'believe').find(
+    const suspicion = findEvents(run, 'update status').find(
       (event) => event.status === 'suspect' && event.from === null,
     );
     if (!suspicion) return undefined;
@@ -22,23 +22,26 @@ const failedProbeQuestion: QuestionGenerator<SwimParams> = {
       choices: [
         {
           text: `It gossips a suspicion, which ${target} has time to refute`,
-          right: true,
-          why: 'A slow node looks the same as a dead one, so suspicion trades detection time for fewer false positives.',
+          isCorrect: true,
+          explanation:
+            'A slow node looks the same as a dead one, so suspicion trades detection time for fewer false positives.',
         },
         {
           text: `It declares ${target} dead and gossips its removal`,
-          right: false,
-          why: 'That is SWIM without suspicion, where every pause counts as a failure.',
+          isCorrect: false,
+          explanation: 'That is SWIM without suspicion, where every pause counts as a failure.',
         },
         {
           text: 'It calls a vote and lets a majority quorum decide',
-          right: false,
-          why: 'That would be consensus, but gossip-based membership is weakly consistent and needs no quorum.',
+          isCorrect: false,
+          explanation:
+            'That would be consensus, but gossip-based membership is weakly consistent and needs no quorum.',
         },
         {
           text: 'It waits for its next round of probes to confirm the failure',
-          right: false,
-          why: 'It starts gossiping right away, so other members do not have to detect the failure themselves.',
+          isCorrect: false,
+          explanation:
+            'It starts gossiping right away, so other members do not have to detect the failure themselves.',
         },
       ],
       explanation:
@@ -67,23 +70,26 @@ const refutationQuestion: QuestionGenerator<SwimParams> = {
       choices: [
         {
           text: `It gossips that it is alive in incarnation ${incarnation}`,
-          right: true,
-          why: 'A higher incarnation number overrides the suspicion, no matter which message arrives first.',
+          isCorrect: true,
+          explanation:
+            'A higher incarnation number overrides the suspicion, no matter which message arrives first.',
         },
         {
           text: `It gossips that it is alive in incarnation ${previousIncarnation}`,
-          right: false,
-          why: 'Within an incarnation, suspect overrides alive, so that a stale message cannot revive a dead member.',
+          isCorrect: false,
+          explanation:
+            'Within an incarnation, suspect overrides alive, so that a stale message cannot revive a dead member.',
         },
         {
           text: 'It sends an ack for the next probe it receives',
-          right: false,
-          why: 'That only convinces the node that sent the probe, while the suspicion keeps spreading.',
+          isCorrect: false,
+          explanation:
+            'That only convinces the node that sent the probe, while the suspicion keeps spreading.',
         },
         {
           text: `The accuser gossips that it is alive in incarnation ${incarnation}`,
-          right: false,
-          why: 'Only the member itself can increment its incarnation number.',
+          isCorrect: false,
+          explanation: 'Only the member itself can increment its incarnation number.',
         },
       ],
       explanation:

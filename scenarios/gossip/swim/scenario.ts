@@ -15,7 +15,7 @@ import { swimQuestionGenerators } from './question-generators.ts';
 
 /** The gossip variant in which SWIM detects failed members and tells them apart from slow ones. */
 export const swimScenarioVariant = defineVariant({
-  when: { mode: 'membership' },
+  selectedBy: { mode: 'membership' },
   params: swimParams,
   validateParams: (params) =>
     params.ackTimeout >= params.period
@@ -109,13 +109,19 @@ export const swimScenarioVariant = defineVariant({
       Ack: { style: 'reply', legend: 'ack' },
       Ask: { style: 'request', legend: 'indirect probe', noun: 'indirect probe request' },
     },
-    tracks: [
+    charts: [
       {
         title: 'Membership views',
         unit: 'members',
         series: [
-          { name: 'suspect', legend: 'suspect a peer', tone: 'warning', as: 'step', states: ['suspects'] },
-          { name: 'dead', legend: 'list a peer as dead', tone: 'bad', as: 'step', states: ['dead'] },
+          {
+            name: 'suspect',
+            legend: 'suspect a peer',
+            tone: 'warning',
+            chartType: 'step',
+            states: ['suspects'],
+          },
+          { name: 'dead', legend: 'list a peer as dead', tone: 'bad', chartType: 'step', states: ['dead'] },
         ],
       },
     ],

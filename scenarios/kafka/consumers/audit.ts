@@ -34,7 +34,7 @@ export class GroupAudit {
   listSkipped(world: LiveSimulationState<ConsumerGroupStates>): TopicRecord[] {
     const inMemory = world.listStates('consumer').flatMap(({ state }) => state.batch);
     return this.partitions
-      .flatMap(({ records, committed }) => records.slice(0, committed))
+      .flatMap(({ records, committedOffset }) => records.slice(0, committedOffset))
       .filter((record) => !this.processors.has(record.sequence) && !inMemory.includes(record));
   }
 }

@@ -17,11 +17,15 @@ import { type GroupMessage, type GroupRules, logEvent, type TopicRecord } from '
 
 export interface Partition {
   readonly records: readonly TopicRecord[];
-  readonly committed: number;
-  /** `revokedIn` is the version of the first assignment that no longer lists the partition. */
-  readonly owner: { readonly member: string; readonly epoch: number; readonly revokedIn?: number } | null;
+  readonly committedOffset: number;
+  /** `revokedInVersion` is the version of the first assignment that no longer lists the partition. */
+  readonly owner: {
+    readonly member: string;
+    readonly epoch: number;
+    readonly revokedInVersion?: number;
+  } | null;
   /** The member that should own the partition once the rebalance is over. */
-  readonly target: string | undefined;
+  readonly targetOwner: string | undefined;
 }
 
 interface Member {
@@ -44,12 +48,12 @@ type Effect = ProtocolEffect<GroupMessage, Timer>;
 type Result = HandlerResult<ClusterState, GroupMessage, Timer>;
 
 const COORDINATE_INTERVAL_US = 20 * US_PER_MS;
-const EMPTY_PARTITION: Partition = { records: [], committed: 0, owner: null, target: undefined };
+const EMPTY_PARTITION: Partition = { records: [], committedOffset: 0, owner: null, targetOwner: undefined };
 
 /** Spreads the partitions evenly and leaves as many as possible where they are, like a sticky assignor. */
 function chooseTargets(partitions: readonly Partition[], members: readonly string[]): (string | undefined)[] {
-  const targets = partitions.map(({ target }) => members.find((id) => id === target));
-  const count = (id: string) => targets.filter((target) => target === id).length;
+  const targets = partitions.map(({ targetOwner }) => members.find((id) => id === targetOwner));
+  const count = (id: string) => targets.filter((targetOwner) => targetOwner === id).length;
   while (members.length > 0) {
     const byLoad = members.toSorted((a, b) => count(a) - count(b));
     const [lightest, heaviest] = [getElementOrThrow(byLoad, 0), getElementOrThrow(byLoad, -1)];
@@ -67,11 +71,11 @@ function startRebalance(state: ClusterState, ctx: Context): Result {
   const effects: Effect[] = [];
   const partitions = state.partitions.map((old, partition) => {
     const { owner } = old;
-    const target = targets[partition];
-    const isKept = ctx.params.rebalance === 'cooperative' && owner?.member === target;
-    if (!owner || isKept || owner.revokedIn !== undefined) return { ...old, target };
+    const targetOwner = targets[partition];
+    const isKept = ctx.params.rebalance === 'cooperative' && owner?.member === targetOwner;
+    if (!owner || isKept || owner.revokedInVersion !== undefined) return { ...old, targetOwner };
     effects.push(logEvent(`revokes p${partition} from ${owner.member}`, { eventType: 'revoke', partition }));
-    return { ...old, target, owner: { ...owner, revokedIn: version } };
+    return { ...old, targetOwner, owner: { ...owner, revokedInVersion: version } };
   });
   if (effects.length > 0) effects.push(setStateLabel('rebalancing'));
   return [{ ...state, partitions, version, needsRebalance: false }, ...effects];
@@ -81,18 +85,19 @@ function startRebalance(state: ClusterState, ctx: Context): Result {
 function assignReleased(state: ClusterState, ctx: Context, rules: GroupRules): Result {
   const isReleased = ({ owner }: Partition) =>
     owner === null ||
-    (owner.revokedIn !== undefined &&
-      (!rules.waitsForRevocation || (state.members[owner.member]?.appliedVersion ?? 0) >= owner.revokedIn));
+    (owner.revokedInVersion !== undefined &&
+      (!rules.waitsForRevocation ||
+        (state.members[owner.member]?.appliedVersion ?? 0) >= owner.revokedInVersion));
   const isRevoking = (partition: Partition) =>
-    partition.owner?.revokedIn !== undefined && !isReleased(partition);
+    partition.owner?.revokedInVersion !== undefined && !isReleased(partition);
   const isWaiting = state.partitions.some(isRevoking);
   if (isWaiting && ctx.params.rebalance === 'eager') return [state];
   const version = state.version + 1;
   const effects: Effect[] = [];
   const partitions = state.partitions.map((old, partition) => {
-    const { target: member } = old;
+    const { targetOwner: member } = old;
     if (member === undefined || !isReleased(old)) return old;
-    const offset = rules.resumesFromCommit || state.version <= 1 ? old.committed : old.records.length;
+    const offset = rules.resumesFromCommit || state.version <= 1 ? old.committedOffset : old.records.length;
     effects.push(
       logEvent(`assigns p${partition} to ${member} from offset ${offset}`, {
         eventType: 'assign',
@@ -101,7 +106,7 @@ function assignReleased(state: ClusterState, ctx: Context, rules: GroupRules): R
         offset,
       }),
     );
-    return { ...old, committed: offset, owner: { member, epoch: version } };
+    return { ...old, committedOffset: offset, owner: { member, epoch: version } };
   });
   if (effects.length === 0) return [state];
   return [{ ...state, partitions, version }, ...effects, setStateLabel(isWaiting ? 'rebalancing' : 'stable')];
@@ -169,9 +174,9 @@ export function createClusterProtocol(
           members: { ...current.members, [from]: member },
           needsRebalance: current.needsRebalance || isJoining,
         };
-        const positions = next.partitions.flatMap(({ owner, committed }, partition) =>
-          owner?.member === from && owner.revokedIn === undefined
-            ? [{ partition, epoch: owner.epoch, offset: committed }]
+        const positions = next.partitions.flatMap(({ owner, committedOffset }, partition) =>
+          owner?.member === from && owner.revokedInVersion === undefined
+            ? [{ partition, epoch: owner.epoch, offset: committedOffset }]
             : [],
         );
         return [
@@ -204,9 +209,9 @@ export function createClusterProtocol(
             send(from, { type: 'CommitFailed', id }),
           ];
         // TCP keeps one consumer's commits in order, but the simulated network doesn't.
-        const committed = isOwner ? Math.max(old.committed, offset) : offset;
+        const committedOffset = isOwner ? Math.max(old.committedOffset, offset) : offset;
         return [
-          { ...state, partitions: state.partitions.with(partition, { ...old, committed }) },
+          { ...state, partitions: state.partitions.with(partition, { ...old, committedOffset }) },
           addTraceNote(`stores ${from}’s commit of offset ${offset} for p${partition}`),
           send(from, { type: 'Committed', id }),
         ];

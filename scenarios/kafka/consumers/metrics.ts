@@ -50,11 +50,11 @@ export function createGroupMetricsCollector(): MetricsCollector<ConsumerGroupSta
       const findings = new Set<string>();
       const buildCell = (record: TopicRecord): ReplicaLogCell => {
         const consumers = audit.processors.get(record.sequence) ?? [];
-        const era = world.actors.findIndex(({ id }) => id === consumers[0]);
-        const cell = consumers[0] ? { text: consumers[0], era } : { text: '' };
+        const term = world.actors.findIndex(({ id }) => id === consumers[0]);
+        const cell = consumers[0] ? { text: consumers[0], term } : { text: '' };
         const mark = (finding: string, text = cell.text) => {
           findings.add(finding);
-          return { ...cell, text, marked: true };
+          return { ...cell, text, isHighlighted: true };
         };
         if (consumers.length > 1) return mark('Processed more than once. ', `×${consumers.length}`);
         if (skipped.includes(record)) return mark('Never processed. ');
@@ -65,11 +65,11 @@ export function createGroupMetricsCollector(): MetricsCollector<ConsumerGroupSta
       const rows = audit.partitions.map(({ records }, partition) => ({
         node: `p${partition}`,
         cells: records.slice(0, MAX_VISIBLE_LOG_ENTRIES).map(buildCell),
-        more: Math.max(0, records.length - MAX_VISIBLE_LOG_ENTRIES),
+        hiddenEntryCount: Math.max(0, records.length - MAX_VISIBLE_LOG_ENTRIES),
       }));
       return {
         text: `${[...findings].join('')}Rows are partitions, and columns are offsets.`,
-        logs: [{ title: 'Which consumer processed each record', first: 0, rows }],
+        logs: [{ title: 'Which consumer processed each record', firstIndex: 0, rows }],
       };
     },
   };

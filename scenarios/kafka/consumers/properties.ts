@@ -78,7 +78,7 @@ export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams,
       changed({ role, before, after }) {
         if (role !== 'cluster' || !before || !after) return undefined;
         const partition = after.partitions.findIndex(
-          ({ committed }, i) => committed < (before.partitions[i]?.committed ?? 0),
+          ({ committedOffset }, i) => committedOffset < (before.partitions[i]?.committedOffset ?? 0),
         );
         return partition < 0 ? undefined : `the committed offset of p${partition} moves backward`;
       },

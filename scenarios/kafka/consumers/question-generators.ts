@@ -21,23 +21,23 @@ const zombieBatch: QuestionGenerator<ConsumerParams> = {
       choices: [
         {
           text: 'It is processed, and then the commit fails',
-          right: true,
-          why: 'The records are already in memory, and Kafka can only fence the commit.',
+          isCorrect: true,
+          explanation: 'The records are already in memory, and Kafka can only fence the commit.',
         },
         {
           text: 'It is discarded before any more work is done',
-          right: false,
-          why: 'The application only learns of the rebalance when it next commits or polls.',
+          isCorrect: false,
+          explanation: 'The application only learns of the rebalance when it next commits or polls.',
         },
         {
           text: 'It is processed, and the offset moves back',
-          right: false,
-          why: 'The coordinator rejects commits from a consumer that has lost the partition.',
+          isCorrect: false,
+          explanation: 'The coordinator rejects commits from a consumer that has lost the partition.',
         },
         {
           text: 'It waits until the new owner has committed',
-          right: false,
-          why: 'Consumers don’t coordinate with each other while they process records.',
+          isCorrect: false,
+          explanation: 'Consumers don’t coordinate with each other while they process records.',
         },
       ],
       explanation:

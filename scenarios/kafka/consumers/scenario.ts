@@ -28,7 +28,7 @@ const SCALE_OUT = {
 
 /** A consumer group that reads one topic. */
 export const consumersVariant = defineVariant({
-  when: { focus: 'consumers' },
+  selectedBy: { focus: 'consumers' },
   params: consumerParams,
   presets: {
     'commit-after': {

@@ -231,7 +231,7 @@ export function reviewIsr(state: LeaderState, ctx: BrokerContext, rules: Replica
     leaving.length > 0
       ? [
           logEvent(`asks to remove ${leaving.join(', ')} from the ISR for lagging`, {
-            eventType: 'shrink',
+            eventType: 'shrink isr',
             followers: leaving,
           }),
         ]

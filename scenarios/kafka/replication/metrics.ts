@@ -36,18 +36,18 @@ type BrokerLogs = ReadonlyMap<string, readonly LogEntry[]>;
 
 function buildLogsView(title: string, logs: BrokerLogs, marked: readonly number[]): ReplicaLogsAtMoment {
   const firstMarked = [...logs.values()].map((log) => log.findIndex(({ record }) => marked.includes(record)));
-  const first = Math.max(0, Math.max(...firstMarked) - 4);
-  const end = first + MAX_VISIBLE_LOG_ENTRIES;
+  const firstIndex = Math.max(0, Math.max(...firstMarked) - 4);
+  const end = firstIndex + MAX_VISIBLE_LOG_ENTRIES;
   const rows = [...logs].map(([node, log]) => ({
     node,
-    cells: log.slice(first, end).map(({ record, epoch }) => ({
+    cells: log.slice(firstIndex, end).map(({ record, epoch }) => ({
       text: record < 100 ? `r${record}` : `${record}`,
-      era: epoch,
-      marked: marked.includes(record),
+      term: epoch,
+      isHighlighted: marked.includes(record),
     })),
-    more: Math.max(0, log.length - end),
+    hiddenEntryCount: Math.max(0, log.length - end),
   }));
-  return { title, first, rows };
+  return { title, firstIndex, rows };
 }
 
 export function createReplicationMetricsCollector(

@@ -33,7 +33,7 @@ function formatHeadline(run: Run): string {
     return `The leader rejects writes while fewer than ${minInsyncReplicas} replicas are in sync`;
   const election = elections.at(-1);
   if (election) return `${election.leader} takes over with every acknowledged record`;
-  const [shrink] = findEvents(run, 'shrink');
+  const [shrink] = findEvents(run, 'shrink isr');
   if (shrink)
     return `The ISR drops ${shrink.followers.join(' and ')}, and the slowest write takes ${run.metrics.slowest_write_ms} ms`;
   const [retry] = findEvents(run, 'deduplicate');

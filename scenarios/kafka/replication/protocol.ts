@@ -83,7 +83,7 @@ type ReplicationEvent =
   | { readonly eventType: 'elect'; readonly leader: string; readonly isUnclean: boolean }
   | { readonly eventType: 'go offline' }
   /** The leader asks to remove followers that have fallen behind. */
-  | { readonly eventType: 'shrink'; readonly followers: readonly string[] }
+  | { readonly eventType: 'shrink isr'; readonly followers: readonly string[] }
   | { readonly eventType: 'acknowledge'; readonly record: number }
   | { readonly eventType: 'reject'; readonly record: number }
   | { readonly eventType: 'retry'; readonly record: number }

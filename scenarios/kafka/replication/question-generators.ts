@@ -23,23 +23,23 @@ const unreplicatedRecords: QuestionGenerator<ReplicationParams> = {
       choices: [
         {
           text: 'b1 deletes them when it rejoins',
-          right: true,
-          why: 'The new leader’s log is authoritative, so b1 truncates whatever that log lacks.',
+          isCorrect: true,
+          explanation: 'The new leader’s log is authoritative, so b1 truncates whatever that log lacks.',
         },
         {
           text: `${election.leader} fetches them once b1 is back`,
-          right: false,
-          why: 'Records only flow from the leader to its followers, and b1 returns as a follower.',
+          isCorrect: false,
+          explanation: 'Records only flow from the leader to its followers, and b1 returns as a follower.',
         },
         {
           text: 'The producer sends them again',
-          right: false,
-          why: 'It has its acknowledgments, so it has no reason to retry.',
+          isCorrect: false,
+          explanation: 'It has its acknowledgments, so it has no reason to retry.',
         },
         {
           text: 'They stay readable on b1 only',
-          right: false,
-          why: 'They were never below the high watermark, so no consumer could ever read them.',
+          isCorrect: false,
+          explanation: 'They were never below the high watermark, so no consumer could ever read them.',
         },
       ],
       explanation:
@@ -55,7 +55,7 @@ const stalledFollower: QuestionGenerator<ReplicationParams> = {
   preset: 'slow-follower',
   generate(run) {
     const [cut] = getFaultEvents(run, 'cut');
-    const [shrink] = findEvents(run, 'shrink');
+    const [shrink] = findEvents(run, 'shrink isr');
     const ack = findEvents(run, 'acknowledge').find(({ at }) => cut && at > cut.at + 60_000);
     const [heal] = getFaultEvents(run, 'heal');
     if (!cut || !shrink || !ack || !heal || ack.at < shrink.at || ack.at > heal.at) return undefined;
@@ -65,23 +65,25 @@ const stalledFollower: QuestionGenerator<ReplicationParams> = {
       choices: [
         {
           text: 'Once the controller has shrunk the ISR',
-          right: true,
-          why: 'acks=all waits for every member of the ISR, and b3 is one until the lag timeout removes it.',
+          isCorrect: true,
+          explanation:
+            'acks=all waits for every member of the ISR, and b3 is one until the lag timeout removes it.',
         },
         {
           text: 'As soon as b2 has fetched the record',
-          right: false,
-          why: 'min.insync.replicas is a floor on the size of the ISR, not the number of replicas to wait for.',
+          isCorrect: false,
+          explanation:
+            'min.insync.replicas is a floor on the size of the ISR, not the number of replicas to wait for.',
         },
         {
           text: 'Once b3 has reconnected and caught up',
-          right: false,
-          why: 'acks=all means all in-sync replicas, and b3 doesn’t stay in that set.',
+          isCorrect: false,
+          explanation: 'acks=all means all in-sync replicas, and b3 doesn’t stay in that set.',
         },
         {
           text: 'Right after it flushes the record to disk',
-          right: false,
-          why: 'Kafka relies on replication for durability and doesn’t flush each write by default.',
+          isCorrect: false,
+          explanation: 'Kafka relies on replication for durability and doesn’t flush each write by default.',
         },
       ],
       explanation:

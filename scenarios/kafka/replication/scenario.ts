@@ -38,7 +38,7 @@ const LOST_ACK = [
 
 /** One partition on three brokers, with a producer and the controller. */
 export const replicationVariant = defineVariant({
-  when: { focus: 'replication' },
+  selectedBy: { focus: 'replication' },
   params: replicationParams,
   presets: {
     'acks-all': {

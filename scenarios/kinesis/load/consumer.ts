@@ -20,7 +20,7 @@ import type { KinesisLoadMessage, ShardRecordBatch } from './stream.ts';
 /** A consumer's position in one shard. A shard's records are processed one at a time to keep their order. */
 interface ShardCursor {
   /** The next sequence number to read. All earlier records have been processed. */
-  next: number;
+  nextSequence: number;
   /** Identifies the outstanding GetRecords call. Responses to earlier calls are ignored. */
   requestId: number;
   /** The number of records being processed, or 0 when idle. */
@@ -44,7 +44,13 @@ class StreamConsumer {
   lastBatchDoneUs = 0;
 
   addShard(shard: string): ShardCursor {
-    const cursor: ShardCursor = { next: 0, requestId: 0, batchSize: 0, hasEnded: false, bufferedPushes: [] };
+    const cursor: ShardCursor = {
+      nextSequence: 0,
+      requestId: 0,
+      batchSize: 0,
+      hasEnded: false,
+      bufferedPushes: [],
+    };
     this.cursors.set(shard, cursor);
     return cursor;
   }
@@ -54,7 +60,7 @@ export interface StreamConsumerState {
   readonly consumer: StreamConsumer;
 }
 
-type ConsumerTimer = 'poll' | 'unanswered' | 'done' | 'slow' | 'well';
+type ConsumerTimer = 'poll' | 'responseTimeout' | 'done' | 'slowDown' | 'recover';
 type ConsumerStep = HandlerResult<StreamConsumerState, KinesisLoadMessage, ConsumerTimer>;
 type ConsumerEffect = ProtocolEffect<KinesisLoadMessage, ConsumerTimer>;
 
@@ -71,11 +77,24 @@ export function createStreamConsumerProtocol(
 > {
   const requestRecords = (shard: string, cursor: ShardCursor): ConsumerEffect[] => {
     if (kind === 'enhanced')
-      return [send('stream', { type: 'Subscribe', shard, from: cursor.next }, `from #${cursor.next + 1}`)];
+      return [
+        send(
+          'stream',
+          { type: 'Subscribe', shard, from: cursor.nextSequence },
+          `from #${cursor.nextSequence + 1}`,
+        ),
+      ];
     cursor.requestId++;
     return [
-      send('stream', { type: 'GetRecords', shard, from: cursor.next, requestId: cursor.requestId }, ''),
-      scheduleUncancelableTimer('unanswered', RESPONSE_TIMEOUT_US, { shard, requestId: cursor.requestId }),
+      send(
+        'stream',
+        { type: 'GetRecords', shard, from: cursor.nextSequence, requestId: cursor.requestId },
+        '',
+      ),
+      scheduleUncancelableTimer('responseTimeout', RESPONSE_TIMEOUT_US, {
+        shard,
+        requestId: cursor.requestId,
+      }),
     ];
   };
   const getPollIntervalUs = (ctx: NodeContext<KinesisLoadParams>) =>
@@ -90,7 +109,7 @@ export function createStreamConsumerProtocol(
     ctx: NodeContext<KinesisLoadParams>,
   ): ConsumerStep => {
     const consumer = state.consumer;
-    const expiredCount = message.from - cursor.next;
+    const expiredCount = message.from - cursor.nextSequence;
     const effects: ConsumerEffect[] = [];
     if (expiredCount > 0) {
       if (consumer.missed === 0)
@@ -99,7 +118,7 @@ export function createStreamConsumerProtocol(
         );
       consumer.missed += expiredCount;
     }
-    cursor.next = message.from;
+    cursor.nextSequence = message.from;
     cursor.batchSize = message.at.length;
     for (const at of message.at) {
       consumer.delay.add(ctx.uptimeUs - at);
@@ -115,7 +134,7 @@ export function createStreamConsumerProtocol(
       return [state, ...scheduleNextPoll(message.shard, ctx)];
     }
     if (canDrawEveryKinesisMessage(ctx.params)) {
-      if (cursor.next === 0) effects.push(addTraceNote(describeFirstRecord(kind, message, ctx)));
+      if (cursor.nextSequence === 0) effects.push(addTraceNote(describeFirstRecord(kind, message, ctx)));
       effects.push(
         recordSample(
           kind === 'shared' ? 'polled delay' : 'pushed delay',
@@ -156,9 +175,9 @@ export function createStreamConsumerProtocol(
         hasConsumerSlowdown(params) && nowSeconds >= params.slowFrom && nowSeconds < params.slowUntil;
       if (hasConsumerSlowdown(params)) {
         if (nowSeconds < params.slowFrom)
-          effects.push(setTimer('slow', (params.slowFrom - nowSeconds) * 1e6));
+          effects.push(setTimer('slowDown', (params.slowFrom - nowSeconds) * 1e6));
         if (nowSeconds < params.slowUntil)
-          effects.push(setTimer('well', (params.slowUntil - nowSeconds) * 1e6));
+          effects.push(setTimer('recover', (params.slowUntil - nowSeconds) * 1e6));
       }
       return [
         state,
@@ -190,10 +209,15 @@ export function createStreamConsumerProtocol(
           return [state];
         }
         // An earlier push was lost, so subscribe again from the current position.
-        if (message.from > cursor.next) return [state, ...requestRecords(message.shard, cursor)];
-        if (message.from + message.at.length <= cursor.next && !message.end) return [state];
-        const skip = cursor.next - message.from;
-        return startBatch(state, cursor, { ...message, from: cursor.next, at: message.at.slice(skip) }, ctx);
+        if (message.from > cursor.nextSequence) return [state, ...requestRecords(message.shard, cursor)];
+        if (message.from + message.at.length <= cursor.nextSequence && !message.end) return [state];
+        const skip = cursor.nextSequence - message.from;
+        return startBatch(
+          state,
+          cursor,
+          { ...message, from: cursor.nextSequence, at: message.at.slice(skip) },
+          ctx,
+        );
       },
     },
     onTimer: {
@@ -203,7 +227,7 @@ export function createStreamConsumerProtocol(
         if (!cursor || cursor.batchSize > 0 || cursor.hasEnded) return [state];
         return [state, ...requestRecords(shard, cursor)];
       },
-      unanswered(state, _ctx, data) {
+      responseTimeout(state, _ctx, data) {
         const { shard, requestId } = data as { shard: string; requestId: number };
         const cursor = state.consumer.cursors.get(shard);
         if (!cursor || cursor.requestId !== requestId || cursor.batchSize > 0) return [state];
@@ -223,17 +247,22 @@ export function createStreamConsumerProtocol(
           consumer.lastBatchDoneUs = ctx.uptimeUs;
         }
         consumer.processed += cursor.batchSize;
-        cursor.next += cursor.batchSize;
+        cursor.nextSequence += cursor.batchSize;
         cursor.batchSize = 0;
         const push = cursor.bufferedPushes.shift();
-        if (push && push.from <= cursor.next) {
-          const skip = Math.min(push.at.length, cursor.next - push.from);
-          return startBatch(state, cursor, { ...push, from: cursor.next, at: push.at.slice(skip) }, ctx);
+        if (push && push.from <= cursor.nextSequence) {
+          const skip = Math.min(push.at.length, cursor.nextSequence - push.from);
+          return startBatch(
+            state,
+            cursor,
+            { ...push, from: cursor.nextSequence, at: push.at.slice(skip) },
+            ctx,
+          );
         }
         if (push) return [state, ...requestRecords(shard, cursor)];
         return [state, ...effects, ...scheduleNextPoll(shard, ctx)];
       },
-      slow(state, ctx) {
+      slowDown(state, ctx) {
         state.consumer.isSlow = true;
         return [
           state,
@@ -241,7 +270,7 @@ export function createStreamConsumerProtocol(
           addTraceNote(`slows down to an average of ${formatSlowWorkTime(ctx)} per record`),
         ];
       },
-      well(state) {
+      recover(state) {
         state.consumer.isSlow = false;
         return [state, setStateLabel('polling'), addTraceNote('recovers and starts catching up')];
       },

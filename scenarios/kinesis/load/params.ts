@@ -35,7 +35,7 @@ export const kinesisLoadParams = {
     max: 86_400_000,
   }),
   base: numberParam({
-    description: `base delay for retrying throttled records, using exponential backoff with full jitter; ${KINESIS_ASSUMPTIONS.base.why}`,
+    description: `base delay for retrying throttled records, using exponential backoff with full jitter; ${KINESIS_ASSUMPTIONS.base.rationale}`,
     unit: 'ms',
     default: KINESIS_ASSUMPTIONS.base.value,
     min: 1,
@@ -56,7 +56,7 @@ export const kinesisLoadParams = {
     max: 10,
   }),
   pushLatency: distributionParam({
-    description: `propagation delay from a shard to an enhanced fan-out consumer; ${KINESIS_ASSUMPTIONS.pushLatency.why}`,
+    description: `propagation delay from a shard to an enhanced fan-out consumer; ${KINESIS_ASSUMPTIONS.pushLatency.rationale}`,
     default: KINESIS_ASSUMPTIONS.pushLatency.value,
     max: 60_000,
   }),

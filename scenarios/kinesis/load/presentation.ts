@@ -15,10 +15,10 @@ const tracks: readonly MetricChartDefinition[] = [
     title: 'records',
     unit: 'per second',
     series: [
-      { name: 'accepted', legend: 'accepted', tone: 'good', as: 'area' },
+      { name: 'accepted', legend: 'accepted', tone: 'good', chartType: 'area' },
       { name: 'offered', legend: 'offered', tone: 'strong' },
-      { name: 'could take', legend: 'stream capacity', tone: 'quiet', as: 'step' },
-      { name: 'worked off', legend: 'processed', tone: 'warning', as: 'step' },
+      { name: 'could take', legend: 'stream capacity', tone: 'quiet', chartType: 'step' },
+      { name: 'worked off', legend: 'processed', tone: 'warning', chartType: 'step' },
     ],
   },
   {
@@ -33,12 +33,12 @@ const tracks: readonly MetricChartDefinition[] = [
   {
     title: 'throttled',
     unit: 'attempts per second',
-    series: [{ name: 'refused', legend: 'throttled, with retries', tone: 'bad', as: 'area' }],
+    series: [{ name: 'refused', legend: 'throttled, with retries', tone: 'bad', chartType: 'area' }],
   },
   {
     title: 'producer backlog',
     unit: 'records',
-    series: [{ name: 'held back', legend: 'waiting for a retry', tone: 'warning', as: 'area' }],
+    series: [{ name: 'held back', legend: 'waiting for a retry', tone: 'warning', chartType: 'area' }],
   },
   {
     title: 'longest delay in each batch',
@@ -52,13 +52,15 @@ const tracks: readonly MetricChartDefinition[] = [
   {
     title: 'iterator age',
     unit: 'h',
-    series: [{ name: 'age in hours', legend: 'age of last record read', tone: 'secondary', as: 'area' }],
+    series: [
+      { name: 'age in hours', legend: 'age of last record read', tone: 'secondary', chartType: 'area' },
+    ],
     limit: { legend: 'retention', param: 'retentionPeriodHours' },
   },
   {
     title: 'expired unread',
     unit: 'records',
-    series: [{ name: 'expired', legend: 'permanently lost', tone: 'bad', as: 'area' }],
+    series: [{ name: 'expired', legend: 'permanently lost', tone: 'bad', chartType: 'area' }],
   },
   openShardCountChart,
 ];
@@ -81,7 +83,7 @@ export const kinesisLoadPresentation: ScenarioDisplayConfig<KinesisLoadParams> =
     Subscribe: { style: 'quiet', legend: 'request', noun: 'SubscribeToShard' },
     Push: { style: 'grant', legend: 'pushed records' },
   },
-  tracks,
+  charts: tracks,
   headline: formatKinesisLoadHeadline,
   span: findKinesisLoadHighlightSpan,
   footer(params) {

@@ -73,7 +73,7 @@ export const kinesisLoadProperties: Readonly<
           // If the record has expired, all we know is that it was older than the oldest retained record.
           const at =
             getRecordWriteTimeUs(shard, next - 1) ??
-            getRecordWriteTimeUs(shard, shard.counters.first) ??
+            getRecordWriteTimeUs(shard, shard.counters.oldestSequence) ??
             e.at;
           maxAgeUs = Math.max(maxAgeUs, e.at - at);
         }

@@ -21,18 +21,20 @@ const hotShardSplitQuestion: QuestionGenerator<KinesisLoadParams> = {
       choices: [
         {
           text: `About the same, ${Math.round(after / 10) * 10} per second`,
-          right: true,
-          why: 'The key hashes to just one of the two child shards, which has the same limits as any other shard.',
+          isCorrect: true,
+          explanation:
+            'The key hashes to just one of the two child shards, which has the same limits as any other shard.',
         },
         {
           text: 'About double, with half on each child shard',
-          right: false,
-          why: 'A split divides a range of hash keys, and a single partition key hashes to one point in that range.',
+          isCorrect: false,
+          explanation:
+            'A split divides a range of hash keys, and a single partition key hashes to one point in that range.',
         },
         {
           text: `Up to the stream’s new limit, ${(run.params.shards + 1) * run.params.recordsPerSecond} per second`,
-          right: false,
-          why: 'The limit applies to each shard, not to the stream as a whole.',
+          isCorrect: false,
+          explanation: 'The limit applies to each shard, not to the stream as a whole.',
         },
       ],
       explanation:

@@ -33,7 +33,7 @@ function listActors(params: KinesisLoadParams) {
  * Runs many records against shard limits. Each role is one mutable actor, and each message is an API call.
  */
 export const kinesisLoadVariant = defineVariant({
-  when: { source: 'load' },
+  selectedBy: { source: 'load' },
   params: kinesisLoadParams,
   validateParams: validateKinesisLoadParams,
   presets: {

@@ -36,13 +36,13 @@ export const DEFAULT_RECORD_STORE_RULES: KinesisRecordStoreRules = {
  * from the front.
  */
 export interface ShardWithRecords extends KinesisShardInfo {
-  readonly times: number[];
+  readonly arrivalTimesUs: number[];
   readonly sizes: number[];
   readonly limit: KinesisShardWriteLimiter;
   readonly counters: {
-    /** `head` is the array index of the oldest retained record, and `first` is its sequence number. */
-    head: number;
-    first: number;
+    /** `oldestIndex` is the array index of the oldest retained record, and `oldestSequence` is its sequence number. */
+    oldestIndex: number;
+    oldestSequence: number;
     readSecond: number;
     reads: number;
     readBytes: number;
@@ -65,11 +65,11 @@ export interface GetRecordsResult {
 const createShardBuffer = (info: KinesisShardInfo, params: KinesisLoadParams): ShardWithRecords => ({
   ...info,
   limit: new KinesisShardWriteLimiter(params.recordsPerSecond, params.bytesPerSecond),
-  times: [],
+  arrivalTimesUs: [],
   sizes: [],
   counters: {
-    head: 0,
-    first: 0,
+    oldestIndex: 0,
+    oldestSequence: 0,
     readSecond: -1,
     reads: 0,
     readBytes: 0,
@@ -80,12 +80,12 @@ const createShardBuffer = (info: KinesisShardInfo, params: KinesisLoadParams): S
 });
 
 export const getNextSequenceNumber = (shard: ShardWithRecords): number =>
-  shard.counters.first + shard.times.length - shard.counters.head;
+  shard.counters.oldestSequence + shard.arrivalTimesUs.length - shard.counters.oldestIndex;
 /** Returns `undefined` if the record has expired or does not exist yet. */
 export const getRecordWriteTimeUs = (shard: ShardWithRecords, sequence: number): number | undefined =>
-  sequence < shard.counters.first
+  sequence < shard.counters.oldestSequence
     ? undefined
-    : shard.times[shard.counters.head + sequence - shard.counters.first];
+    : shard.arrivalTimesUs[shard.counters.oldestIndex + sequence - shard.counters.oldestSequence];
 
 /** Holds all shards of a stream. It is mutable because millions of records pass through it. */
 export class KinesisRecordStore {
@@ -193,7 +193,7 @@ export class KinesisRecordStore {
       counters.accepted++;
       if (key === 0) phase.hot++;
       this.audit.recordWrite(nowUs, shard.id, size);
-      shard.times.push(nowUs);
+      shard.arrivalTimesUs.push(nowUs);
       shard.sizes.push(size);
       if (keyOrdinals[i]! < this.#highestOrdinalByKey[key]!) this.reorders++;
       else this.#highestOrdinalByKey[key] = keyOrdinals[i]!;
@@ -230,7 +230,7 @@ export class KinesisRecordStore {
     counters.reads++;
     this.audit.recordRead(nowUs, id);
     this.expireOldRecords(nowUs);
-    const start = Math.max(from, counters.first);
+    const start = Math.max(from, counters.oldestSequence);
     // Rereading from an earlier position must not count the same expired records again.
     const position = this.positions.get(consumer)?.get(id)?.next ?? 0;
     const missed = Math.max(0, start - Math.max(from, position));
@@ -238,14 +238,14 @@ export class KinesisRecordStore {
     const writeTimesUs: number[] = [];
     let bytes = 0;
     for (
-      let i = counters.head + start - counters.first;
-      i < shard.times.length && writeTimesUs.length < maxRecords;
+      let i = counters.oldestIndex + start - counters.oldestSequence;
+      i < shard.arrivalTimesUs.length && writeTimesUs.length < maxRecords;
       i++
     ) {
       const size = getElementOrThrow(shard.sizes, i);
       if (bytes + size > MAX_GET_RECORDS_BYTES && writeTimesUs.length > 0) break;
       bytes += size;
-      writeTimesUs.push(getElementOrThrow(shard.times, i));
+      writeTimesUs.push(getElementOrThrow(shard.arrivalTimesUs, i));
     }
     counters.readBytes += bytes;
     this.#advancePosition(consumer, id, start + writeTimesUs.length, nowUs);
@@ -260,15 +260,18 @@ export class KinesisRecordStore {
   expireOldRecords(nowUs: number): void {
     const cutoffUs = nowUs - this.#params.retentionPeriodHours * 3600e6;
     if (cutoffUs <= 0) return;
-    for (const { times, sizes, counters } of this.shards) {
-      while (counters.head < times.length && getElementOrThrow(times, counters.head) < cutoffUs) {
-        counters.head++;
-        counters.first++;
+    for (const { arrivalTimesUs, sizes, counters } of this.shards) {
+      while (
+        counters.oldestIndex < arrivalTimesUs.length &&
+        getElementOrThrow(arrivalTimesUs, counters.oldestIndex) < cutoffUs
+      ) {
+        counters.oldestIndex++;
+        counters.oldestSequence++;
       }
-      if (counters.head > 50_000) {
-        times.splice(0, counters.head);
-        sizes.splice(0, counters.head);
-        counters.head = 0;
+      if (counters.oldestIndex > 50_000) {
+        arrivalTimesUs.splice(0, counters.oldestIndex);
+        sizes.splice(0, counters.oldestIndex);
+        counters.oldestIndex = 0;
       }
     }
   }
@@ -285,7 +288,10 @@ export class KinesisRecordStore {
   countExpiredUnread(consumer: string): number {
     let sum = this.#missed.get(consumer) ?? 0;
     for (const shard of this.shards)
-      sum += Math.max(0, shard.counters.first - (this.positions.get(consumer)?.get(shard.id)?.next ?? 0));
+      sum += Math.max(
+        0,
+        shard.counters.oldestSequence - (this.positions.get(consumer)?.get(shard.id)?.next ?? 0),
+      );
     return sum;
   }
 
@@ -304,7 +310,7 @@ export class KinesisRecordStore {
       if ((progress?.next ?? 0) >= getNextSequenceNumber(shard)) continue;
       const since = this.#rules.measuresAgeFromRecord
         ? (getRecordWriteTimeUs(shard, (progress?.next ?? 0) - 1) ??
-          getRecordWriteTimeUs(shard, shard.counters.first) ??
+          getRecordWriteTimeUs(shard, shard.counters.oldestSequence) ??
           nowUs)
         : (progress?.lastReadUs ?? nowUs);
       maxAgeUs = Math.max(maxAgeUs, nowUs - since);

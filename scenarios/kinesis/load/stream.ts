@@ -72,7 +72,7 @@ export interface KinesisStreamState {
   readonly pushes: Map<string, { next: number; lastSendUs: number }>;
 }
 
-type StreamTimer = 'slice' | 'reshard' | 'push';
+type StreamTimer = 'timeSlice' | 'reshard' | 'push';
 type StreamStep = HandlerResult<KinesisStreamState, KinesisLoadMessage, StreamTimer>;
 type StreamEffect = ProtocolEffect<KinesisLoadMessage, StreamTimer>;
 
@@ -113,7 +113,7 @@ export function createKinesisStreamProtocol(
         state,
         saveToDisk(state),
         setStateLabel('accepting'),
-        setTimer('slice', getChartSampleIntervalUs(params)),
+        setTimer('timeSlice', getChartSampleIntervalUs(params)),
         ...(params.reshard !== 'none' && !state.store.wasResharded
           ? [setTimer('reshard', Math.max(0, untilReshardUs))]
           : []),
@@ -162,9 +162,9 @@ export function createKinesisStreamProtocol(
         const [consumer, id] = to.split(' ') as [string, string];
         const shard = state.store.shards.find((s) => s.id === id);
         if (!shard) return [state];
-        const first = Math.max(from, shard.counters.first);
-        const start = shard.counters.head + first - shard.counters.first;
-        const at = shard.times.slice(start, start + Math.max(0, until - first));
+        const first = Math.max(from, shard.counters.oldestSequence);
+        const start = shard.counters.oldestIndex + first - shard.counters.oldestSequence;
+        const at = shard.arrivalTimesUs.slice(start, start + Math.max(0, until - first));
         state.store.recordPush(consumer, id, until, ctx.uptimeUs);
         const end = !shard.open && until >= getNextSequenceNumber(shard);
         const children = end ? listChildShardIds(state.store, id) : [];
@@ -191,7 +191,7 @@ export function createKinesisStreamProtocol(
             : addTraceNote(`merges ${parents.join(' and ')} into ${children.join()}`),
         ];
       },
-      slice(state, ctx): StreamStep {
+      timeSlice(state, ctx): StreamStep {
         const { store } = state;
         const params = ctx.params;
         const seconds = getChartSampleIntervalUs(params) / 1e6;
@@ -248,7 +248,7 @@ export function createKinesisStreamProtocol(
                       : []),
                   ]),
               ]),
-          setTimer('slice', getChartSampleIntervalUs(params)),
+          setTimer('timeSlice', getChartSampleIntervalUs(params)),
         ];
       },
     },

@@ -29,13 +29,15 @@ export function buildDuplicateEvidence(history: readonly RecordProcessing[]): He
     cells: Array.from({ length }, (_, i) => {
       const entry = visible.find((other) => other.epoch === epoch && other.sequence === first + i);
       return entry
-        ? { text: String(Math.round(entry.at / 1e6)), era: epoch, marked: entry.isDuplicate }
+        ? { text: String(Math.round(entry.at / 1e6)), term: epoch, isHighlighted: entry.isDuplicate }
         : { text: '' };
     }),
-    more: 0,
+    hiddenEntryCount: 0,
   }));
   return {
     text: 'The marked cells are duplicates. Each cell shows when the record was processed, in seconds.',
-    logs: [{ title: `Records of ${duplicate.shard} that each worker processed`, first: first + 1, rows }],
+    logs: [
+      { title: `Records of ${duplicate.shard} that each worker processed`, firstIndex: first + 1, rows },
+    ],
   };
 }

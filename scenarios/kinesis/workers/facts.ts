@@ -9,8 +9,8 @@ type EventData =
   /** A worker took a lease and resumes after its checkpoint. */
   | { readonly eventType: 'take lease'; readonly shard: string; readonly checkpoint: number }
   /**
-   * The stream sent records to a worker. `last` is the number of the last record, or 0 if there were none.
+   * The stream sent records to a worker. `lastSequence` is the number of the last record, or 0 if there were none.
    */
-  | { readonly eventType: 'give'; readonly last: number };
+  | { readonly eventType: 'send records'; readonly lastSequence: number };
 
 export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();

@@ -6,7 +6,7 @@ import type { KclParams } from './params.ts';
 export interface LeaseTableState {
   readonly rows: readonly KclLease[];
   /** The worker that wrote each row's last checkpoint. Only the property checks use it. */
-  readonly by: Readonly<Record<string, string>>;
+  readonly checkpointWriters: Readonly<Record<string, string>>;
 }
 
 /** Each mutant changes one of these rules. */
@@ -44,7 +44,8 @@ export function createLeaseTableProtocol(
     return [
       {
         rows: state.rows.map((r) => (r.shard === shard ? next : r)),
-        by: kind === 'Checkpoint' ? { ...state.by, [shard]: from } : state.by,
+        checkpointWriters:
+          kind === 'Checkpoint' ? { ...state.checkpointWriters, [shard]: from } : state.checkpointWriters,
       },
       ...(next.owner !== row.owner || next.ended ? [showTableStatus(state, next)] : []),
       send(from, { type: 'Written', write: kind, row: next }, kind === 'Take' ? `${shard} granted` : ''),
@@ -52,7 +53,10 @@ export function createLeaseTableProtocol(
   };
   return withDurableState({
     start(_ctx, disk): TableStep {
-      return [(disk as LeaseTableState | undefined) ?? { rows: [], by: {} }, setStateLabel('ready')];
+      return [
+        (disk as LeaseTableState | undefined) ?? { rows: [], checkpointWriters: {} },
+        setStateLabel('ready'),
+      ];
     },
     onMessage: {
       Scan: (state, _m, from) => [state, send(from, { type: 'Rows', rows: state.rows }, '')],

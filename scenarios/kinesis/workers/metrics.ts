@@ -34,7 +34,12 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
   const faultTimesUs = new Map<string, number>();
   const owners = new Map<string, string | null>();
   const ages = { max: 0 };
-  const measured: { takeover?: number; childWait?: number; unread?: number; reshardAt?: number } = {};
+  const measured: {
+    takeoverUs?: number;
+    childWaitUs?: number;
+    unreadParentRecords?: number;
+    reshardAt?: number;
+  } = {};
   const history: RecordProcessing[] = [];
   let children: ReadonlySet<string> = new Set();
   return {
@@ -52,13 +57,13 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
         history.push({ ...record, worker: node, at: world.now, isDuplicate: processedIds.has(id) });
         processedIds.add(id);
         if (children.has(record.shard) && measured.reshardAt !== undefined)
-          measured.childWait ??= world.now - measured.reshardAt;
+          measured.childWaitUs ??= world.now - measured.reshardAt;
       }
       for (const row of getChangedLeaseTable(change)?.rows ?? []) {
         const previousOwner = owners.get(row.shard);
         const faultAtUs = previousOwner ? faultTimesUs.get(previousOwner) : undefined;
         if (faultAtUs !== undefined && previousOwner !== row.owner)
-          measured.takeover ??= world.now - faultAtUs;
+          measured.takeoverUs ??= world.now - faultAtUs;
         owners.set(row.shard, row.owner);
       }
       const stream = role === 'log' ? after : undefined;
@@ -68,9 +73,10 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
         children = new Set(
           stream.shards.filter((shard) => shard.parents.length > 0).map((shard) => shard.id),
         );
-        measured.unread = closed.reduce((n, shard) => n + shard.records.length, 0);
+        measured.unreadParentRecords = closed.reduce((n, shard) => n + shard.records.length, 0);
         for (const shard of closed)
-          for (const i of shard.records.keys()) if (processedIds.has(`${shard.id} ${i}`)) measured.unread--;
+          for (const i of shard.records.keys())
+            if (processedIds.has(`${shard.id} ${i}`)) measured.unreadParentRecords--;
       }
       return undefined;
     },
@@ -83,9 +89,9 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
         processed_twice: history.length - processedIds.size,
         iterator_age_max_s: ages.max,
         shards_open: shards.filter((shard) => shard.open).length,
-        ...(measured.takeover !== undefined && { takeover_ms: measured.takeover / 1000 }),
-        ...(measured.childWait !== undefined && { child_wait_ms: measured.childWait / 1000 }),
-        ...(measured.unread !== undefined && { parent_unread: measured.unread }),
+        ...(measured.takeoverUs !== undefined && { takeover_ms: measured.takeoverUs / 1000 }),
+        ...(measured.childWaitUs !== undefined && { child_wait_ms: measured.childWaitUs / 1000 }),
+        ...(measured.unreadParentRecords !== undefined && { parent_unread: measured.unreadParentRecords }),
       };
     },
   };

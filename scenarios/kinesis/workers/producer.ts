@@ -21,7 +21,7 @@ export interface OrderedProducerState {
 }
 
 const RETRY_DELAY_US = 500_000;
-type ProducerTimer = 'due' | 'again';
+type ProducerTimer = 'sendNext' | 'retry';
 type ProducerStep = HandlerResult<OrderedProducerState, KclMessage, ProducerTimer>;
 
 export const orderedProducerProtocol: Protocol<
@@ -51,8 +51,8 @@ export const orderedProducerProtocol: Protocol<
     },
   },
   onTimer: {
-    due: (state, ctx) => sendNextRecord(state, ctx),
-    again: (state, ctx, requestId) =>
+    sendNext: (state, ctx) => sendNextRecord(state, ctx),
+    retry: (state, ctx, requestId) =>
       requestId === state.storedCount && state.isAwaitingResponse
         ? sendNextRecord({ ...state, isAwaitingResponse: false }, ctx)
         : [state],
@@ -63,7 +63,7 @@ export const orderedProducerProtocol: Protocol<
 function sendNextRecord(state: OrderedProducerState, ctx: NodeContext<KclParams>): ProducerStep {
   const record = state.plan[state.storedCount];
   if (!record || state.isAwaitingResponse) return [state];
-  if (record.at > ctx.uptimeUs) return [state, setTimer('due', record.at - ctx.uptimeUs)];
+  if (record.at > ctx.uptimeUs) return [state, setTimer('sendNext', record.at - ctx.uptimeUs)];
   const { key, keyOrdinal } = record;
   return [
     { ...state, isAwaitingResponse: true },
@@ -72,7 +72,7 @@ function sendNextRecord(state: OrderedProducerState, ctx: NodeContext<KclParams>
       { type: 'PutRecord', key, keyOrdinal, requestId: state.storedCount },
       `${key} ${keyOrdinal}`,
     ),
-    scheduleUncancelableTimer('again', RETRY_DELAY_US, state.storedCount),
+    scheduleUncancelableTimer('retry', RETRY_DELAY_US, state.storedCount),
   ];
 }
 

@@ -97,7 +97,7 @@ export const kclProperties: Readonly<Record<string, CorrectnessProperty<KclParam
         for (const row of table.rows) {
           const highest = next[row.shard] ?? 0;
           if (row.checkpoint === highest) continue;
-          const writer = table.by[row.shard];
+          const writer = table.checkpointWriters[row.shard];
           if (writer !== row.owner)
             return `${writer} moved the checkpoint of ${row.shard} to #${row.checkpoint} while ${row.owner} held the lease`;
           if (row.checkpoint < highest)

@@ -14,8 +14,8 @@ const resumePositionQuestion: QuestionGenerator<KclParams> = {
   generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
     const takeover = findEvents(run, 'take lease').find((e) => crash && e.at > crash.at);
-    const deliveries = findEvents(run, 'give').filter((e) => crash && e.at < crash.at);
-    const lastDelivered = Math.max(0, ...deliveries.map((e) => e.last));
+    const deliveries = findEvents(run, 'send records').filter((e) => crash && e.at < crash.at);
+    const lastDelivered = Math.max(0, ...deliveries.map((e) => e.lastSequence));
     if (crash?.kind !== 'fault' || !takeover || lastDelivered < takeover.checkpoint + 2) return undefined;
     const crashedWorker = getElementOrThrow(crash.nodes, 0);
     const start = takeover.checkpoint + 1;
@@ -25,23 +25,24 @@ const resumePositionQuestion: QuestionGenerator<KclParams> = {
       choices: [
         {
           text: `At #${start}, right after the last checkpointed record`,
-          right: true,
-          why: `${takeover.node} takes the lease on ${takeover.shard} and starts at #${start}.`,
+          isCorrect: true,
+          explanation: `${takeover.node} takes the lease on ${takeover.shard} and starts at #${start}.`,
         },
         {
           text: `At #${lastDelivered + 1}, right after the last delivered record`,
-          right: false,
-          why: 'Kinesis does not track deliveries. Only checkpoints are stored.',
+          isCorrect: false,
+          explanation: 'Kinesis does not track deliveries. Only checkpoints are stored.',
         },
         {
           text: 'Mid-batch, right after the last processed record',
-          right: false,
-          why: 'Side effects and checkpoints are stored in separate systems, so the new owner cannot know how far processing got.',
+          isCorrect: false,
+          explanation:
+            'Side effects and checkpoints are stored in separate systems, so the new owner cannot know how far processing got.',
         },
         {
           text: 'At #1, because the shard iterator was lost in the crash',
-          right: false,
-          why: 'The checkpoint is stored in the lease table, so it survives the crash.',
+          isCorrect: false,
+          explanation: 'The checkpoint is stored in the lease table, so it survives the crash.',
         },
       ],
       explanation:
@@ -67,23 +68,24 @@ const childShardQuestion: QuestionGenerator<KclParams> = {
       choices: [
         {
           text: `Once shard0 has been fully read, at ${formatUsAsSeconds(end.at)}`,
-          right: true,
-          why: 'A child shard’s lease is created only after its parents reach SHARD_END.',
+          isCorrect: true,
+          explanation: 'A child shard’s lease is created only after its parents reach SHARD_END.',
         },
         {
           text: 'Immediately, since the children own different hash keys',
-          right: false,
-          why: 'The children own the same keys as the parent, so reading them early would process a key’s records out of order.',
+          isCorrect: false,
+          explanation:
+            'The children own the same keys as the parent, so reading them early would process a key’s records out of order.',
         },
         {
           text: `Once failoverTimeMillis (${run.params.failoverTimeMillis} ms) has passed`,
-          right: false,
-          why: 'No lease needs to expire, because the child shards have no leases yet.',
+          isCorrect: false,
+          explanation: 'No lease needs to expire, because the child shards have no leases yet.',
         },
         {
           text: `Once shard0’s ${run.params.retentionPeriodHours} h retention period has ended`,
-          right: false,
-          why: 'The parent retains its records that long, but they only need to be read.',
+          isCorrect: false,
+          explanation: 'The parent retains its records that long, but they only need to be read.',
         },
       ],
       explanation:

@@ -18,7 +18,7 @@ const mutateWorker = (overrides: Partial<KclWorkerRules>) => ({
 
 /** A few records, read by Kinesis Client Library workers that hold leases. Every message is drawn. */
 export const kclWorkersVariant = defineVariant({
-  when: { source: 'workers' },
+  selectedBy: { source: 'workers' },
   params: kclParams,
   validateParams: validateKclParams,
   presets: {
@@ -198,7 +198,7 @@ export const kclWorkersVariant = defineVariant({
       Written: { style: 'reply', legend: 'response' },
       Refused: { style: 'bad', legend: 'rejected' },
     },
-    tracks: [iteratorAgeChart, openShardCountChart],
+    charts: [iteratorAgeChart, openShardCountChart],
     headline: formatKclHeadline,
     span: findKclHighlightSpan,
     footer:

@@ -42,7 +42,7 @@ export function requestRecordsOrDropLease(
   return [
     setOwnedLease(state, { ...lease, requestId, batch: [], processedCount: 0 }),
     send('stream', { type: 'GetRecords', shard: lease.shard, from: lease.position, requestId }, ''),
-    scheduleUncancelableTimer('unread', RESPONSE_TIMEOUT_US, {
+    scheduleUncancelableTimer('readTimeout', RESPONSE_TIMEOUT_US, {
       shard: lease.shard,
       epoch: lease.epoch,
       requestId,
@@ -65,10 +65,10 @@ export function sendConditionalLeaseWrite(
     return [
       setOwnedLease(state, { ...lease, isCheckpointDue: lease.isCheckpointDue || kind === 'Checkpoint' }),
     ];
-  const tag = state.tag + 1;
+  const lastWriteId = state.lastWriteId + 1;
   const next: OwnedShardLease = {
     ...lease,
-    pendingWrite: { kind, at: ctx.uptimeUs, tag },
+    pendingWrite: { kind, at: ctx.uptimeUs, writeId: lastWriteId },
     isCheckpointDue: kind === 'Checkpoint' ? false : lease.isCheckpointDue,
   };
   const { shard, counter, ended, children } = lease;
@@ -86,9 +86,9 @@ export function sendConditionalLeaseWrite(
   const label =
     kind === 'Renew' ? shard : ended ? `${shard} end` : `${shard} #${getCheckpointPosition(lease, rules)}`;
   return [
-    setOwnedLease({ ...state, tag }, next),
+    setOwnedLease({ ...state, lastWriteId }, next),
     send('leases', message, label),
-    scheduleUncancelableTimer('unwritten', RESPONSE_TIMEOUT_US, { shard, tag }),
+    scheduleUncancelableTimer('leaseWriteTimeout', RESPONSE_TIMEOUT_US, { shard, writeId: lastWriteId }),
   ];
 }
 

@@ -25,7 +25,7 @@ export interface OwnedShardLease {
   readonly pendingWrite: {
     readonly kind: 'Renew' | 'Checkpoint';
     readonly at: number;
-    readonly tag: number;
+    readonly writeId: number;
   } | null;
   /** Whether a checkpoint is waiting for the pending write to complete. */
   readonly isCheckpointDue: boolean;
@@ -44,7 +44,7 @@ export interface KclWorkerState {
   readonly lastCounterChange: Readonly<Record<string, { readonly counter: number; readonly since: number }>>;
   /** The processed records. In a real application these would be external side effects. */
   readonly processed: readonly ProcessedKinesisRecord[];
-  readonly tag: number;
+  readonly lastWriteId: number;
 }
 
 export interface ProcessedKinesisRecord {
@@ -74,7 +74,7 @@ export const DEFAULT_KCL_WORKER_RULES: KclWorkerRules = {
   waitsForExpiry: true,
 };
 
-export type KclWorkerTimer = 'scan' | 'renew' | 'read' | 'work' | 'unread' | 'unwritten';
+export type KclWorkerTimer = 'scan' | 'renew' | 'read' | 'work' | 'readTimeout' | 'leaseWriteTimeout';
 export type KclWorkerHandlerResult = HandlerResult<KclWorkerState, KclMessage, KclWorkerTimer>;
 export type KclWorkerEffect = ProtocolEffect<KclMessage, KclWorkerTimer>;
 

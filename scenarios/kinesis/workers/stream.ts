@@ -153,7 +153,7 @@ export function createKclSourceStreamProtocol(
               children: end ? children : [],
             },
             label,
-            toEventData({ eventType: 'give', last: records.length > 0 ? until : 0 }),
+            toEventData({ eventType: 'send records', lastSequence: records.length > 0 ? until : 0 }),
           ),
         ];
       },

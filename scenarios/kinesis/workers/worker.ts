@@ -52,7 +52,13 @@ export function createKclWorkerProtocol(
 > {
   return {
     start(ctx): KclWorkerHandlerResult {
-      const state: KclWorkerState = { leases: {}, rows: [], lastCounterChange: {}, processed: [], tag: 0 };
+      const state: KclWorkerState = {
+        leases: {},
+        rows: [],
+        lastCounterChange: {},
+        processed: [],
+        lastWriteId: 0,
+      };
       return [
         state,
         setStateLabel('idle'),
@@ -193,16 +199,16 @@ export function createKclWorkerProtocol(
           ? requestRecordsOrDropLease(state, lease, ctx)
           : [state];
       },
-      unread(state, ctx, data) {
+      readTimeout(state, ctx, data) {
         const lease = findLeaseForTimer(state, data);
         return lease && lease.batch.length === 0 && !lease.ended && !lease.isLost
           ? requestRecordsOrDropLease(state, lease, ctx)
           : [state];
       },
-      unwritten(state, ctx, data) {
-        const { shard, tag } = data as { shard: string; tag: number };
+      leaseWriteTimeout(state, ctx, data) {
+        const { shard, writeId } = data as { shard: string; writeId: number };
         const lease = state.leases[shard];
-        if (lease?.pendingWrite?.tag !== tag || lease.isLost) return [state];
+        if (lease?.pendingWrite?.writeId !== writeId || lease.isLost) return [state];
         return sendConditionalLeaseWrite(
           state,
           { ...lease, pendingWrite: null },

@@ -4,7 +4,7 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 type EventData =
   /** An asynchronous event will be retried. `errors` counts its function errors so far. */
   | { readonly eventType: 'retry'; readonly event: number; readonly errors: number }
-  /** Lambda stopped retrying an asynchronous event. `came` is its arrival time in µs. */
-  | { readonly eventType: 'give up'; readonly event: number; readonly came: number };
+  /** Lambda stopped retrying an asynchronous event. `arrivedAt` is its arrival time in µs. */
+  | { readonly eventType: 'give up'; readonly event: number; readonly arrivedAt: number };
 
 export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();

@@ -35,7 +35,7 @@ class FunctionRuntime {
 }
 
 export interface AsyncInvokedLambdaState {
-  readonly account: FunctionRuntime;
+  readonly runtime: FunctionRuntime;
 }
 
 interface RunningInvocation {
@@ -56,40 +56,40 @@ export const asyncInvokedLambdaProtocol: Protocol<
   AsyncInvocationParams,
   'Run'
 > = {
-  start: (ctx) => [{ account: new FunctionRuntime(ctx) }, setStateLabel('ready')],
+  start: (ctx) => [{ runtime: new FunctionRuntime(ctx) }, setStateLabel('ready')],
   onMessage: {
     Run(state, message, from, ctx) {
-      const account = state.account;
+      const runtime = state.runtime;
       const params = ctx.params;
       const nowUs = ctx.uptimeUs;
-      account.audit.recordArrival();
-      account.stats.recordArrival(nowUs, MAIN_LAMBDA_INDEX);
-      const durationUs = account.samplers.drawDurationUs();
-      const env = account.pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
+      runtime.audit.recordArrival();
+      runtime.stats.recordArrival(nowUs, MAIN_LAMBDA_INDEX);
+      const durationUs = runtime.samplers.drawDurationUs();
+      const env = runtime.pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
       if (env < 0) {
-        account.audit.recordThrottle();
-        account.stats.recordThrottle(nowUs, MAIN_LAMBDA_INDEX, account.pool.throttleReason);
+        runtime.audit.recordThrottle();
+        runtime.stats.recordThrottle(nowUs, MAIN_LAMBDA_INDEX, runtime.pool.throttleReason);
         return [
-          { account },
-          setStateLabel('throttling', `429: ${account.pool.throttleReason}`),
+          { runtime },
+          setStateLabel('throttling', `429: ${runtime.pool.throttleReason}`),
           send(from, { type: 'Refused', event: message.event }, '429'),
         ];
       }
-      const { wasColdStart } = account.pool;
-      account.pool.setIdleLifetime(env, account.samplers.drawIdleLifetimeUs());
-      account.audit.recordStart(nowUs, env, MAIN_LAMBDA_INDEX, wasColdStart);
-      account.stats.recordConcurrency(nowUs, account.audit.inFlight);
+      const { wasColdStart } = runtime.pool;
+      runtime.pool.setIdleLifetime(env, runtime.samplers.drawIdleLifetimeUs());
+      runtime.audit.recordStart(nowUs, env, MAIN_LAMBDA_INDEX, wasColdStart);
+      runtime.stats.recordConcurrency(nowUs, runtime.audit.inFlight);
       const timeoutUs = Math.round(params.timeout * 1000);
-      const latencyUs = Math.min(durationUs, timeoutUs) + (wasColdStart ? account.samplers.drawInitUs() : 0);
-      account.stats.recordInvocation(
+      const latencyUs = Math.min(durationUs, timeoutUs) + (wasColdStart ? runtime.samplers.drawInitUs() : 0);
+      runtime.stats.recordInvocation(
         nowUs,
         MAIN_LAMBDA_INDEX,
         wasColdStart,
-        !account.pool.isProvisioned(env),
+        !runtime.pool.isProvisioned(env),
         latencyUs,
         durationUs > timeoutUs,
       );
-      const hasRandomError = account.samplers.drawUniform() < params.errors;
+      const hasRandomError = runtime.samplers.drawUniform() < params.errors;
       const running: RunningInvocation = {
         env,
         event: message.event,
@@ -98,25 +98,25 @@ export const asyncInvokedLambdaProtocol: Protocol<
         from,
       };
       return [
-        { account },
-        ...showConcurrency(account),
+        { runtime },
+        ...showConcurrency(runtime),
         scheduleUncancelableTimer('done', latencyUs, running),
       ];
     },
   },
   onTimer: {
     done(state, ctx, data): HandlerResult<AsyncInvokedLambdaState, AsyncInvocationMessage, 'done'> {
-      const account = state.account;
+      const runtime = state.runtime;
       const invocation = data as RunningInvocation;
-      account.pool.release(ctx.uptimeUs, invocation.env);
-      account.audit.recordFinish(ctx.uptimeUs, invocation.env, MAIN_LAMBDA_INDEX);
-      account.audit.checkAccounting(ctx.uptimeUs);
-      account.stats.recordConcurrency(ctx.uptimeUs, account.audit.inFlight);
+      runtime.pool.release(ctx.uptimeUs, invocation.env);
+      runtime.audit.recordFinish(ctx.uptimeUs, invocation.env, MAIN_LAMBDA_INDEX);
+      runtime.audit.checkAccounting(ctx.uptimeUs);
+      runtime.stats.recordConcurrency(ctx.uptimeUs, runtime.audit.inFlight);
       const hasFailed = invocation.fails || invocation.timedOut;
       const label = hasFailed ? `e${invocation.event} ${invocation.timedOut ? 'timed out' : 'error'}` : '';
       return [
-        { account },
-        ...showConcurrency(account),
+        { runtime },
+        ...showConcurrency(runtime),
         send(invocation.from, { type: hasFailed ? 'Error' : 'Ok', event: invocation.event }, label),
       ];
     },

@@ -22,9 +22,9 @@ export function findAsyncInvocationHighlightSpan(run: SimulationRun<AsyncInvocat
   const [end] = findEvents(run, 'give up');
   if (end)
     return {
-      from: end.came,
+      from: end.arrivedAt,
       to: end.at,
-      label: `${Math.round((end.at - end.came) / 1e6)} s until e${end.event} is ${run.params.deadLetters ? 'dead-lettered' : 'lost'}`,
+      label: `${Math.round((end.at - end.arrivedAt) / 1e6)} s until e${end.event} is ${run.params.deadLetters ? 'dead-lettered' : 'lost'}`,
     };
   return undefined;
 }

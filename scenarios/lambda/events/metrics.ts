@@ -33,7 +33,7 @@ export const createAsyncLambdaMetricsCollector = (): MetricsCollector<AsyncInvoc
       events_dead: count('dead'),
       events_lost: count('lost'),
       events_waiting: count('waiting'),
-      runs: events.reduce((n, e) => n + e.runs, 0),
+      runs: events.reduce((n, e) => n + e.attempts, 0),
     };
   },
 });

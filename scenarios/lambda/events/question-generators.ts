@@ -20,23 +20,26 @@ const exhaustedRetriesQuestion: QuestionGenerator<AsyncInvocationParams> = {
       choices: [
         {
           text: `After two retries, at ${formatUsAsSeconds(end.at)}`,
-          right: true,
-          why: 'Lambda waits one minute before the first retry and two minutes before the second, and each attempt also takes time to run.',
+          isCorrect: true,
+          explanation:
+            'Lambda waits one minute before the first retry and two minutes before the second, and each attempt also takes time to run.',
         },
         {
           text: 'After about six hours of retries',
-          right: false,
-          why: 'Six hours is the limit for throttled events. A function error gets three attempts in total.',
+          isCorrect: false,
+          explanation:
+            'Six hours is the limit for throttled events. A function error gets three attempts in total.',
         },
         {
           text: 'Immediately, with no retries',
-          right: false,
-          why: 'By default, Lambda retries an asynchronous invocation twice.',
+          isCorrect: false,
+          explanation: 'By default, Lambda retries an asynchronous invocation twice.',
         },
         {
           text: 'Never, so later events are blocked',
-          right: false,
-          why: 'The asynchronous event queue is unordered, so a bad event does not block others the way a bad record blocks a shard.',
+          isCorrect: false,
+          explanation:
+            'The asynchronous event queue is unordered, so a bad event does not block others the way a bad record blocks a shard.',
         },
       ],
       explanation: `In this run, ${formatPercent(run.metrics.events_dead ? run.metrics.events_dead / Math.max(1, requireDefined(run.metrics.events_done, 'the events_done metric') + run.metrics.events_dead) : 0)} of finished events ended up in the dead-letter queue. Without one, they would have been lost.`,

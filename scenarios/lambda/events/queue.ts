@@ -38,7 +38,7 @@ export interface QueuedAsyncEvent {
   readonly throttles: number;
   readonly outcome: 'waiting' | 'done' | 'dead' | 'lost';
   /** The total number of invocation attempts, whatever their outcome. */
-  readonly runs: number;
+  readonly attempts: number;
 }
 
 export interface AsyncEventQueueState {
@@ -56,7 +56,7 @@ export const DEFAULT_ASYNC_EVENT_QUEUE_RULES: AsyncEventQueueRules = {
   usesDeadLetters: true,
 };
 
-type QueueTimer = 'arrive' | 'again' | 'unanswered';
+type QueueTimer = 'arrive' | 'retry' | 'responseTimeout';
 type QueueStep = HandlerResult<AsyncEventQueueState, AsyncInvocationMessage, QueueTimer>;
 
 export function createAsyncEventQueueProtocol(
@@ -88,12 +88,12 @@ export function createAsyncEventQueueProtocol(
   ): ProtocolEffect<AsyncInvocationMessage, QueueTimer>[] => [
     send(
       'function',
-      { type: 'Run', event: event.id, attempt: event.runs },
-      `e${event.id} attempt ${event.runs}`,
+      { type: 'Run', event: event.id, attempt: event.attempts },
+      `e${event.id} attempt ${event.attempts}`,
     ),
-    scheduleUncancelableTimer('unanswered', Math.round(ctx.params.timeout * 1000) + 20_000_000, {
+    scheduleUncancelableTimer('responseTimeout', Math.round(ctx.params.timeout * 1000) + 20_000_000, {
       id: event.id,
-      runs: event.runs,
+      attempts: event.attempts,
     }),
   ];
   const discardEvent = (
@@ -110,7 +110,7 @@ export function createAsyncEventQueueProtocol(
         isDeadLettered
           ? `sends e${event.id} to the dead-letter queue after ${reason}`
           : `discards e${event.id} after ${reason}, so the event is lost`,
-        { eventType: 'give up', event: event.id, came: event.at },
+        { eventType: 'give up', event: event.id, arrivedAt: event.at },
       ),
       ...(isDeadLettered ? [send('dlq', { type: 'Dead', event: event.id } as const, `e${event.id}`)] : []),
       ...showQueueStatus(next),
@@ -137,7 +137,7 @@ export function createAsyncEventQueueProtocol(
           errors: event.errors,
         },
       ),
-      scheduleUncancelableTimer('again', Math.round(delayMs * 1000), event.id),
+      scheduleUncancelableTimer('retry', Math.round(delayMs * 1000), event.id),
     ];
   };
 
@@ -148,7 +148,7 @@ export function createAsyncEventQueueProtocol(
       // Events that were in flight when the queue crashed may already have run. Delivery is at least once, so
       // they are retried.
       const events = (stored?.events ?? []).map((event) =>
-        event.outcome === 'waiting' ? { ...event, runs: event.runs + 1 } : event,
+        event.outcome === 'waiting' ? { ...event, attempts: event.attempts + 1 } : event,
       );
       const state: AsyncEventQueueState = { samplers, events };
       const gapUs = samplers.drawArrivalGapUs();
@@ -208,7 +208,7 @@ export function createAsyncEventQueueProtocol(
           errors: 0,
           throttles: 0,
           outcome: 'waiting',
-          runs: 1,
+          attempts: 1,
         };
         const next = { ...state, events: [...state.events, event] };
         return [
@@ -218,17 +218,17 @@ export function createAsyncEventQueueProtocol(
           ...(gapUs === undefined ? [] : [setTimer('arrive', gapUs)]),
         ];
       },
-      again(state, ctx, data) {
+      retry(state, ctx, data) {
         const event = findEvent(state, data as number);
         if (event?.outcome !== 'waiting') return [state];
-        const next = { ...event, runs: event.runs + 1 };
+        const next = { ...event, attempts: event.attempts + 1 };
         return [replaceEvent(state, next), ...invokeFunction(next, ctx)];
       },
       /** The function crashed during the invocation. This is a system error, so the event is retried. */
-      unanswered(state, ctx, data) {
-        const { id, runs } = data as { id: number; runs: number };
+      responseTimeout(state, ctx, data) {
+        const { id, attempts } = data as { id: number; attempts: number };
         const event = findEvent(state, id);
-        if (event?.outcome !== 'waiting' || event.runs !== runs) return [state];
+        if (event?.outcome !== 'waiting' || event.attempts !== attempts) return [state];
         return scheduleRetry(state, event, ctx.params.throttleBackoff, ctx, 'no response');
       },
     },

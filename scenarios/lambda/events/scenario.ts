@@ -10,7 +10,7 @@ import { asyncInvocationRoles } from './roles.ts';
 
 /** Asynchronous invocation: Lambda queues events and retries them. */
 export const asyncInvocationVariant = defineVariant({
-  when: { source: 'async' },
+  selectedBy: { source: 'async' },
   params: asyncInvocationParams,
   validateParams(params) {
     if (params.throttleBackoffMax < params.throttleBackoff)
@@ -76,11 +76,11 @@ export const asyncInvocationVariant = defineVariant({
       Refused: { style: 'bad', legend: 'error or 429', noun: 'throttling error' },
       Dead: { style: 'decide', legend: 'sent to the DLQ', noun: 'dead letter' },
     },
-    tracks: [
+    charts: [
       {
         title: 'queued events',
         unit: 'events',
-        series: [{ name: 'queued', legend: 'waiting', tone: 'secondary', as: 'step' }],
+        series: [{ name: 'queued', legend: 'waiting', tone: 'secondary', chartType: 'step' }],
       },
     ],
     headline: formatAsyncInvocationHeadline,

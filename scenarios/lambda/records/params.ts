@@ -44,7 +44,7 @@ export const eventSourceMappingParams = {
     max: 1e9,
   }),
   streamBackoff: numberParam({
-    description: `delay before a failing batch is retried; ${LAMBDA_ASSUMPTIONS.streamBackoff.why}`,
+    description: `delay before a failing batch is retried; ${LAMBDA_ASSUMPTIONS.streamBackoff.rationale}`,
     unit: 'ms',
     default: 500,
     min: 1,

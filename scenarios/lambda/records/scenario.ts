@@ -14,7 +14,7 @@ import {
 
 /** A stream event source mapping, in which one record that always fails blocks its shard. */
 export const eventSourceMappingVariant = defineVariant({
-  when: { source: 'stream' },
+  selectedBy: { source: 'stream' },
   params: eventSourceMappingParams,
   validateParams(params) {
     if (params.provisioned > 0)
@@ -81,7 +81,7 @@ export const eventSourceMappingVariant = defineVariant({
       Failed: { style: 'bad', legend: 'failed batch' },
       Discard: { style: 'decide', legend: 'failure report' },
     },
-    tracks: [
+    charts: [
       {
         title: 'iterator age',
         unit: 's',
@@ -89,7 +89,7 @@ export const eventSourceMappingVariant = defineVariant({
           name: `age shard${i + 1}`,
           legend: `shard${i + 1}`,
           tone: (['bad', 'good', 'secondary', 'strong', 'accent', 'warning'] as const)[i] ?? 'quiet',
-          as: 'line' as const,
+          chartType: 'line' as const,
         })),
       },
     ],

@@ -48,7 +48,7 @@ export interface ShardPollerState {
   readonly lost: number;
 }
 
-type ShardTimer = 'arrive' | 'poll' | 'again' | 'unanswered' | 'report';
+type ShardTimer = 'arrive' | 'poll' | 'retry' | 'responseTimeout' | 'report';
 type ShardStep = HandlerResult<ShardPollerState, EventSourceMappingMessage, ShardTimer>;
 
 /** Each mutant changes one of these rules. */
@@ -95,7 +95,7 @@ export function createShardPollerProtocol(
       { type: 'Batch', shard: ctx.nodeId, from: batch.from, to: batch.to, attempt: batch.attempt },
       batch.to > batch.from ? `#${batch.from}–${batch.to}` : `#${batch.from}`,
     ),
-    scheduleUncancelableTimer('unanswered', Math.round(ctx.params.timeout * 1000) + 1_000_000, batch),
+    scheduleUncancelableTimer('responseTimeout', Math.round(ctx.params.timeout * 1000) + 1_000_000, batch),
   ];
 
   const showShardStatus = (state: ShardPollerState): ProtocolEffect<never, never> => {
@@ -242,7 +242,7 @@ export function createShardPollerProtocol(
               ]
             : []),
           showShardStatus(next),
-          scheduleUncancelableTimer('again', Math.round(params.streamBackoff * 1000), next.batch),
+          scheduleUncancelableTimer('retry', Math.round(params.streamBackoff * 1000), next.batch),
         ];
       },
     },
@@ -258,13 +258,13 @@ export function createShardPollerProtocol(
         const [next, ...effects] = startBatch(state, to, ctx);
         return [next, ...effects, pollTimer];
       },
-      again(state, ctx, data) {
+      retry(state, ctx, data) {
         const batch = state.batch;
         if (!batch || batch !== data) return [state];
         return [state, ...invokeWithBatch(batch, ctx)];
       },
       /** The function crashed while processing the batch, so the batch is retried. */
-      unanswered(state, ctx, data) {
+      responseTimeout(state, ctx, data) {
         const batch = state.batch;
         if (!batch || batch !== data) return [state];
         const next = { ...state, batch: { ...batch, attempt: batch.attempt + 1 } };

@@ -164,27 +164,27 @@ class EnvironmentFleet {
 }
 
 interface FleetState {
-  readonly account: EnvironmentFleet;
+  readonly runtime: EnvironmentFleet;
   readonly sliceUs: number;
   readonly status: string;
 }
 
 export function createLambdaFleetProtocol(
   rules: LambdaServiceRules,
-): Protocol<FleetState, never, 'slice', LambdaFunctionParams> {
+): Protocol<FleetState, never, 'timeSlice', LambdaFunctionParams> {
   return {
     start(ctx) {
       const sliceUs = Math.max(1000, Math.floor((ctx.params.simSeconds * 1e6) / SAMPLES_PER_RUN));
       return [
-        { account: new EnvironmentFleet(ctx, rules), sliceUs, status: 'serving' },
+        { runtime: new EnvironmentFleet(ctx, rules), sliceUs, status: 'serving' },
         setStateLabel('serving'),
-        setTimer('slice', sliceUs),
+        setTimer('timeSlice', sliceUs),
       ];
     },
     onMessage: {},
     onTimer: {
-      slice(state, ctx) {
-        const fleet = state.account;
+      timeSlice(state, ctx) {
+        const fleet = state.runtime;
         fleet.advance(ctx.uptimeUs);
         fleet.audit.checkAccounting(fleet.now);
         const perSecond = 1e6 / state.sliceUs;
@@ -194,7 +194,7 @@ export function createLambdaFleetProtocol(
             : fleet.coldStarts * 5 > fleet.offered
               ? 'warming up'
               : 'serving';
-        const effects: ProtocolEffect<never, 'slice'>[] = [
+        const effects: ProtocolEffect<never, 'timeSlice'>[] = [
           recordSample('offered', Math.round(fleet.offered * perSecond)),
           recordSample('served', Math.round(fleet.served * perSecond)),
           recordSample('throttled', Math.round(fleet.throttled * perSecond)),
@@ -230,7 +230,7 @@ export function createLambdaFleetProtocol(
           else if (state.status === 'throttling')
             effects.push(addTraceNote(`stops throttling, with ${fleet.peak} environments in use`));
         }
-        return [{ ...state, status }, ...effects, setTimer('slice', state.sliceUs)];
+        return [{ ...state, status }, ...effects, setTimer('timeSlice', state.sliceUs)];
       },
     },
   };

@@ -62,10 +62,10 @@ class LambdaFrontend {
 }
 
 export interface LambdaFrontendState {
-  readonly account: LambdaFrontend;
+  readonly runtime: LambdaFrontend;
 }
 
-type FrontendTimer = 'arrive' | 'elsewhere' | 'expired' | 'cooled';
+type FrontendTimer = 'arrive' | 'finishHiddenInvocation' | 'invocationTimeout' | 'idleExpiry';
 type FrontendStep = HandlerResult<LambdaFrontendState, SyncInvocationMessage, FrontendTimer>;
 
 export function createLambdaFrontendProtocol(
@@ -103,17 +103,17 @@ export function createLambdaFrontendProtocol(
     env: number,
     ctx: NodeContext<LambdaFunctionParams>,
   ): FrontendStep => {
-    const frontend = state.account;
+    const frontend = state.runtime;
     if (!frontend.requestByEnvironment.delete(env)) return [state];
     frontend.pool.release(ctx.uptimeUs, env);
     frontend.audit.recordFinish(ctx.uptimeUs, env, MAIN_LAMBDA_INDEX);
     frontend.audit.checkAccounting(ctx.uptimeUs);
     frontend.stats.recordConcurrency(ctx.uptimeUs, frontend.audit.inFlight);
     return [
-      { account: frontend },
+      { runtime: frontend },
       ...showStatus(frontend, 'ready'),
       ...sampleConcurrency(frontend, ctx),
-      scheduleUncancelableTimer('cooled', frontend.pool.getIdleLifetimeUs(env) + 1),
+      scheduleUncancelableTimer('idleExpiry', frontend.pool.getIdleLifetimeUs(env) + 1),
     ];
   };
 
@@ -121,7 +121,7 @@ export function createLambdaFrontendProtocol(
     start(ctx) {
       const frontend = new LambdaFrontend(ctx, rules);
       return [
-        { account: frontend },
+        { runtime: frontend },
         ...showStatus(frontend, 'ready'),
         ...sampleConcurrency(frontend, ctx),
         ...scheduleNextArrival(frontend),
@@ -130,14 +130,14 @@ export function createLambdaFrontendProtocol(
     onMessage: {
       Result(state, message, from, ctx) {
         const env = Number(from.slice(3)) - 1;
-        return state.account.requestByEnvironment.get(env) === message.request
+        return state.runtime.requestByEnvironment.get(env) === message.request
           ? finishRequest(state, env, ctx)
           : [state];
       },
     },
     onTimer: {
       arrive(state, ctx) {
-        const frontend = state.account;
+        const frontend = state.runtime;
         const nowUs = ctx.uptimeUs;
         const nextArrival = scheduleNextArrival(frontend);
         const durationUs = frontend.samplers.drawDurationUs();
@@ -149,7 +149,7 @@ export function createLambdaFrontendProtocol(
           if (rules.respondsWhenThrottled) frontend.audit.recordThrottle();
           frontend.stats.recordThrottle(nowUs, MAIN_LAMBDA_INDEX, frontend.pool.throttleReason);
           return [
-            { account: frontend },
+            { runtime: frontend },
             ...showStatus(frontend, 'throttling', `429: ${frontend.pool.throttleReason}`),
             addTraceNote(`throttles request ${request} with a 429 (${frontend.pool.throttleReason})`),
             ...nextArrival,
@@ -182,38 +182,38 @@ export function createLambdaFrontendProtocol(
           : [];
         if (!ctx.nodesWithRole('env').includes(node))
           return [
-            { account: frontend },
+            { runtime: frontend },
             ...showStatus(frontend, 'ready'),
             ...notes,
             ...sampleConcurrency(frontend, ctx),
-            scheduleUncancelableTimer('elsewhere', initUs + workUs, env),
+            scheduleUncancelableTimer('finishHiddenInvocation', initUs + workUs, env),
             ...nextArrival,
           ];
         return [
-          { account: frontend },
+          { runtime: frontend },
           ...showStatus(frontend, 'ready'),
           ...notes,
           ...sampleConcurrency(frontend, ctx),
           send(node, { type: 'Invoke', request, initUs, workUs, idleUs }, `r${request}`),
-          scheduleUncancelableTimer('expired', initUs + timeoutUs + 1000, { env, request }),
+          scheduleUncancelableTimer('invocationTimeout', initUs + timeoutUs + 1000, { env, request }),
           ...nextArrival,
         ];
       },
-      elsewhere: (state, ctx, env) => finishRequest(state, env as number, ctx),
-      cooled: (state, ctx) => [state, ...sampleConcurrency(state.account, ctx)],
+      finishHiddenInvocation: (state, ctx, env) => finishRequest(state, env as number, ctx),
+      idleExpiry: (state, ctx) => [state, ...sampleConcurrency(state.runtime, ctx)],
       /**
        * The environment crashed or was unreachable and never responded. The request ends and the environment
        * is discarded.
        */
-      expired(state, ctx, data) {
+      invocationTimeout(state, ctx, data) {
         const { env, request } = data as { env: number; request: number };
-        const frontend = state.account;
+        const frontend = state.runtime;
         if (frontend.requestByEnvironment.get(env) !== request) return [state];
         frontend.requestByEnvironment.delete(env);
         frontend.pool.destroy(env);
         frontend.audit.recordFinish(ctx.uptimeUs, env, MAIN_LAMBDA_INDEX);
         return [
-          { account: frontend },
+          { runtime: frontend },
           logEvent(`times out request ${request} because env${env + 1} never responded`, {
             eventType: 'time out',
             request,
@@ -240,7 +240,7 @@ export interface ExecutionEnvironmentState {
 export const executionEnvironmentProtocol: Protocol<
   ExecutionEnvironmentState,
   SyncInvocationMessage,
-  'ready' | 'done' | 'gone',
+  'ready' | 'done' | 'shutDown',
   LambdaFunctionParams,
   'Invoke'
 > = {
@@ -288,9 +288,9 @@ export const executionEnvironmentProtocol: Protocol<
       { ...state, phase: 'idle' },
       setStateLabel('idle'),
       send('lambda', { type: 'Result', request: state.request }, ''),
-      setTimer('gone', state.idleUs),
+      setTimer('shutDown', state.idleUs),
     ],
-    gone: (state) =>
+    shutDown: (state) =>
       state.phase === 'idle'
         ? [
             { ...state, phase: 'none' },

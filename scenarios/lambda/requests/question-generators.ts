@@ -33,22 +33,23 @@ const coldStartQuestion: QuestionGenerator<LambdaFunctionParams> = {
       choices: [
         {
           text: 'Yes, because no warm environment is idle',
-          right: isCold,
-          why: isCold
+          isCorrect: isCold,
+          explanation: isCold
             ? `${busy} environment${busy === 1 ? ' is' : 's are'} busy, and none is idle.`
             : `${idle} environment${idle === 1 ? ' is' : 's are'} idle and can handle it.`,
         },
         {
           text: 'No, because a warm environment is idle',
-          right: !isCold,
-          why: isCold
+          isCorrect: !isCold,
+          explanation: isCold
             ? 'A busy environment cannot take a second request, and any others have been shut down.'
             : `${chosen.node} was used most recently, so it gets the request.`,
         },
         {
           text: 'No, because cold starts happen only after a deployment',
-          right: false,
-          why: 'Every new execution environment has a cold start, not just the first one after a deployment.',
+          isCorrect: false,
+          explanation:
+            'Every new execution environment has a cold start, not just the first one after a deployment.',
         },
       ],
       explanation:
@@ -75,18 +76,18 @@ const throttlingCauseQuestion: QuestionGenerator<LambdaFunctionParams> = {
       choices: [
         {
           text: 'The function’s scaling rate',
-          right: isScalingRate,
-          why: `A function can add at most ${scalingRate} environments every ten seconds, and that allowance refills continuously.`,
+          isCorrect: isScalingRate,
+          explanation: `A function can add at most ${scalingRate} environments every ten seconds, and that allowance refills continuously.`,
         },
         {
           text: 'The account’s concurrency limit',
-          right: !isScalingRate,
-          why: `${inUse} of the ${concurrencyLimit} allowed environments are in use.`,
+          isCorrect: !isScalingRate,
+          explanation: `${inUse} of the ${concurrencyLimit} allowed environments are in use.`,
         },
         {
           text: 'The function’s queue depth limit',
-          right: false,
-          why: 'Lambda never queues synchronous requests. It either runs them or throttles them.',
+          isCorrect: false,
+          explanation: 'Lambda never queues synchronous requests. It either runs them or throttles them.',
         },
       ],
       explanation:

@@ -17,7 +17,7 @@ const MAX_REQUESTS = 20_000_000;
 
 /** Synchronous invocation: cold starts and throttling. */
 export const syncInvocationVariant = defineVariant({
-  when: { source: 'request' },
+  selectedBy: { source: 'request' },
   params: lambdaFunctionParams,
   validateParams(params) {
     const requestCount = estimateLambdaRequestCount(params);
@@ -118,7 +118,7 @@ export const syncInvocationVariant = defineVariant({
     'shares-environments': {
       description: 'a busy environment is still treated as idle',
       breaks: 'one request per environment',
-      roles: createLambdaMutantProtocols({ exclusive: false }),
+      roles: createLambdaMutantProtocols({ isExclusive: false }),
       preset: 'concurrency-limit',
     },
     'drops-throttled-requests': {
@@ -164,31 +164,36 @@ export const syncInvocationVariant = defineVariant({
       Invoke: { style: 'request', legend: 'request' },
       Result: { style: 'reply', legend: 'response' },
     },
-    tracks: [
+    charts: [
       {
         title: 'requests',
         unit: 'per second',
         series: [
-          { name: 'served', legend: 'served', tone: 'good', as: 'area' },
-          { name: 'offered', legend: 'offered', tone: 'strong', as: 'line' },
-          { name: 'throttled', legend: 'throttled (429)', tone: 'bad', as: 'line' },
-          { name: 'neighbor throttled', legend: 'other function throttled', tone: 'accent', as: 'line' },
+          { name: 'served', legend: 'served', tone: 'good', chartType: 'area' },
+          { name: 'offered', legend: 'offered', tone: 'strong', chartType: 'line' },
+          { name: 'throttled', legend: 'throttled (429)', tone: 'bad', chartType: 'line' },
+          {
+            name: 'neighbor throttled',
+            legend: 'other function throttled',
+            tone: 'accent',
+            chartType: 'line',
+          },
         ],
       },
       {
         title: 'concurrency',
         unit: 'in flight',
         series: [
-          { name: 'in use', legend: 'in use', tone: 'strong', as: 'area' },
-          { name: 'environments', legend: 'environments', tone: 'secondary', as: 'step' },
-          { name: 'neighbour', legend: 'other function', tone: 'accent', as: 'line' },
+          { name: 'in use', legend: 'in use', tone: 'strong', chartType: 'area' },
+          { name: 'environments', legend: 'environments', tone: 'secondary', chartType: 'step' },
+          { name: 'neighbour', legend: 'other function', tone: 'accent', chartType: 'line' },
         ],
         limit: { legend: 'concurrency limit', param: 'concurrencyLimit' },
       },
       {
         title: 'cold starts',
         unit: 'per second',
-        series: [{ name: 'cold starts', legend: 'cold starts', tone: 'warning', as: 'area' }],
+        series: [{ name: 'cold starts', legend: 'cold starts', tone: 'warning', chartType: 'area' }],
       },
       {
         // Cold starts show up in the tail percentile long before they affect the median.

@@ -49,7 +49,9 @@ export function createBucketLoadMetricsCollector(
         attempts: load.attempts,
         refused_share: load.throttled / load.attempts,
         failed_share: load.failed / load.arrivals,
-        ...(load.lastThird.came > 0 && { late_refused_share: load.lastThird.refused / load.lastThird.came }),
+        ...(load.lastThird.arrivals > 0 && {
+          late_refused_share: load.lastThird.refused / load.lastThird.arrivals,
+        }),
         served_rate: load.served / params.simSeconds,
         splits: load.splits,
         partitions: load.keySpace.partitions.length,

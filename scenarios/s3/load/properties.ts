@@ -57,8 +57,8 @@ export const bucketLoadProperties: Record<string, CorrectnessProperty<BucketLoad
     monitor: () => ({
       end(world) {
         const load = getBucketLoadModel(world);
-        if (!load || load.lastThird.refused * 50 <= load.lastThird.came) return undefined;
-        return `${Math.round((100 * load.lastThird.refused) / load.lastThird.came)}% of requests in the last third of the run got a 503, even with ${load.keySpace.partitions.length} partitions`;
+        if (!load || load.lastThird.refused * 50 <= load.lastThird.arrivals) return undefined;
+        return `${Math.round((100 * load.lastThird.refused) / load.lastThird.arrivals)}% of requests in the last third of the run got a 503, even with ${load.keySpace.partitions.length} partitions`;
       },
     }),
   },

@@ -43,10 +43,10 @@ export class BucketLoadModel {
   failed = 0;
   throttled = 0;
   /** Counts the attempts and the 503 responses in the last third of the run. */
-  readonly lastThird = { came: 0, refused: 0 };
+  readonly lastThird = { arrivals: 0, refused: 0 };
   lastThrottledAt = 0;
   firstThrottledAt = 0;
-  slice = { came: 0, attempts: 0, served: 0, refused: 0 };
+  slice = { arrivals: 0, attempts: 0, served: 0, refused: 0 };
   splits = 0;
   activePartitions = 1;
   maxActivePartitions = 1;
@@ -97,7 +97,7 @@ export class BucketLoadModel {
   }
 
   advance(until: number): void {
-    this.slice = { came: 0, attempts: 0, served: 0, refused: 0 };
+    this.slice = { arrivals: 0, attempts: 0, served: 0, refused: 0 };
     for (;;) {
       const nextRetryAt = this.#retries.nextTimeUs;
       if (Math.min(nextRetryAt, this.#nextArrivalAt) > until) break;
@@ -113,7 +113,7 @@ export class BucketLoadModel {
         this.#isRead[request] = this.#params.reads > 0 && this.#rng() < this.#params.reads;
         this.#attemptCounts[request] = 0;
         this.arrivals++;
-        this.slice.came++;
+        this.slice.arrivals++;
         this.#attempt(now, request);
       }
     }
@@ -126,7 +126,7 @@ export class BucketLoadModel {
     const tries = getElementOrThrow(this.#attemptCounts, request) + 1;
     this.#attemptCounts[request] = tries;
     const isInLastThird = now * 3 > params.simSeconds * 2e6;
-    if (isInLastThird) this.lastThird.came++;
+    if (isInLastThird) this.lastThird.arrivals++;
     if (
       this.keySpace.tryServe(
         now,
@@ -181,7 +181,7 @@ export interface BucketLoadState {
   readonly status: string;
 }
 
-type Timer = 'slice';
+type Timer = 'timeSlice';
 type Effects = ProtocolEffect<never, Timer>[];
 const getSampleIntervalUs = (params: BucketLoadParams) =>
   Math.max(1000, Math.floor((params.simSeconds * 1e6) / SAMPLES_PER_RUN));
@@ -193,11 +193,11 @@ export function createBucketLoadProtocol(
     start: (ctx) => [
       { load: new BucketLoadModel(ctx, rules), status: 'serving' },
       setStateLabel('serving', '1 partition'),
-      setTimer('slice', getSampleIntervalUs(ctx.params)),
+      setTimer('timeSlice', getSampleIntervalUs(ctx.params)),
     ],
     onMessage: {},
     onTimer: {
-      slice(state, ctx) {
+      timeSlice(state, ctx) {
         const { load } = state;
         const { params } = ctx;
         const intervalUs = getSampleIntervalUs(params);
@@ -236,7 +236,7 @@ export function createBucketLoadProtocol(
                 : `stops throttling now that the load is spread across ${active} partitions`,
             ),
           );
-        return [{ ...state, status }, ...effects, setTimer('slice', intervalUs)];
+        return [{ ...state, status }, ...effects, setTimer('timeSlice', intervalUs)];
       },
     },
   };

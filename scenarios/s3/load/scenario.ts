@@ -10,7 +10,7 @@ const SHORT_RUN = { simSeconds: 20 };
 
 /** Shows how a bucket under load gradually splits into more partitions. */
 export const bucketLoadScenario = defineVariant({
-  when: { workload: 'load' },
+  selectedBy: { workload: 'load' },
   params: bucketLoadParams,
   validateParams: validateBucketLoadParams,
   presets: {
@@ -59,14 +59,14 @@ export const bucketLoadScenario = defineVariant({
       throttling: { tone: 'bad', legend: '503 Slow Down' },
     },
     messages: {},
-    tracks: [
+    charts: [
       {
         title: 'requests',
         unit: 'per second',
         series: [
-          { name: 'attempts', legend: 'attempts', tone: 'warning', as: 'line' },
-          { name: '503', legend: '503', tone: 'bad', as: 'line' },
-          { name: 'served', legend: 'served', tone: 'good', as: 'area' },
+          { name: 'attempts', legend: 'attempts', tone: 'warning', chartType: 'line' },
+          { name: '503', legend: '503', tone: 'bad', chartType: 'line' },
+          { name: 'served', legend: 'served', tone: 'good', chartType: 'area' },
         ],
         limit: { legend: 'partition limit', param: 'writeLimit' },
       },
@@ -74,8 +74,8 @@ export const bucketLoadScenario = defineVariant({
         title: 'partitions',
         unit: 'count',
         series: [
-          { name: 'partitions', legend: 'total', tone: 'strong', as: 'step' },
-          { name: 'asked', legend: 'receiving traffic', tone: 'secondary', as: 'area' },
+          { name: 'partitions', legend: 'total', tone: 'strong', chartType: 'step' },
+          { name: 'asked', legend: 'receiving traffic', tone: 'secondary', chartType: 'area' },
         ],
       },
     ],

@@ -3,7 +3,7 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 /** The structured data attached to the trace notes of the bucket and the uploaders. */
 type MultipartEventData =
   /** A part is being uploaded again. */
-  | { readonly eventType: 'repeat' }
+  | { readonly eventType: 'retry part' }
   | { readonly eventType: 'complete'; readonly key: string }
   /** The lifecycle rule aborted an upload and freed `mib` MiB of parts. */
   | { readonly eventType: 'abort'; readonly mib: number };

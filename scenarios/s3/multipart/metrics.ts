@@ -46,7 +46,7 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
     event(event) {
       if (event.kind === 'invoke' && event.f === 'upload' && event.key === UPLOAD_OBJECT_KEYS[0])
         startedAt = event.at;
-      else if (matchEvent(event, 'repeat')) repeated++;
+      else if (matchEvent(event, 'retry part')) repeated++;
       else if (event.kind === 'send' && event.type === 'Invalid') invalid++;
       return undefined;
     },

@@ -93,6 +93,6 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
   'a part is retried': {
     kind: 'sometimes',
     description: 'A part fails to upload and is retried.',
-    monitor: () => ({ eventKinds: ['note'], event: (event) => matchEvent(event, 'repeat')?.text }),
+    monitor: () => ({ eventKinds: ['note'], event: (event) => matchEvent(event, 'retry part')?.text }),
   },
 };

@@ -26,23 +26,26 @@ const abandonedPartsQuestion: QuestionGenerator<MultipartParams> = {
       choices: [
         {
           text: 'They are billed, but GET and LIST do not show them',
-          right: true,
-          why: 'Parts are stored and billed until the upload is completed or aborted. You can find the upload with ListMultipartUploads.',
+          isCorrect: true,
+          explanation:
+            'Parts are stored and billed until the upload is completed or aborted. You can find the upload with ListMultipartUploads.',
         },
         {
           text: `A GET of the object returns the first ${mib} MiB`,
-          right: false,
-          why: 'Nothing is readable until CompleteMultipartUpload makes the whole object visible atomically.',
+          isCorrect: false,
+          explanation:
+            'Nothing is readable until CompleteMultipartUpload makes the whole object visible atomically.',
         },
         {
           text: 'They were deleted when the connection closed',
-          right: false,
-          why: 'An upload is not tied to a connection. It stays open until a client or a lifecycle rule aborts it.',
+          isCorrect: false,
+          explanation:
+            'An upload is not tied to a connection. It stays open until a client or a lifecycle rule aborts it.',
         },
         {
           text: 'They are stored for free until the upload completes',
-          right: false,
-          why: 'Each part is billed from the moment it is stored.',
+          isCorrect: false,
+          explanation: 'Each part is billed from the moment it is stored.',
         },
       ],
       explanation:

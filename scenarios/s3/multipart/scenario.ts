@@ -23,7 +23,7 @@ const createPartTransferTime = (params: MultipartParams): DistributionSampler =>
 
 /** Shows a large object that is uploaded in parts and stays invisible until the upload is completed. */
 export const multipartUploadScenario = defineVariant({
-  when: { workload: 'multipart' },
+  selectedBy: { workload: 'multipart' },
   params: multipartParams,
   validateParams: validateMultipartParams,
   presets: {
@@ -114,13 +114,13 @@ export const multipartUploadScenario = defineVariant({
       Invalid: { style: 'bad', legend: 'error' },
       NoUpload: { style: 'bad', legend: 'error' },
     },
-    tracks: [
+    charts: [
       {
         title: 'storage',
         unit: 'MiB',
         series: [
-          { name: 'billed', legend: 'incomplete parts', tone: 'warning', as: 'area' },
-          { name: 'visible', legend: 'readable objects', tone: 'good', as: 'step' },
+          { name: 'billed', legend: 'incomplete parts', tone: 'warning', chartType: 'area' },
+          { name: 'visible', legend: 'readable objects', tone: 'good', chartType: 'step' },
         ],
       },
     ],

@@ -31,8 +31,8 @@ export interface MultipartUploaderState {
   readonly op: number | null;
   readonly upload: number | null;
   /** Parts 1 through this number have been sent at least once. */
-  readonly sent: number;
-  readonly stored: readonly number[];
+  readonly highestSentPart: number;
+  readonly storedParts: readonly number[];
   readonly rejectedCompletions: number;
   readonly phase: 'idle' | 'uploading' | 'completing' | 'done' | 'gone';
 }
@@ -45,8 +45,8 @@ type Context = NodeContext<MultipartParams>;
 const INITIAL_STATE: MultipartUploaderState = {
   op: null,
   upload: null,
-  sent: 0,
-  stored: [],
+  highestSentPart: 0,
+  storedParts: [],
   rejectedCompletions: 0,
   phase: 'idle',
 };
@@ -67,7 +67,7 @@ export const multipartUploaderProtocol: Protocol<
 > = (() => {
   const showProgress = (state: MultipartUploaderState, ctx: Context) =>
     state.phase === 'uploading' || state.phase === 'completing'
-      ? setStateLabel(state.phase, `${state.stored.length} of ${countUploadParts(ctx.params)} parts`)
+      ? setStateLabel(state.phase, `${state.storedParts.length} of ${countUploadParts(ctx.params)} parts`)
       : setStateLabel(state.phase);
   const uploadPart = (state: MultipartUploaderState, partNumber: number, ctx: Context): Effects => [
     send<MultipartUploadMessage>(
@@ -103,12 +103,14 @@ export const multipartUploaderProtocol: Protocol<
   /** Keeps as many parts in flight as allowed, then requests completion. */
   const continueUpload = (state: MultipartUploaderState, ctx: Context): UploaderStep => {
     const partCount = countUploadParts(ctx.params);
-    let { sent } = state;
+    let { highestSentPart } = state;
     const effects: Effects = [];
-    while (sent < partCount && sent - state.stored.length < ctx.params.parallel)
-      effects.push(...uploadPart(state, ++sent, ctx));
-    const next = { ...state, sent };
-    const canComplete = ctx.params.eager ? sent === partCount : state.stored.length === partCount;
+    while (highestSentPart < partCount && highestSentPart - state.storedParts.length < ctx.params.parallel)
+      effects.push(...uploadPart(state, ++highestSentPart, ctx));
+    const next = { ...state, highestSentPart };
+    const canComplete = ctx.params.eager
+      ? highestSentPart === partCount
+      : state.storedParts.length === partCount;
     if (state.phase === 'uploading' && canComplete) {
       const [completing, ...more] = requestCompletion(next, ctx);
       return [completing, ...effects, ...more];
@@ -140,21 +142,21 @@ export const multipartUploaderProtocol: Protocol<
         return [next, cancelTimer('create'), ...effects];
       },
       PartDone(state, message, _from, ctx) {
-        if (state.upload !== message.upload || state.stored.includes(message.partNumber)) return [state];
-        const stored = { ...state, stored: [...state.stored, message.partNumber] };
+        if (state.upload !== message.upload || state.storedParts.includes(message.partNumber)) return [state];
+        const stored = { ...state, storedParts: [...state.storedParts, message.partNumber] };
         // If completion was rejected because of a missing part, request it again once all parts are stored.
         const shouldRetryCompletion =
           state.phase === 'completing' &&
           state.rejectedCompletions > 0 &&
-          stored.stored.length === countUploadParts(ctx.params);
+          stored.storedParts.length === countUploadParts(ctx.params);
         return shouldRetryCompletion ? requestCompletion(stored, ctx) : continueUpload(stored, ctx);
       },
       PartFailed(state, message, _from, ctx) {
-        if (state.upload !== message.upload || state.stored.includes(message.partNumber)) return [state];
+        if (state.upload !== message.upload || state.storedParts.includes(message.partNumber)) return [state];
         return [
           state,
           logEvent(`retries part #${message.partNumber} of ${getUploaderObjectKey(ctx.nodeId)}`, {
-            eventType: 'repeat',
+            eventType: 'retry part',
           }),
           ...uploadPart(state, message.partNumber, ctx),
         ];
@@ -173,7 +175,7 @@ export const multipartUploaderProtocol: Protocol<
         if (state.upload !== message.upload || state.phase !== 'completing') return [state];
         const rejected = { ...state, rejectedCompletions: state.rejectedCompletions + 1 };
         // If parts are still in flight, the response to the last one triggers the next completion request.
-        return rejected.stored.length === countUploadParts(ctx.params)
+        return rejected.storedParts.length === countUploadParts(ctx.params)
           ? requestCompletion(rejected, ctx)
           : [rejected, cancelTimer('complete')];
       },
@@ -206,7 +208,7 @@ export const multipartUploaderProtocol: Protocol<
       part(state, ctx, data) {
         const { upload, n: partNumber } = data as { upload: number; n: number };
         const isOutstanding =
-          state.upload === upload && state.op !== null && !state.stored.includes(partNumber);
+          state.upload === upload && state.op !== null && !state.storedParts.includes(partNumber);
         return isOutstanding ? [state, ...uploadPart(state, partNumber, ctx)] : [state];
       },
       complete: (state, ctx) =>
@@ -219,7 +221,7 @@ export const multipartUploaderProtocol: Protocol<
 export const objectPollerProtocol: Protocol<
   { readonly op: number | null },
   MultipartUploadMessage,
-  'think' | 'silence',
+  'think' | 'responseTimeout',
   MultipartParams,
   'Found'
 > = {
@@ -230,7 +232,7 @@ export const objectPollerProtocol: Protocol<
         ? [
             { op: null },
             recordReturn(message.serial, 'ok', message.value),
-            cancelTimer('silence'),
+            cancelTimer('responseTimeout'),
             setTimer('think', ctx.sampleUs(ctx.params.think)),
           ]
         : [state],
@@ -244,10 +246,10 @@ export const objectPollerProtocol: Protocol<
         { op },
         recordInvocation(op, 'get', key),
         send<MultipartUploadMessage>(BUCKET_NODE_ID, { type: 'Get', serial: op, key }),
-        setTimer('silence', ctx.params.clientTimeout * 1000),
+        setTimer('responseTimeout', ctx.params.clientTimeout * 1000),
       ];
     },
-    silence: (state, ctx) =>
+    responseTimeout: (state, ctx) =>
       state.op === null
         ? [state]
         : [{ op: null }, recordReturn(state.op, 'fail'), setTimer('think', ctx.sampleUs(ctx.params.think))],

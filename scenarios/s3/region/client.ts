@@ -34,7 +34,7 @@ interface PlannedS3Operation {
   readonly key: string;
 }
 
-type Timer = 'think' | 'silence';
+type Timer = 'think' | 'responseTimeout';
 type Context = NodeContext<S3RegionParams>;
 
 /** The operations that the writer runs on one key before it moves to the next. */
@@ -62,7 +62,7 @@ function finishOperation(
   return [
     { ...state, op: null },
     recordReturn(requireDefined(state.op, 'the pending operation').id, outcome, value),
-    cancelTimer<Timer>('silence'),
+    cancelTimer<Timer>('responseTimeout'),
     setTimer<Timer>('think', ctx.sampleUs(ctx.params.think)),
   ] as const;
 }
@@ -106,10 +106,10 @@ export const s3ClientProtocol: Protocol<
           value === null ? `${f} ${key}` : `put ${key}=${value}`,
           request.type === 'Read' ? toEventData({ eventType: 'read', f: request.f }) : undefined,
         ),
-        setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
+        setTimer('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
       ];
     },
-    silence(state, ctx) {
+    responseTimeout(state, ctx) {
       if (!state.op) return [state];
       return finishOperation(
         state,

@@ -14,7 +14,7 @@ import { CORRECT_CONDITIONAL_WRITER_RULES, createConditionalWriterProtocol } fro
 
 /** Shows writers that read an object, append to it, and put it back only if it has not changed. */
 export const conditionalWritesScenario = defineVariant({
-  when: { workload: 'conditional' },
+  selectedBy: { workload: 'conditional' },
   params: s3RegionParams,
   validateParams: (params) =>
     validateS3ClientParams(params) ??

@@ -10,21 +10,21 @@ import {
 /** The structured data attached to the trace events of front ends, clients and writers. */
 type S3RegionEventData =
   /** The witness told a front end that its cached copy is stale. */
-  | { readonly eventType: 'behind' }
+  | { readonly eventType: 'stale cache' }
   /** A conditional write got 412 Precondition Failed because the object had changed. */
   | { readonly eventType: 'precondition failed' }
   /** A conditional write got 409 Conflict because another write was in progress. */
   | { readonly eventType: 'conflict' }
   /** A writer whose put timed out discovered that the put had taken effect. */
-  | { readonly eventType: 'recognize' }
+  | { readonly eventType: 'find own write' }
   /** A node's timeline lane shows these objects, such as `a=2` or `v3`. */
-  | { readonly eventType: 'show'; readonly objects: string }
+  | { readonly eventType: 'show objects'; readonly objects: string }
   /** A client sent a request for an object or a listing. */
   | { readonly eventType: 'read'; readonly f: S3ReadRequest['f'] }
-  /** A writer sent a put. `held` is its precondition. */
-  | { readonly eventType: 'put'; readonly held: WritePrecondition }
-  /** A front end forwarded a write to the index. `held` is its precondition. */
-  | { readonly eventType: 'store'; readonly held: WritePrecondition };
+  /** A writer sent a put. `precondition` is its precondition. */
+  | { readonly eventType: 'put'; readonly precondition: WritePrecondition }
+  /** A front end forwarded a write to the index. `precondition` is its precondition. */
+  | { readonly eventType: 'store'; readonly precondition: WritePrecondition };
 
 export const { logEvent, toEventData, findEvents, matchEvent } =
   createScenarioEventHelpers<S3RegionEventData>();
@@ -34,5 +34,5 @@ export const setStoredObjectsLabel = (state: string, objects: ObjectMetadataByKe
   setStateLabel(
     state,
     formatObjectVersions(objects),
-    toEventData({ eventType: 'show', objects: formatObjectVersions(objects) }),
+    toEventData({ eventType: 'show objects', objects: formatObjectVersions(objects) }),
   );

@@ -43,7 +43,7 @@ interface PendingRequest {
   readonly from: string;
   readonly request: S3ReadRequest | S3WriteRequest;
   /** The cached entry to return if the witness confirms that it is the latest. */
-  readonly candidate: ObjectMetadataEntry | null;
+  readonly cachedEntry: ObjectMetadataEntry | null;
 }
 
 /** The rules that a correct front end follows. Each mutant turns one of them off. */
@@ -109,7 +109,7 @@ export function createS3FrontEndProtocol(
   const loadFromIndex = (state: S3FrontEndState, id: number): FrontEndStep => {
     const pending = state.pending.find((other) => other.id === id);
     if (!pending) return [state];
-    const loading = state.pending.map((other) => (other.id === id ? { ...other, candidate: null } : other));
+    const loading = state.pending.map((other) => (other.id === id ? { ...other, cachedEntry: null } : other));
     return [
       { ...state, pending: loading },
       send<S3RegionMessage>(
@@ -127,7 +127,7 @@ export function createS3FrontEndProtocol(
     ctx: Context,
   ): FrontEndStep => {
     const usesWitness = ctx.params.consistency === 'strong' && rules.consultsWitness;
-    const pending: PendingRequest = { id: message.serial, from, request: message, candidate: null };
+    const pending: PendingRequest = { id: message.serial, from, request: message, cachedEntry: null };
     if (message.f === 'list') {
       if (usesWitness)
         return [
@@ -144,7 +144,7 @@ export function createS3FrontEndProtocol(
     if (cached && !usesWitness) return [state, reply(pending, cached)];
     if (cached)
       return [
-        { ...state, pending: [...state.pending, { ...pending, candidate: cached }] },
+        { ...state, pending: [...state.pending, { ...pending, cachedEntry: cached }] },
         send<S3RegionMessage>(
           WITNESS_NODE_ID,
           { type: 'Check', id: message.serial, key: message.key, version: cached.version },
@@ -167,7 +167,7 @@ export function createS3FrontEndProtocol(
         METADATA_INDEX_NODE_ID,
         { type: 'Store', id, key, value, condition },
         describeWrite(request),
-        toEventData({ eventType: 'store', held: condition }),
+        toEventData({ eventType: 'store', precondition: condition }),
       ),
     ];
   };
@@ -212,23 +212,23 @@ export function createS3FrontEndProtocol(
       Write(state, message, from, ctx) {
         const withRequestSeen = recordIfNewRequest(state, from, message.serial);
         if (!withRequestSeen) return [state];
-        const pending: PendingRequest = { id: message.serial, from, request: message, candidate: null };
+        const pending: PendingRequest = { id: message.serial, from, request: message, cachedEntry: null };
         const next = { ...withRequestSeen, pending: [...withRequestSeen.pending, pending] };
         if (ctx.params.workload !== 'conditional') return forwardWrite(next, message.serial);
         return [next, scheduleUncancelableTimer('uploaded', ctx.sampleUs(ctx.params.upload), message.serial)];
       },
       Checked(state, message) {
         const pending = state.pending.find((other) => other.id === message.id);
-        if (!pending?.candidate) return [state];
+        if (!pending?.cachedEntry) return [state];
         if (message.verdict === 'newest')
-          return [withoutPending(state, message.id), reply(pending, pending.candidate)];
+          return [withoutPending(state, message.id), reply(pending, pending.cachedEntry)];
         const [next, ...effects] = loadFromIndex(state, message.id);
         if (message.verdict === 'unknown') return [next, ...effects];
-        const copy = formatObjectVersions({ [pending.request.key]: pending.candidate });
+        const copy = formatObjectVersions({ [pending.request.key]: pending.cachedEntry });
         return [
           next,
           logEvent(`learns from the witness that its cached ${copy} is stale and reads the index`, {
-            eventType: 'behind',
+            eventType: 'stale cache',
           }),
           ...effects,
         ];
@@ -284,7 +284,7 @@ export function createS3FrontEndProtocol(
     onTimer: {
       // If the witness does not respond, the cache cannot be trusted, so read from the index instead.
       check: (state, _ctx, id) =>
-        state.pending.find((other) => other.id === id)?.candidate
+        state.pending.find((other) => other.id === id)?.cachedEntry
           ? loadFromIndex(state, id as number)
           : [state],
       uploaded: (state, _ctx, id) => forwardWrite(state, id as number),

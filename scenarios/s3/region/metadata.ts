@@ -58,7 +58,7 @@ export const CORRECT_METADATA_INDEX_RULES: MetadataIndexRules = {
   comparesAtCommit: true,
 };
 
-type Timer = 'resend' | 'changed';
+type Timer = 'resend' | 'sendChangeNotice';
 type IndexStep = HandlerResult<MetadataIndexState, S3RegionMessage, Timer>;
 
 /** How often a write is resent to a witness that has not acknowledged it. */
@@ -106,7 +106,7 @@ export function createMetadataIndexProtocol(
       .filter((id) => id !== write.from)
       .map((to) => {
         const delayUs = drawDelayUs();
-        return scheduleUncancelableTimer('changed', delayUs, {
+        return scheduleUncancelableTimer('sendChangeNotice', delayUs, {
           to,
           key: write.key,
           entry: write.entry,
@@ -190,7 +190,7 @@ export function createMetadataIndexProtocol(
           ctx.sampleUs(ctx.params.propagation),
         );
         const lateWitnessNotices = ctx.nodesWithRole('witness').map((to) =>
-          scheduleUncancelableTimer<Timer>('changed', ctx.sampleUs(ctx.params.propagation), {
+          scheduleUncancelableTimer<Timer>('sendChangeNotice', ctx.sampleUs(ctx.params.propagation), {
             to,
             key: message.key,
             entry,
@@ -217,7 +217,7 @@ export function createMetadataIndexProtocol(
           ? [state, notifyWitness(state, write), scheduleUncancelableTimer('resend', RESEND_INTERVAL_US, id)]
           : [state];
       },
-      changed(state, _ctx, data) {
+      sendChangeNotice(state, _ctx, data) {
         const { to, key, entry, after } = data as {
           to: string;
           key: string;
@@ -280,7 +280,7 @@ function isPreconditionMet(
  */
 export interface S3WitnessState {
   readonly epoch: number;
-  readonly newest: Readonly<Record<string, number>>;
+  readonly newestVersions: Readonly<Record<string, number>>;
 }
 
 /** The rule that a correct witness follows and that a mutant turns off. */
@@ -295,7 +295,7 @@ export const createS3WitnessProtocol = (
   start(ctx) {
     const epoch = ctx.nextId();
     return [
-      { epoch, newest: {} },
+      { epoch, newestVersions: {} },
       setStateLabel('witness'),
       send<S3RegionMessage>(METADATA_INDEX_NODE_ID, { type: 'Hello', epoch }, 'hello'),
     ];
@@ -308,18 +308,18 @@ export const createS3WitnessProtocol = (
         'noted',
       );
       if (message.epoch !== state.epoch) return [state, noted];
-      const newest = {
-        ...state.newest,
-        [message.key]: Math.max(state.newest[message.key] ?? 0, message.version),
+      const newestVersions = {
+        ...state.newestVersions,
+        [message.key]: Math.max(state.newestVersions[message.key] ?? 0, message.version),
       };
-      return [{ ...state, newest }, setStateLabel('witness', formatVersions(newest)), noted];
+      return [{ ...state, newestVersions }, setStateLabel('witness', formatVersions(newestVersions)), noted];
     },
     Check(state, message, from) {
-      const newest = state.newest[message.key];
+      const newestVersions = state.newestVersions[message.key];
       const verdict: CacheFreshnessVerdict =
-        !rules.comparesVersions || newest === message.version
+        !rules.comparesVersions || newestVersions === message.version
           ? 'newest'
-          : newest === undefined
+          : newestVersions === undefined
             ? 'unknown'
             : 'behind';
       return [state, send<S3RegionMessage>(from, { type: 'Checked', id: message.id, verdict }, verdict)];

@@ -104,13 +104,13 @@ export function createReadConsistencyMetricsCollector(): MetricsCollector {
     event(event) {
       history.observe(event);
       responses.observe(event);
-      if (matchEvent(event, 'behind')) staleCopies++;
+      if (matchEvent(event, 'stale cache')) staleCopies++;
       return undefined;
     },
     end() {
       const all = history.all;
       const wrongListings = new Set<number>();
-      const anomalies = { old: 0, missing: 0, ghost: 0 };
+      const anomalies = { old: 0, missing: 0, deleted: 0 };
       for (const read of all) {
         const write = findWriteMissedByRead(read, all);
         if (!write) continue;
@@ -123,7 +123,7 @@ export function createReadConsistencyMetricsCollector(): MetricsCollector {
           .size,
         stale_reads: anomalies.old,
         false_404: anomalies.missing,
-        deleted_reads: anomalies.ghost,
+        deleted_reads: anomalies.deleted,
         wrong_lists: wrongListings.size,
         stale_copies: staleCopies,
       };

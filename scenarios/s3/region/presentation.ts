@@ -57,7 +57,7 @@ function findFirstStaleReadSpan(run: SimulationRun<S3RegionParams>) {
 
 /** Finds the first freshness check that caught a stale cache entry. */
 function findFirstWitnessCatchSpan(run: SimulationRun<S3RegionParams>) {
-  const [caught] = findEvents(run, 'behind');
+  const [caught] = findEvents(run, 'stale cache');
   if (!caught) return undefined;
   const check = getEventsOfKind(run, 'send').findLast(
     ({ type, from, at }) => type === 'Check' && from === caught.node && at < caught.at,

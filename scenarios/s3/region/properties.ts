@@ -148,7 +148,7 @@ const noLostUpdate: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
 };
 
 const monitorOccurrence = (
-  eventType: 'behind' | 'precondition failed' | 'conflict',
+  eventType: 'stale cache' | 'precondition failed' | 'conflict',
 ): PropertyMonitor<S3RegionStates> => ({
   eventKinds: ['note'],
   event: (event) => matchEvent(event, eventType)?.text,
@@ -166,7 +166,7 @@ export const readConsistencyProperties: Record<
     kind: 'sometimes',
     description: 'The witness tells a front end that its cache entry is stale.',
     isChecked: (params) => params.consistency === 'strong',
-    monitor: () => monitorOccurrence('behind'),
+    monitor: () => monitorOccurrence('stale cache'),
   },
 };
 

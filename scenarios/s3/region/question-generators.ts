@@ -12,7 +12,7 @@ function getShownObjects(
   let found: string | undefined;
   for (const event of run.events) {
     if (event.at >= before) break;
-    const snapshot = matchEvent(event, 'show');
+    const snapshot = matchEvent(event, 'show objects');
     if (snapshot?.node === node) found = snapshot.objects;
   }
   return found;
@@ -54,18 +54,21 @@ export const staleCacheReadQuestion: QuestionGenerator<S3RegionParams> = {
       choices: [
         {
           text: `${describeResult(copy)}, from the cache on ${event.to}`,
-          right: true,
-          why: 'The front end responds from its cache, which can even hold a 404. The change has not reached it yet.',
+          isCorrect: true,
+          explanation:
+            'The front end responds from its cache, which can even hold a 404. The change has not reached it yet.',
         },
         {
           text: `${describeResult(newest)}, from the metadata index`,
-          right: false,
-          why: 'That is how S3 works today, because a witness tells the front end that its cache is stale. There was no witness before December 2020.',
+          isCorrect: false,
+          explanation:
+            'That is how S3 works today, because a witness tells the front end that its cache is stale. There was no witness before December 2020.',
         },
         {
           text: 'No response until the caches converge',
-          right: false,
-          why: 'An eventually consistent system does not wait. It responds immediately with whatever data it has.',
+          isCorrect: false,
+          explanation:
+            'An eventually consistent system does not wait. It responds immediately with whatever data it has.',
         },
       ],
       explanation:
@@ -84,10 +87,10 @@ export const failedPreconditionQuestion: QuestionGenerator<S3RegionParams> = {
     const [note] = findEvents(run, 'precondition failed');
     if (!note) return undefined;
     const put = findEvents(run, 'put').findLast((event) => event.node === note.node && event.at < note.at);
-    const expectedVersion = put?.held;
+    const expectedVersion = put?.precondition;
     if (!put || typeof expectedVersion !== 'number') return undefined;
     const forwarded = findEvents(run, 'store').findLast(
-      (event) => event.at > put.at && event.at < note.at && event.held === expectedVersion,
+      (event) => event.at > put.at && event.at < note.at && event.precondition === expectedVersion,
     );
     const currentVersion = forwarded && getShownObjects(run, 'index', forwarded.at + 1);
     if (!forwarded || !currentVersion || currentVersion === `v${expectedVersion}`) return undefined;
@@ -97,23 +100,25 @@ export const failedPreconditionQuestion: QuestionGenerator<S3RegionParams> = {
       choices: [
         {
           text: '412, and its own line is not written',
-          right: true,
-          why: 'The ETag no longer matches. The writer has to reread the object, append its line again and retry.',
+          isCorrect: true,
+          explanation:
+            'The ETag no longer matches. The writer has to reread the object, append its line again and retry.',
         },
         {
           text: '200, and the other writer’s line is lost',
-          right: false,
-          why: 'That happens with an unconditional PUT, where both writers get a 200 and the last writer wins.',
+          isCorrect: false,
+          explanation:
+            'That happens with an unconditional PUT, where both writers get a 200 and the last writer wins.',
         },
         {
           text: '200, and S3 merges the two versions',
-          right: false,
-          why: 'S3 treats objects as opaque bytes. The writer has to do the merge after another GET.',
+          isCorrect: false,
+          explanation: 'S3 treats objects as opaque bytes. The writer has to do the merge after another GET.',
         },
         {
           text: `200, and its write is ordered before ${currentVersion}`,
-          right: false,
-          why: 'S3 checks the condition when the write takes effect, not when the upload starts.',
+          isCorrect: false,
+          explanation: 'S3 checks the condition when the write takes effect, not when the upload starts.',
         },
       ],
       explanation:

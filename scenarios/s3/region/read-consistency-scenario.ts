@@ -19,7 +19,7 @@ import { s3RegionMessageStyles, s3RegionStateStyles } from './shared.ts';
 
 /** Shows what a read returns after a write in one Region, both today and before December 2020. */
 export const readConsistencyScenario = defineVariant({
-  when: { workload: 'objects' },
+  selectedBy: { workload: 'objects' },
   params: s3RegionParams,
   validateParams: (params) => validateS3ClientParams(params) ?? validateS3OperationCount(params),
   presets: {

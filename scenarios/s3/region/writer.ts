@@ -26,7 +26,7 @@ export interface ConditionalWriterState {
   /** The number of updates that have finished, successfully or not. */
   readonly finishedUpdates: number;
   readonly op: number | null;
-  readonly line: string;
+  readonly lineToAppend: string;
   /** The number of PUT attempts for the current update. */
   readonly tries: number;
   /** True if a PUT timed out and therefore may have taken effect. */
@@ -45,7 +45,7 @@ export const CORRECT_CONDITIONAL_WRITER_RULES: ConditionalWriterRules = { rebase
 /** A writer gives up on an update after this many PUT attempts. */
 const MAX_ATTEMPTS = 12;
 
-type Timer = 'think' | 'silence';
+type Timer = 'think' | 'responseTimeout';
 type WriterStep = HandlerResult<ConditionalWriterState, S3RegionMessage, Timer>;
 type Context = NodeContext<S3RegionParams>;
 
@@ -54,13 +54,13 @@ const pickFrontEnd = (ctx: Context) => pickRandomElement(ctx, ctx.nodesWithRole(
 export function createConditionalWriterProtocol(
   rules: ConditionalWriterRules = CORRECT_CONDITIONAL_WRITER_RULES,
 ): Protocol<
-  ConditionalWriterState & { readonly had?: string },
+  ConditionalWriterState & { readonly previousContents?: string },
   S3RegionMessage,
   Timer,
   S3RegionParams,
   'Reply' | 'Refused'
 > {
-  type State = ConditionalWriterState & { readonly had?: string };
+  type State = ConditionalWriterState & { readonly previousContents?: string };
   const sendRead = (state: State, ctx: Context): WriterStep => {
     const serial = ctx.nextId();
     return [
@@ -72,7 +72,7 @@ export function createConditionalWriterProtocol(
         `get ${SHARED_LOG_OBJECT_KEY}`,
         toEventData({ eventType: 'read', f: 'get' }),
       ),
-      setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
+      setTimer('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
     ];
   };
   const sendWrite = (state: State, content: string, etag: number, ctx: Context): WriterStep => {
@@ -81,14 +81,14 @@ export function createConditionalWriterProtocol(
     const header = condition === null ? 'no condition' : condition === 'absent' ? 'if absent' : `if v${etag}`;
     return [
       { ...state, tries: state.tries + 1, pendingRequest: { serial, kind: 'write' } },
-      setStateLabel('uploading', `line ${state.line.replace(';', '')}`),
+      setStateLabel('uploading', `line ${state.lineToAppend.replace(';', '')}`),
       send<S3RegionMessage>(
         pickFrontEnd(ctx),
-        { type: 'Write', serial, key: SHARED_LOG_OBJECT_KEY, value: content + state.line, condition },
-        `put +${state.line} ${header}`,
-        toEventData({ eventType: 'put', held: condition }),
+        { type: 'Write', serial, key: SHARED_LOG_OBJECT_KEY, value: content + state.lineToAppend, condition },
+        `put +${state.lineToAppend} ${header}`,
+        toEventData({ eventType: 'put', precondition: condition }),
       ),
-      setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
+      setTimer('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
     ];
   };
   const finishUpdate = (state: State, outcome: 'ok' | 'fail' | 'unknown', ctx: Context): WriterStep => [
@@ -102,14 +102,14 @@ export function createConditionalWriterProtocol(
     },
     recordReturn(requireDefined(state.op, 'the pending operation'), outcome),
     setStateLabel('idle', `${state.finishedUpdates + 1} done`),
-    cancelTimer('silence'),
+    cancelTimer('responseTimeout'),
     setTimer('think', ctx.sampleUs(ctx.params.think)),
   ];
   const startUpdate = (state: State, ctx: Context): WriterStep => {
     const op = ctx.nextId();
-    const line = `${'abcd'[Number(ctx.nodeId.slice(1)) - 1]}${state.finishedUpdates + 1};`;
-    const [next, ...effects] = sendRead({ ...state, op, line }, ctx);
-    return [next, recordInvocation(op, 'append', SHARED_LOG_OBJECT_KEY, line), ...effects];
+    const lineToAppend = `${'abcd'[Number(ctx.nodeId.slice(1)) - 1]}${state.finishedUpdates + 1};`;
+    const [next, ...effects] = sendRead({ ...state, op, lineToAppend }, ctx);
+    return [next, recordInvocation(op, 'append', SHARED_LOG_OBJECT_KEY, lineToAppend), ...effects];
   };
 
   return {
@@ -117,7 +117,7 @@ export function createConditionalWriterProtocol(
       const state: State = {
         finishedUpdates: 0,
         op: null,
-        line: '',
+        lineToAppend: '',
         tries: 0,
         hasUnconfirmedPut: false,
         pendingRequest: null,
@@ -132,18 +132,21 @@ export function createConditionalWriterProtocol(
         if (state.pendingRequest?.serial !== message.serial || state.op === null) return [state];
         if (state.pendingRequest.kind === 'write') return finishUpdate(state, 'ok', ctx);
         const contentRead = message.value === S3_GET_NOT_FOUND ? '' : String(message.value);
-        if (state.hasUnconfirmedPut && contentRead.includes(state.line)) {
+        if (state.hasUnconfirmedPut && contentRead.includes(state.lineToAppend)) {
           const [next, ...effects] = finishUpdate(state, 'ok', ctx);
           return [
             next,
-            logEvent(`finds its own ${state.line} in the object, so the PUT that timed out had succeeded`, {
-              eventType: 'recognize',
-            }),
+            logEvent(
+              `finds its own ${state.lineToAppend} in the object, so the PUT that timed out had succeeded`,
+              {
+                eventType: 'find own write',
+              },
+            ),
             ...effects,
           ];
         }
-        const content = rules.rebasesOnRetry ? contentRead : (state.had ?? contentRead);
-        return sendWrite({ ...state, had: content }, content, message.etag, ctx);
+        const content = rules.rebasesOnRetry ? contentRead : (state.previousContents ?? contentRead);
+        return sendWrite({ ...state, previousContents: content }, content, message.etag, ctx);
       },
       Refused(state, message, _from, ctx) {
         if (state.pendingRequest?.serial !== message.serial || state.op === null) return [state];
@@ -152,13 +155,13 @@ export function createConditionalWriterProtocol(
         if (state.tries >= MAX_ATTEMPTS)
           return finishUpdate(next, state.hasUnconfirmedPut ? 'unknown' : 'fail', ctx);
         const [rereading, ...effects] = sendRead(next, ctx);
-        const line = state.line.replace(';', '');
+        const lineToAppend = state.lineToAppend.replace(';', '');
         const rejectionNote =
           message.status === 412
-            ? logEvent(`gets a 412 for ${line} because the object changed after it was read`, {
+            ? logEvent(`gets a 412 for ${lineToAppend} because the object changed after it was read`, {
                 eventType: 'precondition failed',
               })
-            : logEvent(`gets a 409 for ${line} because another write to the object is in progress`, {
+            : logEvent(`gets a 409 for ${lineToAppend} because another write to the object is in progress`, {
                 eventType: 'conflict',
               });
         return [rereading, rejectionNote, ...effects];
@@ -168,9 +171,9 @@ export function createConditionalWriterProtocol(
       think(state, ctx) {
         const isInSettlePeriod = ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * US_PER_MS;
         if (state.finishedUpdates >= ctx.params.updates || isInSettlePeriod) return [state];
-        return startUpdate({ ...state, had: undefined } as State, ctx);
+        return startUpdate({ ...state, previousContents: undefined } as State, ctx);
       },
-      silence(state, ctx) {
+      responseTimeout(state, ctx) {
         if (state.op === null || !state.pendingRequest) return [state];
         const hasUnconfirmedPut = state.hasUnconfirmedPut || state.pendingRequest.kind === 'write';
         if (state.tries >= MAX_ATTEMPTS)
@@ -196,7 +199,7 @@ export const sharedObjectReaderProtocol: Protocol<
         ? [
             { op: null },
             recordReturn(message.serial, 'ok', message.value),
-            cancelTimer('silence'),
+            cancelTimer('responseTimeout'),
             setTimer('think', ctx.sampleUs(ctx.params.think)),
           ]
         : [state],
@@ -216,10 +219,10 @@ export const sharedObjectReaderProtocol: Protocol<
           `get ${SHARED_LOG_OBJECT_KEY}`,
           toEventData({ eventType: 'read', f: 'get' }),
         ),
-        setTimer('silence', ctx.params.clientTimeout * US_PER_MS),
+        setTimer('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
       ];
     },
-    silence: (state, ctx) =>
+    responseTimeout: (state, ctx) =>
       state.op === null
         ? [state]
         : [{ op: null }, recordReturn(state.op, 'fail'), setTimer('think', ctx.sampleUs(ctx.params.think))],

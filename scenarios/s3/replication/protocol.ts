@@ -72,7 +72,7 @@ export const CORRECT_S3_REPLICATION_RULES: S3ReplicationRules = {
   waitsForConfirmation: true,
 };
 
-type Timer = 'depart' | 'repeat' | 'threshold' | 'look';
+type Timer = 'replicate' | 'retransmit' | 'threshold' | 'sample';
 type BucketStep = HandlerResult<ReplicatedBucketState, S3ReplicationMessage, Timer>;
 type Effects = ProtocolEffect<S3ReplicationMessage, Timer>[];
 type Context = NodeContext<S3ReplicationParams>;
@@ -143,9 +143,9 @@ export function createReplicatedBucketProtocol(
       return [
         state,
         showStatus(state, ctx),
-        setTimer('look', getSampleIntervalUs(ctx)),
+        setTimer('sample', getSampleIntervalUs(ctx)),
         ...state.queue.map((queued) =>
-          scheduleUncancelableTimer<Timer>('depart', ctx.sampleUs(ctx.params.lag), queued.id),
+          scheduleUncancelableTimer<Timer>('replicate', ctx.sampleUs(ctx.params.lag), queued.id),
         ),
       ];
     },
@@ -168,7 +168,7 @@ export function createReplicatedBucketProtocol(
         );
         const timers: Effects = isSource(ctx)
           ? [
-              scheduleUncancelableTimer('depart', ctx.sampleUs(ctx.params.lag), version.id),
+              scheduleUncancelableTimer('replicate', ctx.sampleUs(ctx.params.lag), version.id),
               scheduleUncancelableTimer('threshold', ctx.params.rtcThreshold * 1e6, version.id),
             ]
           : [];
@@ -222,14 +222,14 @@ export function createReplicatedBucketProtocol(
       },
     },
     onTimer: {
-      depart(state, ctx, id) {
+      replicate(state, ctx, id) {
         const version = state.queue.find((queued) => queued.id === id);
         if (!version) return [state];
         if (rules.waitsForConfirmation)
           return [
             state,
             sendCopy(version),
-            scheduleUncancelableTimer('repeat', INITIAL_RESEND_DELAY_US, {
+            scheduleUncancelableTimer('retransmit', INITIAL_RESEND_DELAY_US, {
               id,
               wait: INITIAL_RESEND_DELAY_US,
             }),
@@ -243,7 +243,7 @@ export function createReplicatedBucketProtocol(
           sendCopy(version),
         ];
       },
-      repeat(state, _ctx, data) {
+      retransmit(state, _ctx, data) {
         const { id, wait } = data as { id: number; wait: number };
         const version = state.queue.find((queued) => queued.id === id);
         if (!version) return [state];
@@ -251,7 +251,7 @@ export function createReplicatedBucketProtocol(
         return [
           state,
           sendCopy(version),
-          scheduleUncancelableTimer('repeat', nextDelayUs, { id, wait: nextDelayUs }),
+          scheduleUncancelableTimer('retransmit', nextDelayUs, { id, wait: nextDelayUs }),
         ];
       },
       threshold(state, ctx, id): BucketStep {
@@ -269,7 +269,11 @@ export function createReplicatedBucketProtocol(
             : [];
         return [next, ...notes, saveToDisk(next)];
       },
-      look: (state, ctx) => [state, ...sampleBacklog(state, ctx), setTimer('look', getSampleIntervalUs(ctx))],
+      sample: (state, ctx) => [
+        state,
+        ...sampleBacklog(state, ctx),
+        setTimer('sample', getSampleIntervalUs(ctx)),
+      ],
     },
   };
 }
@@ -291,7 +295,7 @@ export interface RegionFailoverClientState {
   readonly op: { readonly id: number; readonly f: 'put' | 'get' } | null;
 }
 
-type ClientTimer = 'think' | 'silence';
+type ClientTimer = 'think' | 'responseTimeout';
 
 export const regionFailoverClientProtocol: Protocol<
   RegionFailoverClientState,
@@ -314,7 +318,7 @@ export const regionFailoverClientProtocol: Protocol<
         ? [
             { ...state, op: null },
             recordReturn(message.serial, 'ok', state.op.f === 'get' ? message.value : null),
-            cancelTimer('silence'),
+            cancelTimer('responseTimeout'),
             setTimer('think', ctx.sampleUs(ctx.params.think)),
           ]
         : [state],
@@ -336,10 +340,10 @@ export const regionFailoverClientProtocol: Protocol<
         f === 'put'
           ? send<S3ReplicationMessage>(state.region, { type: 'Put', serial: id, key, value })
           : send<S3ReplicationMessage>(state.region, { type: 'Get', serial: id, key }),
-        setTimer('silence', ctx.params.clientTimeout * 1000),
+        setTimer('responseTimeout', ctx.params.clientTimeout * 1000),
       ];
     },
-    silence(state, ctx) {
+    responseTimeout(state, ctx) {
       if (!state.op) return [state];
       const isFailingOver = state.region === SOURCE_REGION;
       return [

@@ -18,7 +18,7 @@ const IN_REGION_LATENCY = parseDistribution('uniform:5:15');
 
 /** Shows a bucket that is replicated asynchronously to another Region. */
 export const crossRegionReplicationScenario = defineVariant({
-  when: { workload: 'replication' },
+  selectedBy: { workload: 'replication' },
   params: s3ReplicationParams,
   validateParams: (params) => validateS3ClientParams(params) ?? validateS3OperationCount(params),
   presets: {
@@ -103,11 +103,11 @@ export const crossRegionReplicationScenario = defineVariant({
       Copy: { style: 'data', legend: 'replication' },
       Copied: { style: 'reply', legend: 'response' },
     },
-    tracks: [
+    charts: [
       {
         title: 'replication lag',
         unit: 's',
-        series: [{ name: 'oldest', legend: 'oldest pending version', tone: 'warning', as: 'area' }],
+        series: [{ name: 'oldest', legend: 'oldest pending version', tone: 'warning', chartType: 'area' }],
         limit: { legend: 'replication target', param: 'rtcThreshold' },
       },
     ],

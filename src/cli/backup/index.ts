@@ -35,18 +35,18 @@ const manifestSchema = z.object({
 });
 
 export interface DeploymentStorage {
-  readonly copier: DatabaseBackupDriver;
+  readonly backupDriver: DatabaseBackupDriver;
   /** The data folder, which contains the certificate keys. */
-  readonly data: string;
+  readonly dataFolder: string;
   readonly secretKey: string | undefined;
 }
 
 /** Describes what to back up or restore for the deployment whose `DATABASE_URL` is `url`. */
 export const createDeploymentStorage = (url: string, env: NodeJS.ProcessEnv): DeploymentStorage => ({
-  copier: isPostgresUrl(url)
+  backupDriver: isPostgresUrl(url)
     ? createPostgresBackupDriver(url, env)
     : createSqliteBackupDriver(toSqlitePath(url)),
-  data: getDataFolder(url),
+  dataFolder: getDataFolder(url),
   secretKey: env.SECRET_KEY ? deriveKeyFromSecret(env.SECRET_KEY, 'backup').toString('hex', 0, 4) : undefined,
 });
 
@@ -59,7 +59,7 @@ export const createDeploymentStorage = (url: string, env: NodeJS.ProcessEnv): De
  * @throws BackupError if the folder exists or the database cannot be copied.
  */
 export async function createBackup(
-  { copier, data, secretKey }: DeploymentStorage,
+  { backupDriver, dataFolder, secretKey }: DeploymentStorage,
   folder: string,
   now: number,
 ): Promise<number> {
@@ -68,16 +68,16 @@ export async function createBackup(
     throw new BackupError(`${folder} already exists. Choose a new folder for the backup.`);
   await mkdir(folder, { mode: 0o700 });
   try {
-    await copier.save(join(folder, copier.fileName));
+    await backupDriver.save(join(folder, backupDriver.fileName));
     // Keys are only ever added, so copying them after the database ensures that every certificate's key is
     // included.
-    const names = listAuxiliaryFiles(data);
+    const names = listAuxiliaryFiles(dataFolder);
     for (const name of names) {
-      const [from, to] = [join(data, name), join(folder, name)];
+      const [from, to] = [join(dataFolder, name), join(folder, name)];
       await (name.endsWith('.db') ? createSqliteBackupDriver(from).save(to) : copyFileAsOwnerOnly(from, to));
     }
     const files: Record<string, string> = {};
-    for (const name of [copier.fileName, ...names]) {
+    for (const name of [backupDriver.fileName, ...names]) {
       const file = join(folder, name);
       await chmod(file, 0o600);
       await syncToDisk(file);
@@ -102,23 +102,26 @@ export async function createBackup(
  * @throws BackupError if the backup is damaged, is for another database engine or would overwrite existing
  *   data.
  */
-export async function restoreBackup({ copier, data, secretKey }: DeploymentStorage, folder: string) {
+export async function restoreBackup(
+  { backupDriver, dataFolder, secretKey }: DeploymentStorage,
+  folder: string,
+) {
   const { made, files, secretKey: originalSecretKey } = await readVerifiedManifest(folder);
-  if (!files[copier.fileName])
+  if (!files[backupDriver.fileName])
     throw new BackupError(
       `This is a ${files['quorum.db'] ? 'SQLite' : 'Postgres'} backup. Restore it to the same engine, then use \`npx quorum migrate-store\` to switch engines.`,
     );
-  await copier.assertEmpty();
-  const existingFiles = listAuxiliaryFiles(data);
+  await backupDriver.assertEmpty();
+  const existingFiles = listAuxiliaryFiles(dataFolder);
   for (const name of existingFiles)
-    if (files[name] && files[name] !== (await computeFileChecksum(join(data, name))))
+    if (files[name] && files[name] !== (await computeFileChecksum(join(dataFolder, name))))
       throw new BackupError(
-        `${join(data, name)} differs from the file in the backup and will not be overwritten. Move it elsewhere or, if it is a key, rename it to a higher number.`,
+        `${join(dataFolder, name)} differs from the file in the backup and will not be overwritten. Move it elsewhere or, if it is a key, rename it to a higher number.`,
       );
   for (const name of Object.keys(files))
-    if (name !== copier.fileName && !existingFiles.includes(name))
-      await copyFileAtomically(join(folder, name), join(data, name));
-  await copier.load(join(folder, copier.fileName));
+    if (name !== backupDriver.fileName && !existingFiles.includes(name))
+      await copyFileAtomically(join(folder, name), join(dataFolder, name));
+  await backupDriver.load(join(folder, backupDriver.fileName));
   return { made, hasDifferentSecretKey: originalSecretKey !== undefined && originalSecretKey !== secretKey };
 }
 

@@ -70,40 +70,40 @@ const passesQuickCheck = (database: Database) =>
 
 interface PostgresStatus {
   version: number;
-  frozen: boolean;
-  creates: boolean;
-  durable: boolean;
-  free: number;
+  isReadOnly: boolean;
+  canCreate: boolean;
+  isDurable: boolean;
+  freeConnections: number;
 }
 
 const STATUS_QUERY = sql`select
   current_setting('server_version_num')::int / 10000 as version,
-  current_setting('transaction_read_only') = 'on' as frozen,
-  has_database_privilege(current_database(), 'create') and has_schema_privilege('public', 'create') as creates,
-  current_setting('fsync') = 'on' and current_setting('synchronous_commit') <> 'off' as durable,
+  current_setting('transaction_read_only') = 'on' as "isReadOnly",
+  has_database_privilege(current_database(), 'create') and has_schema_privilege('public', 'create') as "canCreate",
+  current_setting('fsync') = 'on' and current_setting('synchronous_commit') <> 'off' as "isDurable",
   current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
-    - (select count(*)::int from pg_stat_activity where datname is not null) as free`;
+    - (select count(*)::int from pg_stat_activity where datname is not null) as "freeConnections"`;
 
 async function* diagnosePostgresServer(database: Database): HealthCheck {
-  const { version, frozen, creates, durable, free } = await database.read((db) =>
+  const { version, isReadOnly, canCreate, isDurable, freeConnections } = await database.read((db) =>
     fetchFirstRowOrThrow(db.execute<PostgresStatus>(STATUS_QUERY)),
   );
   yield createHealthOkResult(`Connected to Postgres ${version}.`);
-  if (frozen)
+  if (isReadOnly)
     yield createHealthProblemResult(
       'The database is read-only. Point DATABASE_URL at the primary, or turn off default_transaction_read_only.',
     );
-  if (!creates)
+  if (!canCreate)
     yield createHealthProblemResult(
       'This user cannot create tables or schemas. Make it the owner with `alter database … owner to …`.',
     );
-  if (!durable)
+  if (!isDurable)
     yield createHealthWarningResult(
       'A crash could lose acknowledged writes. Turn on fsync and synchronous_commit.',
     );
-  if (free < 2 * MAX_POSTGRES_CONNECTIONS)
+  if (freeConnections < 2 * MAX_POSTGRES_CONNECTIONS)
     yield createHealthWarningResult(
-      `Only ${free} connections are available. Raise max_connections before starting another process.`,
+      `Only ${freeConnections} connections are available. Raise max_connections before starting another process.`,
     );
   const { stdout } = await promisify(execFile)('pg_dump', ['--version']).catch(() => ({ stdout: '' }));
   if (Number(/\d+/.exec(stdout)?.[0] ?? 0) < version)

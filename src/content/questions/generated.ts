@@ -147,7 +147,14 @@ function toQuestion({ id, scenario }: QuestionGeneratorInfo, generated: Generate
   const { topic, level, prompt, choices, answer, explanation, sources, moment } = generated;
   return {
     ...(answer === undefined
-      ? { kind: 'choice', options: choices }
+      ? {
+          kind: 'choice',
+          options: choices.map(({ text, isCorrect, explanation }) => ({
+            text,
+            right: isCorrect,
+            why: explanation,
+          })),
+        }
       : { kind: 'number', answer: parseExpectedNumericAnswer(answer) }),
     id,
     topic,

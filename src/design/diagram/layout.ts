@@ -25,7 +25,7 @@ const HEADLINE = { size: 30, line: 38 };
 const TRACK_HEIGHT = 176;
 const FONT_SIZES = {
   title: DESIGN_DIAGRAM_FONT_SIZE,
-  keys: DESIGN_DIAGRAM_FONT_SIZE,
+  legend: DESIGN_DIAGRAM_FONT_SIZE,
   axis: DESIGN_DIAGRAM_FONT_SIZE,
 };
 

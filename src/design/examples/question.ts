@@ -112,8 +112,8 @@ function generateConsumerCountQuestion(
     prompt: `**${title}.** What is the lowest consumer concurrency that keeps the age of the oldest message in ${call.from} under one minute?\n\n${formatAsList(withConsumers(AMPLE_CONSUMERS)).replace(`1 instance, concurrency ${formatRoundedCount(AMPLE_CONSUMERS)}`, 'concurrency ?')}`,
     choices: consumerCounts.map((n, i) => ({
       text: `${formatRoundedCount(n)} concurrent ${n === 1 ? 'worker' : 'workers'}`,
-      right: i === correctIndex,
-      why: `${i < correctIndex ? 'This is too low' : i > correctIndex ? 'This is more than you need' : 'This is enough'}. In a ${seconds}-second run, ${getElementOrThrow(results, i).found}.`,
+      isCorrect: i === correctIndex,
+      explanation: `${i < correctIndex ? 'This is too low' : i > correctIndex ? 'This is more than you need' : 'This is enough'}. In a ${seconds}-second run, ${getElementOrThrow(results, i).found}.`,
     })),
     explanation: `Messages arrive at ${formatRequestRate(visits / seconds)}, and each takes ${formatDesignDuration(latency.mean)} to process, including downstream calls. By Little’s law, the average concurrency is the product of the two, or about ${formatRoundedCount(needed)}. With less than that, the backlog grows without bound.`,
   };
@@ -151,16 +151,16 @@ function generateBottleneckQuestion(
     choices: [
       ...names.map((name) => ({
         text: name,
-        right: name === bottleneck,
-        why:
+        isCorrect: name === bottleneck,
+        explanation:
           name === bottleneck
             ? `${headline}.`
             : explainWrongChoice(name, bottleneck, trial.runs[0].components),
       })),
       {
         text: 'None (the design handles this load)',
-        right: bottleneck === undefined,
-        why: `${headline}.`,
+        isCorrect: bottleneck === undefined,
+        explanation: `${headline}.`,
       },
     ],
     explanation:

@@ -15,8 +15,9 @@ export interface MonthlyResourceUsage {
   readonly quantity: number;
 }
 
-/** One line of an estimate. It bills `quantity` of `unit` at `price` dollars for every `per` units. */
-export interface CostLine extends Pick<AwsPrice, 'what' | 'unit' | 'per' | 'source' | 'url' | 'on'> {
+/** One line of an estimate. It bills `quantity` of `unit` at `price` dollars for every `perQuantity` units. */
+export interface CostLine
+  extends Pick<AwsPrice, 'description' | 'unit' | 'perQuantity' | 'source' | 'url' | 'accessedOn'> {
   readonly component: string;
   readonly quantity: number;
   readonly price: number;
@@ -74,8 +75,8 @@ export function estimateMonthlyCost(usages: readonly MonthlyResourceUsage[]): Mo
  * Splits usage into price tiers. `from` is how much earlier components have already used at the same price.
  */
 function buildCostLines(usage: MonthlyResourceUsage, from: number): CostLine[] {
-  const { dollars, beyond = [], on, ...row }: AwsPrice = ALL_PRICES[usage.price];
-  const tiers = [{ from: 0, dollars, on }, ...beyond];
+  const { dollars, volumeTiers = [], accessedOn, ...row }: AwsPrice = ALL_PRICES[usage.price];
+  const tiers = [{ from: 0, dollars, accessedOn }, ...volumeTiers];
   return tiers.flatMap((tier, index) => {
     const end = Math.min(from + usage.quantity, tiers[index + 1]?.from ?? Infinity);
     const quantity = end - Math.max(from, tier.from);
@@ -85,8 +86,8 @@ function buildCostLines(usage: MonthlyResourceUsage, from: number): CostLine[] {
       component: usage.component,
       quantity,
       price: tier.dollars,
-      dollars: (quantity / row.per) * tier.dollars,
-      on: tier.on ?? on,
+      dollars: (quantity / row.perQuantity) * tier.dollars,
+      accessedOn: tier.accessedOn ?? accessedOn,
     };
   });
 }
@@ -98,4 +99,4 @@ const formatUnitPrice = (dollars: number): string =>
 
 /** Formats a line such as `shop (EC2 m7g.large): 4,380 hours × $0.0816 = $357`. */
 export const formatCostLine = (line: CostLine): string =>
-  `${line.component} (${line.what}): ${formatQuantity(line.quantity)} ${line.unit} × $${formatUnitPrice(line.price)}${line.per === 1 ? '' : ` per ${formatQuantity(line.per)}`} = ${formatDollars(line.dollars)}`;
+  `${line.component} (${line.description}): ${formatQuantity(line.quantity)} ${line.unit} × $${formatUnitPrice(line.price)}${line.perQuantity === 1 ? '' : ` per ${formatQuantity(line.perQuantity)}`} = ${formatDollars(line.dollars)}`;

@@ -139,9 +139,11 @@ function computeExtraDollars(before: MultiSeedDesignTrial, after: MultiSeedDesig
   const sumDollars = ({ cost }: MultiSeedDesignTrial) =>
     sumBy(
       cost.lines.filter(
-        ({ what }) =>
+        ({ description }) =>
           addsCdn ||
-          ![AWS_PRICES['transfer.internet'].what, AWS_PRICES['cloudfront.data'].what].includes(what),
+          ![AWS_PRICES['transfer.internet'].description, AWS_PRICES['cloudfront.data'].description].includes(
+            description,
+          ),
       ),
       ({ dollars }) => dollars,
     );

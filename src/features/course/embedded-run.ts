@@ -93,7 +93,7 @@ export async function drawLessonSimulation(
   const { picture, summary } = await workers.run(runTimelineImageJob, {
     runConfig,
     step,
-    pointed: true,
+    keepsLaterEventsVisible: true,
     ...(typeof focus !== 'string' && { marks: focus.marks }),
     against: comparison?.against,
     theme,

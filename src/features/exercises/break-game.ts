@@ -44,7 +44,7 @@ const rewindTo = (game: BreakItGame, atUs: number): BreakItGame =>
 export function listAvailableFaultMoves(game: BreakItGame, atUs: number): FaultOption[] {
   const { task, moves, run, moments } = rewindTo(game, atUs);
   const canMove = moves.length < MAX_BREAK_IT_MOVES && moments.some((moment) => moment.atUs === atUs);
-  return canMove ? listInjectableFaults(run, atUs, task.kinds) : [];
+  return canMove ? listInjectableFaults(run, atUs, task.faultKinds) : [];
 }
 
 export function applyBreakItMove(game: BreakItGame, move: FaultOption): BreakItGame {

@@ -32,7 +32,9 @@ export function createWorstFaultPuzzle(
     });
     const baseline = simulate(scenario, runConfig, { ...limits, stepLimit: MAX_STEPS });
     const until =
-      baseline.cut || baseline.verdicts.some((v) => !v.holds) ? undefined : chooseFaultTime(baseline);
+      baseline.truncationReason || baseline.verdicts.some((v) => !v.holds)
+        ? undefined
+        : chooseFaultTime(baseline);
     if (until === undefined) continue;
     const options = scoreFaultOptions(baseline, until, limits);
     const best = options.filter(({ worth }) => worth === 1);

@@ -30,7 +30,7 @@ export interface IncidentMetricChart {
   readonly series: readonly {
     readonly legend: string;
     readonly tone: StateStyle;
-    readonly as?: 'line' | 'area' | 'step';
+    readonly chartType?: 'line' | 'area' | 'step';
     readonly points: readonly (readonly [number, number])[];
   }[];
 }
@@ -85,7 +85,7 @@ function observeScenario(
   limits: SimulationOptions,
 ): IncidentSimulationResult {
   const run = scenarios.run(createRunConfig(scenarios.get(scenario), preset, { settings }), limits);
-  const graphs = (run.scenario.presentation.tracks ?? []).map(({ title, unit, series }) => ({
+  const graphs = (run.scenario.presentation.charts ?? []).map(({ title, unit, series }) => ({
     title,
     unit,
     series: series.map(({ name, ...style }) => ({

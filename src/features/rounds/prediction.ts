@@ -23,9 +23,9 @@ export function createPredictionPuzzle(
       const generatedQuestion = generateRunQuestion(scenario, id, seed, limits);
       if (!generatedQuestion?.moment) continue;
       const { moment, prompt, choices, explanation } = generatedQuestion;
-      const options = choices.map(({ text, right, why }) => ({
+      const options = choices.map(({ text, isCorrect, explanation: why }) => ({
         text,
-        worth: Number(right),
+        worth: Number(isCorrect),
         outcome: why,
         scene: { runConfig: moment.runConfig },
       }));

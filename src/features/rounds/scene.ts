@@ -92,18 +92,18 @@ function buildDashboard(
     }),
     from: Math.min(...times),
     to: Math.max(...times),
-    tracks: graphs.map((graph) => ({
+    charts: graphs.map((graph) => ({
       ...graph,
       kind: 'samples',
       limits: [],
-      series: graph.series.map((series) => ({ ...series, as: series.as ?? 'line' })),
+      series: graph.series.map((series) => ({ ...series, chartType: series.chartType ?? 'line' })),
     })),
     lanes: [],
     messages: [],
     faults: [],
     violations: [],
     processes: [],
-    legend: { states: [], outcomes: [], messages: [], lost: false },
+    legend: { states: [], outcomes: [], messages: [], hasLostMessages: false },
     footer: [],
   };
   return { view, alt: [headline, ...graphs.flatMap(describeGraph)].join('\n') };

@@ -93,7 +93,7 @@ async function buildRunReply(
     blocks.push(
       text(metrics.map((f) => `${capitalize(getMetricTitle(f))}: ${formatMetricValue(f)}`).join(' · ')),
     );
-  if (summary.cut) blocks.push(text(`Note: ${summary.cut}.`));
+  if (summary.truncationReason) blocks.push(text(`Note: ${summary.truncationReason}.`));
   blocks.push(
     footnote(
       `${formatReproduceCommand(summary, runConfig, context)} · Anyone can reopen this run with \`/simulate ${id}\``,
@@ -134,8 +134,8 @@ export async function showRunComparison(
         formatMetricDifferences(above, below),
       ];
   const truncationNotes = [
-    above.cut && `Note on the top run: ${above.cut}.`,
-    below.cut && `Note on the bottom run: ${below.cut}.`,
+    above.truncationReason && `Note on the top run: ${above.truncationReason}.`,
+    below.truncationReason && `Note on the bottom run: ${below.truncationReason}.`,
   ];
   return {
     blocks: [
@@ -267,16 +267,17 @@ export function buildRunStepButtons(
   toActionId: (target: { step: number | 'none'; tag: string }) => string,
 ): Button[] {
   const step = summary.step?.index;
-  const { moments, turningPoints } = summary;
+  const { stepIndexes, keyEventIndexes } = summary;
   const createButton = (label: string, index: number | undefined): Button =>
     index === undefined
       ? { action: toActionId({ step: 'none', tag: label }), label, disabled: true }
       : { action: toActionId({ step: index, tag: label }), label };
   const currentIndex = step ?? -1;
   const getLast = <T>(list: readonly T[]) => list[list.length - 1];
-  const back = step === undefined ? getLast(moments) : getLast(moments.filter((m) => m < currentIndex));
-  const next = step === undefined ? moments[0] : moments.find((m) => m > currentIndex);
-  const jump = step === undefined ? turningPoints[0] : turningPoints.find((t) => t > currentIndex);
+  const back =
+    step === undefined ? getLast(stepIndexes) : getLast(stepIndexes.filter((m) => m < currentIndex));
+  const next = step === undefined ? stepIndexes[0] : stepIndexes.find((m) => m > currentIndex);
+  const jump = step === undefined ? keyEventIndexes[0] : keyEventIndexes.find((t) => t > currentIndex);
   return [createButton('◀ Step', back), createButton('Step ▶', next), createButton('Key moment ⏭', jump)];
 }
 

@@ -41,7 +41,7 @@ const MAX_COMPILE_CPU_SECONDS = 20;
 export interface JavaEnvironment {
   readonly jdk: Jdk;
   /** Absent for local grading. */
-  readonly jail?: ProcessSandbox;
+  readonly sandbox?: ProcessSandbox;
 }
 
 interface JvmOptions {
@@ -54,11 +54,11 @@ interface JvmOptions {
 }
 
 function prepareJvmLaunch(
-  { jdk, jail }: JavaEnvironment,
+  { jdk, sandbox }: JavaEnvironment,
   { folder, args, files: extraFiles = {}, cpu = JVM_RESOURCE_LIMITS.cpu }: JvmOptions,
 ): ProcessLaunchSpec {
-  const files = { 'quorum.jar': jdk.harness, ...extraFiles };
-  const paths = Object.keys(files).map((name) => join(jail ? SANDBOX_FILES_PATH : folder, name));
+  const files = { 'quorum.jar': jdk.harnessJar, ...extraFiles };
+  const paths = Object.keys(files).map((name) => join(sandbox ? SANDBOX_FILES_PATH : folder, name));
   const command = [
     join(jdk.home, 'bin/java'),
     ...JVM_FLAGS,
@@ -67,7 +67,7 @@ function prepareJvmLaunch(
     ...args,
     ...paths.slice(1),
   ];
-  if (jail) return jail(command, files, { ...JVM_RESOURCE_LIMITS, cpu });
+  if (sandbox) return sandbox(command, files, { ...JVM_RESOURCE_LIMITS, cpu });
   for (const [name, bytes] of Object.entries(files)) writeFileSync(join(folder, name), bytes);
   return { command };
 }
@@ -103,7 +103,7 @@ export async function findFailedSandboxChecks(environment: JavaEnvironment): Pro
 async function prepareEnvironment(isLocal: boolean): Promise<JavaEnvironment> {
   const jdk = await findJdk();
   if (isLocal) return { jdk };
-  const environment = { jdk, jail: await createJavaSandbox(jdk.home) };
+  const environment = { jdk, sandbox: await createJavaSandbox(jdk.home) };
   const failedChecks = await findFailedSandboxChecks(environment).catch((error: Error) => [error.message]);
   if (failedChecks.length > 0)
     throw new Error(`the sandbox failed its self-test: ${failedChecks.join(', ')}`);

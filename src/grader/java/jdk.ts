@@ -14,7 +14,7 @@ export const runSystemTool = (name: string, ...args: string[]) =>
 export interface Jdk {
   readonly home: string;
   /** The jar compiled from the sources in `quorum/`. */
-  readonly harness: Uint8Array;
+  readonly harnessJar: Uint8Array;
 }
 
 const MIN_JDK_VERSION = 17;
@@ -34,7 +34,7 @@ export async function findJdk(): Promise<Jdk> {
   if (home === undefined) throw new Error(`\`java\` was not found on the PATH; ${requirement}`);
   if (version < MIN_JDK_VERSION) throw new Error(`\`java\` is version ${version}; ${requirement}`);
   if (!existsSync(join(home, 'bin/javac'))) throw new Error(`\`javac\` is not installed; ${requirement}`);
-  return { home, harness: await buildHarness(home) };
+  return { home, harnessJar: await buildHarness(home) };
 }
 
 /** Compiles the harness once per version of its sources, and caches it in dist/ if that is writable. */

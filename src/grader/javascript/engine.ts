@@ -26,7 +26,7 @@ export interface ExportedValue {
 export interface JavaScriptEngine {
   readonly nodes: readonly {
     /** The array that the host and the glue share. */
-    readonly shared: Float64Array;
+    readonly sharedMemory: Float64Array;
     /** Calls the glue with a fresh copy of the payload's value, and returns what ended the call early, if anything. */
     dispatch(payload: unknown): ScriptException | undefined;
   }[];

@@ -66,7 +66,7 @@ function createSandboxNodeRuntime(
   let nodeIndexes: Record<string, number> = createObject(null);
   let names: readonly string[] = [];
   let nodes = 0;
-  let recorded = false;
+  let isRecorded = false;
   let handlers: Module = {};
   let node: Record<string, unknown> = {};
   let actionCount = 0;
@@ -145,7 +145,7 @@ function createSandboxNodeRuntime(
         (typeof messageType === 'string' ? stringHandles[messageType] : undefined) ??
         internString(getType(message));
       const body = target < nodes ? passData(message) : internString(stringify(copy(message)) ?? 'null');
-      pushAction(SEND, target, type, body, recorded ? internTruncated(formatLabel(message)) : -1);
+      pushAction(SEND, target, type, body, isRecorded ? internTruncated(formatLabel(message)) : -1);
     },
     setTimer(timer: unknown, ms: unknown) {
       if (typeof ms !== 'number' || !isFiniteNumber(ms) || ms < 0)
@@ -179,7 +179,7 @@ function createSandboxNodeRuntime(
       appliedLines += `${index} ${stringify(copy(command)) ?? 'null'}\n`;
     },
     note(...args: unknown[]) {
-      if (!recorded || noteCount > codes.MAX_NOTES) return;
+      if (!isRecorded || noteCount > codes.MAX_NOTES) return;
       const text = toText(args.map(formatLogValue).join(' '));
       // Formatting calls the submission's code, which may have printed too.
       if (noteCount > codes.MAX_NOTES) return;
@@ -241,7 +241,7 @@ function createSandboxNodeRuntime(
       case codes.CLIENT:
         return callHandler('onClient', parse(body));
       case codes.BEGIN:
-        ({ names, nodes, recorded } = parse(body));
+        ({ names, nodes, isRecorded } = parse(body));
         // The native engine keeps this runtime from one run to the next.
         stringHandles = createObject(null);
         nodeIndexes = createObject(null);

@@ -89,18 +89,18 @@ class NativeEngine implements JavaScriptEngine {
     const realms = Array.from({ length: nodeCount }, () => sharedRealm ?? createRealm(factory));
     this.#contexts = [...new Set(realms.map(({ context }) => context))];
     this.nodes = realms.map(({ context, readTokens, createRuntime, bindConsole }, nodeIndex) => {
-      const shared = new Float64Array(SHARED_ARRAY_LENGTH);
+      const sharedMemory = new Float64Array(SHARED_ARRAY_LENGTH);
       const passOut = (value: unknown, isString = false) => {
-        shared[SANDBOX_MESSAGE_CODE_TABLE.HANDLE] =
+        sharedMemory[SANDBOX_MESSAGE_CODE_TABLE.HANDLE] =
           this.onValue?.(() => exportValue(value, isString), isString) ?? -1;
       };
-      const callGlue = createRuntime(nodeIndex)(shared.buffer, passOut, (...args) =>
+      const callGlue = createRuntime(nodeIndex)(sharedMemory.buffer, passOut, (...args) =>
         evaluateSubmission(...args),
       );
       // The glue has just installed this node's console, which the next node's would replace in a shared context.
       const evaluateSubmission = bindConsole(context.console);
       return {
-        shared,
+        sharedMemory,
         dispatch: (payload) =>
           callGlue(typeof payload === 'string' ? payload : readTokens(payload as Tokens)),
       };

@@ -66,7 +66,7 @@ export class JavaScriptProgram implements SubmissionProgram {
     );
   }
 
-  beginRun({ nodes, others, ...runOptions }: SubmissionRunOptions): void {
+  beginRun({ nodes, otherNodes, ...runOptions }: SubmissionRunOptions): void {
     const engine = this.#engine;
     if (nodes.length > engine.nodes.length)
       throw new Error(`an engine for ${engine.nodes.length} nodes cannot hold ${nodes.length}`);
@@ -74,30 +74,30 @@ export class JavaScriptProgram implements SubmissionProgram {
     engine.reset();
     this.#strings = [];
     this.#bytes = { opaque: 0, parsed: 0 };
-    this.#names = [...nodes, ...others];
+    this.#names = [...nodes, ...otherNodes];
     this.#nodeCount = nodes.length;
     const run = engine.encodeString(
       JSON.stringify({ names: this.#names, nodes: nodes.length, ...runOptions }),
     );
-    for (const { shared, dispatch } of engine.nodes) {
-      shared[KIND] = SANDBOX_MESSAGE_CODE_TABLE.BEGIN;
+    for (const { sharedMemory, dispatch } of engine.nodes) {
+      sharedMemory[KIND] = SANDBOX_MESSAGE_CODE_TABLE.BEGIN;
       dispatch(run);
     }
   }
 
   handleEvent(node: string, event: SubmissionNodeEvent): readonly SubmissionNodeAction[] {
-    const { shared, dispatch } = this.#engine.nodes[this.#names.indexOf(node)]!;
+    const { sharedMemory, dispatch } = this.#engine.nodes[this.#names.indexOf(node)]!;
     const from = event.kind === 'message' ? this.#names.indexOf(event.from) : 0;
     const [kind, payload] = encodeEvent(this.#engine, event, from < this.#nodeCount);
     if (typeof payload === 'string' && payload.length > MAX_MESSAGE_BYTES)
       throw new SubmittedProgramError(
         `${describeHandlerCall(node, event)}: messages must be at most ${MAX_MESSAGE_BYTES / 1000} kB, including responses that return stored data.`,
       );
-    shared[KIND] = kind;
-    shared[NOW] = event.now;
-    shared[RANDOM] = event.random;
-    shared[FROM] = from;
-    shared[NOTED_COUNT] = 0;
+    sharedMemory[KIND] = kind;
+    sharedMemory[NOW] = event.now;
+    sharedMemory[RANDOM] = event.random;
+    sharedMemory[FROM] = from;
+    sharedMemory[NOTED_COUNT] = 0;
     this.#data = [];
     let thrown: ScriptException | undefined;
     try {
@@ -106,31 +106,31 @@ export class JavaScriptProgram implements SubmissionProgram {
       // An exception of the host is the submission's fault only if it exhausted the stack or its own memory.
       if (!(error instanceof RangeError || this.#engine.exhaustedResource)) throw error;
       this.#fatalError = this.#createError({ message: 'stack overflow' }, describeHandlerCall(node, event));
-      this.#fatalError.output = this.#readNotes(shared);
+      this.#fatalError.output = this.#readNotes(sharedMemory);
       throw this.#fatalError;
     }
-    const count = shared[COUNT]!;
+    const count = sharedMemory[COUNT]!;
     if (count === SANDBOX_MESSAGE_CODE_TABLE.THREW)
       thrown ??= {
-        message: this.#strings[shared[SANDBOX_MESSAGE_CODE_TABLE.ERROR_MESSAGE]!],
-        stack: this.#strings[shared[SANDBOX_MESSAGE_CODE_TABLE.ERROR_STACK]!],
+        message: this.#strings[sharedMemory[SANDBOX_MESSAGE_CODE_TABLE.ERROR_MESSAGE]!],
+        stack: this.#strings[sharedMemory[SANDBOX_MESSAGE_CODE_TABLE.ERROR_STACK]!],
       };
     if (thrown || this.#engine.exhaustedResource || this.#bytes.opaque > MAX_OPAQUE_BYTES) {
       const error = this.#createError(thrown ?? {}, describeHandlerCall(node, event));
-      error.output = this.#readNotes(shared);
+      error.output = this.#readNotes(sharedMemory);
       throw error;
     }
     const actions: SubmissionNodeAction[] = [];
     for (let i = 0; i < count && i < MAX_ACTIONS_AND_NOTES; i++)
-      actions.push(this.#decodeAction(shared, FIRST_ACTION + i * ACTION_WIDTH));
+      actions.push(this.#decodeAction(sharedMemory, FIRST_ACTION + i * ACTION_WIDTH));
     return actions;
   }
 
-  #decodeAction(shared: Float64Array, i: number): SubmissionNodeAction {
-    const a = shared[i + 1]!;
-    const b = shared[i + 2]!;
-    const c = shared[i + 3]!;
-    switch (shared[i]) {
+  #decodeAction(sharedMemory: Float64Array, i: number): SubmissionNodeAction {
+    const a = sharedMemory[i + 1]!;
+    const b = sharedMemory[i + 2]!;
+    const c = sharedMemory[i + 3]!;
+    switch (sharedMemory[i]) {
       case SANDBOX_MESSAGE_CODE_TABLE.SEND: {
         const body = a < this.#nodeCount ? this.#data[c]!.payload : this.#readJson(c);
         return {
@@ -138,7 +138,7 @@ export class JavaScriptProgram implements SubmissionProgram {
           to: this.#names[a]!,
           type: this.#readName(b),
           body,
-          label: this.#readName(shared[i + 4]!),
+          label: this.#readName(sharedMemory[i + 4]!),
         };
       }
       case SANDBOX_MESSAGE_CODE_TABLE.SET:
@@ -149,7 +149,7 @@ export class JavaScriptProgram implements SubmissionProgram {
         return { do: 'cancel', timer: this.#readName(a) };
       case SANDBOX_MESSAGE_CODE_TABLE.PERSIST: {
         const { payload, valueCount } = this.#data[a]!;
-        return { do: 'persist', image: payload, values: valueCount };
+        return { do: 'persist', image: payload, valueCount };
       }
       case SANDBOX_MESSAGE_CODE_TABLE.REPLY:
         return { do: 'reply', id: a, value: this.#readJson(b) };
@@ -165,11 +165,12 @@ export class JavaScriptProgram implements SubmissionProgram {
   }
 
   /** Returns what a handler printed before it failed. */
-  #readNotes(shared: Float64Array): string[] {
+  #readNotes(sharedMemory: Float64Array): string[] {
     const notes: string[] = [];
-    for (let i = 0; i < shared[NOTED_COUNT]! && i < MAX_ACTIONS_AND_NOTES; i++) {
+    for (let i = 0; i < sharedMemory[NOTED_COUNT]! && i < MAX_ACTIONS_AND_NOTES; i++) {
       const at = FIRST_ACTION + i * ACTION_WIDTH;
-      if (shared[at] === SANDBOX_MESSAGE_CODE_TABLE.NOTE) notes.push(this.#readNote(shared[at + 1]!));
+      if (sharedMemory[at] === SANDBOX_MESSAGE_CODE_TABLE.NOTE)
+        notes.push(this.#readNote(sharedMemory[at + 1]!));
     }
     return notes;
   }

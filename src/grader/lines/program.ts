@@ -57,9 +57,9 @@ export class JsonLinesProgram implements SubmissionProgram {
           `the nodes sent and persisted more than ${MAX_CHARACTERS.total / 1e6} MB in one run.`,
         );
       const actions = parseProgramResponse(response)
-        .filter((action) => action.do !== 'note' || this.#run.recorded)
+        .filter((action) => action.do !== 'note' || this.#run.isRecorded)
         .map((action) => this.#toProgramAction(action));
-      if (!this.#run.recorded) return actions;
+      if (!this.#run.isRecorded) return actions;
       return [...this.#readErrorOutput().map((text) => ({ do: 'note' as const, text })), ...actions];
     } catch (error) {
       this.#connection.markCorrupted();
@@ -75,7 +75,7 @@ export class JsonLinesProgram implements SubmissionProgram {
   }
 
   #formatEventFields(node: string, event: SubmissionNodeEvent): string {
-    const { nodes, recorded } = this.#run;
+    const { nodes, isRecorded } = this.#run;
     switch (event.kind) {
       case 'message':
         return `"from":"${event.from}","body":${nodes.includes(event.from) ? event.body : JSON.stringify(event.body)}`;
@@ -85,13 +85,13 @@ export class JsonLinesProgram implements SubmissionProgram {
         return `"request":${JSON.stringify(event.request)}`;
       default: {
         const saved = event.kind === 'restart' ? `,"saved":${event.saved}` : '';
-        return `"peers":${JSON.stringify(nodes.filter((other) => other !== node))},"recorded":${recorded}${saved}`;
+        return `"peers":${JSON.stringify(nodes.filter((other) => other !== node))},"recorded":${isRecorded}${saved}`;
       }
     }
   }
 
   #toProgramAction(action: JsonLinesAction): SubmissionNodeAction {
-    const { nodes, recorded } = this.#run;
+    const { nodes, isRecorded } = this.#run;
     switch (action.do) {
       case 'send': {
         const { to, body, ref } = action;
@@ -101,13 +101,13 @@ export class JsonLinesProgram implements SubmissionProgram {
           to,
           type: getSubmissionMessageType(body).slice(0, 200),
           body: nodes.includes(to) ? (ref ?? toJson(body)) : this.#retainValue(body),
-          label: recorded ? sanitizeProgramOutput(formatSubmissionMessageLabel(body), 200) : '',
+          label: isRecorded ? sanitizeProgramOutput(formatSubmissionMessageLabel(body), 200) : '',
         };
       }
       case 'persist':
         return {
           do: 'persist',
-          values: action.values ?? countPrimitiveValues(action.data),
+          valueCount: action.values ?? countPrimitiveValues(action.data),
           image: toJson(action.data),
         };
       case 'reply':
@@ -128,10 +128,10 @@ export class JsonLinesProgram implements SubmissionProgram {
   }
 
   #assertNodeExists(to: string, actionName: string): void {
-    const { nodes, others } = this.#run;
-    if (!nodes.includes(to) && !others.includes(to))
+    const { nodes, otherNodes } = this.#run;
+    if (!nodes.includes(to) && !otherNodes.includes(to))
       throw new SubmittedProgramError(
-        `${actionName}: unknown node ${sanitizeProgramOutput(to, 40)}. Available nodes: ${[...nodes, ...others].join(', ')}`,
+        `${actionName}: unknown node ${sanitizeProgramOutput(to, 40)}. Available nodes: ${[...nodes, ...otherNodes].join(', ')}`,
       );
   }
 

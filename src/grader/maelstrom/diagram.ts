@@ -121,7 +121,7 @@ function getWindowAround(events: readonly TraceEvent[]): { from: number; to: num
  */
 function toSimulationRun(
   id: string,
-  { settings, events, clients, halt }: MaelstromRecording,
+  { settings, events, clients, haltReason }: MaelstromRecording,
   result: MaelstromResult,
   presentation: ScenarioDisplayConfig<unknown>,
 ): SimulationRun {
@@ -131,7 +131,9 @@ function toSimulationRun(
     ...[...lanes].map((id) => ({ id, role: 'node' })),
     ...clients.map((id) => ({ id, role: 'client' })),
   ];
-  const durationUs = Math.round(Math.max(events.at(-1)?.at ?? 0, 1000 * (halt ? 0 : settings.loadMs)) * 1.04);
+  const durationUs = Math.round(
+    Math.max(events.at(-1)?.at ?? 0, 1000 * (haltReason ? 0 : settings.loadMs)) * 1.04,
+  );
   const metadata = { id, title: id, summary: '', topic: '', sources: [] };
   const emptyDefinition = { params: {}, presets: {}, roles: {}, properties: {}, mutants: {}, metrics: {} };
   return {
@@ -147,7 +149,7 @@ function toSimulationRun(
     durationUs,
     events,
     verdicts: result.verdicts,
-    seen: {},
+    observedProperties: {},
     metrics: result.metrics,
     actors,
     steps: events.length,

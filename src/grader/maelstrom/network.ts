@@ -26,7 +26,7 @@ interface NetworkEndpoint {
 export type MaelstromMessageLogger = (event: 'send' | 'recv', line: string) => void;
 
 /** Why a run ended early: either too many messages, or an error in the program. */
-export type MaelstromHaltReason = 'storm' | SubmittedProgramError;
+export type MaelstromHaltReason = 'message-limit' | SubmittedProgramError;
 
 /**
  * Applies the simulator's network links in real time. Faults affect only links between nodes, and clients
@@ -41,7 +41,7 @@ export class MaelstromNetwork {
   readonly clients = new Map<string, (body: MaelstromBody) => void>();
   /** When each node was last sent a line. */
   readonly lastInputAtUs = new Map<string, number>();
-  halt: MaelstromHaltReason | undefined;
+  haltReason: MaelstromHaltReason | undefined;
   hasHadFault = false;
   readonly #services: ReadonlyMap<string, MaelstromService>;
   readonly #endpoints: ReadonlyMap<string, NetworkEndpoint>;
@@ -100,7 +100,7 @@ export class MaelstromNetwork {
   /** Ends the run and its processes. Only the first reason is recorded. */
   stop(halt?: MaelstromHaltReason): void {
     if (this.clock.isStopped) return;
-    this.halt = halt;
+    this.haltReason = halt;
     this.clock.stop();
     for (const node of this.nodes.values()) node.stop();
   }
@@ -113,7 +113,7 @@ export class MaelstromNetwork {
   }
 
   #handleLine(node: string, line: string): void {
-    if (this.#remainingMessages-- <= 0) this.stop('storm');
+    if (this.#remainingMessages-- <= 0) this.stop('message-limit');
     if (this.clock.isStopped) return;
     const heldDeliveries = this.#heldDeliveries.get(node) ?? [];
     this.#heldDeliveries.delete(node);

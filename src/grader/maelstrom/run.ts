@@ -26,7 +26,7 @@ export interface MaelstromRecording {
    * the machine was overloaded.
    */
   readonly timingErrorMs: number;
-  readonly halt: MaelstromHaltReason | undefined;
+  readonly haltReason: MaelstromHaltReason | undefined;
 }
 
 /** Runs the program under a workload, in real time. No process or timer outlives the call. */
@@ -89,7 +89,7 @@ export async function recordMaelstromRun(
       clients: clients.map((client) => client.process),
       warnings: [...network.warnings.values()],
       timingErrorMs: wasOverloaded ? Number.POSITIVE_INFINITY : clock.maxLagMs,
-      halt: network.halt,
+      haltReason: network.haltReason,
     };
   } finally {
     network.stop();

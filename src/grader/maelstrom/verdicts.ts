@@ -43,16 +43,16 @@ export interface MaelstromResult {
 const MIN_CONCLUSIVE_FAILURES = 20;
 
 export function checkMaelstromRun(recording: MaelstromRecording): MaelstromResult {
-  const { workload, settings, session, calls, halt } = recording;
-  const warning = halt ? undefined : session.getWarning?.();
+  const { workload, settings, session, calls, haltReason } = recording;
+  const warning = haltReason ? undefined : session.getWarning?.();
   const observations = {
-    metrics: { ...computeMetrics(recording), ...(halt ? {} : session.computeMetrics?.()) },
+    metrics: { ...computeMetrics(recording), ...(haltReason ? {} : session.computeMetrics?.()) },
     warnings: recording.warnings.concat(warning ?? []),
   };
   try {
-    if (halt instanceof SubmittedProgramError) throw halt;
+    if (haltReason instanceof SubmittedProgramError) throw haltReason;
     const checks = Object.entries({ ...session.checks, ...createCommonChecks(recording) })
-      .filter(([, { kind }]) => kind === 'always' || !halt)
+      .filter(([, { kind }]) => kind === 'always' || !haltReason)
       .map(([property, check]) => ({ ...check, property, violation: check.findViolation() }));
     const verdicts = checks.map(
       ({ property, kind, description, violation }): PropertyVerdict => ({
@@ -113,7 +113,7 @@ function createEfficiencyVerdict(targets: readonly EfficiencyTargetResult[]): Pr
 function createCommonChecks({
   settings,
   calls,
-  halt,
+  haltReason,
   events,
 }: MaelstromRecording): Record<string, WorkloadCheck> {
   const maxMessagesText = formatThousands(settings.maxMessages);
@@ -126,7 +126,7 @@ function createCommonChecks({
       () => findAvailabilityViolation(calls, minAvailability),
     ),
     'no-message-storm': defineSafetyCheck(`Nodes send at most ${maxMessagesText} messages.`, () =>
-      halt === 'storm'
+      haltReason === 'message-limit'
         ? createWorkloadViolation(
             `The nodes sent ${maxMessagesText} messages in ${formatUsAsSeconds(events.at(-1)?.at ?? 0)} for ${formatCountWithNoun(calls.length, 'request')}. Check whether they keep forwarding data that they have already seen. If this traffic is intended, raise --max-messages.`,
           )

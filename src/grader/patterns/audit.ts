@@ -67,7 +67,7 @@ interface AuditGraderDefinition<
   readonly observesDeliveries?: boolean;
   /** The roles that the submission may send messages to. */
   readonly serviceRoles: readonly string[];
-  readonly presentation: Pick<ScenarioDisplayConfig<ParamValues<P>>, 'states' | 'messages' | 'tracks'> & {
+  readonly presentation: Pick<ScenarioDisplayConfig<ParamValues<P>>, 'states' | 'messages' | 'charts'> & {
     readonly lanes?: readonly string[];
   };
 }

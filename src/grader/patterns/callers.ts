@@ -44,7 +44,7 @@ interface CallerBehavior<P> {
  */
 export function createOpenLoopCallers<P extends ParamValues<ReturnType<typeof defineCallerParams>>>(
   behavior: CallerBehavior<P>,
-): Protocol<Set<number>, ClientMessage, 'ask' | 'giveUp', P, 'Answer' | 'Refusal'> {
+): Protocol<Set<number>, ClientMessage, 'nextRequest' | 'giveUp', P, 'Answer' | 'Refusal'> {
   const finishRequest = (
     openOps: Set<number>,
     op: number,
@@ -52,14 +52,14 @@ export function createOpenLoopCallers<P extends ParamValues<ReturnType<typeof de
     value: OperationValue,
   ) => (openOps.delete(op) ? ([openOps, recordReturn(op, outcome, value)] as const) : ([openOps] as const));
   return {
-    start: (ctx) => [new Set(), scheduleUncancelableTimer('ask', ctx.sampleUs(ctx.params.gap), 0)],
+    start: (ctx) => [new Set(), scheduleUncancelableTimer('nextRequest', ctx.sampleUs(ctx.params.gap), 0)],
     onMessage: {
       Answer: (openOps, { serial, value }) =>
         finishRequest(openOps, serial, behavior.isSuccess(value) ? 'ok' : 'fail', value),
       Refusal: (openOps, { serial }) => finishRequest(openOps, serial, 'fail', 'redirect'),
     },
     onTimer: {
-      ask(openOps, ctx, data) {
+      nextRequest(openOps, ctx, data) {
         const index = data as number;
         if (index === ctx.params.requests) return [openOps];
         const op = ctx.nextId();
@@ -74,7 +74,7 @@ export function createOpenLoopCallers<P extends ParamValues<ReturnType<typeof de
             request.f,
           ),
           scheduleUncancelableTimer('giveUp', behavior.getTimeoutMs(request) * US_PER_MS, op),
-          scheduleUncancelableTimer('ask', ctx.sampleUs(ctx.params.gap), index + 1),
+          scheduleUncancelableTimer('nextRequest', ctx.sampleUs(ctx.params.gap), index + 1),
         ];
       },
       giveUp: (openOps, _ctx, op) => finishRequest(openOps, op as number, 'unknown', null),

@@ -56,7 +56,10 @@ export const createDependencyChurn = (params: NonNullable<ChurnModel['params']>)
 
 /** The periods are exponentially distributed, so a run has both brief glitches and long outages. */
 const scheduleRandomHealthChange = (ctx: NodeContext<DependencyParams>) =>
-  scheduleUncancelableTimer('turn', Math.ceil(-Math.log(1 - ctx.random()) * ctx.params.flapping * US_PER_MS));
+  scheduleUncancelableTimer(
+    'toggleHealth',
+    Math.ceil(-Math.log(1 - ctx.random()) * ctx.params.flapping * US_PER_MS),
+  );
 
 /** Flapping affects every dependency independently, but a single outage affects only the last one. */
 function scheduleHealthChanges(ctx: NodeContext<DependencyParams>) {
@@ -64,11 +67,17 @@ function scheduleHealthChanges(ctx: NodeContext<DependencyParams>) {
   if (errors + hangs + slow === 0) return [];
   if (flapping > 0) return [scheduleRandomHealthChange(ctx)];
   if (ctx.nodeId !== ctx.nodesWithRole('dependency').at(-1)) return [];
-  return [sickFrom, sickUntil].map((timeMs) => scheduleUncancelableTimer('turn', timeMs * US_PER_MS));
+  return [sickFrom, sickUntil].map((timeMs) => scheduleUncancelableTimer('toggleHealth', timeMs * US_PER_MS));
 }
 
 /** The state is whether the dependency is currently unhealthy. */
-const protocol: Protocol<boolean, DependencyMessage, 'turn' | 'done' | 'resend', DependencyParams, 'Call'> = {
+const protocol: Protocol<
+  boolean,
+  DependencyMessage,
+  'toggleHealth' | 'done' | 'resend',
+  DependencyParams,
+  'Call'
+> = {
   start: (ctx) => [false, setStateLabel('healthy'), ...scheduleHealthChanges(ctx)],
   onMessage: {
     Call(isUnhealthy, { id }, from, ctx) {
@@ -87,7 +96,7 @@ const protocol: Protocol<boolean, DependencyMessage, 'turn' | 'done' | 'resend',
     },
   },
   onTimer: {
-    turn: (isUnhealthy, ctx) => [
+    toggleHealth: (isUnhealthy, ctx) => [
       !isUnhealthy,
       setStateLabel(isUnhealthy ? 'healthy' : 'degraded'),
       ...(ctx.params.flapping > 0 ? [scheduleRandomHealthChange(ctx)] : []),

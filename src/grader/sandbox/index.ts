@@ -69,14 +69,14 @@ class SandboxEngine implements JavaScriptEngine {
     compiled.dispose();
   }
 
-  #loadNode(code: string, { context, sharedBuffer, shared, outlet, createRuntime }: NodeSlot) {
+  #loadNode(code: string, { context, sharedBuffer, shared: sharedMemory, outlet, createRuntime }: NodeSlot) {
     const factory = context.evalCode(formatFactoryScript(code), SUBMISSION_FILE_NAME, { type: 'global' });
     if (factory.error) throw this.#createLoadError(context.dump(factory.error) ?? {});
     const runtime = context.unwrapResult(
       context.callFunction(createRuntime, context.undefined, sharedBuffer, outlet, factory.value),
     );
     const inlet = this.#instance.createInlet(context, runtime);
-    return { shared, dispatch: (payload: unknown) => inlet(payload as string) };
+    return { sharedMemory, dispatch: (payload: unknown) => inlet(payload as string) };
   }
 
   #createLoadError(exception: ScriptException) {

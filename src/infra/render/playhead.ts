@@ -26,8 +26,8 @@ export function planPlayheadFrames(view: TimelineView, width: number, count: num
   const toColumn = (us: number) =>
     Math.max(0, Math.round(((us - view.from) / (view.to - view.from)) * width));
   const weights = new Array<number>(width).fill(1);
-  for (const { ink, sent, ended } of view.messages)
-    if (!isBackgroundStyle(ink)) weights.fill(SLOWDOWN_FACTOR, toColumn(sent), toColumn(ended) + 1);
+  for (const { style, sentAt, endedAt } of view.messages)
+    if (!isBackgroundStyle(style)) weights.fill(SLOWDOWN_FACTOR, toColumn(sentAt), toColumn(endedAt) + 1);
   const total = sum(weights);
   const pauseColumns = [...new Set(findKeyMoments(view).map(toColumn))].slice(0, MAX_PAUSES);
   let x = 0;

@@ -8,7 +8,7 @@ import type { ServerProcess } from '../workspace.ts';
 
 export const POSTGRES: ServerRequirement = {
   products: [{ name: 'PostgreSQL', program: 'postgres' }],
-  companions: ['initdb', 'pg_ctl'],
+  companionPrograms: ['initdb', 'pg_ctl'],
   // Debian, Red Hat and Homebrew do not put the server's programs on the PATH.
   extraFolders: [
     '/usr/lib/postgresql/*/bin',

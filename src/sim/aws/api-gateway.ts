@@ -22,12 +22,12 @@ export const API_GATEWAY_LIMITS = {
     {
       source: 'Amazon API Gateway integration timeout limit increase beyond 29 seconds',
       url: 'https://aws.amazon.com/about-aws/whats-new/2024/06/amazon-api-gateway-integration-timeout-limit-29-seconds/',
-      read: '2026-12',
+      accessedOn: '2026-12',
     },
   ),
   httpTimeout: defineAwsPublishedValue(30_000, 'ms', 'maximum integration timeout for an HTTP API', {
     source: 'AWS::ApiGatewayV2::ApiGatewayManagedOverrides IntegrationOverrides (TimeoutInMillis)',
     url: 'https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-properties-apigatewayv2-apigatewaymanagedoverrides-integrationoverrides.html',
-    read: '2026-12',
+    accessedOn: '2026-12',
   }),
 } as const satisfies Record<string, AwsPublishedValue>;

@@ -9,7 +9,7 @@ const QUOTAS = guide('Quotas', 'cloudfront-limits');
 const citeSdkPage = (source: string, page: string) => ({
   source: `AWS SDK for Kotlin, CloudFront: ${source}`,
   url: `https://docs.aws.amazon.com/sdk-for-kotlin/api/latest/cloudfront/aws.sdk.kotlin.services.cloudfront.model/${page}.html`,
-  read: '2026-12',
+  accessedOn: '2026-12',
 });
 
 export const CLOUDFRONT_LIMITS = {
@@ -40,6 +40,6 @@ export const CLOUDFRONT_LIMITS = {
   connectAttempts: defineAwsPublishedValue(3, 'tries', 'number of attempts to connect to the origin', {
     source: 'AWS CDK, HttpOriginProps: connectionAttempts',
     url: 'https://docs.aws.amazon.com/cdk/api/v2/docs/aws-cdk-lib.aws_cloudfront_origins.HttpOriginProps.html',
-    read: '2026-12',
+    accessedOn: '2026-12',
   }),
 } as const satisfies Record<string, AwsPublishedValue>;

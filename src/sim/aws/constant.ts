@@ -4,7 +4,7 @@ export interface Citation {
   readonly source: string;
   readonly url: string;
   /** The year and month in which the source was read, or only the year if the month was not recorded. */
-  readonly read: string;
+  readonly accessedOn: string;
 }
 
 /** A value that AWS publishes for one of its services. */
@@ -18,7 +18,7 @@ export interface AwsPublishedValue extends Citation {
 export interface AwsAssumedValue {
   readonly value: number | string;
   readonly unit?: string;
-  readonly why: string;
+  readonly rationale: string;
 }
 
 export const defineAwsPublishedValue = (
@@ -42,5 +42,5 @@ export const createAwsDocsCitationFactory =
   (source: string, page: string, readOn = month): Citation => ({
     source,
     url: `${base}/${page}.html`,
-    read: readOn,
+    accessedOn: readOn,
   });

@@ -15,7 +15,7 @@ const ON_DEMAND = guide('On-demand capacity mode', 'on-demand-capacity-mode');
 const RETRIES = {
   source: 'AWS SDKs and Tools: Retry behavior',
   url: 'https://docs.aws.amazon.com/sdkref/latest/guide/feature-retry-behavior.html',
-  read: '2026-11',
+  accessedOn: '2026-11',
 };
 const TRANSACTIONS = guide('DynamoDB transactions: how it works', 'transaction-apis');
 
@@ -136,7 +136,7 @@ export const DYNAMODB_REPLICATION_LIMITS = {
     {
       source: 'Elhemali et al., USENIX ATC 2022, §3',
       url: 'https://www.usenix.org/conference/atc22/presentation/elhemali',
-      read: '2026-11',
+      accessedOn: '2026-11',
     },
   ),
   strongRegions: defineAwsPublishedValue(

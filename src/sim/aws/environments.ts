@@ -24,7 +24,7 @@ export interface LambdaEnvironmentPoolRules {
   /** Environments that are still in the INIT phase count against the limit. */
   readonly countsInit: boolean;
   /** An environment leaves the idle list when it takes a request. */
-  readonly exclusive: boolean;
+  readonly isExclusive: boolean;
   readonly enforcesScalingRate: boolean;
   /** Other functions cannot use the reserved concurrency. */
   readonly keepsReserve: boolean;
@@ -34,7 +34,7 @@ export interface LambdaEnvironmentPoolRules {
 
 export const DEFAULT_LAMBDA_POOL_RULES: LambdaEnvironmentPoolRules = {
   countsInit: true,
-  exclusive: true,
+  isExclusive: true,
   enforcesScalingRate: true,
   keepsReserve: true,
   keepsProvisioned: true,
@@ -125,7 +125,7 @@ export class LambdaEnvironmentPool {
     while (idle.length > 0) {
       const env = idle[idle.length - 1]!;
       if (this.#expiresAtUs[env]! > now) {
-        if (this.#rules.exclusive) {
+        if (this.#rules.isExclusive) {
           idle.pop();
           this.#isInIdleList[env] = 0;
         }

@@ -30,7 +30,7 @@ interface Partition {
   to: number;
   writeTokens: number;
   readTokens: number;
-  filledAt: number;
+  refilledAtUs: number;
   /** The writes and reads requested since the last rebalance. */
   writes: number;
   reads: number;
@@ -38,9 +38,9 @@ interface Partition {
   overloadedSinceUs: number;
   servedWrites: number;
   servedReads: number;
-  hotUs: number;
-  readonly recent: Float64Array;
-  seen: number;
+  hotDurationUs: number;
+  readonly recentKeys: Float64Array;
+  requestCount: number;
 }
 
 export class S3BucketKeySpace {
@@ -68,15 +68,15 @@ export class S3BucketKeySpace {
       // A new partition starts with no tokens.
       writeTokens: 0,
       readTokens: 0,
-      filledAt: now,
+      refilledAtUs: now,
       writes: 0,
       reads: 0,
       overloadedSinceUs: now,
       servedWrites: 0,
       servedReads: 0,
-      hotUs: 0,
-      recent: new Float64Array(KEY_SAMPLE_SIZE),
-      seen: 0,
+      hotDurationUs: 0,
+      recentKeys: new Float64Array(KEY_SAMPLE_SIZE),
+      requestCount: 0,
     };
   }
 
@@ -100,8 +100,8 @@ export class S3BucketKeySpace {
   tryServe(now: number, key: number, isRead: boolean): boolean {
     const partition = this.partitions[this.find(key)];
     if (!partition) return false;
-    const seconds = (now - partition.filledAt) / 1e6;
-    partition.filledAt = now;
+    const seconds = (now - partition.refilledAtUs) / 1e6;
+    partition.refilledAtUs = now;
     partition.writeTokens = Math.min(
       this.#writeLimit * BUCKET_DEPTH_SECONDS,
       partition.writeTokens + seconds * this.#writeLimit,
@@ -110,7 +110,7 @@ export class S3BucketKeySpace {
       this.#readLimit * BUCKET_DEPTH_SECONDS,
       partition.readTokens + seconds * this.#readLimit,
     );
-    partition.recent[partition.seen++ % KEY_SAMPLE_SIZE] = key;
+    partition.recentKeys[partition.requestCount++ % KEY_SAMPLE_SIZE] = key;
     if (isRead) partition.reads++;
     else partition.writes++;
     const hasToken = (isRead ? partition.readTokens : partition.writeTokens) >= 1;
@@ -156,11 +156,11 @@ export class S3BucketKeySpace {
         partition.servedWrites = 0;
         partition.servedReads = 0;
       }
-      partition.hotUs =
-        writes > HOT_UTILIZATION || reads > HOT_UTILIZATION ? partition.hotUs + intervalUs : 0;
+      partition.hotDurationUs =
+        writes > HOT_UTILIZATION || reads > HOT_UTILIZATION ? partition.hotDurationUs + intervalUs : 0;
       partition.writes = 0;
       partition.reads = 0;
-      if (partition.hotUs >= splitAfterUs && this.partitions.length + hot.length < MAX_S3_PARTITIONS)
+      if (partition.hotDurationUs >= splitAfterUs && this.partitions.length + hot.length < MAX_S3_PARTITIONS)
         hot.push(i);
     });
     // Splitting from the end keeps the remaining indexes valid.
@@ -170,9 +170,9 @@ export class S3BucketKeySpace {
 
   #split(i: number, now: number): void {
     const partition = getElementOrThrow(this.partitions, i);
-    const recent = [...partition.recent.subarray(0, Math.min(KEY_SAMPLE_SIZE, partition.seen))].sort(
-      (a, b) => a - b,
-    );
+    const recent = [
+      ...partition.recentKeys.subarray(0, Math.min(KEY_SAMPLE_SIZE, partition.requestCount)),
+    ].sort((a, b) => a - b);
     const middle = recent[recent.length >> 1];
     if (middle === undefined || !(middle > partition.from && middle < partition.to)) return;
     const gap = this.#rules.splitsWithoutGap

@@ -15,7 +15,7 @@ const KCL = guide('KCL configurations', 'kcl-configuration');
 const KPL = {
   source: 'KPL default configuration',
   url: 'https://github.com/awslabs/amazon-kinesis-producer/blob/master/java/amazon-kinesis-producer-sample/default_config.properties',
-  read: '2026-11',
+  accessedOn: '2026-11',
 };
 
 export const KINESIS_LIMITS = {
@@ -52,7 +52,7 @@ export const KINESIS_LIMITS = {
   recordsPerPut: defineAwsPublishedValue(500, 'records', 'maximum records per PutRecords call', {
     source: 'PutRecords API',
     url: 'https://docs.aws.amazon.com/kinesis/latest/APIReference/API_PutRecords.html',
-    read: '2026-11',
+    accessedOn: '2026-11',
   }),
   maxRecords: defineAwsPublishedValue(10_000, 'records', 'maximum records per GetRecords response', KCL),
   retentionPeriodHours: defineAwsPublishedValue(
@@ -94,18 +94,19 @@ export const KINESIS_LIMITS = {
 export const KINESIS_ASSUMPTIONS = {
   window: {
     value: 'calendar seconds',
-    why: 'AWS does not say how it measures per-second limits; burst capacity for records over 1 MiB is not modeled',
+    rationale:
+      'AWS does not say how it measures per-second limits; burst capacity for records over 1 MiB is not modeled',
   },
-  base: { value: 100, unit: 'ms', why: 'each producer chooses its own backoff' },
-  cap: { value: 5000, unit: 'ms', why: 'each producer chooses its own backoff' },
+  base: { value: 100, unit: 'ms', rationale: 'each producer chooses its own backoff' },
+  cap: { value: 5000, unit: 'ms', rationale: 'each producer chooses its own backoff' },
   pushLatency: {
     value: 'normal:68:8',
     unit: 'ms',
-    why: 'AWS documents only an average of about 70 ms (Develop enhanced fan-out consumers)',
+    rationale: 'AWS documents only an average of about 70 ms (Develop enhanced fan-out consumers)',
   },
   latency: {
     value: 'uniform:1:3',
     unit: 'ms',
-    why: 'one-way latency between a client and the service in the same Region',
+    rationale: 'one-way latency between a client and the service in the same Region',
   },
 } as const satisfies Record<string, AwsAssumedValue>;

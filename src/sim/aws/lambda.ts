@@ -50,7 +50,7 @@ export const LAMBDA_LIMITS = {
       source:
         'Lambda API, CreateFunction, Timeout: 1,800 s since November 2026 (service model in @aws-sdk/client-lambda 3.1184.0)',
       url: 'https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html',
-      read: '2026-12',
+      accessedOn: '2026-12',
     },
   ),
   retryFirst: defineAwsPublishedValue(
@@ -123,21 +123,23 @@ export const LAMBDA_ASSUMPTIONS = {
   idleLifetime: {
     value: 'fixed:300000',
     unit: 'ms',
-    why: 'AWS says only that it is nondeterministic',
+    rationale: 'AWS says only that it is nondeterministic',
   },
   coldStart: {
     value: 'lognormal:5.7:0.4',
     unit: 'ms',
-    why: 'it ranges from under 100 ms to over a second, depending on the runtime, package and code (AWS Compute Blog, Operating Lambda)',
+    rationale:
+      'it ranges from under 100 ms to over a second, depending on the runtime, package and code (AWS Compute Blog, Operating Lambda)',
   },
   reuse: {
     value: 'most recently used first',
     unit: '',
-    why: 'this is observed rather than documented, and it lets surplus environments go idle and be reclaimed',
+    rationale:
+      'this is observed rather than documented, and it lets surplus environments go idle and be reclaimed',
   },
   streamBackoff: {
     value: '500',
     unit: 'ms',
-    why: 'AWS does not document this delay',
+    rationale: 'AWS does not document this delay',
   },
 } as const satisfies Record<string, AwsAssumedValue>;

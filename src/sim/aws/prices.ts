@@ -4,45 +4,49 @@
  * tiers, savings plans, discounts, and taxes are excluded. Instance prices are in instance-prices.ts.
  */
 export interface AwsPrice {
-  readonly what: string;
-  /** The price in US dollars for `per` units. */
+  readonly description: string;
+  /** The price in US dollars for `perQuantity` units. */
   readonly dollars: number;
-  readonly per: number;
+  readonly perQuantity: number;
   /** The billed unit, in the plural, such as `requests`, `GB-seconds`, `hours`, or `GB-months`. */
   readonly unit: string;
   /**
-   * Lower price tiers for an account's monthly usage above `from`. `on` is set if the tier was read on a
+   * Lower price tiers for an account's monthly usage above `from`. `accessedOn` is set if the tier was read on a
    * different date.
    */
-  readonly beyond?: readonly { readonly from: number; readonly dollars: number; readonly on?: string }[];
+  readonly volumeTiers?: readonly {
+    readonly from: number;
+    readonly dollars: number;
+    readonly accessedOn?: string;
+  }[];
   readonly source: string;
   readonly url: string;
   /** The date on which the source was read, or only the month or year if no more is known. */
-  readonly on: string;
+  readonly accessedOn: string;
 }
 
-export type PriceSource = Pick<AwsPrice, 'source' | 'url' | 'on'>;
+export type PriceSource = Pick<AwsPrice, 'source' | 'url' | 'accessedOn'>;
 
 /** Cites a file of Amazon's price list by its service code and the date on which it was read. */
-export const citePriceList = (code: string, on: string, region = '/us-east-1'): PriceSource => ({
+export const citePriceList = (code: string, accessedOn: string, region = '/us-east-1'): PriceSource => ({
   source: `AWS price list, ${code}`,
   url: `https://pricing.us-east-1.amazonaws.com/offers/v1.0/aws/${code}/current${region}/index.json`,
-  on,
+  accessedOn,
 });
 
-const citePricingPage = (name: string, path: string, on: string): PriceSource => ({
+const citePricingPage = (name: string, path: string, accessedOn: string): PriceSource => ({
   source: `${name} pricing`,
   url: `https://aws.amazon.com/${path}/pricing/`,
-  on,
+  accessedOn,
 });
 
 export const definePrice = (
-  what: string,
+  description: string,
   dollars: number,
-  [per, unit]: readonly [number, string],
+  [perQuantity, unit]: readonly [number, string],
   source: PriceSource,
-  beyond?: AwsPrice['beyond'],
-): AwsPrice => ({ what, dollars, per, unit, ...(beyond && { beyond }), ...source });
+  volumeTiers?: AwsPrice['volumeTiers'],
+): AwsPrice => ({ description, dollars, perQuantity, unit, ...(volumeTiers && { volumeTiers }), ...source });
 
 const THOUSAND = [1000, 'requests'] as const;
 const MILLION = [1_000_000, 'requests'] as const;
@@ -155,7 +159,7 @@ export const AWS_PRICES = {
   'api.rest': definePrice('API Gateway, REST API', 3.5, MILLION, API_GATEWAY, [
     { from: 333_000_000, dollars: 2.8 },
     { from: 1_000_000_000, dollars: 2.38 },
-    { from: 20_000_000_000, dollars: 1.51, on: '2025-11-28' },
+    { from: 20_000_000_000, dollars: 1.51, accessedOn: '2025-11-28' },
   ]),
   'api.http': definePrice('API Gateway, HTTP API, per 512 KB', 1, MILLION, API_GATEWAY, [
     { from: 300_000_000, dollars: 0.9 },
@@ -190,12 +194,12 @@ export const AWS_PRICES = {
     GB,
     citePriceList('AmazonCloudFront', '2026-10-20', ''),
     [
-      { from: 10_240, dollars: 0.08, on: '2025-11-28' },
-      { from: 51_200, dollars: 0.06, on: '2025-11-28' },
-      { from: 153_600, dollars: 0.04, on: '2025-11-28' },
-      { from: 512_000, dollars: 0.03, on: '2025-11-28' },
-      { from: 1_048_576, dollars: 0.025, on: '2025-11-28' },
-      { from: 5_242_880, dollars: 0.02, on: '2025-11-28' },
+      { from: 10_240, dollars: 0.08, accessedOn: '2025-11-28' },
+      { from: 51_200, dollars: 0.06, accessedOn: '2025-11-28' },
+      { from: 153_600, dollars: 0.04, accessedOn: '2025-11-28' },
+      { from: 512_000, dollars: 0.03, accessedOn: '2025-11-28' },
+      { from: 1_048_576, dollars: 0.025, accessedOn: '2025-11-28' },
+      { from: 5_242_880, dollars: 0.02, accessedOn: '2025-11-28' },
     ],
   ),
   'cloudfront.requests': definePrice(

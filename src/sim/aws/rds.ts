@@ -21,7 +21,7 @@ const FAILOVER = guide('Failing over a Multi-AZ DB instance', 'Concepts.MultiAZ.
 const QUORUM = {
   source: 'Verbitski et al., SIGMOD 2017, §2.1; Aurora under the hood: quorums and correlated failure',
   url: 'https://aws.amazon.com/blogs/database/amazon-aurora-under-the-hood-quorum-and-correlated-failure/',
-  read: '2026-11',
+  accessedOn: '2026-11',
 };
 
 export const RDS_LIMITS = {
@@ -84,7 +84,7 @@ export const RDS_LIMITS = {
       source:
         'AWS re:Post knowledge center: redirected to the reader instance; Setting the JVM TTL for DNS name lookups',
       url: 'https://repost.aws/knowledge-center/aurora-mysql-redirected-endpoint-writer',
-      read: '2026-11',
+      accessedOn: '2026-11',
     },
   ),
   maxClientTtl: defineAwsPublishedValue(
@@ -109,7 +109,7 @@ export const RDS_LIMITS = {
     {
       source: 'Amazon RDS Read Replicas',
       url: 'https://aws.amazon.com/rds/features/read-replicas/',
-      read: '2026-11',
+      accessedOn: '2026-11',
     },
   ),
 } as const satisfies Record<string, AwsPublishedValue>;
@@ -119,46 +119,51 @@ export const RDS_ASSUMPTIONS = {
   heartbeat: {
     value: 4000,
     unit: 'ms',
-    why: 'AWS does not document how often RDS checks an instance’s health',
+    rationale: 'AWS does not document how often RDS checks an instance’s health',
   },
   deadAfter: {
     value: 10_000,
     unit: 'ms',
-    why: 'AWS does not document how long RDS waits before declaring an instance failed',
+    rationale: 'AWS does not document how long RDS waits before declaring an instance failed',
   },
   lease: {
     value: 9000,
     unit: 'ms',
-    why: 'AWS does not document how the old primary is fenced, so this model uses a lease that RDS renews',
+    rationale:
+      'AWS does not document how the old primary is fenced, so this model uses a lease that RDS renews',
   },
   promoteInstance: {
     value: 'uniform:52000:78000',
     unit: 'ms',
-    why: 'covers starting the database on the standby’s volume and crash recovery; chosen so that failover takes 60–120 s',
+    rationale:
+      'covers starting the database on the standby’s volume and crash recovery; chosen so that failover takes 60–120 s',
   },
   promoteCluster: {
     value: 'uniform:8000:14000',
     unit: 'ms',
-    why: 'the reader is already running and only has to become the writer; chosen so that failover takes less than 35 s',
+    rationale:
+      'the reader is already running and only has to become the writer; chosen so that failover takes less than 35 s',
   },
   promoteReplica: {
     value: 'uniform:20000:30000',
     unit: 'ms',
-    why: 'AWS says it takes several minutes or longer, including a reboot; shortened to fit the diagram',
+    rationale:
+      'AWS says it takes several minutes or longer, including a reboot; shortened to fit the diagram',
   },
   promoteAurora: {
     value: 'uniform:4000:8000',
     unit: 'ms',
-    why: 'the storage layer applies the log, so there is nothing to replay; chosen so that failover takes less than 30 s, as it often does',
+    rationale:
+      'the storage layer applies the log, so there is nothing to replay; chosen so that failover takes less than 30 s, as it often does',
   },
   syncTimeout: {
     value: 6000,
     unit: 'ms',
-    why: 'AWS does not document how long a primary waits for its standby before continuing without it',
+    rationale: 'AWS does not document how long a primary waits for its standby before continuing without it',
   },
   apply: {
     value: 2,
     unit: 'ms',
-    why: 'this depends on the transactions, the indexes and whether changes are applied in parallel',
+    rationale: 'this depends on the transactions, the indexes and whether changes are applied in parallel',
   },
 } as const satisfies Record<string, AwsAssumedValue>;

@@ -57,16 +57,19 @@ export const S3_ASSUMPTIONS = {
   propagation: {
     value: 'uniform:700:1800',
     unit: 'ms',
-    why: 'before December 2020, caches were usually stale only briefly, but AWS guaranteed no upper bound',
+    rationale:
+      'before December 2020, caches were usually stale only briefly, but AWS guaranteed no upper bound',
   },
   splitAfter: {
     value: 5_000,
     unit: 'ms',
-    why: 'AWS says only that scaling is gradual, and users on re:Post report 30 to 60 minutes; shortened here',
+    rationale:
+      'AWS says only that scaling is gradual, and users on re:Post report 30 to 60 minutes; shortened here',
   },
   lag: {
     value: 'mix:0.75*exp:12000+0.25*uniform:60000:420000',
     unit: 'ms',
-    why: 'AWS says most objects replicate in seconds and some take hours, so the shape of the tail is assumed',
+    rationale:
+      'AWS says most objects replicate in seconds and some take hours, so the shape of the tail is assumed',
   },
 } as const satisfies Record<string, AwsAssumedValue>;

@@ -122,17 +122,18 @@ export const SQS_ASSUMPTIONS = {
   maxReceives: {
     value: 3,
     unit: 'receives',
-    why: 'the SQS default is 10, reduced here to fit the diagram (AWS recommends at least 5 with Lambda)',
+    rationale:
+      'the SQS default is 10, reduced here to fit the diagram (AWS recommends at least 5 with Lambda)',
   },
   copies: {
     value: 0,
     unit: 'fraction of deletes',
-    why: 'AWS says only that this is rare',
+    rationale: 'AWS says only that this is rare',
   },
   noisyWindow: {
     value: 60_000,
     unit: 'ms',
-    why: 'AWS does not document its length',
+    rationale: 'AWS does not document its length',
   },
-  latency: { value: 'uniform:5:25', unit: 'ms', why: 'AWS does not document API latency' },
+  latency: { value: 'uniform:5:25', unit: 'ms', rationale: 'AWS does not document API latency' },
 } as const satisfies Record<string, AwsAssumedValue>;

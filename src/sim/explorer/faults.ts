@@ -20,7 +20,7 @@ export interface FaultPuzzle {
   readonly scenario: Scenario;
   readonly runConfig: RunConfig;
   readonly property: string;
-  readonly kinds: readonly FaultOptionKind[];
+  readonly faultKinds: readonly FaultOptionKind[];
 }
 
 export interface RunMoment {
@@ -35,7 +35,7 @@ export interface RunMoment {
 /** Lists the instants that a run's buttons step through, in order. */
 export function listSteppableRunMoments(run: SimulationRun): RunMoment[] {
   const steps = new Map<number, number>();
-  for (const step of summarizeRun(run).moments) {
+  for (const step of summarizeRun(run).stepIndexes) {
     const { at, kind } = getElementOrThrow(run.events, step);
     const existing = run.events[steps.get(at) ?? -1];
     if (existing?.kind !== 'note' && (!existing || kind !== 'deliver')) steps.set(at, step);
@@ -63,7 +63,7 @@ export function findViolationCausedByMutant(
 
 export interface FaultSearchResult {
   /** Undefined if no sequence within the fault limit exposes the flaw. */
-  readonly answer?: { readonly moves: readonly FaultOption[]; readonly failsAtUs: number };
+  readonly solution?: { readonly faults: readonly FaultOption[]; readonly failsAtUs: number };
   readonly runs: number;
 }
 
@@ -73,23 +73,23 @@ export interface FaultSearchResult {
  * is optimal. It takes about (moments × options) ^ maxFaults / maxFaults! runs.
  */
 export function findShortestFaultSequence(puzzle: FaultPuzzle, maxFaults: number): FaultSearchResult {
-  let answer: FaultSearchResult['answer'];
+  let solution: FaultSearchResult['solution'];
   let runs = 0;
-  const searchFrom = (runConfig: RunConfig, moves: readonly FaultOption[], remaining: number): void => {
+  const searchFrom = (runConfig: RunConfig, faults: readonly FaultOption[], remaining: number): void => {
     runs++;
     const run = simulate(puzzle.scenario, runConfig, remaining === 0 ? { traceLimit: 0 } : {});
-    const getBestFailureUs = () => answer?.failsAtUs ?? Number.POSITIVE_INFINITY;
+    const getBestFailureUs = () => solution?.failsAtUs ?? Number.POSITIVE_INFINITY;
     if (remaining === 0) {
       const found = findViolationCausedByMutant(puzzle, run);
-      if (found && found.at < getBestFailureUs()) answer = { moves, failsAtUs: found.at };
+      if (found && found.at < getBestFailureUs()) solution = { faults, failsAtUs: found.at };
       return;
     }
     for (const { atUs } of listSteppableRunMoments(run)) {
-      if (atUs < (moves.at(-1)?.atUs ?? 0) || atUs >= getBestFailureUs()) continue;
-      for (const move of listInjectableFaults(run, atUs, puzzle.kinds))
-        searchFrom(withInjectedFault(runConfig, move), [...moves, move], remaining - 1);
+      if (atUs < (faults.at(-1)?.atUs ?? 0) || atUs >= getBestFailureUs()) continue;
+      for (const move of listInjectableFaults(run, atUs, puzzle.faultKinds))
+        searchFrom(withInjectedFault(runConfig, move), [...faults, move], remaining - 1);
     }
   };
-  for (let depth = 0; depth <= maxFaults && !answer; depth++) searchFrom(puzzle.runConfig, [], depth);
-  return { ...(answer && { answer }), runs };
+  for (let depth = 0; depth <= maxFaults && !solution; depth++) searchFrom(puzzle.runConfig, [], depth);
+  return { ...(solution && { solution }), runs };
 }

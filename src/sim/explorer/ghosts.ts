@@ -41,7 +41,10 @@ export class PropertyGhostStateTracker {
     this.start = this.#combinedStates.intern(this.#folds.map((f) => this.#foldStates.intern(f.fold.start)));
   }
 
-  applyMove(ghost: number, { id, node, before, record }: NodeTransition): number | PropertyViolation {
+  applyMove(
+    ghost: number,
+    { id, node, stateBefore: before, record }: NodeTransition,
+  ): number | PropertyViolation {
     if (before === record.state) return ghost;
     this.#transitionCache[ghost] ??= new Map();
     const cached = this.#transitionCache[ghost];

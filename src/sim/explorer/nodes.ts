@@ -19,26 +19,26 @@ interface NodeRecord {
   readonly diskId: number;
   readonly timers: readonly TimerRecord[];
   /** Cached transitions, indexed by the number of timers fired so far and then by event. */
-  readonly moves: Map<number, NodeTransition>[];
+  readonly transitions: Map<number, NodeTransition>[];
 }
 
 interface TimerRecord {
   readonly timer: string;
   readonly data: unknown;
-  readonly named: boolean;
+  readonly isCancelable: boolean;
 }
 
 interface Envelope {
   readonly from: number;
   readonly to: number;
   readonly message: ProtocolMessage;
-  readonly choice: ModelCheckStep;
+  readonly step: ModelCheckStep;
 }
 
 interface Reaction {
   readonly record: NodeRecord;
   /** The ids of the envelopes sent, in ascending order. */
-  readonly sent: readonly number[];
+  readonly sentEnvelopeIds: readonly number[];
 }
 
 /** An event at one node, together with the node's reaction. */
@@ -46,8 +46,8 @@ export interface NodeTransition extends Reaction {
   readonly id: number;
   readonly node: number;
   /** The node's state before the event. */
-  readonly before: unknown;
-  readonly choice: ModelCheckStep;
+  readonly stateBefore: unknown;
+  readonly step: ModelCheckStep;
 }
 
 /**
@@ -58,7 +58,7 @@ export interface NodeTransition extends Reaction {
 export class NodeTransitionCache {
   readonly records: NodeRecord[] = [];
   readonly envelopes: Envelope[] = [];
-  readonly moves: NodeTransition[] = [];
+  readonly transitions: NodeTransition[] = [];
   readonly #scenario: Scenario;
   readonly #actors: readonly Actor[];
   readonly #protocols: readonly AnyProtocol[];
@@ -87,9 +87,14 @@ export class NodeTransitionCache {
   }
 
   deliver(envelope: number, record: NodeRecord, timers: number): NodeTransition {
-    const cached = record.moves[timers]?.get(envelope);
+    const cached = record.transitions[timers]?.get(envelope);
     if (cached) return cached;
-    const { from: sender, to: nodeIndex, message, choice } = getElementOrThrow(this.envelopes, envelope);
+    const {
+      from: sender,
+      to: nodeIndex,
+      message,
+      step: choice,
+    } = getElementOrThrow(this.envelopes, envelope);
     const protocol = getElementOrThrow(this.#protocols, nodeIndex);
     const ctx = this.#getContext(nodeIndex, timers, record.id);
     const from = getElementOrThrow(this.#actors, sender).id;
@@ -110,7 +115,7 @@ export class NodeTransitionCache {
     // The key is negative so that it cannot collide with an envelope id. It includes the node because two
     // nodes may share a record.
     const key = ~((timerIndex + 1) * this.#actors.length + nodeIndex);
-    const cached = record.moves[timers]?.get(key);
+    const cached = record.transitions[timers]?.get(key);
     if (cached) return cached;
     const { timer, data } = getElementOrThrow(record.timers, timerIndex);
     const handler = getElementOrThrow(this.#protocols, nodeIndex).onTimer[timer];
@@ -137,7 +142,7 @@ export class NodeTransitionCache {
 
   /** Crashes a running node or restarts a crashed one. */
   crashOrRestart(nodeIndex: number, record: NodeRecord, timers: number): NodeTransition {
-    const cached = record.moves[timers]?.get(~nodeIndex);
+    const cached = record.transitions[timers]?.get(~nodeIndex);
     if (cached) return cached;
     const node = getElementOrThrow(this.#actors, nodeIndex).id;
     if (record.state === undefined)
@@ -149,7 +154,7 @@ export class NodeTransitionCache {
         { do: 'restart', node },
         this.boot(nodeIndex, timers, record),
       );
-    const down = { record: this.#internRecord(undefined, record.diskId, []), sent: [] };
+    const down = { record: this.#internRecord(undefined, record.diskId, []), sentEnvelopeIds: [] };
     return this.#cacheTransition(nodeIndex, record, timers, ~nodeIndex, { do: 'crash', node }, down);
   }
 
@@ -162,16 +167,16 @@ export class NodeTransitionCache {
     reaction: Reaction,
   ): NodeTransition {
     const move = {
-      id: this.moves.length,
+      id: this.transitions.length,
       node,
-      before: record.state,
-      choice,
+      stateBefore: record.state,
+      step: choice,
       record: reaction.record,
-      sent: reaction.sent,
+      sentEnvelopeIds: reaction.sentEnvelopeIds,
     };
-    this.moves.push(move);
-    record.moves[timers] ??= new Map();
-    record.moves[timers].set(key, move);
+    this.transitions.push(move);
+    record.transitions[timers] ??= new Map();
+    record.transitions[timers].set(key, move);
     return move;
   }
 
@@ -195,26 +200,28 @@ export class NodeTransitionCache {
           sent.push(this.#internEnvelope(nodeIndex, getOrThrow(this.#index, to), message));
           break;
         }
-        case 'set':
-        case 'later': {
+        case 'set-timer':
+        case 'schedule-timer': {
           const { timer, data } = effect;
-          const named = effect.do === 'set';
+          const isCancelable = effect.do === 'set-timer';
           remainingTimers = [
-            ...(named ? remainingTimers.filter((t) => !t.named || t.timer !== timer) : remainingTimers),
-            { timer, data, named },
+            ...(isCancelable
+              ? remainingTimers.filter((t) => !t.isCancelable || t.timer !== timer)
+              : remainingTimers),
+            { timer, data, isCancelable },
           ];
           break;
         }
-        case 'cancel': {
+        case 'cancel-timer': {
           const { timer } = effect;
-          remainingTimers = remainingTimers.filter((t) => !t.named || t.timer !== timer);
+          remainingTimers = remainingTimers.filter((t) => !t.isCancelable || t.timer !== timer);
           break;
         }
-        case 'save':
+        case 'save-to-disk':
           disk = this.#interned.intern(effect.disk);
           break;
         // These effects only feed the trace and the history, so they are not part of the state.
-        case 'become':
+        case 'set-state-label':
         case 'note':
         case 'sample':
         case 'invoke':
@@ -224,7 +231,10 @@ export class NodeTransitionCache {
           effect satisfies never;
       }
     }
-    return { record: this.#internRecord(step[0], disk, remainingTimers), sent: sent.sort((a, b) => a - b) };
+    return {
+      record: this.#internRecord(step[0], disk, remainingTimers),
+      sentEnvelopeIds: sent.sort((a, b) => a - b),
+    };
   }
 
   #internRecord(state: unknown, diskId: number, timers: readonly TimerRecord[]): NodeRecord {
@@ -242,7 +252,7 @@ export class NodeTransitionCache {
         disk: this.#interned.values[diskId],
         diskId,
         timers: sorted,
-        moves: [],
+        transitions: [],
       };
       this.records.push(record);
       this.#recordIds.set(text, record);
@@ -260,7 +270,7 @@ export class NodeTransitionCache {
         from: getElementOrThrow(this.#actors, from).id,
         to: getElementOrThrow(this.#actors, to).id,
       };
-      this.envelopes.push({ from, to, message, choice: { do: 'deliver', ...endpoints, message: json } });
+      this.envelopes.push({ from, to, message, step: { do: 'deliver', ...endpoints, message: json } });
       this.#envelopeIds.set(text, id);
     }
     return id;

@@ -21,8 +21,8 @@ import type { HistoryOperation } from './operation.ts';
  * prefix, the current value may only grow toward that read.
  */
 export class AppendSearchModel implements HistorySearchModel {
-  readonly start = 1;
-  readonly reads: Uint8Array;
+  readonly initialState = 1;
+  readonly readOnlyFlags: Uint8Array;
   readonly #states: ModelTransitionCache;
   /**
    * For each operation, the id of the value that it reads, or -1. `#prefixOf` lists the read values that a
@@ -44,7 +44,7 @@ export class AppendSearchModel implements HistorySearchModel {
   readonly #reachable: number[][] = [];
 
   constructor(ops: readonly HistoryOperation[], model: SequentialSpec) {
-    this.reads = buildReadOperationMask(ops, model);
+    this.readOnlyFlags = buildReadOperationMask(ops, model);
     this.#states = new ModelTransitionCache(ops, model);
     const ids = new Map<unknown, number>();
     this.#readValueId = Int32Array.from(ops, (op) => {
@@ -65,7 +65,7 @@ export class AppendSearchModel implements HistorySearchModel {
         : [],
     );
     this.#isUnknown = buildUnknownOutcomeMask(ops);
-    for (let i = 0; i < ops.length; i++) this.place(i, -1);
+    for (let i = 0; i < ops.length; i++) this.onPlace(i, -1);
   }
 
   /** States are numbered from 1 because 0 stands for a forgotten value. */
@@ -94,7 +94,7 @@ export class AppendSearchModel implements HistorySearchModel {
     return this.#isUnknown[index] === 1 ? state : NEVER_READ_VALUE_STATE;
   }
 
-  place(index: number, direction: 1 | -1): void {
+  onPlace(index: number, direction: 1 | -1): void {
     const read = this.#readValueId[index]!;
     if (read >= 0) this.#updateCounts(read, -direction, 0);
     for (const id of this.#prefixOf[index]!) this.#updateCounts(id, 0, -direction);

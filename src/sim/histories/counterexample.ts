@@ -29,16 +29,16 @@ const MAX_READABLE_OPERATIONS = 8;
  * outcome.
  */
 export function takeHistoryPrefix(
-  { ops, start, end }: RankedHistory,
+  { ops, invokeRanks, returnRanks }: RankedHistory,
   last: number,
   model: SequentialSpec,
 ): HistoryOperation[] {
   const remaining: HistoryOperation[] = [];
   for (const [i, op] of ops.entries()) {
     // biome-ignore lint/style/noNonNullAssertion: The rank arrays have one entry per operation.
-    if (start[i]! > last) continue;
+    if (invokeRanks[i]! > last) continue;
     // biome-ignore lint/style/noNonNullAssertion: The rank arrays have one entry per operation.
-    if (end[i]! <= last) remaining.push(op);
+    if (returnRanks[i]! <= last) remaining.push(op);
     // A dequeue in progress may remove the head at any time, whatever it returns later.
     else if (op.f === 'dequeue') remaining.push({ ...op, outcome: 'unknown', value: null });
     else if (!model.isReadOnly(op)) remaining.push({ ...op, outcome: 'unknown' });

@@ -77,10 +77,10 @@ function checkOperations(
   model: SequentialSpec,
   maxSteps: number,
 ): KeyCheckResult {
-  const { parts, hasAmbiguousTies } = splitHistoryByKey(ops);
-  const strict = checkEachKey(parts, model, maxSteps);
+  const { histories, hasAmbiguousTies } = splitHistoryByKey(ops);
+  const strict = checkEachKey(histories, model, maxSteps);
   if (!hasAmbiguousTies || strict.holds) return strict;
-  const loose = checkEachKey(splitHistoryByKey(ops, 'loose').parts, model, maxSteps);
+  const loose = checkEachKey(splitHistoryByKey(ops, 'loose').histories, model, maxSteps);
   if (loose.holds === false) return loose;
   const holds = checkLinearizabilityWithTies(ops, model, maxSteps);
   if (holds !== false) return { holds };
@@ -104,26 +104,26 @@ function checkEachKey(
       };
   }
   let remainingSteps = maxSteps;
-  const createViolation = (history: RankedHistory, stuckAt: number): KeyCheckResult => ({
+  const createViolation = (history: RankedHistory, blockingOpIndex: number): KeyCheckResult => ({
     holds: false,
     shrink(isOutOfTime) {
       const register = toRegisterHistory(history, model);
       return register
-        ? shrinkRegisterHistory(register, stuckAt, SWEEP_STEP_FACTOR * maxSteps, isOutOfTime)
+        ? shrinkRegisterHistory(register, blockingOpIndex, SWEEP_STEP_FACTOR * maxSteps, isOutOfTime)
         : shrinkKey(history, [], model, maxSteps, isOutOfTime);
     },
   });
   const searchKey = (history: RankedHistory, stepLimit: number): KeyCheckResult => {
     const machine = createSingleKeySearchModel(history.ops, model, history);
-    const { holds, stuckAt, steps } = searchLinearization(history, machine, stepLimit);
+    const { holds, blockingOpIndex, steps } = searchLinearization(history, machine, stepLimit);
     remainingSteps -= steps;
-    return holds === false ? createViolation(history, stuckAt) : { holds };
+    return holds === false ? createViolation(history, blockingOpIndex) : { holds };
   };
   const sweepKey = (history: RankedHistory, stepLimit: number): KeyCheckResult => {
     const register = toRegisterHistory(history, model);
     if (!register) return { holds: undefined };
-    const { holds, stuckAt } = sweepRegisterHistory(register, [...history.ops.keys()], stepLimit);
-    return holds === false ? createViolation(history, stuckAt) : { holds };
+    const { holds, blockingOpIndex } = sweepRegisterHistory(register, [...history.ops.keys()], stepLimit);
+    return holds === false ? createViolation(history, blockingOpIndex) : { holds };
   };
   let undecided = needSearch;
   const passes = [

@@ -5,16 +5,16 @@ import type { HistoryOperation } from './operation.ts';
 
 /** An object model whose states are small integers, for a search that places operations and backtracks. */
 export interface HistorySearchModel {
-  readonly start: number;
+  readonly initialState: number;
   /** Holds 1 for each read-only operation, which can be placed as soon as its result matches. */
-  readonly reads: Uint8Array;
+  readonly readOnlyFlags: Uint8Array;
   /**
    * Returns the state after the operation with this index, or -1 if the operation is illegal or leads to a
    * dead end.
    */
   step(state: number, index: number): number;
   /** Notifies the machine that an operation was placed (1) or undone (-1). */
-  place(index: number, direction: 1 | -1): void;
+  onPlace(index: number, direction: 1 | -1): void;
 }
 
 export const buildOperationMask = (

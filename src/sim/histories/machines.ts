@@ -17,10 +17,10 @@ export function createSingleKeySearchModel(
   if (model.name === 'multi-register') {
     const states = new ModelTransitionCache(ops, model);
     return {
-      start: 0,
-      reads: buildReadOperationMask(ops, model),
+      initialState: 0,
+      readOnlyFlags: buildReadOperationMask(ops, model),
       step: (state, index) => states.step(state, index),
-      place() {},
+      onPlace() {},
     };
   }
   return ops.some((op) => op.f === 'append')
@@ -57,15 +57,15 @@ export function createMultiKeySearchModel(
   };
   // biome-ignore-start lint/style/noNonNullAssertion: Each search step indexes arrays sized by operation or key count.
   return {
-    start: internState(machines.map((machine) => machine.start)),
-    reads: buildReadOperationMask(ops, model),
+    initialState: internState(machines.map((machine) => machine.initialState)),
+    readOnlyFlags: buildReadOperationMask(ops, model),
     step(state, index) {
       const key = keyIndexOfOp[index]!;
       const before = states[state]!;
       const after = machines[key]!.step(before[key]!, indexInKey[index]!);
       return after < 0 ? -1 : after === before[key] ? state : internState(before.with(key, after));
     },
-    place: (index, direction) => machines[keyIndexOfOp[index]!]!.place(indexInKey[index]!, direction),
+    onPlace: (index, direction) => machines[keyIndexOfOp[index]!]!.onPlace(indexInKey[index]!, direction),
   };
   // biome-ignore-end lint/style/noNonNullAssertion: See the start of the range.
 }

@@ -14,12 +14,12 @@ export const UNKNOWN_OUTCOME_END_RANK = 0x7fffffff;
 
 /**
  * Operations in invocation order, with their endpoints replaced by distinct ranks starting at 0. One
- * operation precedes another exactly when its `end` is less than the other's `start`.
+ * operation precedes another exactly when its `returnRanks` is less than the other's `invokeRanks`.
  */
 export interface RankedHistory {
   readonly ops: readonly HistoryOperation[];
-  readonly start: Int32Array;
-  readonly end: Int32Array;
+  readonly invokeRanks: Int32Array;
+  readonly returnRanks: Int32Array;
 }
 
 /**
@@ -82,7 +82,10 @@ export function selectOperationsToCheck(
 /** The values that operations have observed, grouped by key. */
 export class ObservedValues {
   readonly #model: SequentialSpec;
-  readonly #keys = new Map<string, { readonly values: Set<unknown>; readonly by: HistoryOperation[] }>();
+  readonly #keys = new Map<
+    string,
+    { readonly values: Set<unknown>; readonly observers: HistoryOperation[] }
+  >();
 
   constructor(model: SequentialSpec) {
     this.#model = model;
@@ -93,13 +96,13 @@ export class ObservedValues {
     if (value === undefined) return;
     let key = this.#keys.get(op.key);
     if (!key) {
-      key = { values: new Set(), by: [] };
+      key = { values: new Set(), observers: [] };
       this.#keys.set(op.key, key);
     }
     const name = toOperationValueMapKey(value);
     if (key.values.has(name)) return;
     key.values.add(name);
-    key.by.push(op);
+    key.observers.push(op);
   }
 
   hasObserved(op: HistoryOperation): boolean {
@@ -110,7 +113,7 @@ export class ObservedValues {
     // Only a map's value can be composed of several written values.
     return (
       key.values.has(toOperationValueMapKey(written)) ||
-      (this.#model.name === 'map' && key.by.some((by) => this.#model.mayObserve(by, written)))
+      (this.#model.name === 'map' && key.observers.some((by) => this.#model.mayObserve(by, written)))
     );
   }
 }
@@ -122,34 +125,34 @@ export class ObservedValues {
 export function splitHistoryByKey(
   ops: readonly HistoryOperation[],
   ties: HistoryTieBreaking = 'strict',
-): { parts: RankedHistory[]; hasAmbiguousTies: boolean } {
-  const { ends, hasAmbiguousTies } = sortEndpoints(ops, ties);
+): { histories: RankedHistory[]; hasAmbiguousTies: boolean } {
+  const { endpoints, hasAmbiguousTies } = sortEndpoints(ops, ties);
   const groups = new Map<
     string,
-    { ops: HistoryOperation[]; start: Int32Array; end: Int32Array; ends: number }
+    { ops: HistoryOperation[]; invokeRanks: Int32Array; returnRanks: Int32Array; endpointCount: number }
   >();
   const indexInKey = new Int32Array(ops.length);
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i]!;
     let group = groups.get(op.key);
     if (!group) {
-      group = { ops: [], start: EMPTY_RANKS, end: EMPTY_RANKS, ends: 0 };
+      group = { ops: [], invokeRanks: EMPTY_RANKS, returnRanks: EMPTY_RANKS, endpointCount: 0 };
       groups.set(op.key, group);
     }
     indexInKey[i] = group.ops.push(op) - 1;
   }
-  if (groups.size === 1) return { parts: [rankEndpoints(ops, ends)], hasAmbiguousTies };
-  const parts = [...groups.values()];
-  for (const history of parts) {
-    history.start = new Int32Array(history.ops.length);
-    history.end = new Int32Array(history.ops.length).fill(UNKNOWN_OUTCOME_END_RANK);
+  if (groups.size === 1) return { histories: [rankEndpoints(ops, endpoints)], hasAmbiguousTies };
+  const histories = [...groups.values()];
+  for (const history of histories) {
+    history.invokeRanks = new Int32Array(history.ops.length);
+    history.returnRanks = new Int32Array(history.ops.length).fill(UNKNOWN_OUTCOME_END_RANK);
   }
-  for (const end of ends) {
+  for (const end of endpoints) {
     const i = end >> 1;
     const history = groups.get(ops[i]!.key)!;
-    ((end & 1) === 0 ? history.start : history.end)[indexInKey[i]!] = history.ends++;
+    ((end & 1) === 0 ? history.invokeRanks : history.returnRanks)[indexInKey[i]!] = history.endpointCount++;
   }
-  return { parts, hasAmbiguousTies };
+  return { histories, hasAmbiguousTies };
 }
 
 const EMPTY_RANKS = new Int32Array(0);
@@ -158,49 +161,49 @@ const EMPTY_RANKS = new Int32Array(0);
 export const rankEndpointsAcrossKeys = (
   ops: readonly HistoryOperation[],
   ties: HistoryTieBreaking,
-): RankedHistory => rankEndpoints(ops, sortEndpoints(ops, ties).ends);
+): RankedHistory => rankEndpoints(ops, sortEndpoints(ops, ties).endpoints);
 
 function rankEndpoints(ops: readonly HistoryOperation[], ends: Int32Array): RankedHistory {
-  const start = new Int32Array(ops.length);
-  const end = new Int32Array(ops.length).fill(UNKNOWN_OUTCOME_END_RANK);
+  const invokeRanks = new Int32Array(ops.length);
+  const returnRanks = new Int32Array(ops.length).fill(UNKNOWN_OUTCOME_END_RANK);
   for (let at = 0; at < ends.length; at++) {
     const i = ends[at]! >> 1;
-    if ((ends[at]! & 1) === 0) start[i] = at;
-    else end[i] = at;
+    if ((ends[at]! & 1) === 0) invokeRanks[i] = at;
+    else returnRanks[i] = at;
   }
-  return { ops, start, end };
+  return { ops, invokeRanks, returnRanks };
 }
 
 /** Sorts all endpoints. Operation i's invocation is encoded as 2i and its return as 2i + 1. */
 function sortEndpoints(
   ops: readonly HistoryOperation[],
   ties: HistoryTieBreaking,
-): { ends: Int32Array; hasAmbiguousTies: boolean } {
+): { endpoints: Int32Array; hasAmbiguousTies: boolean } {
   const { returned, times } = sortByReturn(ops);
-  const ends = new Int32Array(ops.length + returned.length);
+  const endpoints = new Int32Array(ops.length + returned.length);
   let size = 0;
   let tangled = false;
   let call = 0;
   for (let i = 0; i < returned.length; ) {
     const at = times[i]!;
-    while (call < ops.length && ops[call]!.invoke < at) ends[size++] = 2 * call++;
+    while (call < ops.length && ops[call]!.invoke < at) endpoints[size++] = 2 * call++;
     let last = i + 1;
     while (last < returned.length && times[last] === at) last++;
     const first = call;
     while (call < ops.length && ops[call]!.invoke === at) call++;
     const ended = returned.subarray(i, last);
     if (first === call || !hasBackToBackCalls(ops, first, call, ended)) {
-      for (let c = first; c < call; c++) ends[size++] = 2 * c;
-      for (; i < last; i++) ends[size++] = 2 * returned[i]! + 1;
+      for (let c = first; c < call; c++) endpoints[size++] = 2 * c;
+      for (; i < last; i++) endpoints[size++] = 2 * returned[i]! + 1;
     } else {
       const tie = orderSimultaneousEndpoints(ops, first, call, ended, ties);
       if (tie.hasAmbiguousTies) tangled = true;
-      for (const end of tie.ends) ends[size++] = end;
+      for (const end of tie.endpoints) endpoints[size++] = end;
       i = last;
     }
   }
-  while (call < ops.length) ends[size++] = 2 * call++;
-  return { ends, hasAmbiguousTies: tangled };
+  while (call < ops.length) endpoints[size++] = 2 * call++;
+  return { endpoints, hasAmbiguousTies: tangled };
 }
 
 /** Sorts the completed operations by return time. */
@@ -257,7 +260,7 @@ function orderSimultaneousEndpoints(
   to: number,
   returned: Int32Array,
   ties: HistoryTieBreaking,
-): { ends: number[]; hasAmbiguousTies: boolean } {
+): { endpoints: number[]; hasAmbiguousTies: boolean } {
   const first = new Map<string, number>();
   const last = new Map<string, number>();
   for (const i of returned) first.set(ops[i]!.process, Math.min(i, first.get(ops[i]!.process) ?? i));
@@ -275,5 +278,5 @@ function orderSimultaneousEndpoints(
   }
   const rank = (end: number) => (ties === 'loose' ? end & 1 : processes.get(ops[end >> 1]!.process)!);
   between.sort((a, b) => rank(a) - rank(b) || a - b);
-  return { ends: [...before, ...between, ...after], hasAmbiguousTies: processes.size > 1 };
+  return { endpoints: [...before, ...between, ...after], hasAmbiguousTies: processes.size > 1 };
 }

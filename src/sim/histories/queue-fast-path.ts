@@ -32,77 +32,80 @@ export function checkUniqueElementQueue(
  */
 interface Elements {
   conflict?: readonly number[];
-  readonly moments: number;
-  /** For each element, the operation that enqueued it, or -1. `removes` is the same for dequeues. */
-  readonly adds: number[];
-  readonly removes: number[];
+  readonly rankCount: number;
+  /** For each element, the operation that enqueued it, or -1. `dequeueOps` is the same for dequeues. */
+  readonly enqueueOps: number[];
+  readonly dequeueOps: number[];
   /**
    * For each element, the invocation and return ranks of its enqueue and dequeue. A missing or open endpoint
    * is UNKNOWN_OUTCOME_END_RANK.
    */
-  readonly addCall: number[];
-  readonly added: number[];
-  readonly removeCall: number[];
-  readonly removed: number[];
+  readonly enqueueInvokeRanks: number[];
+  readonly enqueueReturnRanks: number[];
+  readonly dequeueInvokeRanks: number[];
+  readonly dequeueReturnRanks: number[];
   /**
-   * The dequeues that found the queue empty. `unknown` holds the invocation ranks of those with an unknown
+   * The dequeues that found the queue empty. `unknownDequeueRanks` holds the invocation ranks of those with an unknown
    * outcome.
    */
-  readonly empties: { readonly op: number; readonly from: number; readonly to: number }[];
-  readonly unknown: number[];
+  readonly emptyDequeues: { readonly op: number; readonly from: number; readonly to: number }[];
+  readonly unknownDequeueRanks: number[];
 }
 
 function indexElements(
-  { ops, start, end }: RankedHistory,
+  { ops, invokeRanks, returnRanks }: RankedHistory,
   initial: readonly OperationValue[],
 ): Elements | undefined {
   const ids = new Map<unknown, number>();
   const shift = initial.length;
   const elements: Elements = {
-    moments: 2 * ops.length + shift,
-    adds: [],
-    removes: [],
-    addCall: [],
-    added: [],
-    removeCall: [],
-    removed: [],
-    empties: [],
-    unknown: [],
+    rankCount: 2 * ops.length + shift,
+    enqueueOps: [],
+    dequeueOps: [],
+    enqueueInvokeRanks: [],
+    enqueueReturnRanks: [],
+    dequeueInvokeRanks: [],
+    dequeueReturnRanks: [],
+    emptyDequeues: [],
+    unknownDequeueRanks: [],
   };
-  const add = (value: OperationValue, op: number, call: number, end: number) => {
+  const add = (value: OperationValue, op: number, call: number, returnRanks: number) => {
     const name = toOperationValueMapKey(value);
     if (ids.has(name)) return false;
-    ids.set(name, elements.adds.length);
-    elements.adds.push(op);
-    elements.addCall.push(call);
-    elements.added.push(end);
-    elements.removes.push(-1);
-    elements.removeCall.push(UNKNOWN_OUTCOME_END_RANK);
-    elements.removed.push(UNKNOWN_OUTCOME_END_RANK);
+    ids.set(name, elements.enqueueOps.length);
+    elements.enqueueOps.push(op);
+    elements.enqueueInvokeRanks.push(call);
+    elements.enqueueReturnRanks.push(returnRanks);
+    elements.dequeueOps.push(-1);
+    elements.dequeueInvokeRanks.push(UNKNOWN_OUTCOME_END_RANK);
+    elements.dequeueReturnRanks.push(UNKNOWN_OUTCOME_END_RANK);
     return true;
   };
   const shiftRank = (at: number) => (at === UNKNOWN_OUTCOME_END_RANK ? UNKNOWN_OUTCOME_END_RANK : at + shift);
   for (const [i, value] of initial.entries()) if (!add(value, -1, i, i)) return undefined;
   for (let i = 0; i < ops.length; i++)
-    if (ops[i]!.f === 'enqueue' && !add(ops[i]!.value, i, start[i]! + shift, shiftRank(end[i]!)))
+    if (
+      ops[i]!.f === 'enqueue' &&
+      !add(ops[i]!.value, i, invokeRanks[i]! + shift, shiftRank(returnRanks[i]!))
+    )
       return undefined;
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i]!;
     if (op.f !== 'dequeue') continue;
-    if (op.outcome !== 'ok') elements.unknown.push(start[i]! + shift);
+    if (op.outcome !== 'ok') elements.unknownDequeueRanks.push(invokeRanks[i]! + shift);
     else if (op.value === null)
-      elements.empties.push({ op: i, from: start[i]! + shift, to: shiftRank(end[i]!) });
+      elements.emptyDequeues.push({ op: i, from: invokeRanks[i]! + shift, to: shiftRank(returnRanks[i]!) });
     else {
       const element = ids.get(toOperationValueMapKey(op.value));
       if (element === undefined) elements.conflict ??= [i];
-      else if (elements.removes[element]! >= 0)
-        elements.conflict ??= [elements.adds[element]!, elements.removes[element]!, i];
+      else if (elements.dequeueOps[element]! >= 0)
+        elements.conflict ??= [elements.enqueueOps[element]!, elements.dequeueOps[element]!, i];
       else {
-        elements.removes[element] = i;
-        elements.removeCall[element] = start[i]! + shift;
-        elements.removed[element] = shiftRank(end[i]!);
-        if (shiftRank(end[i]!) < elements.addCall[element]!)
-          elements.conflict ??= [elements.adds[element]!, i];
+        elements.dequeueOps[element] = i;
+        elements.dequeueInvokeRanks[element] = invokeRanks[i]! + shift;
+        elements.dequeueReturnRanks[element] = shiftRank(returnRanks[i]!);
+        if (shiftRank(returnRanks[i]!) < elements.enqueueInvokeRanks[element]!)
+          elements.conflict ??= [elements.enqueueOps[element]!, i];
       }
     }
   }
@@ -114,24 +117,39 @@ function indexElements(
  * checked separately.
  */
 function findFifoViolation(elements: Elements): LinearizabilityFastPathResult | undefined {
-  const { adds, removes, addCall, added, removeCall, removed, unknown } = elements;
+  const {
+    enqueueOps,
+    dequeueOps,
+    enqueueInvokeRanks,
+    enqueueReturnRanks,
+    dequeueInvokeRanks,
+    dequeueReturnRanks,
+    unknownDequeueRanks,
+  } = elements;
   /** For each moment, the latest dequeue invocation among the elements enqueued before it. */
-  const latest = new Int32Array(elements.moments + 1).fill(-1);
-  const latestElement = new Int32Array(elements.moments + 1).fill(-1);
-  for (let x = 0; x < adds.length; x++) {
-    if (added[x] === UNKNOWN_OUTCOME_END_RANK || (removes[x]! < 0 && unknown.length > 0)) continue;
-    latest[added[x]! + 1] = removeCall[x]!;
-    latestElement[added[x]! + 1] = x;
+  const latest = new Int32Array(elements.rankCount + 1).fill(-1);
+  const latestElement = new Int32Array(elements.rankCount + 1).fill(-1);
+  for (let x = 0; x < enqueueOps.length; x++) {
+    if (
+      enqueueReturnRanks[x] === UNKNOWN_OUTCOME_END_RANK ||
+      (dequeueOps[x]! < 0 && unknownDequeueRanks.length > 0)
+    )
+      continue;
+    latest[enqueueReturnRanks[x]! + 1] = dequeueInvokeRanks[x]!;
+    latestElement[enqueueReturnRanks[x]! + 1] = x;
   }
   for (let at = 1; at < latest.length; at++)
     if (latest[at - 1]! > latest[at]!) {
       latest[at] = latest[at - 1]!;
       latestElement[at] = latestElement[at - 1]!;
     }
-  for (let y = 0; y < adds.length; y++) {
-    const x = latestElement[addCall[y]!]!;
-    if (removes[y]! < 0 || latest[addCall[y]!]! <= removed[y]!) continue;
-    return { holds: false, ops: [adds[x]!, removes[x]!, adds[y]!, removes[y]!].filter((op) => op >= 0) };
+  for (let y = 0; y < enqueueOps.length; y++) {
+    const x = latestElement[enqueueInvokeRanks[y]!]!;
+    if (dequeueOps[y]! < 0 || latest[enqueueInvokeRanks[y]!]! <= dequeueReturnRanks[y]!) continue;
+    return {
+      holds: false,
+      ops: [enqueueOps[x]!, dequeueOps[x]!, enqueueOps[y]!, dequeueOps[y]!].filter((op) => op >= 0),
+    };
   }
   return undefined;
 }
@@ -141,48 +159,59 @@ function findFifoViolation(elements: Elements): LinearizabilityFastPathResult | 
  * for each element that had to be removed.
  */
 function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPathResult | undefined {
-  const { adds, removes, addCall, added, removeCall, removed, empties, unknown, moments } = elements;
-  const hasUnknownDequeues = unknown.length > 0;
+  const {
+    enqueueOps,
+    dequeueOps,
+    enqueueInvokeRanks,
+    enqueueReturnRanks,
+    dequeueInvokeRanks,
+    dequeueReturnRanks,
+    emptyDequeues,
+    unknownDequeueRanks,
+    rankCount,
+  } = elements;
+  const hasUnknownDequeues = unknownDequeueRanks.length > 0;
   /** The number of elements that are certainly in the queue between each moment and the next. */
-  const occupancy = new Int32Array(moments + 1);
+  const occupancy = new Int32Array(rankCount + 1);
   /** The unclaimed elements enqueued by each moment, minus the unknown dequeues invoked by then. */
-  const surplus = new Int32Array(moments + 1);
-  for (let x = 0; x < adds.length; x++) {
-    if (added[x] === UNKNOWN_OUTCOME_END_RANK) continue;
-    if (hasUnknownDequeues && removes[x]! < 0) surplus[added[x]!]! += 1;
-    else if (added[x]! < removeCall[x]!) {
-      occupancy[added[x]!]! += 1;
-      if (removeCall[x] !== UNKNOWN_OUTCOME_END_RANK) occupancy[removeCall[x]!]! -= 1;
+  const surplus = new Int32Array(rankCount + 1);
+  for (let x = 0; x < enqueueOps.length; x++) {
+    if (enqueueReturnRanks[x] === UNKNOWN_OUTCOME_END_RANK) continue;
+    if (hasUnknownDequeues && dequeueOps[x]! < 0) surplus[enqueueReturnRanks[x]!]! += 1;
+    else if (enqueueReturnRanks[x]! < dequeueInvokeRanks[x]!) {
+      occupancy[enqueueReturnRanks[x]!]! += 1;
+      if (dequeueInvokeRanks[x] !== UNKNOWN_OUTCOME_END_RANK) occupancy[dequeueInvokeRanks[x]!]! -= 1;
     }
   }
-  for (const call of unknown) surplus[call]! -= 1;
-  for (let at = 1; at <= moments; at++) {
+  for (const call of unknownDequeueRanks) surplus[call]! -= 1;
+  for (let at = 1; at <= rankCount; at++) {
     occupancy[at]! += occupancy[at - 1]!;
     surplus[at]! += surplus[at - 1]!;
   }
   /** For each moment, the first moment from then on at which the queue may have been empty. */
-  const nextEmpty = new Int32Array(moments + 2).fill(UNKNOWN_OUTCOME_END_RANK);
-  for (let at = moments; at >= 0; at--)
+  const nextEmpty = new Int32Array(rankCount + 2).fill(UNKNOWN_OUTCOME_END_RANK);
+  for (let at = rankCount; at >= 0; at--)
     nextEmpty[at] = occupancy[at] === 0 && surplus[at]! <= 0 ? at : nextEmpty[at + 1]!;
-  for (const { op, from, to } of empties)
+  for (const { op, from, to } of emptyDequeues)
     if (nextEmpty[from]! >= to)
       return { holds: false, ops: [op, ...findCoveringOperations(elements, from, to)] };
   if (!hasUnknownDequeues) return { holds: true };
   /** For each moment, the earliest deadline for removing the elements enqueued before it. */
-  const deadlines = new Int32Array(moments + 2).fill(UNKNOWN_OUTCOME_END_RANK);
-  for (let y = 0; y < adds.length; y++)
-    if (removed[y]! < deadlines[addCall[y]!]!) deadlines[addCall[y]!] = removed[y]!;
+  const deadlines = new Int32Array(rankCount + 2).fill(UNKNOWN_OUTCOME_END_RANK);
+  for (let y = 0; y < enqueueOps.length; y++)
+    if (dequeueReturnRanks[y]! < deadlines[enqueueInvokeRanks[y]!]!)
+      deadlines[enqueueInvokeRanks[y]!] = dequeueReturnRanks[y]!;
   const missesDeadline = () => {
-    for (let at = moments; at >= 0; at--) deadlines[at] = Math.min(deadlines[at]!, deadlines[at + 1]!);
-    const balance = new Int32Array(moments + 1);
-    for (let x = 0; x < adds.length; x++)
+    for (let at = rankCount; at >= 0; at--) deadlines[at] = Math.min(deadlines[at]!, deadlines[at + 1]!);
+    const balance = new Int32Array(rankCount + 1);
+    for (let x = 0; x < enqueueOps.length; x++)
       if (
-        removes[x]! < 0 &&
-        added[x] !== UNKNOWN_OUTCOME_END_RANK &&
-        deadlines[added[x]!] !== UNKNOWN_OUTCOME_END_RANK
+        dequeueOps[x]! < 0 &&
+        enqueueReturnRanks[x] !== UNKNOWN_OUTCOME_END_RANK &&
+        deadlines[enqueueReturnRanks[x]!] !== UNKNOWN_OUTCOME_END_RANK
       )
-        balance[deadlines[added[x]!]!]! += 1;
-    for (const call of unknown) balance[call]! -= 1;
+        balance[deadlines[enqueueReturnRanks[x]!]!]! += 1;
+    for (const call of unknownDequeueRanks) balance[call]! -= 1;
     let sum = 0;
     return balance.some((change) => {
       sum += change;
@@ -190,8 +219,8 @@ function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPa
     });
   };
   if (missesDeadline()) return { holds: false, ops: [] };
-  if (empties.length === 0) return { holds: true };
-  for (const { from } of empties) {
+  if (emptyDequeues.length === 0) return { holds: true };
+  for (const { from } of emptyDequeues) {
     const at = nextEmpty[from]!;
     deadlines[at] = Math.min(deadlines[at]!, at);
   }
@@ -202,25 +231,27 @@ function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPa
  * Returns the operations on a set of elements that together keep the queue nonempty throughout the interval.
  */
 function findCoveringOperations(
-  { adds, removes, added, removeCall, unknown }: Elements,
+  { enqueueOps, dequeueOps, enqueueReturnRanks, dequeueInvokeRanks, unknownDequeueRanks }: Elements,
   from: number,
   to: number,
 ): number[] {
   const ops: number[] = [];
-  if (unknown.length > 0) return ops;
-  const ordered = adds.map((_, x) => x).filter((x) => added[x]! < to && removeCall[x]! > from);
-  ordered.sort((a, b) => added[a]! - added[b]!);
+  if (unknownDequeueRanks.length > 0) return ops;
+  const ordered = enqueueOps
+    .map((_, x) => x)
+    .filter((x) => enqueueReturnRanks[x]! < to && dequeueInvokeRanks[x]! > from);
+  ordered.sort((a, b) => enqueueReturnRanks[a]! - enqueueReturnRanks[b]!);
   let best = -1;
   let at = from;
   for (const x of ordered) {
-    if (added[x]! > at && best >= 0) {
-      ops.push(adds[best]!, removes[best]!);
-      at = removeCall[best]!;
+    if (enqueueReturnRanks[x]! > at && best >= 0) {
+      ops.push(enqueueOps[best]!, dequeueOps[best]!);
+      at = dequeueInvokeRanks[best]!;
       best = -1;
       if (at > to) break;
     }
-    if (best < 0 || removeCall[x]! > removeCall[best]!) best = x;
+    if (best < 0 || dequeueInvokeRanks[x]! > dequeueInvokeRanks[best]!) best = x;
   }
-  if (best >= 0) ops.push(adds[best]!, removes[best]!);
+  if (best >= 0) ops.push(enqueueOps[best]!, dequeueOps[best]!);
   return ops.filter((op) => op >= 0);
 }

@@ -15,8 +15,8 @@ import { type RankedHistory, UNKNOWN_OUTCOME_END_RANK } from './order.ts';
  * dequeue or an empty result, and states whose elements cannot be dequeued in time.
  */
 export class QueueSearchModel implements HistorySearchModel {
-  readonly start = 0;
-  readonly reads: Uint8Array;
+  readonly initialState = 0;
+  readonly readOnlyFlags: Uint8Array;
   readonly #states: ModelTransitionCache;
   readonly #ids = new Map<unknown, number>();
   /** For each operation, the element that it is known to dequeue, or -1. */
@@ -44,13 +44,14 @@ export class QueueSearchModel implements HistorySearchModel {
   readonly #elementsByState: number[][] = [];
 
   constructor(ops: readonly HistoryOperation[], model: SequentialSpec, times?: RankedHistory) {
-    this.reads = buildReadOperationMask(ops, model);
+    this.readOnlyFlags = buildReadOperationMask(ops, model);
     this.#states = new ModelTransitionCache(ops, model);
     this.#isUnknownDequeue = buildOperationMask(ops, (op) => op.f === 'dequeue' && op.outcome !== 'ok');
     this.#dequeuedElement = new Int32Array(ops.length).fill(-1);
     this.#enqueuedElement = new Int32Array(ops.length).fill(-1);
     const unknown = ops.findIndex((_, i) => this.#isUnknownDequeue[i] === 1);
-    this.#firstUnknownDequeue = times && unknown >= 0 ? times.start[unknown]! : UNKNOWN_OUTCOME_END_RANK;
+    this.#firstUnknownDequeue =
+      times && unknown >= 0 ? times.invokeRanks[unknown]! : UNKNOWN_OUTCOME_END_RANK;
     for (let i = 0; i < ops.length; i++) {
       const observed = model.getObservedValue(ops[i]!);
       if (ops[i]!.f === 'enqueue') this.#enqueuedElement[i] = this.#intern(ops[i]!.value);
@@ -59,14 +60,14 @@ export class QueueSearchModel implements HistorySearchModel {
         this.#dequeuedElement[i] = element;
         this.#earliestRemoval[element] = Math.min(
           this.#earliestRemoval[element]!,
-          times ? times.start[i]! : 0,
+          times ? times.invokeRanks[i]! : 0,
         );
         this.#removalDeadline[element] = Math.max(
           this.#removalDeadline[element]!,
-          times ? times.end[i]! : UNKNOWN_OUTCOME_END_RANK,
+          times ? times.returnRanks[i]! : UNKNOWN_OUTCOME_END_RANK,
         );
       }
-      this.place(i, -1);
+      this.onPlace(i, -1);
     }
   }
 
@@ -95,7 +96,7 @@ export class QueueSearchModel implements HistorySearchModel {
       this.#intern(value),
     );
     const waiting = this.#elementsByState[state]!;
-    this.place(index, 1);
+    this.onPlace(index, 1);
     let unknown = this.#unknownDequeues;
     const taken: number[] = [];
     let earliestRemoval = -1;
@@ -115,11 +116,11 @@ export class QueueSearchModel implements HistorySearchModel {
     const canDrain =
       !isTooLate && (!isBlocked || (taken.length === this.#knownDequeues && this.#emptyDequeues === 0));
     for (const element of taken) this.#pendingDequeues[element]!++;
-    this.place(index, -1);
+    this.onPlace(index, -1);
     return canDrain;
   }
 
-  place(index: number, direction: 1 | -1): void {
+  onPlace(index: number, direction: 1 | -1): void {
     const takes = this.#dequeuedElement[index]!;
     if (this.#enqueuedElement[index]! >= 0)
       this.#pendingEnqueues[this.#enqueuedElement[index]!]! -= direction;
@@ -127,6 +128,6 @@ export class QueueSearchModel implements HistorySearchModel {
       this.#pendingDequeues[takes]! -= direction;
       this.#knownDequeues -= direction;
     } else if (this.#isUnknownDequeue[index] === 1) this.#unknownDequeues -= direction;
-    else if (this.reads[index] === 1) this.#emptyDequeues -= direction;
+    else if (this.readOnlyFlags[index] === 1) this.#emptyDequeues -= direction;
   }
 }

@@ -61,11 +61,11 @@ class VersionGraph {
   }
 
   addRead(version: number, op: number): void {
-    const { start, end } = this.#history;
+    const { invokeRanks, returnRanks } = this.#history;
     const first = this.#firstRead[version]!;
-    if (first < 0 || end[op]! < end[first]!) this.#firstRead[version] = op;
+    if (first < 0 || returnRanks[op]! < returnRanks[first]!) this.#firstRead[version] = op;
     const last = this.#lastRead[version]!;
-    if (last < 0 || start[op]! > start[last]!) this.#lastRead[version] = op;
+    if (last < 0 || invokeRanks[op]! > invokeRanks[last]!) this.#lastRead[version] = op;
   }
 
   /** Records that `version` was derived from `from`, as operation `witness` observed or caused. */
@@ -97,7 +97,7 @@ class VersionGraph {
   }
 
   decide(): LinearizabilityFastPathResult {
-    const { ops, start, end } = this.#history;
+    const { ops, invokeRanks, returnRanks } = this.#history;
     /**
      * Maps each chain's first return to its last invocation. It later becomes a running maximum, and
      * `reachOwner` identifies the chain.
@@ -114,7 +114,7 @@ class VersionGraph {
       // A write with an unknown outcome that nobody observed may never have happened.
       if (
         root > 0 &&
-        end[root - 1] === UNKNOWN_OUTCOME_END_RANK &&
+        returnRanks[root - 1] === UNKNOWN_OUTCOME_END_RANK &&
         this.#firstRead[root]! < 0 &&
         this.#successor[root]! < 0
       ) {
@@ -130,20 +130,20 @@ class VersionGraph {
         tails[root] = version;
         if (version > 0) {
           const writeOp = version - 1;
-          if (end[writeOp]! < last) return this.#createViolation(version, writeOp, latest);
-          if (end[writeOp]! < first) first = end[writeOp]!;
-          if (start[writeOp]! > last) {
-            last = start[writeOp]!;
+          if (returnRanks[writeOp]! < last) return this.#createViolation(version, writeOp, latest);
+          if (returnRanks[writeOp]! < first) first = returnRanks[writeOp]!;
+          if (invokeRanks[writeOp]! > last) {
+            last = invokeRanks[writeOp]!;
             latest = writeOp;
           }
         }
         const read = this.#firstRead[version]!;
         if (read < 0) continue;
-        if (end[read]! < last) return this.#createViolation(version, read, latest);
-        if (end[read]! < first) first = end[read]!;
-        if (start[this.#lastRead[version]!]! > last) {
+        if (returnRanks[read]! < last) return this.#createViolation(version, read, latest);
+        if (returnRanks[read]! < first) first = returnRanks[read]!;
+        if (invokeRanks[this.#lastRead[version]!]! > last) {
           latest = this.#lastRead[version]!;
-          last = start[latest]!;
+          last = invokeRanks[latest]!;
         }
       }
       firsts[root] = first;
@@ -156,7 +156,7 @@ class VersionGraph {
     const versionCount = ops.reduce((sum, _, i) => sum + (this.#isRead(i) ? 0 : 1), 1);
     // Any versions that were not reached derive from each other in a cycle.
     if (visitedCount < versionCount) return { holds: false, ops: ops.map((_, i) => i) };
-    return this.#checkChainOrder(chains, { reach, whose: reachOwner, firsts, lasts, tails });
+    return this.#checkChainOrder(chains, { reach, reachOwner, firsts, lasts, tails });
   }
 
   /** Checks that no two chains must each precede the other. */
@@ -164,11 +164,11 @@ class VersionGraph {
     chains: readonly number[],
     {
       reach,
-      whose: reachOwner,
+      reachOwner,
       firsts,
       lasts,
       tails,
-    }: Record<'reach' | 'whose' | 'firsts' | 'lasts' | 'tails', Int32Array>,
+    }: Record<'reach' | 'reachOwner' | 'firsts' | 'lasts' | 'tails', Int32Array>,
   ): LinearizabilityFastPathResult {
     for (let at = 1; at < reach.length; at++)
       if (reach[at - 1]! > reach[at]!) {

@@ -54,8 +54,8 @@ export function encodeRegisterValues(
  * read and will not be written again, because no such order can be completed.
  */
 export class RegisterSearchModel implements HistorySearchModel {
-  readonly start: number;
-  readonly reads: Uint8Array;
+  readonly initialState: number;
+  readonly readOnlyFlags: Uint8Array;
   readonly #expectedValue: Int32Array;
   readonly #writtenValue: Int32Array;
   readonly #isUnknown: Uint8Array;
@@ -65,16 +65,16 @@ export class RegisterSearchModel implements HistorySearchModel {
   readonly #pendingWrites: Int32Array;
 
   constructor(ops: readonly HistoryOperation[], model: SequentialSpec) {
-    this.reads = buildReadOperationMask(ops, model);
+    this.readOnlyFlags = buildReadOperationMask(ops, model);
     const { initial, expected, written, valueCount } = encodeRegisterValues(ops, model);
-    this.start = initial;
+    this.initialState = initial;
     this.#expectedValue = expected;
     this.#writtenValue = written;
     this.#isUnknown = buildUnknownOutcomeMask(ops);
     this.#requiredReads = new Int32Array(valueCount);
     this.#possibleReads = new Int32Array(valueCount);
     this.#pendingWrites = new Int32Array(valueCount);
-    for (let i = 0; i < ops.length; i++) this.place(i, -1);
+    for (let i = 0; i < ops.length; i++) this.onPlace(i, -1);
   }
 
   step(state: number, index: number): number {
@@ -90,7 +90,7 @@ export class RegisterSearchModel implements HistorySearchModel {
     return this.#possibleReads[written] === 0 ? NEVER_READ_VALUE_STATE : written;
   }
 
-  place(index: number, direction: 1 | -1): void {
+  onPlace(index: number, direction: 1 | -1): void {
     const expected = this.#expectedValue[index]!;
     const written = this.#writtenValue[index]!;
     if (expected >= 0) {

@@ -61,7 +61,7 @@ export function sweepRegisterHistory(
     const pessimistic = sweep.run(width, 'pessimistic', maxSteps);
     if (pessimistic.holds !== false || sweep.isExact) return pessimistic;
     const stepLimit = Math.min(maxSteps, OPTIMISTIC_STEP_FACTOR * budget.steps);
-    for (const window of iterateWindows(required, pessimistic.stuckAt)) {
+    for (const window of iterateWindows(required, pessimistic.blockingOpIndex)) {
       const optimistic = new RegisterSweep(history, window, budget).run(width, 'optimistic', stepLimit);
       if (optimistic.holds === false) return optimistic;
       if (optimistic.holds === undefined) break;
@@ -91,12 +91,12 @@ interface SweepBudget {
 interface Configuration {
   readonly value: number;
   /** The slots of the operations that must still take effect. */
-  owed: bigint;
+  pendingSlots: bigint;
   /** The slots of the writes that have taken effect. */
-  spent: bigint;
+  appliedSlots: bigint;
   /** The writes with unknown outcomes that have taken effect, and their number. */
-  readonly spentUnknown: bigint;
-  readonly spentUnknownCount: number;
+  readonly appliedUnknownWrites: bigint;
+  readonly appliedUnknownWriteCount: number;
 }
 
 /** Writes with unknown outcomes that do the same thing. They are interchangeable, so the oldest goes first. */
@@ -129,37 +129,37 @@ class RegisterSweep {
   #pendingBlindWrites = 0n;
 
   constructor(history: RegisterHistory, required: readonly number[], budget: SweepBudget) {
-    const { ops, start, end, expected, written } = history;
+    const { ops, invokeRanks, returnRanks, expected, written } = history;
     this.#history = history;
     this.#budget = budget;
     this.#isRequired = new Uint8Array(ops.length);
-    const from = start[required[0] ?? 0]!;
+    const from = invokeRanks[required[0] ?? 0]!;
     let to = -1;
     for (const i of required) {
-      if (end[i] === UNKNOWN_OUTCOME_END_RANK) continue;
+      if (returnRanks[i] === UNKNOWN_OUTCOME_END_RANK) continue;
       this.#isRequired[i] = 1;
-      to = Math.max(to, end[i]!);
+      to = Math.max(to, returnRanks[i]!);
     }
     const wasWrittenEarlier = new Uint8Array(history.valueCount);
     const included: number[] = [];
-    for (let i = 0; i < ops.length && start[i]! < to; i++) {
+    for (let i = 0; i < ops.length && invokeRanks[i]! < to; i++) {
       if (this.#isRequired[i] === 0 && this.#isRead(i)) continue;
-      if (end[i]! < from) wasWrittenEarlier[written[i]!] = 1;
+      if (returnRanks[i]! < from) wasWrittenEarlier[written[i]!] = 1;
       else included.push(i);
     }
     this.#startValues.add(history.initial);
     for (const i of included) {
       if (expected[i]! >= 0 && wasWrittenEarlier[expected[i]!] === 1) this.#startValues.add(expected[i]!);
       this.#events.push(2 * i);
-      if (end[i]! <= to) this.#events.push(2 * i + 1);
+      if (returnRanks[i]! <= to) this.#events.push(2 * i + 1);
     }
-    const getRank = (event: number) => ((event & 1) === 0 ? start : end)[event >> 1]!;
+    const getRank = (event: number) => ((event & 1) === 0 ? invokeRanks : returnRanks)[event >> 1]!;
     this.#events.sort((a, b) => getRank(a) - getRank(b));
   }
 
   /** Sweeps once, tracking at most `width` ways to spend the unknown outcomes per configuration. */
   run(width: number, bias: Bias, maxSteps: number): SearchVerdict {
-    const { end, expected, written, valueCount } = this.#history;
+    const { returnRanks, expected, written, valueCount } = this.#history;
     this.isExact = true;
     this.#maxSteps = maxSteps;
     this.#maxConfigurations = bias === 'pessimistic' ? CONFIGURATIONS_PER_WIDTH * width : Infinity;
@@ -169,11 +169,17 @@ class RegisterSweep {
     this.#pendingBlindWrites = 0n;
     let unknownBit = 1n;
     let frontier = [...this.#startValues].map(
-      (value): Configuration => ({ value, owed: 0n, spent: 0n, spentUnknown: 0n, spentUnknownCount: 0 }),
+      (value): Configuration => ({
+        value,
+        pendingSlots: 0n,
+        appliedSlots: 0n,
+        appliedUnknownWrites: 0n,
+        appliedUnknownWriteCount: 0,
+      }),
     );
     for (const event of this.#events) {
       const i = event >> 1;
-      if (end[i] === UNKNOWN_OUTCOME_END_RANK) {
+      if (returnRanks[i] === UNKNOWN_OUTCOME_END_RANK) {
         const effect = expected[i]! * valueCount + written[i]!;
         const group = this.#unknownWrites.get(effect) ?? {
           expected: expected[i]!,
@@ -186,11 +192,11 @@ class RegisterSweep {
       } else if ((event & 1) === 0) this.#invoke(i, frontier);
       else {
         const next = this.#complete(i, frontier);
-        if (!next?.length) return { holds: next && false, stuckAt: i };
+        if (!next?.length) return { holds: next && false, blockingOpIndex: i };
         frontier = this.#keepMostPromising(unknownBit === 1n ? next : this.#narrow(next, width, bias));
       }
     }
-    return { holds: true, stuckAt: -1 };
+    return { holds: true, blockingOpIndex: -1 };
   }
 
   /** A compare-and-set that leaves the value unchanged counts as a read. */
@@ -217,8 +223,12 @@ class RegisterSweep {
     const at = this.#pendingWrites.indexOf(i);
     if (at >= 0) this.#pendingWrites.splice(at, 1);
     else {
-      const { end } = this.#history;
-      this.#pendingWrites.splice(this.#pendingWrites.findLastIndex((w) => end[w]! < end[i]!) + 1, 0, i);
+      const { returnRanks } = this.#history;
+      this.#pendingWrites.splice(
+        this.#pendingWrites.findLastIndex((w) => returnRanks[w]! < returnRanks[i]!) + 1,
+        0,
+        i,
+      );
     }
   }
 
@@ -228,7 +238,7 @@ class RegisterSweep {
     const bit = this.#getBit(i);
     const satisfyingValue = this.#isRead(i) ? this.#history.expected[i] : -1;
     for (const configuration of frontier)
-      if (configuration.value !== satisfyingValue) configuration.owed |= bit;
+      if (configuration.value !== satisfyingValue) configuration.pendingSlots |= bit;
   }
 
   /** Returns the configurations in which operation `i` can return, or undefined if the budget ran out. */
@@ -240,15 +250,15 @@ class RegisterSweep {
     const queue: Configuration[] = [];
     const visited: Configuration[] = [];
     const visit = (configuration: Configuration) => {
-      const { owed, spent } = configuration;
-      if (isRead ? (owed & bit) === 0n : (spent & bit) !== 0n)
-        this.#addUnlessDominated(finished, { ...configuration, spent: spent & ~bit });
+      const { pendingSlots, appliedSlots } = configuration;
+      if (isRead ? (pendingSlots & bit) === 0n : (appliedSlots & bit) !== 0n)
+        this.#addUnlessDominated(finished, { ...configuration, appliedSlots: appliedSlots & ~bit });
       else if (this.#addUnlessDominated(visited, configuration)) queue.push(configuration);
     };
     for (const configuration of frontier) {
       visit(configuration);
       // A write that isn't owed may also return without taking effect.
-      if (!isRead && ((configuration.owed | configuration.spent) & bit) === 0n)
+      if (!isRead && ((configuration.pendingSlots | configuration.appliedSlots) & bit) === 0n)
         this.#addUnlessDominated(finished, configuration);
     }
     for (const [position, from] of queue.entries()) {
@@ -258,7 +268,7 @@ class RegisterSweep {
         break;
       }
       // Writes that come before a blind write matter only if they help an operation that is still owed.
-      if (expected[i]! < 0 && (from.owed & ~this.#pendingBlindWrites) === 0n) {
+      if (expected[i]! < 0 && (from.pendingSlots & ~this.#pendingBlindWrites) === 0n) {
         visit(this.#write(from, -1, written[i]!, bit, 0n));
         continue;
       }
@@ -268,14 +278,14 @@ class RegisterSweep {
         const isBlind = expected[w]! < 0;
         if (isBlind ? blindValues.includes(written[w]!) : expected[w] !== from.value) continue;
         const writeBit = this.#getBit(w);
-        if ((from.spent & writeBit) !== 0n) continue;
+        if ((from.appliedSlots & writeBit) !== 0n) continue;
         if (isBlind) blindValues.push(written[w]!);
         visit(this.#write(from, expected[w]!, written[w]!, writeBit, 0n));
       }
       for (const group of this.#unknownWrites.values()) {
         if (group.written === from.value || (group.expected >= 0 && group.expected !== from.value)) continue;
         if (group.expected < 0 && blindValues.includes(group.written)) continue;
-        const unknownBit = group.bits.find((candidate) => (from.spentUnknown & candidate) === 0n);
+        const unknownBit = group.bits.find((candidate) => (from.appliedUnknownWrites & candidate) === 0n);
         if (unknownBit) visit(this.#write(from, group.expected, group.written, 0n, unknownBit));
       }
     }
@@ -299,10 +309,10 @@ class RegisterSweep {
       (expected < 0 ? this.#pendingBlindWrites | bit : bit) | (this.#pendingReads.get(value) ?? 0n);
     return {
       value,
-      owed: from.owed & ~settled,
-      spent: from.spent | bit,
-      spentUnknown: unknownBit ? from.spentUnknown | unknownBit : from.spentUnknown,
-      spentUnknownCount: from.spentUnknownCount + (unknownBit ? 1 : 0),
+      pendingSlots: from.pendingSlots & ~settled,
+      appliedSlots: from.appliedSlots | bit,
+      appliedUnknownWrites: unknownBit ? from.appliedUnknownWrites | unknownBit : from.appliedUnknownWrites,
+      appliedUnknownWriteCount: from.appliedUnknownWriteCount + (unknownBit ? 1 : 0),
     };
   }
 
@@ -324,9 +334,12 @@ class RegisterSweep {
   #narrow(frontier: Configuration[], width: number, bias: Bias): Configuration[] {
     if (frontier.length <= width) return frontier;
     const groups: Configuration[][] = [];
-    for (const next of frontier.sort((a, b) => a.spentUnknownCount - b.spentUnknownCount)) {
+    for (const next of frontier.sort((a, b) => a.appliedUnknownWriteCount - b.appliedUnknownWriteCount)) {
       const group = groups.find(
-        ([first]) => first!.value === next.value && first!.owed === next.owed && first!.spent === next.spent,
+        ([first]) =>
+          first!.value === next.value &&
+          first!.pendingSlots === next.pendingSlots &&
+          first!.appliedSlots === next.appliedSlots,
       );
       if (!group) groups.push([next]);
       else if (group.length < width) group.push(next);
@@ -334,7 +347,7 @@ class RegisterSweep {
         this.isExact = false;
         if (bias === 'pessimistic') continue;
         const last = group.pop()!;
-        group.push({ ...last, spentUnknown: last.spentUnknown & next.spentUnknown });
+        group.push({ ...last, appliedUnknownWrites: last.appliedUnknownWrites & next.appliedUnknownWrites });
       }
     }
     return groups.length === frontier.length ? frontier : groups.flat();
@@ -349,9 +362,11 @@ class RegisterSweep {
     this.isExact = false;
     return frontier
       .map((configuration) => {
-        const { owed, spent, spentUnknownCount } = configuration;
+        const { pendingSlots, appliedSlots, appliedUnknownWriteCount } = configuration;
         const cost =
-          countBits(owed & ~this.#pendingBlindWrites) + 2 * countBits(spent) + 4 * spentUnknownCount;
+          countBits(pendingSlots & ~this.#pendingBlindWrites) +
+          2 * countBits(appliedSlots) +
+          4 * appliedUnknownWriteCount;
         return { configuration, cost };
       })
       .sort((a, b) => a.cost - b.cost)
@@ -372,9 +387,9 @@ class RegisterSweep {
 /** Checks whether `a` can do everything that `b` can: it has the same value, owes no more, and spent no more. */
 const dominates = (a: Configuration, b: Configuration): boolean =>
   a.value === b.value &&
-  isSubset(a.owed, b.owed) &&
-  isSubset(a.spent, b.spent) &&
-  isSubset(a.spentUnknown, b.spentUnknown);
+  isSubset(a.pendingSlots, b.pendingSlots) &&
+  isSubset(a.appliedSlots, b.appliedSlots) &&
+  isSubset(a.appliedUnknownWrites, b.appliedUnknownWrites);
 
 const isSubset = (a: bigint, b: bigint): boolean => (a & b) === a;
 

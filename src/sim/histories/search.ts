@@ -7,7 +7,7 @@ export interface SearchVerdict {
   /** Undefined if the budget ran out. */
   readonly holds: boolean | undefined;
   /** On a violation, the index of the operation whose return the search could not get past. */
-  readonly stuckAt: number;
+  readonly blockingOpIndex: number;
 }
 
 export interface LinearizationSearchResult extends SearchVerdict {
@@ -31,7 +31,7 @@ export function searchLinearization(
   maxSteps: number,
   predecessors?: Int32Array,
 ): LinearizationSearchResult {
-  const { ops, start, end } = history;
+  const { ops, invokeRanks, returnRanks } = history;
   const count = ops.length;
   const returns = listOpIndexesInReturnOrder(history);
   const { slots, width } = assignSlots(history);
@@ -53,25 +53,25 @@ export function searchLinearization(
    */
   const stack = new Int32Array((count + 1) * (4 + wordCount));
   let depth = 0;
-  let state = machine.start;
+  let state = machine.initialState;
   let front = 0;
   let furthestFront = 0;
   let steps = 0;
   let i = next[count]!;
   while (front < returns.length) {
-    const limit = end[returns[front]!]!;
+    const limit = returnRanks[returns[front]!]!;
     if (front > furthestFront) furthestFront = front;
     let isPlaced = false;
-    for (; i !== count && start[i]! < limit; i = next[i]!) {
+    for (; i !== count && invokeRanks[i]! < limit; i = next[i]!) {
       if (predecessors && predecessors[i]! >= 0 && done[predecessors[i]!] === 0) continue;
-      if (steps >= maxSteps) return { holds: undefined, stuckAt: -1, steps, order: [] };
+      if (steps >= maxSteps) return { holds: undefined, blockingOpIndex: -1, steps, order: [] };
       steps++;
       const nextState = machine.step(state, i);
-      const hasReturned = end[i] !== UNKNOWN_OUTCOME_END_RANK;
+      const hasReturned = returnRanks[i] !== UNKNOWN_OUTCOME_END_RANK;
       // An operation with an unknown outcome that changes nothing here can be postponed.
       if (nextState < 0 || (!hasReturned && nextState === state)) continue;
       const at = depth * (4 + wordCount);
-      const isReadOnly = machine.reads[i] === 1;
+      const isReadOnly = machine.readOnlyFlags[i] === 1;
       stack[at] = i;
       stack[at + 1] = state;
       stack[at + 2] = front;
@@ -94,7 +94,7 @@ export function searchLinearization(
           continue;
         }
       }
-      machine.place(i, 1);
+      machine.onPlace(i, 1);
       next[prev[i]!] = next[i]!;
       prev[next[i]!] = prev[i]!;
       state = nextState;
@@ -109,7 +109,7 @@ export function searchLinearization(
     // Every candidate was tried and this return cannot wait, so the search backtracks. It also undoes
     // read-only operations without trying alternatives, because placing them early never rules out an order.
     for (let isReadOnly = true; isReadOnly; ) {
-      if (depth === 0) return { holds: false, stuckAt: returns[furthestFront]!, steps, order: [] };
+      if (depth === 0) return { holds: false, blockingOpIndex: returns[furthestFront]!, steps, order: [] };
       const at = --depth * (4 + wordCount);
       i = stack[at]!;
       state = stack[at + 1]!;
@@ -117,23 +117,23 @@ export function searchLinearization(
       isReadOnly = stack[at + 3] === 1;
       for (let w = 0; w < wordCount; w++) bits[w] = stack[at + 4 + w]!;
       done[i] = 0;
-      machine.place(i, -1);
+      machine.onPlace(i, -1);
       next[prev[i]!] = i;
       prev[next[i]!] = i;
     }
     i = next[i]!;
   }
   const order = Array.from({ length: depth }, (_, at) => stack[at * (4 + wordCount)]!);
-  return { holds: true, stuckAt: -1, steps, order };
+  return { holds: true, blockingOpIndex: -1, steps, order };
 }
 
 /** Returns the indexes of the completed operations in order of return. */
-export function listOpIndexesInReturnOrder({ ops, end }: RankedHistory): Int32Array {
+export function listOpIndexesInReturnOrder({ ops, returnRanks }: RankedHistory): Int32Array {
   const at = new Int32Array(2 * ops.length).fill(-1);
   let returnedCount = 0;
   for (let i = 0; i < ops.length; i++)
-    if (end[i] !== UNKNOWN_OUTCOME_END_RANK) {
-      at[end[i]!] = i;
+    if (returnRanks[i] !== UNKNOWN_OUTCOME_END_RANK) {
+      at[returnRanks[i]!] = i;
       returnedCount++;
     }
   const list = new Int32Array(returnedCount);
@@ -144,13 +144,13 @@ export function listOpIndexesInReturnOrder({ ops, end }: RankedHistory): Int32Ar
 
 /** Assigns each operation a slot that no other operation uses while it is in progress. */
 export function assignSlots(
-  { ops, start, end }: RankedHistory,
+  { ops, invokeRanks, returnRanks }: RankedHistory,
   includesUnknown = true,
 ): { slots: Int32Array; width: number } {
   const at = new Int32Array(2 * ops.length).fill(-1);
   for (let i = 0; i < ops.length; i++) {
-    if (includesUnknown || end[i] !== UNKNOWN_OUTCOME_END_RANK) at[start[i]!] = i;
-    if (end[i] !== UNKNOWN_OUTCOME_END_RANK) at[end[i]!] = i;
+    if (includesUnknown || returnRanks[i] !== UNKNOWN_OUTCOME_END_RANK) at[invokeRanks[i]!] = i;
+    if (returnRanks[i] !== UNKNOWN_OUTCOME_END_RANK) at[returnRanks[i]!] = i;
   }
   const slots = new Int32Array(ops.length).fill(-1);
   const freeSlots: number[] = [];

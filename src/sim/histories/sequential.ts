@@ -87,14 +87,14 @@ function search(
   const processChains = [...processes.values()];
   const chains = [...processChains, ...floating];
   const visited = new IntegerRowHashSet(1 + processChains.length + Math.ceil(floating.length / 32));
-  const stack: { readonly op: number; readonly before: number; readonly isReadOnly: boolean }[] = [];
-  let state = machine.start;
+  const stack: { readonly op: number; readonly stateBefore: number; readonly isReadOnly: boolean }[] = [];
+  let state = machine.initialState;
   const place = (op: number, nextState: number, isReadOnly: boolean) => {
     const chain = chainOf[op]!;
     chain.position++;
     if (chain.isRequired) remaining--;
-    machine.place(op, 1);
-    stack.push({ op, before: state, isReadOnly });
+    machine.onPlace(op, 1);
+    stack.push({ op, stateBefore: state, isReadOnly });
     state = nextState;
   };
   const undo = () => {
@@ -102,8 +102,8 @@ function search(
     const chain = chainOf[last.op]!;
     chain.position--;
     if (chain.isRequired) remaining++;
-    machine.place(last.op, -1);
-    state = last.before;
+    machine.onPlace(last.op, -1);
+    state = last.stateBefore;
     return last;
   };
   const wasVisited = () => {
@@ -133,7 +133,11 @@ function search(
     // successors.
     if (last < 0)
       for (const chain of processChains)
-        for (let i = peekNextOp(chain); i !== undefined && machine.reads[i] === 1; i = peekNextOp(chain)) {
+        for (
+          let i = peekNextOp(chain);
+          i !== undefined && machine.readOnlyFlags[i] === 1;
+          i = peekNextOp(chain)
+        ) {
           if (machine.step(state, i) !== state) break;
           place(i, state, true);
         }

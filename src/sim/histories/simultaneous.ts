@@ -26,11 +26,11 @@ export function checkLinearizabilityWithTies(
   const orders: HistoryOperation[][] = [];
   // Strict orders run the processes one after another and so agree across keys. They are tried first for that
   // reason.
-  const { parts } = splitHistoryByKey(ops, 'strict');
-  for (const [key, history] of splitHistoryByKey(ops, 'loose').parts.entries()) {
+  const { histories } = splitHistoryByKey(ops, 'strict');
+  for (const [key, history] of splitHistoryByKey(ops, 'loose').histories.entries()) {
     let result = searchLinearization(
-      getElementOrThrow(parts, key),
-      createSingleKeySearchModel(history.ops, model, parts[key]),
+      getElementOrThrow(histories, key),
+      createSingleKeySearchModel(history.ops, model, histories[key]),
       STRICT_SEARCH_STEPS,
     );
     if (!result.holds)
@@ -80,8 +80,8 @@ function canInterleave(orders: readonly (readonly HistoryOperation[])[], all: Ra
   let front = 0;
   const isReady = (i: number) => {
     while (front < returns.length && done[returns[front]!] === 1) front++;
-    const limit = front < returns.length ? all.end[returns[front]!]! : UNKNOWN_OUTCOME_END_RANK;
-    return all.start[i]! < limit && (predecessors[i]! < 0 || done[predecessors[i]!] === 1);
+    const limit = front < returns.length ? all.returnRanks[returns[front]!]! : UNKNOWN_OUTCOME_END_RANK;
+    return all.invokeRanks[i]! < limit && (predecessors[i]! < 0 || done[predecessors[i]!] === 1);
   };
   for (let hasAdvanced = true; hasAdvanced; ) {
     hasAdvanced = false;

@@ -13,7 +13,7 @@ it.each(references)('$id yields questions with exactly one correct choice', (ref
   const questions = SEEDS.flatMap((seed) => generateReferenceDesignQuestion(reference, seed) ?? []);
   expect(questions.length).toBeGreaterThan(0);
   for (const { prompt, choices } of questions) {
-    expect(choices.filter((choice) => choice.right)).toHaveLength(1);
+    expect(choices.filter((choice) => choice.isCorrect)).toHaveLength(1);
     expect(choices.length).toBeLessThanOrEqual(5);
     // The prompt must fit in one message together with its choices and buttons.
     expect(prompt.length).toBeLessThan(1500);
@@ -25,7 +25,9 @@ it('varies the design by seed and is deterministic for the same seed', () => {
   const reference = get('ticket-sales');
   const questions = Array.from({ length: 12 }, (_, seed) => generateReferenceDesignQuestion(reference, seed));
   expect(new Set(questions.map((one) => one?.prompt)).size).toBeGreaterThan(3);
-  expect(new Set(questions.map((one) => one?.choices.find((c) => c.right)?.text)).size).toBeGreaterThan(1);
+  expect(new Set(questions.map((one) => one?.choices.find((c) => c.isCorrect)?.text)).size).toBeGreaterThan(
+    1,
+  );
   expect(generateReferenceDesignQuestion(reference, 3)).toEqual(questions[3]);
 });
 
@@ -35,12 +37,12 @@ it('generates consumer-count questions whose answers agree with Little’s law',
     .flatMap((seed) => generateReferenceDesignQuestion(reference, seed) ?? [])
     .filter(({ prompt }) => prompt.includes('lowest consumer concurrency'));
   expect(
-    new Set(questions.map(({ choices }) => choices.findIndex(({ right }) => right))).size,
+    new Set(questions.map(({ choices }) => choices.findIndex(({ isCorrect }) => isCorrect))).size,
   ).toBeGreaterThan(1);
   for (const { prompt, choices, explanation } of questions) {
     expect(prompt).toContain('service, concurrency ?');
     const needed = parseCount(/or about ([\d,]+)/.exec(explanation)![1]!);
     const ascending = choices.toSorted((a, b) => parseCount(a.text) - parseCount(b.text));
-    expect(ascending.find(({ text }) => parseCount(text) > needed)?.right).toBe(true);
+    expect(ascending.find(({ text }) => parseCount(text) > needed)?.isCorrect).toBe(true);
   }
 });

@@ -9,7 +9,7 @@ import {
 async function expectAllProven(rows: AsyncIterable<GraderSelfTestResult>): Promise<number> {
   const all: GraderSelfTestResult[] = [];
   for await (const row of rows) all.push(row);
-  expect(all.filter((row) => !row.proven)).toEqual([]);
+  expect(all.filter((row) => !row.isAsExpected)).toEqual([]);
   return all.length;
 }
 

@@ -115,7 +115,7 @@ describe('the checkers', () => {
     expect([grade.verdict, grade.property]).toEqual(['fail', property]);
     const view = buildMaelstromTimeline(name, grade.recording, grade);
     expect(view.badge?.text).toContain(property);
-    if (property !== 'no-message-storm') expect(view.blame).toContain(grade.detail.slice(0, 30));
+    if (property !== 'no-message-storm') expect(view.anomalyExplanation).toContain(grade.detail.slice(0, 30));
   });
 
   it('enforce the requested availability', async () => {

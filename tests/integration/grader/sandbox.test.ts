@@ -50,9 +50,10 @@ it('a grade does not depend on thread order or on where a time slice ends', asyn
                 const verdict = runs.find(([s, n]) => s === stage && n === seed)?.[2] ?? 'pass';
                 return { seed, verdict, detail: stage } as SeedGradingResult;
               });
-              return scheduler.schedule(Promise.resolve({ targetMs: 1, seeds }));
+              return scheduler.schedule(Promise.resolve({ elapsedMs: 1, seeds }));
             },
-            explainFailure: (failed) => scheduler.schedule(Promise.resolve({ ...failed, repeats: true })),
+            explainFailure: (failed) =>
+              scheduler.schedule(Promise.resolve({ ...failed, isDeterministic: true })),
             getStopReason: () => undefined,
           });
           await scheduler.waitFor(
@@ -151,7 +152,7 @@ it('plain data arrives exactly as it was when it was sent', async () => {
     2,
   );
   const at = { now: 0, random: 0 };
-  program.beginRun({ nodes: ['n1', 'n2'], others: [], recorded: true });
+  program.beginRun({ nodes: ['n1', 'n2'], otherNodes: [], isRecorded: true });
   for (const node of ['n1', 'n2']) program.handleEvent(node, { ...at, kind: 'start' });
   fc.assert(
     fc.property(fc.json({ stringUnit: 'binary' }), (text) => {
@@ -184,7 +185,7 @@ it('a reused sandbox retains nothing from the previous submission', async () => 
       `export function onStart(node) { node.reply(1, [[].left, '${name}']); Array.prototype.left = 1; }`,
       1,
     );
-    const begin = () => program.beginRun({ nodes: ['n1'], others: [], recorded: false });
+    const begin = () => program.beginRun({ nodes: ['n1'], otherNodes: [], isRecorded: false });
     begin();
     expect(program.handleEvent('n1', { kind: 'start', now: 0, random: 0 })).toMatchObject([
       { value: [null, name] },

@@ -25,7 +25,7 @@ const presets = scenarios.flatMap((scenario) =>
   Object.entries(scenario.presets).map(([name, preset]) => ({ scenario, id: scenario.id, name, preset })),
 );
 const getSeedCount = (scenario: Scenario, preset: string) =>
-  validateAndResolveRunConfig(scenario, createRunConfig(scenario, preset)).until < LONG_RUN_THRESHOLD_US
+  validateAndResolveRunConfig(scenario, createRunConfig(scenario, preset)).endUs < LONG_RUN_THRESHOLD_US
     ? SEEDS
     : LONG_RUN_SEEDS;
 
@@ -82,7 +82,7 @@ describe('scenarios', () => {
       const question = generator.generate(run, () => 0.5);
       if (!question) continue;
       questionCount++;
-      expect(question.choices.filter((c) => c.right)).toHaveLength(1);
+      expect(question.choices.filter((c) => c.isCorrect)).toHaveLength(1);
       expect(question.choices.length).toBeGreaterThanOrEqual(2);
       expect(new Set(question.choices.map((c) => c.text)).size).toBe(question.choices.length);
       expect(question.until).toBeLessThan(run.durationUs);

@@ -27,13 +27,13 @@ describe('closed-form formulas', () => {
   });
 
   it('M/M/c/K has Erlang B and Erlang C as its limiting cases', () => {
-    expect(solveMmckQueue(8, 1, 10, 10).rejected).toBeCloseTo(computeErlangB(8, 10), 12);
-    expect(solveMmckQueue(8, 1, 10, 2000).waited).toBeCloseTo(computeErlangC(8, 10), 10);
+    expect(solveMmckQueue(8, 1, 10, 10).rejectedShare).toBeCloseTo(computeErlangB(8, 10), 12);
+    expect(solveMmckQueue(8, 1, 10, 2000).waitedShare).toBeCloseTo(computeErlangC(8, 10), 10);
     expect(solveMmckQueue(8, 1, 10, 2000).meanWait).toBeCloseTo(computeMmcMeanWait(8, 1, 10), 10);
     // By Little's law, the number of calls in the system is the accepted rate × (wait + service time).
     const queue = solveMmckQueue(18, 0.5, 10, 16);
-    expect(queue.meanInSystem).toBeCloseTo(18 * (1 - queue.rejected) * (queue.meanWait + 0.5), 10);
-    expect(solveMmckQueue(1000, 1, 10, 100_000).rejected).toBeCloseTo(0.99, 6);
+    expect(queue.meanInSystem).toBeCloseTo(18 * (1 - queue.rejectedShare) * (queue.meanWait + 0.5), 10);
+    expect(solveMmckQueue(1000, 1, 10, 100_000).rejectedShare).toBeCloseTo(0.99, 6);
   });
 
   it('the cold-start share matches hand-computed values and limiting cases', () => {

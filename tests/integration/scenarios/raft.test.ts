@@ -38,17 +38,17 @@ describe('presets', () => {
     {
       preset: 'election',
       headline: /^n\d is elected leader for term 1 after \d+ ms$/,
-      facts: [{ eventType: 'stand', term: 1 }],
+      facts: [{ eventType: 'start election', term: 1 }],
     },
     {
       preset: 'split-vote',
       headline: /^Split vote in term 1; n\d wins term 2$/,
-      facts: [{ eventType: 'stand', term: 2 }],
+      facts: [{ eventType: 'start election', term: 2 }],
     },
     {
       preset: 'leader-crash',
       headline: /^n\d takes over \d+ ms after the crash$/,
-      facts: [{ eventType: 'lead', term: 2 }],
+      facts: [{ eventType: 'become leader', term: 2 }],
     },
     {
       preset: 'partition',
@@ -69,7 +69,7 @@ describe('presets', () => {
     {
       preset: 'pre-vote',
       headline: /^With pre-vote, n\d rejoins without forcing an election$/,
-      facts: [{ eventType: 'canvass' }],
+      facts: [{ eventType: 'start pre-vote' }],
     },
     {
       preset: 'membership',
@@ -87,7 +87,7 @@ describe('presets', () => {
     {
       preset: 'lease',
       headline: /^n\d stops serving lease reads before n\d is elected$/,
-      facts: [{ eventType: 'stand', term: 3 }],
+      facts: [{ eventType: 'start election', term: 3 }],
     },
     { preset: 'lease-too-long', headline: /^Stale read: a deposed leader returns an old value$/, facts: [] },
   ])('$preset demonstrates the situation it is named for', ({ preset, headline, facts }) => {
@@ -126,7 +126,7 @@ describe('trace and headline', () => {
     for (let seed = 1; seed <= 100; seed++) {
       const votes = new Map<string, string>();
       const restarted = runPreset('voter-restart', { voteDelay: 'fixed:4', fsync: 'fixed:2' }, { seed });
-      for (const fact of findEvents(restarted, 'vote', 'stand')) {
+      for (const fact of findEvents(restarted, 'vote', 'start election')) {
         const { node, term } = fact;
         const vote = fact.eventType === 'vote' ? fact.for : node;
         expect(`${node} ${term} ${votes.get(`${node} ${term}`) ?? vote}`).toBe(`${node} ${term} ${vote}`);

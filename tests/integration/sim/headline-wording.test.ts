@@ -15,7 +15,7 @@ const scenarios = await loadScenarios();
 const TEXT_FIELDS: Partial<Record<ProtocolEffect['do'], string>> = {
   note: 'text',
   send: 'label',
-  become: 'detail',
+  'set-state-label': 'detail',
 };
 
 const rewordEffects = (effects: readonly unknown[]): unknown[] =>
@@ -67,13 +67,13 @@ describe.each(scenarios.ids)('%s with reworded text', (id) => {
   const rewordedScenario = rewordScenario(scenario);
   const getResults = (subject: Scenario, preset: string, seed: number) => {
     const run = simulate(subject, createRunConfig(scenario, preset, { seed }));
-    const { metrics, verdicts, seen } = run;
+    const { metrics, verdicts, observedProperties } = run;
     return {
       headline: subject.presentation.headline(run),
       span: subject.presentation.span?.(run),
       metrics,
       verdicts,
-      seen,
+      seen: observedProperties,
     };
   };
   it.each(Object.keys(scenario.presets))('%s', (preset) => {

@@ -135,7 +135,7 @@ describe('a Raft playback', () => {
       raft,
       createRunConfig(raft, 'leader-crash', { settings: { duration: '60000', think: '5' } }),
     );
-    expect(long.cut).toMatch('truncated');
+    expect(long.truncationReason).toMatch('truncated');
     expect(long.nodes.flatMap(({ snapshots }) => snapshots).length).toBeLessThan(10_000);
     const { at, log } = readState(long, 'n1', long.durationUs);
     expect(at).toBeGreaterThan(long.durationUs - 1_000_000);

@@ -10,8 +10,9 @@ it('does not leave the correct choice where the generator wrote it', async () =>
   const positions = Array.from(
     { length: 30 },
     (_, seed) =>
-      generateRunQuestion(scenario, 'crdt-add-and-remove', seed)?.choices.findIndex(({ right }) => right) ??
-      [],
+      generateRunQuestion(scenario, 'crdt-add-and-remove', seed)?.choices.findIndex(
+        ({ isCorrect }) => isCorrect,
+      ) ?? [],
   ).flat();
   expect(new Set(positions)).toEqual(new Set([0, 1, 2, 3]));
 });

@@ -54,7 +54,7 @@ describe('stepping through a run', () => {
     const scenario = scenarios.get(id);
     const run = simulate(scenario, createRunConfig(scenario, preset));
     const lastStateByNode = new Map<string, string>();
-    for (const i of summarizeRun(run).turningPoints) {
+    for (const i of summarizeRun(run).keyEventIndexes) {
       const event = run.events[i]!;
       if (event.kind !== 'state') continue;
       const description = `${event.state} ${event.detail ?? ''}`;

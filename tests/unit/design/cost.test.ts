@@ -78,13 +78,14 @@ it('rejects a quantity that is negative or not finite', () => {
 
 it('every price has a source and a date, and its tiers get cheaper', () => {
   for (const [id, row] of Object.entries<AwsPrice>({ ...AWS_PRICES, ...INSTANCE_PRICES })) {
-    const tiers = [{ from: 0, ...row }, ...(row.beyond ?? [])];
+    const tiers = [{ from: 0, ...row }, ...(row.volumeTiers ?? [])];
     const isDecreasing = tiers.every((tier, index) => {
       const next = tiers[index + 1];
       return tier.dollars > 0 && (!next || (next.from > tier.from && next.dollars < tier.dollars));
     });
     expect(isDecreasing, id).toBe(true);
     expect(row.url, id).toMatch(/^https:\/\/(pricing\.us-east-1\.amazonaws|aws\.amazon)\.com\//);
-    for (const { on } of tiers) expect(on ?? row.on, id).toMatch(/^20\d\d(-[01]\d(-[0-3]\d)?)?$/);
+    for (const { accessedOn } of tiers)
+      expect(accessedOn ?? row.accessedOn, id).toMatch(/^20\d\d(-[01]\d(-[0-3]\d)?)?$/);
   }
 });

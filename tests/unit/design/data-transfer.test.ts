@@ -13,8 +13,8 @@ function runTrial(lines: string) {
 /** Returns the billed KB per client request, by the first word of each data transfer price. */
 function measureBilledKB(lines: string): Record<string, number> {
   const billed: Record<string, number> = {};
-  for (const { what, quantity } of runTrial(lines).cost.lines.filter(({ unit }) => unit === 'GB')) {
-    const [word = ''] = what.split(/[ ,]/);
+  for (const { description, quantity } of runTrial(lines).cost.lines.filter(({ unit }) => unit === 'GB')) {
+    const [word = ''] = description.split(/[ ,]/);
     billed[word] = (billed[word] ?? 0) + quantity / GB_PER_KB;
   }
   return Object.fromEntries(Object.entries(billed).map(([word, kb]) => [word, Number(kb.toPrecision(2))]));

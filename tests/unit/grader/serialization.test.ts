@@ -88,7 +88,7 @@ describe('a write to disk', () => {
   async function runOnStart(body: string) {
     const program = await createSandboxedProgram(`export function onStart(node) { ${body} }`, 1);
     try {
-      program.beginRun({ nodes: ['n1'], others: [], recorded: false });
+      program.beginRun({ nodes: ['n1'], otherNodes: [], isRecorded: false });
       return program.handleEvent('n1', { kind: 'start', now: 0, random: 1 });
     } finally {
       program.close();

@@ -33,7 +33,7 @@ describe('the timeline of a recording', () => {
   it('zooms in on the counterexample and the fault that preceded it', () => {
     const { from, to, faults, lanes } = draw([1000, 1100]);
     expect([from > 1_800_000, from < 1_900_000, to > 2_201_000, to < 2_300_000]).not.toContain(false);
-    expect(faults).toMatchObject([{ from: 1_900_000, to, cuts: [1] }]);
+    expect(faults).toMatchObject([{ from: 1_900_000, to, partitionBoundaries: [1] }]);
     expect(lanes[1]?.bars.map(({ legend }) => legend)).toEqual(['follower', 'leader']);
   });
 

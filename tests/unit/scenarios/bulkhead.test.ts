@@ -49,7 +49,7 @@ describe('bulkhead', () => {
     const run = runPreset('isolated', { arrivals: 'poisson:5000', servers: '600', simSeconds: '240' });
     expect(getMetric(run, 'calls')).toBeGreaterThan(1e6);
     expect(run.events.length).toBeLessThan(2000);
-    expect(run.cut).toBeUndefined();
+    expect(run.truncationReason).toBeUndefined();
   });
 
   it.each([

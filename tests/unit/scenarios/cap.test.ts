@@ -76,7 +76,7 @@ describe('consistency versus availability', () => {
       ...createRunConfig(scenario, 'ap-partition', { seed: 2 }),
       settings: { faults: 'clock:n1+5000:0,partition:n1.n2|n3.n4.n5:350,heal::700' },
     });
-    const drops = findEvents(skewed, 'drop');
+    const drops = findEvents(skewed, 'discard version');
     // The clock of n1 is five seconds ahead, so every write on its side wins.
     expect(drops.length).toBeGreaterThan(0);
     expect(drops.every((e) => ['n3', 'n4', 'n5'].includes(e.node))).toBe(true);

@@ -51,12 +51,14 @@ describe('clock update rules', () => {
     [[10, 2], [12, 5], 15, [15, 0]],
     [[10, 2], [10, 5], 10, [10, 6]],
     [[10, 2], [12, 0], 12, [12, 1]],
-  ])('hybrid %j receives %j at %i: %j', (localStamp, remoteStamp, pt, next) => {
-    expect(CLOCK_ALGORITHMS.hybrid.receive(localStamp, remoteStamp, { pt, nodeIndex: 0 })).toEqual(next);
+  ])('hybrid %j receives %j at %i: %j', (localStamp, remoteStamp, physicalTimeMs, next) => {
+    expect(
+      CLOCK_ALGORITHMS.hybrid.receive(localStamp, remoteStamp, { physicalTimeMs, nodeIndex: 0 }),
+    ).toEqual(next);
   });
 
   it('a hybrid clock increments its counter until the wall clock advances, then resets it to 0', () => {
-    const inputsAt = (pt: number) => ({ pt, nodeIndex: 0 });
+    const inputsAt = (physicalTimeMs: number) => ({ physicalTimeMs, nodeIndex: 0 });
     expect(CLOCK_ALGORITHMS.hybrid.tick([10, 2], inputsAt(10))).toEqual([10, 3]);
     expect(CLOCK_ALGORITHMS.hybrid.tick([10, 2], inputsAt(4))).toEqual([10, 3]);
     expect(CLOCK_ALGORITHMS.hybrid.tick([10, 2], inputsAt(11))).toEqual([11, 0]);
@@ -162,7 +164,7 @@ describe('the happens-before oracle', () => {
       const all = run.events.flatMap((e) => oracle.observe(e) ?? []);
       const { events, precedes } = buildCausalGraph(run);
       expect(all.map(({ node, index }) => ({ node, index }))).toEqual(events);
-      const happensBefore = (a: CausalEvent, b: CausalEvent) => (b.past.get(a.node) ?? 0) >= a.index;
+      const happensBefore = (a: CausalEvent, b: CausalEvent) => (b.causalPast.get(a.node) ?? 0) >= a.index;
       let concurrent = 0;
       const failures: number[][] = [];
       for (let a = 0; a < all.length; a++)

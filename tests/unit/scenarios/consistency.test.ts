@@ -113,9 +113,11 @@ describe('the cost of consistency', () => {
   });
 
   it('a session waits only when its replica is behind', () => {
-    expect(runPreset('read-your-writes').seen['a read waits for replication']).toBe(true);
+    expect(runPreset('read-your-writes').observedProperties['a read waits for replication']).toBe(true);
     expect(
-      runPreset('read-your-writes', { settings: { faults: 'none' } }).seen['a read waits for replication'],
+      runPreset('read-your-writes', { settings: { faults: 'none' } }).observedProperties[
+        'a read waits for replication'
+      ],
     ).toBe(false);
   });
 });

@@ -273,11 +273,11 @@ describe('tombstones', () => {
     };
     const uncollected = runUntilSettled({ collect: 'off', faults: 'none' });
     const collected = runUntilSettled({ faults: 'none' });
-    expect(collected.seen['a tombstone is garbage-collected']).toBe(true);
+    expect(collected.observedProperties['a tombstone is garbage-collected']).toBe(true);
     expect(collected.metrics.state_bytes).toBeLessThan(uncollected.metrics.state_bytes! / 2);
     // A replica that is down has not seen the removes and could resurrect the elements.
     const replicaDown = runUntilSettled({ faults: 'crash:n4:5' });
-    expect(replicaDown.seen['a tombstone is garbage-collected']).toBe(false);
+    expect(replicaDown.observedProperties['a tombstone is garbage-collected']).toBe(false);
   });
 });
 

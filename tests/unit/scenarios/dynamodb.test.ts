@@ -207,7 +207,7 @@ describe('a table under load', () => {
     });
     expect(getMetric(run, 'requests')).toBeGreaterThan(1e6);
     expect(run.events.length).toBeLessThan(3000);
-    expect(run.cut).toBeUndefined();
+    expect(run.truncationReason).toBeUndefined();
   });
 
   it.each([

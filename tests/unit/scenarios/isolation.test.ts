@@ -90,9 +90,9 @@ describe('the diagram’s transcript', () => {
     const { transcript } = buildTimelineView(runPreset('deadlock'), {
       marks: ['makes T1 wait', 'T2 aborts'],
     });
-    expect(transcript?.entries.filter(({ mark }) => mark)).toMatchObject([
-      { mark: 1, node: 'T1', result: 'waits for T2' },
-      { mark: 2, node: 'T2', result: 'deadlock detected (40P01)' },
+    expect(transcript?.entries.filter(({ stepNumber }) => stepNumber)).toMatchObject([
+      { stepNumber: 1, node: 'T1', result: 'waits for T2' },
+      { stepNumber: 2, node: 'T2', result: 'deadlock detected (40P01)' },
     ]);
   });
 

@@ -32,7 +32,7 @@ describe('documented values', () => {
     (name, documented) => {
       expect(Number(scenario.params[name]?.default)).toBe(documented.value);
       expect(documented.url).toMatch(/^https:\/\/(docs\.aws\.amazon\.com\/|github\.com\/awslabs\/)/);
-      expect(documented.read).toMatch(/^\d{4}-\d{2}$/);
+      expect(documented.accessedOn).toMatch(/^\d{4}-\d{2}$/);
     },
   );
 });
@@ -141,7 +141,7 @@ describe('shard limits', () => {
     });
     expect(listViolatedGuarantees(run)).toEqual([]);
     expect(getMetric(run, 'given_up_share')).toBeGreaterThan(0);
-    expect(run.seen['a retry reorders records']).toBe(true);
+    expect(run.observedProperties['a retry reorders records']).toBe(true);
   });
 });
 

@@ -18,7 +18,7 @@ describe('documented values', () => {
     (name, documented) => {
       expect(Number(lambda.params[name]?.default)).toBe(documented.value);
       expect(documented.url).toMatch(/^https:\/\/docs\.aws\.amazon\.com\/lambda\//);
-      expect(documented.read).toMatch(/^\d{4}/);
+      expect(documented.accessedOn).toMatch(/^\d{4}/);
     },
   );
 });
@@ -106,7 +106,7 @@ describe('the pool', () => {
     });
     expect(getMetric(run, 'requests')).toBeGreaterThan(1e6);
     expect(run.events.length).toBeLessThan(2000);
-    expect(run.cut).toBeUndefined();
+    expect(run.truncationReason).toBeUndefined();
     expect(listViolatedGuarantees(run)).toEqual([]);
   });
 });

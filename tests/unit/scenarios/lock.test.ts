@@ -74,7 +74,7 @@ describe('a deposed leader that renews leases from memory', () => {
   });
 
   it('loses no update with fencing, because storage rejects the old holder', () => {
-    expect(findEvents(runPreset(), 'fence')).toMatchObject([{ seen: 2 }]);
+    expect(findEvents(runPreset(), 'fence')).toMatchObject([{ highestToken: 2 }]);
     const runs = runSeeds();
     expect(runs.filter((run) => hasFailed(run, 'no overlapping leases')).length).toBeGreaterThan(20);
     for (const run of [runPreset(), ...runs]) {

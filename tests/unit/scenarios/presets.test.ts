@@ -55,7 +55,7 @@ describe('scenarios', () => {
     ({ scenario, name, preset }) => {
       const config = createRunConfig(scenario, name);
       const run = simulate(scenario, config);
-      expect(run.cut).toBeUndefined();
+      expect(run.truncationReason).toBeUndefined();
       if (preset.mutant)
         expect(run.verdicts.find((v) => v.property === scenario.mutants[preset.mutant!]!.breaks)?.holds).toBe(
           false,

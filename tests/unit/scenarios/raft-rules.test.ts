@@ -49,7 +49,7 @@ describe('Raft handlers', () => {
     commitIndex: 0,
     machine: EMPTY_RAFT_STATE_MACHINE,
     leaderContactUs: null,
-    seen: {},
+    latestAttempts: {},
     ...overrides,
   });
   /**
@@ -153,7 +153,7 @@ describe('Raft handlers', () => {
     const request: MessageToRaftServer = { type: 'RequestVote', term: 2, lastLogIndex: 0, lastLogTerm: 0 };
     const { next, effects } = deliver(createFollower(1, []), request, 'n2');
     const order = effects.map((e) => e.do);
-    expect(order.indexOf('save')).toBeLessThan(order.indexOf('send'));
+    expect(order.indexOf('save-to-disk')).toBeLessThan(order.indexOf('send'));
     expect(deliver(next, request, 'n3').sent).toEqual([
       { type: 'RequestVoteResponse', term: 2, voteGranted: false },
     ]);
@@ -164,7 +164,7 @@ describe('Raft handlers', () => {
 
   it('resets the election timer only on granting a vote or hearing from the current leader', () => {
     const resetsTimer = (state: RaftServerState, m: MessageToRaftServer) =>
-      deliver(state, m).effects.some((e) => e.do === 'set' && e.timer === 'election');
+      deliver(state, m).effects.some((e) => e.do === 'set-timer' && e.timer === 'election');
     expect(
       resetsTimer(createFollower(1, [1]), { type: 'RequestVote', term: 2, lastLogIndex: 0, lastLogTerm: 0 }),
     ).toBe(false);

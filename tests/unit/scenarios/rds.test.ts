@@ -74,8 +74,8 @@ it('the primary continues without its standby, and RDS never fails over to the s
     ...createRunConfig(scenario, 'multi-az-failover'),
     settings: { faults },
   });
-  expect(findEvents(alone, 'go alone').map((e) => e.node)).toContain('db1');
-  expect(findEvents(alone, 'wait')).not.toEqual([]);
+  expect(findEvents(alone, 'commit without standby').map((e) => e.node)).toContain('db1');
+  expect(findEvents(alone, 'failover blocked')).not.toEqual([]);
   expect(alone.metrics.failovers).toBe(0);
   expect(listViolations(alone)).toEqual([]);
   const recovered = runOnce('multi-az-failover', { faults: `${faults},restart:db1:80000` });

@@ -70,7 +70,7 @@ describe('conditional writes', () => {
       const run = runPreset('conditional-write', { faults: 'loss:0.15:0', duration: '6000' }, seed);
       expect(getVerdict(run, 'no lost updates')?.holds).toBe(true);
       expect(getVerdict(run, 'atomic appends')?.holds).toBe(true);
-      if (findEvents(run, 'recognize').length > 0) found++;
+      if (findEvents(run, 'find own write').length > 0) found++;
     }
     expect(found).toBeGreaterThan(5);
   });

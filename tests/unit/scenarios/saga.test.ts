@@ -162,7 +162,9 @@ describe('properties across seeds', () => {
   it('the presets reach every "sometimes" property', () => {
     const seen = new Set<string>();
     for (const preset of Object.keys(saga.presets))
-      for (const [name, wasReached] of Object.entries(simulate(saga, createRunConfig(saga, preset)).seen))
+      for (const [name, wasReached] of Object.entries(
+        simulate(saga, createRunConfig(saga, preset)).observedProperties,
+      ))
         if (wasReached) seen.add(name);
     expect([...seen].sort()).toEqual(['a duplicate is ignored', 'a step that never ran is compensated']);
   });
@@ -189,7 +191,7 @@ describe('generated questions', () => {
         const question = generator.generate(run, createRandomStream(seed, 'question'));
         if (!question) continue;
         questionCount++;
-        expect(question.choices.filter((c) => c.right)).toHaveLength(1);
+        expect(question.choices.filter((c) => c.isCorrect)).toHaveLength(1);
         expect(new Set(question.choices.map((c) => c.text)).size).toBe(question.choices.length);
         expect(question.until).toBeLessThan(run.durationUs);
       }

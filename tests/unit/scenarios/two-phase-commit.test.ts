@@ -96,7 +96,7 @@ describe('every event order', () => {
     const config = createRunConfig(twoPhaseCommit, 'commit', { settings: createSettings(participants) });
     const result = exploreStateSpace(twoPhaseCommit, config, { ...bounds, timers, crashes });
     expect(result.violation).toBeUndefined();
-    expect(result.whole).toBe(true);
+    expect(result.isExhaustive).toBe(true);
   });
 
   it.each([

@@ -104,7 +104,7 @@ describe('explorer', () => {
       timers: 2,
       depth: 40,
     });
-    expect(result).toMatchObject({ whole: true });
+    expect(result).toMatchObject({ isExhaustive: true });
     expect(result.violation).toBeUndefined();
     expect(result.states).toBeGreaterThan(500);
   });
@@ -163,14 +163,14 @@ describe('explorer', () => {
     expect(
       exploreStateSpace(electionScenario, createRunConfig(electionScenario), { states: 50 }),
     ).toMatchObject({
-      whole: false,
-      ended: expect.stringContaining('50 states'),
+      isExhaustive: false,
+      stopReason: expect.stringContaining('50 states'),
     });
     expect(
       exploreStateSpace(electionScenario, createRunConfig(electionScenario), { depth: 2 }),
     ).toMatchObject({
-      whole: false,
-      ended: expect.stringContaining('2 events'),
+      isExhaustive: false,
+      stopReason: expect.stringContaining('2 events'),
     });
   });
 });

@@ -166,11 +166,11 @@ describe('kernel', () => {
 
   it('stops at its limits and reports it', () => {
     const pingScenario = createPingScenario({ only: EMPTY_PRESET });
-    expect(simulate(pingScenario, createRunConfig(pingScenario), { stepLimit: 5 }).cut).toMatch(
+    expect(simulate(pingScenario, createRunConfig(pingScenario), { stepLimit: 5 }).truncationReason).toMatch(
       /stopped after 5 steps/,
     );
     expect(simulate(pingScenario, createRunConfig(pingScenario), { traceLimit: 5 })).toMatchObject({
-      cut: expect.stringMatching(/truncated after 5 events/),
+      truncationReason: expect.stringMatching(/truncated after 5 events/),
       metrics: { got: 9 },
     });
   });

@@ -21,7 +21,7 @@ const createVariant = (name: string, metrics = { height }) => {
     onTimer: {},
   };
   return defineVariant({
-    when: { of: name },
+    selectedBy: { of: name },
     params: { of: variantParam },
     presets: { [`a ${name}`]: { title: name, description: name } },
     roles: { [name]: protocol },

@@ -275,7 +275,7 @@ interface MessageDotProps extends ShapeProps, Pick<ClusterProps, 'time' | 'palet
 function MessageDot({ message, time, layout, palette, hasLabel, onSelect }: MessageDotProps) {
   const { at, endsAt, from, to, legend, style } = message;
   const progress = endsAt > at ? Math.min(1, (time - at) / (endsAt - at)) : 1;
-  const position = interpolate(layout, from, to, progress * message.reach, DIRECTION_OFFSET);
+  const position = interpolate(layout, from, to, progress * message.traveledShare, DIRECTION_OFFSET);
   const [a, b] = [layout.locate(from), layout.locate(to)];
   const isDropped = message.dropReason !== undefined && progress === 1;
   const color = palette[`ink ${style}`];

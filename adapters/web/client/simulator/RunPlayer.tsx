@@ -138,8 +138,10 @@ export function RunPlayer({
           {onFaultsChange && <InjectedFaults model={model} onSeek={seek} onChange={onFaultsChange} />}
           {renderActions?.(time)}
         </div>
-        {playback.cut && (
-          <p className="callout warning">This run is too long to show in full: {playback.cut}.</p>
+        {playback.truncationReason && (
+          <p className="callout warning">
+            This run is too long to show in full: {playback.truncationReason}.
+          </p>
         )}
         <div className="controls">
           <Transport model={model} playhead={playhead} />

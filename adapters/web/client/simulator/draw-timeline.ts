@@ -68,7 +68,7 @@ export function getArrow({ toX, toY }: TimelineLayout, message: Message) {
   const [fromY, toLaneY] = [toY(message.from), toY(message.to)];
   const inset = (Math.sign(toLaneY - fromY) * BAR_HEIGHT) / 2;
   const [x1, y1] = [toX(message.at), fromY + inset];
-  return { x1, y1, x2: toX(message.endsAt), y2: y1 + (toLaneY - inset - y1) * message.reach };
+  return { x1, y1, x2: toX(message.endsAt), y2: y1 + (toLaneY - inset - y1) * message.traveledShare };
 }
 
 export function findMessageNear(layout: TimelineLayout, x: number, y: number, maxDistance: number) {
@@ -175,8 +175,8 @@ function drawAxis(canvas: Canvas, duration: number): void {
 
 function drawPartitions({ context, layout, palette }: Canvas, { network, duration }: RunModel): void {
   context.fillStyle = fade(palette.fault, 0.1);
-  network.forEach(({ at, groups, cuts }, i) => {
-    if (groups.length + cuts.size === 0) return;
+  network.forEach(({ at, groups, partitionBoundaries }, i) => {
+    if (groups.length + partitionBoundaries.size === 0) return;
     const x = layout.toX(at);
     context.fillRect(
       x,
@@ -324,19 +324,19 @@ function drawChart(canvas: Canvas, chart: Chart, top: number): void {
     );
   }
   clipToPlot(canvas, () => {
-    chart.series.forEach(({ points, as, tone }, index) => {
+    chart.series.forEach(({ points, chartType, tone }, index) => {
       const first = Math.max(0, countUntil(points, layout.range.from) - 1);
       const path: Point[] = [];
       for (const { at, value } of points.slice(first, countUntil(points, layout.range.to) + 1)) {
         const previous = path.at(-1);
-        if (as === 'step' && previous) path.push([layout.toX(at), previous[1]]);
+        if (chartType === 'step' && previous) path.push([layout.toX(at), previous[1]]);
         path.push([layout.toX(at), toY(value)]);
       }
       const last = path.at(-1);
       if (!last) return;
-      if (as === 'step') path.push([Math.max(last[0], layout.right), last[1]]);
+      if (chartType === 'step') path.push([Math.max(last[0], layout.right), last[1]]);
       drawLine(canvas, path, getSeriesColor(palette, tone), 1.8, SERIES_DASHES[index % SERIES_DASHES.length]);
-      if (as !== 'area') return;
+      if (chartType !== 'area') return;
       context.lineTo(last[0], bottom);
       context.lineTo(path[0]?.[0] ?? 0, bottom);
       context.fillStyle = fade(palette[tone], 0.18);

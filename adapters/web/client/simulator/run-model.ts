@@ -51,7 +51,7 @@ export interface Message extends TraceEventOfKind<'send'> {
   settledAt?: number;
   dropReason?: MessageDropReason;
   /** The share of the way to the receiver that it is drawn to cover. */
-  reach: number;
+  traveledShare: number;
 }
 
 /** The state of the network from `at` until the next change. */
@@ -59,7 +59,7 @@ export interface NetworkState {
   readonly at: number;
   readonly groups: readonly (readonly string[])[];
   /** The one-way cuts, as `from>to`. */
-  readonly cuts: ReadonlySet<string>;
+  readonly partitionBoundaries: ReadonlySet<string>;
 }
 
 export interface Chart extends Omit<PlaybackChart, 'series'> {
@@ -130,12 +130,14 @@ const formatLink = (from: string, to: string) => `${from}>${to}`;
 const arePeers = (a: Lane, b: Lane, lanes: readonly Lane[], pairs: ReadonlySet<string>) =>
   a.role === b.role && lanes.some(({ id, role }) => role === a.role && pairs.has(formatLink(id, a.id)));
 
-export function isBlocked({ groups, cuts }: NetworkState, from: string, to: string): boolean {
+export function isBlocked({ groups, partitionBoundaries }: NetworkState, from: string, to: string): boolean {
   const [fromGroup, toGroup] = [from, to].map((id) => groups.find((group) => group.includes(id)));
-  return cuts.has(formatLink(from, to)) || Boolean(fromGroup && toGroup && fromGroup !== toGroup);
+  return (
+    partitionBoundaries.has(formatLink(from, to)) || Boolean(fromGroup && toGroup && fromGroup !== toGroup)
+  );
 }
 
-export const HEALTHY_NETWORK: NetworkState = { at: 0, groups: [], cuts: new Set() };
+export const HEALTHY_NETWORK: NetworkState = { at: 0, groups: [], partitionBoundaries: new Set() };
 
 function listNetworkStates(events: readonly TraceEvent[]): NetworkState[] {
   const states: NetworkState[] = [];
@@ -147,7 +149,11 @@ function listNetworkStates(events: readonly TraceEvent[]): NetworkState[] {
     if (event.fault === 'partition') states.push({ ...current, at, groups: event.groups });
     if (event.fault === 'cut') {
       const added = event.from.flatMap((from) => event.to.map((to) => formatLink(from, to)));
-      states.push({ ...current, at, cuts: new Set([...current.cuts, ...added]) });
+      states.push({
+        ...current,
+        at,
+        partitionBoundaries: new Set([...current.partitionBoundaries, ...added]),
+      });
     }
   }
   return states;
@@ -159,7 +165,7 @@ function indexMessages({ events, messageStyles }: Playback, duration: number) {
   for (const event of events) {
     if (event.kind === 'send') {
       const { style = 'quiet', legend = event.type } = messageStyles[event.type] ?? {};
-      messagesById.set(event.id, { ...event, style, legend, endsAt: duration, reach: 1 });
+      messagesById.set(event.id, { ...event, style, legend, endsAt: duration, traveledShare: 1 });
     } else if (event.kind === 'deliver' || event.kind === 'drop') {
       const message = messagesById.get(event.id);
       if (!message) continue;
@@ -171,9 +177,9 @@ function indexMessages({ events, messageStyles }: Playback, duration: number) {
   const typicalLatency = latencies.sort((a, b) => a - b)[latencies.length >> 1] || duration / 200;
   for (const message of messagesById.values()) {
     if (message.settledAt === undefined) {
-      message.reach = Math.min(0.9, (duration - message.at) / typicalLatency);
+      message.traveledShare = Math.min(0.9, (duration - message.at) / typicalLatency);
     } else if (message.dropReason) {
-      message.reach = message.dropReason === 'crashed' ? 0.9 : 0.5;
+      message.traveledShare = message.dropReason === 'crashed' ? 0.9 : 0.5;
       if (message.endsAt === message.at) message.endsAt += typicalLatency / 2;
     }
   }

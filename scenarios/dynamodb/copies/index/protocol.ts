@@ -51,7 +51,7 @@ export interface BaseTableState {
   readonly items: Readonly<Record<string, VersionedItem>>;
   /** The versions of each item that the index has not confirmed, with their write times in µs. */
   readonly outbox: Readonly<Record<string, readonly (VersionedItem & { readonly at: number })[]>>;
-  readonly seen: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptBySender;
 }
 
 export interface GsiState {
@@ -87,7 +87,7 @@ const getIndexLagMs = (outbox: BaseTableState['outbox'], now: number) => {
 };
 const SAMPLE_INTERVAL_US = 5 * US_PER_MS;
 
-type Timer = 'ship' | 'again' | 'sample';
+type Timer = 'replicate' | 'retransmit' | 'sample';
 type Disk = Pick<BaseTableState, 'items' | 'outbox'>;
 
 export function createBaseTableProtocol(
@@ -99,19 +99,19 @@ export function createBaseTableProtocol(
     start(_ctx, saved) {
       const { items, outbox } = (saved as Disk | undefined) ?? { items: {}, outbox: {} };
       return [
-        { items, outbox, seen: {} },
+        { items, outbox, latestAttempts: {} },
         showOrderStatus(items),
         setTimer('sample', SAMPLE_INTERVAL_US),
-        ...(rules.resendsUnconfirmed ? [setTimer<Timer>('again', RESEND_INTERVAL_MS * US_PER_MS)] : []),
+        ...(rules.resendsUnconfirmed ? [setTimer<Timer>('retransmit', RESEND_INTERVAL_MS * US_PER_MS)] : []),
       ];
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = withAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
+        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
         if (message.f !== 'put')
           return [
-            { ...state, seen },
+            { ...state, latestAttempts },
             sendDynamoDbResponse(from, message, state.items[message.key]?.value ?? null),
           ];
         const item = { version: (state.items[message.key]?.version ?? 0) + 1, value: message.value };
@@ -121,11 +121,11 @@ export function createBaseTableProtocol(
           [message.key]: [...(state.outbox[message.key] ?? []), { ...item, at: ctx.uptimeUs }],
         };
         return [
-          { ...state, seen, items, outbox },
+          { ...state, latestAttempts, items, outbox },
           showOrderStatus(items),
           saveToDisk({ items, outbox }),
           sendDynamoDbResponse(from, message, null),
-          scheduleUncancelableTimer('ship', ctx.sampleUs(ctx.params.indexLag), [message.key, item]),
+          scheduleUncancelableTimer('replicate', ctx.sampleUs(ctx.params.indexLag), [message.key, item]),
         ];
       },
       Applied(state, message) {
@@ -138,11 +138,11 @@ export function createBaseTableProtocol(
       },
     },
     onTimer: {
-      ship(state, ctx, data) {
+      replicate(state, ctx, data) {
         const [item, changed] = data as [string, VersionedItem];
         return [state, ...ctx.nodesWithRole('gsi').map((to) => sendChange(to, item, changed))];
       },
-      again(state, ctx) {
+      retransmit(state, ctx) {
         // Recent changes are not resent because they may still be in flight.
         const overdue = Object.entries(state.outbox).flatMap(([item, list]) =>
           list
@@ -154,7 +154,7 @@ export function createBaseTableProtocol(
           ...ctx
             .nodesWithRole('gsi')
             .flatMap((to) => overdue.map(([item, entry]) => sendChange(to, item, entry))),
-          setTimer('again', RESEND_INTERVAL_MS * US_PER_MS),
+          setTimer('retransmit', RESEND_INTERVAL_MS * US_PER_MS),
         ];
       },
       sample: (state, ctx) => [

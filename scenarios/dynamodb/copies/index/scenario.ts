@@ -11,7 +11,7 @@ import { gsiRoles } from './roles.ts';
 
 /** Shows how a global secondary index lags behind its base table. */
 export const gsiLagScenario = defineVariant({
-  when: { view: 'copies', copies: 'index' },
+  selectedBy: { view: 'copies', copies: 'index' },
   params: gsiParams,
   validateParams: validateDynamoDbAppParams,
   presets: {
@@ -73,11 +73,13 @@ export const gsiLagScenario = defineVariant({
       Change: { style: 'data', legend: 'index update' },
       Applied: { style: 'reply', legend: 'response', noun: 'acknowledgment' },
     },
-    tracks: [
+    charts: [
       {
         title: 'index lag',
         unit: 'ms',
-        series: [{ name: 'index behind', legend: 'oldest pending update', tone: 'warning', as: 'area' }],
+        series: [
+          { name: 'index behind', legend: 'oldest pending update', tone: 'warning', chartType: 'area' },
+        ],
       },
     ],
     headline: formatGsiHeadline,

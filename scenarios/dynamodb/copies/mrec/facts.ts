@@ -5,7 +5,7 @@ import { createScenarioEventHelpers } from '../../../../src/sim/trace-queries.ts
  * timestamp and `lost` is discarded.
  */
 type MrecEventData =
-  | { readonly eventType: 'keep'; readonly kept: number; readonly lost: number }
+  | { readonly eventType: 'keep newer write'; readonly kept: number; readonly lost: number }
   | { readonly eventType: 'overwrite'; readonly kept: number; readonly lost: number; readonly from: string };
 
 export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<MrecEventData>();

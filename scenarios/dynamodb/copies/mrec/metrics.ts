@@ -42,7 +42,7 @@ export function createMrecMetricsCollector(): MetricsCollector<MrecStates> {
       const operation = operationStats.observe(event);
       if (operation && reads.observeAndCheckStale(operation)) operationStats.add('stale_strong_reads');
       if (event.kind === 'invoke') startedAt.set(event.op, event.at);
-      const conflict = matchEvent(event, 'keep');
+      const conflict = matchEvent(event, 'keep newer write');
       if (!conflict || lostToOlderWrite.has(conflict.lost)) return undefined;
       const winnerAcknowledgedAt = puts.acknowledged.get(conflict.kept)?.at ?? Number.POSITIVE_INFINITY;
       if ((startedAt.get(conflict.lost) ?? 0) <= winnerAcknowledgedAt) return undefined;

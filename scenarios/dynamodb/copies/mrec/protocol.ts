@@ -52,7 +52,7 @@ export interface MrecRegionState {
   readonly items: Readonly<Record<string, MrecItemVersion>>;
   /** The versions that other Regions have not confirmed yet. */
   readonly outbox: readonly Shipment[];
-  readonly seen: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptBySender;
 }
 interface Shipment {
   readonly to: string;
@@ -77,7 +77,7 @@ export const CORRECT_MREC_RULES: MrecRules = {
   keepsTimestampsMonotonic: true,
 };
 
-type Timer = 'ship' | 'again' | 'sample';
+type Timer = 'replicate' | 'retransmit' | 'sample';
 type Disk = Pick<MrecRegionState, 'items' | 'outbox'>;
 const RESEND_INTERVAL_MS = 120;
 const SAMPLE_INTERVAL_US = 10 * US_PER_MS;
@@ -101,19 +101,19 @@ export function createMrecRegionProtocol(
   return {
     start(_ctx, saved) {
       const stored = (saved as Disk | undefined) ?? { items: {}, outbox: [] };
-      const state: MrecRegionState = { ...stored, seen: {} };
+      const state: MrecRegionState = { ...stored, latestAttempts: {} };
       return [
         state,
         setStateLabel('Region', formatItems(state.items)),
         setTimer('sample', SAMPLE_INTERVAL_US),
-        ...(rules.resendsUnconfirmed ? [setTimer<Timer>('again', RESEND_INTERVAL_MS * US_PER_MS)] : []),
+        ...(rules.resendsUnconfirmed ? [setTimer<Timer>('retransmit', RESEND_INTERVAL_MS * US_PER_MS)] : []),
       ];
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = withAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const withRequestSeen: MrecRegionState = { ...state, seen };
+        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const withRequestSeen: MrecRegionState = { ...state, latestAttempts };
         const current = state.items[message.key];
         if (message.f === 'get' || message.f === 'read')
           return [withRequestSeen, sendDynamoDbResponse(from, message, current?.value ?? null)];
@@ -145,7 +145,7 @@ export function createMrecRegionProtocol(
           saveToDisk(toDisk(next)),
           sendDynamoDbResponse(from, message, null),
           ...shipments.map((shipment) =>
-            scheduleUncancelableTimer<Timer>('ship', ctx.sampleUs(ctx.params.regionLag), shipment),
+            scheduleUncancelableTimer<Timer>('replicate', ctx.sampleUs(ctx.params.regionLag), shipment),
           ),
         ];
       },
@@ -164,7 +164,7 @@ export function createMrecRegionProtocol(
             ? [
                 logEvent(
                   `keeps ${message.key}=${current.value} because ${message.key}=${message.version.value} from ${from} has an earlier timestamp`,
-                  { eventType: 'keep', kept: current.op, lost: message.version.op },
+                  { eventType: 'keep newer write', kept: current.op, lost: message.version.op },
                 ),
               ]
             : [];
@@ -198,13 +198,13 @@ export function createMrecRegionProtocol(
       },
     },
     onTimer: {
-      ship: (state, _ctx, shipment) => [state, sendShipment(shipment as Shipment)],
-      again: (state, ctx) => [
+      replicate: (state, _ctx, shipment) => [state, sendShipment(shipment as Shipment)],
+      retransmit: (state, ctx) => [
         state,
         ...state.outbox
           .filter((entry) => ctx.uptimeUs - entry.at > 2 * RESEND_INTERVAL_MS * US_PER_MS)
           .map(sendShipment),
-        setTimer('again', RESEND_INTERVAL_MS * US_PER_MS),
+        setTimer('retransmit', RESEND_INTERVAL_MS * US_PER_MS),
       ],
       sample: (state, ctx) => [state, sampleLag(state, ctx), setTimer('sample', SAMPLE_INTERVAL_US)],
     },

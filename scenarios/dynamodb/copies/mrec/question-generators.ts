@@ -30,23 +30,27 @@ const lastWriterWinsQuestion: QuestionGenerator<MrecParams> = {
       choices: [
         {
           text: `${winner} replaces ${loser}, and neither client gets an error`,
-          right: true,
-          why: 'The last writer wins: each item keeps the version with the later timestamp. The other write is lost even though it was acknowledged.',
+          isCorrect: true,
+          explanation:
+            'The last writer wins: each item keeps the version with the later timestamp. The other write is lost even though it was acknowledged.',
         },
         {
           text: `${overwrite.node} keeps ${loser}, and neither client gets an error`,
-          right: false,
-          why: 'That would be first writer wins. Global tables use last writer wins, based on timestamps.',
+          isCorrect: false,
+          explanation:
+            'That would be first writer wins. Global tables use last writer wins, based on timestamps.',
         },
         {
           text: 'Both are kept as siblings for the application to merge',
-          right: false,
-          why: 'The 2007 Dynamo paper works that way, but a global table keeps only one version of each item.',
+          isCorrect: false,
+          explanation:
+            'The 2007 Dynamo paper works that way, but a global table keeps only one version of each item.',
         },
         {
           text: 'The second write fails with ReplicatedWriteConflictException',
-          right: false,
-          why: 'The write has already been acknowledged. That exception occurs only with multi-Region strong consistency.',
+          isCorrect: false,
+          explanation:
+            'The write has already been acknowledged. That exception occurs only with multi-Region strong consistency.',
         },
       ],
       explanation:

@@ -22,7 +22,7 @@ import { mrecRoles } from './roles.ts';
  * later.
  */
 export const mrecGlobalTableScenario = defineVariant({
-  when: { view: 'copies', copies: 'regions', globalMode: 'mrec' },
+  selectedBy: { view: 'copies', copies: 'regions', globalMode: 'mrec' },
   params: mrecParams,
   validateParams: validateDynamoDbAppParams,
   presets: {
@@ -83,7 +83,7 @@ export const mrecGlobalTableScenario = defineVariant({
       Ship: { style: 'data', legend: 'replication' },
       Got: { style: 'reply', legend: 'response', noun: 'acknowledgment' },
     },
-    tracks: [
+    charts: [
       {
         title: 'replication lag',
         unit: 'ms',
@@ -91,7 +91,7 @@ export const mrecGlobalTableScenario = defineVariant({
           name: `${region} not shipped`,
           legend: `${region}`,
           tone: (['strong', 'secondary', 'warning'] as const)[i] ?? 'quiet',
-          as: 'line' as const,
+          chartType: 'line' as const,
         })),
       },
     ],

@@ -56,16 +56,16 @@ export function createMrscRegionProtocol(
       const state: MrscRegionState = {
         registers: slots,
         rounds: [],
-        seen: {},
+        latestAttempts: {},
         isIsolated: false,
       };
       return [state, showRegionStatus(state)];
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = withAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const withRequestSeen: MrscRegionState = { ...state, seen };
+        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const withRequestSeen: MrscRegionState = { ...state, latestAttempts };
         const { accepted } = getPaxosRegister(state, message.key);
         if (message.f === 'put')
           return startPreparePhase(withRequestSeen, from, message, false, 0, rules, ctx);
@@ -227,7 +227,7 @@ export function createMrscRegionProtocol(
             ];
         return [released, ...notes, sendDynamoDbRejection(round.from, round.request, reason)];
       },
-      again(state, ctx, data) {
+      retry(state, ctx, data) {
         const [request, from, tries] = data as [DynamoDbRequest, string, number];
         if (request.f === 'get' && tries < 3) return startQuorumRead(state, from, request, tries, ctx);
         return startPreparePhase(state, from, request, true, tries, rules, ctx);

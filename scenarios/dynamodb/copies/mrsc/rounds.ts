@@ -222,7 +222,7 @@ export function handlePreemptedRound(
 }
 
 export const schedulePaxosRoundRetry = (round: MrscPaxosRound, ctx: MrscContext): MrscEffects => [
-  scheduleUncancelableTimer('again', ctx.sampleUs(ctx.params.regionDelay), [
+  scheduleUncancelableTimer('retry', ctx.sampleUs(ctx.params.regionDelay), [
     round.request,
     round.from,
     round.tries + 1,

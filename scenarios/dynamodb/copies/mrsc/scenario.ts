@@ -19,7 +19,7 @@ import { CORRECT_MRSC_RULES } from './state.ts';
 
 /** Shows a global table with multi-Region strong consistency: Regions agree before they respond. */
 export const mrscGlobalTableScenario = defineVariant({
-  when: { view: 'copies', copies: 'regions', globalMode: 'mrsc' },
+  selectedBy: { view: 'copies', copies: 'regions', globalMode: 'mrsc' },
   params: globalTableParams,
   validateParams(params) {
     if (params.clientTimeout < 4 * params.regionDelay.mean)

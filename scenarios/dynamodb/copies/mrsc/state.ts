@@ -88,7 +88,7 @@ const EMPTY_REGISTER: PaxosRegister = { promised: ZERO_BALLOT, accepted: NO_VALU
 export interface MrscRegionState {
   readonly registers: Readonly<Record<string, PaxosRegister>>;
   readonly rounds: readonly MrscPaxosRound[];
-  readonly seen: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptBySender;
   readonly isIsolated: boolean;
 }
 
@@ -132,7 +132,7 @@ export interface MrscRules {
 }
 export const CORRECT_MRSC_RULES: MrscRules = { writeQuorum: 2, readsFromQuorum: true, honorsPromises: true };
 
-export type MrscTimer = 'timeout' | 'again';
+export type MrscTimer = 'timeout' | 'retry';
 export type MrscHandlerResult = HandlerResult<MrscRegionState, MrscMessage, MrscTimer>;
 export type MrscEffects = ProtocolEffect<MrscMessage, MrscTimer>[];
 export type MrscContext = NodeContext<GlobalTableParams>;

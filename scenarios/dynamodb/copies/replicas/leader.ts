@@ -107,7 +107,7 @@ export function becomeDynamoDbPartitionLeader(
   return [
     leaderState,
     showReplicaStatus(leaderState),
-    cancelTimer('silence'),
+    cancelTimer('electionTimeout'),
     logEvent(
       waitUs > 0
         ? `is elected for term ${state.disk.term} and waits ${Math.ceil(waitUs / US_PER_MS)} ms for the old lease to expire`
@@ -116,6 +116,6 @@ export function becomeDynamoDbPartitionLeader(
     ),
     ...sendUnreplicatedLogEntries(leaderState, ctx.peers, ctx),
     setTimer('heartbeat', ctx.params.heartbeat * US_PER_MS),
-    setTimer('begin', waitUs),
+    setTimer('startServing', waitUs),
   ];
 }

@@ -45,7 +45,7 @@ export function createPartitionReplicaProtocol(
   'Replicate' | 'Stored' | 'Elect' | 'Elected' | 'Request'
 > {
   const resetElectionTimer = (ctx: PartitionReplicaContext) =>
-    setTimer('silence', ctx.sampleUs(ctx.params.detect));
+    setTimer('electionTimeout', ctx.sampleUs(ctx.params.detect));
 
   const stepDown = (
     state: PartitionReplicaState,
@@ -70,7 +70,7 @@ export function createPartitionReplicaProtocol(
       next,
       showReplicaStatus(next),
       cancelTimer('heartbeat'),
-      cancelTimer('begin'),
+      cancelTimer('startServing'),
       ...notes,
       resetElectionTimer(ctx),
     ];
@@ -92,7 +92,7 @@ export function createPartitionReplicaProtocol(
         matchIndex: {},
         lastAckedSendTime: {},
         pendingWrites: {},
-        seen: {},
+        latestAttempts: {},
       };
       if (ctx.uptimeUs > 0 || ctx.nodeId !== first)
         return [state, showReplicaStatus(state), resetElectionTimer(ctx)];
@@ -219,9 +219,9 @@ export function createPartitionReplicaProtocol(
         return Object.keys(next.votes).length >= 2 ? becomeDynamoDbPartitionLeader(next, rules, ctx) : [next];
       },
       Request(state, message, from, ctx) {
-        const seen = withAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const withRequestSeen: PartitionReplicaState = { ...state, seen };
+        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const withRequestSeen: PartitionReplicaState = { ...state, latestAttempts };
         const committedValue = getCommittedValue(state.disk.log, state.commit, message.key);
         if (message.f === 'read')
           return [withRequestSeen, sendDynamoDbResponse(from, message, committedValue)];
@@ -280,7 +280,7 @@ export function createPartitionReplicaProtocol(
               setTimer('heartbeat', ctx.params.heartbeat * US_PER_MS),
             ]
           : [state],
-      silence(state, ctx) {
+      electionTimeout(state, ctx) {
         if (state.role === 'leader') return [state];
         const term = state.disk.term + 1;
         const disk = { ...state.disk, term, votedFor: ctx.nodeId };
@@ -305,7 +305,7 @@ export function createPartitionReplicaProtocol(
           resetElectionTimer(ctx),
         ];
       },
-      begin(state, ctx) {
+      startServing(state, ctx) {
         if (state.role !== 'leader' || state.isServing) return [state];
         const [next, ...effects] = commitAndAcknowledgeWrites(
           appendLogEntry(state, createNoOpEntry(state.disk.term)),

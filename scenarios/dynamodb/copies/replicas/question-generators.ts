@@ -33,23 +33,26 @@ const readConsistencyQuestion: QuestionGenerator<ReplicationGroupParams> = {
       choices: [
         {
           text: `${staleValue}; a strong read returns ${latestValue}`,
-          right: true,
-          why: 'Any replica can serve an eventually consistent read from its local state. A strongly consistent read goes to the leader.',
+          isCorrect: true,
+          explanation:
+            'Any replica can serve an eventually consistent read from its local state. A strongly consistent read goes to the leader.',
         },
         {
           text: `${latestValue}; a strong read returns ${latestValue}`,
-          right: false,
-          why: 'A write is acknowledged once two of the three replicas have logged it. They may not all have applied it yet.',
+          isCorrect: false,
+          explanation:
+            'A write is acknowledged once two of the three replicas have logged it. They may not all have applied it yet.',
         },
         {
           text: `${staleValue}; a strong read returns ${staleValue}`,
-          right: false,
-          why: 'Only the leader serves strongly consistent reads, and it has every acknowledged write.',
+          isCorrect: false,
+          explanation:
+            'Only the leader serves strongly consistent reads, and it has every acknowledged write.',
         },
         {
           text: `${latestValue}; a strong read waits for all three replicas`,
-          right: false,
-          why: 'Neither writes nor strongly consistent reads wait for the third replica.',
+          isCorrect: false,
+          explanation: 'Neither writes nor strongly consistent reads wait for the third replica.',
         },
       ],
       explanation: `The replica finds out about the commit in the leader’s next message, and it returns ${staleValue} until then. A strongly consistent read costs twice as much and requires an available leader.`,
@@ -76,23 +79,24 @@ const leaseFailoverQuestion: QuestionGenerator<ReplicationGroupParams> = {
       choices: [
         {
           text: `At ${formatUsAsMs(failover.to)}, when az1’s lease expires`,
-          right: true,
-          why: `az1 can serve strongly consistent reads until its lease expires, so ${failover.node} waited ${failover.leaseWaitMs} ms.`,
+          isCorrect: true,
+          explanation: `az1 can serve strongly consistent reads until its lease expires, so ${failover.node} waited ${failover.leaseWaitMs} ms.`,
         },
         {
           text: `At ${formatUsAsMs(elected.at)}, when it has a quorum`,
-          right: false,
-          why: 'az1 would still hold its lease, so it could serve a strongly consistent read that misses the new write.',
+          isCorrect: false,
+          explanation:
+            'az1 would still hold its lease, so it could serve a strongly consistent read that misses the new write.',
         },
         {
           text: `At ${formatUsAsMs(heal.at)}, when the partition heals and az1 steps down`,
-          right: false,
-          why: 'A lease expires on its own, so the new leader does not need to hear from az1.',
+          isCorrect: false,
+          explanation: 'A lease expires on its own, so the new leader does not need to hear from az1.',
         },
         {
           text: 'Only after an operator confirms that az1 is fenced off',
-          right: false,
-          why: 'Waiting for the lease to expire is enough, whether or not az1 is still running.',
+          isCorrect: false,
+          explanation: 'Waiting for the lease to expire is enough, whether or not az1 is still running.',
         },
       ],
       explanation:

@@ -20,7 +20,7 @@ const selectReplicas = (isLeader: boolean) => (world: LiveSimulationState<Replic
 
 /** Shows the three replicas of one partition and what reads from them can return. */
 export const replicationGroupScenario = defineVariant({
-  when: { view: 'copies', copies: 'partition' },
+  selectedBy: { view: 'copies', copies: 'partition' },
   params: replicationGroupParams,
   validateParams(params) {
     if (params.heartbeat >= params.lease)

@@ -84,7 +84,7 @@ export interface PartitionReplicaState {
   readonly pendingWrites: Readonly<
     Record<number, { readonly from: string; readonly request: DynamoDbRequest }>
   >;
-  readonly seen: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptBySender;
 }
 
 /** The rules that a correct replica follows. Each mutant changes one of them. */
@@ -102,7 +102,7 @@ export const CORRECT_REPLICATION_GROUP_RULES: ReplicationGroupRules = {
   waitsForLease: true,
 };
 
-export type PartitionReplicaTimer = 'heartbeat' | 'silence' | 'begin';
+export type PartitionReplicaTimer = 'heartbeat' | 'electionTimeout' | 'startServing';
 export type PartitionReplicaHandlerResult = HandlerResult<
   PartitionReplicaState,
   ReplicationGroupMessage,

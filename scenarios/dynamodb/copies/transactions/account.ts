@@ -38,7 +38,7 @@ export interface AccountItemState {
    * Maps each finished transaction to the amount by which it changed the balance, or to 0 if it was canceled.
    */
   readonly outcomes: Readonly<Record<string, number>>;
-  readonly seen: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptBySender;
 }
 
 interface PreparedTransaction {
@@ -55,7 +55,7 @@ export interface AccountItemRules {
 }
 export const CORRECT_ACCOUNT_RULES: AccountItemRules = { rejectsConflicts: true };
 
-type Disk = Omit<AccountItemState, 'seen'>;
+type Disk = Omit<AccountItemState, 'latestAttempts'>;
 type AccountStep = HandlerResult<AccountItemState, DynamoDbTransactionMessage, never>;
 
 export function createAccountItemProtocol(
@@ -69,7 +69,7 @@ export function createAccountItemProtocol(
 > {
   const showBalance = (state: AccountItemState) =>
     setStateLabel(state.pending.length > 0 ? 'prepared' : 'item', `${state.balance}`);
-  const toDisk = ({ seen: _seen, ...stored }: AccountItemState): Disk => stored;
+  const toDisk = ({ latestAttempts: _latestAttempts, ...stored }: AccountItemState): Disk => stored;
   const finishTransaction = (
     state: AccountItemState,
     tx: string,
@@ -107,7 +107,7 @@ export function createAccountItemProtocol(
         pending: [],
         outcomes: {},
       };
-      const state: AccountItemState = { ...stored, seen: {} };
+      const state: AccountItemState = { ...stored, latestAttempts: {} };
       return [state, showBalance(state)];
     },
     onMessage: {
@@ -173,9 +173,9 @@ export function createAccountItemProtocol(
       ],
       // Outside a transaction, GetItem is always served. This model rejects every other request.
       Request(state, message, from) {
-        const seen = withAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const withRequestSeen = { ...state, seen };
+        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const withRequestSeen = { ...state, latestAttempts };
         const reply: ProtocolEffect<DynamoDbTransactionMessage, never> = sendDynamoDbResponse(
           from,
           message,

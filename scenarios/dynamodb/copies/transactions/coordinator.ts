@@ -38,7 +38,7 @@ export interface TransactionCoordinatorState {
   readonly reads: Readonly<Record<string, ReadTransaction>>;
   /** The application that is waiting for each transaction. This is lost in a crash. */
   readonly waiting: Readonly<Record<string, { readonly from: string; readonly request: DynamoDbRequest }>>;
-  readonly seen: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptBySender;
 }
 
 /** The durable record of one transaction, written before any of its messages are sent. */
@@ -48,8 +48,8 @@ interface TransactionLedgerEntry {
   readonly deltas: Readonly<Record<string, number>>;
   readonly decision: 'open' | 'commit' | 'cancel';
   readonly cancelReason: DynamoDbRejectionReason;
-  readonly prepared: readonly string[];
-  readonly ended: readonly string[];
+  readonly preparedItems: readonly string[];
+  readonly finishedItems: readonly string[];
   readonly tries: number;
 }
 
@@ -81,8 +81,8 @@ export const CORRECT_COORDINATOR_RULES: TransactionCoordinatorRules = {
 };
 
 type Disk = Pick<TransactionCoordinatorState, 'ledger' | 'lastTimestampUs'>;
-type CoordinatorStep = HandlerResult<TransactionCoordinatorState, DynamoDbTransactionMessage, 'again'>;
-type Effects = ProtocolEffect<DynamoDbTransactionMessage, 'again'>[];
+type CoordinatorStep = HandlerResult<TransactionCoordinatorState, DynamoDbTransactionMessage, 'retransmit'>;
+type Effects = ProtocolEffect<DynamoDbTransactionMessage, 'retransmit'>[];
 type Context = NodeContext<DynamoDbTransactionParams>;
 
 const RESEND_INTERVAL_MS = 12;
@@ -94,7 +94,7 @@ export function createTransactionCoordinatorProtocol(
 ): Protocol<
   TransactionCoordinatorState,
   DynamoDbTransactionMessage,
-  'again',
+  'retransmit',
   DynamoDbTransactionParams,
   'Request' | 'Prepared' | 'Refused' | 'Ended' | 'Looked'
 > {
@@ -103,10 +103,10 @@ export function createTransactionCoordinatorProtocol(
     lastTimestampUs,
   });
   const scheduleResend = (tx: string) =>
-    scheduleUncancelableTimer<'again'>('again', RESEND_INTERVAL_MS * US_PER_MS, tx);
+    scheduleUncancelableTimer<'retransmit'>('retransmit', RESEND_INTERVAL_MS * US_PER_MS, tx);
   const showTransactions = (state: TransactionCoordinatorState) => {
     const unfinished = Object.entries(state.ledger).filter(
-      ([, entry]) => entry.ended.length < Object.keys(entry.deltas).length,
+      ([, entry]) => entry.finishedItems.length < Object.keys(entry.deltas).length,
     );
     const open = unfinished.filter(([, entry]) => entry.decision !== 'cancel');
     return setStateLabel(open.length > 0 ? 'coordinates' : 'idle', open.map(([tx]) => tx).join(' '));
@@ -124,7 +124,7 @@ export function createTransactionCoordinatorProtocol(
   const sendOutstandingMessages = (tx: string, entry: TransactionLedgerEntry): Effects =>
     Object.entries(entry.deltas).flatMap(([to, delta]): Effects => {
       if (entry.decision === 'open')
-        return entry.prepared.includes(to)
+        return entry.preparedItems.includes(to)
           ? []
           : [
               send(
@@ -139,7 +139,7 @@ export function createTransactionCoordinatorProtocol(
                 tx,
               ),
             ];
-      if (entry.ended.includes(to)) return [];
+      if (entry.finishedItems.includes(to)) return [];
       return entry.decision === 'commit'
         ? [send(to, { type: 'Commit', tx } as const, tx)]
         : [send(to, { type: 'Cancel', tx } as const, tx)];
@@ -190,7 +190,7 @@ export function createTransactionCoordinatorProtocol(
     const entry = state.ledger[tx];
     if (entry) {
       const withRequest = { ...state, waiting };
-      const isDone = entry.ended.length === Object.keys(entry.deltas).length;
+      const isDone = entry.finishedItems.length === Object.keys(entry.deltas).length;
       if (entry.decision === 'cancel')
         return [withRequest, sendDynamoDbRejection(from, message, entry.cancelReason)];
       if (!isDone) return [withRequest];
@@ -207,8 +207,8 @@ export function createTransactionCoordinatorProtocol(
       deltas: getTransferBalanceChanges(message.key, message.value),
       decision: 'open',
       cancelReason: 'conflict',
-      prepared: [],
-      ended: [],
+      preparedItems: [],
+      finishedItems: [],
       tries: 0,
     };
     const next = withLedgerEntry({ ...state, waiting, lastTimestampUs: last }, tx, opened);
@@ -250,7 +250,7 @@ export function createTransactionCoordinatorProtocol(
         ...stored,
         reads: {},
         waiting: {},
-        seen: {},
+        latestAttempts: {},
       };
       // Transactions that were undecided at the crash are canceled. This is safe because nobody was told that
       // they committed.
@@ -261,26 +261,26 @@ export function createTransactionCoordinatorProtocol(
           const [after, ...more] = decide(next, tx, 'cancel', 'unavailable');
           next = after;
           effects.push(...more);
-        } else if (entry.ended.length < Object.keys(entry.deltas).length)
+        } else if (entry.finishedItems.length < Object.keys(entry.deltas).length)
           effects.push(...sendOutstandingMessages(tx, entry), scheduleResend(tx));
       }
       return [next, showTransactions(next), ...effects];
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const seen = withAttemptIfNew(state.seen, from, message);
-        if (!seen) return [state];
-        const withRequest = { ...state, seen };
+        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        if (!latestAttempts) return [state];
+        const withRequest = { ...state, latestAttempts };
         return message.f === 'transfer'
           ? startWriteTransaction(withRequest, message, from, ctx)
           : startReadTransaction(withRequest, message, from, ctx);
       },
       Prepared(state, message, from) {
         const entry = state.ledger[message.tx];
-        if (entry?.decision !== 'open' || entry.prepared.includes(from)) return [state];
-        const prepared = [...entry.prepared, from];
-        const next = withLedgerEntry(state, message.tx, { ...entry, prepared });
-        return prepared.length === Object.keys(entry.deltas).length
+        if (entry?.decision !== 'open' || entry.preparedItems.includes(from)) return [state];
+        const preparedItems = [...entry.preparedItems, from];
+        const next = withLedgerEntry(state, message.tx, { ...entry, preparedItems });
+        return preparedItems.length === Object.keys(entry.deltas).length
           ? decide(next, message.tx, 'commit', 'conflict')
           : [next];
       },
@@ -291,10 +291,10 @@ export function createTransactionCoordinatorProtocol(
       },
       Ended(state, message, from) {
         const entry = state.ledger[message.tx];
-        if (!entry || entry.decision === 'open' || entry.ended.includes(from)) return [state];
-        const ended = [...entry.ended, from];
-        const next = withLedgerEntry(state, message.tx, { ...entry, ended });
-        if (ended.length < Object.keys(entry.deltas).length) return [next];
+        if (!entry || entry.decision === 'open' || entry.finishedItems.includes(from)) return [state];
+        const finishedItems = [...entry.finishedItems, from];
+        const next = withLedgerEntry(state, message.tx, { ...entry, finishedItems });
+        if (finishedItems.length < Object.keys(entry.deltas).length) return [next];
         const waiter = state.waiting[message.tx];
         const replies: Effects =
           entry.decision === 'commit' && waiter
@@ -346,9 +346,9 @@ export function createTransactionCoordinatorProtocol(
       },
     },
     onTimer: {
-      again(state, _ctx, tx) {
+      retransmit(state, _ctx, tx) {
         const entry = state.ledger[tx as string];
-        if (!entry || entry.ended.length === Object.keys(entry.deltas).length) return [state];
+        if (!entry || entry.finishedItems.length === Object.keys(entry.deltas).length) return [state];
         if (entry.decision === 'open' && entry.tries >= MAX_PREPARE_RESENDS)
           return decide(state, tx as string, 'cancel', 'unavailable');
         const next = withLedgerEntry(state, tx as string, { ...entry, tries: entry.tries + 1 });

@@ -20,23 +20,26 @@ const transactionConflictQuestion: QuestionGenerator<DynamoDbTransactionParams> 
       choices: [
         {
           text: 'It is canceled entirely, and the application must retry',
-          right: true,
-          why: 'It fails with a TransactionCanceledException whose reason is TransactionConflict. None of its items change.',
+          isCorrect: true,
+          explanation:
+            'It fails with a TransactionCanceledException whose reason is TransactionConflict. None of its items change.',
         },
         {
           text: `It blocks until the first transaction releases its lock on ${item}`,
-          right: false,
-          why: 'That would be pessimistic locking. DynamoDB rejects the transaction instead of making it wait, which rules out deadlocks.',
+          isCorrect: false,
+          explanation:
+            'That would be pessimistic locking. DynamoDB rejects the transaction instead of making it wait, which rules out deadlocks.',
         },
         {
           text: `It commits on its other item and leaves ${item} unchanged`,
-          right: false,
-          why: 'Transactions are atomic, so the other item discards its prepared write too.',
+          isCorrect: false,
+          explanation: 'Transactions are atomic, so the other item discards its prepared write too.',
         },
         {
           text: `It takes over ${item}, and the first transaction is canceled`,
-          right: false,
-          why: 'A prepared item stays prepared until its coordinator commits or cancels the transaction.',
+          isCorrect: false,
+          explanation:
+            'A prepared item stays prepared until its coordinator commits or cancels the transaction.',
         },
       ],
       explanation:

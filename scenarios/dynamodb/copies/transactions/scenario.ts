@@ -17,7 +17,7 @@ import { dynamoDbTransactionRoles } from './roles.ts';
 
 /** Shows transactions across three items, each in its own partition. */
 export const dynamoDbTransactionsScenario = defineVariant({
-  when: { view: 'copies', copies: 'transactions' },
+  selectedBy: { view: 'copies', copies: 'transactions' },
   params: dynamoDbTransactionParams,
   validateParams: validateDynamoDbAppParams,
   presets: {

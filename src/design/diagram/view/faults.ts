@@ -14,7 +14,7 @@ export function buildDesignFaultViews(
       from: Math.max(from, at * 1000),
       to: Math.min(to, (at + lasts) * 1000),
       labels: listFaultLabels(effect).map((label) => sanitizeLabel(label, 80)),
-      cuts: [],
+      partitionBoundaries: [],
     }))
     .filter((band) => band.from <= to && band.to >= from)
     .sort((a, b) => a.from - b.from || b.to - a.to);

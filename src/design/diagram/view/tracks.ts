@@ -78,10 +78,10 @@ function buildLatencyTrack(design: Design, metrics: DesignRunMetrics): MetricCha
     {
       legend: `p99${clientSuffix}`,
       tone: 'warning',
-      as: 'line',
+      chartType: 'line',
       points: toPoints(metrics, p99, factor, hasLatency),
     },
-    { legend: 'p50', tone: 'strong', as: 'line', points: toPoints(metrics, p50, factor, hasLatency) },
+    { legend: 'p50', tone: 'strong', chartType: 'line', points: toPoints(metrics, p50, factor, hasLatency) },
   ];
   const limits = targets
     .filter(({ of }) => of === undefined || of === client.name)
@@ -100,8 +100,8 @@ function buildRequestsTrack(metrics: DesignRunMetrics): MetricChartView | undefi
   const sum = (of: 'sent' | 'answered') =>
     sampleTimesMs.map((_, i) => sumBy(clients, (client) => client.series[of][i] ?? 0) / length);
   return createTrack('Throughput', 'requests per second', [
-    { legend: 'sent', tone: 'quiet', as: 'area', points: toPoints(metrics, sum('sent')) },
-    { legend: 'succeeded', tone: 'good', as: 'line', points: toPoints(metrics, sum('answered')) },
+    { legend: 'sent', tone: 'quiet', chartType: 'area', points: toPoints(metrics, sum('sent')) },
+    { legend: 'succeeded', tone: 'good', chartType: 'line', points: toPoints(metrics, sum('answered')) },
   ]);
 }
 
@@ -127,7 +127,7 @@ function buildBacklogTrack(
     const series: TimeSeriesView = {
       legend: sanitizeLabel(queue.name, 40),
       tone: 'accent',
-      as: 'area',
+      chartType: 'area',
       points: toPoints(metrics, queue.series.age, factor),
     };
     return createTrack(
@@ -145,7 +145,7 @@ function buildBacklogTrack(
     {
       legend: sanitizeLabel(congested.name, 40),
       tone: 'accent',
-      as: 'area',
+      chartType: 'area',
       points: toPoints(metrics, congested.series.waiting),
     },
   ]);
@@ -171,7 +171,7 @@ function buildCostTrack(
   return createTrack(
     'Projected monthly cost',
     '$',
-    [{ legend: 'estimate', tone: 'strong', as: 'line', points: toPoints(metrics, costs) }],
+    [{ legend: 'estimate', tone: 'strong', chartType: 'line', points: toPoints(metrics, costs) }],
     target ? [{ legend: 'limit', value: target.dollars }] : [],
   );
 }

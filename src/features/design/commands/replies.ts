@@ -175,7 +175,9 @@ export async function replyWithCostEstimate(
   { workers }: DesignContext,
 ): Promise<Reply> {
   const { title, cost } = (await workers.run(designJob, { do: 'run', runConfig, fixes: false })).reports[0];
-  const sources = new Set(cost.lines.map(({ source, url, on }) => `[${source}](${url}), ${on}`));
+  const sources = new Set(
+    cost.lines.map(({ source, url, accessedOn }) => `[${source}](${url}), ${accessedOn}`),
+  );
   return privateReply(
     heading(
       `${truncateAtWord(title, MAX_DESIGN_TITLE_LENGTH)}: about ${formatDollars(cost.dollars)} per month`,

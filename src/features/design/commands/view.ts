@@ -108,11 +108,11 @@ export function buildTargetAndCostBlocks({ targets: results, cost }: DesignRepor
   const lines = results.map(formatTargetResult);
   // Each tier of a price has its own line, so the tiers are added up.
   const [mostExpensive] = cost.lines
-    .map(({ component, what }) => ({
+    .map(({ component, description }) => ({
       component,
-      what,
+      what: description,
       dollars: sumBy(
-        cost.lines.filter((line) => line.component === component && line.what === what),
+        cost.lines.filter((line) => line.component === component && line.description === description),
         (line) => line.dollars,
       ),
     }))

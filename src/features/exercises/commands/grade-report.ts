@@ -46,7 +46,7 @@ function describeProblem(
     detail: detail.length > MAX_DETAIL_LENGTH ? `${detail.slice(0, MAX_DETAIL_LENGTH)}…` : detail,
     notes: [
       ...(failure?.diagnosis ? [formatDiagnosis(failure.diagnosis, formatStage)] : []),
-      ...(failure?.repeats === false ? [NONDETERMINISM_MESSAGE] : []),
+      ...(failure?.isDeterministic === false ? [NONDETERMINISM_MESSAGE] : []),
     ],
     faults: failure?.faults ?? [],
     line,

@@ -240,7 +240,7 @@ function renderViolation(
   { id, title, stages }: CodingExercise,
   failure: Omit<GradingPropertyViolation, 'seed'>,
 ): MessageBlock[] {
-  const { property, detail, picture: bytes, summary, faults = [], repeats, diagnosis } = failure;
+  const { property, detail, picture: bytes, summary, faults = [], isDeterministic, diagnosis } = failure;
   const blocks = [
     heading(`${title}: the check “${property}” failed`),
     text(sanitizeSubmissionText(detail, 400)),
@@ -266,7 +266,7 @@ function renderViolation(
         [`Faults that trigger the failure${omittedText}:`, ...faults.slice(-MAX_LISTED_FAULTS)].join('\n- '),
       ),
     );
-  return repeats === false ? [...blocks, text(NONDETERMINISM_MESSAGE)] : blocks;
+  return isDeterministic === false ? [...blocks, text(NONDETERMINISM_MESSAGE)] : blocks;
 }
 
 function renderStages(exercise: CodingExercise, grade: SubmissionGrade): MessageBlock {

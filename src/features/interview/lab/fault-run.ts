@@ -137,13 +137,13 @@ async function simulateProtocol(
   const [scenario = '', generator = ''] = getElementOrThrow(protocols, id % protocols.length).split('/');
   for (let seed = id; seed < id + MAX_SEED_ATTEMPTS; seed++) {
     const generated = await context.workers.run(questionGenerationJob, { scenario, generator, seed });
-    const solution = generated?.choices.find(({ right }) => right)?.text;
+    const solution = generated?.choices.find(({ isCorrect }) => isCorrect)?.text;
     if (!generated?.moment || solution === undefined) continue;
     const { prompt, choices, explanation } = generated;
     if (stopAtFault) {
-      const options = choices.map(({ text: option, right, why }) => ({
+      const options = choices.map(({ text: option, isCorrect, explanation: why }) => ({
         text: option,
-        isCorrect: right,
+        isCorrect,
         why,
       }));
       return {

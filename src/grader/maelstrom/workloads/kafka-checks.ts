@@ -28,7 +28,7 @@ export interface KafkaLogHistory {
   readonly sends: { call: WorkloadCall; msg: number; offset: number | undefined }[];
   readonly polls: { call: WorkloadCall; from: number; entries: ObservedEntry[]; isFinal: boolean }[];
   readonly commits: { call: WorkloadCall; offset: number }[];
-  readonly lists: { call: WorkloadCall; offset: number | undefined; isFinal: boolean }[];
+  readonly offsetListings: { call: WorkloadCall; offset: number | undefined; isFinal: boolean }[];
 }
 
 export function createKafkaLogChecks(
@@ -165,13 +165,13 @@ function findLostWrite(log: KafkaLogHistory): WorkloadViolation | undefined {
   );
 }
 
-function findBadCommittedOffset({ commits, lists }: KafkaLogHistory): WorkloadViolation | undefined {
+function findBadCommittedOffset({ commits, offsetListings }: KafkaLogHistory): WorkloadViolation | undefined {
   const lastAcknowledged = commits.findLast(({ call }) => call.reply);
   // A commit that was never answered may take effect after a later one.
   const floor =
     lastAcknowledged &&
     commits.find((commit) => commit === lastAcknowledged || commit.call.outcome === 'unknown');
-  return findFirstWorkloadViolation(lists, ({ call, offset, isFinal }) => {
+  return findFirstWorkloadViolation(offsetListings, ({ call, offset, isFinal }) => {
     const listed = `${call.node} listed ${offset === undefined ? 'no offset' : `offset ${offset}`}`;
     const ceiling = commits.findLast((commit) => commit.call.invoke < call.return)?.offset;
     // The protocol allows a committed offset to mean either the last message processed or the next one to

@@ -67,7 +67,8 @@ class KafkaSession implements WorkloadSession {
   /** Keys consist of digits, because Maelstrom sends no others and programs parse them as numbers. */
   #pickLog(client: WorkloadClient): KafkaLogHistory {
     const key = String(this.#keys.pickKey(client.random));
-    if (!this.#logs.has(key)) this.#logs.set(key, { key, sends: [], polls: [], commits: [], lists: [] });
+    if (!this.#logs.has(key))
+      this.#logs.set(key, { key, sends: [], polls: [], commits: [], offsetListings: [] });
     return getOrThrow(this.#logs, key);
   }
 
@@ -125,7 +126,7 @@ class KafkaSession implements WorkloadSession {
     const call = await client[mode]({ body, reply: listReplySchema, formatResult: ({ offsets }) => offsets });
     const isFinal = mode === 'sendWithRetries';
     if (call.reply)
-      for (const log of logs) log.lists.push({ call, offset: call.reply.offsets[log.key], isFinal });
+      for (const log of logs) log.offsetListings.push({ call, offset: call.reply.offsets[log.key], isFinal });
     else if (isFinal) this.#unanswered.push(call);
   }
 }

@@ -105,7 +105,7 @@ export function buildComparisonView(
       }),
       ...view,
       end: Math.min(to, run.durationUs),
-      tracks: view.tracks.slice(0, MAX_CHARTS_PER_RUN).map((track) => shareScale(track, otherView.tracks)),
+      charts: view.charts.slice(0, MAX_CHARTS_PER_RUN).map((track) => shareScale(track, otherView.charts)),
       // Logs take a lot of room, so they are shown only where they explain a failed check.
       ...(logs && run.verdicts.some(({ holds }) => !holds) && { logs }),
     };
@@ -209,7 +209,7 @@ const mergeLegends = (a: LegendView, b: LegendView): LegendView => ({
   states: [...a.states, ...b.states],
   outcomes: [...new Set([...a.outcomes, ...b.outcomes])],
   messages: [...a.messages, ...b.messages],
-  lost: a.lost || b.lost,
+  hasLostMessages: a.hasLostMessages || b.hasLostMessages,
 });
 
 /** This is two single diagrams minus their shared text. It is exceeded if the lanes would be unreadable. */
@@ -266,7 +266,7 @@ function layoutPanel(
   const lanesTop = annotationsTop + measureAnnotationsHeight(run, columns) + 6;
   const area = createRunPlotArea(run, builder, columns, lanesTop, laneHeight);
   const chartsTop = area.bottom + measureClientRowsHeight(run);
-  const chartsEnd = chartsTop + run.tracks.length * CHART_HEIGHT_PX;
+  const chartsEnd = chartsTop + run.charts.length * CHART_HEIGHT_PX;
   const axisTop = chartsEnd + measureAxisMarksHeight(run);
   const axisLabel = difference && createHighlightedAxisLabel(difference.at, difference.label, columns);
   layoutTimeAxis(builder, columns, run, [[lanesTop, axisTop]], axisTop, axisLabel);
@@ -274,10 +274,10 @@ function layoutPanel(
   layoutNodeLanes(area);
   layoutMessageArrows(area);
   layoutClientRows(area);
-  layoutMetricCharts(builder, columns, { to: run.end }, run.tracks, chartsTop, CHART_HEIGHT_PX);
+  layoutMetricCharts(builder, columns, { to: run.end }, run.charts, chartsTop, CHART_HEIGHT_PX);
   layoutMarks(area, chartsEnd);
   if (difference && axisLabel) {
-    layoutLabeledMoment(area, difference.at, axisLabel, axisTop, run.tracks.length > 0 ? chartsTop : axisTop);
+    layoutLabeledMoment(area, difference.at, axisLabel, axisTop, run.charts.length > 0 ? chartsTop : axisTop);
   }
   const logsTop = axisTop + AXIS_HEIGHT_PX;
   if (run.transcript) return layoutTranscript(builder, columns, run.transcript, logsTop);

@@ -25,7 +25,7 @@ export interface FaultIntervalView {
   /** The affected lanes. If omitted, all lanes are affected. */
   readonly lanes?: readonly number[];
   /** For a partition, the lanes that have a boundary directly above them. */
-  readonly cuts: readonly number[];
+  readonly partitionBoundaries: readonly number[];
 }
 
 interface ActiveFault {
@@ -46,7 +46,8 @@ export function buildFaultViews(frame: TimelineBuildContext): FaultIntervalView[
       to: at,
       labels: fault.labels.map((label) => sanitizeLabel(label, 80)),
       ...getAffectedLanes(fault.event, lanes),
-      cuts: fault.event.fault === 'partition' ? findPartitionBoundaries(fault.event.groups, lanes) : [],
+      partitionBoundaries:
+        fault.event.fault === 'partition' ? findPartitionBoundaries(fault.event.groups, lanes) : [],
     });
   };
   let previous: TraceEventOfKind<'fault'> | undefined;
@@ -215,7 +216,7 @@ interface Flag {
   readonly x2: number;
   readonly text: string;
   readonly textX: number;
-  readonly inside: boolean;
+  readonly isLabelInside: boolean;
   readonly paint: ColorRole;
   readonly row: number;
   readonly fault?: FaultIntervalView;
@@ -290,7 +291,7 @@ export function layoutTimelineAnnotations(
       ...emphasis,
       radius: 3,
     });
-    const paint = flag.inside && affectsAllLanes ? 'on bad' : 'fault text';
+    const paint = flag.isLabelInside && affectsAllLanes ? 'on bad' : 'fault text';
     builder.addText(flag.text, flag.textX, y + FLAG_HEIGHT_PX / 2, { paint, weight: 600, size });
     if (fault.lanes !== undefined && fault.from === fault.to) {
       const half = area.laneHeight / 2;
@@ -351,7 +352,7 @@ function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: num
       x2,
       text,
       textX,
-      inside: inside !== undefined,
+      isLabelInside: inside !== undefined,
       paint: 'fault',
       fault,
     } as const;
@@ -363,7 +364,7 @@ function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: num
     const width = measureTextWidth(text, size, 600);
     const textX = x1 + 8 + width <= columns.right ? x1 + 8 : x1 - 8 - width;
     const paint = violation.isGuaranteed ? 'lost' : 'warning';
-    const flag = { kind: 'violation', x1, x2: x1, text, textX, inside: false, paint } as const;
+    const flag = { kind: 'violation', x1, x2: x1, text, textX, isLabelInside: false, paint } as const;
     addFlag(flag, Math.min(x1, textX), Math.max(x1, textX + width));
   }
   return flags;

@@ -74,7 +74,7 @@ export function findAnomaly(run: SimulationRun): Anomaly | undefined {
   return {
     explanation: capitalizeSentence(verdict.detail),
     ops,
-    ...(reads.length > 0 && { blamedOps: reads }),
+    ...(reads.length > 0 && { counterexampleOps: reads }),
     ...(at !== undefined && { at }),
   };
 }

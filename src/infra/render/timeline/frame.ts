@@ -9,7 +9,7 @@ export interface Anomaly {
   /** The numbers of the operations involved. */
   readonly ops: readonly number[];
   /** The operations to draw as anomalous, if the others only provide context. */
-  readonly blamedOps?: readonly number[];
+  readonly counterexampleOps?: readonly number[];
   /** The time in microseconds, unless only the complete history reveals the anomaly. */
   readonly at?: number;
 }
@@ -23,7 +23,7 @@ export interface TimelineOptions {
   /** The index of a trace event to highlight with a playhead. */
   readonly step?: number;
   /** Highlights the step without dimming the events after it. */
-  readonly pointed?: boolean;
+  readonly keepsLaterEventsVisible?: boolean;
   /** Replaces the default subtitle, for cases in which that would give away a quiz answer. */
   readonly caption?: string;
   /**
@@ -74,8 +74,8 @@ export interface LegendView {
     readonly isLabeled: boolean;
   }[];
   readonly outcomes: readonly OperationStyle[];
-  readonly messages: readonly { readonly label: string; readonly ink: MessageStyle }[];
-  readonly lost: boolean;
+  readonly messages: readonly { readonly label: string; readonly style: MessageStyle }[];
+  readonly hasLostMessages: boolean;
 }
 
 /** A measured period, which may extend beyond the window. */

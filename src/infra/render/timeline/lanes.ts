@@ -190,7 +190,7 @@ export function layoutNodeLanes(
     });
   });
   for (const fault of view.faults) {
-    const path = fault.cuts
+    const path = fault.partitionBoundaries
       .map((lane) =>
         formatLinePath(
           area.x(fault.from),

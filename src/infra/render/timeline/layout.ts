@@ -49,7 +49,7 @@ export function layoutTimeline(view: TimelineView, inProgressTitle?: DiagramTitl
     AXIS_HEIGHT_PX +
     legend +
     evidence +
-    view.tracks.length * METRIC_CHART_HEIGHT_RANGE_PX.min;
+    view.charts.length * METRIC_CHART_HEIGHT_RANGE_PX.min;
   const lanes = view.lanes.length;
   const preferredLaneHeight = getPreferredLaneHeightPx(view);
   const maxLaneHeight = Math.max(
@@ -62,16 +62,16 @@ export function layoutTimeline(view: TimelineView, inProgressTitle?: DiagramTitl
       : Math.min(maxLaneHeight, Math.max(preferredLaneHeight, (TARGET_HEIGHT_PX - fixedHeight) / lanes));
   const spareHeight = TARGET_HEIGHT_PX - fixedHeight - lanes * laneHeight;
   const trackHeight =
-    view.tracks.length === 0
+    view.charts.length === 0
       ? 0
       : Math.min(
           METRIC_CHART_HEIGHT_RANGE_PX.max,
-          METRIC_CHART_HEIGHT_RANGE_PX.min + Math.max(0, spareHeight) / view.tracks.length,
+          METRIC_CHART_HEIGHT_RANGE_PX.min + Math.max(0, spareHeight) / view.charts.length,
         );
 
   const area = createRunPlotArea(view, builder, columns, top, laneHeight);
   const operationsEnd = area.bottom + operations;
-  const chartsEnd = operationsEnd + view.tracks.length * trackHeight;
+  const chartsEnd = operationsEnd + view.charts.length * trackHeight;
   const axisTop = chartsEnd + measureAxisMarksHeight(view);
   // A step or numbered marks already say where to look.
   const logsAt = view.step || view.marks || inProgressTitle ? undefined : view.logs?.at;
@@ -93,8 +93,8 @@ export function layoutTimeline(view: TimelineView, inProgressTitle?: DiagramTitl
   layoutNodeLanes(area);
   layoutMessageArrows(area, !inProgressTitle);
   layoutClientRows(area, !inProgressTitle);
-  if (view.tracks.length > 0)
-    layoutMetricCharts(builder, columns, view, view.tracks, operationsEnd, trackHeight);
+  if (view.charts.length > 0)
+    layoutMetricCharts(builder, columns, view, view.charts, operationsEnd, trackHeight);
   layoutMarks(area, chartsEnd);
   if (view.step !== undefined || view.until !== undefined) layoutPlayhead(area, axisTop);
   const logsTop = axisTop + AXIS_HEIGHT_PX;
@@ -107,11 +107,11 @@ export function layoutTimeline(view: TimelineView, inProgressTitle?: DiagramTitl
   return builder.build(Math.min(MAX_DIAGRAM_HEIGHT_PX, end), plot);
 }
 
-function getPreferredLaneHeightPx({ transcript, messages, lanes, tracks }: TimelineView): number {
+function getPreferredLaneHeightPx({ transcript, messages, lanes, charts }: TimelineView): number {
   if (transcript) return LANE_HEIGHT_PX.min;
   // Arrows need room to be followed, which a diagram with few lanes can spare.
   if (messages.length > 0 && lanes.length <= 3) return 70;
-  return lanes.length <= 6 && tracks.length === 0 ? 54 : 49;
+  return lanes.length <= 6 && charts.length === 0 ? 54 : 49;
 }
 
 const RIGHT_MARGIN_PX = 26;
@@ -128,7 +128,7 @@ export function createTimeScale(
     0,
     ...names.map((name) => measureTextWidth(truncateToWidth(name, 150, 24, 600), 24, 600)),
   );
-  const left = Math.max(runs.some((run) => run.tracks.length > 0) ? 88 : 74, Math.ceil(widest) + 42);
+  const left = Math.max(runs.some((run) => run.charts.length > 0) ? 88 : 74, Math.ceil(widest) + 42);
   const right = DIAGRAM_WIDTH_PX - RIGHT_MARGIN_PX;
   return { left, right, x: (us) => left + ((us - from) / (to - from)) * (right - left) };
 }
@@ -212,7 +212,7 @@ export function layoutTimeAxis(
     const width = measureTextWidth(text, size);
     const start = clamp(x(us) - width / 2, left, right - width);
     const isCovered =
-      axisLabel && Math.abs(start + width / 2 - axisLabel.middle) < (width + axisLabel.width) / 2 + 8;
+      axisLabel && Math.abs(start + width / 2 - axisLabel.centerX) < (width + axisLabel.width) / 2 + 8;
     if (start < nextFreeX || isCovered) continue;
     builder.addText(text, start, top + 16, { paint: 'muted', size });
     nextFreeX = start + width + 16;

@@ -21,16 +21,21 @@ export type LegendEntry = { readonly label: string } & (
  * that look alike share an entry. If there are still too many, the ones that the diagram labels anyway are
  * the first to go.
  */
-export function selectLegendEntries({ states, outcomes, messages, lost }: LegendView): LegendEntry[] {
+export function selectLegendEntries({
+  states,
+  outcomes,
+  messages,
+  hasLostMessages,
+}: LegendView): LegendEntry[] {
   const entries: LegendEntry[] = [
     ...[...groupLabels(states, ({ tone }) => tone)].map(
       ([style, labels]) => ({ kind: 'state', style, label: mergeLabels(labels) }) as const,
     ),
     ...outcomes.map((style) => ({ kind: 'operation', style, label: OPERATION_STYLES[style].label }) as const),
-    ...[...groupLabels(messages, ({ ink }) => ink)].map(
+    ...[...groupLabels(messages, ({ style: ink }) => ink)].map(
       ([style, labels]) => ({ kind: 'message', style, label: mergeLabels(labels) }) as const,
     ),
-    ...(lost ? [{ kind: 'message', style: 'lost', label: 'lost message' } as const] : []),
+    ...(hasLostMessages ? [{ kind: 'message', style: 'lost', label: 'lost message' } as const] : []),
   ];
   const getPriority = (entry: LegendEntry): number => {
     if (entry.kind === 'message') return entry.style === 'lost' ? 2 : isBackgroundStyle(entry.style) ? 3 : 0;

@@ -32,18 +32,18 @@ export function layoutReplicaLogs(
   { hasFailedCheck }: { readonly hasFailedCheck: boolean },
 ): void {
   const eras = [
-    ...new Set(view.logs.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells.map(({ era }) => era)))),
+    ...new Set(view.logs.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells.map(({ term }) => term)))),
   ];
-  view.logs.forEach(({ title, first, rows }, panel) => {
+  view.logs.forEach(({ title, firstIndex, rows }, panel) => {
     const x = (i: number) => left + (panel * (right - left)) / 2 + i * CELL_SIZE_PX.width;
     builder.addText(title, x(0), top + 16, { size: 22, weight: 600 });
     for (let i = 0; i < Math.max(...rows.map(({ cells }) => cells.length)); i++)
-      builder.addText(`#${first + i}`, x(i + 0.5) - 2, top + 45, {
+      builder.addText(`#${firstIndex + i}`, x(i + 0.5) - 2, top + 45, {
         paint: 'muted',
         size: 17,
         align: 'center',
       });
-    rows.forEach(({ node, cells, more }, row) => {
+    rows.forEach(({ node, cells, hiddenEntryCount }, row) => {
       const y = top + HEADER_HEIGHT_PX + (row + 0.5) * CELL_SIZE_PX.height;
       if (panel === 0)
         builder.addText(truncateToWidth(node, left - 30, 22), left - 16, y, {
@@ -52,27 +52,28 @@ export function layoutReplicaLogs(
           align: 'right',
         });
       for (const [i, cell] of cells.entries()) {
-        const box = layoutCell(builder, cell, eras.indexOf(cell.era) + 1, x(i), y);
-        if (cell.marked) (hasFailedCheck ? layoutAlertOutline : layoutOutline)(builder, box);
+        const box = layoutCell(builder, cell, eras.indexOf(cell.term) + 1, x(i), y);
+        if (cell.isHighlighted) (hasFailedCheck ? layoutAlertOutline : layoutOutline)(builder, box);
       }
-      if (more > 0) builder.addText(`+${more}`, x(cells.length) + 4, y, { paint: 'muted' });
+      if (hiddenEntryCount > 0)
+        builder.addText(`+${hiddenEntryCount}`, x(cells.length) + 4, y, { paint: 'muted' });
     });
   });
   const explanationTop = top + measureReplicaLogsHeight(view) - measureExplanationHeight(view.text);
   const hasMarkedCell = view.logs.some(({ rows }) =>
-    rows.some(({ cells }) => cells.some(({ marked }) => marked)),
+    rows.some(({ cells }) => cells.some(({ isHighlighted }) => isHighlighted)),
   );
   layoutExplanation(builder, { left }, view.text, explanationTop, hasMarkedCell && hasFailedCheck);
 }
 
 function layoutCell(
   builder: DiagramBuilder,
-  { text, era }: ReplicaLogCell,
+  { text, term }: ReplicaLogCell,
   colorIndex: number,
   x: number,
   y: number,
 ): PixelRect {
-  const fill = era === undefined ? 'quiet' : getElementOrThrow(ERA_COLORS, colorIndex % ERA_COLORS.length);
+  const fill = term === undefined ? 'quiet' : getElementOrThrow(ERA_COLORS, colorIndex % ERA_COLORS.length);
   const box = {
     x,
     y: y - CELL_SIZE_PX.height / 2 + 2,

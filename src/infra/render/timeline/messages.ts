@@ -23,14 +23,14 @@ import { getLaneHalfHeight, type NodeLaneView } from './lanes.ts';
 export interface MessageArrowView {
   readonly from: number;
   readonly to: number;
-  readonly sent: number;
+  readonly sentAt: number;
   /** The time at which the arrow ends, which may be beyond the window. */
-  readonly ended: number;
+  readonly endedAt: number;
   /** `open` means that the message is still in flight at the end of the drawn period. */
-  readonly fate: 'arrived' | 'lost' | 'open';
+  readonly outcome: 'arrived' | 'lost' | 'open';
   /** How far the message traveled, from 0 at the sender to 1 at the receiver. */
-  readonly reach: number;
-  readonly ink: MessageStyle;
+  readonly traveledShare: number;
+  readonly style: MessageStyle;
   readonly name: string;
   /** The sender's short description of the payload. */
   readonly label: string;
@@ -51,10 +51,10 @@ const DRAW_RANK = Object.fromEntries(DRAW_ORDER.map((ink, i) => [ink, i])) as Re
 interface SentMessage {
   readonly event: TraceEventOfKind<'send'>;
   readonly index: number;
-  readonly ink: MessageStyle;
-  ended?: number;
-  dropped?: MessageDropReason;
-  reach: number;
+  readonly style: MessageStyle;
+  endedAt?: number;
+  dropReason?: MessageDropReason;
+  traveledShare: number;
 }
 
 export function buildMessageArrowViews(frame: TimelineBuildContext): {
@@ -62,7 +62,7 @@ export function buildMessageArrowViews(frame: TimelineBuildContext): {
   total: number;
   legend: LegendView['messages'];
   /** The index in `messages` of the highlighted step's message. */
-  marked: number | undefined;
+  highlightedIndex: number | undefined;
 } {
   const { run, from, to, end, lanes, options } = frame;
   const { presentation } = run.scenario;
@@ -83,49 +83,54 @@ export function buildMessageArrowViews(frame: TimelineBuildContext): {
     if (event.kind === 'send') {
       const isDrawable = lanes.has(event.from) && lanes.has(event.to) && event.from !== event.to;
       if (!isDrawable || event.at > end) return;
-      const message: SentMessage = { event, index, ink: getStyle(event.type), reach: 1 };
+      const message: SentMessage = { event, index, style: getStyle(event.type), traveledShare: 1 };
       byId.set(event.id, message);
       sent.push(message);
       return;
     }
     const message = byId.get(event.id);
     if (message === undefined) return;
-    message.ended = event.at;
+    message.endedAt = event.at;
     if (event.kind === 'drop') {
-      message.dropped = event.why;
-      message.reach = getDropPosition(message, partitions);
+      message.dropReason = event.why;
+      message.traveledShare = getDropPosition(message, partitions);
     }
   });
   const medianLatencyUs = median(
-    sent.flatMap((m) => (m.ended !== undefined && !m.dropped ? [m.ended - m.event.at] : [])),
+    sent.flatMap((m) => (m.endedAt !== undefined && !m.dropReason ? [m.endedAt - m.event.at] : [])),
   );
-  const inWindow = sent.filter((m) => (m.ended ?? to) >= from && m.event.at <= to);
+  const inWindow = sent.filter((m) => (m.endedAt ?? to) >= from && m.event.at <= to);
   const chosen = sampleMessages(thinBackgroundMessages(inWindow, markedIds), markedIds).sort(
-    (a, b) => DRAW_RANK[a.ink] - DRAW_RANK[b.ink] || a.index - b.index,
+    (a, b) => DRAW_RANK[a.style] - DRAW_RANK[b.style] || a.index - b.index,
   );
   const messages = chosen.map((m): MessageArrowView => {
-    const isLost = m.dropped !== undefined;
-    const ended = m.ended ?? m.event.at + Math.max(1, medianLatencyUs);
+    const isLost = m.dropReason !== undefined;
+    const endedAt = m.endedAt ?? m.event.at + Math.max(1, medianLatencyUs);
     const legendLabel = presentation.messages[m.event.type]?.legend ?? m.event.type;
     const common = {
       from: getOrThrow(lanes, m.event.from),
       to: getOrThrow(lanes, m.event.to),
-      sent: m.event.at,
-      ink: m.ink,
+      sentAt: m.event.at,
+      style: m.style,
       name: sanitizeLabel(legendLabel, 40),
       label: m.event.label === legendLabel ? '' : sanitizeLabel(m.event.label, 60),
     };
-    if (m.ended !== undefined && ended <= end)
-      return { ...common, ended, fate: isLost ? 'lost' : 'arrived', reach: m.reach };
-    const progress = Math.min(1, (end - m.event.at) / (ended - m.event.at));
-    return { ...common, ended: Math.min(end, ended), fate: 'open', reach: roundFraction(progress * m.reach) };
+    if (m.endedAt !== undefined && endedAt <= end)
+      return { ...common, endedAt, outcome: isLost ? 'lost' : 'arrived', traveledShare: m.traveledShare };
+    const progress = Math.min(1, (end - m.event.at) / (endedAt - m.event.at));
+    return {
+      ...common,
+      endedAt: Math.min(end, endedAt),
+      outcome: 'open',
+      traveledShare: roundFraction(progress * m.traveledShare),
+    };
   });
   const marked = stepId === undefined ? -1 : chosen.findIndex((m) => m.event.id === stepId);
   return {
     messages,
     total: inWindow.length,
     legend: buildMessageLegend(chosen, presentation.messages),
-    marked: marked < 0 ? undefined : marked,
+    highlightedIndex: marked < 0 ? undefined : marked,
   };
 }
 
@@ -134,9 +139,9 @@ export function buildMessageArrowViews(frame: TimelineBuildContext): {
  * crashed receiver.
  */
 function getDropPosition(message: SentMessage, partitions: PartitionTracker): number {
-  if (message.dropped === 'crashed') return 1;
-  if (message.dropped === 'silenced') return 0.15;
-  if (message.dropped === 'partition') return partitions.getReach(message.event.from, message.event.to);
+  if (message.dropReason === 'crashed') return 1;
+  if (message.dropReason === 'silenced') return 0.15;
+  if (message.dropReason === 'partition') return partitions.getReach(message.event.from, message.event.to);
   return 0.5;
 }
 
@@ -172,15 +177,15 @@ class PartitionTracker {
  * missing arrow would look like a lost message.
  */
 function thinBackgroundMessages(messages: readonly SentMessage[], markedIds: ReadonlySet<number>) {
-  const background = messages.filter((m) => isBackgroundStyle(m.ink));
+  const background = messages.filter((m) => isBackgroundStyle(m.style));
   if (background.length <= MAX_BACKGROUND_MESSAGES) return messages;
-  const requests = background.filter((m) => m.ink === 'quiet');
+  const requests = background.filter((m) => m.style === 'quiet');
   const candidates = requests.length > 0 ? requests : background;
   const stride = Math.ceil(candidates.length / MAX_BACKGROUND_MESSAGES);
   const getBroadcast = ({ event }: SentMessage) => `${event.at} ${event.from}`;
   const broadcasts = new Set([...new Set(candidates.map(getBroadcast))].filter((_, i) => i % stride === 0));
   const kept = new Set(candidates.filter((m) => broadcasts.has(getBroadcast(m))));
-  return messages.filter((m) => !isBackgroundStyle(m.ink) || kept.has(m) || markedIds.has(m.event.id));
+  return messages.filter((m) => !isBackgroundStyle(m.style) || kept.has(m) || markedIds.has(m.event.id));
 }
 
 /**
@@ -192,7 +197,7 @@ function sampleMessages(messages: readonly SentMessage[], markedIds: ReadonlySet
   const chosen = new Set(messages.filter((m) => markedIds.has(m.event.id)));
   for (const ink of DRAW_ORDER.toReversed()) {
     const capacity = MAX_DRAWN_MESSAGES - chosen.size;
-    const candidates = messages.filter((m) => m.ink === ink && !chosen.has(m));
+    const candidates = messages.filter((m) => m.style === ink && !chosen.has(m));
     if (candidates.length <= capacity) for (const m of candidates) chosen.add(m);
     else {
       const stride = candidates.length / Math.max(capacity, 1);
@@ -206,14 +211,14 @@ function buildMessageLegend(
   sent: readonly SentMessage[],
   styles: Readonly<Record<string, { legend: string }>>,
 ): LegendView['messages'] {
-  const types = new Map(sent.map((m) => [m.event.type, m.ink]));
+  const types = new Map(sent.map((m) => [m.event.type, m.style]));
   const ordered = [
     ...Object.keys(styles).filter((type) => types.has(type)),
     ...[...types.keys()].filter((type) => !Object.hasOwn(styles, type)),
   ];
   return ordered.map((type) => ({
     label: sanitizeLabel((Object.hasOwn(styles, type) ? styles[type] : undefined)?.legend ?? type, 40),
-    ink: getOrThrow(types, type),
+    style: getOrThrow(types, type),
   }));
 }
 
@@ -244,16 +249,16 @@ export function layoutMessageArrows(area: RunPlotArea<TrafficView>, showOutcomes
   view.messages.forEach((message, i) => {
     const segment = segments[i];
     if (segment === undefined) return;
-    if (message.fate === 'lost') {
+    if (message.outcome === 'lost') {
       if (segment.isEndVisible) crossPaths += formatCrossPath(segment.x2, segment.y2, 5);
       if (showOutcomes) {
         lostPaths += formatLinePath(segment.x1, segment.y1, segment.x2, segment.y2);
         return;
       }
     }
-    const others = segmentsByStyle.get(message.ink) ?? [];
-    others.push({ ...segment, isEndVisible: message.fate === 'arrived' && segment.isEndVisible });
-    segmentsByStyle.set(message.ink, others);
+    const others = segmentsByStyle.get(message.style) ?? [];
+    others.push({ ...segment, isEndVisible: message.outcome === 'arrived' && segment.isEndVisible });
+    segmentsByStyle.set(message.style, others);
   });
   // The map follows the order of `messages`, so the most important styles are drawn last.
   for (const [style, arrows] of segmentsByStyle) layoutArrows(builder, style, arrows);
@@ -269,15 +274,15 @@ export function layoutArrows(
   segments: readonly ArrowSegment[],
   extraHeadSize = 0,
 ): void {
-  const { width, head, size, dash } = ARROW_STYLES[style];
+  const { width, arrowhead, size, dash } = ARROW_STYLES[style];
   const paint: ColorRole = `ink ${style}`;
   const path = segments.map(({ x1, y1, x2, y2 }) => formatLinePath(x1, y1, x2, y2)).join('');
   builder.links.push({ path, stroke: paint, strokeWidth: width, ...(dash && { dash }) });
   const heads = segments
     .filter(({ isEndVisible }) => isEndVisible)
-    .map((segment) => formatArrowheadPath(segment, head, size + extraHeadSize))
+    .map((segment) => formatArrowheadPath(segment, arrowhead, size + extraHeadSize))
     .join('');
-  if (heads !== '') builder.links.push(styleArrowheads(heads, head, size + extraHeadSize, paint));
+  if (heads !== '') builder.links.push(styleArrowheads(heads, arrowhead, size + extraHeadSize, paint));
 }
 
 export function getArrowSegment(
@@ -288,26 +293,28 @@ export function getArrowSegment(
   const direction = Math.sign(message.to - message.from);
   const from = getElementOrThrow(view.lanes, message.from);
   const to = getElementOrThrow(view.lanes, message.to);
-  const start = area.y(message.from) + direction * (getLaneHalfHeight(from, message.sent) + 1);
-  const gap = message.fate === 'lost' ? 7 : 1;
-  const targetY = area.y(message.to) - direction * (getLaneHalfHeight(to, message.ended) + gap);
+  const start = area.y(message.from) + direction * (getLaneHalfHeight(from, message.sentAt) + 1);
+  const gap = message.outcome === 'lost' ? 7 : 1;
+  const targetY = area.y(message.to) - direction * (getLaneHalfHeight(to, message.endedAt) + gap);
   // A partition boundary lies halfway between lane centers, so the distance to it is measured from the
   // centers.
-  const middle = area.y(message.from) + (area.y(message.to) - area.y(message.from)) * message.reach;
+  const middle = area.y(message.from) + (area.y(message.to) - area.y(message.from)) * message.traveledShare;
   const reach =
-    message.fate === 'lost' && message.reach < 1 ? middle : start + (targetY - start) * message.reach;
-  const length = Math.max(1, message.ended - message.sent);
-  const getYAt = (us: number) => start + (reach - start) * ((us - message.sent) / length);
-  const t1 = Math.max(view.from, message.sent);
-  const t2 = Math.min(view.to, message.ended);
+    message.outcome === 'lost' && message.traveledShare < 1
+      ? middle
+      : start + (targetY - start) * message.traveledShare;
+  const length = Math.max(1, message.endedAt - message.sentAt);
+  const getYAt = (us: number) => start + (reach - start) * ((us - message.sentAt) / length);
+  const t1 = Math.max(view.from, message.sentAt);
+  const t2 = Math.min(view.to, message.endedAt);
   if (t2 < t1) return undefined;
   const x2 = area.x(t2);
   return {
     x1: area.x(t1),
     y1: getYAt(t1),
     x2,
-    y2: message.ended > message.sent ? getYAt(t2) : reach,
-    isEndVisible: t2 === message.ended,
+    y2: message.endedAt > message.sentAt ? getYAt(t2) : reach,
+    isEndVisible: t2 === message.endedAt,
   };
 }
 
@@ -410,15 +417,15 @@ export interface ArrowSegment {
 
 /** How each message style is drawn. The styles differ in shape, so that color is not the only cue. */
 export const ARROW_STYLES: Readonly<
-  Record<MessageStyle, { width: number; head: ArrowheadShape; size: number; dash?: readonly number[] }>
+  Record<MessageStyle, { width: number; arrowhead: ArrowheadShape; size: number; dash?: readonly number[] }>
 > = {
-  quiet: { width: 1.6, head: 'open', size: 8 },
-  reply: { width: 1.6, head: 'open', size: 8, dash: [5, 5] },
-  request: { width: 2.6, head: 'hollow', size: 11 },
-  grant: { width: 2.6, head: 'round', size: 9 },
-  data: { width: 2.6, head: 'filled', size: 11 },
-  decide: { width: 2.8, head: 'diamond', size: 13 },
-  bad: { width: 2.8, head: 'filled', size: 11, dash: [8, 4] },
+  quiet: { width: 1.6, arrowhead: 'open', size: 8 },
+  reply: { width: 1.6, arrowhead: 'open', size: 8, dash: [5, 5] },
+  request: { width: 2.6, arrowhead: 'hollow', size: 11 },
+  grant: { width: 2.6, arrowhead: 'round', size: 9 },
+  data: { width: 2.6, arrowhead: 'filled', size: 11 },
+  decide: { width: 2.8, arrowhead: 'diamond', size: 13 },
+  bad: { width: 2.8, arrowhead: 'filled', size: 11, dash: [8, 4] },
 };
 export type ArrowheadShape = 'open' | 'hollow' | 'filled' | 'round' | 'diamond';
 

@@ -35,7 +35,7 @@ export interface ClientOperationView {
   /** Candidate labels, longest first, without the outcome symbol. */
   readonly labels: readonly string[];
   /** Whether a verdict identifies this operation as part of a violation. */
-  readonly blamed: boolean;
+  readonly isInCounterexample: boolean;
 }
 
 export const MAX_CLIENT_ROWS = 6;
@@ -57,11 +57,11 @@ export function buildClientRowViews(
   processes: ClientRowView[];
   /** The number of rows before the limit is applied. */
   total: number;
-  tracks: MetricChartView[];
+  charts: MetricChartView[];
 } {
   const { run, from, to, end, lanes, limits } = frame;
   const involved = new Set(frame.anomaly?.ops);
-  const blamed = new Set(frame.anomaly?.blamedOps ?? frame.anomaly?.ops);
+  const blamed = new Set(frame.anomaly?.counterexampleOps ?? frame.anomaly?.ops);
   const invoked = new Map<number, TraceEventOfKind<'invoke'>>();
   const returned = new Map<number, TraceEventOfKind<'return'>>();
   for (const event of run.events) {
@@ -85,7 +85,7 @@ export function buildClientRowViews(
       to: Math.min(response?.at ?? end, to),
       outcome: response?.outcome ?? 'open',
       labels: getOperationLabels(op, response, blamed.has(op.op)),
-      blamed: blamed.has(op.op),
+      isInCounterexample: blamed.has(op.op),
     };
     // A client can have several operations in flight, and overlapping ones need extra rows.
     const freeRow = rows.find(
@@ -121,7 +121,7 @@ export function buildClientRowViews(
         : { process: `${name} ops`, operations };
     }),
     total: sorted.length,
-    tracks: isCrowded ? [buildOperationCountTrack(frame, visible, returned)] : [],
+    charts: isCrowded ? [buildOperationCountTrack(frame, visible, returned)] : [],
   };
 }
 
@@ -170,9 +170,9 @@ function buildOperationCountTrack(
   const toPoints = (bins: readonly number[]) =>
     bins.slice(0, last).map((count, i) => [Math.round(from + i * width), count] as const);
   const series = [
-    { legend: 'completed', tone: 'strong', as: 'step', points: toPoints(counts.ok) },
-    { legend: 'failed', tone: 'bad', as: 'step', points: toPoints(counts.fail) },
-    { legend: 'timed out', tone: 'accent', as: 'step', points: toPoints(counts.unknown) },
+    { legend: 'completed', tone: 'strong', chartType: 'step', points: toPoints(counts.ok) },
+    { legend: 'failed', tone: 'bad', chartType: 'step', points: toPoints(counts.fail) },
+    { legend: 'timed out', tone: 'accent', chartType: 'step', points: toPoints(counts.unknown) },
   ] as const;
   return {
     kind: 'operations',
@@ -186,7 +186,7 @@ function buildOperationCountTrack(
 export interface ClientRowsView {
   readonly processes: readonly ClientRowView[];
   /** Explains the highlighted anomaly. */
-  readonly blame?: string;
+  readonly anomalyExplanation?: string;
 }
 
 const ROW_HEIGHT_PX = 38;
@@ -213,8 +213,8 @@ export const OPERATION_STYLES: Readonly<
   open: { sign: '', fill: 'background', textPaint: 'muted', label: 'in progress' },
 };
 
-export const getOperationStyle = ({ outcome, blamed }: ClientOperationView): OperationStyle =>
-  blamed && outcome === 'ok' ? 'anomaly' : outcome;
+export const getOperationStyle = ({ outcome, isInCounterexample }: ClientOperationView): OperationStyle =>
+  isInCounterexample && outcome === 'ok' ? 'anomaly' : outcome;
 
 const countRowsBelowLanes = (rows: readonly ClientRowView[]) =>
   rows.filter(({ lane }) => lane === undefined).length;
@@ -225,7 +225,8 @@ function measureRowsHeight({ processes }: ClientRowsView): number {
 }
 
 export const measureClientRowsHeight = (view: ClientRowsView): number =>
-  measureRowsHeight(view) + (view.blame === undefined ? 0 : measureExplanationHeight(view.blame));
+  measureRowsHeight(view) +
+  (view.anomalyExplanation === undefined ? 0 : measureExplanationHeight(view.anomalyExplanation));
 
 export function getClientRowY(area: RunPlotArea<ClientRowsView>, row: number): number {
   const { processes } = area.view;
@@ -251,15 +252,15 @@ export function layoutClientRows(area: RunPlotArea<ClientRowsView>, showAnomaly 
       const freeUntilX = next ? area.x(next.from) : area.right;
       usedUntilX = layoutOperation(
         area,
-        showAnomaly ? operation : { ...operation, blamed: false },
+        showAnomaly ? operation : { ...operation, isInCounterexample: false },
         y,
         usedUntilX,
         freeUntilX,
       );
     });
   });
-  if (view.blame !== undefined && showAnomaly)
-    layoutExplanation(builder, area, view.blame, area.bottom + measureRowsHeight(view));
+  if (view.anomalyExplanation !== undefined && showAnomaly)
+    layoutExplanation(builder, area, view.anomalyExplanation, area.bottom + measureRowsHeight(view));
 }
 
 const wrapExplanation = (explanation: string) => wrapText(explanation, EXPLANATION_WIDTH_PX, 20, 2);
@@ -318,7 +319,7 @@ function layoutOperation(
   const width = roundPx(Math.max(hasRoomForSign ? SIGN_WIDTH_PX : 4, x(op.to) - x1));
   const bar = { x: roundPx(x1), y: y - HALF_BAR_HEIGHT_PX, width, height: 2 * HALF_BAR_HEIGHT_PX };
   layoutOperationBar(builder, style, bar);
-  if (op.blamed && style !== 'anomaly') layoutAlertOutline(builder, bar);
+  if (op.isInCounterexample && style !== 'anomaly') layoutAlertOutline(builder, bar);
   builder.cues.push({ ...bar, revealX: x(op.to), grows: true });
   const inside = { weight: 600, paint: textPaint, align: 'center' } as const;
   const [fullLabel = ''] = op.labels;
@@ -344,7 +345,7 @@ function layoutOperation(
     }
     layoutSign();
     const start = fitsAfter ? x1 + width + 6 : x1 - 6 - labelWidth;
-    builder.addText(label, start, y, { paint: op.blamed ? 'text' : 'muted', size });
+    builder.addText(label, start, y, { paint: op.isInCounterexample ? 'text' : 'muted', size });
     if (fitsAfter) return start + labelWidth;
     builder.cues.push({ ...bar, x: start, width: labelWidth, revealX: x(op.to) });
     return x1 + width;

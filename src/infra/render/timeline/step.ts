@@ -35,7 +35,7 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
   if (step === undefined) return;
   const at = x(step.at);
   // Events after the playhead are dimmed.
-  if (right - at > 4 && !view.pointed)
+  if (right - at > 4 && !view.keepsLaterEventsVisible)
     builder.veils.push({
       x: roundPx(at),
       y: top,
@@ -68,16 +68,18 @@ function highlightMessage(area: RunPlotArea<TimelineView>, index: number): void 
   const message = getElementOrThrow(view.messages, index);
   const segment = getArrowSegment(area, message);
   if (segment === undefined) return;
-  const hasArrived = message.fate === 'arrived' && segment.isEndVisible;
-  const { head } = ARROW_STYLES[message.ink];
+  const hasArrived = message.outcome === 'arrived' && segment.isEndVisible;
+  const { arrowhead } = ARROW_STYLES[message.style];
   builder.pointers.push({
     path: formatLinePath(segment.x1, segment.y1, segment.x2, segment.y2),
     stroke: 'step',
     strokeWidth: 4,
   });
   if (hasArrived)
-    builder.pointers.push(styleArrowheads(formatArrowheadPath(segment, head, 15), head, 15, 'step'));
-  if (message.fate === 'lost')
+    builder.pointers.push(
+      styleArrowheads(formatArrowheadPath(segment, arrowhead, 15), arrowhead, 15, 'step'),
+    );
+  if (message.outcome === 'lost')
     builder.pointers.push({
       path: formatCrossPath(segment.x2, segment.y2, 8),
       stroke: 'lost',
@@ -106,7 +108,7 @@ function highlightMessage(area: RunPlotArea<TimelineView>, index: number): void 
 export interface HighlightedAxisLabel {
   readonly text: string;
   readonly width: number;
-  readonly middle: number;
+  readonly centerX: number;
 }
 
 export function createHighlightedAxisLabel(
@@ -115,7 +117,7 @@ export function createHighlightedAxisLabel(
   { x, left, right }: TimeScale,
 ): HighlightedAxisLabel {
   const width = measureTextWidth(text, 20, 600) + 20;
-  return { text, width, middle: clamp(x(at), left + width / 2, right - width / 2) };
+  return { text, width, centerX: clamp(x(at), left + width / 2, right - width / 2) };
 }
 
 /** Marks a moment with a label on the time axis and a dotted line from the top of the lanes to `lineEnd`. */
@@ -141,14 +143,14 @@ function layoutHighlightedAxisLabel(
   axisTop: number,
 ): void {
   builder.plates.push({
-    x: roundPx(label.middle - label.width / 2),
+    x: roundPx(label.centerX - label.width / 2),
     y: axisTop + 2,
     width: roundPx(label.width),
     height: 28,
     radius: 14,
     fill: 'step',
   });
-  builder.addOverlayText(label.text, label.middle, axisTop + 16, {
+  builder.addOverlayText(label.text, label.centerX, axisTop + 16, {
     paint: 'background',
     weight: 600,
     align: 'center',

@@ -32,7 +32,7 @@ export interface ThresholdLineView {
 export interface TimeSeriesView {
   readonly legend: string;
   readonly tone: StateStyle;
-  readonly as: 'line' | 'area' | 'step';
+  readonly chartType: 'line' | 'area' | 'step';
   /** Pairs of time in microseconds and value, in chronological order. */
   readonly points: readonly (readonly [number, number])[];
   /** In a comparison, the run that this series belongs to. `end` is that run's end time. */
@@ -70,7 +70,7 @@ export function buildMetricChartViews(
           .map((series) => ({
             legend: sanitizeLabel(series.legend, 40),
             tone: series.tone,
-            as: series.as ?? 'line',
+            chartType: series.chartType ?? 'line',
             points: downsample(
               series.states ? countNodesInStates(frame, series.states) : (points.get(series.name) ?? []),
               from,
@@ -161,10 +161,10 @@ const MAX_THRESHOLD_RATIO = 3;
 /** Font sizes in pixels. */
 interface TrackFontSizes {
   readonly title: number;
-  readonly keys: number;
+  readonly legend: number;
   readonly axis: number;
 }
-const DEFAULT_FONT_SIZES: TrackFontSizes = { title: 20, keys: 19, axis: 19 };
+const DEFAULT_FONT_SIZES: TrackFontSizes = { title: 20, legend: 19, axis: 19 };
 
 interface TrackContext {
   readonly builder: DiagramBuilder;
@@ -221,15 +221,15 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
     builder.addText(truncateToWidth(title, 520, fontSizes.title, 600), left, top + 16, titleStyle) +
     22;
   const keys = new Set([...track.series.map(({ legend }) => legend), ...track.limits.map(formatLimitLabel)]);
-  const keysWidth = measureTextWidth([...keys].join(''), fontSizes.keys);
+  const keysWidth = measureTextWidth([...keys].join(''), fontSizes.legend);
   const fittingSize = Math.floor(
-    (fontSizes.keys * (right - keysLeft - keys.size * KEY_PADDING_PX)) / keysWidth,
+    (fontSizes.legend * (right - keysLeft - keys.size * KEY_PADDING_PX)) / keysWidth,
   );
   const trackLegend = new TrackLegend(
     builder,
     top + 16,
     right,
-    fittingSize < fontSizes.keys ? Math.max(16, fittingSize) : fontSizes.keys,
+    fittingSize < fontSizes.legend ? Math.max(16, fittingSize) : fontSizes.legend,
   );
   trackLegend.x = keysLeft;
   builder.cues.push({ x: left, y: top + 4, width: right - left, height: 24, revealX: 0 });
@@ -241,7 +241,7 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
         : SERIES_DASH_PATTERNS[series.run];
     const path = buildSeriesPath(series, x, y, Math.min(end, x(series.end ?? Number.POSITIVE_INFINITY)));
     // Only the first run's area is filled, because two would hide each other.
-    if (series.as === 'area' && series.run !== 1)
+    if (series.chartType === 'area' && series.run !== 1)
       builder.links.push({
         path: closeAreaPath(path, series, x, y(Math.max(min, 0))),
         fill: series.tone,
@@ -330,9 +330,9 @@ function buildSeriesPath(
   for (const [us, value] of series.points) {
     const py = roundPx(y(value));
     if (path === '') path = `M${roundPx(x(us))},${py}`;
-    else path += series.as === 'step' ? `H${roundPx(x(us))}V${py}` : `L${roundPx(x(us))},${py}`;
+    else path += series.chartType === 'step' ? `H${roundPx(x(us))}V${py}` : `L${roundPx(x(us))},${py}`;
   }
-  return series.as === 'step' ? `${path}H${roundPx(end)}` : path;
+  return series.chartType === 'step' ? `${path}H${roundPx(end)}` : path;
 }
 
 function closeAreaPath(

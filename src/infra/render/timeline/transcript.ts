@@ -9,7 +9,7 @@ import { findEventNode, layoutMarkNumber } from './marks.ts';
 export interface TranscriptView extends Transcript {
   readonly entries: readonly (TranscriptEntry & {
     /** The number of the lesson's step that the entry belongs to. */
-    readonly mark?: number;
+    readonly stepNumber?: number;
   })[];
 }
 
@@ -23,7 +23,8 @@ export function buildTranscriptView({
 }: TimelineBuildContext): TranscriptView | undefined {
   const transcript = run.scenario.presentation.transcript?.(run);
   if (transcript === undefined) return undefined;
-  const step = options.step === undefined || options.pointed ? undefined : run.events[options.step];
+  const step =
+    options.step === undefined || options.keepsLaterEventsVisible ? undefined : run.events[options.step];
   const until = options.until ?? step?.at ?? run.durationUs;
   const past = transcript.entries.filter(({ at }) => at <= until);
   const markedEntries = marks.map(({ at, index }) => {
@@ -40,7 +41,7 @@ export function buildTranscriptView({
     ...entry,
     text: sanitizeLabel(entry.text, 200),
     ...(entry.result !== undefined && { result: sanitizeLabel(entry.result, 60) }),
-    ...(markedEntries.includes(entry) && { mark: markedEntries.indexOf(entry) + 1 }),
+    ...(markedEntries.includes(entry) && { stepNumber: markedEntries.indexOf(entry) + 1 }),
   }));
   const omitted = entries.splice(
     MAX_ENTRIES - 2,
@@ -82,7 +83,8 @@ export function layoutTranscript(
     const width = (column < 0 ? right - left : columnWidth) - 2 * PADDING_PX.column;
     const firstLineY = y + (PADDING_PX.row + LINE_HEIGHT_PX) / 2;
     const height = layoutEntry(builder, entry, x, firstLineY, width) * LINE_HEIGHT_PX + PADDING_PX.row;
-    if (entry.mark !== undefined) layoutMarkNumber(builder, entry.mark, { x: left - 28, y: firstLineY });
+    if (entry.stepNumber !== undefined)
+      layoutMarkNumber(builder, entry.stepNumber, { x: left - 28, y: firstLineY });
     builder.cues.push({
       x: 0,
       y,

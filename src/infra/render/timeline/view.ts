@@ -47,7 +47,7 @@ export interface TimelineView extends RunDiagramView, DiagramSurroundingsView {
   readonly until?: number;
   /** The highlighted step. */
   readonly step?: HighlightedTraceEventView;
-  readonly pointed?: boolean;
+  readonly keepsLaterEventsVisible?: boolean;
   /** Whether times only give the order of events, so that the axis shows plain numbers. */
   readonly isUnitless?: boolean;
 }
@@ -91,7 +91,7 @@ export function buildTimelineView(run: SimulationRun, options: TimelineViewOptio
     ),
     ...runView,
     ...(isOutcomeHidden && { until: frame.end }),
-    ...(options.pointed && { pointed: true }),
+    ...(options.keepsLaterEventsVisible && { keepsLaterEventsVisible: true }),
     ...(stepEvent && { step: buildStepView(stepEvent, frame, highlightedMessage) }),
     legend,
     footer: buildDiagramFooterLines(run, notices, isOutcomeHidden),
@@ -100,11 +100,11 @@ export function buildTimelineView(run: SimulationRun, options: TimelineViewOptio
 
 function chooseWindow(
   run: SimulationRun,
-  { until, pointed }: TimelineViewOptions,
+  { until, keepsLaterEventsVisible }: TimelineViewOptions,
   marks: readonly ResolvedMark[],
   step: TraceEvent | undefined,
 ): TimeWindow {
-  if (step && !pointed) return getStepWindow(run, step.at);
+  if (step && !keepsLaterEventsVisible) return getStepWindow(run, step.at);
   // Zooming in on the key event would give away the answer to a question about it.
   const usual = until === undefined ? getHeadlineWindow : getTimelineWindowUs;
   const window = marks.length > 0 ? getMarkedWindow(run, marks) : usual(run);
@@ -148,7 +148,7 @@ export interface RunDiagramView extends TimelineAnnotationsView, ClientRowsView,
   readonly to: number;
   readonly lanes: readonly NodeLaneView[];
   readonly messages: readonly MessageArrowView[];
-  readonly tracks: readonly MetricChartView[];
+  readonly charts: readonly MetricChartView[];
   /** The nodes' logs, when they are the evidence for the headline. */
   readonly logs?: HighlightedReplicaLogs;
   /** The hash rings, when they are the evidence for the headline. */
@@ -193,7 +193,7 @@ const getLaneNodes = (run: SimulationRun) =>
 
 export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramParts {
   const { run, from, to, anomaly } = frame;
-  const { tracks = [] } = run.scenario.presentation;
+  const { charts = [] } = run.scenario.presentation;
   const isOutcomeHidden = frame.options.until !== undefined;
   const lanes = buildNodeLaneViews(frame);
   const { messages, ...traffic } = buildMessageArrowViews(frame);
@@ -203,7 +203,7 @@ export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramPar
   const transcript = buildTranscriptView(frame);
   const badge = isOutcomeHidden ? undefined : buildVerdictBadge(run);
   const isAnomalyVisible =
-    operations.some((op) => op.blamed) ||
+    operations.some((op) => op.isInCounterexample) ||
     (anomaly?.at !== undefined && anomaly.at >= from && anomaly.at <= to);
   const formatOmission = (shown: number, total: number, noun: string) =>
     shown > 0 && shown < total ? [`Showing ${shown} of ${total} ${noun}`] : [];
@@ -221,8 +221,8 @@ export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramPar
       ...(span && { span }),
       processes,
       ...(frame.marks.length > 0 && { marks: buildMarkViews(frame, processes) }),
-      ...(anomaly && isAnomalyVisible && { blame: sanitizeLabel(anomaly.explanation, 240) }),
-      tracks: [...buildMetricChartViews(frame, tracks), ...clients.tracks],
+      ...(anomaly && isAnomalyVisible && { anomalyExplanation: sanitizeLabel(anomaly.explanation, 240) }),
+      charts: [...buildMetricChartViews(frame, charts), ...clients.charts],
       ...(!isOutcomeHidden && run.evidence && 'logs' in run.evidence && { logs: run.evidence }),
       ...(!isOutcomeHidden && run.evidence && 'rings' in run.evidence && { ownership: run.evidence }),
       ...(transcript && { transcript }),
@@ -231,14 +231,14 @@ export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramPar
       states: buildStateLegend(frame, lanes),
       outcomes: [...new Set(operations.map(getOperationStyle))],
       messages: traffic.legend,
-      lost: messages.some((message) => message.fate === 'lost'),
+      hasLostMessages: messages.some((message) => message.outcome === 'lost'),
     },
     notices: [
       ...formatOmission(messages.length, traffic.total, 'messages'),
       ...formatOmission(lanes.length, getLaneNodes(run).length, 'nodes'),
       ...formatOmission(processes.length, clients.total, 'clients'),
     ],
-    ...(traffic.marked !== undefined && { highlightedMessage: traffic.marked }),
+    ...(traffic.highlightedIndex !== undefined && { highlightedMessage: traffic.highlightedIndex }),
   };
 }
 
@@ -272,7 +272,7 @@ export function buildDiagramFooterLines(
 ): string[] {
   const { footer } = run.scenario.presentation;
   const text = typeof footer === 'function' ? footer(run.params, isQuizQuestion) : footer;
-  return [text, ...notices, run.cut && capitalize(run.cut)]
+  return [text, ...notices, run.truncationReason && capitalize(run.truncationReason)]
     .filter((line): line is string => !!line)
     .map((line) => sanitizeLabel(line, 240));
 }

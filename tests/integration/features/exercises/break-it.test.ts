@@ -97,8 +97,8 @@ describe('/exercise break', () => {
 
   it("par matches the explorer's solution, and fewer moves are not enough", () => {
     const task = getBreakItTask(scenarios, 'stranded stock');
-    expect(findShortestFaultSequence(task, 1).answer).toBeUndefined();
-    expect(formatBreakItMoves(findShortestFaultSequence(task, 3).answer!.moves)).toBe(task.par.answer);
+    expect(findShortestFaultSequence(task, 1).solution).toBeUndefined();
+    expect(formatBreakItMoves(findShortestFaultSequence(task, 3).solution!.faults)).toBe(task.par.answer);
   });
 
   it('does not let one learner solve a puzzle by repeating the last move of another', async () => {

@@ -41,14 +41,14 @@ function createHostileRun(text: string): SimulationRun {
   return builder.run({
     nodes: [text, 'b'],
     lengthMs: 20,
-    cut: text,
+    truncationReason: text,
     look: {
       headline: () => text,
       span: () => ({ from: 1000, to: 9000, label: text }),
       footer: text,
       states: { [text]: { tone: 'strong', legend: text } },
       messages: { [text]: { style: 'request', legend: text } },
-      tracks: [
+      charts: [
         {
           title: text,
           unit: text,
@@ -182,7 +182,7 @@ describe('a timeline image', () => {
         series: [{ name: 'busy', legend: 'in use', tone: 'strong' as const }],
         limit: { legend: 'limit', value },
       };
-      const run = builder.run({ nodes: ['n1'], lengthMs: 100, look: { tracks: [track] } });
+      const run = builder.run({ nodes: ['n1'], lengthMs: 100, look: { charts: [track] } });
       const texts = layoutTimeline(buildTimelineView(run)).words.map((word) => word.text);
       expect(texts).toEqual(expect.arrayContaining([top, legend]));
     },

@@ -58,7 +58,7 @@ describe('the linear-time checks agree with the search', () => {
     const outcomeCounts = { true: 0, false: 0, undefined: 0 };
     fc.assert(
       fc.property(arbitraryHistory(name, 40), (ops) => {
-        for (const part of splitHistoryByKey(selectOperationsToCheck(ops, model)).parts) {
+        for (const part of splitHistoryByKey(selectOperationsToCheck(ops, model)).histories) {
           const fastResult = decide(part, model)?.holds;
           outcomeCounts[`${fastResult}`]++;
           if (fastResult === undefined) continue;
@@ -94,7 +94,7 @@ it('the register sweep agrees with the search when it cannot track every configu
         ? { ...op, value: [1 + ((seed + i) % 6), model.getWrittenValue(op)!] }
         : op,
     );
-    const part = splitHistoryByKey(selectOperationsToCheck(ops, model)).parts[0]!;
+    const part = splitHistoryByKey(selectOperationsToCheck(ops, model)).histories[0]!;
     const { holds } = searchLinearization(part, createSingleKeySearchModel(part.ops, model, part), 300_000);
     if (holds === undefined) continue;
     verdicts.add(holds);

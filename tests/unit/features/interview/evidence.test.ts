@@ -21,7 +21,9 @@ it.each([
   (id, preset, metric) => {
     const run = runPreset(id, preset);
     const listHighlightedOperations = (until?: number) =>
-      buildTimelineView(run, { until }).processes.flatMap((row) => row.operations.filter((op) => op.blamed));
+      buildTimelineView(run, { until }).processes.flatMap((row) =>
+        row.operations.filter((op) => op.isInCounterexample),
+      );
     expect(run.metrics[metric]).toBeGreaterThan(0);
     expect(listHighlightedOperations()).toHaveLength(run.metrics[metric]!);
     for (const { labels } of listHighlightedOperations()) expect(labels[0]).not.toMatch(/^(get|read)/);
@@ -31,7 +33,7 @@ it.each([
 
 it('marks the add that survives in an OR-set with a span, because it is not an anomaly', () => {
   const { processes, span } = buildTimelineView(runPreset('crdt', 'or-set'));
-  expect(processes.flatMap((row) => row.operations.filter((op) => op.blamed))).toEqual([]);
+  expect(processes.flatMap((row) => row.operations.filter((op) => op.isInCounterexample))).toEqual([]);
   expect(span?.label).toContain('survives the remove');
 });
 
@@ -39,11 +41,11 @@ it('highlights the overwritten entry in as many logs as the headline states', ()
   const run = runPreset('raft', 'figure-8');
   const { headline, logs } = buildTimelineView(run);
   const [before, after] = logs!.logs;
-  const holders = before!.rows.filter(({ cells }) => cells.some(({ marked }) => marked));
+  const holders = before!.rows.filter(({ cells }) => cells.some(({ isHighlighted }) => isHighlighted));
   expect(headline).toBe(`An entry on ${holders.length} of 5 servers is overwritten`);
-  const entryIndex = holders[0]!.cells.findIndex(({ marked }) => marked);
+  const entryIndex = holders[0]!.cells.findIndex(({ isHighlighted }) => isHighlighted);
   for (const { cells } of after!.rows)
-    expect(cells[entryIndex]!.era).toBeGreaterThan(holders[0]!.cells[entryIndex]!.era!);
+    expect(cells[entryIndex]!.term).toBeGreaterThan(holders[0]!.cells[entryIndex]!.term!);
   expect(buildTimelineView(run, { until: 900_000 }).logs).toBeUndefined();
   expect(buildTimelineView(runPreset('raft', 'leader-crash')).logs).toBeDefined();
   expect(buildTimelineView(runPreset('raft', 'split-vote')).logs).toBeUndefined();
@@ -52,7 +54,9 @@ it('highlights the overwritten entry in as many logs as the headline states', ()
 it('highlights the slot that a new Paxos leader found empty and the no-op that fills it', () => {
   const { headline, logs } = buildTimelineView(runPreset('paxos', 'multi'));
   const slot = Number(/fills slot (\d+)/.exec(headline)![1]);
-  const [before, after] = logs!.logs.map(({ first, rows }) => rows.map(({ cells }) => cells[slot - first]!));
+  const [before, after] = logs!.logs.map(({ firstIndex, rows }) =>
+    rows.map(({ cells }) => cells[slot - firstIndex]!),
+  );
   expect(before!.filter(({ text }) => text === '').length).toBeGreaterThanOrEqual(2);
   for (const cell of after!) expect(cell).toMatchObject({ text: 'nop', marked: true });
   expect(buildTimelineView(runPreset('paxos', 'basic')).logs).toBeUndefined();

@@ -75,11 +75,11 @@ describe('a run fits in one message on every platform', async () => {
     const checks = toPlainText((await showRunChecks(config, context)).blocks);
     for (const { property } of recorded.summary!.verdicts)
       expect(checks.toLowerCase()).toContain(property.toLowerCase());
-    const { moments } = recorded.summary!;
+    const { stepIndexes } = recorded.summary!;
     // Also check a step in the middle of the run and a comparison of the run with itself.
-    if (moments.length > 0)
+    if (stepIndexes.length > 0)
       expectSingleMessage(
-        (await simulateAndShowRun(config, context, { step: moments[moments.length >> 1]! })).blocks,
+        (await simulateAndShowRun(config, context, { step: stepIndexes[stepIndexes.length >> 1]! })).blocks,
       );
     expectSingleMessage((await showRunComparison({ runConfig: config, against: config }, context)).blocks);
   });

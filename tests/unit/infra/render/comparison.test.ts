@@ -143,7 +143,7 @@ describe('the comparison diagram', () => {
   it("keeps each run's charts in its own panel, on the same scale", () => {
     const series = [{ name: 'queue', legend: 'waiting', tone: 'warning' as const }];
     const look = {
-      tracks: [{ title: 'Queue', unit: '', series, limit: { legend: 'limit', param: 'limit' } }],
+      charts: [{ title: 'Queue', unit: '', series, limit: { legend: 'limit', param: 'limit' } }],
     };
     const createQueueRun = (peak: number, limit: number, preset: string) => {
       const run = new TraceBuilder()
@@ -153,7 +153,7 @@ describe('the comparison diagram', () => {
       return { ...run, params: { limit }, runConfig: { ...run.runConfig, preset } };
     };
     const view = buildComparisonView(createQueueRun(4267, 35, 'storm'), createQueueRun(12, 20, 'fixed'));
-    expect(view.runs.map(({ tracks: [track] }) => [track!.series.length, track!.limits[0]!.value])).toEqual([
+    expect(view.runs.map(({ charts: [track] }) => [track!.series.length, track!.limits[0]!.value])).toEqual([
       [1, 35],
       [1, 20],
     ]);
@@ -200,7 +200,7 @@ describe('the comparison diagram', () => {
   it('says what it omits, and from which run', () => {
     const { footer } = buildComparisonView(...createTwelveNodeRuns());
     expect(footer).toContain('Showing 10 of 12 nodes');
-    const longer = { ...createPartitionRun(), cut: 'the trace was cut' };
+    const longer = { ...createPartitionRun(), truncationReason: 'the trace was cut' };
     expect(buildComparisonView(createPartitionRun(), longer).footer).toContain(
       'Bottom run: The trace was cut',
     );

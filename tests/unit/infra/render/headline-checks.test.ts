@@ -37,7 +37,7 @@ describe('what a diagram points to', () => {
     const listCalls = (ops: readonly number[] = []) =>
       getEventsOfKind(run, 'invoke').flatMap(({ op, f }) => (ops.includes(op) ? f : []));
     expect(listCalls(anomaly?.ops)).toEqual(['put', 'get']);
-    expect(listCalls(anomaly?.blamedOps)).toEqual(['get']);
+    expect(listCalls(anomaly?.counterexampleOps)).toEqual(['get']);
   });
 
   it('does not treat an add that survives a remove as an anomaly', () => {

@@ -35,7 +35,7 @@ describe('the timeline view', () => {
     expect(view.badge).toBeUndefined();
     const times = [
       ...view.lanes.flatMap((lane) => lane.bars.map((bar) => bar.to)),
-      ...view.messages.map((message) => message.ended),
+      ...view.messages.map((message) => message.endedAt),
       ...view.faults.map((fault) => fault.to),
       ...view.processes.flatMap((process) => process.operations.map((op) => op.to)),
     ];
@@ -44,17 +44,19 @@ describe('the timeline view', () => {
 
   it("keeps a verdict's operations when rows are omitted or aggregated, and highlights its read unless the view is truncated", () => {
     const getHighlightedLabels = (view: ReturnType<typeof buildTimelineView>) =>
-      view.processes.flatMap((p) => p.operations.filter((op) => op.blamed).map((op) => op.labels.at(-1)));
+      view.processes.flatMap((p) =>
+        p.operations.filter((op) => op.isInCounterexample).map((op) => op.labels.at(-1)),
+      );
     const createClientNames = (n: number) => Array.from({ length: n }, (_, i) => `a${i}`);
     const crowded = buildTimelineView(createStaleReadRun(createClientNames(8)));
     expect(crowded.processes.map((p) => p.process)).toEqual(expect.arrayContaining(['c1', 'c2', 'c3']));
     expect(getHighlightedLabels(crowded)).toEqual(['→ 1']);
     const counted = buildTimelineView(createStaleReadRun(createClientNames(200)));
-    expect(counted.tracks[0]!.title).toBe('204 operations');
+    expect(counted.charts[0]!.title).toBe('204 operations');
     expect(counted.processes.flatMap((p) => p.operations)).toHaveLength(3);
     expect(getHighlightedLabels(counted)).toEqual(['→ 1']);
     const truncated = buildTimelineView(createStaleReadRun(), { until: 280_000 });
-    expect([getHighlightedLabels(truncated), truncated.blame]).toEqual([[], undefined]);
+    expect([getHighlightedLabels(truncated), truncated.anomalyExplanation]).toEqual([[], undefined]);
   });
 
   it.each([
@@ -86,7 +88,7 @@ describe('the timeline view', () => {
     const failing = new TraceBuilder().operation(1, 'c1', 'get', 2, { outcome: 'fail' }).run(options);
     expect(buildTimelineView(failing).badge?.tone).toBe('quiet');
     const run = new TraceBuilder().run(options);
-    const scenario = { ...run.scenario, warnings: [{ metric: 'lag', above: 5, text: 'replica lag' }] };
+    const scenario = { ...run.scenario, warnings: [{ metric: 'lag', threshold: 5, text: 'replica lag' }] };
     const getBadge = (lag: number) => buildTimelineView({ ...run, scenario, metrics: { lag } }).badge;
     expect(getBadge(5)?.tone).toBe('good');
     expect(getBadge(6)).toEqual({ text: 'Warning: replica lag', tone: 'warning' });
@@ -101,7 +103,7 @@ describe('the timeline view', () => {
       trace.run({ nodes: ['n1', 'n2', 'n3'], lengthMs: 101, look: raftPresentation }),
     );
     const getSendTimes = (lane: number) =>
-      view.messages.filter(({ to }) => to === lane).map(({ sent }) => sent);
+      view.messages.filter(({ to }) => to === lane).map(({ sentAt }) => sentAt);
     expect(view.messages.length).toBeLessThanOrEqual(MAX_BACKGROUND_MESSAGES);
     expect(getSendTimes(1).length).toBeGreaterThan(10);
     expect(getSendTimes(2)).toEqual(getSendTimes(1));
@@ -148,8 +150,8 @@ describe('the timeline view', () => {
     for (let i = 0; i < 3000; i++) trace.message(i / 10, 'n1', 'n2', i % 10 === 0 ? 'Vote' : 'Append', 2);
     const view = buildTimelineView(trace.run({ nodes: ['n1', 'n2'], lengthMs: 320, look: raftPresentation }));
     expect(view.messages).toHaveLength(MAX_DRAWN_MESSAGES);
-    expect(view.messages.filter((m) => m.ink === 'grant')).toHaveLength(300);
-    const sampled = view.messages.filter((m) => m.ink === 'data').map((m) => m.sent);
+    expect(view.messages.filter((m) => m.style === 'grant')).toHaveLength(300);
+    const sampled = view.messages.filter((m) => m.style === 'data').map((m) => m.sentAt);
     expect(Math.max(...sampled) - Math.min(...sampled)).toBeGreaterThan(290_000);
     expect(view.footer.join()).toContain(`Showing ${MAX_DRAWN_MESSAGES} of 3000 messages`);
   });
@@ -160,7 +162,7 @@ describe('the timeline view', () => {
       trace.operation(i, 'c1', 'get', 0.5, { outcome: i % 4 === 0 ? 'fail' : 'ok', answer: 1 });
     const view = buildTimelineView(trace.run({ nodes: ['n1'], clients: ['c1'], lengthMs: 1001 }));
     expect(view.processes).toEqual([]);
-    const sums = view.tracks[0]!.series.map((s) => s.points.reduce((sum, [, n]) => sum + n, 0));
+    const sums = view.charts[0]!.series.map((s) => s.points.reduce((sum, [, n]) => sum + n, 0));
     expect(sums).toEqual([750, 250]);
   });
 
@@ -172,8 +174,8 @@ describe('the timeline view', () => {
       unit: '',
       series: [{ name: 'queue', legend: 'queue', tone: 'warning' as const }],
     };
-    const view = buildTimelineView(trace.run({ nodes: ['n1'], lengthMs: 2000, look: { tracks: [track] } }));
-    const { points } = view.tracks[0]!.series[0]!;
+    const view = buildTimelineView(trace.run({ nodes: ['n1'], lengthMs: 2000, look: { charts: [track] } }));
+    const { points } = view.charts[0]!.series[0]!;
     expect(points.length).toBeLessThan(1000);
     expect(points.some(([, value]) => value === 999)).toBe(true);
   });

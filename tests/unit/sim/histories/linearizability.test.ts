@@ -326,7 +326,7 @@ describe('a register whose values repeat', () => {
     fc.assert(
       fc.property(arbitraryRegisterHistory, fc.nat(), (ops, mask) => {
         fc.pre(ops.length > 0);
-        const history = toRegisterHistory(splitHistoryByKey(ops).parts[0]!, model)!;
+        const history = toRegisterHistory(splitHistoryByKey(ops).histories[0]!, model)!;
         const all = [...ops.keys()];
         for (const required of [all, all.filter((i) => i === ops.length - 1 || (mask >> i) & 1)])
           expect(sweepRegisterHistory(history, required, Infinity).holds).toBe(
