@@ -22,8 +22,9 @@ export class BenchmarkBotProcess {
    * Resolves once the web app responds.
    *
    * @param root The checkout to start.
+   * @param settings Further environment variables.
    */
-  static async start(root = projectRoot): Promise<BenchmarkBotProcess> {
+  static async start(root = projectRoot, settings = {}): Promise<BenchmarkBotProcess> {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-bench-'));
     const port = await findFreePort();
     const env = {
@@ -31,6 +32,7 @@ export class BenchmarkBotProcess {
       PORT: String(port),
       DATABASE_URL: `file:${folder}/quorum.db`,
       LOG_LEVEL: 'silent',
+      ...settings,
     };
     const binary = join(root, 'bin/quorum.mjs');
     const start = existsSync(binary) ? [binary, 'start'] : resolveSubcommand(root, 'start');

@@ -16,6 +16,7 @@ import { findRubricPoint } from '../src/features/interview/stages.ts';
 import { applyInterviewMove } from '../src/features/interview/state-machine.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { requireDefined } from '../src/lib/invariants.ts';
+import { FakeWorkers } from '../tests/support/workers.ts';
 
 export interface SimulatedCandidate {
   /** Answers an open question. */
@@ -37,6 +38,7 @@ export async function playInterview(
     ...models
   }: ReadingModels & { level?: InterviewLevel; seed?: number } = {},
 ) {
+  const workers = new FakeWorkers();
   let interview = createInterviewState({ problem: problem.id, level, seed }, 0);
   const turns: { message: string; reply: string; elapsedMs: number }[] = [];
   while (!isInterviewOver(interview)) {
@@ -46,7 +48,7 @@ export async function playInterview(
       ? (OPTION_LETTERS[candidate.choose(question)] ?? 'Not sure.')
       : candidate.speak(interview, problem);
     const startMs = performance.now();
-    const reading = await readCandidateMessage(message, interview, problem, models);
+    const reading = await readCandidateMessage(message, interview, problem, { ...models, workers });
     const transition = applyInterviewMove(interview, problem, { type: 'say', message, reading }, 0);
     turns.push({ message, reply: transition.replyText, elapsedMs: performance.now() - startMs });
     interview = transition.interview;

@@ -38,6 +38,8 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   },
   ...LOAD_BENCHMARKS,
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
+  stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),
+  'stalls-discord': async () => (await import('./stalls/index.ts')).benchmarkAcksBesideAttack(),
   theory: async () => [
     ...(await (await import('./theory.ts')).benchmarkQueueingTheory()),
     ...(await import('./theory-designs.ts')).benchmarkDesignTheory(),

@@ -1,48 +1,48 @@
-/** An esbuild plugin that provides the web client's simulator with its Web Worker and its list of scenarios. */
+/** An esbuild plugin that provides the web client with its Web Workers and the simulator's list of scenarios. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { PROJECT_ROOT } from './runtime.mjs';
 
-const WORKER_ENTRY_POINT = path.join(PROJECT_ROOT, 'adapters/web/client/simulator/worker.ts');
+const WORKER_ENTRY_POINTS = {
+  'simulator-worker': 'adapters/web/client/simulator/worker.ts',
+  'design-worker': 'adapters/web/client/design/worker.ts',
+};
 
 /**
- * Defines the modules `virtual:simulator-worker` and `virtual:scenario-catalog` (see the client's `assets.d.ts`). The
- * build must use `write: false`, because the worker's files are added to its `outputFiles`.
+ * Defines the module `virtual:scenario-catalog` and one for each worker (see the client's `assets.d.ts`). The build
+ * must use `write: false`, because the workers' files are added to its `outputFiles`.
  */
 export const simulatorPlugin = {
   name: 'simulator',
   setup(build) {
     const { outdir, target, minify } = build.initialOptions;
-    // The worker is a separate build, so that the page's chunks are not split along the scenarios' imports.
-    const worker = build.esbuild.build({
-      entryPoints: { 'simulator-worker': WORKER_ENTRY_POINT },
-      entryNames: '[name]-[hash]',
-      outdir,
-      target,
-      minify,
-      bundle: true,
-      splitting: true,
-      format: 'esm',
-      write: false,
-      logLevel: 'warning',
-    });
-    // A failure is reported where the result is awaited.
-    worker.catch(() => {});
-    const modules = {
-      'virtual:scenario-catalog': () => buildCatalog(build.esbuild),
-      'virtual:simulator-worker': async () =>
+    const modules = { 'virtual:scenario-catalog': () => buildCatalog(build.esbuild) };
+    for (const [name, entryPoint] of Object.entries(WORKER_ENTRY_POINTS)) {
+      // Each worker is a separate build, so that the page's chunks are not split along its imports.
+      const worker = build.esbuild.build({
+        entryPoints: { [name]: path.join(PROJECT_ROOT, entryPoint) },
+        entryNames: '[name]-[hash]',
+        outdir,
+        target,
+        minify,
+        bundle: true,
+        splitting: true,
+        format: 'esm',
+        write: false,
+        logLevel: 'warning',
+      });
+      // A failure is reported where the result is awaited.
+      worker.catch(() => {});
+      modules[`virtual:${name}`] = async () =>
         (await worker).outputFiles
           .map((file) => path.basename(file.path))
-          .find((name) => name.startsWith('simulator-worker-')),
-    };
-    build.onResolve({ filter: /^virtual:(scenario-catalog|simulator-worker)$/ }, (module) => ({
-      path: module.path,
-      namespace: 'simulator',
-    }));
+          .find((fileName) => fileName.startsWith(`${name}-`));
+      build.onEnd(async ({ outputFiles }) => void outputFiles?.push(...(await worker).outputFiles));
+    }
+    build.onResolve({ filter: /^virtual:/ }, (module) => ({ path: module.path, namespace: 'simulator' }));
     build.onLoad({ filter: /./, namespace: 'simulator' }, async (module) => ({
       contents: `export default ${JSON.stringify(await modules[module.path]())};`,
     }));
-    build.onEnd(async ({ outputFiles }) => void outputFiles?.push(...(await worker).outputFiles));
   },
 };
 

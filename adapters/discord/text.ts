@@ -3,7 +3,7 @@ import { DISCORD_LIMITS } from './limits.ts';
 
 const CODE_PATTERN = /(```[\s\S]*?```|`[^`\n]+`)/;
 const LINK_PATTERN =
-  /(\[[^\]\n]*\]\(https?:\/\/[^\s)]+\)|(?<![<(\w])https?:\/\/[^\s<>)\]]*[^\s<>)\].,;:!?'"*])/;
+  /(\[[^[\]\n]*\]\(https?:\/\/[^\s)]+\)|(?<![<(\w])https?:\/\/[^\s<>)\]]*[^\s<>)\].,;:!?'"*])/;
 const TIME_PATTERN = /(\{time:\d{1,15}\})/;
 const CHANNEL_PATTERN = /(\{channel:\d{1,20}\})/;
 const ZERO_WIDTH = '\u200b';
@@ -61,7 +61,7 @@ function escapeMarkup(text: string): string {
       .replace(/@(everyone|here)\b/g, `@${ZERO_WIDTH}$1`)
       .replace(/(?<!\\)<(?=[@#:/]|a:|t:|id:)/g, '\\<')
       .replace(/(?<!\\)(\|\||~~|__)/g, (pair) => `\\${pair[0]}\\${pair[1]}`)
-      .replace(/^(\s*)(#{1,3}\s|-#\s|>>>)/gm, '$1\\$2')
+      .replace(/^([^\S\n]*)(#{1,3}\s|-#\s|>>>)/gm, '$1\\$2')
   );
 }
 

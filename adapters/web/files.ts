@@ -2,22 +2,56 @@ import type { Context } from 'hono';
 import { type Attachment, AttachmentReadError } from '../../src/chat/attachments.ts';
 import type { AttachmentsByField } from '../../src/chat/index.ts';
 import { HttpRequestError } from './decode.ts';
-import { MAX_WEB_ATTACHMENT_BYTES } from './limits.ts';
+import { MAX_JSON_VALUES, MAX_MULTIPART_PARTS, MAX_WEB_ATTACHMENT_BYTES } from './limits.ts';
 
 /**
  * Parses a request body as a JSON object.
  *
  * @throws HttpRequestError if the body is anything else.
  */
-
 export async function readJsonBody<T extends object>(c: Context): Promise<T> {
+  return parseJsonObject(await c.req.text().catch(() => ''), 'the body') as T;
+}
+
+function parseJsonObject(json: string, subject: string): object {
+  if (countJsonValues(json) > MAX_JSON_VALUES)
+    throw new HttpRequestError(400, `Invalid request: ${subject} can have up to ${MAX_JSON_VALUES} values.`);
   try {
-    const parsed: unknown = await c.req.json();
-    if (typeof parsed === 'object' && parsed !== null) return parsed as T;
+    const parsed: unknown = JSON.parse(json);
+    if (typeof parsed === 'object' && parsed !== null) return parsed;
   } catch {
     // Fall through to the error below.
   }
-  throw new HttpRequestError(400, 'Invalid request: the body must be JSON.');
+  throw new HttpRequestError(400, `Invalid request: ${subject} must be JSON.`);
+}
+
+/** Counts the values without building them. Each but the outermost follows a comma or an opening bracket. */
+function countJsonValues(json: string): number {
+  let count = 1;
+  let isInString = false;
+  for (let i = 0; i < json.length && count <= MAX_JSON_VALUES; i++) {
+    const character = json[i];
+    if (character === '\\') i++;
+    else if (character === '"') isInString = !isInString;
+    else if (!isInString && (character === ',' || character === '[' || character === '{')) count++;
+  }
+  return count;
+}
+
+/**
+ * Parses a multipart body.
+ *
+ * @throws HttpRequestError if it has too many parts.
+ */
+async function readFormBody(c: Context) {
+  // Every part has this header. It is matched at the start of a line, so that a file may still mention it.
+  const partCount =
+    Buffer.from(await c.req.arrayBuffer())
+      .toString('latin1')
+      .split(/\r\ncontent-disposition/i, MAX_MULTIPART_PARTS + 2).length - 1;
+  if (partCount > MAX_MULTIPART_PARTS)
+    throw new HttpRequestError(400, `Invalid request: a form can have up to ${MAX_MULTIPART_PARTS} parts.`);
+  return c.req.parseBody({ all: true });
 }
 
 /**
@@ -27,7 +61,7 @@ export async function readJsonBody<T extends object>(c: Context): Promise<T> {
 export async function readEventRequest(c: Context): Promise<{ event: unknown; files: AttachmentsByField }> {
   if (!c.req.header('content-type')?.startsWith('multipart/form-data'))
     return { event: await readJsonBody(c), files: {} };
-  const { event, ...parts } = await c.req.parseBody({ all: true });
+  const { event, ...parts } = await readFormBody(c);
   const files: Record<string, AttachmentsByField[string]> = {};
   for (const [field, part] of Object.entries(parts)) {
     const name = /^file:([a-z][\w-]{0,31})$/.exec(field)?.[1];
@@ -43,11 +77,7 @@ export async function readEventRequest(c: Context): Promise<{ event: unknown; fi
       return [{ name: file.name.slice(0, 100), size: file.size, read }];
     });
   }
-  try {
-    return { event: JSON.parse(String(event)), files };
-  } catch {
-    throw new HttpRequestError(400, 'Invalid request: `event` must be JSON.');
-  }
+  return { event: parseJsonObject(String(event), '`event`'), files };
 }
 
 /**

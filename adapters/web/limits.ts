@@ -13,6 +13,9 @@ export const MAX_EVENT_BODY_BYTES = 64 * 1024;
 export const MAX_ENDPOINT_BODY_BYTES = 1024 * 1024;
 /** The maximum size of one attachment. */
 export const MAX_WEB_ATTACHMENT_BYTES = 512 * 1024;
+/** Parsing and validating a body takes time for each of its values or parts, however few bytes they have. */
+export const MAX_JSON_VALUES = 1000;
+export const MAX_MULTIPART_PARTS = 30;
 export const MAX_FORM_FIELDS = 25;
 export const MAX_FORM_FIELD_LENGTH = PLATFORM_TRAITS.page.maxFieldLength;
 export const MAX_SELECT_VALUES = 25;
@@ -27,8 +30,11 @@ export const OVERLOAD_RETRY_SECONDS = 5;
 export const NAME_REGISTRATION_RATE_LIMIT = { count: 300, per: 3_600_000 };
 /** A view makes a few calls when it opens, and an interview room polls and saves its draft several times a second. */
 export const ENDPOINT_RATE_LIMIT = { count: 100, per: 5000 };
+/** The combined limit for all users at one network address. It leaves room for a study group that shares one. */
+export const NETWORK_ENDPOINT_RATE_LIMIT = { count: 600, per: 5000 };
 /** This limit is higher because autocomplete requests follow keystrokes. */
 export const AUTOCOMPLETE_RATE_LIMIT = { count: 60, per: 5000 };
+export const NETWORK_AUTOCOMPLETE_RATE_LIMIT = { count: 600, per: 5000 };
 /**
  * Wrong tokens are limited per network and globally, so that an attacker locks out their own network first.
  */

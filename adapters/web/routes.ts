@@ -43,10 +43,21 @@ export function createWebRoutes(
 ): Hono<WebHonoEnv> {
   const { bot, log, token, secret, now, store } = services;
   const limitJoins = createSlidingWindowLimiter(limits.NAME_REGISTRATION_RATE_LIMIT, now);
-  const limitUserEvents = createSlidingWindowLimiter(limits.USER_EVENT_RATE_LIMIT, now);
-  const limitNetworkEvents = createSlidingWindowLimiter(limits.NETWORK_EVENT_RATE_LIMIT, now);
-  const limitAutocomplete = createSlidingWindowLimiter(limits.AUTOCOMPLETE_RATE_LIMIT, now);
-  const limitEndpointCalls = createSlidingWindowLimiter(limits.ENDPOINT_RATE_LIMIT, now);
+  const limitEvents = createRequestLimiter(
+    limits.USER_EVENT_RATE_LIMIT,
+    limits.NETWORK_EVENT_RATE_LIMIT,
+    services,
+  );
+  const limitAutocomplete = createRequestLimiter(
+    limits.AUTOCOMPLETE_RATE_LIMIT,
+    limits.NETWORK_AUTOCOMPLETE_RATE_LIMIT,
+    services,
+  );
+  const limitEndpointCalls = createRequestLimiter(
+    limits.ENDPOINT_RATE_LIMIT,
+    limits.NETWORK_ENDPOINT_RATE_LIMIT,
+    services,
+  );
   const commands = listCommandSpecs(bot);
   const app = new Hono<WebHonoEnv>();
 
@@ -199,9 +210,7 @@ export function createWebRoutes(
   });
 
   const rateLimitEvents = async (c: Context<WebHonoEnv>, next: () => Promise<void>) => {
-    const waitSeconds = Math.ceil(
-      (limitUserEvents(c.var.who.id) || limitNetworkEvents(getClientNetworkId(c, services))) / 1000,
-    );
+    const waitSeconds = limitEvents(c);
     if (waitSeconds > 0)
       throw new HttpRequestError(
         429,
@@ -226,7 +235,7 @@ export function createWebRoutes(
     },
   );
   app.post('/api/call/:command/:name', limitBodySize(limits.MAX_ENDPOINT_BODY_BYTES), async (c) => {
-    const waitSeconds = Math.ceil(limitEndpointCalls(c.var.who.id) / 1000);
+    const waitSeconds = limitEndpointCalls(c);
     if (waitSeconds > 0)
       throw new HttpRequestError(429, 'Too many requests. Please wait a few seconds.', waitSeconds);
     return serveEndpointCall(c, services, await getSender(c, services));
@@ -235,7 +244,7 @@ export function createWebRoutes(
     const query = autocompleteQuerySchema.safeParse(await readJsonBody(c));
     if (
       !query.success ||
-      limitAutocomplete(c.var.who.id) > 0 ||
+      limitAutocomplete(c) > 0 ||
       !(await chat.canAccessChannel(query.data.channel, c.var.who.id))
     )
       return c.json([]);
@@ -261,6 +270,21 @@ export function createWebRoutes(
     return c.json({ name });
   });
   return app;
+}
+
+type RateLimit = Parameters<typeof createSlidingWindowLimiter>[0];
+
+/**
+ * Limits requests per user and per network, because anyone can join under many names. A request that is over its user's
+ * limit does not count against the network, so one user cannot lock out the others who share it.
+ *
+ * @returns A function that counts a request and returns how many seconds it must wait, or 0 if it may proceed.
+ */
+function createRequestLimiter(perUser: RateLimit, perNetwork: RateLimit, services: WebServices) {
+  const limitUser = createSlidingWindowLimiter(perUser, services.now);
+  const limitNetwork = createSlidingWindowLimiter(perNetwork, services.now);
+  return (c: Context<WebHonoEnv>): number =>
+    Math.ceil((limitUser(c.var.who.id) || limitNetwork(getClientNetworkId(c, services))) / 1000);
 }
 
 async function getSender(c: Context<WebHonoEnv>, services: WebServices) {

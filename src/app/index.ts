@@ -30,6 +30,7 @@ import { startCpuOverloadDetector } from './event-loop-lag.ts';
 import { createCertificateKeyCheck, requireDatabaseAccess } from './installation-checks.ts';
 import { startMcpAdapter } from './mcp.ts';
 import { createProcessLogger, startMonitoring } from './monitoring.ts';
+import { preloadContent } from './preload.ts';
 import { registerShutdownHandlers } from './shutdown.ts';
 import { connectSlack } from './slack.ts';
 import {
@@ -127,6 +128,7 @@ export async function startApp(config: AppConfig, isMcpMode: boolean): Promise<v
 
   if (isMcpMode) await startMcpAdapter({ commands, services }, log).then(registerAdapter).then(startServing);
   else {
+    preloadContent(services);
     await tryEnsureSigningKey(issuer, keyCheck, log);
     if (cluster.shared)
       void logSigningKeyMismatch(issuer, cluster, log).catch((err) =>

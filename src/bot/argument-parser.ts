@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
+import { formatThousands } from '../lib/format.ts';
 import { getElementOrThrow } from '../lib/invariants.ts';
 import { findClosestMatch } from '../lib/text.ts';
 import { type Command, type CommandInputSchema, UserError } from './command.ts';
@@ -20,6 +21,7 @@ interface OptionJsonSchema {
   readonly enum?: readonly unknown[];
   readonly minimum?: number;
   readonly maximum?: number;
+  readonly maxLength?: number;
   readonly chat?: 'file' | 'channel' | 'member';
   readonly accepts?: FileConstraints;
   readonly completes?: boolean;
@@ -30,10 +32,14 @@ interface OptionJsonSchema {
 }
 
 type ParsableOption = CommandOptionSpec & {
+  readonly maxLength: number;
   readonly rest: boolean;
   readonly phrase: boolean;
   readonly whole: boolean;
 };
+
+/** The limit of an option whose schema has none. It is the most that Discord allows. */
+const DEFAULT_MAX_OPTION_LENGTH = 6000;
 
 const cache = new WeakMap<CommandInputSchema, readonly ParsableOption[]>();
 
@@ -61,6 +67,7 @@ export function getCommandOptionSpecs(input: CommandInputSchema): readonly Parsa
         ...(choices && choices.length <= 25 && { choices }),
         ...(property.accepts && { accepts: property.accepts }),
         completes: property.completes ?? (choices !== undefined && choices.length > 25),
+        maxLength: property.maxLength ?? DEFAULT_MAX_OPTION_LENGTH,
         rest: property.rest ?? false,
         phrase: property.phrase ?? false,
         whole: property.whole ?? false,
@@ -77,7 +84,11 @@ const isExplicitBound = (value: number | undefined): value is number =>
 
 export function toCommandSpec(command: Command<never>): CommandSpec {
   const toPublicOptions = (input: CommandInputSchema | undefined): CommandOptionSpec[] =>
-    input ? getCommandOptionSpecs(input).map(({ rest: _, phrase: __, whole: ___, ...option }) => option) : [];
+    input
+      ? getCommandOptionSpecs(input).map(
+          ({ rest: _, phrase: __, whole: ___, maxLength: ____, ...option }) => option,
+        )
+      : [];
   return {
     name: command.name,
     summary: command.summary,
@@ -104,12 +115,16 @@ export function formatCommandUsage(name: string, input: CommandInputSchema | und
 /** Matches a time such as `9 am`, which is treated as one token. */
 const TIME_OF_DAY = /(\b\d{1,2}(?:[:.]\d{2})?) +([ap]m)\b/gi;
 
+/** Returns the first token of a line, without reading more of it than any command name needs. */
+export const readFirstToken = (line: string): string =>
+  tokenizeArguments(line.trimStart().slice(0, 100))[0] ?? '';
+
 /** Splits a line on whitespace. Quoted text stays together, including after `name=`. */
 export function tokenizeArguments(line: string): string[] {
   const tokens: string[] = [];
   for (const match of line
     .replace(TIME_OF_DAY, '$1$2')
-    .matchAll(/(?:[^\s"“”']+|"[^"]*"|“[^”]*”|'[^']*'|["“”'])+/g))
+    .matchAll(/(?:[^\s"“”']+|"[^"]*"|“[^“”]*”|'[^']*'|["“”'])+/g))
     tokens.push(match[0].replace(/^(\w+=)?["“'](.*)["”']$/s, '$1$2'));
   return tokens;
 }
@@ -214,6 +229,10 @@ export function validateCommandOptions(
         `/${name} has no option \`${key.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''}`,
       );
     }
+    if (typeof value === 'string' && value.length > option.maxLength)
+      throw new UserError(
+        `${key} can have up to ${formatThousands(option.maxLength)} characters, but you entered ${formatThousands(value.length)}.`,
+      );
     values[key] = typeof value === 'string' ? coerceOptionValue(value, option) : value;
   }
   const parsed = input.safeParse(values);

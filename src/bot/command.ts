@@ -153,6 +153,11 @@ export interface ActionHandler<in Services, in Args> {
   readonly isResultPublic?: true;
   /** With `reply`, makes the reply public even under a private message. The button's label must say so. */
   readonly isAlwaysPublic?: true;
+  /**
+   * The most characters in a field of the submitted form, 4,000 by default. It applies when the form's own limits are no
+   * longer known, as after a restart.
+   */
+  readonly maxFieldLength?: number;
   /** Marks a destructive action, which runs only from a button that `offerConfirmation` built for this user. */
   readonly requiresConfirmation?: true;
   /**

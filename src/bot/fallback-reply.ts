@@ -9,8 +9,11 @@ const THANKS_PATTERN =
   /^(?:(?:ok|okay|great|cool|nice|perfect|got it)\W*)*(?:(?:many )?(?:thanks|thank you|thx|ty|cheers)(?: a lot| so much| very much| again| for [\w ]{1,20})?\W*(?:that (?:helps|helped|was helpful)\W*)?)?$/i;
 const FAREWELL_PATTERN = /^(?:(?:good ?)?bye|good night|see you(?: later| tomorrow)?)\W*$/i;
 
+const MAX_SMALL_TALK_LENGTH = 200;
+
 /** Returns `undefined` if the message is more than a greeting, thanks or a goodbye. */
 export function replyToSmallTalk(message: string): string | undefined {
+  if (message.length > MAX_SMALL_TALK_LENGTH) return undefined;
   if (message !== '' && THANKS_PATTERN.test(message))
     return 'Glad to help! Ask me anything else, or use `/plan` to see what’s next.';
   if (FAREWELL_PATTERN.test(message)) return 'See you next time!';

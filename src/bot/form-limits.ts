@@ -46,21 +46,25 @@ export function fitFormToPlatform(form: Form, platform: Platform): Form {
  * Rejects text that is over its field's limit, or that the platform has probably cut off.
  *
  * @param form The form as it was opened, if that is still known.
+ * @param fallbackLength The limit of a field that `form` does not describe.
  * @throws UserError that states the limit and what to do instead.
  */
 export function assertFieldsAreComplete(
   { fields, place }: Extract<ChatEvent, { readonly kind: 'submit' }>,
   form: Form | undefined,
+  fallbackLength = DEFAULT_MAX_LENGTH,
 ): void {
   const { name: platformName, maxFieldLength, cutsOffFields } = PLATFORM_TRAITS[place.platform];
   const advice = acceptsFile(form)
     ? 'Clear the box and upload the text as a file, or shorten it.'
     : `Please shorten it${form ? '' : ', or upload it as a file if the form allows that'}.`;
-  for (const [name, value] of Object.entries(fields)) {
-    if (typeof value !== 'string') continue;
+  for (const [name, submitted] of Object.entries(fields)) {
+    // A client can send a list for any field, and handlers read it as text.
+    const value = [submitted].flat().join(' ');
     const field = form?.fields.find((candidate) => candidate.name === name);
     const subject = field ? `The text in “${field.label}”` : 'Your text';
-    const maxLength = (field && 'maxLength' in field && field.maxLength) || maxFieldLength;
+    const maxLength =
+      (field && 'maxLength' in field && field.maxLength) || Math.min(fallbackLength, maxFieldLength);
     if (cutsOffFields && value.length >= maxFieldLength)
       throw new UserError(
         `${subject} reaches ${platformName}’s limit of ${formatThousands(maxFieldLength)} characters, so its end was probably cut off. Nothing was submitted. ${maxLength < maxFieldLength ? `This field takes up to ${formatThousands(maxLength)} characters. ` : ''}${advice}`,

@@ -90,6 +90,10 @@ function prefillField(field: FormField, { fields }: SubmitEvent): FormField {
     : { ...field, value: typeof submitted === 'string' ? submitted : '' };
 }
 
+/** Longer values are echoed as code, and then as a file, because formatting them for a platform takes ever longer. */
+const MAX_INLINE_ECHO_LENGTH = 400;
+const MAX_CODE_ECHO_LENGTH = 20_000;
+
 /**
  * Echoes the user's input in full, since no other copy exists. Fields that still have their initial value are
  * omitted.
@@ -101,12 +105,23 @@ function echoSubmittedText({ fields }: SubmitEvent, form: Form | undefined): Mes
       ? [[name, value.trim()]]
       : [],
   );
-  const singleLine = entered.filter(([, value]) => !value.includes('\n'));
-  const multiline = entered.filter(([, value]) => value.includes('\n'));
+  const isShortLine = (value: string) => value.length <= MAX_INLINE_ECHO_LENGTH && !value.includes('\n');
+  const shortLines = entered.filter(([, value]) => isShortLine(value));
+  const others = entered.filter(([, value]) => !isShortLine(value));
   if (entered.length === 0) return [];
   const getLabel = (name: string) => form?.fields.find((field) => field.name === name)?.label ?? name;
   return [
-    text(['You wrote:', ...singleLine.map(([name, value]) => `**${getLabel(name)}** ${value}`)].join('\n')),
-    ...multiline.map(([, value]) => code(value)),
+    text(['You wrote:', ...shortLines.map(([name, value]) => `**${getLabel(name)}** ${value}`)].join('\n')),
+    ...others.map(
+      ([name, value]): MessageBlock =>
+        value.length <= MAX_CODE_ECHO_LENGTH
+          ? code(value)
+          : {
+              kind: 'file',
+              name: 'your-text.txt',
+              title: getLabel(name),
+              bytes: new TextEncoder().encode(value),
+            },
+    ),
   ];
 }

@@ -137,7 +137,8 @@ export function createBot<Services extends BotServices>(
     const match = routeEvent(event, commandsByName);
     if ('errorBlocks' in match) return { blocks: match.errorBlocks, private: true, refused: true };
     if ('isIgnored' in match) return undefined;
-    if (event.kind === 'submit') assertFieldsAreComplete(event, forms.findOpenedForm(event));
+    if (event.kind === 'submit' && 'action' in match)
+      assertFieldsAreComplete(event, forms.findOpenedForm(event), match.action.maxFieldLength);
     const [context] = await Promise.all([
       createContext(event, match.command, onProgress),
       'action' in match && match.action.policy.prefetch?.(match.interaction, services),

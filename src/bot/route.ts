@@ -14,7 +14,7 @@ import {
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { findClosestMatch } from '../lib/text.ts';
 import { splitActionId } from './action-id.ts';
-import { parseArgumentLine, tokenizeArguments, validateCommandOptions } from './argument-parser.ts';
+import { parseArgumentLine, readFirstToken, validateCommandOptions } from './argument-parser.ts';
 import {
   type ActionInteraction,
   type AuthorizationPolicy,
@@ -118,7 +118,7 @@ export const runWithPermissionLookupRetry = (
 const SENTENCE_PATTERN = /^\w+ (?:me|my|an?|the|on|about|for|interviews?)\b[^=>\n]*$/i;
 
 function routeMessage(line: string, commands: CommandRegistry): RouteMatch {
-  const [firstToken = ''] = tokenizeArguments(line);
+  const firstToken = readFirstToken(line);
   const name = firstToken.replace(/^\//, '').toLowerCase();
   const isSentence = commands.has('ask') && SENTENCE_PATTERN.test(line);
   if ((commands.has(name) && !isSentence) || firstToken.startsWith('/'))
@@ -224,7 +224,7 @@ function selectSubcommand(
   line: string,
 ): SubcommandSelection | { readonly errorBlocks: readonly MessageBlock[] } {
   if (subcommandName !== undefined) return { subcommand: subcommandName, rest: line };
-  const [firstToken = ''] = tokenizeArguments(line);
+  const firstToken = readFirstToken(line);
   if (Object.hasOwn(subcommands, firstToken))
     return { subcommand: firstToken, rest: line.trimStart().slice(firstToken.length) };
   const names = Object.keys(subcommands);

@@ -21,9 +21,11 @@ export class FairQueue<T> {
     return [groupSize, users?.get(userKey)?.length ?? 0];
   }
 
-  dequeue(): T | undefined {
+  /** Removes and returns the next item. Users for whom `isBusy` is true are passed over, but keep their place. */
+  dequeue(isBusy?: (userKey: string) => boolean): T | undefined {
     for (const [groupKey, users] of this.#groups)
       for (const [userKey, [item, ...rest]] of users) {
+        if (isBusy?.(userKey)) continue;
         users.delete(userKey);
         if (rest.length > 0) users.set(userKey, rest);
         this.#groups.delete(groupKey);

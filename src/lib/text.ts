@@ -50,4 +50,4 @@ export function truncateAtWord(text: string, maxLength: number): string {
 
 /** Removes emphasis and link syntax, which labels and images cannot display. */
 export const stripMarkdown = (markdown: string): string =>
-  markdown.replace(/[*`]/g, '').replace(/\[([^\]]+)\]\([^)]*\)/g, '$1');
+  markdown.replace(/[*`]/g, '').replace(/\[([^[\]]+)\]\([^[)]*\)/g, '$1');

@@ -4,8 +4,11 @@ import {
   simulateAndBuildDesignView,
 } from '../../src/design/diagram/handle-request.ts';
 import { designJob, designViewJob } from '../../src/features/design/jobs.ts';
+import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
+import { examTextJobHandlers } from '../../src/features/exam/text-handlers.ts';
 import { scorecardRenderJob } from '../../src/features/interview/jobs.ts';
+import { interviewTextJobHandlers } from '../../src/features/interview/text-handlers.ts';
 import { roundImageJob, roundPuzzleJob } from '../../src/features/rounds/jobs.ts';
 import { generateRoundPuzzle } from '../../src/features/rounds/make-puzzle.ts';
 import { buildRoundImageView } from '../../src/features/rounds/scene.ts';
@@ -17,7 +20,7 @@ import {
 } from '../../src/features/run-view/jobs.ts';
 import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts';
 import { chartRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
-import type { WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
+import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
 import { chooseRunsToCompare } from '../../src/sim/compare.ts';
 import { generateRunQuestion } from '../../src/sim/question-generation.ts';
@@ -34,6 +37,16 @@ export const PIXEL_PICTURE: RenderedImage = {
   height: 1,
 };
 
+/** Reading text draws nothing, so these jobs need no stubs. */
+const TEXT_JOB_HANDLERS = [...designTextJobHandlers, ...examTextJobHandlers, ...interviewTextJobHandlers];
+const UNLIMITED_BUDGET: JobBudget = {
+  cpuMs: Number.POSITIVE_INFINITY,
+  wallClockMs: Number.POSITIVE_INFINITY,
+  isExhausted: () => false,
+  hasUsed: () => false,
+  readText: (read) => read(),
+};
+
 /** A worker pool that runs stubs in the test's own thread. It records every chart instead of rendering it. */
 export class FakeWorkers implements WorkerPool {
   readonly charts: { [Name in keyof ChartViews]: ChartViews[Name][] } = {
@@ -45,6 +58,8 @@ export class FakeWorkers implements WorkerPool {
   readonly #stubs = new Map<string, (input: never) => unknown>();
 
   constructor() {
+    for (const { jobName, execute } of TEXT_JOB_HANDLERS)
+      this.#stubs.set(jobName, (input) => structuredClone(execute(input, UNLIMITED_BUDGET)));
     this.stub(chartRenderJob, ({ name, view }) => this.#recordChart(name, view));
   }
 

@@ -1,7 +1,11 @@
 /** Measures whether the interviewer answers clarifying questions with the right facts. */
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { getProblemCatalog } from '../../src/content/problems/index.ts';
-import { findClarifyingQuestions } from '../../src/features/interview/reading/clarifying-questions.ts';
+import {
+  findClarifyingQuestions,
+  listFactTexts,
+} from '../../src/features/interview/reading/clarifying-questions.ts';
+import { embedTexts } from '../../src/features/interview/reading/similarity.ts';
 import {
   describeMatcher,
   formatRate,
@@ -46,7 +50,9 @@ export async function evaluateQuestions(
   const embeddings = await openJudgeEmbeddings(judge);
   const results: { problem: string; expect: string; isRight: boolean }[] = [];
   for (const { question, problem, expect } of cases) {
-    const questions = await findClarifyingQuestions(question, problem, { stage: 'clarify' }, embeddings);
+    const context = { stage: 'clarify' } as const;
+    const vectors = await embedTexts(listFactTexts(question, problem, context), embeddings);
+    const questions = findClarifyingQuestions(question, problem, context, vectors);
     const facts = questions.flatMap((one) => one.facts);
     const isRight =
       expect === 'none'

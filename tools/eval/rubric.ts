@@ -2,9 +2,13 @@
 import { z } from 'zod';
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { INTERVIEW_STAGE_IDS, type RubricPoint } from '../../src/content/problems/index.ts';
-import { findClarifyingQuestions } from '../../src/features/interview/reading/clarifying-questions.ts';
+import {
+  findClarifyingQuestions,
+  listFactTexts,
+} from '../../src/features/interview/reading/clarifying-questions.ts';
 import { reviewMessage } from '../../src/features/interview/reading/llm-judge.ts';
-import { matchRubricPoints } from '../../src/features/interview/reading/rubric-matcher.ts';
+import { listRubricTexts, matchRubricPoints } from '../../src/features/interview/reading/rubric-matcher.ts';
+import { embedTexts } from '../../src/features/interview/reading/similarity.ts';
 import { INTERVIEW_STAGES } from '../../src/features/interview/stages.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
 import { createLanguageModelClient, type LanguageModelEndpoint } from '../../src/infra/llm/index.ts';
@@ -55,8 +59,18 @@ interface Verdict {
 }
 
 async function match({ text, problem, stage }: RubricCase, embeddings?: EmbeddingModel) {
-  const { mentions, touched } = await matchRubricPoints(text, problem, { stage }, embeddings);
-  const questions = await findClarifyingQuestions(text, problem, { stage }, embeddings);
+  const { mentions, touched } = matchRubricPoints(
+    text,
+    problem,
+    { stage },
+    await embedTexts(listRubricTexts(text, problem), embeddings),
+  );
+  const questions = findClarifyingQuestions(
+    text,
+    problem,
+    { stage },
+    await embedTexts(listFactTexts(text, problem, { stage }), embeddings),
+  );
   return {
     points: mentions.map(({ point }) => point),
     facts: questions.flatMap(({ facts }) => facts),

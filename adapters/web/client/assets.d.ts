@@ -12,3 +12,9 @@ declare module 'virtual:simulator-worker' {
   const fileName: string;
   export default fileName;
 }
+
+/** The file name of the design workspace's Web Worker. */
+declare module 'virtual:design-worker' {
+  const fileName: string;
+  export default fileName;
+}

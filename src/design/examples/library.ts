@@ -63,6 +63,8 @@ const FORMER_DESIGN_IDS = [
 
 /** `holds` is the former name of the working design. */
 const VARIANT_SUFFIX = /[\s/:]+(first|working|holds)$/i;
+/** Longer input is a pasted design, on which `VARIANT_SUFFIX` could take quadratic time. */
+const MAX_NAME_LENGTH = 200;
 /** The catalog ignores punctuation, so it would take the design `web -> crawler` or the path `./chat` for a name. */
 const DESIGN_OR_PATH = /[\n:;>→]|^[./~]/;
 
@@ -87,11 +89,12 @@ export function loadDesignLibrary(catalog = getProblemCatalog()): DesignLibrary 
     problems,
     get,
     findDesignText(input) {
+      if (input.length > MAX_NAME_LENGTH) return undefined;
       const [name = '', variant = 'first'] = input.trim().split(VARIANT_SUFFIX);
       if (DESIGN_OR_PATH.test(name)) return undefined;
       return get(name)?.[variant.toLowerCase() === 'first' ? 'first' : 'working'].text;
     },
-    suggestId: (name) => catalog.suggestId(name.replace(VARIANT_SUFFIX, '')),
+    suggestId: (name) => catalog.suggestId(name.slice(0, MAX_NAME_LENGTH).replace(VARIANT_SUFFIX, '')),
   };
 }
 

@@ -1,4 +1,5 @@
 /** The entry point of the parser, which recognizes the format of a text and turns it into a design. */
+import { getElementOrThrow } from '../../lib/invariants.ts';
 import { buildDesignFromStatements, type DesignParseResult } from './build.ts';
 import { interpretSketch } from './import/interpret.ts';
 import { listDiagramBlocks } from './import/markdown.ts';
@@ -10,14 +11,16 @@ import {
   UnreadableDiagramError,
 } from './import/sketch.ts';
 import { readMermaidDiagram } from './mermaid/read.ts';
+import type { DesignDiagnostic } from './remark.ts';
 import { type DesignStatement, parseDesignStatements } from './statements.ts';
 
 export type { DesignParseResult } from './build.ts';
 
 /** The most characters in a design or diagram. A form field in chat holds far fewer. */
 export const MAX_DESIGN_TEXT_LENGTH = 20_000;
-/** Many patterns take quadratic time in the length of a statement, and parsing blocks the server or the browser tab. */
+/** Many patterns take quadratic time in the length of a statement. */
 const MAX_STATEMENT_LENGTH = 2000;
+const MAX_DIAGNOSTICS = 100;
 export const DESIGN_FILE_EXTENSIONS = ['.design', '.txt', '.md', '.mmd'] as const;
 
 /**
@@ -28,7 +31,20 @@ export const DESIGN_FILE_EXTENSIONS = ['.design', '.txt', '.md', '.mmd'] as cons
  *   understood. `formatDesign` turns the design of a diagram into notation with the same meaning.
  */
 export function parseDesign(text: string): DesignParseResult {
-  return parseDiagramOrNotation(extractDesignText(text));
+  const result = parseDiagramOrNotation(extractDesignText(text));
+  return { ...result, remarks: capDiagnostics(result.remarks) };
+}
+
+/** Mistakes are kept in preference to other diagnostics, and the last one says how many were left out. */
+function capDiagnostics(diagnostics: readonly DesignDiagnostic[]): readonly DesignDiagnostic[] {
+  if (diagnostics.length <= MAX_DIAGNOSTICS) return diagnostics;
+  const ranked = diagnostics.toSorted((a, b) => Number(b.kind === 'unread') - Number(a.kind === 'unread'));
+  const { line, kind } = getElementOrThrow(ranked, MAX_DIAGNOSTICS - 1);
+  const omittedCount = diagnostics.length - (MAX_DIAGNOSTICS - 1);
+  return [
+    ...ranked.slice(0, MAX_DIAGNOSTICS - 1),
+    { line, kind, words: `${omittedCount} more messages are not shown.` },
+  ];
 }
 
 /**

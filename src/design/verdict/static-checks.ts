@@ -13,10 +13,16 @@ import type { DesignStaticCheckIssue } from './static-check-issue.ts';
 
 /** A total rate per second above this is almost certainly a mistake in the unit. */
 const MAX_SIMULATED_RATE = 100_000_000;
+/** Beyond this many, warnings are left out before the problems that keep a design from running. */
+const MAX_PROBLEMS = 100;
 
 /** Returns the design's problems in line order. */
 export function runStaticDesignChecks(design: Design): readonly DesignStaticCheckIssue[] {
-  const problems = RULES.flatMap((rule) => rule(design));
+  const all = RULES.flatMap((rule) => rule(design));
+  const problems =
+    all.length > MAX_PROBLEMS
+      ? all.sort((a, b) => Number(b.stops) - Number(a.stops)).slice(0, MAX_PROBLEMS)
+      : all;
   return problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
 }
 

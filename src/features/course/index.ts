@@ -15,7 +15,7 @@
  */
 
 export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
-export { getCurriculum, getLessonSearch } from './course.ts';
+export { getCurriculum, getGlossary, getLessonSearch } from './course.ts';
 export { loadCourseProgress } from './load-progress.ts';
 export {
   buildReadLessonActionId,

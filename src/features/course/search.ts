@@ -2,9 +2,13 @@
  * Finds the lessons that answer a plain-language question. SQLite's FTS5 scores each phrase with BM25.
  * Synonyms count once, and a lesson is scored both by its best passages and as a whole. With the local model,
  * both are also scored by meaning. `npm run -s eval -- ask` measures the accuracy.
+ *
+ * The index lives on the main thread, beside the lessons that it points to. A search therefore reads a bounded number of
+ * words, and yields to the event loop after each small step.
  */
 import { setImmediate } from 'node:timers/promises';
 import Database from 'better-sqlite3';
+import { LRUCache } from 'lru-cache';
 import type { Curriculum } from '../../content/lessons/curriculum.ts';
 import type { Glossary } from '../../content/lessons/glossary.ts';
 import { getWordStem, isOneEditAway, type QuestionBank } from '../../content/questions/index.ts';
@@ -56,6 +60,10 @@ const MIN_COVERAGE = { partial: 0.4, full: 0.9 };
 const MIN_KEYWORD_EVIDENCE = 8.5;
 /** With this many familiar words, a question is searched as if its one unfamiliar word weren't there. */
 const MIN_WORDS_TO_IGNORE_UNKNOWN = 4;
+/** A single question looks up each of its phrases several times. The cache has room for those of the costliest one. */
+const MAX_CACHED_SCORES = 80_000;
+/** A phrase that no passage has takes about as much memory as this many scores. */
+const PHRASE_OVERHEAD = 10;
 const MAX_ANSWERS = 4;
 const BIGRAM_WEIGHT = 0.5;
 /** How much a lesson as a whole adds to the score of its best passages, which is at most 1. */
@@ -85,8 +93,19 @@ export async function createLessonSearch(
     );
   const searchStems = (stems: readonly string[], bigrams = toBigrams(stems)) =>
     scorePassages(expandSynonyms(stems), bigrams, find, passages);
+  /** Queries the index for one phrase at a time, so that scoring finds them all in the cache. */
+  const prefetch = (stems: readonly string[], bigrams: readonly string[] = []) =>
+    mapYielding(
+      [
+        ...expandSynonyms(stems)
+          .flat()
+          .map(({ terms }) => terms),
+        ...bigrams.map((bigram) => [bigram]),
+      ],
+      find,
+    );
   return {
-    hasWord: (word) => findUnknownWords(tokenizeForSearch(word)).length === 0,
+    hasWord: (word) => findUnknownWords(tokenizeForSearch(word).slice(0, MAX_QUERY_WORDS)).length === 0,
     findMostSimilar: (query, isEligible) =>
       searchStems(extractSearchStems(query).slice(0, MAX_QUERY_WORDS)).find(({ passage }) =>
         isEligible(passage),
@@ -97,14 +116,16 @@ export async function createLessonSearch(
       const method = similarities ? 'meaning and keywords' : 'keywords';
       const addMeaning = (hits: PassageSearchHit[]) =>
         similarities ? blendHits(hits, similarities.passages) : hits;
-      const queryWords = tokenizeForSearch(question)
-        .slice(0, MAX_QUERY_WORDS)
+      const typedWords = tokenizeForSearch(question).slice(0, MAX_QUERY_WORDS);
+      await prefetch(typedWords.map(getWordStem));
+      const queryWords = typedWords
         // An unfamiliar quantity, such as "50GB", says nothing about the subject.
         .filter((word) => !/^\d/.test(word) || findUnknownWords([word]).length === 0);
       const unknownWords = findUnknownWords(queryWords);
-      const words = queryWords.flatMap((word) =>
-        unknownWords.includes(word) ? correctTypo(word, vocabulary, find) : word,
+      const corrections = await mapYielding(queryWords, (word) =>
+        unknownWords.includes(word) ? correctTypo(word, vocabulary, find) : [word],
       );
+      const words = corrections.flat();
       const unknown = [...new Set(findUnknownWords(words))];
       const knownWords = words.filter((word) => !unknown.includes(word));
       const ignoresUnknown = unknown.length === 1 && knownWords.length >= MIN_WORDS_TO_IGNORE_UNKNOWN;
@@ -114,8 +135,10 @@ export async function createLessonSearch(
         comparedSides.length > 1
           ? comparedSides.flatMap((side) => toBigrams(extractSearchStems(side))).slice(0, MAX_QUERY_WORDS)
           : toBigrams(stems);
+      await prefetch(stems, bigrams);
       const keywordHits = searchStems(stems, bigrams);
       const hits = addMeaning(keywordHits);
+      await setImmediate();
       const concepts = expandSynonyms(stems);
       const vocabularyScores = scoreLessonVocabulary(concepts, find, passages);
       const bestVocabularyScore = Math.max(0, ...vocabularyScores.values());
@@ -140,24 +163,37 @@ export async function createLessonSearch(
         : coverage >= MIN_COVERAGE[hasEvidence ? 'partial' : 'full'] ||
           Boolean(rankedLessons[0]?.name.length);
       if (!isAnswerable) return { answers: [], unknown, method };
-      const answers = rankedLessons.slice(0, MAX_ANSWERS).map(({ lesson, name, isWholeQuery }) => {
-        // Within a lesson, the lesson's own name does not help to tell paragraphs apart.
-        const rest = stems.filter((stem) => !name.includes(stem));
-        const remainingBigrams = bigrams.filter((bigram) =>
-          bigram.split(' ').some((stem) => rest.includes(stem)),
-        );
-        return (
-          (isWholeQuery
-            ? undefined
-            : selectBestLessonPassage(
-                lesson,
-                name.length > 0 ? addMeaning(searchStems(rest, remainingBigrams)) : hits,
-              )) ?? getLessonIntroduction(lesson, passages)
-        );
-      });
+      const answers = await mapYielding(
+        rankedLessons.slice(0, MAX_ANSWERS),
+        ({ lesson, name, isWholeQuery }) => {
+          // Within a lesson, the lesson's own name does not help to tell paragraphs apart.
+          const rest = stems.filter((stem) => !name.includes(stem));
+          const remainingBigrams = bigrams.filter((bigram) =>
+            bigram.split(' ').some((stem) => rest.includes(stem)),
+          );
+          return (
+            (isWholeQuery
+              ? undefined
+              : selectBestLessonPassage(
+                  lesson,
+                  name.length > 0 ? addMeaning(searchStems(rest, remainingBigrams)) : hits,
+                )) ?? getLessonIntroduction(lesson, passages)
+          );
+        },
+      );
       return { answers, unknown, method, isLooseMatch: relevance === 'loose' };
     },
   };
+}
+
+/** Like `map`, but lets other requests run before each item. */
+async function mapYielding<T, R>(items: readonly T[], transform: (item: T) => R): Promise<R[]> {
+  const results: R[] = [];
+  for (const item of items) {
+    await setImmediate();
+    results.push(transform(item));
+  }
+  return results;
 }
 
 async function buildIndex(course: Curriculum, bank: QuestionBank, glossary: Glossary) {
@@ -190,15 +226,13 @@ async function buildIndex(course: Curriculum, bank: QuestionBank, glossary: Glos
       // Yield to the event loop so that other requests are served in the meantime.
       if (passages.push(passage) % 10 === 0) await setImmediate();
     }
-  /** A single question looks up each of its phrases several times, so results are cached briefly. */
-  const phraseCache = new Map<string, ReturnType<PhraseLookup>>();
-  const find: PhraseLookup = (terms) => {
-    // Stems contain only letters and digits, so they cannot close the quotation.
-    const phrase = `"${terms.join(' ')}"`;
-    if (phraseCache.size === 0) queueMicrotask(() => phraseCache.clear());
-    if (!phraseCache.has(phrase)) phraseCache.set(phrase, new Map(match.all(phrase)));
-    return getOrThrow(phraseCache, phrase);
-  };
+  const phraseCache = new LRUCache<string, ReturnType<PhraseLookup>>({
+    maxSize: MAX_CACHED_SCORES,
+    sizeCalculation: (scores) => scores.size + PHRASE_OVERHEAD,
+    memoMethod: (phrase) => new Map(match.all(phrase)),
+  });
+  // Stems contain only letters and digits, so they cannot close the quotation.
+  const find: PhraseLookup = (terms) => phraseCache.memo(`"${terms.join(' ')}"`);
   return { passages, find, vocabulary: [...vocabulary].sort((a, b) => b[1] - a[1]).map(([word]) => word) };
 }
 

@@ -2,6 +2,7 @@
 import { LRUCache } from 'lru-cache';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { DesignRunConfig } from '../../design/model/run-config.ts';
+import { type DesignReview, reviewDesignJob } from './jobs.ts';
 import type { DesignContext } from './services.ts';
 
 type DesignCacheContext = Pick<DesignContext, 'learner' | 'cluster' | 'now' | 'store'>;
@@ -14,11 +15,40 @@ const recentDesigns = new LRUCache<string, DesignRunConfig>({ max: 500 });
 
 export const getCachedDesign = (id: string): DesignRunConfig | undefined => recentDesigns.get(id);
 
+/** What the forms need to know about a design. They have no time to parse it either. */
+export type DesignOutline = Pick<DesignReview, 'faultTargets' | 'interpretedText'>;
+
+const recentOutlines = new LRUCache<string, DesignOutline>({ max: 500 });
+
+export const getCachedOutline = (id: string): DesignOutline | undefined =>
+  recentDesigns.has(id) ? recentOutlines.get(id) : undefined;
+
+/**
+ * Reviews a saved design, and caches its outline for forms.
+ *
+ * @throws InvalidInputError if the text contains no design or takes too long to read.
+ */
+export async function reviewSavedDesign(
+  id: string,
+  { text }: DesignRunConfig,
+  { workers, cluster }: Pick<DesignContext, 'workers' | 'cluster'>,
+): Promise<DesignReview> {
+  const review = await workers.run(reviewDesignJob, text);
+  const outline = { faultTargets: review.faultTargets, interpretedText: review.interpretedText };
+  recentOutlines.set(id, outline);
+  void cluster?.publish('design outline', { id, outline });
+  return review;
+}
+
 /** Mirrors the caches of other processes, because the click that opens a form can reach any of them. */
-export const subscribeToDesignCacheUpdates = (cluster: ClusterCoordination) =>
+export function subscribeToDesignCacheUpdates(cluster: ClusterCoordination): void {
   cluster.subscribe<{ id: string; runConfig?: DesignRunConfig }>('design', ({ id, runConfig }) =>
     recentDesigns.set(id, runConfig),
   );
+  cluster.subscribe<{ id: string; outline: DesignOutline }>('design outline', ({ id, outline }) =>
+    recentOutlines.set(id, outline),
+  );
+}
 
 function cacheDesign(
   id: string,

@@ -1,5 +1,8 @@
 import type { DesignRunView } from '../../design/diagram/view/types.ts';
-import type { DesignLabRequest, DesignReport } from '../../design/verdict/lab.ts';
+import type { DesignFault } from '../../design/model/design.ts';
+import type { DesignRunConfig } from '../../design/model/run-config.ts';
+import type { CorrectedDesignText } from '../../design/text/corrections.ts';
+import type { DesignLabRequest, DesignReport, ParsedDesignWithIssues } from '../../design/verdict/lab.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText } from '../../infra/render/index.ts';
 import { getImageByteCount } from '../../infra/render/jobs.ts';
@@ -34,3 +37,54 @@ export const designViewJob: WorkerJobDescriptor<
   metrics: [recordSimulationJobMetric],
   getWorkloadKey: (request) => JSON.stringify(request),
 };
+
+/** Everything that replies and forms say about a design without running it. */
+export interface DesignReview extends Omit<ParsedDesignWithIssues, 'design'> {
+  readonly title: string;
+  readonly counts: { readonly components: number; readonly calls: number; readonly targets: number };
+  /** The names of the components that a fault can affect. */
+  readonly faultTargets: readonly string[];
+  /** One sentence on how the text was interpreted. */
+  readonly summary: string;
+  /** The design in the notation, with the parser's assumptions written out. */
+  readonly interpretedText: string;
+  readonly notation: string;
+  readonly mermaid: string;
+  /** The settings that use their default values, with one line per component. */
+  readonly defaults: readonly string[];
+  /** The number of statements that `correctDesignJob` would replace. */
+  readonly correctionCount: number;
+}
+
+/** Parses and checks a design's text. It rejects with an InvalidInputError if the text contains no design. */
+export const reviewDesignJob: WorkerJobDescriptor<string, DesignReview> = { name: 'design-review' };
+
+/** Rejects with an InvalidInputError if a design's text cannot run. */
+export const assertRunnableJob: WorkerJobDescriptor<string, void> = {
+  name: 'design-runnable',
+  skipsCache: true,
+};
+
+/** Runs `applySuggestedCorrections`. */
+export const correctDesignJob: WorkerJobDescriptor<string, CorrectedDesignText | undefined> = {
+  name: 'design-correct',
+  skipsCache: true,
+};
+
+/** Keeps only the design from a pasted code block or a Markdown document. */
+export const extractDesignJob: WorkerJobDescriptor<string, string> = {
+  name: 'design-extract',
+  skipsCache: true,
+};
+
+/** Runs `replaceDesignText`. With `isChange`, the text may also list only the settings to change. */
+export const replaceDesignJob: WorkerJobDescriptor<
+  { readonly original: DesignRunConfig; readonly text: string; readonly isChange?: boolean },
+  DesignRunConfig
+> = { name: 'design-replace', skipsCache: true };
+
+/** Runs `parseDesignFault` on a design's text. The times are in seconds as the user typed them, or empty. */
+export const parseFaultJob: WorkerJobDescriptor<
+  Readonly<Record<'text' | 'fault' | 'component' | 'duration' | 'at', string>>,
+  DesignFault
+> = { name: 'design-fault', skipsCache: true };

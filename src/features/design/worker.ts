@@ -2,11 +2,16 @@ import { buildDesignViewResult, simulateAndBuildDesignView } from '../../design/
 import { renderDesignSvg } from '../../design/diagram/svg.ts';
 import { type DesignLibrary, loadDesignLibrary } from '../../design/examples/library.ts';
 import { generateReferenceDesignQuestion } from '../../design/examples/question.ts';
-import type { DesignRunOptions } from '../../design/verdict/lab.ts';
+import {
+  type DesignLabRequest,
+  type DesignRunOptions,
+  parseRunnableDesign,
+} from '../../design/verdict/lab.ts';
 import { convertSvgToPng } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
 import type { GeneratedQuestion } from '../../sim/question-generation.ts';
 import { designJob, designViewJob } from './jobs.ts';
+import { designTextJobHandlers } from './text-handlers.ts';
 
 export { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
 
@@ -14,12 +19,23 @@ export { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
 const SHORT_BUDGET_MS = 1000;
 
 export const designJobHandlers: readonly JobHandler[] = [
+  ...designTextJobHandlers,
   defineJobHandler(designJob, async (request, budget) => {
+    assertReadable(request, budget);
     const { view, ...result } = simulateAndBuildDesignView(request, toLimits(budget));
     return { picture: await convertSvgToPng(await renderDesignSvg(view, request.theme)), ...result };
   }),
-  defineJobHandler(designViewJob, (request, budget) => buildDesignViewResult(request, toLimits(budget))),
+  defineJobHandler(designViewJob, (request, budget) => {
+    assertReadable(request, budget);
+    return buildDesignViewResult(request, toLimits(budget));
+  }),
 ];
+
+/** A simulation polls its budget, but the parser cannot, so each text first has to prove that it parses in time. */
+function assertReadable(request: DesignLabRequest, { readText }: JobBudget): void {
+  const configs = 'against' in request ? [request.runConfig, request.against] : [request.runConfig];
+  readText(() => configs.map(({ text }) => parseRunnableDesign(text)));
+}
 
 function toLimits({ cpuMs, wallClockMs, isExhausted, hasUsed }: JobBudget): DesignRunOptions {
   if (cpuMs <= SHORT_BUDGET_MS) return { shouldAbort: isExhausted };

@@ -1,5 +1,6 @@
 /** Applies a move, saves it in the same transaction, and builds the reply. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { type ThreadMessage, UserError } from '../../bot/command.ts';
 import {
   EMPTY_REPLY,
@@ -11,6 +12,7 @@ import {
   text,
 } from '../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
+import { formatThousands } from '../../lib/format.ts';
 import { truncateAtWord } from '../../lib/text.ts';
 import {
   createInterviewNotFoundError,
@@ -19,7 +21,8 @@ import {
   loadInterview,
 } from './access.ts';
 import { getRemainingReplyDelayMs } from './conversation/debounce.ts';
-import { isInterviewOver } from './interview.ts';
+import { type InterviewState, isInterviewOver } from './interview.ts';
+import { applyMoveJob } from './jobs.ts';
 import { checkCandidateDesign, findDesignInMessage } from './lab/design-check.ts';
 import { buildReplyWithFaultRun } from './lab/fault-run.ts';
 import { readCandidateMessage } from './reading/index.ts';
@@ -31,7 +34,8 @@ import {
   type InterviewControlAction,
   type InterviewMove,
 } from './state-machine.ts';
-import type { InterviewRecord, TranscriptLine } from './store/interviews.ts';
+import type { InterviewRecord, InterviewRepository, TranscriptLine } from './store/interviews.ts';
+import type { InterviewTransition } from './transitions.ts';
 import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from './views/interview.ts';
 
 /** A move as the user makes it, before their message has been read or their design has been run. */
@@ -45,7 +49,7 @@ export type RequestedMove =
   | { readonly type: 'draw'; readonly text: string }
   | Exclude<InterviewMove, { readonly type: 'say' | 'listen' | 'draw' }>;
 
-/** The limit for an answer in a form, on platforms that allow this much. */
+/** The limit for an answer or message, on platforms that allow this much. */
 export const MAX_INTERVIEW_ANSWER_LENGTH = 10_000;
 /** At most this many characters of a form answer are repeated in the thread. */
 const MAX_ECHO_LENGTH = 600;
@@ -107,6 +111,42 @@ async function prepareMove(
   }
 }
 
+/** Rolls back a move that was computed from a state which has changed since. */
+class StaleStateError extends Error {
+  readonly state: InterviewState;
+
+  constructor(state: InterviewState) {
+    super('The interview changed while a move was being applied.');
+    this.state = state;
+  }
+}
+
+/** These moves read the candidate's text, which can take long. */
+const READING_MOVES: readonly InterviewMove['type'][] = ['say', 'listen', 'reply'];
+
+/**
+ * Returns a function that applies a move within the transaction. A move that reads text is applied beforehand in a
+ * worker, so the function returns `undefined` if the state is no longer the expected one.
+ */
+async function computeTransition(
+  expected: InterviewState,
+  problem: Problem,
+  move: InterviewMove,
+  now: number,
+  { workers }: InterviewContext,
+): Promise<(state: InterviewState) => InterviewTransition | undefined> {
+  if (!READING_MOVES.includes(move.type)) return (state) => applyInterviewMove(state, problem, move, now);
+  const [outcome] = await Promise.allSettled([
+    workers.run(applyMoveJob, { state: expected, problemId: problem.id, move, now }),
+  ]);
+  return (state) => {
+    if (!isDeepStrictEqual(state, expected)) return undefined;
+    // The error waits until here, because a redelivered move that is already saved must not fail.
+    if (outcome.status === 'rejected') throw outcome.reason;
+    return outcome.value;
+  };
+}
+
 async function applyAndSaveMove(
   id: number,
   requestedMove: RequestedMove,
@@ -117,19 +157,30 @@ async function applyAndSaveMove(
   const before = await loadInterview(id, context);
   const problem = requireInterviewProblem(before);
   const { move, designBlocks = [] } = await prepareMove(requestedMove, before, problem, context);
-  const result = await context.store.interviews.applyUpdate(id, event, ({ state }) => {
-    // Skip the reply if a newer message has arrived or it was already sent.
-    if (move.type === 'reply' && state.burst?.last !== context.eventKey) return { state, lines: [] };
-    const { interview, replyText } = applyInterviewMove(state, problem, move, now);
-    return {
-      state: interview,
-      ...(isInterviewOver(interview) && { card: scoreInterview(interview, problem) }),
-      lines: [
-        ...toTranscriptLines(move, context),
-        ...(replyText === '' ? [] : [{ by: 'interviewer' as const, words: replyText, at: now }]),
-      ],
-    };
-  });
+  // Skip the reply if a newer message has arrived or it was already sent.
+  const isSkipped = ({ burst }: InterviewState) => move.type === 'reply' && burst?.last !== context.eventKey;
+  const save = async (expected: InterviewState): ReturnType<InterviewRepository['applyUpdate']> => {
+    const getTransition = isSkipped(expected)
+      ? () => undefined
+      : await computeTransition(expected, problem, move, now, context);
+    return context.store.interviews
+      .applyUpdate(id, event, ({ state }) => {
+        if (isSkipped(state)) return { state, lines: [] };
+        const transition = getTransition(state);
+        if (!transition) throw new StaleStateError(state);
+        const { interview, replyText } = transition;
+        return {
+          state: interview,
+          ...(isInterviewOver(interview) && { card: scoreInterview(interview, problem) }),
+          lines: [
+            ...toTranscriptLines(move, context),
+            ...(replyText === '' ? [] : [{ by: 'interviewer' as const, words: replyText, at: now }]),
+          ],
+        };
+      })
+      .catch((error) => (error instanceof StaleStateError ? save(error.state) : Promise.reject(error)));
+  };
+  const result = await save(before.state);
   if (!result) throw createInterviewNotFoundError();
   const { record, lines } = result;
   const ownLineCount = move.type === 'ask' ? 1 : 0;
@@ -223,6 +274,10 @@ async function handleParticipantText(
 ): Promise<Reply> {
   const { learner, eventKey } = context;
   const isCandidate = before.learner === learner.id;
+  if (message.length > MAX_INTERVIEW_ANSWER_LENGTH)
+    throw new UserError(
+      `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
+    );
   const typed = message.trim().toLowerCase().replace(/[.!]$/, '');
   const keyword = isCandidate && !before.state.by && HINT_REQUEST.test(typed) ? 'hint' : typed;
   const controlAction = Object.hasOwn(TYPED_COMMANDS, keyword) ? TYPED_COMMANDS[keyword] : undefined;
@@ -230,7 +285,7 @@ async function handleParticipantText(
     await interviewTimerControlPolicy.check({ args: { interviewId: before.id } }, context);
     return toReply(await applyAndSaveMove(before.id, { type: controlAction }, context), context);
   }
-  const designText = isCandidate ? findDesignInMessage(message, before.state) : undefined;
+  const designText = isCandidate ? await findDesignInMessage(message, before.state, context) : undefined;
   if (designText !== undefined)
     return toReply(await applyAndSaveMove(before.id, { type: 'draw', text: designText }, context), context);
   if (isCandidate && !before.state.by) return recordAndDebounceReply(before.id, message, context);

@@ -2,8 +2,13 @@
 
 import { InvalidInputError } from '../../lib/errors.ts';
 import { CpuStopwatch } from '../../lib/stopwatch.ts';
+import { TextTooComplexError } from './errors.ts';
 import type { JobBudget, JobHandler } from './job.ts';
 import type { JobRequest, JobResponse, JobTimeoutResponse } from './messages.ts';
+import { PreemptedError, runPreemptibly } from './preemption.ts';
+
+/** The most CPU time for reading one text, however long the job may run. Ordinary texts take a hundredth of it. */
+const MAX_READING_MS = 2000;
 
 /**
  * Creates the function that a worker file exports as its default.
@@ -28,6 +33,7 @@ export function createWorkerJobDispatcher(
     try {
       return { status: 'completed', output: await handler.execute(request.input, startBudget(request)) };
     } catch (error) {
+      if (error instanceof PreemptedError) return { status: 'timed-out' };
       const timeout = toTimeout(error, request.jobName);
       if (timeout) return timeout;
       if (error instanceof InvalidInputError) return { status: 'invalid-input', message: error.message };
@@ -43,5 +49,13 @@ function startBudget({ cpuMs, wallClockMs }: JobRequest): JobBudget {
     wallClockMs,
     isExhausted: () => stopwatch.hasExceeded(cpuMs, wallClockMs),
     hasUsed: (cpuLimitMs, wallClockLimitMs) => stopwatch.hasExceeded(cpuLimitMs, wallClockLimitMs),
+    readText(read) {
+      try {
+        return runPreemptibly(read, Math.min(cpuMs, MAX_READING_MS), wallClockMs);
+      } catch (error) {
+        const isFinal = error instanceof PreemptedError && cpuMs >= MAX_READING_MS;
+        throw isFinal ? new TextTooComplexError(MAX_READING_MS) : error;
+      }
+    },
   };
 }

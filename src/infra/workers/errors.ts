@@ -27,6 +27,15 @@ export class JobTimeoutError extends InvalidInputError {
   }
 }
 
+/** A text could not be read within the time that any text gets. The message is meant for the user. */
+export class TextTooComplexError extends InvalidInputError {
+  constructor(budgetMs: number) {
+    super(
+      `That text is too complex to read in ${budgetMs / 1000} s, which is the most that I spend on one. Please shorten it, especially any long lines.`,
+    );
+  }
+}
+
 /** One user has too many jobs waiting. The message is meant for that user. */
 export class UserQueueFullError extends InvalidInputError {
   constructor(queuedJobs: number) {

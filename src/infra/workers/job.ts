@@ -30,6 +30,11 @@ export interface WorkerJobDescriptor<Input, Output> {
    * the same key go straight to the slow lane.
    */
   getWorkloadKey?(input: Input): string | undefined;
+  /**
+   * True if the same input rarely comes twice, so that its output would only push useful ones out of the cache. Such a
+   * job is not deduplicated either, and its input need not be JSON.
+   */
+  readonly skipsCache?: boolean;
   /** Returns the size of the output's binary data, which counts against the cache limit. */
   getOutputBytes?(output: Output): number;
 }
@@ -44,7 +49,7 @@ export interface JobRunner {
   run<Input, Output>(job: WorkerJobDescriptor<Input, Output>, input: NoInfer<Input>): Promise<Output>;
 }
 
-/** The time a handler may use. Handlers are not preempted, so long computations must poll it. */
+/** The time a handler may use. Long computations must poll it, because only `readText` is preempted. */
 export interface JobBudget {
   /** The CPU time allowed. */
   readonly cpuMs: number;
@@ -54,6 +59,14 @@ export interface JobBudget {
   readonly isExhausted: () => boolean;
   /** Whether the job has used more than `cpuMs` of CPU time or `wallClockMs` of elapsed time. */
   readonly hasUsed: (cpuMs: number, wallClockMs: number) => boolean;
+  /**
+   * Returns the result of `read`, which parses or searches untrusted text. It is stopped wherever it is when its time
+   * runs out, even inside a regular expression. It may be restarted, so it must have no side effects.
+   *
+   * @throws TextTooComplexError if the text needs more time than any text gets. If the job's own budget is shorter and
+   *   runs out first, the job times out.
+   */
+  readonly readText: <T>(read: () => T) => T;
 }
 
 export interface JobHandler {
@@ -67,4 +80,12 @@ export function defineJobHandler<Input, Output>(
   execute: (input: Input, budget: JobBudget) => NoInfer<Output> | Promise<NoInfer<Output>>,
 ): JobHandler {
   return { jobName: job.name, execute };
+}
+
+/** Like `defineJobHandler`, for a job that only reads untrusted text. All of it runs under `JobBudget.readText`. */
+export function defineTextJobHandler<Input, Output>(
+  job: WorkerJobDescriptor<Input, Output>,
+  read: (input: Input) => NoInfer<Output>,
+): JobHandler {
+  return defineJobHandler(job, (input, budget) => budget.readText(() => read(input)));
 }

@@ -6,7 +6,7 @@ import type { JobRequest, JobResponse } from './messages.ts';
 
 export interface QueuedWorkerThreadOptions {
   readonly workerFile: string;
-  /** The number of jobs that the thread holds at once. */
+  /** The number of jobs that the thread holds at once. At most one of them is from each user. */
   readonly concurrency: number;
   readonly maxQueued: { readonly total: number; readonly perGroup: number; readonly perUser: number };
   /** An on-demand thread starts with its first job, runs at low priority and exits when it is idle. */
@@ -16,6 +16,8 @@ export interface QueuedWorkerThreadOptions {
 
 interface QueuedJob {
   readonly request: JobRequest;
+  /** It is empty for background work. */
+  readonly userKey: string;
   resolve(response: JobResponse): void;
   reject(error: unknown): void;
 }
@@ -63,7 +65,7 @@ export class QueuedWorkerThread {
       throw new WorkerQueueFullError();
     signal.throwIfAborted();
     return new Promise((resolve, reject) => {
-      const job = { request, resolve, reject };
+      const job = { request, userKey: fairnessKey[1], resolve, reject };
       this.#queue.enqueue(fairnessKey, job);
       signal.addEventListener('abort', () => this.#cancel(job, signal.reason), { once: true });
       this.#startQueuedJobs();
@@ -107,8 +109,11 @@ export class QueuedWorkerThread {
   }
 
   #startQueuedJobs(): void {
+    // The jobs in a thread compute one after another, so a user who held every place would make others wait for all.
+    const isBusy = (user: string) =>
+      user !== '' && [...this.#running].some(({ userKey }) => userKey === user);
     while (this.#running.size < this.#options.concurrency) {
-      const job = this.#queue.dequeue();
+      const job = this.#queue.dequeue(isBusy);
       if (job === undefined) return;
       void this.#runJob(job);
     }

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { trackQueueDepth } from '../../chat/metrics.ts';
 import { getCurrentChatEvent, getCurrentRequester, type Requester } from '../../chat/request-context.ts';
@@ -93,7 +94,7 @@ export async function createWorkerPool(options: WorkerPoolOptions): Promise<Work
   }
 
   async function runOnce(job: UntypedJob, input: unknown): Promise<unknown> {
-    const key = JSON.stringify([job.name, input]);
+    const key = job.skipsCache ? randomUUID() : JSON.stringify([job.name, input]);
     const cached = cache.get(key);
     if (cached) {
       recordOutcome(job, 'cached');
@@ -106,11 +107,8 @@ export async function createWorkerPool(options: WorkerPoolOptions): Promise<Work
     const execution = new SharedJobExecution<unknown>(async (self) => {
       try {
         const output = unwrapResponse(await runInLanes(job, input, requester, self), slowBudgetMs);
-        cache.set(
-          key,
-          { output },
-          { size: (job.getOutputBytes?.(output) ?? 0) + CACHE_ENTRY_OVERHEAD_BYTES },
-        );
+        const size = (job.getOutputBytes?.(output) ?? 0) + CACHE_ENTRY_OVERHEAD_BYTES;
+        if (!job.skipsCache) cache.set(key, { output }, { size });
         recordOutcome(job, 'completed');
         return output;
       } catch (error) {

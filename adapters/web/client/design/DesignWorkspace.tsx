@@ -32,6 +32,7 @@ import { Results } from './Results.tsx';
 import { SyntaxHelp } from './SyntaxHelp.tsx';
 import { TextPane } from './TextPane.tsx';
 import { useDesignRun } from './useDesignRun.ts';
+import { useScreenedText } from './useScreenedText.ts';
 
 export interface DesignWorkspaceProps {
   /** The design in the text notation, which is the source of truth for the diagram. */
@@ -72,7 +73,30 @@ const PROGRESS_MESSAGES: Readonly<Record<DesignExperiment['type'], string>> = {
 /** A diagram editor and the text notation, kept in sync. It fills its container and adapts to the container's width. */
 export function DesignWorkspace(props: DesignWorkspaceProps) {
   // The undo history, the selection and a pending run must not carry over to another design.
-  return <Workspace key={props.storageKey} {...props} />;
+  return <ScreenedWorkspace key={props.storageKey} {...props} />;
+}
+
+function ScreenedWorkspace({ text, onChange, ...props }: DesignWorkspaceProps) {
+  const { safeText, isHeldBack, accept } = useScreenedText(text);
+  if (isHeldBack)
+    return (
+      <div className="held-back-design stack">
+        <p>This design is large or slow to read, so opening it could freeze this page for a while.</p>
+        <div className="toolbar">
+          <button type="button" onClick={() => accept(text)}>
+            Open anyway
+          </button>
+          {props.actions}
+        </div>
+        <textarea aria-label="Design text" value={text} readOnly />
+      </div>
+    );
+  if (safeText === undefined) return <progress aria-label="Opening the design" />;
+  const handleChange = (edited: string) => {
+    accept(edited);
+    onChange?.(edited);
+  };
+  return <Workspace {...props} text={safeText} onChange={onChange && handleChange} />;
 }
 
 const areDraggedEntries = (entries: [string, DiagramPoint][]): boolean =>

@@ -1,29 +1,14 @@
 /** Sends runs to the one Web Worker that all simulations on the page share. */
 import workerFileName from 'virtual:simulator-worker';
 import { createUnknownScenarioError } from '../../../../src/sim/run-path.ts';
+import { createWorkerStarter } from '../lib/workers.ts';
 import { findCatalogEntry, SCENARIO_CATALOG } from './catalog.ts';
 import { RUN_TIME_LIMIT_MS, type RunRequest, type RunResponse } from './worker-messages.ts';
 
 /** The worker normally stops a long run itself. This also allows for downloading the scenario. */
 const WORKER_TIMEOUT_MS = RUN_TIME_LIMIT_MS * 4;
 
-/** The part of the Trusted Types API that is needed here, which TypeScript's DOM library lacks. */
-declare const trustedTypes:
-  | {
-      createPolicy(
-        name: string,
-        rules: { createScriptURL(): string },
-      ): { createScriptURL(input: ''): string };
-    }
-  | undefined;
-
-const WORKER_URL = new URL(workerFileName, import.meta.url).href;
-/** The policy ignores its input, so it cannot be used to load any other script. */
-const workerUrlPolicy =
-  typeof trustedTypes === 'undefined'
-    ? undefined
-    : trustedTypes.createPolicy('simulator-worker', { createScriptURL: () => WORKER_URL });
-
+const startWorker = createWorkerStarter(workerFileName);
 let worker: Worker | undefined;
 /** A worker remembers a failed import, so it must be replaced before it can load one of these scenarios. */
 const failedScenarios = new Set<string>();
@@ -52,7 +37,7 @@ function stopWorker(): void {
 function sendToWorker(request: RunRequest): Promise<RunResponse> {
   return new Promise((resolve) => {
     if (failedScenarios.has(request.scenario) && navigator.onLine) stopWorker();
-    worker ??= new Worker(workerUrlPolicy?.createScriptURL('') ?? WORKER_URL, { type: 'module' });
+    worker ??= startWorker();
     const giveUp = (response: RunResponse) => {
       clearTimeout(timeout);
       stopWorker();

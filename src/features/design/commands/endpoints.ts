@@ -2,18 +2,15 @@
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
-import { replaceDesignText } from '../../../design/edit/amend.ts';
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { parseDesignFault } from '../../../design/verdict/faults.ts';
-import { parseAndCheckDesign } from '../../../design/verdict/lab.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import type { DesignApi, DesignExperiment } from '../api.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
-import { designViewJob } from '../jobs.ts';
+import { designViewJob, parseFaultJob } from '../jobs.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
-import { findDesignById, requireSavedDesign } from './resolve-design.ts';
+import { findDesignById, replaceDesign, requireSavedDesign } from './resolve-design.ts';
 import { buildDesignRunResult } from './run-result.ts';
 import { MAX_DESIGN_TITLE_LENGTH } from './view.ts';
 
@@ -96,10 +93,8 @@ async function buildRunConfig(
   context: DesignContext,
 ): Promise<DesignRunConfig> {
   if (experiment.type === 'replay')
-    return replaceDesignText(await requireSavedDesign(experiment.id, context), text);
+    return replaceDesign(await requireSavedDesign(experiment.id, context), text, context);
   const runConfig = createDesignRunConfig(text);
   if (experiment.type !== 'fault') return runConfig;
-  const { fault, component, duration, at } = experiment;
-  const { design } = parseAndCheckDesign(text);
-  return { ...runConfig, trouble: [parseDesignFault(design, fault, component, duration, at)] };
+  return { ...runConfig, trouble: [await context.workers.run(parseFaultJob, { ...experiment, text })] };
 }

@@ -1,10 +1,12 @@
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { buttons, type Form, privateReply, type Reply, text } from '../../../chat/index.ts';
-import type { Design, DesignFault } from '../../../design/model/design.ts';
+import type { DesignFault } from '../../../design/model/design.ts';
 import { DESIGN_FAULT_OPTIONS } from '../../../design/model/fault-description.ts';
-import { parseDesignFault } from '../../../design/verdict/faults.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { designActions } from '../actions.ts';
+import type { DesignOutline } from '../design-cache.ts';
+import { parseFaultJob } from '../jobs.ts';
+import type { DesignContext } from '../services.ts';
 
 /** Discord allows at most this many options in a select menu. */
 const MAX_SELECT_OPTIONS = 25;
@@ -16,8 +18,7 @@ const secondsField = {
   maxLength: 12,
 } as const;
 
-export function buildDesignFaultForm(id: string, design: Design): Form {
-  const components = design.components.filter((c) => c.kind !== 'client');
+export function buildDesignFaultForm(id: string, { faultTargets }: DesignOutline): Form {
   const componentField = { name: 'component', label: 'Component', required: false };
   return {
     action: designActions.break.id({ designId: id }),
@@ -25,11 +26,11 @@ export function buildDesignFaultForm(id: string, design: Design): Form {
     submit: 'Run',
     fields: [
       { kind: 'one', name: 'sort', label: 'Fault', options: DESIGN_FAULT_OPTIONS, required: true },
-      components.length > 0 && components.length <= MAX_SELECT_OPTIONS
+      faultTargets.length > 0 && faultTargets.length <= MAX_SELECT_OPTIONS
         ? {
             ...componentField,
             kind: 'one',
-            options: components.map(({ name }) => ({ value: name, label: name })),
+            options: faultTargets.map((name) => ({ value: name, label: name })),
           }
         : { ...componentField, kind: 'line', hint: 'The name used in the design' },
       { ...secondsField, name: 'at', label: 'Start time (seconds)' },
@@ -42,18 +43,19 @@ export function buildDesignFaultForm(id: string, design: Design): Form {
  * Returns the chosen fault. If the fault does not apply to the design, it returns a reply that explains why
  * and offers the form again.
  */
-export function readDesignFaultForm(
+export async function readDesignFaultForm(
   interaction: ActionInteraction<{ readonly designId: string }>,
-  design: Design,
-): DesignFault | { readonly errorReply: Reply } {
+  designText: string,
+  { workers }: DesignContext,
+): Promise<DesignFault | { readonly errorReply: Reply }> {
   try {
-    return parseDesignFault(
-      design,
-      getFormFieldValue(interaction, 'sort'),
-      getFormFieldValue(interaction, 'component').trim(),
-      getFormFieldValue(interaction, 'for').trim(),
-      getFormFieldValue(interaction, 'at').trim(),
-    );
+    return await workers.run(parseFaultJob, {
+      text: designText,
+      fault: getFormFieldValue(interaction, 'sort'),
+      component: getFormFieldValue(interaction, 'component').trim(),
+      duration: getFormFieldValue(interaction, 'for').trim(),
+      at: getFormFieldValue(interaction, 'at').trim(),
+    });
   } catch (error) {
     if (!(error instanceof InvalidInputError)) throw error;
     const form = designActions.break.id(interaction.args);

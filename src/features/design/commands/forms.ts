@@ -12,21 +12,20 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { replaceDesignText } from '../../../design/edit/amend.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
-import { formatInterpretedDesign } from '../../../design/text/interpretation.ts';
-import { MAX_DESIGN_TEXT_LENGTH, parseDesign } from '../../../design/text/parse.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { requireDefined } from '../../../lib/invariants.ts';
 import { designActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
+import { extractDesignJob, reviewDesignJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import { DESIGN_FIELD_NAMES, splitDesignAcrossFields } from './form-fields.ts';
 import {
   ACCEPTED_DESIGN_FILES,
   findDesignById,
+  replaceDesign,
   resolveRequestedDesign,
-  stripDesignCodeFence,
 } from './resolve-design.ts';
 
 const fileField: FormField = {
@@ -46,16 +45,22 @@ export type DesignFollowUpAction = (typeof FOLLOW_UP_OPTIONS)[number]['value'];
 
 type DesignEditArgs = ActionArgs<typeof designActions.change>;
 
-/** Returns the text that the form opens with. */
-function getPrefilledText({ designId, view }: DesignEditArgs, savedText: string): string {
+/** Returns the text that the form opened with. */
+async function loadPrefilledText(
+  { designId, view }: DesignEditArgs,
+  savedText: string,
+  { workers }: DesignContext,
+): Promise<string> {
   if (designId === undefined) return STARTER_DESIGN_TEXT;
-  const design = view === 'interpreted' ? parseDesign(savedText).design : undefined;
-  return design ? formatInterpretedDesign(design) : savedText;
+  return view === 'interpreted' ? (await workers.run(reviewDesignJob, savedText)).interpretedText : savedText;
 }
 
-/** The form starts from the saved design that `args` names, or from a working example without one. */
-export function buildDesignEditForm(platform: Platform, args: DesignEditArgs, savedText = ''): Form {
-  const prefilled = getPrefilledText(args, savedText);
+/** The form starts from the text of the saved design that `args` names, or from a working example without one. */
+export function buildDesignEditForm(
+  platform: Platform,
+  args: DesignEditArgs,
+  prefilled = STARTER_DESIGN_TEXT,
+): Form {
   const parts = splitDesignAcrossFields(prefilled, platform);
   return {
     action: designActions.change.id(args),
@@ -111,16 +116,21 @@ export async function readDesignEditForm(
     );
   const previous =
     (await findDesignById(interaction.args.designId ?? '', context)) ?? createDesignRunConfig('');
-  if (!upload) return { runConfig: replaceDesignText(previous, typedText), next };
-  const runConfig = replaceDesignText(previous, stripDesignCodeFence(upload.text));
+  if (!upload) return { runConfig: await replaceDesign(previous, typedText, context), next };
+  const runConfig = await replaceDesign(
+    previous,
+    await context.workers.run(extractDesignJob, upload.text),
+    context,
+  );
   if (
     typedText === '' ||
-    normalizeLines(typedText) === normalizeLines(getPrefilledText(interaction.args, previous.text))
+    normalizeLines(typedText) ===
+      normalizeLines(await loadPrefilledText(interaction.args, previous.text, context))
   )
     return { runConfig, next };
   const [uploadedId, typedId] = [
     await saveDesign(runConfig, context),
-    await saveDesign(replaceDesignText(previous, typedText), context),
+    await saveDesign(await replaceDesign(previous, typedText, context), context),
   ];
   return {
     disambiguationReply: privateReply(
@@ -134,7 +144,13 @@ export async function readDesignEditForm(
 }
 
 /** Normalizes line endings, which differ between platforms. */
-const normalizeLines = (source: string): string => source.trim().replace(/\s*[\r\n]+/g, '\n');
+const normalizeLines = (source: string): string =>
+  source
+    .trim()
+    .split(/[\r\n]/)
+    .map((line) => line.trimEnd())
+    .filter(Boolean)
+    .join('\n');
 
 /** Asks for the design to compare with the given one. */
 export const buildDesignCompareForm = (id: string): Form => ({

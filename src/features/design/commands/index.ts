@@ -2,24 +2,19 @@ import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';
-import {
-  buttons,
-  type Form,
-  privateReply,
-  type Reply,
-  type SelectOption,
-  text,
-} from '../../../chat/index.ts';
+import { buttons, privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
-import { replaceDesignText } from '../../../design/edit/amend.ts';
 import { DESIGN_FAULT_OPTIONS } from '../../../design/model/fault-description.ts';
-import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { applySuggestedCorrections } from '../../../design/text/corrections.ts';
 import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
-import { parseDesignFault } from '../../../design/verdict/faults.ts';
-import { parseAndCheckDesign } from '../../../design/verdict/lab.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { designActions } from '../actions.ts';
-import { createDesignRunConfig, getCachedDesign } from '../design-cache.ts';
+import {
+  createDesignRunConfig,
+  getCachedDesign,
+  getCachedOutline,
+  reviewSavedDesign,
+} from '../design-cache.ts';
+import { correctDesignJob, type DesignReview, parseFaultJob, reviewDesignJob } from '../jobs.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import { designEndpoints } from './endpoints.ts';
 import { buildDesignFaultForm, readDesignFaultForm } from './fault-form.ts';
@@ -50,6 +45,7 @@ import {
   findDesignById,
   getQuestionProofRunConfig,
   inheritFaultsForComparison,
+  replaceDesign,
   requireSavedDesign,
   resolveDesignPair,
   resolveRequestedDesign,
@@ -63,7 +59,7 @@ const fileOption = z
 const designOptions = {
   design: z
     .string()
-    .max(20_000)
+    .max(MAX_DESIGN_TEXT_LENGTH)
     .optional()
     .describe('A problem from the library, a design ID or a pasted design (default: your last design)')
     .meta({ completes: true, whole: true }),
@@ -130,6 +126,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
         part: z.string().optional().describe('The component that the fault affects').meta({ phrase: true }),
         design: z
           .string()
+          .max(MAX_DESIGN_TEXT_LENGTH)
           .optional()
           .describe('The design to run (default: your last design)')
           .meta({ completes: true, rest: true }),
@@ -144,14 +141,15 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           (what === 'traffic' || what === 'lose-zone') && (await findDesignById(rest, context));
         return withRequestedDesign({ design: isPartOmitted ? rest : design }, context, async (runConfig) => {
           const { text: designText, seed } = runConfig;
-          const parsed = await attributeErrorsToDesign(runConfig, () => parseAndCheckDesign(designText));
-          const fault = parseDesignFault(
-            parsed.design,
-            what,
-            isPartOmitted ? '' : part,
-            `${duration}`,
-            `${at}`,
-          );
+          // A mistake in the design is offered for editing, unlike one in the fault.
+          await attributeErrorsToDesign(runConfig, () => context.workers.run(reviewDesignJob, designText));
+          const fault = await context.workers.run(parseFaultJob, {
+            text: designText,
+            fault: what,
+            component: isPartOmitted ? '' : part,
+            duration: `${duration}`,
+            at: `${at}`,
+          });
           return replyWithDesignRun({ text: designText, seed, trouble: [fault] }, context);
         });
       },
@@ -167,6 +165,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           .meta({ completes: true }),
         second: z
           .string()
+          .max(MAX_DESIGN_TEXT_LENGTH)
           .optional()
           .describe('Another design, or changed settings such as seats: 20 connections')
           .meta({ completes: true, rest: true }),
@@ -175,7 +174,11 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       run: ({ first, second }, context) =>
         offerEditOnDesignError(context, async () => {
           const [upper, lower] = await resolveDesignPair([first, second], context);
-          return replyWithDesignComparison(upper, inheritFaultsForComparison(upper, lower), context);
+          return replyWithDesignComparison(
+            upper,
+            await inheritFaultsForComparison(upper, lower, context),
+            context,
+          );
         }),
     }),
     limit: defineSubcommand({
@@ -261,7 +264,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'private',
       run: async (interaction, context) =>
-        replyWithDesignText(await requireSavedDesign(interaction.args.designId, context)),
+        replyWithDesignText(await reviewDesignById(interaction.args.designId, context)),
     },
     cost: {
       policy: allowAll,
@@ -275,7 +278,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       run: async (interaction, context) =>
         replyWithDiagnosticsAndDefaults(
           interaction.args.designId,
-          await requireSavedDesign(interaction.args.designId, context),
+          await reviewDesignById(interaction.args.designId, context),
         ),
     },
     /** The result is as visible as the original run, so that a group can discuss the fault together. */
@@ -283,15 +286,17 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'form',
       isResultPublic: true,
-      form: (interaction) =>
-        buildFormFromCache(interaction.args.designId, (id, runConfig) =>
-          buildDesignFaultForm(id, parseAndCheckDesign(runConfig.text).design),
-        ),
+      form({ args: { designId } }) {
+        const outline = getCachedOutline(designId);
+        return outline && buildDesignFaultForm(designId, outline);
+      },
       async run(interaction, context) {
         const runConfig = await requireSavedDesign(interaction.args.designId, context);
-        if (Object.keys(interaction.fields).length === 0)
+        if (Object.keys(interaction.fields).length === 0) {
+          await reviewSavedDesign(interaction.args.designId, runConfig, context);
           return buildReopenFormReply(designActions.break.id(interaction.args), 'Inject a fault');
-        const fault = readDesignFaultForm(interaction, parseAndCheckDesign(runConfig.text).design);
+        }
+        const fault = await readDesignFaultForm(interaction, runConfig.text, context);
         return 'errorReply' in fault
           ? fault.errorReply
           : replyWithDesignRun({ text: runConfig.text, seed: runConfig.seed, trouble: [fault] }, context);
@@ -308,8 +313,9 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       ackMode: 'reply',
       async run({ args }, context) {
         const runConfig = await requireSavedDesign(args.designId, context);
-        const corrected = applySuggestedCorrections(runConfig.text)?.text ?? runConfig.text;
-        return designReplyHandlers[args.next](replaceDesignText(runConfig, corrected), context);
+        const corrected =
+          (await context.workers.run(correctDesignJob, runConfig.text))?.text ?? runConfig.text;
+        return designReplyHandlers[args.next](await replaceDesign(runConfig, corrected, context), context);
       },
     },
     /** Opens a design's text for editing, or starts a new design. */
@@ -317,14 +323,31 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'form',
       isResultPublic: true,
-      form: ({ args }, _services, { platform }) =>
-        args.designId === undefined
-          ? buildDesignEditForm(platform, args)
-          : buildFormFromCache(args.designId, (_id, { text }) => buildDesignEditForm(platform, args, text)),
+      maxFieldLength: MAX_DESIGN_TEXT_LENGTH,
+      form({ args }, _services, { platform }) {
+        const { designId, view } = args;
+        if (designId === undefined) return buildDesignEditForm(platform, args);
+        const prefilled =
+          view === 'interpreted'
+            ? getCachedOutline(designId)?.interpretedText
+            : getCachedDesign(designId)?.text;
+        return prefilled === undefined ? undefined : buildDesignEditForm(platform, args, prefilled);
+      },
       async run(interaction, context) {
         if (Object.keys(interaction.fields).length === 0) {
-          await requireSavedDesign(interaction.args.designId ?? '', context);
-          return buildReopenFormReply(designActions.change.id(interaction.args), 'Edit design');
+          const { designId = '', view } = interaction.args;
+          const runConfig = await requireSavedDesign(designId, context);
+          // A design that was saved under an earlier notation may no longer parse, and must still open for editing.
+          const isReviewed =
+            view === 'interpreted' &&
+            (await reviewSavedDesign(designId, runConfig, context).then(
+              () => true,
+              () => false,
+            ));
+          return buildReopenFormReply(
+            designActions.change.id({ designId, view: isReviewed ? view : undefined }),
+            'Edit design',
+          );
         }
         const submission = await readDesignEditForm(interaction, context);
         return 'disambiguationReply' in submission
@@ -336,14 +359,19 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'form',
       isResultPublic: true,
-      form: (interaction) => buildFormFromCache(interaction.args.designId, buildDesignCompareForm),
+      maxFieldLength: MAX_DESIGN_TEXT_LENGTH,
+      form: ({ args: { designId } }) => getCachedDesign(designId) && buildDesignCompareForm(designId),
       async run(interaction, context) {
         const runConfig = await requireSavedDesign(interaction.args.designId, context);
         if (Object.keys(interaction.fields).length === 0)
           return buildReopenFormReply(designActions.against.id(interaction.args), 'Compare designs');
         return replyWithDesignComparison(
           runConfig,
-          inheritFaultsForComparison(runConfig, await readDesignCompareForm(interaction, context)),
+          await inheritFaultsForComparison(
+            runConfig,
+            await readDesignCompareForm(interaction, context),
+            context,
+          ),
           context,
         );
       },
@@ -377,18 +405,10 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
 
 export default designCommand;
 
-/**
- * Builds a form from the in-memory cache. On a cache miss, the handler loads the design and offers the button
- * again.
- */
-const buildFormFromCache = (
-  id: string,
-  buildForm: (id: string, runConfig: DesignRunConfig) => Form,
-): Form | undefined => {
-  const runConfig = getCachedDesign(id);
-  return runConfig && buildForm(id, runConfig);
-};
+const reviewDesignById = async (id: string, context: DesignContext): Promise<DesignReview> =>
+  reviewSavedDesign(id, await requireSavedDesign(id, context), context);
 
+/** Forms are built from the in-memory caches. On a miss, the handler fills them and offers the button again. */
 const buildReopenFormReply = (action: string, label: string): Reply =>
   privateReply(
     text('The design has been reloaded. Press the button to continue.'),

@@ -11,11 +11,11 @@ import {
   text,
 } from '../../../chat/index.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { applySuggestedCorrections } from '../../../design/text/corrections.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { designActions } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
+import { correctDesignJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import { splitDesignAcrossFields } from './form-fields.ts';
 
@@ -55,7 +55,7 @@ export async function offerEditOnDesignError(
 }
 
 /** Discord commands cannot contain line breaks, so a pasted multiline design arrives as one line. */
-const COLLAPSED_LINES_PATTERN = /^[^\n;]*:[^\n;]*:[^\n;]*$/;
+const COLLAPSED_LINES_PATTERN = /^[^\n;:]*:[^\n;:]*:[^\n;]*$/;
 const COLLAPSED_LINES_HINT =
   'The whole design is on one line. Press *Edit design* and put each statement on its own line, or separate the statements with `;`.';
 
@@ -76,7 +76,9 @@ async function buildRejectionReply(
           createTextFileBlock('design.txt', 'Design text', runConfig.text),
         ]),
     buttons(
-      ...(designId === undefined ? [] : createCorrectionButtons(designId, runConfig, 'open')),
+      ...(designId === undefined
+        ? []
+        : createCorrectionButtons(designId, await countCorrections(runConfig, context), 'open')),
       fitsInForm
         ? { action: designActions.change.id({ designId }), label: 'Edit design', style: 'primary' }
         : { action: designActions.change.id(), label: 'Upload a design', style: 'primary' },
@@ -85,14 +87,23 @@ async function buildRejectionReply(
   );
 }
 
+/** A text that takes too long to read has none, and must still be offered for editing. */
+async function countCorrections({ text }: DesignRunConfig, { workers }: DesignContext): Promise<number> {
+  try {
+    return (await workers.run(correctDesignJob, text))?.count ?? 0;
+  } catch (error) {
+    if (error instanceof InvalidInputError) return 0;
+    throw error;
+  }
+}
+
 /** Returns a button that applies the parser's corrected lines, or nothing if it suggested none. */
 export function createCorrectionButtons(
   designId: string,
-  runConfig: DesignRunConfig,
+  count: number,
   next: ActionArgs<typeof designActions.correct>['next'],
 ): Button[] {
-  const count = applySuggestedCorrections(runConfig.text)?.count;
-  if (count === undefined) return [];
+  if (count === 0) return [];
   const label = count === 1 ? 'Apply correction' : `Apply ${count} corrections`;
   return [{ action: designActions.correct.id({ designId, next }), label, style: 'primary' }];
 }

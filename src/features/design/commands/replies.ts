@@ -13,17 +13,14 @@ import {
 import { formatCostLine } from '../../../design/model/cost.ts';
 import { formatDollars } from '../../../design/model/format.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { summarizeDesignInterpretation } from '../../../design/text/interpretation.ts';
-import { formatDesignAsMermaid } from '../../../design/text/mermaid/write.ts';
-import { describeDefaultedSettings, formatDesign } from '../../../design/text/show.ts';
-import { formatDesignIssue, parseAndCheckDesign, parseRunnableDesign } from '../../../design/verdict/lab.ts';
+import { formatDesignIssue } from '../../../design/verdict/lab.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
-import { saveDesign } from '../design-cache.ts';
-import { designJob } from '../jobs.ts';
+import { reviewSavedDesign, saveDesign } from '../design-cache.ts';
+import { assertRunnableJob, type DesignReview, designJob, reviewDesignJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import type { DesignFollowUpAction } from './forms.ts';
 import { attributeErrorsToDesign, createTextFileBlock, offerEditOnDesignError } from './recovery.ts';
@@ -61,7 +58,7 @@ export async function replyWithDesignComparison(
   context: DesignContext,
 ): Promise<Reply> {
   for (const config of [runConfig, otherConfig])
-    await attributeErrorsToDesign(config, () => parseRunnableDesign(config.text));
+    await attributeErrorsToDesign(config, () => context.workers.run(assertRunnableJob, config.text));
   const result = await context.workers.run(designJob, {
     do: 'compare',
     runConfig,
@@ -72,6 +69,7 @@ export async function replyWithDesignComparison(
   const upperId = await saveDesign(runConfig, context);
   // The second design is the one that the learner changed or chose.
   const lowerId = await saveDesign(otherConfig, context, { isCurrent: true });
+  const lowerReview = await reviewSavedDesign(lowerId, otherConfig, context);
   const hasSameTitle = upper.title === lower.title;
   return {
     blocks: [
@@ -85,7 +83,7 @@ export async function replyWithDesignComparison(
       ...buildTargetAndCostBlocks(upper),
       text(hasSameTitle ? '**After**' : `**${lower.title}**`),
       ...buildTargetAndCostBlocks(lower),
-      ...buildInterpretationBlocks(lowerId, otherConfig, 'open', 'The second design was interpreted as'),
+      ...buildInterpretationBlocks(lowerId, lowerReview, 'open', 'The second design was interpreted as'),
       buttons(
         { action: designActions.open.id({ designId: upperId }), label: 'Open first design' },
         { action: designActions.open.id({ designId: lowerId }), label: 'Open second design' },
@@ -111,7 +109,7 @@ async function buildLoadTestReply(runConfig: DesignRunConfig, context: DesignCon
       heading(`${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: load test`),
       buildDesignImageBlock(report.title, result),
       text(`${report.headline}.`),
-      ...buildInterpretationBlocks(id, runConfig, 'limit'),
+      ...buildInterpretationBlocks(id, await reviewSavedDesign(id, runConfig, context), 'limit'),
       footnote(`${report.load} · Open this design with \`/design run ${id}\``),
       buttons({ action: designActions.open.id({ designId: id }), label: 'Run at normal load' }),
     ],
@@ -119,18 +117,20 @@ async function buildLoadTestReply(runConfig: DesignRunConfig, context: DesignCon
 }
 
 async function buildStaticCheckReply(runConfig: DesignRunConfig, context: DesignContext): Promise<Reply> {
-  const parsed = parseAndCheckDesign(runConfig.text);
-  const { design } = parsed;
+  // A text that is too long must be rejected before it is saved. The second review comes from the pool's cache.
+  await context.workers.run(reviewDesignJob, runConfig.text);
   const id = await saveDesign(runConfig, context, { isCurrent: true });
+  const review = await reviewSavedDesign(id, runConfig, context);
+  const { title, counts } = review;
   return privateReply(
-    heading(`${truncateAtWord(design.title, MAX_DESIGN_TITLE_LENGTH)}: design review`),
+    heading(`${truncateAtWord(title, MAX_DESIGN_TITLE_LENGTH)}: design review`),
     text(
-      `The design has ${formatCountWithNoun(design.components.length, 'component')}, ${formatCountWithNoun(design.calls.length, 'call')} and ${formatCountWithNoun(design.targets.length, 'SLO')}.${parsed.problems.length === 0 && parsed.remarks.every(({ kind }) => kind !== 'unread') ? ' It is ready to run.' : ''}`,
+      `The design has ${formatCountWithNoun(counts.components, 'component')}, ${formatCountWithNoun(counts.calls, 'call')} and ${formatCountWithNoun(counts.targets, 'SLO')}.${review.problems.length === 0 && review.remarks.every(({ kind }) => kind !== 'unread') ? ' It is ready to run.' : ''}`,
     ),
-    ...buildDesignWarningBlocks(parsed),
-    ...buildInterpretationBlocks(id, runConfig, 'check'),
+    ...buildDesignWarningBlocks(review),
+    ...buildInterpretationBlocks(id, review, 'check'),
     buttons(
-      ...(parsed.problems.some(({ stops }) => stops)
+      ...(review.problems.some(({ stops }) => stops)
         ? []
         : [
             {
@@ -152,15 +152,13 @@ async function buildStaticCheckReply(runConfig: DesignRunConfig, context: Design
 const MAX_INLINE_DESIGN_LENGTH = 1500;
 
 /** Replies with the design in text notation and as a Mermaid chart. */
-export function replyWithDesignText(runConfig: DesignRunConfig): Reply {
-  const { design } = parseAndCheckDesign(runConfig.text);
-  const [designText, chart] = [formatDesign(design), formatDesignAsMermaid(design)];
-  if (designText.length <= MAX_INLINE_DESIGN_LENGTH)
-    return privateReply(code(designText), code(chart, 'mermaid'));
+export function replyWithDesignText({ notation, mermaid }: DesignReview): Reply {
+  if (notation.length <= MAX_INLINE_DESIGN_LENGTH)
+    return privateReply(code(notation), code(mermaid, 'mermaid'));
   return privateReply(
     text('Here is the design as a text file and as a Mermaid diagram.'),
-    createTextFileBlock('design.txt', 'Design text', designText),
-    createTextFileBlock('design.mmd', 'Mermaid diagram', chart),
+    createTextFileBlock('design.txt', 'Design text', notation),
+    createTextFileBlock('design.mmd', 'Mermaid diagram', mermaid),
   );
 }
 
@@ -191,18 +189,17 @@ export async function replyWithCostEstimate(
 }
 
 /** Lists every diagnostic and defaulted setting, since the reply to a run has room for only a few. */
-export function replyWithDiagnosticsAndDefaults(id: string, runConfig: DesignRunConfig): Reply {
-  const { design, ...parsed } = parseAndCheckDesign(runConfig.text);
-  const assumed = describeDefaultedSettings(design);
+export function replyWithDiagnosticsAndDefaults(id: string, review: DesignReview): Reply {
+  const { title, summary, defaults } = review;
   return privateReply(
-    heading(`${truncateAtWord(design.title, MAX_DESIGN_TITLE_LENGTH)}: assumptions`),
+    heading(`${truncateAtWord(title, MAX_DESIGN_TITLE_LENGTH)}: assumptions`),
     createListBlock('assumed.txt', 'Assumptions', [
-      `Interpreted as: ${summarizeDesignInterpretation(design)}`,
-      ...[...parsed.problems, ...parsed.remarks].map(formatDesignIssue),
-      assumed.length > 0
+      `Interpreted as: ${summary}`,
+      ...[...review.problems, ...review.remarks].map(formatDesignIssue),
+      defaults.length > 0
         ? 'These settings use their default values:'
         : 'The design specifies every setting, so no defaults were used.',
-      ...assumed.map((line) => `• ${line}`),
+      ...defaults.map((line) => `• ${line}`),
     ]),
     buttons(createCorrectInterpretationButton(id)),
   );

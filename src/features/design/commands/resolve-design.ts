@@ -1,15 +1,11 @@
 import { UserError } from '../../../bot/command.ts';
 import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
-import { applyDesignSettingOverrides, replaceDesignText } from '../../../design/edit/amend.ts';
 import { buildQuestionDesignRunConfig } from '../../../design/examples/proof.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
-import {
-  DESIGN_FILE_EXTENSIONS,
-  extractDesignText,
-  MAX_DESIGN_TEXT_LENGTH,
-} from '../../../design/text/parse.ts';
+import { DESIGN_FILE_EXTENSIONS, MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { createDesignRunConfig, loadDesign } from '../design-cache.ts';
+import { extractDesignJob, replaceDesignJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import { RejectedDesignError } from './recovery.ts';
 
@@ -55,22 +51,23 @@ export const resolveRequestedDesign = async (
 ): Promise<DesignRunConfig | undefined> =>
   (await readUploadedDesign(context)) ?? resolveDesignArgument(design, context);
 
-async function readUploadedDesign({ files }: DesignContext): Promise<DesignRunConfig | undefined> {
+async function readUploadedDesign({ files, workers }: DesignContext): Promise<DesignRunConfig | undefined> {
   const file = await readTextAttachment(files.file, ACCEPTED_DESIGN_FILES);
-  return file && createDesignRunConfig(stripDesignCodeFence(file.text));
+  return file && createDesignRunConfig(await workers.run(extractDesignJob, file.text));
 }
 
 const MAX_WORDS_IN_NAME = 5;
 
 async function resolveDesignArgument(
   design: string | undefined,
-  { store, designs, learner }: DesignContext,
+  { store, designs, learner, workers }: DesignContext,
 ): Promise<DesignRunConfig | undefined> {
   const input = design?.trim() ?? '';
   if (input === '') return (await store.designs.findLatest(learner.id))?.runConfig;
   const found = await findDesignById(input, { store, designs });
   if (found) return found;
-  if (/[\n:;]|->|→|=>|>>/.test(input)) return createDesignRunConfig(stripDesignCodeFence(input));
+  if (/[\n:;]|->|→|=>|>>/.test(input))
+    return createDesignRunConfig(await workers.run(extractDesignJob, input));
   if (input.split(/\s+/).length > MAX_WORDS_IN_NAME)
     throw new RejectedDesignError(
       createDesignRunConfig(input),
@@ -95,13 +92,14 @@ export async function findDesignById(
  * The second design of a comparison inherits the faults of the first, unless it has its own faults or is the
  * same design without them.
  */
-export const inheritFaultsForComparison = (
+export const inheritFaultsForComparison = async (
   first: DesignRunConfig,
   second: DesignRunConfig,
-): DesignRunConfig =>
+  { workers }: DesignContext,
+): Promise<DesignRunConfig> =>
   second.trouble.length > 0 || second.text === first.text
     ? second
-    : replaceDesignText(first, applyDesignSettingOverrides(first.text, second.text));
+    : workers.run(replaceDesignJob, { original: first, text: second.text, isChange: true });
 
 /**
  * Resolves the two designs to compare. An uploaded file comes second, and a single design is compared with
@@ -127,6 +125,10 @@ export async function resolveDesignPair(
   );
 }
 
-/** Keeps only the design from a pasted code block or a Markdown document. */
-export const stripDesignCodeFence = (text: string): string =>
-  extractDesignText(text).replace(/^\n+|\n+$/g, '');
+/** Swaps in another design while keeping the seed and every fault whose target the new design also has. */
+export const replaceDesign = async (
+  original: DesignRunConfig,
+  text: string,
+  { workers }: DesignContext,
+): Promise<DesignRunConfig> =>
+  original.trouble.length === 0 ? { ...original, text } : workers.run(replaceDesignJob, { original, text });

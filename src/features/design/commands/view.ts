@@ -11,23 +11,20 @@ import {
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
 import { formatDollars } from '../../../design/model/format.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { summarizeDesignInterpretation } from '../../../design/text/interpretation.ts';
-import { describeDefaultedSettings } from '../../../design/text/show.ts';
 import { formatDesignFix } from '../../../design/verdict/fixes.ts';
 import {
   type DesignReport,
   describeFixedTargets,
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
-  parseAndCheckDesign,
 } from '../../../design/verdict/lab.ts';
 import { formatTargetResult } from '../../../design/verdict/targets.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
-import { saveDesign } from '../design-cache.ts';
-import type { DesignJobResult } from '../jobs.ts';
+import { reviewSavedDesign, saveDesign } from '../design-cache.ts';
+import type { DesignJobResult, DesignReview } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import type { DesignFollowUpAction } from './forms.ts';
 import { buildReferenceExplanationBlocks } from './library.ts';
@@ -55,6 +52,7 @@ export async function buildDesignRunReply(
       id: await saveDesign({ ...runConfig, text: fix.text }, context),
     })),
   );
+  const review = await reviewSavedDesign(id, runConfig, context);
   // A problem's working design needs no interpreting, and its explanation takes up that room in a Discord message.
   const isWorkingDesign = context.designs.references.some(({ working }) => working.text === runConfig.text);
   return {
@@ -87,7 +85,7 @@ export async function buildDesignRunReply(
         ? [text(report.noticed.map((warning) => `⚠ ${warning}`).join('\n'))]
         : []),
       ...buildDesignWarningBlocks(report),
-      ...(isWorkingDesign ? [] : buildInterpretationBlocks(id, runConfig, 'open')),
+      ...(isWorkingDesign ? [] : buildInterpretationBlocks(id, review, 'open')),
       footnote(`${report.load} · Share this design with \`/design run ${id}\``),
       buildFollowUpButtons(id, runConfig),
     ],
@@ -150,27 +148,25 @@ const truncateLines = (lines: readonly string[], maxLines: number): readonly str
  */
 export function buildInterpretationBlocks(
   id: string,
-  runConfig: DesignRunConfig,
+  { remarks: diagnostics, summary, defaults, correctionCount }: DesignReview,
   next: DesignFollowUpAction,
   introduction = 'Interpreted as',
 ): MessageBlock[] {
-  const { design, remarks: diagnostics } = parseAndCheckDesign(runConfig.text);
-  const assumed = describeDefaultedSettings(design);
   const order = { unread: 0, mended: 1, dropped: 2, assumed: 3 } as const;
   const mistakeCount = diagnostics.filter(({ kind }) => kind !== 'assumed').length;
   const lines = [
-    `${introduction}: ${truncateAtWord(summarizeDesignInterpretation(design), MAX_INTERPRETATION_LENGTH)}`,
+    `${introduction}: ${truncateAtWord(summary, MAX_INTERPRETATION_LENGTH)}`,
     ...truncateLines(
       diagnostics.toSorted((a, b) => order[a.kind] - order[b.kind]).map(formatDesignIssue),
       Math.min(MAX_REPORTED_DESIGN_ISSUES, Math.max(mistakeCount, MAX_REPORTED_DESIGN_ISSUES / 2)),
     ),
-    ...(assumed.length > 0
-      ? [`Defaults used: ${truncateAtWord(assumed.join(' · '), MAX_ASSUMPTIONS_LENGTH)}`]
+    ...(defaults.length > 0
+      ? [`Defaults used: ${truncateAtWord(defaults.join(' · '), MAX_ASSUMPTIONS_LENGTH)}`]
       : []),
   ];
   return [
     footnote(lines.join('\n')),
-    buttons(...createCorrectionButtons(id, runConfig, next), createCorrectInterpretationButton(id)),
+    buttons(...createCorrectionButtons(id, correctionCount, next), createCorrectInterpretationButton(id)),
   ];
 }
 

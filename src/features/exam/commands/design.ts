@@ -29,15 +29,14 @@ import { truncateAtWord } from '../../../lib/text.ts';
 import { designJob, getCachedDesign, loadDesign, saveDesign } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import {
-  chooseInitialDesign,
   createDesignTaskFaultRunConfig,
   createFaultFreeRunConfig,
   DESIGN_SUBMISSION_COOLDOWN_MS,
   DESIGN_TASK_RULES_TEXT,
-  validateAndApplyTaskTargets,
 } from '../design-task.ts';
 import { createReferenceDesign, createStarterDesign } from '../design-variants.ts';
 import { dropEarlyRetakes } from '../eligibility.ts';
+import { chooseInitialDesignJob, validateExamDesignJob } from '../jobs.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
 import type { ExamDesignSubmission } from '../store/exams.ts';
 import { examStatusButton } from './result.ts';
@@ -52,7 +51,10 @@ export async function showExamDesignTask(context: ExamContext): Promise<Reply> {
     counted.find(({ passed }) => passed) ??
     counted.find(({ at }) => at > now() - DESIGN_SUBMISSION_COOLDOWN_MS);
   if (currentSubmission) return showDesignResult(currentSubmission, context);
-  const initialText = chooseInitialDesign(submissions[0]?.text, learner.id);
+  const initialText = await context.workers.run(chooseInitialDesignJob, {
+    previousText: submissions[0]?.text,
+    learnerId: learner.id,
+  });
   return reply(
     heading('Design exam'),
     text(
@@ -100,9 +102,10 @@ export const designTaskHandlers = {
     policy: allowAll,
     ackMode: 'form',
     form: buildDesignForm,
+    maxFieldLength: MAX_DESIGN_TEXT_LENGTH,
     async run(interaction, context) {
       const runConfig = createFaultFreeRunConfig(
-        validateAndApplyTaskTargets(getFormFieldValue(interaction, 'design'), context.learner.id),
+        await validateDesign(getFormFieldValue(interaction, 'design'), context),
       );
       const { meetsTargets, missesTarget, blocks } = await runDesign(runConfig, context);
       const id = await saveDesign(runConfig, context);
@@ -132,7 +135,7 @@ export const designTaskHandlers = {
       const submission = {
         learner: learner.id,
         at: context.now(),
-        text: validateAndApplyTaskTargets(runConfig.text, learner.id),
+        text: await validateDesign(runConfig.text, context),
         seed: await drawSolvableSeed(context),
       };
       // The submission is saved before it runs, so canceling cannot be used to get different faults.
@@ -148,6 +151,9 @@ export const designTaskHandlers = {
   },
 } satisfies Partial<ActionHandlers<typeof examActions, ExamServices>>;
 
+const validateDesign = (text: string, { workers, learner }: ExamContext): Promise<string> =>
+  workers.run(validateExamDesignJob, { text, learnerId: learner.id });
+
 const MAX_SEED_DRAWS = 5;
 
 /**
@@ -156,7 +162,7 @@ const MAX_SEED_DRAWS = 5;
  */
 async function drawSolvableSeed(context: ExamContext): Promise<number> {
   const { learner, random } = context;
-  const reference = validateAndApplyTaskTargets(createReferenceDesign(learner.id), learner.id);
+  const reference = await validateDesign(createReferenceDesign(learner.id), context);
   for (let draw = 0; draw < MAX_SEED_DRAWS; draw++) {
     const seed = Math.floor(random() * 1e6);
     if ((await runDesign(createDesignTaskFaultRunConfig(reference, seed), context)).meetsTargets) return seed;

@@ -156,6 +156,7 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'form',
       form: createSubmissionForm,
+      maxFieldLength: ACCEPTED_SUBMISSION_FILES.largest,
       run: (interaction, context) =>
         gradeSubmittedSolution(interaction.args.exerciseId, context, interaction),
     },

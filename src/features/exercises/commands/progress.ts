@@ -37,7 +37,9 @@ export async function loadExerciseProgress(
 
 /** Returns the learner's progress on every exercise, easiest first. */
 export async function loadAllProgress(context: ExerciseContext) {
-  const all = await Promise.all(listExerciseIds().map(loadExercise));
+  const all: CodingExercise[] = [];
+  // On first use, loading them all at once would block the main thread.
+  for (const id of listExerciseIds()) all.push(await loadExercise(id));
   return loadExerciseProgress(
     all.sort((a, b) => a.level - b.level),
     context,

@@ -44,6 +44,7 @@ import {
   buildPartnerGuide,
   buildRoundButtons,
   createSummaryButton,
+  MAX_STORY_ANSWER_LENGTH,
 } from './views.ts';
 
 /** This many past rounds count when choosing what to practice, which is enough to cover every question. */
@@ -188,6 +189,7 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
     ackMode: 'form',
     isResultPublic: true,
     form: ({ args }) => buildAnswerForm(args),
+    maxFieldLength: MAX_STORY_ANSWER_LENGTH,
     async run(interaction, context) {
       const { storyIndex } = interaction.args;
       const move = { type: 'answer', text: getFormFieldValue(interaction, 'words'), storyIndex } as const;

@@ -27,7 +27,7 @@ import {
 } from './round.ts';
 import { formatCurrentPrompt, type RoundControl } from './state-machine.ts';
 
-const MAX_ANSWER_LENGTH = 10_000;
+export const MAX_STORY_ANSWER_LENGTH = 10_000;
 const MAX_FEEDBACK_LENGTH = 2000;
 
 const formatList = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
@@ -171,7 +171,7 @@ export function buildAnswerForm(args: ActionArgs<(typeof behavioralActions)['sta
         label: 'Your answer',
         hint: 'It will be posted in the conversation.',
         required: true,
-        maxLength: MAX_ANSWER_LENGTH,
+        maxLength: MAX_STORY_ANSWER_LENGTH,
       },
     ],
   };

@@ -4,6 +4,7 @@ import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import {
   interviewAnswerPolicy,
   interviewCandidatePolicy,
@@ -38,7 +39,11 @@ import type { InterviewServices } from '../services.ts';
 import { LEVEL_NAMES } from '../stages.ts';
 import type { InterviewControlAction } from '../state-machine.ts';
 import { tickActiveInterviews } from '../timekeeper.ts';
-import { handleInterviewThreadMessage, requireActiveInterview } from '../turn.ts';
+import {
+  handleInterviewThreadMessage,
+  MAX_INTERVIEW_ANSWER_LENGTH,
+  requireActiveInterview,
+} from '../turn.ts';
 import { buildRubricBlocks } from '../views/rubric.ts';
 import {
   buildBallotRubricScoresForm,
@@ -199,6 +204,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: (interaction, context) => playMove(interaction.args.interviewId, { type: 'resume' }, context),
     },
     said: {
+      maxFieldLength: MAX_INTERVIEW_ANSWER_LENGTH,
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
       run: (interaction, context) =>
@@ -226,6 +232,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     },
     drawing: { policy: interviewCandidatePolicy, ackMode: 'private', run: showAndCacheInterviewDesign },
     drawn: {
+      maxFieldLength: MAX_DESIGN_TEXT_LENGTH,
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
       run: (interaction, context) =>

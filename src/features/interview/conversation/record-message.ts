@@ -12,6 +12,8 @@ import { countWords } from './intents.ts';
 /** Quotes are whole sentences, so only a run-on sentence is ever shortened. */
 const MAX_QUOTE_LENGTH = 500;
 const MAX_ASSUMPTIONS_LENGTH = 4000;
+/** A reply responds to at most this many characters, however many messages are waiting. The transcript has them all. */
+const MAX_BURST_LENGTH = 20_000;
 /** A message with this many words besides its questions also answers the open question. */
 const MIN_ANSWER_WORDS = 15;
 /** In a message with more questions than this, only those of at least `MIN_QUESTION_WORDS` earn credit. */
@@ -63,7 +65,7 @@ export function recordCandidateMessage(
   return {
     ...interview,
     burst: {
-      words: burst ? `${burst.words}\n${message}` : message,
+      words: burst ? `${burst.words}\n${message}`.slice(-MAX_BURST_LENGTH) : message,
       answers: [...new Set([...(burst?.answers ?? []), ...answerQuestions(interview, problem, reading)])],
       challenge: review?.challenge
         ? `> ${cleanQuote(review.challenge.quote)}\nThe language model questions this claim: ${review.challenge.objection}`

@@ -1,15 +1,11 @@
 /** Runs the design that the candidate submitted, at the problem's load and against its SLOs. */
 import { code, type MessageBlock } from '../../../chat/index.ts';
 import type { InterviewStageId, Problem } from '../../../content/problems/index.ts';
-import { retargetDesign } from '../../../design/edit/retarget.ts';
-import type { Design, DesignComponent } from '../../../design/model/design.ts';
-import { parseDesign } from '../../../design/text/parse.ts';
-import { formatDesign } from '../../../design/text/show.ts';
+import { countInstances, type Design, type DesignComponent } from '../../../design/model/design.ts';
 import {
   type DesignReport,
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
-  parseRunnableDesign,
 } from '../../../design/verdict/lab.ts';
 import { formatTargetResult } from '../../../design/verdict/targets.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
@@ -19,6 +15,7 @@ import { createDesignRunConfig, designJob, saveDesign } from '../../design/index
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import type { CheckResult, InterviewState } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
+import { recognizeDesignJob, retargetDesignJob } from './jobs.ts';
 
 export interface DesignCheck {
   /** The design as it was run. */
@@ -47,15 +44,22 @@ const DATA_STORES: readonly DesignComponent['kind'][] = [
   'queue',
 ];
 
-export const getReferenceDesign = ({ id }: Problem, { designs }: Pick<InterviewContext, 'designs'>): Design =>
-  requireDefined(designs.get(id), `the reference design of ${id}`).working.design;
+const getReference = ({ id }: Problem, { designs }: Pick<InterviewContext, 'designs'>) =>
+  requireDefined(designs.get(id), `the reference design of ${id}`).working;
+
+export const getReferenceDesign = (problem: Problem, context: Pick<InterviewContext, 'designs'>): Design =>
+  getReference(problem, context).design;
 
 /** Returns the design in a message that consists of nothing else, so that it can be typed as well as entered. */
-export function findDesignInMessage(message: string, { stage }: InterviewState): string | undefined {
+export async function findDesignInMessage(
+  message: string,
+  { stage }: InterviewState,
+  { workers }: InterviewContext,
+): Promise<string | undefined> {
   const text = /^\s*```\w*\n([\s\S]*?)```\s*$/.exec(message)?.[1] ?? message;
   if (!DESIGN_STAGES.includes(stage) || !/^[^:\n]+: *client\b/im.test(text) || !/->|→/.test(text))
     return undefined;
-  return parseDesign(text).design ? text : undefined;
+  return (await workers.run(recognizeDesignJob, text)) ? text : undefined;
 }
 
 /**
@@ -69,13 +73,12 @@ export async function checkCandidateDesign(
   problem: Problem,
   context: InterviewContext,
 ): Promise<{ readonly check: DesignCheck; readonly blocks: readonly MessageBlock[] }> {
-  const reference = getReferenceDesign(problem, context);
-  const { design, wasLoadRaised } = retargetDesign(
-    parseRunnableDesign(submittedText).design,
-    reference,
-    problem.peakRate,
-  );
-  const text = formatDesign(design);
+  const reference = getReference(problem, context);
+  const { text, wasLoadRaised, instanceCount } = await context.workers.run(retargetDesignJob, {
+    text: submittedText,
+    referenceText: reference.text,
+    peakRate: problem.peakRate,
+  });
   const runConfig = createDesignRunConfig(text);
   const submission = { text, source: submittedText, designId: await saveDesign(runConfig, context) };
   const loadNote = wasLoadRaised
@@ -90,7 +93,7 @@ export async function checkCandidateDesign(
       fixes: false,
     });
     const report = getElementOrThrow(result.reports, 0);
-    const { outcome, conclusion } = judgeReport(report, design, reference);
+    const { outcome, conclusion } = judgeReport(report, instanceCount, reference.design);
     const unread = report.remarks
       .filter(({ kind }) => kind === 'unread')
       .slice(0, MAX_REPORTED_DESIGN_ISSUES);
@@ -116,14 +119,8 @@ const MAX_INSTANCE_RATIO = 20;
 /** A fleet of this size is never called oversized, however small the reference is. */
 const MIN_OVERSIZED_INSTANCES = 200;
 
-const countInstances = ({ components }: Design): number =>
-  components.reduce(
-    (total, { settings: { instances } }) => total + (typeof instances === 'number' ? instances : 0),
-    0,
-  );
-
 /** Finds a reason why meeting the SLOs would prove nothing about a design. */
-function findShortcut({ components }: DesignReport, design: Design, reference: Design): string | undefined {
+function findShortcut({ components }: DesignReport, count: number, reference: Design): string | undefined {
   const isDataStore = (kind: string) => DATA_STORES.some((store) => store === kind);
   const usedStores = components.filter(
     ({ type, offeredPerSecond }) => isDataStore(type) && offeredPerSecond > 0,
@@ -135,7 +132,7 @@ function findShortcut({ components }: DesignReport, design: Design, reference: D
     reference.targets.some(({ what }) => what === 'nothing-lost')
   )
     return 'No request reaches durable storage, and this problem must not lose data.';
-  const [count, needed] = [countInstances(design), countInstances(reference)];
+  const needed = countInstances(reference);
   return count > Math.max(MIN_OVERSIZED_INSTANCES, MAX_INSTANCE_RATIO * needed)
     ? `Your design has ${formatThousands(count)} instances, which is over ${MAX_INSTANCE_RATIO} times what this load needs. Size it from your estimates.`
     : undefined;
@@ -143,11 +140,11 @@ function findShortcut({ components }: DesignReport, design: Design, reference: D
 
 function judgeReport(
   report: DesignReport,
-  design: Design,
+  instanceCount: number,
   reference: Design,
 ): Pick<DesignCheck, 'outcome'> & { readonly conclusion: string } {
   const { targets, headline } = report;
-  const shortcut = findShortcut(report, design, reference);
+  const shortcut = findShortcut(report, instanceCount, reference);
   if (shortcut !== undefined) return { outcome: 'wrong', conclusion: shortcut };
   if (targets.some(({ verdict }) => verdict === 'missed'))
     return { outcome: 'wrong', conclusion: `Your design doesn’t meet the SLOs. ${headline}.` };

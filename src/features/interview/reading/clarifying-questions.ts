@@ -5,10 +5,15 @@
 
 import type { Problem } from '../../../content/problems/index.ts';
 import { tokenizeWords } from '../../../content/questions/index.ts';
-import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
 import { type FactRequest, findFactRequests } from './fact-requests.ts';
 import type { MatchingContext } from './rubric-matcher.ts';
-import { type Comparison, computeScore, createTopicComparer } from './similarity.ts';
+import {
+  type Comparison,
+  computeScore,
+  createTopicComparer,
+  listExamples,
+  type TextVectors,
+} from './similarity.ts';
 
 export interface ClarifyingQuestion {
   readonly quote: string;
@@ -92,22 +97,30 @@ interface FactTopic {
   readonly examples: readonly string[];
 }
 
-export const compareWithFacts = createTopicComparer<FactTopic>(({ factSheet }) => [
+const listFactTopics = ({ factSheet }: Problem): FactTopic[] => [
   ...factSheet.facts.map(({ id, questions, answer }) => ({ id, examples: [...questions, answer] })),
   ...OFF_TOPIC_EXAMPLES.map((examples) => ({ examples })),
-]);
+];
+const compareWithFacts = createTopicComparer(listFactTopics);
+
+export const listFactExamples = (problem: Problem): string[] => listExamples(listFactTopics(problem));
+
+/** Lists the texts whose vectors `findClarifyingQuestions` needs in order to match a message by meaning. */
+export function listFactTexts(message: string, problem: Problem, { stage }: MatchingContext): string[] {
+  const quotes = findFactRequests(message, stage).map(({ quote }) => quote);
+  return quotes.length === 0 ? [] : [...listFactExamples(problem), ...quotes];
+}
 
 /** Returns the questions in order, each with at most two facts. `fact-requests.ts` says what counts as a question. */
-export async function findClarifyingQuestions(
+export function findClarifyingQuestions(
   message: string,
   problem: Problem,
   { stage }: MatchingContext,
-  embeddings?: EmbeddingModel,
-): Promise<ClarifyingQuestion[]> {
+  vectors?: TextVectors,
+): ClarifyingQuestion[] {
   const requests = findFactRequests(message, stage);
   if (requests.length === 0) return [];
-  const quotes = requests.map(({ quote }) => quote);
-  const comparison = await compareWithFacts(quotes, problem, embeddings);
+  const comparison = compareWithFacts(problem, vectors);
   const questions: ClarifyingQuestion[] = [];
   for (const request of requests) {
     const facts = chooseFacts(request, comparison);

@@ -3,16 +3,15 @@
 import type { Problem } from '../../../content/problems/index.ts';
 import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../../infra/llm/index.ts';
+import type { JobRunner } from '../../../infra/workers/job.ts';
 import { detectIntent } from '../conversation/intents.ts';
 import { formatOpenQuestion } from '../conversation/questions.ts';
 import { getQuestionPointId, type InterviewState, isPointChecked } from '../interview.ts';
-import {
-  type ClarifyingQuestion,
-  compareWithFacts,
-  findClarifyingQuestions,
-} from './clarifying-questions.ts';
+import { type ClarifyingQuestion, listFactExamples } from './clarifying-questions.ts';
+import { listTextsToEmbedJob, type MessageToMatch, matchMessageJob } from './jobs.ts';
 import { type MessageReview, reviewMessage } from './llm-judge.ts';
-import { compareWithPoints, matchRubricPoints, type RubricMatches } from './rubric-matcher.ts';
+import { listRubricTexts, type RubricMatches } from './rubric-matcher.ts';
+import { embedTexts } from './similarity.ts';
 
 export interface MessageReading extends RubricMatches {
   readonly questions: readonly ClarifyingQuestion[];
@@ -35,7 +34,7 @@ export async function readCandidateMessage(
   message: string,
   interview: InterviewState,
   problem: Problem,
-  { embeddings, model }: ReadingModels,
+  { embeddings, model, workers }: ReadingModels & { readonly workers: JobRunner },
 ): Promise<MessageReading> {
   const { stage, open } = interview;
   const intent = detectIntent(message);
@@ -45,9 +44,8 @@ export async function readCandidateMessage(
   const context = { stage, askedPoint: getQuestionPointId(open) };
   // People who conduct an interview are its judges, and have not agreed to have it sent to a model.
   const judge = !interview.by && text.length >= MIN_REVIEWED_LENGTH ? model : undefined;
-  const [matches, questions, review] = await Promise.all([
-    matchRubricPoints(text, problem, context, embeddings),
-    findClarifyingQuestions(text, problem, context, embeddings),
+  const [matches, review] = await Promise.all([
+    matchMessage({ message: text, problemId: problem.id, context }, workers, embeddings),
     judge &&
       reviewMessage(judge, {
         message,
@@ -56,15 +54,26 @@ export async function readCandidateMessage(
         points: listOpenPoints(interview, problem),
       }),
   ]);
-  return { ...matches, questions, model: judge?.name, review };
+  return { ...matches, model: judge?.name, review };
+}
+
+/** The embedding model has a thread of its own, which the pool's threads cannot reach, so its turn comes between jobs. */
+async function matchMessage(input: MessageToMatch, workers: JobRunner, embeddings?: EmbeddingModel) {
+  if (!embeddings) return workers.run(matchMessageJob, input);
+  const { rubricTexts, factTexts } = await workers.run(listTextsToEmbedJob, input);
+  const [rubricVectors, factVectors] = await Promise.all([
+    embedTexts(rubricTexts, embeddings),
+    embedTexts(factTexts, embeddings),
+  ]);
+  return workers.run(matchMessageJob, { ...input, rubricVectors, factVectors });
 }
 
 /** Embeds a problem's examples in the background, so that the first reply does not have to wait for them. */
 export function warmUpMatching(problem: Problem, { embeddings }: ReadingModels): void {
   if (embeddings)
     void Promise.allSettled([
-      compareWithFacts([], problem, embeddings),
-      compareWithPoints([], problem, embeddings),
+      embedTexts(listFactExamples(problem), embeddings),
+      embedTexts(listRubricTexts('', problem), embeddings),
     ]);
 }
 

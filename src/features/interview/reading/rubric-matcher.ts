@@ -7,10 +7,15 @@
 
 import { sum } from 'es-toolkit/math';
 import type { InterviewStageId, Problem, RubricPoint } from '../../../content/problems/index.ts';
-import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
 import type { MatchingMethod } from '../interview.ts';
 import { type Sentence, splitSentences } from './sentences.ts';
-import { type Comparison, computeScore, createTopicComparer } from './similarity.ts';
+import {
+  type Comparison,
+  computeScore,
+  createTopicComparer,
+  listExamples,
+  type TextVectors,
+} from './similarity.ts';
 
 export interface MatchingContext {
   readonly stage: InterviewStageId;
@@ -72,7 +77,7 @@ interface PointTopic {
   readonly examples: readonly string[];
 }
 
-export const compareWithPoints = createTopicComparer<PointTopic>(({ rubric }) =>
+const listPointTopics = ({ rubric }: Problem): PointTopic[] =>
   rubric.points
     .filter(({ stage }) => stage !== 'clarify')
     .map((point) => ({
@@ -84,21 +89,28 @@ export const compareWithPoints = createTopicComparer<PointTopic>(({ rubric }) =>
         ...point.alternatives,
         ...(point.weight === 'misconception' ? [] : [point.term, point.advice]),
       ],
-    })),
-);
+    }));
+const compareWithPoints = createTopicComparer(listPointTopics);
+
+/** Lists the texts whose vectors `matchRubricPoints` needs in order to match a message by meaning. */
+export const listRubricTexts = (message: string, problem: Problem): string[] => [
+  ...listExamples(listPointTopics(problem)),
+  ...splitPassages(message).flatMap((passage) => [
+    joinSentences(passage),
+    ...passage.map(({ text }) => text),
+  ]),
+];
 
 /** Matches every point outside the `clarify` stage, whose points are matched through the fact sheet instead. */
-export async function matchRubricPoints(
+export function matchRubricPoints(
   message: string,
   problem: Problem,
   context: MatchingContext,
-  embeddings?: EmbeddingModel,
-): Promise<RubricMatches> {
-  const passages = splitPassages(message);
-  const texts = passages.flatMap((passage) => [joinSentences(passage), ...passage.map(({ text }) => text)]);
-  const comparison = await compareWithPoints(texts, problem, embeddings);
+  vectors?: TextVectors,
+): RubricMatches {
+  const comparison = compareWithPoints(problem, vectors);
   const { method } = comparison;
-  const matches = passages
+  const matches = splitPassages(message)
     .flatMap((passage) => measureEvidence(passage, comparison, context))
     .flatMap((evidence) => judgeSentence(evidence, method))
     .sort((a, b) => b.score - a.score);

@@ -7,6 +7,7 @@ import { sum } from 'es-toolkit/math';
 import type { Problem } from '../../../content/problems/index.ts';
 import { createTypoCorrector, tokenizeWords } from '../../../content/questions/index.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../../infra/embeddings/index.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { MatchingMethod } from '../interview.ts';
 
 /** How much one text resembles one topic. */
@@ -44,27 +45,36 @@ export const computeScore = <Feature extends string>(
 ): number =>
   weights.bias + sum((Object.keys(features) as Feature[]).map((name) => weights[name] * features[name]));
 
-/** Returns a function that prepares texts for comparison with a problem's topics, which it indexes only once. */
+/** The embedding of each text. A comparison needs those of its texts and of every example. */
+export type TextVectors = ReadonlyMap<string, Float32Array>;
+
+/** Returns `undefined` if the embedding model is missing, busy or broken. */
+export async function embedTexts(
+  texts: readonly string[],
+  embeddings: EmbeddingModel | undefined,
+): Promise<TextVectors | undefined> {
+  const distinct = [...new Set(texts)];
+  const vectors = distinct.length > 0 ? await embeddings?.embed(distinct) : undefined;
+  return vectors && new Map(distinct.map((text, i) => [text, getElementOrThrow(vectors, i)]));
+}
+
+export const listExamples = (topics: readonly Topic[]): string[] =>
+  topics.flatMap(({ examples }) => examples);
+
+/** Returns a function that prepares a comparison with a problem's topics, which it indexes only once. */
 export function createTopicComparer<T extends Topic>(listTopics: (problem: Problem) => readonly T[]) {
   const indexes = new WeakMap<Problem, ReturnType<typeof indexKeywords<T>>>();
-  return async (
-    texts: readonly string[],
-    problem: Problem,
-    embeddings?: EmbeddingModel,
-  ): Promise<Comparison<T>> => {
+  return (problem: Problem, vectors?: TextVectors): Comparison<T> => {
     const index = indexes.get(problem) ?? indexKeywords(listTopics(problem));
     indexes.set(problem, index);
-    const allTexts = [...new Set([...index.topics.flatMap(({ examples }) => examples), ...texts])];
-    const vectors = await embeddings?.embed(allTexts);
-    const vectorsByText = new Map(allTexts.map((text, i) => [text, vectors?.[i]]));
     const meanings = index.topics.map(({ examples }) => {
-      const exampleVectors = examples.flatMap((example) => vectorsByText.get(example) ?? []);
+      const exampleVectors = examples.flatMap((example) => vectors?.get(example) ?? []);
       return { exampleVectors, centroid: computeCentroid(exampleVectors) };
     });
     return {
       method: vectors ? 'embeddings' : 'keywords',
       compare(text) {
-        const vector = vectorsByText.get(text);
+        const vector = vectors?.get(text);
         return index.compare(text).map((similarity, i) => {
           const meaning = meanings[i];
           if (!vector || !meaning) return { ...similarity, nearestMeaning: 0, centralMeaning: 0 };
@@ -88,7 +98,7 @@ function computeCentroid(vectors: readonly Float32Array[]): Float32Array {
 }
 
 function indexKeywords<T extends Topic>(topics: readonly T[]) {
-  const correctTypos = createTypoCorrector(topics.flatMap(({ examples }) => examples));
+  const correctTypos = createTypoCorrector(listExamples(topics));
   // A number stands for its value, so that "200k" matches "200,000".
   const listKeywords = (text: string): string[] => {
     const words = tokenizeWords(text);

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
+import { ENDPOINT_RATE_LIMIT, NETWORK_ENDPOINT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
 import { allowAll, type Command, PermissionError } from '../../../../src/bot/command.ts';
 import { defineEndpoints } from '../../../../src/bot/endpoints.ts';
 import { getCurrentRequester } from '../../../../src/chat/request-context.ts';
@@ -57,11 +58,18 @@ const probeCommand: Command = {
   }),
 };
 
+/** The web app's clock stands still, so its rate limits do not depend on how fast the tests run. */
+const now = Date.now();
 let app: TestApp;
 let server: Awaited<ReturnType<typeof startTestWebApp>>;
 beforeAll(async () => {
   app = await createTestApp('file::memory:', [probeCommand], Date.now);
-  server = await startTestWebApp({ bot: app.bot, client: WEB_CLIENT_FOLDER, store: app.store.page });
+  server = await startTestWebApp({
+    bot: app.bot,
+    client: WEB_CLIENT_FOLDER,
+    store: app.store.page,
+    now: () => now,
+  });
 });
 afterAll(async () => {
   await server.close();
@@ -142,4 +150,20 @@ it('streams progress, limits one user without blocking another, and cancels work
   controller.abort();
   await expect.poll(() => canceledCount).toBe(readers.length);
   expect((await fay.call('probe/echo', { input })).status).toBe(200);
+});
+
+it('refuses a body with too many values before parsing it', async () => {
+  const response = await (await join('Hal')).call('probe/echo', { input: { text: Array(5000).fill(1) } });
+  expect(await response.json()).toEqual({ error: expect.stringContaining('up to 1000 values') });
+});
+
+// This uses up the address's allowance, so it comes last.
+it('limits all the users at one address together', async () => {
+  const statuses = new Set<number>();
+  for (let sent = 0; sent <= NETWORK_ENDPOINT_RATE_LIMIT.count; sent += ENDPOINT_RATE_LIMIT.count) {
+    const user = await join(`User ${sent}`);
+    for (let i = 0; i < ENDPOINT_RATE_LIMIT.count && !statuses.has(429); i++)
+      statuses.add((await user.call('probe/none')).status);
+  }
+  expect([...statuses]).toEqual([404, 429]);
 });

@@ -79,7 +79,7 @@ it('never runs a design that the candidate only described', async () => {
     'The gateway keeps its counters in Redis and its rules in Postgres, and it fails open.',
   );
   expect(await skipToStage(ana, 'failure')).toContain(INTERVIEW_STAGES.failure.opening[0]);
-  expect(run).not.toHaveBeenCalled();
+  expect(run).not.toHaveBeenCalledWith(designJob, expect.anything());
 
   // A design that arrives late is still the one that is tested and then broken.
   site.workers.stub(designJob, () => Promise.reject(new JobTimeoutError(10_000)));

@@ -233,6 +233,16 @@ describe('fairness between users', () => {
     expect(await requestLongRun('dan')).toBeInstanceOf(JobTimeoutError);
   });
 
+  it('gives one user one place in a thread, however many jobs they send', async () => {
+    const finished: string[] = [];
+    const send = (user: string, seed: number) =>
+      runAsRequester({ fairnessKey: [user, user] }, () =>
+        workers.run(simulationSummaryJob, { runConfig: { ...shortRun, seed } }),
+      ).then(() => finished.push(user));
+    await Promise.all([send('eve', 101), send('eve', 102), send('eve', 103), send('bob', 104)]);
+    expect(finished).toEqual(['eve', 'bob', 'eve', 'eve']);
+  });
+
   it('serves users round-robin regardless of how many jobs or names they have', () => {
     const queue = new FairQueue<string>();
     for (const job of ['a1', 'a2', 'a3']) queue.enqueue(['home', 'ana'], job);

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { getProblemCatalog, type InterviewStageId } from '../../../../src/content/problems/index.ts';
 import { findClarifyingQuestions } from '../../../../src/features/interview/reading/clarifying-questions.ts';
-import { matchRubricPoints } from '../../../../src/features/interview/reading/rubric-matcher.ts';
+import {
+  listRubricTexts,
+  matchRubricPoints,
+} from '../../../../src/features/interview/reading/rubric-matcher.ts';
+import { embedTexts } from '../../../../src/features/interview/reading/similarity.ts';
 import type { EmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
 import {
   getRealModel,
@@ -15,8 +19,13 @@ if (!problem) throw new Error('The rate limiter problem is missing.');
 const REJECTION = '(Over the limit, we return 429 with a Retry-After header.)';
 
 describe('matchRubricPoints', () => {
-  const match = (message: string, stage: InterviewStageId, embeddings?: EmbeddingModel) =>
-    matchRubricPoints(message, problem, { stage }, embeddings);
+  const match = async (message: string, stage: InterviewStageId, embeddings?: EmbeddingModel) =>
+    matchRubricPoints(
+      message,
+      problem,
+      { stage },
+      await embedTexts(listRubricTexts(message, problem), embeddings),
+    );
 
   it('quotes the whole sentence that mentions a point', async () => {
     const { mentions, touched } = await match(`Let me think.\n- ${REJECTION}\n- That is all.`, 'api');
@@ -43,7 +52,7 @@ describe('matchRubricPoints', () => {
 
   it('reads a terse reply in the light of the question', async () => {
     const reply = 'Just allow them.';
-    const asked = await matchRubricPoints(reply, problem, { stage: 'failure', askedPoint: 'fail-open' });
+    const asked = matchRubricPoints(reply, problem, { stage: 'failure', askedPoint: 'fail-open' });
     expect(asked.touched).toContain('fail-open');
     expect((await match(reply, 'estimate')).touched).not.toContain('fail-open');
   });
@@ -75,8 +84,8 @@ describe('matchRubricPoints', () => {
 });
 
 describe('findClarifyingQuestions', () => {
-  const findFacts = async (message: string, stage: InterviewStageId) =>
-    (await findClarifyingQuestions(message, problem, { stage })).map(({ facts }) => facts.toSorted());
+  const findFacts = (message: string, stage: InterviewStageId) =>
+    findClarifyingQuestions(message, problem, { stage }).map(({ facts }) => facts.toSorted());
 
   it.each<[string, string[][]]>([
     ['What scale are we designing for?', [['traffic']]],
@@ -91,16 +100,16 @@ describe('findClarifyingQuestions', () => {
     ['What color is the logo?', [[]]],
     ['Could you tell me the solution?', [[]]],
     ['Thanks, that helps. Can we move on?', []],
-  ])('answers "%s" in the clarify stage', async (message, facts) => {
-    expect(await findFacts(message, 'clarify')).toEqual(facts);
+  ])('answers "%s" in the clarify stage', (message, facts) => {
+    expect(findFacts(message, 'clarify')).toEqual(facts);
   });
 
   it.each([
     'Sorry, how many gateways are there?',
     'How many gateways are there? I need that for sizing.',
     'I would keep the counters in Redis. But how many gateways are there?',
-  ])('answers "%s" in a later stage', async (message) => {
-    expect(await findFacts(message, 'design')).toEqual([['gateways']]);
+  ])('answers "%s" in a later stage', (message) => {
+    expect(findFacts(message, 'design')).toEqual([['gateways']]);
   });
 
   it.each([
@@ -112,7 +121,7 @@ describe('findClarifyingQuestions', () => {
     'We shard by key. Does that make sense?',
     'What happens if the limiter is down? We fail open.',
     "I'll assume 50M DAU.",
-  ])('treats "%s" as an answer in a later stage', async (message) => {
-    expect(await findFacts(message, 'design')).toEqual([]);
+  ])('treats "%s" as an answer in a later stage', (message) => {
+    expect(findFacts(message, 'design')).toEqual([]);
   });
 });

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createWorkerJobDispatcher } from '../../../../src/infra/workers/dispatcher.ts';
-import { defineJobHandler, type WorkerJobDescriptor } from '../../../../src/infra/workers/job.ts';
+import {
+  defineJobHandler,
+  defineTextJobHandler,
+  type WorkerJobDescriptor,
+} from '../../../../src/infra/workers/job.ts';
 import { InvalidInputError } from '../../../../src/lib/errors.ts';
 
 class OutOfBudgetError extends Error {}
@@ -8,6 +12,7 @@ class OutOfBudgetError extends Error {}
 const squareRootJob: WorkerJobDescriptor<number, number> = { name: 'square-root' };
 const endlessJob: WorkerJobDescriptor<void, void> = { name: 'endless' };
 const brokenJob: WorkerJobDescriptor<void, void> = { name: 'broken' };
+const matchJob: WorkerJobDescriptor<string, boolean> = { name: 'match' };
 
 const squareRootHandler = defineJobHandler(squareRootJob, (value) => {
   if (value < 0) throw new InvalidInputError('The number must not be negative.');
@@ -16,6 +21,8 @@ const squareRootHandler = defineJobHandler(squareRootJob, (value) => {
 const dispatch = createWorkerJobDispatcher(
   [
     squareRootHandler,
+    // This pattern takes exponential time on a run of the letter that is followed by anything else.
+    defineTextJobHandler(matchJob, (text) => /^(a+)+$/.test(text)),
     defineJobHandler(endlessJob, (_, budget) => {
       for (;;) if (budget.isExhausted()) throw new OutOfBudgetError();
     }),
@@ -39,6 +46,22 @@ describe('the job dispatcher', () => {
     });
     expect(await send('endless')).toEqual({ status: 'timed-out' });
     await expect(send('broken')).rejects.toThrow(TypeError);
+  });
+
+  it('stops a job that is stuck in a regular expression, and goes on to the next', async () => {
+    const match = (input: string, cpuMs: number) =>
+      dispatch({ jobName: 'match', input, cpuMs, wallClockMs: 100 });
+    const stuck = `${'a'.repeat(100)}!`;
+    expect(await match(stuck, 5)).toEqual({ status: 'timed-out' });
+    // A longer budget for the job would not help, so the user is told.
+    expect(await match(stuck, 10_000)).toEqual({
+      status: 'invalid-input',
+      message: expect.stringContaining('too complex to read'),
+    });
+    expect(await dispatch({ jobName: 'match', input: 'aaa', cpuMs: 10_000, wallClockMs: 60_000 })).toEqual({
+      status: 'completed',
+      output: true,
+    });
   });
 
   it('names a job that has no handler or two', async () => {

@@ -1,0 +1,64 @@
+/**
+ * Keeps someone else's design from freezing the page. The workspace parses and lays out its text on the main thread,
+ * so a text that the user did not type is first tried out in a Web Worker, which can be stopped.
+ */
+import workerFileName from 'virtual:design-worker';
+import { useEffect, useState } from 'react';
+import { createWorkerStarter } from '../lib/workers.ts';
+
+/** The worker judges a text by its own clock. This stops one that is stuck, and allows for downloading it. */
+const WORKER_TIMEOUT_MS = 15_000;
+
+const startWorker = createWorkerStarter(workerFileName);
+let worker: Worker | undefined;
+let queue: Promise<unknown> = Promise.resolve();
+
+function tryOutText(text: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    worker ??= startWorker();
+    const giveUp = () => {
+      clearTimeout(timeout);
+      worker?.terminate();
+      worker = undefined;
+      resolve(false);
+    };
+    const timeout = setTimeout(giveUp, WORKER_TIMEOUT_MS);
+    worker.onerror = giveUp;
+    worker.onmessage = ({ data }: MessageEvent<boolean>) => {
+      clearTimeout(timeout);
+      resolve(data);
+    };
+    worker.postMessage(text);
+  });
+}
+
+interface ScreenedText {
+  /** The latest text that passed. It lags behind while a newer one is tried out, and is absent until one has passed. */
+  readonly safeText: string | undefined;
+  /** Whether the latest text that was tried out is too large or too slow to show unasked. */
+  readonly isHeldBack: boolean;
+  /** Lets a text pass at once, because the user wrote it or asked for it. */
+  accept(text: string): void;
+}
+
+export function useScreenedText(text: string): ScreenedText {
+  const [safeText, setSafeText] = useState(text === '' ? text : undefined);
+  const [isHeldBack, setIsHeldBack] = useState(false);
+  const isSafe = text === safeText;
+
+  useEffect(() => {
+    if (isSafe) return setIsHeldBack(false);
+    let isLatest = true;
+    queue = queue.then(async () => {
+      const isAffordable = isLatest && (await tryOutText(text).catch(() => false));
+      if (!isLatest) return;
+      setIsHeldBack(!isAffordable);
+      if (isAffordable) setSafeText(text);
+    });
+    return () => {
+      isLatest = false;
+    };
+  }, [text, isSafe]);
+
+  return { safeText, isHeldBack: isHeldBack && !isSafe, accept: setSafeText };
+}

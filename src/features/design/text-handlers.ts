@@ -1,0 +1,49 @@
+/** Implements the jobs that parse a design. The main thread never parses a text that a user wrote. */
+import { applyDesignSettingOverrides, replaceDesignText } from '../../design/edit/amend.ts';
+import { applySuggestedCorrections } from '../../design/text/corrections.ts';
+import { formatInterpretedDesign, summarizeDesignInterpretation } from '../../design/text/interpretation.ts';
+import { formatDesignAsMermaid } from '../../design/text/mermaid/write.ts';
+import { extractDesignText } from '../../design/text/parse.ts';
+import { describeDefaultedSettings, formatDesign } from '../../design/text/show.ts';
+import { parseDesignFault } from '../../design/verdict/faults.ts';
+import { parseAndCheckDesign, parseRunnableDesign } from '../../design/verdict/lab.ts';
+import { defineTextJobHandler, type JobHandler } from '../../infra/workers/job.ts';
+import {
+  assertRunnableJob,
+  correctDesignJob,
+  type DesignReview,
+  extractDesignJob,
+  parseFaultJob,
+  replaceDesignJob,
+  reviewDesignJob,
+} from './jobs.ts';
+
+export const designTextJobHandlers: readonly JobHandler[] = [
+  defineTextJobHandler(reviewDesignJob, reviewDesign),
+  defineTextJobHandler(assertRunnableJob, (text) => void parseRunnableDesign(text)),
+  defineTextJobHandler(correctDesignJob, applySuggestedCorrections),
+  defineTextJobHandler(extractDesignJob, (text) => extractDesignText(text).replace(/^\n+|(?<!\n)\n+$/g, '')),
+  defineTextJobHandler(replaceDesignJob, ({ original, text, isChange }) =>
+    replaceDesignText(original, isChange ? applyDesignSettingOverrides(original.text, text) : text),
+  ),
+  defineTextJobHandler(parseFaultJob, ({ text, fault, component, duration, at }) =>
+    parseDesignFault(parseAndCheckDesign(text).design, fault, component, duration, at),
+  ),
+];
+
+function reviewDesign(text: string): DesignReview {
+  const { design, ...issues } = parseAndCheckDesign(text);
+  const { title, components, calls, targets } = design;
+  return {
+    ...issues,
+    title,
+    counts: { components: components.length, calls: calls.length, targets: targets.length },
+    faultTargets: components.filter(({ kind }) => kind !== 'client').map(({ name }) => name),
+    summary: summarizeDesignInterpretation(design),
+    interpretedText: formatInterpretedDesign(design),
+    notation: formatDesign(design),
+    mermaid: formatDesignAsMermaid(design),
+    defaults: describeDefaultedSettings(design),
+    correctionCount: applySuggestedCorrections(text)?.count ?? 0,
+  };
+}

@@ -1,0 +1,53 @@
+/** Implements the jobs that read what a candidate wrote. */
+import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
+import { retargetDesign } from '../../design/edit/retarget.ts';
+import { countInstances } from '../../design/model/design.ts';
+import { parseDesign } from '../../design/text/parse.ts';
+import { formatDesign } from '../../design/text/show.ts';
+import { parseRunnableDesign } from '../../design/verdict/lab.ts';
+import {
+  defineJobHandler,
+  defineTextJobHandler,
+  type JobHandler,
+  type WorkerJobDescriptor,
+} from '../../infra/workers/job.ts';
+import { requireDefined } from '../../lib/invariants.ts';
+import { applyMoveJob } from './jobs.ts';
+import { recognizeDesignJob, retargetDesignJob } from './lab/jobs.ts';
+import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
+import { listTextsToEmbedJob, matchMessageJob } from './reading/jobs.ts';
+import { listRubricTexts, matchRubricPoints } from './reading/rubric-matcher.ts';
+import { applyInterviewMove } from './state-machine.ts';
+
+/** Loads the problem first, so that the time that takes is not blamed on the candidate's text. */
+function defineProblemHandler<Input extends { readonly problemId: string }, Output>(
+  job: WorkerJobDescriptor<Input, Output>,
+  read: (input: Input, problem: Problem) => NoInfer<Output>,
+): JobHandler {
+  return defineJobHandler(job, (input, budget) => {
+    const problem = requireDefined(getProblemCatalog().find(input.problemId), 'the problem');
+    // The rubric and the fact sheet are loaded on first access.
+    void problem.rubric;
+    return budget.readText(() => read(input, problem));
+  });
+}
+
+export const interviewTextJobHandlers: readonly JobHandler[] = [
+  defineProblemHandler(listTextsToEmbedJob, ({ message, context }, problem) => ({
+    rubricTexts: listRubricTexts(message, problem),
+    factTexts: listFactTexts(message, problem, context),
+  })),
+  defineProblemHandler(matchMessageJob, ({ message, context, rubricVectors, factVectors }, problem) => ({
+    ...matchRubricPoints(message, problem, context, rubricVectors),
+    questions: findClarifyingQuestions(message, problem, context, factVectors),
+  })),
+  defineProblemHandler(applyMoveJob, ({ state, move, now }, problem) =>
+    applyInterviewMove(state, problem, move, now),
+  ),
+  defineTextJobHandler(recognizeDesignJob, (text) => parseDesign(text).design !== undefined),
+  defineTextJobHandler(retargetDesignJob, ({ text, referenceText, peakRate }) => {
+    const reference = parseRunnableDesign(referenceText).design;
+    const { design, wasLoadRaised } = retargetDesign(parseRunnableDesign(text).design, reference, peakRate);
+    return { text: formatDesign(design), wasLoadRaised, instanceCount: countInstances(design) };
+  }),
+];

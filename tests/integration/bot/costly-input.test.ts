@@ -1,0 +1,42 @@
+/** Checks where untrusted text is read and how much of it. `npm run bench -- stalls` measures how long that takes. */
+import { expect, it } from 'vitest';
+import { toPlainText } from '../../../src/chat/index.ts';
+import { parseDesign } from '../../../src/design/text/parse.ts';
+import { TextTooComplexError } from '../../../src/infra/workers/errors.ts';
+import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
+
+const eve = createGroupMember('Eve', {}, { platform: 'page', space: 'page' });
+const DESIGN = 'users: client, 10/s; api: service; users -> api';
+
+it.each([
+  [[], `/design check ${DESIGN}`, {}],
+  [[], `/design break kill api ${DESIGN}`, {}],
+  [['/assess design'], 'assess:rehearse', { design: DESIGN }],
+  [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
+  [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
+])('leaves the reading to the pool, and reports its budget: %j, %s', async (steps, input, fields) => {
+  const group = await TestStudyGroup.open();
+  for (const step of steps) await group.perform(eve, step);
+  group.site.workers.run = () => Promise.reject(new TextTooComplexError(2000));
+  const form = group.controls.findLast(({ action, kind }) => kind === 'submit' && action.startsWith(input));
+  const reply = await group.attempt(eve, form ? { ...form, fields } : input);
+  expect(toPlainText(reply?.blocks ?? [])).toContain('too complex to read');
+});
+
+it('limits options and fields that declare no limit, even in a list or in a form that it has forgotten', async () => {
+  const group = await TestStudyGroup.open();
+  const long = 'a'.repeat(50_000);
+  const send = async (event: object) =>
+    toPlainText((await group.attempt(eve, event))?.blocks.slice(0, 1) ?? []);
+  expect(await send({ kind: 'command', name: 'ask', options: { question: long } })).toContain('up to 6,000');
+  for (const question of [long, [long]])
+    expect(await send({ kind: 'submit', action: 'ask:here', fields: { question } })).toContain('up to 4,000');
+});
+
+it('reports at most a hundred diagnostics, and says how many it left out', () => {
+  const { remarks } = parseDesign(
+    `${DESIGN}\n${Array.from({ length: 90 }, (_, i) => `s${i}: service, blue, green`).join('\n')}`,
+  );
+  expect(remarks).toHaveLength(100);
+  expect(remarks.at(-1)?.words).toMatch(/^\d+ more messages/);
+});
