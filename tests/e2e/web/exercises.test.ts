@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createUnpublishedSolution } from '../../support/grading.ts';
-import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 let page: Page;
@@ -55,6 +55,31 @@ it('opens the starter’s failing run with its printed output, and keeps both af
     .getByText(/received Hello from/)
     .first()
     .waitFor();
+});
+
+it('resizes the panes from the keyboard, and remembers a width for each layout', async () => {
+  const divider = page.getByRole('separator', { name: 'Width of the left pane' });
+  const expectPercent = (percent: number) =>
+    expect.poll(async () => Number(await divider.getAttribute('aria-valuenow'))).toBeCloseTo(percent);
+  await expectPercent(66);
+  await divider.press('ArrowLeft');
+  await expectPercent(61);
+  await openTab('Description');
+  await expectPercent(44);
+  await openTab('Failing run');
+  await page.reload();
+  await expectPercent(61);
+  await divider.dblclick();
+  await expectPercent(66);
+});
+
+it('sizes the editor on a phone, where its panes are hidden at first', async () => {
+  const phone = await workspace.openPage('Ben', '/exercises/vector-clock', { viewport: VIEWPORTS.phone });
+  await phone.getByRole('tab', { name: 'Code' }).click();
+  const divider = phone.getByRole('separator', { name: 'Editor height' });
+  await expect.poll(async () => Number(await divider.getAttribute('aria-valuenow'))).toBeCloseTo(80);
+  expect(await auditView(phone, 'exercise-editor')).toEqual([]);
+  await phone.context().close();
 });
 
 it('marks an error on its line, and refuses oversized code without cutting it', async () => {
