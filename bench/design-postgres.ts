@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { mean } from 'es-toolkit/math';
 import pg from 'pg';
 import { simulateDesign } from '../src/design/simulation/index.ts';
-import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
 import { getElementOrThrow } from '../src/lib/invariants.ts';
 import { getServerFolder, postgresBinFolder, startPostgresServer } from '../tests/support/postgres-server.ts';
 import type { BenchmarkResult } from './result.ts';
@@ -41,8 +41,8 @@ function predict({ rate, connections, holdMs, hasHotRow }: Experiment): Measurem
 stock: postgres, ${connections} connections, queue of 10,000, exactly ${holdMs} ms, 100% writes${hasHotRow ? ', one hot row' : ''}
 buyers -> stock`);
   const { clients } = simulateDesign(design, { seed: 1, seconds: SECONDS, warmUp: 0 });
-  const { answered, latency } = getElementOrThrow(clients, 0);
-  return { throughput: answered / SECONDS, meanLatencyMs: latency.mean };
+  const { succeeded, latency } = getElementOrThrow(clients, 0);
+  return { throughput: succeeded / SECONDS, meanLatencyMs: latency.mean };
 }
 
 /** Measures the writes that finish within the run, as the lab does. */

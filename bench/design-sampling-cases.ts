@@ -11,10 +11,10 @@ export interface SamplingCase {
 const SLOS = 'p99 < 200 ms; 99.9% availability';
 const THREE_TIERS = 'users -> front -> api -> orders';
 
-const createFault = (what: DesignFault['what'], atSeconds: number, seconds: number): DesignFault => ({
-  at: atSeconds * 1000,
-  lasts: seconds * 1000,
-  what,
+const createFault = (effect: DesignFault['effect'], atSeconds: number, seconds: number): DesignFault => ({
+  atMs: atSeconds * 1000,
+  durationMs: seconds * 1000,
+  effect,
 });
 
 export const SAMPLING_CASES: readonly SamplingCase[] = [
@@ -73,27 +73,27 @@ export const SAMPLING_CASES: readonly SamplingCase[] = [
   {
     name: 'retry storm after a slowdown',
     text: `users: client, 20,000/s; api: service, 200 instances, 2 ms; orders: database, 140 connections, queue of 10,000; users -> api; api -> orders: timeout 100 ms, 3 retries; ${SLOS}`,
-    faults: [createFault({ do: 'slow', component: 'orders', factor: 10 }, 6, 3)],
+    faults: [createFault({ kind: 'slow', component: 'orders', factor: 10 }, 6, 3)],
   },
   {
     name: 'retries within a budget after a slowdown',
     text: `users: client, 20,000/s; api: service, 200 instances, 2 ms; orders: database, 200 connections; users -> api; api -> orders: timeout 100 ms, 3 retries, retry budget 10%; ${SLOS}`,
-    faults: [createFault({ do: 'slow', component: 'orders', factor: 10 }, 6, 3)],
+    faults: [createFault({ kind: 'slow', component: 'orders', factor: 10 }, 6, 3)],
   },
   {
     name: 'loss of one instance',
     text: `users: client, 20,000/s; front: load balancer, health checks 5 s; api: service, 16 instances; orders: database, 200 connections; ${THREE_TIERS}; ${SLOS}`,
-    faults: [createFault({ do: 'kill', component: 'api', instances: 1 }, 5, Number.POSITIVE_INFINITY)],
+    faults: [createFault({ kind: 'kill', component: 'api', instances: 1 }, 5, Number.POSITIVE_INFINITY)],
   },
   {
     name: 'loss of a zone',
     text: `users: client, 20,000/s; front: load balancer, round robin, health checks 2 s; api: service, 9 instances; users -> front -> api; ${SLOS}`,
-    faults: [createFault({ do: 'lose-zone', zone: 'a' }, 5, Number.POSITIVE_INFINITY)],
+    faults: [createFault({ kind: 'lose-zone', zone: 'a' }, 5, Number.POSITIVE_INFINITY)],
   },
   {
     name: 'cold cache',
     text: `users: client, 20,000/s; api: service, 100 instances, 2 ms; popular: cache; links: database, 25 connections; users -> api -> popular; api -> links: on a miss; ${SLOS}`,
-    faults: [createFault({ do: 'cold-cache', component: 'popular' }, 6, 1)],
+    faults: [createFault({ kind: 'cold-cache', component: 'popular' }, 6, 1)],
   },
   {
     name: 'priorities under overload',

@@ -2,7 +2,7 @@ import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import type { Design, DesignFault } from '../src/design/model/design.ts';
 import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
 import { findRootCauseBottleneck } from '../src/design/verdict/bottleneck.ts';
-import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
 import {
   getTotalRequestRate,
   type MultiSeedDesignTrial,
@@ -87,8 +87,8 @@ type ClientFigure = (client: DesignRunMetrics['clients'][number], seconds: numbe
 const CLIENT_FIGURES: Record<string, ClientFigure> = {
   p50: ({ latency }) => latency.p50,
   p99: ({ latency }) => latency.p99,
-  throughput: ({ answered }, seconds) => answered / seconds,
-  errors: ({ sent, answered }) => (sent > 0 ? 1 - answered / sent : 0),
+  throughput: ({ succeeded }, seconds) => succeeded / seconds,
+  errors: ({ sent, succeeded }) => (sent > 0 ? 1 - succeeded / sent : 0),
 };
 
 const average = (runs: readonly DesignRunMetrics[], clientIndex: number, read: ClientFigure): number =>

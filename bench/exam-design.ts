@@ -1,4 +1,4 @@
-import { simulateAndEvaluateDesign } from '../src/design/verdict/lab.ts';
+import { simulateAndEvaluateDesign } from '../src/design/verdict/evaluate.ts';
 import {
   createDesignTaskFaultRunConfig,
   validateAndApplyTaskTargets,

@@ -1,7 +1,7 @@
 import { sum } from 'es-toolkit/math';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
-import { parseRunnableDesign } from '../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
 import { getElementOrThrow, requireDefined } from '../src/lib/invariants.ts';
 import { parseKeyDistribution } from '../src/sim/keys.ts';
 import {
@@ -27,7 +27,7 @@ export interface DesignTheoryCase {
   readonly seconds: number;
   getComparisons(
     result: DesignRunMetrics,
-  ): readonly (readonly [what: string, simulated: number, theory: number, percent: number])[];
+  ): readonly (readonly [kind: string, simulated: number, theory: number, percent: number])[];
 }
 
 const findComponent = (result: DesignRunMetrics, name: string) =>
@@ -36,7 +36,7 @@ const findComponent = (result: DesignRunMetrics, name: string) =>
     `the component ${name}`,
   );
 const getAvailability = ({ clients }: DesignRunMetrics) =>
-  getElementOrThrow(clients, 0).answered / getElementOrThrow(clients, 0).sent;
+  getElementOrThrow(clients, 0).succeeded / getElementOrThrow(clients, 0).sent;
 const describeService = (name: string, concurrency: number, work: string, queue = 100_000) =>
   `${name}: service, 1 instance, ${concurrency} at once, queue of ${queue}, ${work}`;
 const describeUnboundedService = (name: string, work: string) => describeService(name, 10_000, work);
@@ -55,7 +55,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
         100 + computeMmcMeanWait(80, 0.1, 10) * 1000,
         1,
       ],
-      ['utilization', findComponent(result, 'a').busy, 0.8, 1],
+      ['utilization', findComponent(result, 'a').utilization, 0.8, 1],
       [
         'queue length = rate × wait (Little’s law)',
         findComponent(result, 'a').waiting.mean,
@@ -73,7 +73,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
       getComparisons: (result) => [
         [
           'refused',
-          findComponent(result, 'a').refused / findComponent(result, 'a').visits,
+          findComponent(result, 'a').refused / findComponent(result, 'a').requestCount,
           queue === 0 ? computeErlangB(12, 10) : solveMmckQueue(80, 0.15, 10, 15).rejectedShare,
           2,
         ],
@@ -92,7 +92,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
         40 + computeMmcMeanWait(70, 0.04, 4) * 1000,
         3,
       ],
-      ['utilization', findComponent(result, 'a').busy, 0.7, 1],
+      ['utilization', findComponent(result, 'a').utilization, 0.7, 1],
       ['queue length', findComponent(result, 'a').waiting.mean, 70 * computeMmcMeanWait(70, 0.04, 4), 8],
     ],
   },
@@ -185,7 +185,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
     getComparisons: (result) => [
       [
         'calls per request',
-        findComponent(result, 'c').visits / getElementOrThrow(result.clients, 0).sent,
+        findComponent(result, 'c').requestCount / getElementOrThrow(result.clients, 0).sent,
         computeRetryAmplification(3, 3, 0.5),
         3,
       ],
@@ -254,7 +254,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
     getComparisons: (result) => [
       [
         'misses = fetch / (life + 2 fetch)',
-        1 - requireDefined(findComponent(result, 'a').hits, 'the hit ratio'),
+        1 - requireDefined(findComponent(result, 'a').hitRate, 'the hit ratio'),
         200 / 1400,
         3,
       ],
@@ -290,7 +290,12 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
     design: `q: queue, DLQ after 0; ${describeService('a', 1, 'exp:100')}, MTBF 3 s, MTTR 1 s; people -> q -> a`,
     seconds: 10_000,
     getComparisons: (result) => [
-      ['throughput = μ × MTBF / (MTBF + MTTR)', findComponent(result, 'a').done / result.seconds, 7.5, 2],
+      [
+        'throughput = μ × MTBF / (MTBF + MTTR)',
+        findComponent(result, 'a').completed / result.seconds,
+        7.5,
+        2,
+      ],
     ],
   },
   ...['zipf:0.8', 'zipf:1.2', 'uniform'].map(
@@ -302,7 +307,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
       getComparisons: (result) => [
         [
           'hits = Che’s approximation',
-          requireDefined(findComponent(result, 'a').hits, 'the hit ratio'),
+          requireDefined(findComponent(result, 'a').hitRate, 'the hit ratio'),
           estimateLruHitRatio(parseKeyDistribution(keys).shares(5000), 500),
           2,
         ],
@@ -319,8 +324,8 @@ export function compareDesignWithTheory({
   getComparisons,
 }: DesignTheoryCase): BenchmarkResult[] {
   const parsed = parseRunnableDesign(`people: client, ${rate}/s, gives up after 60 min\n${design}`);
-  const parseError = parsed.remarks.find(({ kind }) => kind === 'unread');
-  if (parseError) throw new Error(parseError.words);
+  const parseError = parsed.diagnostics.find(({ kind }) => kind === 'unrecognized');
+  if (parseError) throw new Error(parseError.message);
   return getComparisons(simulateDesign(parsed.design, { seed: 1, seconds })).map(
     ([label, value, theory, percent]) => ({
       name: `design, ${name}: ${label}`,

@@ -11,8 +11,8 @@ import {
   type RunBasedQuestion,
 } from '../src/content/questions/generated.ts';
 import { getQuestionKindHandler } from '../src/content/questions/question.ts';
+import { generateReferenceDesignQuestion } from '../src/design/examples/generated-questions.ts';
 import { loadDesignLibrary } from '../src/design/examples/library.ts';
-import { generateReferenceDesignQuestion } from '../src/design/examples/question.ts';
 import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
 import { requireDefined } from '../src/lib/invariants.ts';

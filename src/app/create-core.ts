@@ -56,7 +56,7 @@ export async function createAppCore(
   const bank = await loadQuestionBank(join(projectRoot, 'questions'));
   for (const problem of bank.problems) log.warn({ problem }, 'skipped an invalid question');
   const designs = loadDesignLibrary();
-  for (const problem of designs.problems) log.warn({ problem }, 'skipped an invalid reference design');
+  for (const problem of designs.errors) log.warn({ problem }, 'skipped an invalid reference design');
   for (const problem of loadRecordingLibrary().problems)
     log.warn({ problem }, 'skipped an invalid recording');
   const cluster = await openAppCluster(databaseUrl, log, { now }).catch(throwDatabaseConfigError);

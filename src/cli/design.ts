@@ -1,26 +1,26 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
-import { simulateAndBuildDesignView } from '../design/diagram/handle-request.ts';
+import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
-import { applyDesignSettingOverrides } from '../design/edit/amend.ts';
+import { applyDesignSettingOverrides } from '../design/edit/variants.ts';
 import { loadDesignLibrary } from '../design/examples/library.ts';
 import { formatCostLine } from '../design/model/cost.ts';
 import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
 import { formatDollars } from '../design/model/format.ts';
 import type { DesignRunConfig } from '../design/model/run-config.ts';
+import { formatDesign } from '../design/text/format.ts';
 import { getDesignHelp } from '../design/text/help-topics.ts';
 import { summarizeDesignInterpretation } from '../design/text/interpretation.ts';
 import { formatDesignAsMermaid } from '../design/text/mermaid/write.ts';
-import { formatDesign } from '../design/text/show.ts';
-import { parseDesignFault } from '../design/verdict/faults.ts';
-import { formatDesignFix } from '../design/verdict/fixes.ts';
 import {
   type DesignLabRequest,
   type DesignReport,
   describeFixedTargets,
   formatDesignIssue,
   parseAndCheckDesign,
-} from '../design/verdict/lab.ts';
+} from '../design/verdict/evaluate.ts';
+import { parseDesignFault } from '../design/verdict/fault-input.ts';
+import { formatDesignFix } from '../design/verdict/fixes.ts';
 import { formatTargetResult } from '../design/verdict/targets.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
@@ -78,14 +78,16 @@ export function configureCliCommand(command: Command): void {
     .hook('preAction', enterCallerDirectory);
   const loadConfig = (name: string): DesignRunConfig => {
     const { seed, seconds } = design.opts();
-    return { text: readDesignText(name), seed, trouble: [], ...(seconds !== undefined && { seconds }) };
+    return { text: readDesignText(name), seed, faults: [], ...(seconds !== undefined && { seconds }) };
   };
 
   design
     .command('run')
     .description('Run a design under load and report its SLOs, bottleneck, and suggested fixes')
     .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => runAndReport({ do: 'run', runConfig: loadConfig(name), fixes: true }, design.opts()));
+    .action((name) =>
+      runAndReport({ kind: 'run', runConfig: loadConfig(name), shouldFindFixes: true }, design.opts()),
+    );
   design
     .command('check')
     .description('Review a design for problems without running it')
@@ -112,7 +114,7 @@ export function configureCliCommand(command: Command): void {
         options.at,
       );
       return runAndReport(
-        { do: 'run', runConfig: { ...config, trouble: [fault] }, fixes: true },
+        { kind: 'run', runConfig: { ...config, faults: [fault] }, shouldFindFixes: true },
         design.opts(),
       );
     });
@@ -124,26 +126,29 @@ export function configureCliCommand(command: Command): void {
     .option('--set <change>', "compare with a modified copy instead, such as 'seats: 20 connections'")
     .action((name, otherName, { set }) => {
       const config = loadConfig(name);
-      let against: DesignRunConfig;
-      if (otherName !== undefined && set === undefined) against = loadConfig(otherName);
+      let otherRunConfig: DesignRunConfig;
+      if (otherName !== undefined && set === undefined) otherRunConfig = loadConfig(otherName);
       else if (otherName === undefined && set !== undefined)
-        against = { ...config, text: applyDesignSettingOverrides(config.text, set) };
+        otherRunConfig = { ...config, text: applyDesignSettingOverrides(config.text, set) };
       else throw new UsageError('compare needs two designs, or one design and --set.');
-      return runAndReport({ do: 'compare', runConfig: config, against }, design.opts());
+      return runAndReport({ kind: 'compare', runConfig: config, otherRunConfig }, design.opts());
     });
   design
     .command('limit')
     .description('Find the maximum throughput at which a design meets its SLOs')
     .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => runAndReport({ do: 'limit', runConfig: loadConfig(name) }, design.opts()));
+    .action((name) => runAndReport({ kind: 'load-test', runConfig: loadConfig(name) }, design.opts()));
   design
     .command('show')
     .description('Print a design as text, with what was assumed, and as a Mermaid diagram')
     .argument('<design>', DESIGN_DESCRIPTION)
     .action((name) => {
-      const { design: parsed, remarks } = parseAndCheckDesign(readDesignText(name));
-      // The remarks are comments, so that the first part of the output is still a valid design.
-      const text = [formatDesign(parsed), ...remarks.map((remark) => `// ${formatDesignIssue(remark)}`)];
+      const { design: parsed, diagnostics } = parseAndCheckDesign(readDesignText(name));
+      // The diagnostics are comments, so that the first part of the output is still a valid design.
+      const text = [
+        formatDesign(parsed),
+        ...diagnostics.map((diagnostic) => `// ${formatDesignIssue(diagnostic)}`),
+      ];
       writeOutput(`${text.join('\n')}\n\n${formatDesignAsMermaid(parsed)}`, design.opts().out);
     });
   design
@@ -181,23 +186,23 @@ async function runAndReport(request: DesignLabRequest, { format, out, light }: O
   // A load test always ends by missing a target, so that is not a failure.
   if (
     reports.some((report) =>
-      request.do === 'limit' ? report.isLimitUndetermined : report.verdict?.holds === false,
+      request.kind === 'load-test' ? report.isLimitUndetermined : report.verdict?.isMet === false,
     )
   )
     process.exitCode = EXIT_FAILURE;
 }
 
 function checkDesign(text: string, { format, out }: Options): void {
-  const { design, remarks, problems } = parseAndCheckDesign(text);
-  const problemCount = problems.length + remarks.filter(({ kind }) => kind === 'unread').length;
+  const { design, diagnostics, problems } = parseAndCheckDesign(text);
+  const problemCount = problems.length + diagnostics.filter(({ kind }) => kind === 'unrecognized').length;
   writeOutput(
     format === 'json'
-      ? JSON.stringify({ title: design.title, problems, remarks }, null, 1)
+      ? JSON.stringify({ title: design.title, problems, diagnostics }, null, 1)
       : [
           `${design.title}: ${problemCount === 0 ? 'no problems found' : formatCountWithNoun(problemCount, 'problem')}`,
           `Interpreted as: ${summarizeDesignInterpretation(design)}`,
           ...problems.map((problem) => `⚠ ${formatDesignIssue(problem)}`),
-          ...remarks.map((remark) => `  ${formatDesignIssue(remark)}`),
+          ...diagnostics.map((diagnostic) => `  ${formatDesignIssue(diagnostic)}`),
         ].join('\n'),
     out,
   );
@@ -212,16 +217,16 @@ function formatReport(report: DesignReport): string {
     ...report.targets.map(formatTargetResult),
     ...report.cost.lines.map((line) => `  ${formatCostLine(line)} (${line.source}, ${line.accessedOn})`),
     `  ${formatDollars(report.cost.dollars)} per month. ${report.cost.note}`,
-    ...(report.tried > 0
+    ...(report.testedChangeCount > 0
       ? [
           '',
-          `Tested ${formatCountWithNoun(report.tried, 'change')}. ${report.fixes.length > 0 ? `These meet ${describeFixedTargets(report)}:` : 'None of them meets all SLOs.'}`,
+          `Tested ${formatCountWithNoun(report.testedChangeCount, 'change')}. ${report.fixes.length > 0 ? `These meet ${describeFixedTargets(report)}:` : 'None of them meets all SLOs.'}`,
           ...report.fixes.map((fix) => `  ${formatDesignFix(fix)}`),
         ]
       : []),
-    ...report.noticed,
-    ...[...report.problems, ...report.remarks].map(formatDesignIssue),
-    ...report.assumed.map((line) => `Defaults for ${line}`),
+    ...report.warnings,
+    ...[...report.problems, ...report.diagnostics].map(formatDesignIssue),
+    ...report.defaultedSettings.map((line) => `Defaults for ${line}`),
   ].join('\n');
 }
 

@@ -17,11 +17,15 @@ export { formatDesignSettingValue } from './model/values.ts';
 export { DESIGN_CALL_SETTINGS, getCallSettingValues } from './text/call.ts';
 export { formatComponentDefinition } from './text/component.ts';
 export { applySuggestedCorrections } from './text/corrections.ts';
+export { describeDefaultedSettings, formatCallPhrases } from './text/format.ts';
 export { listDesignHelpTopics, STARTER_DESIGN_TEXT } from './text/help-topics.ts';
 export { formatInterpretedDesign } from './text/interpretation.ts';
-export { findComponentKindByAlias, formatComponentKind, inferComponentKindFromName } from './text/names.ts';
+export {
+  findComponentKindByAlias,
+  formatComponentKind,
+  inferComponentKindFromName,
+} from './text/kind-names.ts';
 export { parseDesign } from './text/parse.ts';
 export { listExampleSettingPhrases } from './text/phrases.ts';
-export { describeDefaultedSettings, formatCallPhrases } from './text/show.ts';
 export { EXAMPLE_DESIGN_TARGETS, formatDesignTarget } from './text/targets.ts';
 export { runStaticDesignChecks } from './verdict/static-checks.ts';

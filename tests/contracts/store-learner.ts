@@ -95,7 +95,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
     it("keeps a learner's designs when accounts are linked", async () => {
       const ana = (await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS)).id;
       const ben = (await store.learners.getOrCreate(createChatUser('Ben'), TEST_NOON_MS)).id;
-      const id = await store.designs.save({ text: 'shop: service', seed: 1, trouble: [] }, ben, TEST_NOON_MS);
+      const id = await store.designs.save({ text: 'shop: service', seed: 1, faults: [] }, ben, TEST_NOON_MS);
       await store.links.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
       await store.links.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
       expect((await store.designs.findLatest(ana))?.id).toBe(id);

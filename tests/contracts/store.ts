@@ -99,7 +99,9 @@ export function describeStoreContract(subject: StoreUnderTest): void {
         const designConfig: DesignRunConfig = {
           text: 'shop: service',
           seed: 1,
-          trouble: [{ at: 1000, lasts: Number.POSITIVE_INFINITY, what: { do: 'kill', component: 'shop' } }],
+          faults: [
+            { atMs: 1000, durationMs: Number.POSITIVE_INFINITY, effect: { kind: 'kill', component: 'shop' } },
+          ],
         };
         const id = await store.designs.save(designConfig, ana.id, TEST_NOON_MS);
         expect(await store.designs.save(designConfig, ben.id, TEST_NOON_MS + 1)).toBe(id);

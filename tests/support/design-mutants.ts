@@ -20,7 +20,7 @@ export interface ComponentRuleCase {
   readonly rule: string;
   readonly components: readonly DesignComponent[];
   readonly calls: readonly DesignCall[];
-  readonly fault?: DesignFault['what'];
+  readonly fault?: DesignFault['effect'];
   readonly seconds?: number;
   holds(subject: DesignComponentMetrics, all: DesignRunMetrics): boolean;
   readonly mutant: {
@@ -31,16 +31,16 @@ export interface ComponentRuleCase {
 
 const SECONDS = 60;
 export const createClients = (rate: number) =>
-  createComponent('people', 'client', { sends: `poisson:${rate}`, patience: 2000 });
+  createComponent('people', 'client', { requestRate: `poisson:${rate}`, timeout: 2000 });
 export const createSingleComponentSetup = (rate: number, subject: DesignComponent) => ({
   components: [createClients(rate), subject],
   calls: [createCall('people', 'it')],
 });
-const getThroughput = ({ done }: DesignComponentMetrics) => done / SECONDS;
+const getThroughput = ({ completed }: DesignComponentMetrics) => completed / SECONDS;
 export const findComponentResult = (all: DesignRunMetrics, name: string) =>
   all.components.find((c) => c.name === name)!;
 
-const KEYS = { keys: parseKeyDistribution('zipf:1'), distinct: 5000, expires: 0 };
+const KEYS = { keys: parseKeyDistribution('zipf:1'), keyCount: 5000, ttl: 0 };
 
 /** A mutant engine that delivers a record once, whether or not its consumer succeeded. */
 class NoRedeliveryKernel extends DesignEngineKernel {
@@ -62,14 +62,17 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     kind: 'client',
     rule: 'waits no longer than its patience',
     components: [
-      createComponent('it', 'client', { patience: 300 }),
-      createComponent('slow', 'service', { atOnce: 1000, work: 'exp:200' }),
+      createComponent('it', 'client', { timeout: 300 }),
+      createComponent('slow', 'service', { concurrency: 1000, processingTime: 'exp:200' }),
     ],
     calls: [createCall('it', 'slow')],
     holds: (_, { clients }) => clients[0]!.latency.max <= 300,
     mutant: {
       station: {
-        workload: { arrivals: createComponent('x', 'client').settings.sends as never, timeoutMs: 60_000 },
+        workload: {
+          arrivals: createComponent('x', 'client').settings.requestRate as never,
+          timeoutMs: 60_000,
+        },
       },
     },
   },
@@ -78,13 +81,13 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'asks no lost instance once its health checks have noticed',
     components: [
       createClients(100),
-      createComponent('it', 'balancer', { notices: 5000 }),
+      createComponent('it', 'balancer', { detectionDelay: 5000 }),
       createComponent('api', 'service', { instances: 4 }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'api')],
-    fault: { do: 'kill', component: 'api', instances: 1 },
+    fault: { kind: 'kill', component: 'api', instances: 1 },
     holds: (_, all) => findComponentResult(all, 'api').errors < 5 * 100 * 0.3,
-    mutant: { station: { balancing: { by: 'two-choices', detectionDelayMs: 1e9 } } },
+    mutant: { station: { balancing: { algorithm: 'two-choices', detectionDelayMs: 1e9 } } },
   },
   {
     kind: 'dns',
@@ -96,7 +99,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
       createComponent('west', 'service'),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'east'), createCall('it', 'west')],
-    holds: (_, all) => findComponentResult(all, 'west').visits === 0,
+    holds: (_, all) => findComponentResult(all, 'west').requestCount === 0,
     mutant: { station: { routing: undefined } },
   },
   {
@@ -109,7 +112,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
   {
     kind: 'limiter',
     rule: 'gives each key no more than its own limit',
-    ...createSingleComponentSetup(300, createComponent('it', 'limiter', { keyLimit: 10, distinct: 5 })),
+    ...createSingleComponentSetup(300, createComponent('it', 'limiter', { keyLimit: 10, keyCount: 5 })),
     holds: (subject) => getThroughput(subject) < 55,
     mutant: { station: { createGate: undefined } },
   },
@@ -125,7 +128,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'keeps no more waiting than there is room for',
     ...createSingleComponentSetup(
       300,
-      createComponent('it', 'service', { instances: 2, atOnce: 1, queue: 20 }),
+      createComponent('it', 'service', { instances: 2, concurrency: 1, queue: 20 }),
     ),
     holds: (subject) => subject.waiting.max <= 40,
     mutant: { station: { queueLimit: undefined } },
@@ -135,9 +138,14 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'remembers no more than it has room for',
     ...createSingleComponentSetup(
       1000,
-      createComponent('it', 'cache', { hits: 0, entries: 500, distinct: 5000, work: 'fixed:0.01' }),
+      createComponent('it', 'cache', {
+        hitRate: 0,
+        entries: 500,
+        keyCount: 5000,
+        processingTime: 'fixed:0.01',
+      }),
     ),
-    holds: (subject) => Math.abs(subject.hits! - estimateLruHitRatio(KEYS.keys.shares(5000), 500)) < 0.02,
+    holds: (subject) => Math.abs(subject.hitRate! - estimateLruHitRatio(KEYS.keys.shares(5000), 500)) < 0.02,
     mutant: { station: { createCache: (random) => new LruCacheModel(1000, KEYS, random) } },
   },
   {
@@ -147,7 +155,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
       100,
       createComponent('it', 'database', { replicas: 2, reads: 0.5, failover: 30_000 }),
     ),
-    fault: { do: 'kill', component: 'it', instances: 1 },
+    fault: { kind: 'kill', component: 'it', instances: 1 },
     holds: (subject) => Math.abs(subject.errors / (30 * 100 * 0.5) - 1) < 0.1,
     mutant: { station: { primary: undefined } },
   },
@@ -172,28 +180,31 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     kind: 'cassandra',
     rule: 'fails a quorum when two of three replicas are down',
     ...createSingleComponentSetup(100, createComponent('it', 'cassandra')),
-    fault: { do: 'kill', component: 'it', instances: 2 },
+    fault: { kind: 'kill', component: 'it', instances: 2 },
     holds: ({ series }) => series.failed.at(-1)! > 0.8 * 100 * (SECONDS / series.failed.length),
     mutant: { station: { createKeyRouter: undefined } },
   },
   {
     kind: 'search',
     rule: 'waits for the slowest shard',
-    ...createSingleComponentSetup(100, createComponent('it', 'search', { reads: 1, work: 'exp:10' })),
+    ...createSingleComponentSetup(
+      100,
+      createComponent('it', 'search', { reads: 1, processingTime: 'exp:10' }),
+    ),
     holds: (subject) => subject.latency.mean > 20,
     mutant: { station: { createKeyRouter: undefined } },
   },
   {
     kind: 'dynamodb',
     rule: 'serves no more writes of one key than a partition can',
-    ...createSingleComponentSetup(1500, createComponent('it', 'dynamodb', { written: 1, keys: 'hot:1' })),
+    ...createSingleComponentSetup(1500, createComponent('it', 'dynamodb', { writeShare: 1, keys: 'hot:1' })),
     holds: (subject) => getThroughput(subject) <= 1000,
     mutant: { station: { createGate: undefined } },
   },
   {
     kind: 's3',
     rule: 'serves no more writes of one prefix than it states',
-    ...createSingleComponentSetup(4000, createComponent('it', 's3', { written: 1 })),
+    ...createSingleComponentSetup(4000, createComponent('it', 's3', { writeShare: 1 })),
     holds: (subject) => getThroughput(subject) < 3520,
     mutant: { station: { createGate: undefined } },
   },
@@ -202,11 +213,11 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'hands out again what a consumer failed at',
     components: [
       createClients(50),
-      createComponent('it', 'queue', { visibility: 500 }),
+      createComponent('it', 'queue', { visibilityTimeout: 500 }),
       createComponent('workers', 'service', { errors: 0.3 }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
-    holds: (subject, all) => findComponentResult(all, 'workers').done > subject.done * 0.95,
+    holds: (subject, all) => findComponentResult(all, 'workers').completed > subject.completed * 0.95,
     mutant: { engine: NoRedeliveryKernel },
   },
   {
@@ -220,7 +231,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     ],
     calls: [createCall('people', 'it'), createCall('it', 'a'), createCall('it', 'b')],
     holds: (subject, all) =>
-      ['a', 'b'].every((name) => findComponentResult(all, name).done > subject.done * 0.99),
+      ['a', 'b'].every((name) => findComponentResult(all, name).completed > subject.completed * 0.99),
     mutant: { engine: SingleSubscriptionKernel },
   },
   {
@@ -229,18 +240,18 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     components: [
       createClients(50),
       createComponent('it', 'kafka', { partitions: 2 }),
-      createComponent('workers', 'service', { work: 'fixed:100' }),
+      createComponent('workers', 'service', { processingTime: 'fixed:100' }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     holds: (_, all) => Math.abs(getThroughput(findComponentResult(all, 'workers')) - 20) < 0.5,
-    mutant: { station: { messageStorage: { visibility: 30_000, receives: 0, retention: 1e9 } } },
+    mutant: { station: { messageStorage: { visibilityTimeout: 30_000, maxReceives: 0, retention: 1e9 } } },
   },
   {
     kind: 'processor',
     rule: 'writes one result per key and window',
     components: [
       createClients(200),
-      createComponent('it', 'processor', { window: 5000, distinct: 100 }),
+      createComponent('it', 'processor', { window: 5000, keyCount: 100 }),
       createComponent('sink', 'service'),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'sink')],
@@ -256,7 +267,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
       createComponent('workers', 'service', { errors: 0.3 }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
-    holds: (subject, all) => findComponentResult(all, 'workers').done > subject.done * 0.9,
+    holds: (subject, all) => findComponentResult(all, 'workers').completed > subject.completed * 0.9,
     mutant: { engine: NoRedeliveryKernel },
   },
   {
@@ -264,14 +275,16 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'counts the time of all messages of a batch from their receive on',
     components: [
       createClients(20),
-      createComponent('it', 'queue', { visibility: 1000, batch: 10, receives: 0 }),
-      createComponent('workers', 'service', { instances: 1, atOnce: 1, work: 'fixed:180' }),
+      createComponent('it', 'queue', { visibilityTimeout: 1000, batch: 10, maxReceives: 0 }),
+      createComponent('workers', 'service', { instances: 1, concurrency: 1, processingTime: 'fixed:180' }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     // Five messages fit into the one-second visibility timeout, so the other half of each batch is
     // redelivered.
     holds: (_, { calls }) => Math.abs(calls[1]!.timedOut / calls[1]!.firstAttempts - 0.5) < 0.05,
-    mutant: { station: { messageStorage: { visibility: 1000, receives: 0, retention: 1e9, batch: 1 } } },
+    mutant: {
+      station: { messageStorage: { visibilityTimeout: 1000, maxReceives: 0, retention: 1e9, batch: 1 } },
+    },
   },
   {
     kind: 'queue',
@@ -279,31 +292,33 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     components: [
       createClients(20),
       createComponent('it', 'queue', { retention: 60_000 }),
-      createComponent('workers', 'service', { instances: 1, atOnce: 1, work: 'fixed:1000' }),
+      createComponent('workers', 'service', { instances: 1, concurrency: 1, processingTime: 'fixed:1000' }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     seconds: 100,
-    holds: ({ messages }) => messages!.lost > 500 && messages!.oldest <= 61_000,
+    holds: ({ messages }) => messages!.lost > 500 && messages!.maxAgeMs <= 61_000,
     mutant: {
-      station: { messageStorage: { visibility: 30_000, receives: 5, retention: Number.POSITIVE_INFINITY } },
+      station: {
+        messageStorage: { visibilityTimeout: 30_000, maxReceives: 5, retention: Number.POSITIVE_INFINITY },
+      },
     },
   },
   {
     kind: 'stream',
     rule: 'keeps no record for longer than it says',
     components: [
-      createComponent('people', 'client', { sends: 'poisson:0.1' }),
+      createComponent('people', 'client', { requestRate: 'poisson:0.1' }),
       createComponent('it', 'stream', { retention: 86_400_000 }),
-      createComponent('workers', 'service', { instances: 1, work: 'fixed:20000' }),
+      createComponent('workers', 'service', { instances: 1, processingTime: 'fixed:20000' }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     seconds: 200_000,
-    holds: ({ messages }) => messages!.lost > 0 && messages!.oldest <= 86_460_000,
+    holds: ({ messages }) => messages!.lost > 0 && messages!.maxAgeMs <= 86_460_000,
     mutant: {
       station: {
         messageStorage: {
-          visibility: Number.POSITIVE_INFINITY,
-          receives: 0,
+          visibilityTimeout: Number.POSITIVE_INFINITY,
+          maxReceives: 0,
           retention: Number.POSITIVE_INFINITY,
           shards: 1,
         },
@@ -315,9 +330,9 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'has no more requests in flight than its concurrency',
     ...createSingleComponentSetup(
       100,
-      createComponent('it', 'lambda', { concurrency: 10, work: 'exp:200', memory: 1024 }),
+      createComponent('it', 'lambda', { concurrency: 10, processingTime: 'exp:200', memory: 1024 }),
     ),
-    holds: (subject) => subject.used['GB-seconds']! / SECONDS <= 10,
+    holds: (subject) => subject.billableUsage['GB-seconds']! / SECONDS <= 10,
     mutant: { station: { createGate: undefined, concurrency: undefined } },
   },
   {
@@ -329,7 +344,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
       createComponent('step', 'service', { errors: 0.1 }),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'step')],
-    holds: (subject) => subject.errors < 0.01 * subject.visits,
+    holds: (subject) => subject.errors < 0.01 * subject.requestCount,
     mutant: { station: { retries: undefined } },
   },
   {
@@ -337,11 +352,11 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'asks the origin for what it lacks only',
     components: [
       createClients(200),
-      createComponent('it', 'cdn', { hits: 0.9 }),
+      createComponent('it', 'cdn', { hitRate: 0.9 }),
       createComponent('origin', 'service'),
     ],
     calls: [createCall('people', 'it'), createCall('it', 'origin')],
-    holds: (subject, all) => findComponentResult(all, 'origin').visits < 0.12 * subject.visits,
+    holds: (subject, all) => findComponentResult(all, 'origin').requestCount < 0.12 * subject.requestCount,
     mutant: { station: { createCache: undefined } },
   },
   {
@@ -365,7 +380,7 @@ export function measureRuleCase(
   const executionPlan = compileDesignForEngine(createDesign(components, calls), (station, { name }) =>
     name === 'it' ? { ...station, ...mutant.station } : station,
   );
-  const faults = fault ? [{ at: 10_000, lasts: Number.POSITIVE_INFINITY, what: fault }] : [];
+  const faults = fault ? [{ atMs: 10_000, durationMs: Number.POSITIVE_INFINITY, effect: fault }] : [];
   const run = new DesignSimulation(executionPlan, { seed: 1, seconds, warmUp: 5, faults }, mutant.engine);
   run.advance();
   return run.getMetrics();

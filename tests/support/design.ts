@@ -16,7 +16,7 @@ export function createComponent(
     id,
     param.parse(String(settingValues[id] ?? param.default), id),
   ]);
-  return { name, kind, settings: Object.fromEntries(settings), assumed: [], ...overrides };
+  return { name, kind, settings: Object.fromEntries(settings), defaultedSettings: [], ...overrides };
 }
 
 /** Creates a call that is made once per request, with no timeout or retries. */
@@ -29,7 +29,7 @@ export function createCall(from: string, to: string, overrides: Partial<DesignCa
     times: 1,
     onMiss: false,
     async: false,
-    together: false,
+    isParallel: false,
     retries: { maxRetries: 0, backoff: 0 },
     idempotent: false,
     ...overrides,

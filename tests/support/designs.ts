@@ -75,7 +75,7 @@ export const runParsedDesign = (parsed: Design): DesignRunFixture => runFixture(
 export const createFixtureView = ({ design, metrics, annotations }: DesignRunFixture): DesignRunView =>
   buildDesignRunView(design, metrics, annotations);
 
-const createP99Target = (ms: number): DesignTarget => ({ what: 'latency', share: 0.99, ms });
+const createP99Target = (ms: number): DesignTarget => ({ kind: 'latency', share: 0.99, ms });
 
 /**
  * Runs a design of six components. The sale opens at 20 s, and by default the database has too few
@@ -83,18 +83,18 @@ const createP99Target = (ms: number): DesignTarget => ({ what: 'latency', share:
  */
 export const runTicketShop = (
   connections = 5,
-  sends = 'burst:400:5:20',
+  requestRate = 'burst:400:5:20',
   faults: readonly DesignFault[] = [],
 ): DesignRunFixture =>
   runFixture(
     createTitledDesign(
       'Ticket shop',
       [
-        createComponent('Buyers', 'client', { sends, patience: 2000 }),
+        createComponent('Buyers', 'client', { requestRate, timeout: 2000 }),
         createComponent('Balancer', 'balancer'),
-        createComponent('Booking API', 'service', { instances: 4, atOnce: 50, work: 'exp:5' }),
-        createComponent('Seat cache', 'cache', { hits: 0.6, instances: 2 }),
-        createComponent('Seats', 'database', { connections, work: 'exp:10', queue: 2000 }),
+        createComponent('Booking API', 'service', { instances: 4, concurrency: 50, processingTime: 'exp:5' }),
+        createComponent('Seat cache', 'cache', { hitRate: 0.6, instances: 2 }),
+        createComponent('Seats', 'database', { connections, processingTime: 'exp:10', queue: 2000 }),
         createComponent('Payments', 'external'),
       ],
       [
@@ -104,7 +104,7 @@ export const runTicketShop = (
         createCall('Booking API', 'Seats', { label: 'on a miss', onMiss: true, timeout: 1000 }),
         createCall('Booking API', 'Payments', { share: 0.05, label: 'pays' }),
       ],
-      [createP99Target(300), { what: 'answered', share: 0.999 }],
+      [createP99Target(300), { kind: 'availability', share: 0.999 }],
     ),
     60,
     faults,
@@ -112,7 +112,9 @@ export const runTicketShop = (
 
 /** Runs the ticket shop under light load, with its database down for 15 seconds. */
 export const runTicketShopWithOutage = (): DesignRunFixture =>
-  runTicketShop(50, 'poisson:400', [{ at: 25_000, lasts: 15_000, what: { do: 'kill', component: 'Seats' } }]);
+  runTicketShop(50, 'poisson:400', [
+    { atMs: 25_000, durationMs: 15_000, effect: { kind: 'kill', component: 'Seats' } },
+  ]);
 
 /** Compares the ticket shop with too few database connections and with enough. */
 export const createTicketShopComparison = (): DesignComparisonView =>
@@ -128,7 +130,7 @@ export const createTicketShopComparison = (): DesignComparisonView =>
 /** Runs the orders design with one of its two zones permanently lost. */
 export const runOrdersWithZoneLoss = (): DesignRunFixture =>
   runOrdersDesign([
-    { at: 30_000, lasts: Number.POSITIVE_INFINITY, what: { do: 'lose-zone', zone: 'zone a' } },
+    { atMs: 30_000, durationMs: Number.POSITIVE_INFINITY, effect: { kind: 'lose-zone', zone: 'zone a' } },
   ]);
 
 /** Runs a design of twelve components in two zones, with a queue that is not drained fast enough. */
@@ -139,15 +141,20 @@ export function runOrdersDesign(faults: readonly DesignFault[] = []): DesignRunF
     createTitledDesign(
       'Orders',
       [
-        createComponent('Shoppers', 'client', { sends: 'poisson:300' }),
-        createComponent('CDN', 'cdn', { hits: 0.5 }),
+        createComponent('Shoppers', 'client', { requestRate: 'poisson:300' }),
+        createComponent('CDN', 'cdn', { hitRate: 0.5 }),
         createComponent('Gateway', 'gateway'),
         createComponent('Orders a', 'service', {}, a),
         createComponent('Orders b', 'service', {}, b),
-        createComponent('Cart cache', 'cache', { hits: 0.95 }, a),
+        createComponent('Cart cache', 'cache', { hitRate: 0.95 }, a),
         createComponent('Orders table', 'dynamodb', {}, a),
         createComponent('Order events', 'queue'),
-        createComponent('Packing workers', 'service', { instances: 6, atOnce: 1, work: 'exp:40' }, b),
+        createComponent(
+          'Packing workers',
+          'service',
+          { instances: 6, concurrency: 1, processingTime: 'exp:40' },
+          b,
+        ),
         createComponent('Warehouse', 'database', {}, b),
         createComponent('Mail', 'external'),
         createComponent('Stock', 'service', {}, b),
@@ -169,7 +176,7 @@ export function runOrdersDesign(faults: readonly DesignFault[] = []): DesignRunF
         createCall('Packing workers', 'Stock', { label: 'reserves' }),
         createCall('Stock', 'Orders table', { label: 'marks' }),
       ],
-      [createP99Target(250), { what: 'age', ms: 10_000, of: 'Order events' }],
+      [createP99Target(250), { kind: 'message-age', ms: 10_000, scope: 'Order events' }],
     ),
     60,
     faults,
@@ -182,8 +189,8 @@ export function runOrdersDesign(faults: readonly DesignFault[] = []): DesignRunF
  */
 export function runLargeShopDesign(): DesignRunFixture {
   const components = [
-    createComponent('Customers', 'client', { sends: 'poisson:300' }),
-    createComponent('Edge', 'cdn', { hits: 0.3 }),
+    createComponent('Customers', 'client', { requestRate: 'poisson:300' }),
+    createComponent('Edge', 'cdn', { hitRate: 0.3 }),
     createComponent('API gateway', 'gateway'),
   ];
   const calls = [createCall('Customers', 'Edge'), createCall('Edge', 'API gateway', { onMiss: true })];

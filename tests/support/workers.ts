@@ -1,8 +1,5 @@
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
-import {
-  buildDesignViewResult,
-  simulateAndBuildDesignView,
-} from '../../src/design/diagram/handle-request.ts';
+import { buildDesignViewResult, simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
 import { designJob, designViewJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';

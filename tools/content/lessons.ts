@@ -2,7 +2,7 @@
 import type { Command } from '../../src/bot/command.ts';
 import type { Lesson } from '../../src/content/lessons/curriculum.ts';
 import type { LessonPage } from '../../src/content/lessons/pages.ts';
-import { buildQuestionDesignRunConfig } from '../../src/design/examples/proof.ts';
+import { buildQuestionDesignRunConfig } from '../../src/design/examples/question-runs.ts';
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
 import { chooseRunsToCompare } from '../../src/sim/compare.ts';
 import { resolveMarks } from '../../src/sim/marks.ts';

@@ -10,7 +10,7 @@ import {
   type RunObservations,
   resolveQuestionRunConfig,
 } from '../../src/content/questions/run-expectations.ts';
-import { simulateQuestionDesign } from '../../src/design/examples/proof.ts';
+import { simulateQuestionDesign } from '../../src/design/examples/question-runs.ts';
 import { requireDefined } from '../../src/lib/invariants.ts';
 import type { ScenarioRegistry } from '../../src/sim/run.ts';
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { formatDesign } from '../../src/design/text/format.ts';
 import { DESIGN_FILE_EXTENSIONS, parseDesign } from '../../src/design/text/parse.ts';
-import { formatDesign } from '../../src/design/text/show.ts';
-import { formatDesignIssue, parseRunnableDesign } from '../../src/design/verdict/lab.ts';
+import { formatDesignIssue, parseRunnableDesign } from '../../src/design/verdict/evaluate.ts';
 import { summarizeDesignTrial } from '../../src/design/verdict/summary.ts';
 import { runMultiSeedDesignTrial } from '../../src/design/verdict/trial.ts';
 import { InvalidInputError } from '../../src/lib/errors.ts';
@@ -38,18 +38,20 @@ export function evaluateDesigns(folder: string): void {
 }
 
 function evaluateDesign(text: string): Outcome {
-  const { design, remarks, problems } = parseRunnableDesign(text);
+  const { design, diagnostics, problems } = parseRunnableDesign(text);
   const notation = formatDesign(design);
   console.log(notation);
-  for (const issue of [...remarks, ...problems]) console.log(`  ${formatDesignIssue(issue)}`);
+  for (const issue of [...diagnostics, ...problems]) console.log(`  ${formatDesignIssue(issue)}`);
   const trial = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: SIMULATED_SECONDS });
   console.log(`Run: ${summarizeDesignTrial(trial).headline}`);
   const [{ clients, components }] = trial.runs;
   const reparsed = parseDesign(notation).design;
   const flaws = [
-    ...components.filter(({ visits }) => visits === 0).map(({ name }) => `No traffic reached ${name}.`),
+    ...components
+      .filter(({ requestCount }) => requestCount === 0)
+      .map(({ name }) => `No traffic reached ${name}.`),
     ...clients
-      .filter(({ sent, answered }) => answered < sent * MIN_HEALTHY_SUCCESS_RATE)
+      .filter(({ sent, succeeded }) => succeeded < sent * MIN_HEALTHY_SUCCESS_RATE)
       .map(({ name }) => `Requests from ${name} failed.`),
     ...(reparsed && formatDesign(reparsed) === notation
       ? []

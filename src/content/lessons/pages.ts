@@ -75,7 +75,7 @@ function parsePage(section: string, file: string): LessonPage {
   const diagram =
     spec && 'run' in spec ? { command: `/simulate ${spec.run}`, marks: spec.marks, offset } : undefined;
   const design =
-    spec && 'design' in spec ? { text: spec.design.trim(), trouble: spec.fault, offset } : undefined;
+    spec && 'design' in spec ? { text: spec.design.trim(), fault: spec.fault, offset } : undefined;
   return {
     id: (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, 32),
     title,

@@ -59,7 +59,7 @@ export const toReviewCardId = (instanceId: string): string =>
 export const DESIGN_PSEUDO_SCENARIO_ID = 'design';
 
 const PSEUDO_SCENARIO_FILES: Readonly<Record<string, string>> = {
-  [DESIGN_PSEUDO_SCENARIO_ID]: 'src/design/examples/question.ts',
+  [DESIGN_PSEUDO_SCENARIO_ID]: 'src/design/examples/generated-questions.ts',
   [ESTIMATION_LESSON_ID]: 'src/content/questions/estimation.ts',
 };
 

@@ -26,7 +26,7 @@ const headerSchema = z.strictObject({
   kind: z.enum(KIND_NAMES, `one of ${KIND_NAMES.join(', ')}`),
   run: z.string('a scenario and a preset, such as raft/figure-8 seed=3').optional(),
   design: z.string('a design in the notation described in docs/reference/design-notation.md').optional(),
-  trouble: z.string('a fault to inject into the design, such as slow:bank').optional(),
+  fault: z.string('a fault to inject into the design, such as slow:bank').optional(),
   shows: z.array(z.string(), 'a list of quoted strings').default([]),
   sources: z.array(z.string(), 'a list of strings').min(1, 'at least one source'),
   replaces: z.string().regex(ID_PATTERN, 'the id of another question').optional(),
@@ -75,7 +75,7 @@ export function parseQuestion(source: string, file: string): Question {
     ...(data.run !== undefined && {
       run: parseField('run', () => parseQuestionRunSpec(requireDefined(data.run, 'the run field'))),
     }),
-    ...(data.design !== undefined && { design: { text: data.design.trim(), trouble: data.trouble } }),
+    ...(data.design !== undefined && { design: { text: data.design.trim(), fault: data.fault } }),
     ...(data.replaces !== undefined && { replaces: data.replaces }),
   };
   if (data.run !== undefined && data.design !== undefined)
@@ -84,8 +84,8 @@ export function parseQuestion(source: string, file: string): Question {
       getFieldLine('design'),
       'a question can have `run:` or `design:`, but not both',
     );
-  if (data.trouble !== undefined && data.design === undefined)
-    throw new ContentFileError(file, getFieldLine('trouble'), '`trouble:` requires a `design:` field');
+  if (data.fault !== undefined && data.design === undefined)
+    throw new ContentFileError(file, getFieldLine('fault'), '`fault:` requires a `design:` field');
   if (common.shows.length > 0 && (data.run ?? data.design) === undefined)
     throw new ContentFileError(file, getFieldLine('shows'), '`shows:` requires a `run:` or `design:` field');
 

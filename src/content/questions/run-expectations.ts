@@ -16,7 +16,7 @@ export interface QuestionRunSpec {
 /** A design simulation: the design's source text and a fault to inject, such as `slow:bank`. */
 export interface QuestionDesignSpec {
   readonly text: string;
-  readonly trouble?: string;
+  readonly fault?: string;
 }
 
 /**

@@ -4,6 +4,7 @@ import type { MetricChartView, TimeSeriesView } from '../../infra/render/timelin
 import { getElementOrThrow, isNonEmpty } from '../../lib/invariants.ts';
 import { formatDesignDuration } from '../model/format.ts';
 import type { DesignComparisonView } from './comparison.ts';
+import type { ComponentRole } from './view/types.ts';
 import type {
   ArchitectureView,
   CallArrowView,
@@ -12,10 +13,9 @@ import type {
   DesignRunView,
 } from './view.ts';
 
-const STATE_SUFFIXES: Readonly<Record<ComponentBoxView['state'], string>> = {
-  first: ', bottleneck',
-  dragged: ', also affected',
-  well: '',
+const ROLE_SUFFIXES: Readonly<Record<ComponentRole, string>> = {
+  bottleneck: ', bottleneck',
+  affected: ', also affected',
 };
 
 /** Discord allows 1,024 characters of alt text. */
@@ -61,8 +61,8 @@ function appendWhileFits(lines: readonly string[], optionalLines: readonly strin
 
 /** Returns text such as `the bottleneck is Seats (up to 189 queued); also affected: Booking API`. */
 function summarizeBottleneck({ boxes }: ArchitectureView): string {
-  const bottleneck = boxes.find(({ state }) => state === 'first');
-  const affected = boxes.filter(({ state }) => state === 'dragged').map(({ name }) => name);
+  const bottleneck = boxes.find(({ role }) => role === 'bottleneck');
+  const affected = boxes.filter(({ role }) => role === 'affected').map(({ name }) => name);
   if (bottleneck === undefined) return 'no bottleneck';
   return `the bottleneck is ${bottleneck.name} (${bottleneck.keyMetric})${affected.length > 0 ? `; also affected: ${affected.join(', ')}` : ''}`;
 }
@@ -107,13 +107,13 @@ const describeArchitecture = (view: ArchitectureView): string[] =>
   });
 
 function describeBox(
-  { name, kind, kindTitle, instances, keyMetric, state, down, frame }: ComponentBoxView,
+  { name, kind, kindTitle, instances, keyMetric, role, down, frame }: ComponentBoxView,
   { frames }: ArchitectureView,
 ): string {
   const container = frame === undefined ? undefined : getElementOrThrow(frames, frame);
   const location = container ? `, ${container.name}${container.lost ? ' (down)' : ''}` : '';
   const details = [keyMetric, ...(down === undefined ? [] : [down])].join(', ');
-  return `${name} (${kind === 'folded' ? details : `${kindTitle}${instances === undefined ? '' : ` × ${instances}`}${location}`})${kind === 'folded' ? '' : `: ${details}`}${STATE_SUFFIXES[state]}`;
+  return `${name} (${kind === 'collapsed' ? details : `${kindTitle}${instances === undefined ? '' : ` × ${instances}`}${location}`})${kind === 'collapsed' ? '' : `: ${details}`}${role ? ROLE_SUFFIXES[role] : ''}`;
 }
 
 function describeCall({ to, label, async }: CallArrowView, boxes: readonly ComponentBoxView[]): string {

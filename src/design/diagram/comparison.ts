@@ -81,7 +81,7 @@ export function buildDesignComparisonView(
     ...window,
     faults: buildDesignFaultViews([...faults.values()], window),
     tracks: buildComparisonTracks(sides, [windows[0].to, windows[1].to]),
-    footer: [...new Set(plans.flatMap((plan) => plan.notices))],
+    footer: [...new Set(plans.flatMap((plan) => plan.footnotes))],
   };
 }
 

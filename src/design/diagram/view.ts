@@ -53,7 +53,7 @@ export function buildDesignRunView(
     ...(bottleneck !== undefined &&
       onsetMs !== undefined && { onset: { at: onsetMs * 1000, text: sanitizeLabel(bottleneck, 40) } }),
     footer: [
-      ...plan.notices,
+      ...plan.footnotes,
       ...(metrics.abortReason === undefined ? [] : [sanitizeLabel(metrics.abortReason)]),
     ],
   };

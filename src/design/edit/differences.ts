@@ -2,7 +2,7 @@
 import type { Design, DesignComponent } from '../model/design.ts';
 import { describeDesignFault } from '../model/fault-description.ts';
 import { formatComponentDefinition } from '../text/component.ts';
-import { formatCallPhrases } from '../text/show.ts';
+import { formatCallPhrases } from '../text/format.ts';
 import { splitSettingPhrases } from '../text/statements.ts';
 import { formatDesignTarget } from '../text/targets.ts';
 
@@ -22,7 +22,7 @@ export function subtractItems(items: readonly string[], others: readonly string[
 /** Lists a component's type, placement, notes and the settings whose values differ from their defaults. */
 export const listComponentFacts = (component: DesignComponent): string[] =>
   splitSettingPhrases(
-    formatComponentDefinition({ ...component, assumed: Object.keys(component.settings) }),
+    formatComponentDefinition({ ...component, defaultedSettings: Object.keys(component.settings) }),
   ).map((phrase) => `${component.name}: ${phrase}`);
 
 function listFacts(design: Design): string[] {

@@ -16,14 +16,14 @@ import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseDesignSettingValue, SettingValueParseError } from '../model/values.ts';
 import { isCallImplicitlyAsync } from '../text/build.ts';
 import { createDesignCall, DESIGN_CALL_SETTINGS, getCallSettingValues } from '../text/call.ts';
-import { createCall, createComponent, withComponentSettings, withComponents } from '../text/changes.ts';
 import { formatComponentDefinition } from '../text/component.ts';
+import { formatTruncatedInlineCode } from '../text/diagnostic.ts';
+import { formatDesign } from '../text/format.ts';
+import { formatComponentKind } from '../text/kind-names.ts';
 import { parseReplicaSource } from '../text/labels.ts';
-import { formatComponentKind } from '../text/names.ts';
+import { createCall, createComponent, withComponentSettings, withComponents } from '../text/model-changes.ts';
 import { parseDesign } from '../text/parse.ts';
 import { getDefaultSettingValue } from '../text/phrases.ts';
-import { formatTruncatedInlineCode } from '../text/remark.ts';
-import { formatDesign } from '../text/show.ts';
 import { type DesignStatement, parseDesignStatements } from '../text/statements.ts';
 import { parseDesignTarget } from '../text/targets.ts';
 import { runsApplicationCode } from '../verdict/remedies/operations.ts';
@@ -57,7 +57,9 @@ const EMPTY_DESIGN: Design = { title: '', components: [], calls: [], targets: []
 
 /** Checks whether a text has no components yet, as opposed to having invalid ones. */
 export const isBlankDesign = (text: string): boolean =>
-  parseDesignStatements(text).every(({ is }) => is === 'title' || is === 'comment' || is === 'targets');
+  parseDesignStatements(text).every(
+    ({ kind }) => kind === 'title' || kind === 'comment' || kind === 'targets',
+  );
 
 /**
  * Applies an edit, keeping the wording and comments of everything else.
@@ -137,7 +139,7 @@ function buildGoal(design: Design, edit: DesignEdit): Design {
         ...design,
         components: components.filter(({ name }) => name !== edit.name),
         calls: calls.filter(({ from, to }) => from !== edit.name && to !== edit.name),
-        targets: targets.filter((target) => !('of' in target && target.of === edit.name)),
+        targets: targets.filter((target) => !('scope' in target && target.scope === edit.name)),
       };
     case 'rename-component':
       return renameComponent(design, edit.name, edit.newName.trim());
@@ -149,7 +151,7 @@ function buildGoal(design: Design, edit: DesignEdit): Design {
       const settings = { ...component.settings, [edit.setting]: getDefaultSettingValue(definition) };
       return withComponentSettings(
         design,
-        { ...component, settings, assumed: [...component.assumed, edit.setting] },
+        { ...component, settings, defaultedSettings: [...component.defaultedSettings, edit.setting] },
         {},
       );
     }
@@ -166,7 +168,7 @@ function buildGoal(design: Design, edit: DesignEdit): Design {
       // The store gets no relief unless a hit skips it, which is the cache-aside pattern.
       const isCacheable =
         !store.async && store.operation !== 'writes' && runsApplicationCode(design, edit.from);
-      const fallback = isCacheable ? { ...store, onMiss: true, together: false } : store;
+      const fallback = isCacheable ? { ...store, onMiss: true, isParallel: false } : store;
       return { ...design, calls: calls.toSpliced(storeCall, 1, added, fallback) };
     }
     case 'remove-call':
@@ -197,7 +199,10 @@ function createNamedComponent(design: Design, kind: ComponentKindId): DesignComp
     kind === 'client' ? 'users' : formatComponentKind(kind).toLowerCase(),
     kind,
   );
-  return { ...component, assumed: component.assumed.filter((setting) => setting !== 'sends') };
+  return {
+    ...component,
+    defaultedSettings: component.defaultedSettings.filter((setting) => setting !== 'requestRate'),
+  };
 }
 
 function getSetting(settings: ComponentSettingDefinitions, name: string): ComponentSetting<unknown> {
@@ -239,7 +244,7 @@ function parseTargetInput(input: string): Design['targets'] {
   const parsed = parseDesignTarget(input.trim());
   if (parsed && 'target' in parsed) return [parsed.target];
   throw new InvalidInputError(
-    `${formatTruncatedInlineCode(input)}: ${parsed?.why ?? 'write an SLO such as `p99 < 300 ms` or `availability 99.9%`'}.`,
+    `${formatTruncatedInlineCode(input)}: ${parsed?.reason ?? 'write an SLO such as `p99 < 300 ms` or `availability 99.9%`'}.`,
   );
 }
 
@@ -263,16 +268,16 @@ function renameComponent(design: Design, oldName: string, newName: string): Desi
     })),
     calls: design.calls.map((call) => ({ ...call, from: rename(call.from), to: rename(call.to) })),
     targets: design.targets.map((target) =>
-      'of' in target && target.of ? { ...target, of: rename(target.of) } : target,
+      'scope' in target && target.scope ? { ...target, scope: rename(target.scope) } : target,
     ),
-    faults: design.faults?.map(({ what, ...timing }) => ({
+    faults: design.faults?.map(({ effect, ...timing }) => ({
       ...timing,
-      what:
-        'component' in what
-          ? { ...what, component: rename(what.component) }
-          : what.do === 'traffic' && what.client
-            ? { ...what, client: rename(what.client) }
-            : what,
+      effect:
+        'component' in effect
+          ? { ...effect, component: rename(effect.component) }
+          : effect.kind === 'traffic' && effect.client
+            ? { ...effect, client: rename(effect.client) }
+            : effect,
     })),
   };
 }
@@ -287,11 +292,11 @@ function replaceName(text: string, { components }: Design, oldName: string, newN
   const replace = (part: string) =>
     part.replace(pattern, (name) => (name.toLowerCase() === oldName.toLowerCase() ? newName : name));
   const replaceIn = (statement: DesignStatement): string => {
-    const { is, raw } = statement;
-    if (is === 'title' || is === 'comment') return raw;
-    if (is === 'targets')
-      return statement.targets.some((target) => 'of' in target && target.of) ? replace(raw) : raw;
-    return is === 'component' || is === 'arrows' ? raw.replace(/^[^:]*/, replace) : replace(raw);
+    const { kind, raw } = statement;
+    if (kind === 'title' || kind === 'comment') return raw;
+    if (kind === 'targets')
+      return statement.targets.some((target) => 'scope' in target && target.scope) ? replace(raw) : raw;
+    return kind === 'component' || kind === 'arrows' ? raw.replace(/^[^:]*/, replace) : replace(raw);
   };
   const statements = parseDesignStatements(text);
   const replacements = new Map(statements.map((statement, i) => [i + 1, replaceIn(statement)]));

@@ -3,20 +3,20 @@ import type { Design, DesignComponent, DesignTarget } from '../model/design.ts';
 import client, { getClientSettings, getReadShare } from '../model/kinds/client.ts';
 import type { ComponentKindId } from '../model/kinds/index.ts';
 import { parseClassShare } from '../model/kinds/traffic-phrases.ts';
-import { withComponentSettings } from '../text/changes.ts';
+import { withComponentSettings } from '../text/model-changes.ts';
 import {
   getPeakRate,
   getScheduleEndMs,
   listSendingClients,
   sumPeakRates,
   sumRequestRates,
-} from '../verdict/schedule.ts';
+} from '../verdict/changing-traffic.ts';
 
 const MESSAGE_BROKERS: readonly ComponentKindId[] = ['queue', 'topic', 'stream', 'kafka'];
 /** These settings would change the rate that replaces them. */
 const RATE_SETTINGS = [
-  'users',
-  'perUser',
+  'dailyActiveUsers',
+  'requestsPerUserPerDay',
   'readRate',
   'writeRate',
   'writes',
@@ -71,9 +71,9 @@ function adoptThirdPartyLatency(design: Design, reference: Design): Design {
     const thirdParties = components.filter(({ kind }) => kind === 'external');
     return thirdParties.length === 1 ? thirdParties[0] : undefined;
   });
-  const work = given?.settings.work;
-  return own && work !== undefined && own.settings.work !== work
-    ? withComponentSettings(design, own, { work })
+  const processingTime = given?.settings.processingTime;
+  return own && processingTime !== undefined && own.settings.processingTime !== processingTime
+    ? withComponentSettings(design, own, { processingTime })
     : design;
 }
 
@@ -84,8 +84,8 @@ function replaceTraffic(
   model: DesignComponent,
   peakRate: number,
 ): Design {
-  const { sends, spike, ramp, peak } = getClientSettings(model);
-  const [arrivals, baseRate, ...burst] = sends.text.split(':');
+  const { requestRate, spike, ramp, peak } = getClientSettings(model);
+  const [arrivals, baseRate, ...burst] = requestRate.text.split(':');
   const scale = peakRate / getPeakRate(model);
   const rate = Number((Number(baseRate) * scale).toPrecision(RATE_DIGITS));
   const readShare = getReadShare(getClientSettings(component));
@@ -94,10 +94,10 @@ function replaceTraffic(
   const reset = {
     ...component,
     settings: { ...component.settings, ...Object.fromEntries(RATE_SETTINGS.map((name) => [name, 0])) },
-    assumed: [...new Set([...component.assumed, ...RATE_SETTINGS])],
+    defaultedSettings: [...new Set([...component.defaultedSettings, ...RATE_SETTINGS])],
   };
   return withComponentSettings(design, reset, {
-    sends: client.settings.sends.param.parse([arrivals, rate, ...burst].join(':'), 'sends'),
+    requestRate: client.settings.requestRate.param.parse([arrivals, rate, ...burst].join(':'), 'requestRate'),
     ...(reads && { reads }),
     ...Object.fromEntries(Object.entries({ spike, ramp, peak }).filter(([, change]) => change !== 0)),
   });
@@ -106,7 +106,7 @@ function replaceTraffic(
 /** An SLO about a component that the design does not have would penalize a different but valid design. */
 function appliesTo(target: DesignTarget, design: Design): boolean {
   const { components } = design;
-  const scope = 'of' in target ? target.of : undefined;
+  const scope = 'scope' in target ? target.scope : undefined;
   const hasClasses = listSendingClients(design).some(
     (one) => getReadShare(getClientSettings(one)) !== undefined,
   );
@@ -114,6 +114,6 @@ function appliesTo(target: DesignTarget, design: Design): boolean {
     return (
       components.some(({ name }) => name === scope) || (hasClasses && ['reads', 'writes'].includes(scope))
     );
-  if (target.what === 'age') return components.some(({ kind }) => MESSAGE_BROKERS.includes(kind));
-  return ['latency', 'mean-latency', 'answered', 'nothing-lost', 'cost'].includes(target.what);
+  if (target.kind === 'message-age') return components.some(({ kind }) => MESSAGE_BROKERS.includes(kind));
+  return ['latency', 'mean-latency', 'availability', 'no-data-loss', 'cost'].includes(target.kind);
 }

@@ -6,13 +6,13 @@ import type { Design, DesignCall, DesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { parseCallSettingPhrase } from '../text/call.ts';
 import { formatComponentDefinition } from '../text/component.ts';
+import { formatCallChains, formatCallPhrases, formatDesign } from '../text/format.ts';
 import { parseDesign } from '../text/parse.ts';
 import {
   type ParsedSettingPhrase,
   parseSettingPhrase,
   type SettingPhraseParseFailure,
 } from '../text/phrases.ts';
-import { formatCallChains, formatCallPhrases, formatDesign } from '../text/show.ts';
 import { type DesignStatement, parseDesignStatements, splitSettingPhrases } from '../text/statements.ts';
 import { formatDesignTarget } from '../text/targets.ts';
 import {
@@ -45,11 +45,11 @@ export function rewriteDesignText(text: string, goal: Design): RewrittenDesign {
   const attempts: RewrittenDesign[] = [];
   let refusal: string | undefined;
   const attempt = (candidate: string, isReformatted = false): Design | undefined => {
-    const { design, remarks } =
-      goal.components.length > 0 ? parseDesign(candidate) : { design: goal, remarks: [] };
+    const { design, diagnostics } =
+      goal.components.length > 0 ? parseDesign(candidate) : { design: goal, diagnostics: [] };
     if (design)
       attempts.push({ text: candidate, isReformatted, sideEffects: findDesignDifferences(goal, design) });
-    else refusal = remarks[0]?.words;
+    else refusal = diagnostics[0]?.message;
     return design;
   };
   const findExact = () => attempts.find(({ sideEffects }) => countDifferences(sideEffects) === 0);
@@ -118,14 +118,14 @@ function planComponentChanges(
 ) {
   const isRemoved = (name: string) => findComponent(current, name) && !findComponent(goal, name);
   statements.forEach((statement, i) => {
-    if (statement.is === 'component' && isRemoved(statement.name)) changes.replacements.set(i + 1, '');
-    if (statement.is === 'place' && statement.members.some(isRemoved)) {
+    if (statement.kind === 'component' && isRemoved(statement.name)) changes.replacements.set(i + 1, '');
+    if (statement.kind === 'placement' && statement.members.some(isRemoved)) {
       const members = statement.members.filter((name) => !isRemoved(name)).join(', ');
       changes.replacements.set(i + 1, members && `${statement.raw.split(':')[0]}: ${members}`);
     }
   });
   const definitionLines = current.components.flatMap(({ line = 0 }) =>
-    statements[line - 1]?.is === 'component' ? line : [],
+    statements[line - 1]?.kind === 'component' ? line : [],
   );
   for (const component of goal.components) {
     const old = findComponent(current, component.name);
@@ -135,7 +135,7 @@ function planComponentChanges(
     const line = old?.line ?? 0;
     const statement = statements[line - 1];
     const fullLine = `${component.name}: ${definition}`;
-    if (!old || statement?.is !== 'component')
+    if (!old || statement?.kind !== 'component')
       changes.insertAfter(
         definitionLines.length > 0 ? Math.max(...definitionLines) : statements.length,
         fullLine,
@@ -171,7 +171,7 @@ function planCallChanges(
     }
 
   // A new call belongs to the statement of the call before it, because calls are made in the order written.
-  const lastDefinition = statements.findLastIndex(({ is }) => is === 'component') + 1;
+  const lastDefinition = statements.findLastIndex(({ kind }) => kind === 'component') + 1;
   let previousLine = current.calls[0]?.line ?? (lastDefinition || statements.length);
   const callsByLine = Map.groupBy(goal.calls, (call) => {
     previousLine = origins.get(call)?.line ?? previousLine;

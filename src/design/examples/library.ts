@@ -33,7 +33,7 @@ export interface DesignLibrary {
   /** The designs, sorted by level and then by title. */
   readonly references: readonly ReferenceDesignCaseStudy[];
   /** One error message, with file and line, for each problem that could not be loaded. */
-  readonly problems: readonly string[];
+  readonly errors: readonly string[];
   /** Finds a problem's designs by its id, an alias or its title. */
   get(name: string): ReferenceDesignCaseStudy | undefined;
   /**
@@ -70,13 +70,13 @@ const DESIGN_OR_PATH = /[\n:;>→]|^[./~]/;
 
 export function loadDesignLibrary(catalog = getProblemCatalog()): DesignLibrary {
   const references: ReferenceDesignCaseStudy[] = [];
-  const problems = [...catalog.errors];
+  const errors = [...catalog.errors];
   for (const problem of catalog.problems) {
     try {
       references.push(parseReferenceDesigns(problem));
     } catch (error) {
       if (!(error instanceof ContentFileError)) throw error;
-      problems.push(error.message);
+      errors.push(error.message);
     }
   }
   references.sort((a, b) => a.level - b.level);
@@ -86,7 +86,7 @@ export function loadDesignLibrary(catalog = getProblemCatalog()): DesignLibrary 
   };
   return {
     references,
-    problems,
+    errors,
     get,
     findDesignText(input) {
       if (input.length > MAX_NAME_LENGTH) return undefined;
@@ -139,13 +139,13 @@ function parseVariant(section: string, file: string, line: number): ReferenceDes
 }
 
 function parseDesignStrictly(text: string, file: string, line: number): Design {
-  const { design, remarks } = parseDesign(text);
-  const unparsed = remarks.find(({ kind }) => kind === 'unread');
+  const { design, diagnostics } = parseDesign(text);
+  const unparsed = diagnostics.find(({ kind }) => kind === 'unrecognized');
   if (design === undefined || unparsed !== undefined)
     throw new ContentFileError(
       file,
       line + 2 + (unparsed?.line ?? 0),
-      unparsed?.words ?? 'no design was found',
+      unparsed?.message ?? 'no design was found',
     );
   return design;
 }

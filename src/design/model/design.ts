@@ -34,7 +34,7 @@ export interface DesignDoubt {
   /** The components that may behave differently than simulated. Without it, the whole design is in doubt. */
   readonly components?: readonly string[];
   /** The types of target that it can affect. Without it, it can affect every type. */
-  readonly targets?: readonly DesignTarget['what'][];
+  readonly targets?: readonly DesignTarget['kind'][];
   /** The simulation was pessimistic, so a target that it met is not in doubt. */
   readonly affectsOnlyMisses?: true;
 }
@@ -46,7 +46,7 @@ export interface DesignComponent {
   /** Every setting of the component's kind, with either the written value or the default. */
   readonly settings: Readonly<Record<string, DesignSettingValue>>;
   /** The names of the settings that use their default value. Replies list them as assumptions. */
-  readonly assumed: readonly string[];
+  readonly defaultedSettings: readonly string[];
   /** The Availability Zone or Region that contains the component and fails as a unit. */
   readonly zone?: string;
   /** The number of zones that the instances are spread over. The default is all of them. */
@@ -81,7 +81,7 @@ export interface DesignCall {
   readonly label: string;
   /** The share of requests (0 to 1) that make this call once they reach this step. */
   readonly share: number;
-  /** The number of times that one request makes this call, in sequence unless `together` is set. */
+  /** The number of times that one request makes this call, in sequence unless `isParallel` is set. */
   readonly times: number;
   /**
    * The call is made only after a miss in a cache that was called earlier, or in the caller if it is itself a
@@ -96,16 +96,16 @@ export interface DesignCall {
    * The call runs in parallel with the previous one, and the caller waits for the slower of the two. For a call
    * that is made several times, it means instead that the repetitions are sent at once (scatter-gather).
    */
-  readonly together: boolean;
+  readonly isParallel: boolean;
   /** The call is sent at once to each shard of a database, or else to as many instances as the callee starts with, regardless of `times`. */
   readonly toAllInstances?: boolean;
   /** A scatter-gather call succeeds after this many responses. Without it, the caller waits for all of them. */
-  readonly waitsFor?: number;
+  readonly requiredResponses?: number;
   /**
    * The call comes before the caller's other calls. A gateway or load balancer makes it on every request and then
    * chooses one of its other calls as the route.
    */
-  readonly isFilter?: boolean;
+  readonly runsBeforeRouting?: boolean;
   /** The caller has a fallback, so a failure of this call does not fail the request. */
   readonly isOptional?: boolean;
   /** Only requests of this class make the call. */
@@ -118,7 +118,7 @@ export interface DesignCall {
   /** The maximum number of calls in flight per caller instance. Further calls fail immediately. */
   readonly bulkhead?: number;
   /** The delay in milliseconds before a hedged request is sent. The first response wins. */
-  readonly hedge?: number;
+  readonly hedgeDelayMs?: number;
   /** The callee deduplicates requests, so retries and hedged requests take effect only once. */
   readonly idempotent: boolean;
   readonly line?: number;
@@ -132,7 +132,7 @@ export function getTargetRequestClass(
   components: readonly DesignComponent[],
   target: DesignTarget,
 ): RequestOperation | undefined {
-  const scope = 'of' in target ? target.of : undefined;
+  const scope = 'scope' in target ? target.scope : undefined;
   return (scope === 'reads' || scope === 'writes') && !components.some(({ name }) => name === scope)
     ? scope
     : undefined;
@@ -155,85 +155,89 @@ interface CallRetryPolicy {
 
 interface CallCircuitBreaker {
   /** The failure rate (0 to 1) within the sliding window at which the breaker opens. */
-  readonly opensAt: number;
+  readonly failureThreshold: number;
   /** How long the breaker stays open, in milliseconds, before it allows a probe call. */
-  readonly rest: number;
+  readonly openDurationMs: number;
 }
 
 /** A requirement that the design must meet, evaluated on simulated runs. */
 export type DesignTarget =
   /**
-   * This share of requests (0.99 for p99) must be answered within `ms`. `of` names one client, and all
+   * This share of requests (0.99 for p99) must be answered within `ms`. `scope` names one client, and all
    * clients count without it.
    */
   | {
-      readonly what: 'latency';
+      readonly kind: 'latency';
       readonly share: number;
       readonly ms: number;
-      readonly of?: string;
+      readonly scope?: string;
       readonly line?: number;
     }
   /** This share of requests (0 to 1) must succeed. */
-  | { readonly what: 'answered'; readonly share: number; readonly of?: string; readonly line?: number }
+  | { readonly kind: 'availability'; readonly share: number; readonly scope?: string; readonly line?: number }
   /** The mean latency of successful requests may be at most `ms` milliseconds. */
-  | { readonly what: 'mean-latency'; readonly ms: number; readonly of?: string; readonly line?: number }
+  | { readonly kind: 'mean-latency'; readonly ms: number; readonly scope?: string; readonly line?: number }
   /** At least this many requests per second must succeed. */
-  | { readonly what: 'throughput'; readonly perSecond: number; readonly of?: string; readonly line?: number }
+  | {
+      readonly kind: 'throughput';
+      readonly perSecond: number;
+      readonly scope?: string;
+      readonly line?: number;
+    }
   /** An SLO that the parser did not understand. It is always reported as undetermined. */
-  | { readonly what: 'unrecognized'; readonly text: string; readonly line?: number }
+  | { readonly kind: 'unrecognized'; readonly text: string; readonly line?: number }
   /** Every acknowledged write must be stored, and every accepted message must eventually be processed. */
-  | { readonly what: 'nothing-lost'; readonly of?: string; readonly line?: number }
+  | { readonly kind: 'no-data-loss'; readonly scope?: string; readonly line?: number }
   /**
    * The oldest message in a queue or stream may wait at most `ms` milliseconds, which also bounds consumer lag.
-   * `of` names a queue or a consumer. With `isEndToEnd`, the waits and windows along a pipeline add up.
+   * `scope` names a queue or a consumer. With `isEndToEnd`, the waits and windows along a pipeline add up.
    */
   | {
-      readonly what: 'age';
+      readonly kind: 'message-age';
       readonly ms: number;
       readonly isEndToEnd?: true;
-      readonly of?: string;
+      readonly scope?: string;
       readonly line?: number;
     }
   /** At most this share of replica reads (0 to 1) may return stale data. */
-  | { readonly what: 'stale'; readonly share: number; readonly of?: string; readonly line?: number }
+  | { readonly kind: 'stale-reads'; readonly share: number; readonly scope?: string; readonly line?: number }
   /** The estimated monthly cost may not exceed this many US dollars. */
-  | { readonly what: 'cost'; readonly dollars: number; readonly line?: number }
+  | { readonly kind: 'cost'; readonly dollars: number; readonly line?: number }
   /** After losing any single instance, zone or Region, the design must recover and meet its other targets. */
-  | { readonly what: 'survives'; readonly loss: LossScope; readonly line?: number }
+  | { readonly kind: 'survives'; readonly loss: LossScope; readonly line?: number }
   /** The recovery time objective: an outage may last at most `ms` milliseconds. */
-  | { readonly what: 'rto'; readonly ms: number; readonly line?: number }
+  | { readonly kind: 'rto'; readonly ms: number; readonly line?: number }
   /** The recovery point objective: a failure may lose at most `ms` milliseconds of acknowledged writes. */
-  | { readonly what: 'rpo'; readonly ms: number; readonly line?: number };
+  | { readonly kind: 'rpo'; readonly ms: number; readonly line?: number };
 
 export type LossScope = 'instance' | 'zone' | 'region';
 
-/** A target that is evaluated by simulating failures (see `judge/survival.ts`). */
-export type FailureTarget = Extract<DesignTarget, { what: 'survives' | 'rto' | 'rpo' }>;
+/** A target that is evaluated by simulating failures (see `verdict/survival.ts`). */
+export type FailureTarget = Extract<DesignTarget, { kind: 'survives' | 'rto' | 'rpo' }>;
 
 export const isFailureTarget = (target: DesignTarget): target is FailureTarget =>
-  target.what === 'survives' || target.what === 'rto' || target.what === 'rpo';
+  target.kind === 'survives' || target.kind === 'rto' || target.kind === 'rpo';
 
 /**
- * A fault injected into a run. `at` is in milliseconds from the start of the run, including the warm-up.
- * `lasts` is in milliseconds, and `Infinity` means until the end. Faults are stored as JSON, so the field
- * names are fixed.
+ * A fault injected into a run. `atMs` counts from the start of the run, including the warm-up. A `durationMs` of
+ * `Infinity` means until the end.
  */
 export interface DesignFault {
-  readonly at: number;
-  readonly lasts: number;
-  readonly what: /** Kills this many instances, or all of them if `instances` is absent. */
-    | { readonly do: 'kill'; readonly component: string; readonly instances?: number }
+  readonly atMs: number;
+  readonly durationMs: number;
+  readonly effect: /** Kills this many instances, or all of them if `instances` is absent. */
+    | { readonly kind: 'kill'; readonly component: string; readonly instances?: number }
     /** Multiplies the component's service time by `factor`. */
-    | { readonly do: 'slow'; readonly component: string; readonly factor: number }
+    | { readonly kind: 'slow'; readonly component: string; readonly factor: number }
     /** Makes this share of the component's requests (0 to 1) fail, as in a third-party outage. */
-    | { readonly do: 'errors'; readonly component: string; readonly share: number }
-    | { readonly do: 'lose-zone'; readonly zone: string }
+    | { readonly kind: 'errors'; readonly component: string; readonly share: number }
+    | { readonly kind: 'lose-zone'; readonly zone: string }
     /** Multiplies the arrival rate of one client, or of all clients, by `factor`. */
-    | { readonly do: 'traffic'; readonly client?: string; readonly factor: number }
+    | { readonly kind: 'traffic'; readonly client?: string; readonly factor: number }
     /** Empties a cache. */
-    | { readonly do: 'cold-cache'; readonly component: string }
+    | { readonly kind: 'cold-cache'; readonly component: string }
     /** Enqueues a poison message, which every consumer fails to process. */
-    | { readonly do: 'poison'; readonly component: string };
+    | { readonly kind: 'poison'; readonly component: string };
 }
 
 export const countInstances = ({ components }: Design): number =>

@@ -3,30 +3,32 @@ import type { DesignFault } from './design.ts';
 import { formatDesignDuration, formatFractionAsPercent, formatZoneOrRegion } from './format.ts';
 
 /** Returns a sentence such as `At 40 s, shop goes down for 10 s.` */
-export function describeDesignFault({ at, lasts, what }: DesignFault): string {
-  const after = `At ${formatDesignDuration(at)},`;
-  const during = Number.isFinite(lasts) ? `for ${formatDesignDuration(lasts)}` : 'for the rest of the run';
-  switch (what.do) {
+export function describeDesignFault({ atMs, durationMs, effect }: DesignFault): string {
+  const after = `At ${formatDesignDuration(atMs)},`;
+  const during = Number.isFinite(durationMs)
+    ? `for ${formatDesignDuration(durationMs)}`
+    : 'for the rest of the run';
+  switch (effect.kind) {
     case 'kill':
-      return what.instances === undefined
-        ? `${after} ${what.component} goes down ${during}.`
-        : `${after} ${what.component} loses ${formatCountWithNoun(what.instances, 'instance')} ${during}.`;
+      return effect.instances === undefined
+        ? `${after} ${effect.component} goes down ${during}.`
+        : `${after} ${effect.component} loses ${formatCountWithNoun(effect.instances, 'instance')} ${during}.`;
     case 'slow':
-      return `${after} ${what.component} becomes ${what.factor} times slower ${during}.`;
+      return `${after} ${effect.component} becomes ${effect.factor} times slower ${during}.`;
     case 'errors':
-      return `${after} ${what.component} returns errors for ${formatFractionAsPercent(what.share)} of requests ${during}.`;
+      return `${after} ${effect.component} returns errors for ${formatFractionAsPercent(effect.share)} of requests ${during}.`;
     case 'lose-zone':
-      return `${after} ${formatZoneOrRegion(what.zone)} goes down ${during}.`;
+      return `${after} ${formatZoneOrRegion(effect.zone)} goes down ${during}.`;
     case 'traffic':
-      return `${after} traffic${what.client === undefined ? '' : ` from ${what.client}`} spikes to ${what.factor} times its normal level ${during}.`;
+      return `${after} traffic${effect.client === undefined ? '' : ` from ${effect.client}`} spikes to ${effect.factor} times its normal level ${during}.`;
     case 'cold-cache':
-      return `${after} ${what.component} loses all of its cached data.`;
+      return `${after} ${effect.component} loses all of its cached data.`;
     case 'poison':
-      return `${after} a poison message arrives in ${what.component}.`;
+      return `${after} a poison message arrives in ${effect.component}.`;
   }
 }
 
-type DesignFaultType = DesignFault['what']['do'] | 'kill-one';
+type DesignFaultType = DesignFault['effect']['kind'] | 'kill-one';
 
 /** The faults that a user can inject, with their labels. */
 export const DESIGN_FAULT_OPTIONS: readonly { readonly value: DesignFaultType; readonly label: string }[] = [

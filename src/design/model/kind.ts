@@ -40,7 +40,7 @@ export interface ComponentKind<S extends ComponentSettingDefinitions = Component
    * The settings that add capacity, most common first. They are tried as fixes when this component is the
    * bottleneck.
    */
-  readonly room?: readonly (keyof S & string)[];
+  readonly capacitySettings?: readonly (keyof S & string)[];
   /** The setting that holds the size in KB of a response, object or message, for the cost of data transfer. */
   readonly sizeSetting?: keyof S & string;
   /**

@@ -2,13 +2,13 @@ import { z } from 'zod';
 import type { DesignFault } from './design.ts';
 
 /**
- * Everything that determines a run of a design. It is stored as JSON instead of the results, so its field
- * names are fixed. `text` is the design as the user wrote it, and `trouble` lists the injected faults.
+ * Everything that determines a run of a design. It is stored as JSON instead of the results. `text` is the design
+ * as the user wrote it, and `faults` lists the injected faults.
  */
 export interface DesignRunConfig {
   readonly text: string;
   readonly seed: number;
-  readonly trouble: readonly DesignFault[];
+  readonly faults: readonly DesignFault[];
   /** The number of seconds to simulate, if the user chose one. */
   readonly seconds?: number;
 }
@@ -17,36 +17,36 @@ const shareSchema = z.number().min(0).max(1);
 const factorSchema = z.number().positive().max(1000);
 const componentNameSchema = z.string().max(200);
 
-const faultEffectSchema = z.discriminatedUnion('do', [
+const faultEffectSchema = z.discriminatedUnion('kind', [
   z.object({
-    do: z.literal('kill'),
+    kind: z.literal('kill'),
     component: componentNameSchema,
     instances: z.int().positive().optional(),
   }),
-  z.object({ do: z.literal('slow'), component: componentNameSchema, factor: factorSchema }),
-  z.object({ do: z.literal('errors'), component: componentNameSchema, share: shareSchema }),
-  z.object({ do: z.literal('lose-zone'), zone: z.string().max(200) }),
-  z.object({ do: z.literal('traffic'), client: componentNameSchema.optional(), factor: factorSchema }),
-  z.object({ do: z.literal('cold-cache'), component: componentNameSchema }),
-  z.object({ do: z.literal('poison'), component: componentNameSchema }),
-]) satisfies z.ZodType<DesignFault['what']>;
+  z.object({ kind: z.literal('slow'), component: componentNameSchema, factor: factorSchema }),
+  z.object({ kind: z.literal('errors'), component: componentNameSchema, share: shareSchema }),
+  z.object({ kind: z.literal('lose-zone'), zone: z.string().max(200) }),
+  z.object({ kind: z.literal('traffic'), client: componentNameSchema.optional(), factor: factorSchema }),
+  z.object({ kind: z.literal('cold-cache'), component: componentNameSchema }),
+  z.object({ kind: z.literal('poison'), component: componentNameSchema }),
+]) satisfies z.ZodType<DesignFault['effect']>;
 
 /**
- * Parses a stored run config. JSON has no `Infinity`, so a fault that never ends is stored with `lasts:
- * null`.
+ * Parses a stored run config. JSON has no `Infinity`, so a fault that never ends is stored with
+ * `durationMs: null`.
  */
 export const designRunConfigSchema = z.object({
   text: z.string().max(20_000),
   seed: z.int().min(0),
-  trouble: z.array(
+  faults: z.array(
     z.object({
-      at: z.number().min(0),
-      lasts: z
+      atMs: z.number().min(0),
+      durationMs: z
         .number()
         .positive()
         .nullable()
         .transform((ms) => ms ?? Number.POSITIVE_INFINITY),
-      what: faultEffectSchema,
+      effect: faultEffectSchema,
     }),
   ),
   seconds: z.number().positive().optional(),

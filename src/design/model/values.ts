@@ -12,23 +12,23 @@ import type { DesignSettingValue } from './kind.ts';
 export interface ParsedSettingValue {
   readonly value: DesignSettingValue;
   /** How an ambiguous value was interpreted, as a sentence without its final period. */
-  readonly as?: string;
+  readonly assumption?: string;
 }
 
 /** Thrown for an invalid value. The message is a clause that tells the user what is accepted. */
 export class SettingValueParseError extends Error {}
 
-/** A physical quantity, with the unit that input is converted to and the units (`steps`) used for output. */
+/** A physical quantity, with the unit that input is converted to and the units used for output. */
 interface Measure {
   readonly unit: string;
-  readonly steps: readonly (readonly [unit: string, size: number])[];
+  readonly displayUnits: readonly (readonly [unit: string, size: number])[];
   readonly example: string;
 }
 
 const MEASURES: Readonly<Record<string, Measure>> = {
   ms: {
     unit: 'ms',
-    steps: [
+    displayUnits: [
       [' days', 86_400_000],
       [' h', 3_600_000],
       [' min', 60_000],
@@ -39,7 +39,7 @@ const MEASURES: Readonly<Record<string, Measure>> = {
   },
   KB: {
     unit: 'KB',
-    steps: [
+    displayUnits: [
       [' TB', 1e9],
       [' GB', 1e6],
       [' MB', 1000],
@@ -47,11 +47,11 @@ const MEASURES: Readonly<Record<string, Measure>> = {
     ],
     example: '4 KB or 2 MB',
   },
-  MB: { unit: 'MB', steps: [[' MB', 1]], example: '512 MB' },
-  'per second': { unit: 'rps', steps: [['/s', 1]], example: '300/s' },
-  share: { unit: '%', steps: [['%', 0.01]], example: '5%' },
+  MB: { unit: 'MB', displayUnits: [[' MB', 1]], example: '512 MB' },
+  'per second': { unit: 'rps', displayUnits: [['/s', 1]], example: '300/s' },
+  share: { unit: '%', displayUnits: [['%', 0.01]], example: '5%' },
 };
-const COUNT: Measure = { unit: '', steps: [['', 1]], example: '6' };
+const COUNT: Measure = { unit: '', displayUnits: [['', 1]], example: '6' };
 const getMeasure = (param: ParamDefinition<unknown>): Measure => MEASURES[param.unit] ?? COUNT;
 
 /** Rounds to 12 digits, which removes the floating-point error of a unit conversion. */
@@ -131,7 +131,7 @@ function parseDistribution(param: ParamDefinition<unknown>, text: string): Parse
   const mean = convertToUnit(MEASURES.ms!, text);
   return {
     value: parseWithParam(param, `exp:${mean}`),
-    as: 'Processing times are treated as averages and are exponentially distributed',
+    assumption: 'Processing times are treated as averages and are exponentially distributed',
   };
 }
 
@@ -149,12 +149,12 @@ function parseArrivals(param: ParamDefinition<unknown>, text: string): ParsedSet
   if (bare)
     return {
       value: parseWithParam(param, `poisson:${convertToUnit(COUNT, text)}`),
-      as: `${text} was interpreted as ${text}/s`,
+      assumption: `${text} was interpreted as ${text}/s`,
     };
   return {
     // Four digits are enough. For example, 2 million per day becomes 23.15 per second.
     value: parseWithParam(param, `poisson:${Number(convertToUnit(perSecond, text).toPrecision(4))}`),
-    as: 'Request rates are treated as averages, with random (Poisson) arrivals',
+    assumption: 'Request rates are treated as averages, with random (Poisson) arrivals',
   };
 }
 
@@ -167,12 +167,12 @@ function parseQuantity(param: ParamDefinition<unknown>, text: string): ParsedSet
       ? rejectValue('1 is ambiguous, so write either 1% or 100%')
       : {
           value: requireInRange(param, roundOffNoise(bare / 100)),
-          as: `${bare} was interpreted as ${bare}%`,
+          assumption: `${bare} was interpreted as ${bare}%`,
         };
   if (bare !== undefined && measure === MEASURES['per second'])
     return {
       value: requireInRange(param, bare),
-      as: `${bare} was interpreted as ${formatAmount(measure, bare)}`,
+      assumption: `${bare} was interpreted as ${formatAmount(measure, bare)}`,
     };
   return {
     value: requireInRange(
@@ -241,12 +241,12 @@ export function formatDesignSettingValue(param: ParamDefinition<unknown>, value:
 }
 
 /** Uses the largest unit that keeps the number short, as in `90 s`, `1.5 KB` or `200 ms`. */
-function formatAmount({ steps }: Measure, value: number): string {
-  for (const [unit, size] of steps) {
+function formatAmount({ displayUnits }: Measure, value: number): string {
+  for (const [unit, size] of displayUnits) {
     const amount = roundOffNoise(value / size);
     const short =
       Math.abs(amount) >= 1 && Number.isInteger(amount * 10) && (amount < 100 || amount % 10 === 0);
-    if (short || size === steps.at(-1)![1])
+    if (short || size === displayUnits.at(-1)![1])
       return `${groupDigits(amount)}${amount === 1 ? unit.replace('days', 'day') : unit}`;
   }
   return String(value);

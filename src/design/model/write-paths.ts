@@ -60,8 +60,10 @@ const DEFAULT_REPLICATION_LAG_MS = 1000;
 export function getReplicationLagMs(design: Design, component: number): number {
   const source = getElementOrThrow(design.components, component);
   // The lag may be written on the source or on its copy.
-  const copy = listCopies(design, source.name).find(({ assumed }) => !assumed.includes('lag'));
-  const { lag } = (copy && source.assumed.includes('lag') ? copy : source).settings;
+  const copy = listCopies(design, source.name).find(
+    ({ defaultedSettings }) => !defaultedSettings.includes('lag'),
+  );
+  const { lag } = (copy && source.defaultedSettings.includes('lag') ? copy : source).settings;
   return typeof lag === 'number' ? lag : DEFAULT_REPLICATION_LAG_MS;
 }
 
@@ -75,7 +77,7 @@ const listCopies = (design: Design, source?: string): readonly DesignComponent[]
 export const getPromotionMs = (design: Design): number =>
   Math.max(
     0,
-    ...listCopies(design).map(({ settings, assumed }) =>
-      assumed.includes('failover') ? 0 : Number(settings.failover ?? 0),
+    ...listCopies(design).map(({ settings, defaultedSettings }) =>
+      defaultedSettings.includes('failover') ? 0 : Number(settings.failover ?? 0),
     ),
   );

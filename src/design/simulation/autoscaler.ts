@@ -49,9 +49,10 @@ export class Autoscaler {
     let busyArea = 0;
     for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++) {
       kernel.accumulateLoad(i);
-      busyArea += cores?.getBusyUs(i - kernel.firstInstance[component]!, kernel.now) ?? kernel.busyArea[i]!;
+      busyArea +=
+        cores?.getBusyUs(i - kernel.firstInstance[component]!, kernel.now) ?? kernel.busySlotTimeUs[i]!;
       if (kernel.status[i] === INSTANCE_UP) upCount++;
-      else if (kernel.status[i] === INSTANCE_DRAINING && kernel.busy[i] === 0 && kernel.waiting[i] === 0)
+      else if (kernel.status[i] === INSTANCE_DRAINING && kernel.busySlots[i] === 0 && kernel.waiting[i] === 0)
         kernel.status[i] = INSTANCE_DOWN;
     }
     const busyInstances =
@@ -61,7 +62,7 @@ export class Autoscaler {
     this.#previousBusyArea = busyArea;
     const ratio = upCount > 0 ? busyInstances / upCount / autoscaling!.targetUtilization : 1;
     const needed = Math.abs(ratio - 1) <= AUTOSCALING.tolerance ? upCount : Math.ceil(upCount * ratio);
-    const recommended = Math.min(autoscaling!.to, Math.max(minInstances, needed));
+    const recommended = Math.min(autoscaling!.maxInstances, Math.max(minInstances, needed));
     this.#isShortOfInstances = needed > upCount || upCount === 0;
     const recommendations = this.#recommendations;
     recommendations.push(recommended);
@@ -70,7 +71,7 @@ export class Autoscaler {
     const missing = recommended - upCount - this.#startingCount;
     if (missing > 0) {
       this.#startingCount += missing;
-      this.#lastReadyAtUs = kernel.now + autoscaling!.ready * 1000;
+      this.#lastReadyAtUs = kernel.now + autoscaling!.startupTime * 1000;
       kernel.schedule(this.#lastReadyAtUs, () => {
         this.#startingCount -= missing;
         this.#fleet.addInstances(component, missing);

@@ -27,7 +27,7 @@ const BALANCER_DATA_PRICE = 'balancer.units';
 /** Lists the billed transfers of a run, with at most one entry for each component and price. */
 export function listDataTransferRates(design: Design, run: DesignRunMetrics): readonly DataTransferRate[] {
   const sizes = new PayloadSizes(design, run);
-  return run.components.flatMap(({ name, used }) => {
+  return run.components.flatMap(({ name, billableUsage }) => {
     const callee = getDesignComponent(design, name);
     const kilobytes = new Map<AwsPriceId, number>();
     const bill = (price: AwsPriceId, amount: number) =>
@@ -50,7 +50,7 @@ export function listDataTransferRates(design: Design, run: DesignRunMetrics): re
     return [...kilobytes].map(([price, total]) => ({
       component: name,
       price,
-      kilobytesPerRequest: total / Math.max(1, used.requests ?? 0),
+      kilobytesPerRequest: total / Math.max(1, billableUsage.requests ?? 0),
     }));
   });
 }
@@ -134,15 +134,15 @@ class PayloadSizes {
     // An acknowledgment of a message or of a stored object is too small to count.
     if (stores === 'messages') return 0;
     if (component.kind === 's3') {
-      const { reads = 0, writes = 0 } = metrics?.used ?? {};
+      const { reads = 0, writes = 0 } = metrics?.billableUsage ?? {};
       return (ownKB * reads) / Math.max(1, reads + writes);
     }
-    if (ownKB > 0 && !component.assumed.includes(sizeSetting)) return ownKB;
+    if (ownKB > 0 && !component.defaultedSettings.includes(sizeSetting)) return ownKB;
     const received = this.#run.calls
       .filter(({ from }, i) => from === component.name && !getElementOrThrow(this.#design.calls, i).async)
       .map(({ to, ok }) => ({ callee: getDesignComponent(this.#design, to), count: ok }))
       .map(({ callee, count }) => ({ callee, count, kilobytes: this.getResponseKB(callee) }));
-    const responses = Math.max(1, metrics?.done ?? 0);
+    const responses = Math.max(1, metrics?.completed ?? 0);
     if (component.kind === 'cdn' || this.getStation(component).isProxy)
       return received.length > 0 ? averageLargest(received, responses) : DEFAULT_RESPONSE_KB;
     const objectKB = received

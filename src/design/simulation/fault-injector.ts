@@ -9,7 +9,7 @@ import { INSTANCE_DOWN } from './instances.ts';
 import type { DesignEngineKernel } from './kernel.ts';
 import type { CompiledDesign } from './plan.ts';
 
-type FaultEffect = DesignFault['what'];
+type FaultEffect = DesignFault['effect'];
 
 /**
  * Returns the instances that a fault takes down, by component, including those that autoscaling may add.
@@ -26,11 +26,11 @@ export function findFailedInstances(
       { length: plan.firstInstance[c + 1]! - plan.firstInstance[c]! },
       (_, i) => plan.firstInstance[c]! + i,
     );
-  if (effect.do === 'kill') {
+  if (effect.kind === 'kill') {
     const c = plan.findComponent(effect.component);
     return new Map([[c, listInstances(c).slice(0, effect.instances)]]);
   }
-  if (effect.do !== 'lose-zone') return new Map();
+  if (effect.kind !== 'lose-zone') return new Map();
   const { zone } = effect;
   const zones = listZonesPaddedWithDefaults(plan.design);
   const domains = listFailureDomains(plan.design);
@@ -60,14 +60,14 @@ export class DesignFaultInjector {
   constructor(kernel: DesignEngineKernel, fleet: InstanceFleet, faults: readonly DesignFault[]) {
     this.#kernel = kernel;
     this.#fleet = fleet;
-    for (const { at, lasts, what: effect } of faults) {
-      const startFault = this.#prepare(effect, lasts === Number.POSITIVE_INFINITY);
-      kernel.schedule(at * 1000, () => {
+    for (const { atMs, durationMs, effect } of faults) {
+      const startFault = this.#prepare(effect, durationMs === Number.POSITIVE_INFINITY);
+      kernel.schedule(atMs * 1000, () => {
         const endFault = startFault();
         this.#active.add(effect);
         this.#applyActiveFaults();
-        if (lasts < Number.POSITIVE_INFINITY)
-          kernel.schedule((at + lasts) * 1000, () => {
+        if (durationMs < Number.POSITIVE_INFINITY)
+          kernel.schedule((atMs + durationMs) * 1000, () => {
             this.#active.delete(effect);
             this.#applyActiveFaults();
             endFault();
@@ -83,7 +83,7 @@ export class DesignFaultInjector {
   #prepare(effect: FaultEffect, isPermanent: boolean): () => () => void {
     const kernel = this.#kernel;
     const noop = () => {};
-    switch (effect.do) {
+    switch (effect.kind) {
       case 'kill': {
         const c = kernel.plan.findComponent(effect.component);
         return () => {
@@ -153,13 +153,13 @@ export class DesignFaultInjector {
     for (const [c, station] of kernel.plan.stations.entries()) kernel.errorRates[c] = station.errorRate ?? 0;
     const traffic = kernel.clients.map(() => 1);
     for (const effect of this.#active) {
-      if (effect.do === 'slow')
+      if (effect.kind === 'slow')
         kernel.slowdownFactors[kernel.plan.findComponent(effect.component)]! *= effect.factor;
-      if (effect.do === 'errors') {
+      if (effect.kind === 'errors') {
         const c = kernel.plan.findComponent(effect.component);
         kernel.errorRates[c] = 1 - (1 - kernel.errorRates[c]!) * (1 - effect.share);
       }
-      if (effect.do === 'traffic')
+      if (effect.kind === 'traffic')
         for (const client of effect.client === undefined ? traffic.keys() : [this.#findClient(effect.client)])
           traffic[client]! *= effect.factor;
     }

@@ -138,7 +138,7 @@ export class InstanceFleet {
       (i) => --this.#outageCounts[i]! === 0 && kernel.status[i] === INSTANCE_DOWN && this.#isSpare[i] === 0,
     );
     // With no healthy instance left, callers try all of them, so they need not wait for a health check.
-    const isFailingOpen = kernel.listedCount[component] === 0;
+    const isFailingOpen = kernel.registeredCount[component] === 0;
     this.#start(component, repaired, isFailingOpen ? 0 : kernel.plan.detectionDelaysMs[component]! * 1000);
   }
 

@@ -33,8 +33,8 @@ export class CallResilienceGuards {
   constructor(call: DesignCall, instances: number) {
     this.#inFlight = new Int32Array(instances);
     this.#bulkhead = call.bulkhead ?? Number.POSITIVE_INFINITY;
-    this.#failureThreshold = call.breaker?.opensAt ?? Number.POSITIVE_INFINITY;
-    this.#openDurationUs = (call.breaker?.rest ?? 0) * 1000;
+    this.#failureThreshold = call.breaker?.failureThreshold ?? Number.POSITIVE_INFINITY;
+    this.#openDurationUs = (call.breaker?.openDurationMs ?? 0) * 1000;
     this.#budget = call.retries.budget;
   }
 

@@ -3,9 +3,9 @@
  *
  * Read in this order:
  * 1. `station.ts` defines how a component kind describes its behavior.
- * 2. The engine is a stack of layers. `stations.ts` handles slots, waiting and work, `calls.ts` timeouts and
+ * 2. The engine is a stack of layers. `stations.ts` handles slots, waiting and work, `call-attempts.ts` timeouts and
  *   retries,
- *    `steps.ts` the order of calls, `queues.ts` and `streams.ts` messages, and `kernel.ts` clients and the
+ *    `call-sequence.ts` the order of calls, `queues.ts` and `streams.ts` messages, and `kernel.ts` clients and the
  *    event loop.
  * 3. `visits.ts`, `event-queue.ts`, `timeout-rings.ts` and `latencies.ts` hold the flat arrays that make it
  *   fast.
@@ -30,8 +30,7 @@ import { DesignMetricsCollector } from './metrics-collector.ts';
 import { type CompiledDesign, compileDesignForEngine } from './plan.ts';
 import { scheduleRandomFailures } from './random-failures.ts';
 import { estimateFailoverMs, RecoveryMonitor } from './recovery.ts';
-import { extrapolateMetrics } from './sampling/extrapolate.ts';
-import { chooseSampleWeight, sampleDesign } from './sampling/index.ts';
+import { chooseSampleWeight, extrapolateMetrics, sampleDesign } from './sampling/index.ts';
 import { SampledKernel } from './sampling/sampled-kernel.ts';
 
 export interface DesignSimulationOptions {
@@ -96,7 +95,7 @@ export class DesignSimulation {
     this.#options = options;
     this.#warmUp = options.warmUp ?? options.seconds / 10;
     const failoverMs = options.awaitsRecoveryFrom
-      ? estimateFailoverMs(simulationPlan, options.awaitsRecoveryFrom.what)
+      ? estimateFailoverMs(simulationPlan, options.awaitsRecoveryFrom.effect)
       : 0;
     const totalSeconds = this.#warmUp + failoverMs / 1000 + options.seconds;
     const weight =

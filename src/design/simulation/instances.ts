@@ -28,18 +28,18 @@ export class EngineInstanceLayer {
   /** Each entry is `INSTANCE_DOWN`, `INSTANCE_UP` or `INSTANCE_DRAINING`. */
   readonly status: Uint8Array;
   /** The number of occupied slots per instance. `waiting` counts the requests that wait for a slot. */
-  readonly busy: Int32Array;
+  readonly busySlots: Int32Array;
   readonly waiting: Int32Array;
-  /** The integrals of `busy` and `waiting` over time, in request-microseconds. */
-  readonly busyArea: Float64Array;
-  readonly waitingArea: Float64Array;
+  /** The integrals of `busySlots` and `waiting` over time, in request-microseconds. */
+  readonly busySlotTimeUs: Float64Array;
+  readonly waitingTimeUs: Float64Array;
   readonly #lastUpdateUs: Float64Array;
   /**
-   * The instances that callers believe to be up, sorted and grouped by component. `listedCount` holds the
+   * The instances that callers believe to be up, sorted and grouped by component. `registeredCount` holds the
    * size of each group.
    */
-  readonly members: Int32Array;
-  readonly listedCount: Int32Array;
+  readonly registeredInstances: Int32Array;
+  readonly registeredCount: Int32Array;
   readonly #rngs: (() => number)[];
   readonly #roundRobinCursor: Int32Array;
 
@@ -49,13 +49,13 @@ export class EngineInstanceLayer {
     this.plan = plan;
     this.firstInstance = firstInstance;
     this.status = new Uint8Array(instanceCount);
-    this.busy = new Int32Array(instanceCount);
+    this.busySlots = new Int32Array(instanceCount);
     this.waiting = new Int32Array(instanceCount);
-    this.busyArea = new Float64Array(instanceCount);
-    this.waitingArea = new Float64Array(instanceCount);
+    this.busySlotTimeUs = new Float64Array(instanceCount);
+    this.waitingTimeUs = new Float64Array(instanceCount);
     this.#lastUpdateUs = new Float64Array(instanceCount);
-    this.members = new Int32Array(instanceCount);
-    this.listedCount = new Int32Array(stations.length);
+    this.registeredInstances = new Int32Array(instanceCount);
+    this.registeredCount = new Int32Array(stations.length);
     this.#rngs = plan.design.components.map((component) =>
       createRandomStream(seed, `${component.name}: instances`),
     );
@@ -70,49 +70,49 @@ export class EngineInstanceLayer {
   /** Makes an instance known to callers. */
   register(component: number, i: number): void {
     const first = this.firstInstance[component]!;
-    const { members } = this;
-    const end = first + this.listedCount[component]!;
+    const { registeredInstances } = this;
+    const end = first + this.registeredCount[component]!;
     const position = this.#findMemberPosition(first, end, i);
-    if (position < end && members[position] === i) return;
-    if (position < end) members.copyWithin(position + 1, position, end);
-    members[position] = i;
-    this.listedCount[component]!++;
+    if (position < end && registeredInstances[position] === i) return;
+    if (position < end) registeredInstances.copyWithin(position + 1, position, end);
+    registeredInstances[position] = i;
+    this.registeredCount[component]!++;
   }
 
   /** Stops callers from sending requests to an instance. */
   deregister(component: number, i: number): void {
     const first = this.firstInstance[component]!;
-    const end = first + this.listedCount[component]!;
+    const end = first + this.registeredCount[component]!;
     const position = this.#findMemberPosition(first, end, i);
-    if (position === end || this.members[position] !== i) return;
-    this.members.copyWithin(position, position + 1, end);
-    this.listedCount[component]!--;
+    if (position === end || this.registeredInstances[position] !== i) return;
+    this.registeredInstances.copyWithin(position, position + 1, end);
+    this.registeredCount[component]!--;
   }
 
   protected isRegistered(component: number, i: number): boolean {
     const first = this.firstInstance[component]!;
-    const end = first + this.listedCount[component]!;
+    const end = first + this.registeredCount[component]!;
     const position = this.#findMemberPosition(first, end, i);
-    return position < end && this.members[position] === i;
+    return position < end && this.registeredInstances[position] === i;
   }
 
-  /** Finds, by binary search, the position in `members` at which an instance is or would be. */
+  /** Finds, by binary search, the position in `registeredInstances` at which an instance is or would be. */
   #findMemberPosition(first: number, end: number, i: number): number {
     let low = first;
     for (let high = end; low < high; ) {
       const middle = (low + high) >> 1;
-      if (this.members[middle]! < i) low = middle + 1;
+      if (this.registeredInstances[middle]! < i) low = middle + 1;
       else high = middle;
     }
     return low;
   }
 
-  /** Brings an instance's time integrals up to date. Call it before changing `busy` or `waiting`. */
+  /** Brings an instance's time integrals up to date. Call it before changing `busySlots` or `waiting`. */
   accumulateLoad(i: number): void {
     const elapsedUs = this.now - this.#lastUpdateUs[i]!;
     if (elapsedUs === 0) return;
-    this.busyArea[i]! += elapsedUs * this.busy[i]!;
-    this.waitingArea[i]! += elapsedUs * this.waiting[i]!;
+    this.busySlotTimeUs[i]! += elapsedUs * this.busySlots[i]!;
+    this.waitingTimeUs[i]! += elapsedUs * this.waiting[i]!;
     this.#lastUpdateUs[i] = this.now;
   }
 
@@ -120,39 +120,42 @@ export class EngineInstanceLayer {
    * Picks the instance for the next request, by key if there is one. Returns -1 if no instance is registered.
    */
   protected chooseInstance(component: number, balancing: LoadBalancingPolicy, key: number): number {
-    const listedCount = this.listedCount[component]!;
+    const listedCount = this.registeredCount[component]!;
     const first = this.firstInstance[component]!;
-    const { members } = this;
-    if (listedCount <= 1) return listedCount === 0 ? -1 : members[first]!;
-    if (key >= 0) return members[first + (key % listedCount)]!;
+    const { registeredInstances } = this;
+    if (listedCount <= 1) return listedCount === 0 ? -1 : registeredInstances[first]!;
+    if (key >= 0) return registeredInstances[first + (key % listedCount)]!;
     return this.#balance(component, balancing, first, listedCount);
   }
 
   #balance(component: number, balancing: LoadBalancingPolicy, first: number, listedCount: number): number {
-    const { members } = this;
+    const { registeredInstances } = this;
     const rng = this.#rngs[component]!;
     switch (balancing) {
       case 'round-robin': {
         const turn = this.#roundRobinCursor[component]!;
         this.#roundRobinCursor[component] = turn + 1 >= listedCount ? 0 : turn + 1;
-        return members[first + (turn < listedCount ? turn : 0)]!;
+        return registeredInstances[first + (turn < listedCount ? turn : 0)]!;
       }
       case 'random':
-        return members[first + Math.floor(rng() * listedCount)]!;
+        return registeredInstances[first + Math.floor(rng() * listedCount)]!;
       case 'two-choices': {
         // One random number serves both choices, because its fractional part is still uniformly distributed.
         const u = rng() * listedCount;
         const firstChoice = Math.floor(u);
         const secondChoice =
           (firstChoice + 1 + Math.floor((u - firstChoice) * (listedCount - 1))) % listedCount;
-        return this.#pickLessLoaded(members[first + firstChoice]!, members[first + secondChoice]!);
+        return this.#pickLessLoaded(
+          registeredInstances[first + firstChoice]!,
+          registeredInstances[first + secondChoice]!,
+        );
       }
       case 'least-outstanding': {
         const start = Math.floor(rng() * listedCount);
-        let best = members[first + start]!;
+        let best = registeredInstances[first + start]!;
         const from = listedCount > MAX_COMPARED_INSTANCES ? start : 0;
         for (let n = 0; n < Math.min(listedCount, MAX_COMPARED_INSTANCES); n++)
-          best = this.#pickLessLoaded(best, members[first + ((from + n) % listedCount)]!);
+          best = this.#pickLessLoaded(best, registeredInstances[first + ((from + n) % listedCount)]!);
         return best;
       }
     }
@@ -163,6 +166,6 @@ export class EngineInstanceLayer {
   }
 
   protected countOutstanding(i: number): number {
-    return this.busy[i]! + this.waiting[i]!;
+    return this.busySlots[i]! + this.waiting[i]!;
   }
 }

@@ -39,7 +39,7 @@ export function assertEngineInvariants(kernel: DesignEngineKernel): void {
   for (let component = 0; component < componentCount; component++) {
     let ended = 0;
     for (let outcome = 0; outcome < OUTCOME_ARRAY_STRIDE; outcome++)
-      ended += kernel.ended[component * OUTCOME_ARRAY_STRIDE + outcome]!;
+      ended += kernel.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
     if (kernel.arrived[component]! !== ended + inside[component]!)
       fail(
         component,
@@ -50,7 +50,7 @@ export function assertEngineInvariants(kernel: DesignEngineKernel): void {
     let area = 0;
     for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++) {
       kernel.accumulateLoad(i);
-      area += kernel.busyArea[i]! + kernel.waitingArea[i]!;
+      area += kernel.busySlotTimeUs[i]! + kernel.waitingTimeUs[i]!;
     }
     const totalTimeUs = kernel.totalResponseTimeUs[component]! + openTimeUs[component]!;
     // In a sampled run, the areas describe the estimated load and not the simulated requests.

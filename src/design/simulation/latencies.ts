@@ -76,7 +76,7 @@ export class LatencyHistograms {
       p999: quantile(0.999),
       max: maxMs,
       quantile,
-      within(ms) {
+      getShareWithin(ms) {
         let below = 0;
         for (let i = 0; i < buckets.length && getBucketStartUs(buckets[i]! + 1) <= ms * 1000 + 1; i++)
           below += counts[i]!;

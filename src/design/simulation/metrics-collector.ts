@@ -9,7 +9,7 @@ import {
   OUTCOME_THROTTLED,
   OUTCOME_TIMED_OUT,
 } from '../model/mechanisms/outcomes.ts';
-import { DesignCallCounters } from './calls.ts';
+import { DesignCallCounters } from './call-attempts.ts';
 import { INSTANCE_UP } from './instances.ts';
 import type { DesignEngineKernel } from './kernel.ts';
 import type {
@@ -22,13 +22,13 @@ import { OUTCOME_ARRAY_STRIDE } from './stations.ts';
 import type { WorkCounters } from './work-scheduler.ts';
 
 interface Series {
-  readonly busy: number[];
+  readonly utilization: number[];
   readonly waiting: number[];
   readonly failed: number[];
   readonly instances: number[];
-  readonly age: number[];
-  readonly behind: number[];
-  readonly used: Record<string, number>[];
+  readonly oldestAgeMs: number[];
+  readonly oldestVisibleAgeMs: number[];
+  readonly billableUsage: Record<string, number>[];
 }
 
 /** Cores or a row lock count as saturated if they reach this utilization in this many intervals. */
@@ -46,7 +46,7 @@ export class DesignMetricsCollector {
   readonly #isBalanced: readonly boolean[];
   /** For each component, the number of intervals in which its cores and its hottest row were saturated. */
   readonly #saturatedIntervals: readonly { cpu: number; rowLock: number }[];
-  readonly #clients: readonly { sent: number[]; answered: number[]; p50: number[]; p99: number[] }[];
+  readonly #clients: readonly { sent: number[]; succeeded: number[]; p50: number[]; p99: number[] }[];
 
   /** Create the collector when the warm-up ends. */
   constructor(kernel: DesignEngineKernel) {
@@ -61,16 +61,16 @@ export class DesignMetricsCollector {
         !kernel.plan.calls.some(({ from, to }) => to === component && stations[from]!.messageStorage?.shards),
     );
     this.#series = stations.map(() => ({
-      busy: [],
+      utilization: [],
       waiting: [],
       failed: [],
       instances: [],
-      age: [],
-      behind: [],
-      used: [],
+      oldestAgeMs: [],
+      oldestVisibleAgeMs: [],
+      billableUsage: [],
     }));
     this.#saturatedIntervals = stations.map(() => ({ cpu: 0, rowLock: 0 }));
-    this.#clients = kernel.clients.map(() => ({ sent: [], answered: [], p50: [], p99: [] }));
+    this.#clients = kernel.clients.map(() => ({ sent: [], succeeded: [], p50: [], p99: [] }));
     kernel.measureFromUs = kernel.now;
     for (let component = 0; component < stations.length; component++) kernel.latencies.clear(component);
     kernel.maxQueueLengths.set(kernel.queueLengths);
@@ -84,15 +84,19 @@ export class DesignMetricsCollector {
     const snapshot = new CounterSnapshot(kernel);
     this.sampleTimesMs.push(Math.round(kernel.now) / 1000);
     for (const [component, series] of this.#series.entries()) {
-      const { busy, waiting, cpu, hottestRowBusy } = this.#getLoad(component, this.#last, snapshot);
+      const { utilization, waiting, cpu, hottestRowUtilization } = this.#getLoad(
+        component,
+        this.#last,
+        snapshot,
+      );
       const saturated = this.#saturatedIntervals[component]!;
       if ((cpu?.busiest ?? 0) >= SATURATED) saturated.cpu++;
-      if ((hottestRowBusy ?? 0) >= SATURATED) saturated.rowLock++;
-      series.busy.push(busy);
+      if ((hottestRowUtilization ?? 0) >= SATURATED) saturated.rowLock++;
+      series.utilization.push(utilization);
       series.waiting.push(waiting);
       const countOutcome = (outcome: number) =>
-        snapshot.ended[component * OUTCOME_ARRAY_STRIDE + outcome]! -
-        this.#last.ended[component * OUTCOME_ARRAY_STRIDE + outcome]!;
+        snapshot.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]! -
+        this.#last.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
       series.failed.push(
         countOutcome(OUTCOME_ERROR) + countOutcome(OUTCOME_REFUSED) + countOutcome(OUTCOME_THROTTLED),
       );
@@ -100,11 +104,11 @@ export class DesignMetricsCollector {
       for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++)
         instanceCount += kernel.status[i]!;
       series.instances.push(instanceCount);
-      series.used.push(this.#getUsage(component, this.#last, snapshot, [instanceCount]));
+      series.billableUsage.push(this.#getUsage(component, this.#last, snapshot, [instanceCount]));
       if (kernel.storesMessages[component] === 1) {
         const age = kernel.getOldestAgeUs(component);
-        series.age.push(age / 1000);
-        series.behind.push(kernel.getOldestVisibleAgeUs(component) / 1000);
+        series.oldestAgeMs.push(age / 1000);
+        series.oldestVisibleAgeMs.push(kernel.getOldestVisibleAgeUs(component) / 1000);
         kernel.maxAgeUs[component] = Math.max(kernel.maxAgeUs[component]!, age);
       }
     }
@@ -113,7 +117,7 @@ export class DesignMetricsCollector {
         m.outcomes[i * OUTCOME_ARRAY_STRIDE + OUTCOME_OK]! +
         m.outcomes[i * OUTCOME_ARRAY_STRIDE + OUTCOME_CACHE_MISS]!;
       clientSeries.sent.push(snapshot.sent[i]! - this.#last.sent[i]!);
-      clientSeries.answered.push(countAnswered(snapshot) - countAnswered(this.#last));
+      clientSeries.succeeded.push(countAnswered(snapshot) - countAnswered(this.#last));
       const { p50, p99 } = kernel.intervalLatencies.summarize(i);
       clientSeries.p50.push(p50);
       clientSeries.p99.push(p99);
@@ -131,12 +135,12 @@ export class DesignMetricsCollector {
         sent: kernel.measuredOutcomes
           .subarray(i * OUTCOME_ARRAY_STRIDE, (i + 1) * OUTCOME_ARRAY_STRIDE)
           .reduce((sum, n) => sum + n, 0),
-        answered: countOutcome(OUTCOME_OK) + countOutcome(OUTCOME_CACHE_MISS),
+        succeeded: countOutcome(OUTCOME_OK) + countOutcome(OUTCOME_CACHE_MISS),
         failed: {
           error: countOutcome(OUTCOME_ERROR) + countOutcome(OUTCOME_REJECTED_BY_GUARD),
           refused: countOutcome(OUTCOME_REFUSED),
           throttled: countOutcome(OUTCOME_THROTTLED),
-          gaveUp: countOutcome(OUTCOME_TIMED_OUT),
+          timedOut: countOutcome(OUTCOME_TIMED_OUT),
         },
         latency: kernel.clientLatencies.summarize(i),
         ...kernel.requestClasses[i]?.getMetrics(),
@@ -151,21 +155,22 @@ export class DesignMetricsCollector {
     return kernel.plan.stations.flatMap((station, component) => {
       if (station.workload) return [];
       const countOutcome = (outcome: number) =>
-        current.ended[component * OUTCOME_ARRAY_STRIDE + outcome]! -
-        this.#start.ended[component * OUTCOME_ARRAY_STRIDE + outcome]!;
-      const { busy, waiting, ...resources } = this.#getLoad(component, this.#start, current);
+        current.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]! -
+        this.#start.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
+      const { utilization, waiting, ...resources } = this.#getLoad(component, this.#start, current);
       const saturated = this.#saturatedIntervals[component]!;
-      const visits = current.arrived[component]! - this.#start.arrived[component]!;
+      const requestCount = current.arrived[component]! - this.#start.arrived[component]!;
       const lookups = current.lookups[component]! - this.#start.lookups[component]!;
       return {
         name: kernel.plan.design.components[component]!.name,
-        visits,
-        done: countOutcome(OUTCOME_OK) + countOutcome(OUTCOME_CACHE_MISS),
+        requestCount,
+        completed: countOutcome(OUTCOME_OK) + countOutcome(OUTCOME_CACHE_MISS),
         refused: countOutcome(OUTCOME_REFUSED),
         throttled: countOutcome(OUTCOME_THROTTLED),
         errors: countOutcome(OUTCOME_ERROR),
-        wasted: current.wasted[component]! - this.#start.wasted[component]!,
-        busy,
+        completedAfterTimeout:
+          current.completedAfterTimeout[component]! - this.#start.completedAfterTimeout[component]!,
+        utilization,
         ...resources,
         ...(Math.max(saturated.cpu, saturated.rowLock) >= MIN_SATURATED_INTERVALS && {
           saturatedResource: saturated.cpu > saturated.rowLock ? ('cpu' as const) : ('row-lock' as const),
@@ -180,18 +185,19 @@ export class DesignMetricsCollector {
         waited: current.waited[component]! - this.#start.waited[component]!,
         latency: kernel.latencies.summarize(component),
         ...(station.createCache && {
-          hits: lookups > 0 ? (current.hitCount[component]! - this.#start.hitCount[component]!) / lookups : 0,
+          hitRate:
+            lookups > 0 ? (current.hitCount[component]! - this.#start.hitCount[component]!) / lookups : 0,
         }),
         ...(station.messageStorage && {
           messages: {
-            oldest: kernel.maxAgeUs[component]! / 1000,
+            maxAgeMs: kernel.maxAgeUs[component]! / 1000,
             retention: station.messageStorage.retention,
             lost: kernel.expired[component]! + kernel.destroyed[component]!,
             consumerLag: this.#getConsumerLag(component),
             ...(kernel.hasRiskedRecords(component) && { wereAtRisk: true }),
             ...(station.streamJob && { windowMs: station.streamJob.windowMs }),
-            dead: kernel.deadLettered[component]!,
-            left: kernel.countWaitingMessages(component) + kernel.inFlight[component]!,
+            deadLettered: kernel.deadLettered[component]!,
+            remaining: kernel.countWaitingMessages(component) + kernel.inFlight[component]!,
           },
         }),
         ...(kernel.replicationModels[component] && {
@@ -201,7 +207,7 @@ export class DesignMetricsCollector {
           },
         }),
         series: this.#series[component]!,
-        used: this.#getUsage(component, this.#start, current, this.#series[component]!.instances),
+        billableUsage: this.#getUsage(component, this.#start, current, this.#series[component]!.instances),
       };
     });
   }
@@ -227,18 +233,18 @@ export class DesignMetricsCollector {
   ): Record<string, number> {
     const kernel = this.#kernel;
     const { gigabytes, transitions, messageStorage } = kernel.plan.stations[component]!;
-    const visits = current.arrived[component]! - from.arrived[component]!;
+    const requestCount = current.arrived[component]! - from.arrived[component]!;
     const used: Record<string, number> = {
-      requests: visits,
+      requests: requestCount,
       instances: instances.reduce((sum, n) => sum + n, 0) / Math.max(1, instances.length),
     };
-    for (const [name, units] of Object.entries(current.used[component]!))
-      used[name] = units - from.used[component]![name]!;
-    if (transitions) used.transitions = visits * transitions;
+    for (const [name, units] of Object.entries(current.billableUsage[component]!))
+      used[name] = units - from.billableUsage[component]![name]!;
+    if (transitions) used.transitions = requestCount * transitions;
     if (messageStorage) used.receives = current.receives[component]! - from.receives[component]!;
     if (gigabytes) {
       const i = kernel.firstInstance[component]!;
-      used['GB-seconds'] = ((current.busyArea[i]! - from.busyArea[i]!) / 1e6) * gigabytes;
+      used['GB-seconds'] = ((current.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!) / 1e6) * gigabytes;
     }
     return used;
   }
@@ -276,7 +282,7 @@ export class DesignMetricsCollector {
     component: number,
     from: CounterSnapshot,
     to: CounterSnapshot,
-  ): Pick<DesignComponentMetrics, 'busy' | 'cpu' | 'hottestRowBusy'> & { waiting: number } {
+  ): Pick<DesignComponentMetrics, 'utilization' | 'cpu' | 'hottestRowUtilization'> & { waiting: number } {
     const kernel = this.#kernel;
     const elapsedUs = to.timeUs - from.timeUs;
     let busiest = 0;
@@ -284,12 +290,12 @@ export class DesignMetricsCollector {
     let activeCount = 0;
     let waiting = 0;
     for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++) {
-      if (kernel.status[i] === INSTANCE_UP || to.busyArea[i]! > from.busyArea[i]!) activeCount++;
-      busiest = Math.max(busiest, to.busyArea[i]! - from.busyArea[i]!);
-      occupied += to.busyArea[i]! - from.busyArea[i]!;
-      waiting += to.waitingArea[i]! - from.waitingArea[i]!;
+      if (kernel.status[i] === INSTANCE_UP || to.busySlotTimeUs[i]! > from.busySlotTimeUs[i]!) activeCount++;
+      busiest = Math.max(busiest, to.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!);
+      occupied += to.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!;
+      waiting += to.waitingTimeUs[i]! - from.waitingTimeUs[i]!;
     }
-    if (elapsedUs === 0) return { busy: 0, waiting: 0 };
+    if (elapsedUs === 0) return { utilization: 0, waiting: 0 };
     // In a balanced fleet, some instance is always the busiest by chance, and a larger fleet would look busier.
     const isBalanced = this.#isBalanced[component];
     if (isBalanced) busiest = occupied / Math.max(1, activeCount);
@@ -298,10 +304,13 @@ export class DesignMetricsCollector {
       (max, s, part) => Math.max(max, s - from.usedCapacity[component]![part]!),
       0,
     );
-    const busy = Math.min(1, Math.max(busiest / kernel.concurrency[component]!, gateLoad * 1e6) / elapsedUs);
-    const before = from.work[component];
-    const after = to.work[component];
-    if (before === undefined || after === undefined) return { busy, waiting: waiting / elapsedUs };
+    const utilization = Math.min(
+      1,
+      Math.max(busiest / kernel.concurrency[component]!, gateLoad * 1e6) / elapsedUs,
+    );
+    const before = from.workCounters[component];
+    const after = to.workCounters[component];
+    if (before === undefined || after === undefined) return { utilization, waiting: waiting / elapsedUs };
     const toUtilization = (busyUs: number) => Math.max(0, Math.min(1, busyUs / elapsedUs));
     const loads = after.coreBusyUs?.map((busyUs, i) => toUtilization(busyUs - before.coreBusyUs![i]!));
     const cpu = loads && {
@@ -311,14 +320,14 @@ export class DesignMetricsCollector {
       mean:
         loads.reduce((sum, load) => sum + load, 0) / Math.max(1, after.coreBusyUs!.filter(Boolean).length),
     };
-    const hottestRowBusy =
+    const hottestRowUtilization =
       after.rowBusyUs === undefined ? undefined : toUtilization(after.rowBusyUs - before.rowBusyUs!);
     return {
-      busy: Math.max(busy, cpu?.busiest ?? 0, hottestRowBusy ?? 0),
+      utilization: Math.max(utilization, cpu?.busiest ?? 0, hottestRowUtilization ?? 0),
       // A wait for a core or a lock is counted when it starts, so it is capped by the requests that are inside.
       waiting: (waiting + Math.min(occupied, after.waitUs - before.waitUs)) / elapsedUs,
       ...(cpu && { cpu }),
-      ...(hottestRowBusy !== undefined && { hottestRowBusy }),
+      ...(hottestRowUtilization !== undefined && { hottestRowUtilization }),
     };
   }
 }
@@ -330,11 +339,11 @@ class CounterSnapshot {
   readonly timeUs: number;
   readonly arrived: Float64Array;
   readonly waited: Float64Array;
-  readonly ended: Float64Array;
-  readonly wasted: Float64Array;
-  readonly busyArea: Float64Array;
-  readonly waitingArea: Float64Array;
-  readonly work: readonly (WorkCounters | undefined)[];
+  readonly outcomeCounts: Float64Array;
+  readonly completedAfterTimeout: Float64Array;
+  readonly busySlotTimeUs: Float64Array;
+  readonly waitingTimeUs: Float64Array;
+  readonly workCounters: readonly (WorkCounters | undefined)[];
   readonly lookups: readonly number[];
   readonly hitCount: readonly number[];
   /** For each component, the replica reads and how many of them were stale. */
@@ -346,21 +355,21 @@ class CounterSnapshot {
   /** The capacity that each component's gate has used. */
   readonly usedCapacity: readonly Float64Array[];
   /** The billable usage that each component's gate has counted. */
-  readonly used: readonly Readonly<Record<string, number>>[];
+  readonly billableUsage: readonly Readonly<Record<string, number>>[];
 
   constructor(kernel: DesignEngineKernel) {
-    for (let i = 0; i < kernel.busy.length; i++) kernel.accumulateLoad(i);
+    for (let i = 0; i < kernel.busySlots.length; i++) kernel.accumulateLoad(i);
     this.timeUs = kernel.now;
     this.arrived = kernel.arrived.slice();
     this.waited = kernel.waited.slice();
-    this.ended = kernel.ended.slice();
-    this.wasted = kernel.wasted.slice();
-    this.busyArea = kernel.busyArea.slice();
-    this.waitingArea = kernel.waitingArea.slice();
+    this.outcomeCounts = kernel.outcomeCounts.slice();
+    this.completedAfterTimeout = kernel.completedAfterTimeout.slice();
+    this.busySlotTimeUs = kernel.busySlotTimeUs.slice();
+    this.waitingTimeUs = kernel.waitingTimeUs.slice();
     this.receives = kernel.receives.slice();
     this.usedCapacity = kernel.gates.map((gate) => gate?.usedCapacity.slice() ?? EMPTY_ARRAY);
-    this.used = kernel.gates.map((gate) => ({ ...gate?.used }));
-    this.work = kernel.workSchedulers.map((scheduler) => scheduler?.readCounters(kernel.now));
+    this.billableUsage = kernel.gates.map((gate) => ({ ...gate?.billableUsage }));
+    this.workCounters = kernel.workSchedulers.map((scheduler) => scheduler?.readCounters(kernel.now));
     this.lookups = kernel.caches.map((m) => m?.lookups ?? 0);
     this.hitCount = kernel.caches.map((m) => m?.hitCount ?? 0);
     this.replicaReads = kernel.replicationModels.map((copies) => [copies?.reads ?? 0, copies?.stale ?? 0]);

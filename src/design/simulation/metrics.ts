@@ -43,7 +43,7 @@ export interface WriteMetrics {
   /** The largest loss comes first. Expired and dead-lettered messages are in their queue's metrics. */
   readonly losses: readonly WriteLoss[];
   /** The caches that hold the only copy of some writes. */
-  readonly heldOnlyIn: readonly string[];
+  readonly cachesWithOnlyCopy: readonly string[];
 }
 
 /** The acknowledged writes that were lost in one place for one reason. */
@@ -69,13 +69,13 @@ export interface DesignClientMetrics {
    * are excluded.
    */
   readonly sent: number;
-  readonly answered: number;
+  readonly succeeded: number;
   /** Failed requests, by the outcome that the client saw. */
   readonly failed: {
     readonly error: number;
     readonly refused: number;
     readonly throttled: number;
-    readonly gaveUp: number;
+    readonly timedOut: number;
   };
   readonly latency: LatencySummary;
   /** The results for each request class. They are absent if the client does not state its share of reads. */
@@ -84,13 +84,13 @@ export interface DesignClientMetrics {
   /** The requests sent and answered in each interval, and the latency of those answered. */
   readonly series: {
     readonly sent: readonly number[];
-    readonly answered: readonly number[];
+    readonly succeeded: readonly number[];
     readonly p50: readonly number[];
     readonly p99: readonly number[];
   };
 }
 
-export type RequestClassMetrics = Pick<DesignClientMetrics, 'sent' | 'answered' | 'latency'>;
+export type RequestClassMetrics = Pick<DesignClientMetrics, 'sent' | 'succeeded' | 'latency'>;
 
 /** Latencies in milliseconds, from a histogram with buckets 0.8% wide. */
 export interface LatencySummary {
@@ -103,27 +103,27 @@ export interface LatencySummary {
   /** Returns the latency that this share of requests (0 to 1) did not exceed. */
   quantile(share: number): number;
   /** Returns the share of requests that took at most `ms` milliseconds. */
-  within(ms: number): number;
+  getShareWithin(ms: number): number;
 }
 
 export interface DesignComponentMetrics {
   readonly name: string;
   /** The requests that reached the component, including retries and hedged requests. */
-  readonly visits: number;
-  readonly done: number;
+  readonly requestCount: number;
+  readonly completed: number;
   /** Requests rejected because the queue was full. Those rejected by a rate limit count as `throttled`. */
   readonly refused: number;
   readonly throttled: number;
   readonly errors: number;
   /** Requests that were completed after the caller had stopped waiting. */
-  readonly wasted: number;
+  readonly completedAfterTimeout: number;
   /** The mean utilization (0 to 1) of the slots, cores or hottest row, whichever is highest. Where keys or partitions
    * pick the instance, it describes the busiest one. */
-  readonly busy: number;
+  readonly utilization: number;
   /** The mean utilization of the cores (0 to 1), on the busiest instance and over all that ran anything. */
   readonly cpu?: { readonly busiest: number; readonly mean: number };
   /** The share of the time (0 to 1) for which the most popular row was locked, if rows can be hot. */
-  readonly hottestRowBusy?: number;
+  readonly hottestRowUtilization?: number;
   /** The resource that was saturated for longest, if the cores or a row lock ever were. */
   readonly saturatedResource?: 'cpu' | 'row-lock';
   /** The mean and the peak number of requests waiting for a slot, a core or a row lock. */
@@ -133,7 +133,7 @@ export interface DesignComponentMetrics {
   /** The time that requests spent in the component, including its downstream calls. */
   readonly latency: LatencySummary;
   /** The hit rate of a cache or CDN. */
-  readonly hits?: number;
+  readonly hitRate?: number;
   /** The reads that a database's replicas served, and how many of them returned stale data. */
   readonly replicas?: { readonly reads: number; readonly stale: number };
   /**
@@ -141,22 +141,22 @@ export interface DesignComponentMetrics {
    * or gone with a broker), dead-lettered messages and remaining messages.
    */
   readonly messages?: {
-    readonly oldest: number;
+    readonly maxAgeMs: number;
     /** The retention period in milliseconds. */
     readonly retention: number;
     readonly lost: number;
-    readonly dead: number;
-    readonly left: number;
+    readonly deadLettered: number;
+    readonly remaining: number;
     /** A broker failed while it could hold the only copy of a record, so a run without losses was lucky. */
     readonly wereAtRisk?: boolean;
     /** There is one entry per consumer group or subscription. */
     readonly consumerLag: readonly ConsumerLagMetrics[];
-    /** For a stream processor, the aggregation window, which delays its results in addition to `oldest`. */
+    /** For a stream processor, the aggregation window, which delays its results in addition to `maxAgeMs`. */
     readonly windowMs?: number;
   };
   /** Time series with one value per sampling interval. */
   readonly series: {
-    readonly busy: readonly number[];
+    readonly utilization: readonly number[];
     readonly waiting: readonly number[];
     /** The sum of refused, throttled and failed requests. */
     readonly failed: readonly number[];
@@ -165,20 +165,20 @@ export interface DesignComponentMetrics {
      * The age, in milliseconds, of the oldest unprocessed message. It is empty for components that store no
      * messages.
      */
-    readonly age: readonly number[];
+    readonly oldestAgeMs: readonly number[];
     /**
      * The age, in milliseconds, of the oldest visible message. Messages in flight or hidden after a failure
      * are excluded.
      */
-    readonly behind: readonly number[];
-    readonly used: readonly DesignComponentMetrics['used'][];
+    readonly oldestVisibleAgeMs: readonly number[];
+    readonly billableUsage: readonly DesignComponentMetrics['billableUsage'][];
   };
   /**
    * Resource usage during the measured period, for the cost estimate. `requests` and `instances` (a mean) are
    * always present. The others are `reads` and `writes` (DynamoDB units or S3 requests),
    * `receives` (queue requests that returned messages), Lambda `GB-seconds` and workflow `transitions`.
    */
-  readonly used: Readonly<Record<string, number>>;
+  readonly billableUsage: Readonly<Record<string, number>>;
 }
 
 /** How far the consumers that share one copy of each message are behind its producers. */

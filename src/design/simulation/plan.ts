@@ -131,15 +131,15 @@ export function compileDesignForEngine(
       calls.push({
         ...c,
         from,
-        balancing: station.balancing?.by ?? 'round-robin',
+        balancing: station.balancing?.algorithm ?? 'round-robin',
         timeoutMs: Math.min(
           c.call.timeout ?? Number.POSITIVE_INFINITY,
-          station.messageStorage?.visibility ?? Number.POSITIVE_INFINITY,
+          station.messageStorage?.visibilityTimeout ?? Number.POSITIVE_INFINITY,
         ),
         onMiss: c.call.onMiss && station.createCache === undefined,
         isEnqueue: getElementOrThrow(stations, c.to).messageStorage !== undefined,
         isReplication: isReplicationCall(design, c.call),
-        isRoute: station.choosesOne === true && getPhase(c.call) === 1,
+        isRoute: station.choosesOneCall === true && getPhase(c.call) === 1,
         isPush: isPushCall(design, c.call),
         fanOut: countParallelCalls(c.call, getElementOrThrow(stations, c.to)),
         operation: toOperation(c.call.operation),
@@ -151,7 +151,7 @@ export function compileDesignForEngine(
           outgoing.slice(i + 1).some((later) => later.call.onMiss),
       });
     firstCall[from + 1] = calls.length;
-    instanceCount += Math.max(station.instances ?? 1, station.autoscaling?.to ?? 0);
+    instanceCount += Math.max(station.instances ?? 1, station.autoscaling?.maxInstances ?? 0);
     firstInstance[from + 1] = instanceCount;
   }
   const detectionDelaysMs = stations.map((_, c) =>
@@ -189,13 +189,13 @@ const toOperation = (operation: RequestOperation | undefined): number =>
  * filters, because they must not be mistaken for routes.
  */
 function getCallPhase(caller: QueueingStationSpec, call: DesignCall, isToClient: boolean): number {
-  if (isToClient) return caller.choosesOne ? 0 : 2;
-  return call.isFilter ? 0 : 1;
+  if (isToClient) return caller.choosesOneCall ? 0 : 2;
+  return call.runsBeforeRouting ? 0 : 1;
 }
 
 function countParallelCalls(call: DesignCall, callee: QueueingStationSpec): number {
   if (call.toAllInstances) return callee.primary?.shards ?? callee.instances ?? 1;
-  return call.together && call.times > 1 ? call.times : 0;
+  return call.isParallel && call.times > 1 ? call.times : 0;
 }
 
 export const describeCallCycle = (cycle: readonly string[]): string =>

@@ -7,10 +7,10 @@ import type { QueueingStationSpec } from '../model/mechanisms/station.ts';
 import { VISIT_FOR_QUEUE_MESSAGE } from '../model/mechanisms/visits.ts';
 import { getSubscriptionKey } from '../model/subscriptions.ts';
 import { MessageBacklog } from './backlog.ts';
+import { EngineCallSequenceLayer } from './call-sequence.ts';
 import { VISIBILITY_TIMEOUT_EVENT } from './event-queue.ts';
 import { INSTANCE_UP } from './instances.ts';
 import type { CompiledDesign } from './plan.ts';
-import { EngineCallSequenceLayer } from './steps.ts';
 import { StreamJob } from './stream-job.ts';
 
 /** This bit in a message's receive count marks it as a poison message, which no consumer can process. */
@@ -229,11 +229,11 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   #offerToInstances(callIndex: number, subscription: number): void {
     const component = this.plan.calls[callIndex]!.to;
     const from = this.firstInstance[component]!;
-    const n = this.listedCount[component]!;
+    const n = this.registeredCount[component]!;
     const first = this.#nextConsumer[callIndex]!;
     this.#nextConsumer[callIndex] = first + 1 < n ? first + 1 : 0;
     for (let i = 0; i < n && this.#hasMessages(subscription); i++)
-      this.onSlotFreed(component, this.members[from + ((first + i) % n)]!);
+      this.onSlotFreed(component, this.registeredInstances[from + ((first + i) % n)]!);
   }
 
   /**
@@ -303,10 +303,10 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   protected onMessageSettled(message: number, outcome: number): void {
     const { visits } = this;
     const queue = visits.component[message]!;
-    const { receives } = this.plan.stations[queue]!.messageStorage!;
+    const { maxReceives } = this.plan.stations[queue]!.messageStorage!;
     const receiveCount = visits.priorAttempts[message]! & (POISON_MESSAGE_FLAG - 1);
     if (outcome <= OUTCOME_OK && visits.priorAttempts[message]! < POISON_MESSAGE_FLAG) this.handled[queue]!++;
-    else if (receives > 0 && receiveCount >= receives) this.deadLettered[queue]!++;
+    else if (maxReceives > 0 && receiveCount >= maxReceives) this.deadLettered[queue]!++;
     else {
       this.events.push(
         Math.max(this.now + MIN_REDELIVERY_DELAY_US, visits.hiddenUntilUs[message]!),

@@ -20,7 +20,7 @@ export const getFailureRates = ({ settings: { mtbf, mttr } }: DesignComponent): 
 
 /**
  * A component that fails less than once an hour is left alone in a run, because the odd seed that caught a
- * failure would misrepresent it. `judge/steady-state.ts` accounts for those failures instead.
+ * failure would misrepresent it. `verdict/rare-failures.ts` accounts for those failures instead.
  */
 const MAX_SIMULATED_FAILURE_INTERVAL_MS = 3_600_000;
 

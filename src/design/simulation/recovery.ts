@@ -15,7 +15,7 @@ import { OUTCOME_ARRAY_STRIDE } from './stations.ts';
  * Returns how long, in milliseconds, health checks and failover need to finish reacting to a fault. It is 0 if
  * the fault cannot trigger either of them.
  */
-export function estimateFailoverMs(plan: CompiledDesign, effect: DesignFault['what']): number {
+export function estimateFailoverMs(plan: CompiledDesign, effect: DesignFault['effect']): number {
   const delays = [...findFailedInstances(plan, effect)].flatMap(([component, instances]) => {
     const { primary, autoscaling, streamJob, instances: count = 1 } = plan.stations[component]!;
     const isTotal = instances.filter((i) => i < plan.firstInstance[component]! + count).length === count;
@@ -60,13 +60,13 @@ export class RecoveryMonitor {
   #lastUnhealthyUs: number;
   #lastProgressUs: number;
 
-  constructor(kernel: DesignEngineKernel, fleet: InstanceFleet, { at, lasts, what }: DesignFault) {
+  constructor(kernel: DesignEngineKernel, fleet: InstanceFleet, { atMs, durationMs, effect }: DesignFault) {
     this.#kernel = kernel;
     this.#fleet = fleet;
-    this.#faultUs = at * 1000;
+    this.#faultUs = atMs * 1000;
     this.#failoverEndUs =
       this.#faultUs +
-      Math.max(estimateFailoverMs(kernel.plan, what), Number.isFinite(lasts) ? lasts : 0) * 1000;
+      Math.max(estimateFailoverMs(kernel.plan, effect), Number.isFinite(durationMs) ? durationMs : 0) * 1000;
     this.#queues = [...kernel.storesMessages.keys()].filter((c) => kernel.storesMessages[c] === 1);
     this.#outageEndUs = this.#faultUs;
     this.#lastUnhealthyUs = this.#faultUs;

@@ -60,7 +60,7 @@ export class RequestClasses {
   getMetrics(): Pick<DesignClientMetrics, 'reads' | 'writes'> {
     const summarize = (operation: number): RequestClassMetrics => ({
       sent: this.#sent[operation]!,
-      answered: this.#answered[operation]!,
+      succeeded: this.#answered[operation]!,
       latency: this.#latencies.summarize(operation),
     });
     return this.#readShare === undefined

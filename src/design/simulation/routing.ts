@@ -23,7 +23,7 @@ const listRouteIndexes = (plan: CompiledDesign, component: number): number[] =>
 
 /** Checks whether a component chooses between several endpoints, as a load balancer or DNS does. */
 export const isRouter = (plan: CompiledDesign, component: number): boolean =>
-  plan.stations[component]!.choosesOne === true &&
+  plan.stations[component]!.choosesOneCall === true &&
   plan.stations[component]!.balancing !== undefined &&
   listRouteIndexes(plan, component).length > 1;
 

@@ -49,8 +49,8 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
   /** The number of arrivals that had to wait. */
   readonly waited: Float64Array;
   /** Counts finished visits at index component × `OUTCOME_ARRAY_STRIDE` + outcome. */
-  readonly ended: Float64Array;
-  readonly wasted: Float64Array;
+  readonly outcomeCounts: Float64Array;
+  readonly completedAfterTimeout: Float64Array;
   /** The total time that finished visits spent in each component. */
   readonly totalResponseTimeUs: Float64Array;
   readonly slowdownFactors: Float64Array;
@@ -92,8 +92,8 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     this.latencies = new LatencyHistograms(componentCount);
     this.arrived = new Float64Array(componentCount);
     this.waited = new Float64Array(componentCount);
-    this.ended = new Float64Array(componentCount * OUTCOME_ARRAY_STRIDE);
-    this.wasted = new Float64Array(componentCount);
+    this.outcomeCounts = new Float64Array(componentCount * OUTCOME_ARRAY_STRIDE);
+    this.completedAfterTimeout = new Float64Array(componentCount);
     this.totalResponseTimeUs = new Float64Array(componentCount);
     this.slowdownFactors = new Float64Array(componentCount).fill(1);
     this.errorRates = Float64Array.from(stations, (station) => station.errorRate ?? 0);
@@ -182,8 +182,8 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     }
     const gate = this.gates[component];
     if (gate !== undefined) {
-      const delayMs = gate.admit(this.now, this.visits.ticket[visit]!, this.visits.operation[visit]!);
-      this.visits.ticket[visit] = gate.ticket;
+      const delayMs = gate.admit(this.now, this.visits.resourceId[visit]!, this.visits.operation[visit]!);
+      this.visits.resourceId[visit] = gate.resourceId;
       if (delayMs < 0) {
         this.reject(visit, -delayMs);
         return;
@@ -194,23 +194,23 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
   }
 
   /**
-   * Returns the data store's instance for a visit, or a negated outcome. The visit's ticket holds key × 2 +
+   * Returns the data store's instance for a visit, or a negated outcome. The visit's resource id holds key × 2 +
    * operation, so that a retry or a hedged request repeats the same operation on the same key.
    */
   #routeByKey(visit: number, component: number, router: KeyRouter): number {
     const { visits } = this;
-    if (visits.ticket[visit]! < 0) {
+    if (visits.resourceId[visit]! < 0) {
       const rng = this.#routingRngs[component]!;
       if (visits.operation[visit] === OPERATION_UNSPECIFIED)
         visits.operation[visit] = rng() < router.readShare ? OPERATION_READ : OPERATION_WRITE;
       let key = router.keySpace.drawKey(rng);
       if (this.plan.calls[visits.call[visit]!]!.fanOut > 0)
         key = router.keySpace.moveToPartition(key, visits.round[visit]!);
-      visits.ticket[visit] = key * 2 + visits.operation[visit]!;
+      visits.resourceId[visit] = key * 2 + visits.operation[visit]!;
     }
-    const ticket = visits.ticket[visit]!;
-    visits.operation[visit] = ticket & 1;
-    const instance = router.route(ticket >> 1, visits.operation[visit] === OPERATION_WRITE);
+    const resourceId = visits.resourceId[visit]!;
+    visits.operation[visit] = resourceId & 1;
+    const instance = router.route(resourceId >> 1, visits.operation[visit] === OPERATION_WRITE);
     return instance < 0 ? instance : this.firstInstance[component]! + instance;
   }
 
@@ -221,17 +221,17 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
   protected acquireSlot(visit: number, i: number, isPulled: boolean): void {
     const { visits } = this;
     const component = visits.component[visit]!;
-    const busySlots = this.busy[i]!;
+    const busySlots = this.busySlots[i]!;
     if (busySlots < this.concurrency[component]!) {
       this.accumulateLoad(i);
-      this.busy[i] = busySlots + 1;
+      this.busySlots[i] = busySlots + 1;
       this.begin(visit, component, i);
       return;
     }
     const isFull = !isPulled && this.waiting[i]! >= this.#queueLimits[component]!;
     const displaced = isFull ? this.#waitQueues.takeLessImportant(i, visits.priorityRank[visit]!) : -1;
     if (isFull && displaced < 0) {
-      this.gates[component]?.leave(this.now, visits.ticket[visit]!);
+      this.gates[component]?.leave(this.now, visits.resourceId[visit]!);
       this.reject(visit, OUTCOME_REFUSED);
       return;
     }
@@ -252,7 +252,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     this.waiting[i]!--;
     this.queueLengths[component]!--;
     this.totalResponseTimeUs[component]! += this.now - this.visits.startedAtUs[visit]!;
-    this.gates[component]?.leave(this.now, this.visits.ticket[visit]!);
+    this.gates[component]?.leave(this.now, this.visits.resourceId[visit]!);
     this.reject(visit, OUTCOME_REFUSED);
   }
 
@@ -267,7 +267,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
   }
 
   protected reject(visit: number, outcome: number): void {
-    this.ended[this.visits.component[visit]! * OUTCOME_ARRAY_STRIDE + outcome]!++;
+    this.outcomeCounts[this.visits.component[visit]! * OUTCOME_ARRAY_STRIDE + outcome]!++;
     this.onVisitEnded(visit, outcome);
   }
 
@@ -292,7 +292,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
         ? (serviceTime.sample(this.#rngs[component]!) * slowdown + this.#extraDelayMs) * 1000
         : scheduler.schedule(
             i - this.firstInstance[component]!,
-            visits.operation[visit] === OPERATION_WRITE ? visits.ticket[visit]! >> 1 : -1,
+            visits.operation[visit] === OPERATION_WRITE ? visits.resourceId[visit]! >> 1 : -1,
             this.now,
             slowdown,
           ) +
@@ -348,9 +348,9 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     const responseTimeUs = now - visits.startedAtUs[visit]!;
     this.totalResponseTimeUs[component]! += responseTimeUs;
     this.latencies.add(component, responseTimeUs);
-    this.ended[component * OUTCOME_ARRAY_STRIDE + outcome]!++;
+    this.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!++;
     const gate = this.gates[component];
-    if (gate !== undefined) gate.leave(now, visits.ticket[visit]!);
+    if (gate !== undefined) gate.leave(now, visits.resourceId[visit]!);
     this.releaseSlot(visit, component);
     this.onVisitEnded(visit, outcome);
   }
@@ -366,13 +366,13 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
       this.queueLengths[component]!--;
       this.begin(next, component, i, true);
     } else {
-      this.busy[i]!--;
+      this.busySlots[i]!--;
       this.onSlotFreed(component, i);
     }
   }
 
   protected countFreeSlots(component: number, i: number): number {
-    return this.concurrency[component]! - this.busy[i]!;
+    return this.concurrency[component]! - this.busySlots[i]!;
   }
 
   isPrimary(component: number, i: number): boolean {
@@ -385,7 +385,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     this.status[i] = INSTANCE_DOWN;
     this.workSchedulers[component]?.clear(i - this.firstInstance[component]!, this.now);
     this.queueLengths[component]! -= this.waiting[i]!;
-    this.busy[i] = 0;
+    this.busySlots[i] = 0;
     this.waiting[i] = 0;
     this.#waitQueues.clear(i);
     const gate = this.gates[component];
@@ -415,8 +415,8 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
       if (visits.generation[visit] !== generations[index]) continue;
       this.totalResponseTimeUs[component]! += now - visits.startedAtUs[visit]!;
       this.latencies.add(component, now - visits.startedAtUs[visit]!);
-      this.ended[component * OUTCOME_ARRAY_STRIDE + OUTCOME_ERROR]!++;
-      this.gates[component]?.leave(now, visits.ticket[visit]!);
+      this.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + OUTCOME_ERROR]!++;
+      this.gates[component]?.leave(now, visits.resourceId[visit]!);
       this.onVisitEnded(visit, OUTCOME_ERROR);
     }
   }

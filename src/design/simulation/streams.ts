@@ -69,7 +69,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
       super.enqueue(callIndex, visit, receives);
       return;
     }
-    const shard = visit < 0 ? 0 : this.visits.ticket[visit]!;
+    const shard = visit < 0 ? 0 : this.visits.resourceId[visit]!;
     const { from } = this.plan.calls[callIndex]!;
     if (this.#clusters[from]?.isWriteLost(shard, this.now)) {
       this.destroyed[from]!++;
@@ -130,7 +130,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     const message = visits.allocate(from, records.oldest);
     visits.state[message] = VISIT_FOR_QUEUE_MESSAGE;
     visits.call[message] = callIndex;
-    visits.ticket[message] = lane;
+    visits.resourceId[message] = lane;
     this.recordDelivery(from, message);
     this.deliverRecords(message, callIndex, shard, count);
     this.targetInstance = -1;
@@ -160,23 +160,23 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
   #assignShard(subscription: number, shard: number, pinsInstance: boolean): number {
     const calls = this.subscribers[subscription]!;
     let memberCount = 0;
-    for (const callIndex of calls) memberCount += this.listedCount[this.plan.calls[callIndex]!.to]!;
+    for (const callIndex of calls) memberCount += this.registeredCount[this.plan.calls[callIndex]!.to]!;
     let position = shard % Math.max(1, memberCount);
     for (const callIndex of calls) {
       const { to } = this.plan.calls[callIndex]!;
-      if (position < this.listedCount[to]!) {
+      if (position < this.registeredCount[to]!) {
         if (pinsInstance && this.#ownsPartitions[to] === 1)
-          this.targetInstance = this.members[this.firstInstance[to]! + position]!;
+          this.targetInstance = this.registeredInstances[this.firstInstance[to]! + position]!;
         return callIndex;
       }
-      position -= this.listedCount[to]!;
+      position -= this.registeredCount[to]!;
     }
     return subscription;
   }
 
   protected override onMessageSettled(message: number, outcome: number): void {
     const { visits } = this;
-    const lane = visits.ticket[message]!;
+    const lane = visits.resourceId[message]!;
     if (this.#firstLane[this.subscriptionByCall[visits.call[message]!]!]! < 0) {
       super.onMessageSettled(message, outcome);
       return;
@@ -207,8 +207,8 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     for (let visit = 0; visit < visits.rowCount; visit++) {
       if (visits.state[visit] !== VISIT_FOR_QUEUE_MESSAGE || visits.component[visit] !== component) continue;
       const first = this.#firstLane[this.subscriptionByCall[visits.call[visit]!]!]!;
-      if (first >= 0 && busyLanes.has(visits.ticket[visit]!)) return visits.ticket[visit]! - first;
-      busyLanes.add(visits.ticket[visit]!);
+      if (first >= 0 && busyLanes.has(visits.resourceId[visit]!)) return visits.resourceId[visit]! - first;
+      busyLanes.add(visits.resourceId[visit]!);
     }
     return -1;
   }
@@ -254,7 +254,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     let busyUs = 0;
     for (let i = first; i < end; i++) {
       this.accumulateLoad(i);
-      busyUs += this.busyArea[i]!;
+      busyUs += this.busySlotTimeUs[i]!;
     }
     return busyUs / (end - first) / Math.max(1, this.now);
   }

@@ -18,8 +18,10 @@ export function estimateUsualTraffic(design: Design, name: string): UsualTraffic
   const known = new Map<string, UsualTraffic>();
   const getCallsPerRequest = (call: DesignCall, isRead: boolean): number => {
     const siblings = calls.filter(({ from }) => from === call.from);
-    const routes = siblings.filter(({ isFilter, operation }) => !isFilter && operation === call.operation);
-    const isRoute = ROUTER_KINDS.includes(byName.get(call.from)?.kind ?? '') && !call.isFilter;
+    const routes = siblings.filter(
+      ({ runsBeforeRouting, operation }) => !runsBeforeRouting && operation === call.operation,
+    );
+    const isRoute = ROUTER_KINDS.includes(byName.get(call.from)?.kind ?? '') && !call.runsBeforeRouting;
     const total = isRoute
       ? Math.max(
           1,
@@ -27,7 +29,7 @@ export function estimateUsualTraffic(design: Design, name: string): UsualTraffic
         )
       : 1;
     const caches = [call.from, ...(call.onMiss ? siblings.map(({ to }) => to) : [])];
-    const hitRate = caches.map((one) => byName.get(one)?.settings.hits).find((hits) => hits !== undefined);
+    const hitRate = caches.map((one) => byName.get(one)?.settings.hitRate).find((hits) => hits !== undefined);
     return (call.share / total) * call.times * (isRead ? 1 - Number(hitRate ?? 0) : 1);
   };
   const estimate = (component: DesignComponent | undefined): UsualTraffic => {
@@ -69,10 +71,10 @@ const READ_VERB = /\b(?:reads?|gets?|selects?|lookups?|quer(?:y|ies)|fetch(?:es)
  */
 export function findLabeledOperation(
   { label }: DesignCall,
-  { settings, assumed, kind }: DesignComponent,
+  { settings, defaultedSettings, kind }: DesignComponent,
 ): 'reads' | 'writes' | undefined {
-  const shareSetting = kind === 'dynamodb' ? 'written' : 'reads';
-  if (!(shareSetting in settings) || !assumed.includes(shareSetting)) return undefined;
+  const shareSetting = kind === 'dynamodb' ? 'writeShare' : 'reads';
+  if (!(shareSetting in settings) || !defaultedSettings.includes(shareSetting)) return undefined;
   const [isWrite, isRead] = [WRITE_VERB.test(label), READ_VERB.test(label)];
   return isWrite === isRead ? undefined : isWrite ? 'writes' : 'reads';
 }

@@ -2,9 +2,8 @@
 
 import type { DistributionSampler } from '../../sim/protocol.ts';
 import { type FanOut, findShardOfPrimary } from '../model/mechanisms/key-routers.ts';
+import { KEY_COUNT } from '../model/mechanisms/key-space.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';
-import { CpuCores } from './cpu-cores.ts';
-import { RowLocks } from './row-locks.ts';
 
 /** Totals since the start of the run. A field is absent if the component does not model that resource. */
 export interface WorkCounters {
@@ -134,4 +133,108 @@ export class WorkScheduler {
     const shard = findShardOfPrimary(this.#station, instance);
     if (shard >= 0) this.locks?.clear(shard, this.#station.primary?.shards ?? 1, nowUs);
   }
+}
+
+/**
+ * Models exclusive row locks, which writers get in the order in which they ask. Readers take none, as under
+ * multiversion concurrency control. Row 0 is the most popular.
+ */
+class RowLocks {
+  #totalWaitUs = 0;
+  readonly #freeAtUs = new Float64Array(KEY_COUNT);
+  /** The time for which row 0 has been promised to writers, including the future. */
+  #hottestReservedUs = 0;
+
+  /** Locks a row for `holdUs` as soon as it is free, and returns the wait in microseconds. */
+  reserve(row: number, nowUs: number, holdUs: number): number {
+    const waitUs = Math.max(0, this.#freeAtUs[row]! - nowUs);
+    this.#freeAtUs[row] = nowUs + waitUs + holdUs;
+    if (row === 0) this.#hottestReservedUs += holdUs;
+    this.#totalWaitUs += waitUs;
+    return waitUs;
+  }
+
+  /** Returns the total time that writes have been told to wait for a lock. */
+  getTotalWaitUs(): number {
+    return this.#totalWaitUs;
+  }
+
+  /** Returns the time for which the most popular row has been locked since the start of the run. */
+  getHottestRowBusyUs(nowUs: number): number {
+    return this.#hottestReservedUs - Math.max(0, this.#freeAtUs[0]! - nowUs);
+  }
+
+  /** Releases the locks of a shard whose primary has failed. */
+  clear(shard: number, shardCount: number, nowUs: number): void {
+    if (shard === 0) this.#hottestReservedUs = this.getHottestRowBusyUs(nowUs);
+    for (let row = shard; row < KEY_COUNT; row += shardCount) this.#freeAtUs[row] = 0;
+  }
+}
+
+/**
+ * Models the CPU cores of a component's instances. Each instance runs its work first come, first served, so a
+ * request's start time is known when it arrives and no events are needed (Kiefer and Wolfowitz 1955).
+ * Instances are numbered from 0 within the component.
+ */
+class CpuCores {
+  readonly instanceCount: number;
+  readonly coresPerInstance: number;
+  #totalWaitUs = 0;
+  /** For each instance that has run anything, the time at which each of its cores becomes free. */
+  readonly #freeAtUs: (Float64Array | undefined)[];
+  /** The CPU time that each instance has promised, including what it has not run yet. */
+  readonly #reservedUs: Float64Array;
+
+  constructor(instanceCount: number, coresPerInstance: number) {
+    this.instanceCount = instanceCount;
+    this.coresPerInstance = coresPerInstance;
+    this.#freeAtUs = Array.from({ length: instanceCount }, () => undefined);
+    this.#reservedUs = new Float64Array(instanceCount);
+  }
+
+  /** Reserves `demandUs` on the core that is free first, and returns the wait in microseconds. */
+  reserve(instance: number, nowUs: number, demandUs: number): number {
+    this.#freeAtUs[instance] ??= new Float64Array(this.coresPerInstance);
+    const freeAtUs = this.#freeAtUs[instance];
+    const core = findFreeCore(freeAtUs, nowUs);
+    const waitUs = Math.max(0, freeAtUs[core]! - nowUs);
+    freeAtUs[core] = nowUs + waitUs + demandUs;
+    this.#reservedUs[instance]! += demandUs;
+    this.#totalWaitUs += waitUs;
+    return waitUs;
+  }
+
+  /** Returns the total time that requests have been told to wait for a core. */
+  getTotalWaitUs(): number {
+    return this.#totalWaitUs;
+  }
+
+  /** Returns how many microseconds a request that arrived now would wait for a core. */
+  getWaitUs(instance: number, nowUs: number): number {
+    const freeAtUs = this.#freeAtUs[instance];
+    return freeAtUs === undefined ? 0 : Math.max(0, freeAtUs[findFreeCore(freeAtUs, nowUs)]! - nowUs);
+  }
+
+  /** Returns the time for which an instance's average core has been busy since the start of the run. */
+  getBusyUs(instance: number, nowUs: number): number {
+    return (this.#reservedUs[instance]! - this.#getBacklogUs(instance, nowUs)) / this.coresPerInstance;
+  }
+
+  /** Discards the work that a failed instance had not run yet. */
+  clear(instance: number, nowUs: number): void {
+    this.#reservedUs[instance]! -= this.#getBacklogUs(instance, nowUs);
+    this.#freeAtUs[instance] = undefined;
+  }
+
+  #getBacklogUs(instance: number, nowUs: number): number {
+    return this.#freeAtUs[instance]?.reduce((sum, timeUs) => sum + Math.max(0, timeUs - nowUs), 0) ?? 0;
+  }
+}
+
+/** Returns an idle core or, if there is none, the core that becomes free first. */
+function findFreeCore(freeAtUs: Float64Array, nowUs: number): number {
+  let best = 0;
+  for (let core = 1; core < freeAtUs.length && freeAtUs[best]! > nowUs; core++)
+    if (freeAtUs[core]! < freeAtUs[best]!) best = core;
+  return best;
 }

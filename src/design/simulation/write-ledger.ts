@@ -210,7 +210,7 @@ export class WriteLedger {
       losses: [...this.#losses.values()]
         .map(({ cause, component, count, spanMs }) => ({ cause, component, count, spanMs }))
         .sort((a, b) => b.count - a.count),
-      heldOnlyIn: [...stations.keys()]
+      cachesWithOnlyCopy: [...stations.keys()]
         .filter((c) => this.#isVolatile(c) && holdsWrites(c))
         .map((c) => this.#getName(c)),
     };

@@ -21,12 +21,21 @@ import {
 } from './call.ts';
 import { parseDesignComponent } from './component.ts';
 import { findUnknownComponentType, isSettingOfAnyKind, resolveComponentType } from './component-type.ts';
-import { inferFilterCalls } from './filters.ts';
-import { applyImpliedCalls, inferVisibilityTimeouts, parseInheritedCallSetting } from './implied-calls.ts';
+import { type DesignDiagnostic, formatTruncatedInlineCode } from './diagnostic.ts';
+import {
+  applyImpliedCalls,
+  inferFilterCalls,
+  inferVisibilityTimeouts,
+  parseInheritedCallSetting,
+} from './implied-calls.ts';
+import { inferCallClasses, inferTrafficSettings, parseRequestClassScope } from './implied-traffic.ts';
+import {
+  findComponentKindByAlias,
+  inferComponentKindFromName,
+  normalizeToLowercaseWords,
+} from './kind-names.ts';
 import { looksLikeSetting } from './labels.ts';
-import { findComponentKindByAlias, inferComponentKindFromName, normalizeToLowercaseWords } from './names.ts';
 import { formatCorrectedLine, isValidSettingPhrase, stripPunctuation } from './phrases.ts';
-import { type DesignDiagnostic, formatTruncatedInlineCode } from './remark.ts';
 import { mentionsFault, parseStatedFault } from './stated-faults.ts';
 import type { DesignCallArrow, DesignStatement } from './statements.ts';
 import {
@@ -35,19 +44,18 @@ import {
   looksLikeTarget,
   suggestDesignTargetCorrection,
 } from './targets.ts';
-import { inferCallClasses, inferTrafficSettings, parseRequestClassScope } from './traffic.ts';
 
 export interface DesignParseResult {
   /** It is absent if the text has no components, too many of them, or one of an unknown type. */
   readonly design?: Design;
-  readonly remarks: readonly DesignDiagnostic[];
+  readonly diagnostics: readonly DesignDiagnostic[];
 }
 
 const MAX_COMPONENTS = 100;
 /** A short line such as `a, b, c -> d, e, f` multiplies into many calls, so the text's length does not bound them. */
 const MAX_CALLS = 1000;
 
-type StatementOf<Type extends DesignStatement['is']> = Extract<DesignStatement, { is: Type }>;
+type StatementOf<Type extends DesignStatement['kind']> = Extract<DesignStatement, { kind: Type }>;
 
 /** What is known about a component before its phrases are parsed. */
 interface ComponentDraft {
@@ -75,7 +83,7 @@ const toNameKey = (written: string): string => parseAnnotatedName(written).name.
 
 /** Accumulates the parts of a design while its statements are processed. */
 class DesignDraft {
-  readonly remarks: DesignDiagnostic[] = [];
+  readonly diagnostics: DesignDiagnostic[] = [];
   readonly doubts: DesignDoubt[] = [];
   readonly preservedLines: { line: number; text: string }[] = [];
   /** The components, by lowercase name. */
@@ -91,10 +99,10 @@ class DesignDraft {
   hasUnknownType = false;
 
   /** Preserves a line that has no effect, and reports it with a corrected line. */
-  ignore({ line, raw }: DesignStatement, words: string, instead: string): void {
+  ignore({ line, raw }: DesignStatement, message: string, suggestion: string): void {
     this.preservedLines.push({ line, text: raw });
     this.ignoredLines.push(raw);
-    this.remarks.push({ line, kind: 'unread', words, instead });
+    this.diagnostics.push({ line, kind: 'unrecognized', message, suggestion });
   }
 
   /** Returns the component's name as it was first written, and adds the component if it is new. */
@@ -111,32 +119,32 @@ class DesignDraft {
 
 export function buildDesignFromStatements(statements: readonly DesignStatement[]): DesignParseResult {
   const callCount = sumBy(
-    statements.flatMap((s) => (s.is === 'arrows' ? s.arrows : [])),
+    statements.flatMap((s) => (s.kind === 'arrows' ? s.arrows : [])),
     ({ from, to }) => from.length * to.length,
   );
   if (callCount > MAX_CALLS) {
-    const words = `A design can have at most ${MAX_CALLS.toLocaleString('en-US')} calls, but this one has ${callCount.toLocaleString('en-US')}.`;
-    return { remarks: [{ line: 1, kind: 'unread', words }] };
+    const message = `A design can have at most ${MAX_CALLS.toLocaleString('en-US')} calls, but this one has ${callCount.toLocaleString('en-US')}.`;
+    return { diagnostics: [{ line: 1, kind: 'unrecognized', message }] };
   }
   const draft = new DesignDraft();
   const arrowEnds = statements.flatMap((s) =>
-    s.is === 'arrows' ? s.arrows.flatMap(({ from, to }) => [...from, ...to]) : [],
+    s.kind === 'arrows' ? s.arrows.flatMap(({ from, to }) => [...from, ...to]) : [],
   );
-  const placed = statements.flatMap((s) => (s.is === 'place' ? s.members : []));
+  const placed = statements.flatMap((s) => (s.kind === 'placement' ? s.members : []));
   // Without any arrows, being unconnected says nothing about a line.
   const connectedKeys = new Set(arrowEnds.length === 0 ? [] : [...arrowEnds, ...placed].map(toNameKey));
-  for (const s of statements) if (s.is === 'component') defineComponent(draft, s, connectedKeys);
+  for (const s of statements) if (s.kind === 'component') defineComponent(draft, s, connectedKeys);
   moveCallSettings(
     draft,
-    statements.flatMap((s) => (s.is === 'arrows' ? s.arrows : [])),
+    statements.flatMap((s) => (s.kind === 'arrows' ? s.arrows : [])),
   );
-  const calls = statements.flatMap((s) => (s.is === 'arrows' ? createCalls(draft, s) : []));
+  const calls = statements.flatMap((s) => (s.kind === 'arrows' ? createCalls(draft, s) : []));
   for (const s of statements) {
-    if (s.is === 'place') placeComponents(draft, s);
-    if (s.is === 'comment') draft.preservedLines.push({ line: s.line, text: s.raw });
-    if (s.is === 'unread' && s.why === '') draft.strayLines.push(s);
-    else if (s.is === 'unread')
-      draft.ignore(s, `${formatTruncatedInlineCode(s.raw)}: ${s.why}.`, s.instead ?? `# ${s.raw}`);
+    if (s.kind === 'placement') placeComponents(draft, s);
+    if (s.kind === 'comment') draft.preservedLines.push({ line: s.line, text: s.raw });
+    if (s.kind === 'unrecognized' && s.reason === '') draft.strayLines.push(s);
+    else if (s.kind === 'unrecognized')
+      draft.ignore(s, `${formatTruncatedInlineCode(s.raw)}: ${s.reason}.`, s.suggestion ?? `# ${s.raw}`);
   }
   return assembleDesign(draft, statements, calls);
 }
@@ -172,14 +180,14 @@ function defineComponent(
   }
   const unknownType = findUnknownComponentType(name, phrases);
   if (unknownType !== undefined) {
-    const instead = parseDesignComponent(name, unknownType.correctedPhrases, line, true).correctedLine;
+    const suggestion = parseDesignComponent(name, unknownType.correctedPhrases, line, true).correctedLine;
     // A line such as `Consistency: eventual` is not a component, so it need not stop the design from running.
     if (isUnconnected && inferComponentKindFromName(name) === undefined) {
       draft.strayLines.push(statement);
       return;
     }
     draft.hasUnknownType = true;
-    draft.remarks.push({ line, kind: 'unread', words: unknownType.message, instead });
+    draft.diagnostics.push({ line, kind: 'unrecognized', message: unknownType.message, suggestion });
   } else if (isUnconnected && phrases.length > 0 && (LOAD_LABEL.test(name) || isProse(name, phrases))) {
     draft.strayLines.push(statement);
     return;
@@ -194,8 +202,8 @@ function defineComponent(
 
 /** Checks whether nothing on a line implies a type, as in `Storage needed: 5 TB` or `cache hit rate 80%`. */
 function isProse(name: string, phrases: readonly string[]): boolean {
-  const { assumption, rest } = resolveComponentType(name, phrases, true);
-  const isTypeGuessed = assumption !== undefined && rest[0] === phrases[0];
+  const { assumption, remainingPhrases } = resolveComponentType(name, phrases, true);
+  const isTypeGuessed = assumption !== undefined && remainingPhrases[0] === phrases[0];
   const [, ...laterWords] = name.split(' ');
   const endsInSetting = [name, laterWords.join(' ')].some(
     (words) =>
@@ -206,9 +214,9 @@ function isProse(name: string, phrases: readonly string[]): boolean {
   return endsInSetting || (isTypeGuessed && inferComponentKindFromName(name) === undefined);
 }
 
-function placeComponents(draft: DesignDraft, { where, members, line }: StatementOf<'place'>): void {
+function placeComponents(draft: DesignDraft, { location, members, line }: StatementOf<'placement'>): void {
   for (const member of members)
-    getOrThrow(draft.components, draft.mention(member, line).toLowerCase()).phrases.push(where);
+    getOrThrow(draft.components, draft.mention(member, line).toLowerCase()).phrases.push(location);
 }
 
 /** Takes phrases such as `timeout 2 s` off the components' lines, so that their calls can inherit them. */
@@ -225,8 +233,8 @@ function moveCallSettings(draft: DesignDraft, arrows: readonly DesignCallArrow[]
       phrases.splice(phrases.indexOf(phrase), 1);
       const earlier = draft.inheritedCallSettings.get(`${end} ${key}`);
       draft.inheritedCallSettings.set(`${end} ${key}`, { ...earlier, [setting]: value });
-      const words = `${formatTruncatedInlineCode(phrase)} applies to the calls ${end} \`${name}\` that do not set their own.`;
-      draft.remarks.push({ line, kind: 'assumed', words });
+      const message = `${formatTruncatedInlineCode(phrase)} applies to the calls ${end} \`${name}\` that do not set their own.`;
+      draft.diagnostics.push({ line, kind: 'assumed', message });
     }
   }
 }
@@ -248,7 +256,7 @@ const EXAMPLE_CALL_SETTINGS = '`on a miss`, `20%`, `3 times`, `timeout 200 ms`, 
 
 function createCalls(draft: DesignDraft, { arrows, line }: StatementOf<'arrows'>): DesignCall[] {
   const parsedArrows = arrows.map((arrow) => ({ arrow, ...parseArrowPhrases(arrow) }));
-  const instead = correctCallLine(parsedArrows);
+  const suggestion = correctCallLine(parsedArrows);
   return parsedArrows.flatMap(({ arrow, values, label, invalidPhrases }) => {
     const calls = arrow.from.flatMap((from) =>
       arrow.to.map((to) =>
@@ -266,12 +274,12 @@ function createCalls(draft: DesignDraft, { arrows, line }: StatementOf<'arrows'>
       arrow.phrases.some((phrase) => PASSIVE_ROUTE.test(phrase)) &&
       calls.every(({ from }) => markPassiveRoute(draft, from));
     draft.calls.push(...calls);
-    for (const { phrase, why, instead: correction } of invalidPhrases) {
+    for (const { phrase, reason, suggestion: correction } of invalidPhrases) {
       if (isPassive && PASSIVE_ROUTE.test(phrase)) continue;
       const quoted = formatTruncatedInlineCode(phrase);
       const examples = correction === undefined ? ` Valid settings include ${EXAMPLE_CALL_SETTINGS}.` : '';
-      const words = `${quoted} is not a valid call setting, so it is used only as a label${why === '' ? '' : ` (${why})`}.${examples}`;
-      draft.remarks.push({ line, kind: 'unread', words, instead });
+      const message = `${quoted} is not a valid call setting, so it is used only as a label${reason === '' ? '' : ` (${reason})`}.${examples}`;
+      draft.diagnostics.push({ line, kind: 'unrecognized', message, suggestion });
       for (const { from, to } of calls)
         draft.doubts.push({
           reason: `${quoted} on \`${from} -> ${to}\` was not understood`,
@@ -288,8 +296,8 @@ interface ParsedArrowPhrases {
   /** The phrases that look like settings but set nothing. */
   readonly invalidPhrases: readonly {
     readonly phrase: string;
-    readonly why: string;
-    readonly instead?: string;
+    readonly reason: string;
+    readonly suggestion?: string;
   }[];
 }
 
@@ -337,8 +345,8 @@ function correctCallLine(
   for (const { arrow, invalidPhrases } of arrows) {
     const phrases = arrow.phrases.flatMap((phrase) => {
       const invalid = invalidPhrases.find((one) => one.phrase === phrase);
-      if (invalid !== undefined && invalid.instead === undefined) comments.push(phrase);
-      return invalid === undefined ? phrase : (invalid.instead ?? []);
+      if (invalid !== undefined && invalid.suggestion === undefined) comments.push(phrase);
+      return invalid === undefined ? phrase : (invalid.suggestion ?? []);
     });
     const [from, to] = [arrow.from.join(' & '), arrow.to.join(' & ')];
     const start = openEnd === from ? text : `${text}${text === '' ? '' : '; '}${from}`;
@@ -358,11 +366,11 @@ function assembleDesign(
 ): DesignParseResult {
   const drafts = [...draft.components.values()].sort((a, b) => a.line - b.line);
   if (drafts.length > MAX_COMPONENTS) {
-    const words = `A design can have at most ${MAX_COMPONENTS} components, but this one has ${drafts.length}. Remove components that receive no traffic, or combine related ones.`;
-    return { remarks: [{ line: 1, kind: 'unread', words }] };
+    const message = `A design can have at most ${MAX_COMPONENTS} components, but this one has ${drafts.length}. Remove components that receive no traffic, or combine related ones.`;
+    return { diagnostics: [{ line: 1, kind: 'unrecognized', message }] };
   }
   const calledNames = new Set(calls.map((call) => call.to));
-  const targetStatements = statements.filter((s) => s.is === 'targets');
+  const targetStatements = statements.filter((s) => s.kind === 'targets');
   const faults: DesignFault[] = [];
   const drafted =
     draft.strayLines.length === 0
@@ -377,23 +385,23 @@ function assembleDesign(
     if (fault !== undefined) {
       faults.push(fault);
       draft.preservedLines.push({ line, text: raw });
-      draft.remarks.push({
+      draft.diagnostics.push({
         line,
         kind: 'assumed',
-        words: `Every run includes this fault: ${describeDesignFault(fault)}`,
+        message: `Every run includes this fault: ${describeDesignFault(fault)}`,
       });
       continue;
     }
     if (UNIT_PRICE.test(raw) && !/[<≤]|\b(?:budget|under|below|at most|less than|max)\b/i.test(raw)) {
       const quoted = formatTruncatedInlineCode(raw);
-      const words = `${quoted} is not simulated, and the cost estimate uses AWS list prices without it.`;
+      const message = `${quoted} is not simulated, and the cost estimate uses AWS list prices without it.`;
       draft.preservedLines.push({ line, text: raw });
-      draft.remarks.push({ line, kind: 'assumed', words });
+      draft.diagnostics.push({ line, kind: 'assumed', message });
       draft.doubts.push({ reason: `the cost estimate does not use ${quoted}`, targets: ['cost'] });
       continue;
     }
     if (looksLikeTarget(raw))
-      targetStatements.push({ is: 'targets', line, raw, targets: [{ what: 'unrecognized', text: raw }] });
+      targetStatements.push({ kind: 'targets', line, raw, targets: [{ kind: 'unrecognized', text: raw }] });
     else
       draft.ignore(
         statement,
@@ -404,8 +412,13 @@ function assembleDesign(
   for (const { name } of drafts) moveBatchSize(draft, name, calls);
   const components = drafts.map(({ name, phrases, line, isDefined }): DesignComponent => {
     assumeSerialConsumers(draft, name, calls);
-    const { component, remarks, doubts } = parseDesignComponent(name, phrases, line, calledNames.has(name));
-    draft.remarks.push(...remarks);
+    const { component, diagnostics, doubts } = parseDesignComponent(
+      name,
+      phrases,
+      line,
+      calledNames.has(name),
+    );
+    draft.diagnostics.push(...diagnostics);
     draft.doubts.push(...doubts);
     if (!isDefined) reportMisspelledName(draft, name, line, statements);
     return component;
@@ -419,21 +432,23 @@ function assembleDesign(
   const routed = inferFilterCalls(components, implied.calls);
   const visibility = inferVisibilityTimeouts(components, calls);
   const traffic = inferTrafficSettings({ components: visibility.components, calls, targets });
-  const remarks = [
-    ...draft.remarks,
-    ...classified.remarks,
-    ...implied.remarks,
-    ...visibility.remarks,
-    ...routed.remarks,
-    ...traffic.remarks,
+  const diagnostics = [
+    ...draft.diagnostics,
+    ...classified.diagnostics,
+    ...implied.diagnostics,
+    ...visibility.diagnostics,
+    ...routed.diagnostics,
+    ...traffic.diagnostics,
   ]
     .filter(
-      (remark, i, all) =>
-        all.findIndex((one) => one.words === remark.words && one.instead === remark.instead) === i,
+      (diagnostic, i, all) =>
+        all.findIndex(
+          (one) => one.message === diagnostic.message && one.suggestion === diagnostic.suggestion,
+        ) === i,
     )
     .sort((a, b) => a.line - b.line);
-  if (components.length === 0) return { remarks: [...remarks, NO_COMPONENTS] };
-  if (draft.hasUnknownType) return { remarks: remarks.filter(({ kind }) => kind === 'unread') };
+  if (components.length === 0) return { diagnostics: [...diagnostics, NO_COMPONENTS] };
+  if (draft.hasUnknownType) return { diagnostics: diagnostics.filter(({ kind }) => kind === 'unrecognized') };
   const preservedLines = draft.preservedLines.sort((a, b) => a.line - b.line);
   const doubts = [
     ...draft.doubts,
@@ -443,7 +458,7 @@ function assembleDesign(
   ].sort((a, b) => (a.reason < b.reason ? -1 : Number(a.reason > b.reason)));
   return {
     design: {
-      title: statements.find((s) => s.is === 'title')?.title ?? createDefaultTitle(components),
+      title: statements.find((s) => s.kind === 'title')?.title ?? createDefaultTitle(components),
       components: traffic.components,
       calls: routed.calls.map((call) => ({
         ...call,
@@ -454,7 +469,7 @@ function assembleDesign(
       ...(preservedLines.length > 0 && { preservedLines }),
       ...(doubts.length > 0 && { doubts }),
     },
-    remarks,
+    diagnostics,
   };
 }
 
@@ -474,8 +489,8 @@ function moveBatchSize(draft: DesignDraft, name: string, calls: readonly DesignC
     .filter((phrase) => phrase !== batch)
     .map((phrase) => phrase.replace(/(?: per |\/)batch$/i, ''));
   phrases.splice(0, phrases.length, ...kept);
-  const words = `${formatTruncatedInlineCode(batch)} was applied to \`${source.name}\`, so the processing time of \`${name}\` is per batch.`;
-  draft.remarks.push({ line, kind: 'assumed', words });
+  const message = `${formatTruncatedInlineCode(batch)} was applied to \`${source.name}\`, so the processing time of \`${name}\` is per batch.`;
+  draft.diagnostics.push({ line, kind: 'assumed', message });
 }
 
 /** People who write `50 workers, 200 ms` behind a queue count on 50 messages at a time, not on 50 times 32. */
@@ -490,16 +505,16 @@ function assumeSerialConsumers(draft: DesignDraft, name: string, calls: readonly
     );
     return componentKinds[kind].stores === 'messages';
   };
-  const { kind, assumed } = parseDesignComponent(name, phrases, line, true).component;
+  const { kind, defaultedSettings } = parseDesignComponent(name, phrases, line, true).component;
   if (
     kind !== 'service' ||
-    !assumed.includes('atOnce') ||
+    !defaultedSettings.includes('concurrency') ||
     !calls.some(({ from, to }) => to === name && isQueue(from))
   )
     return;
   phrases.push('concurrency 1');
-  const words = `Each instance of \`${name}\` is assumed to process one message at a time. If it does more, add \`concurrency 10\` or the like.`;
-  draft.remarks.push({ line, kind: 'assumed', words });
+  const message = `Each instance of \`${name}\` is assumed to process one message at a time. If it does more, add \`concurrency 10\` or the like.`;
+  draft.diagnostics.push({ line, kind: 'assumed', message });
 }
 
 /** An ignored line is taken to be about the components that it mentions or, if there are none, about all of them. */
@@ -514,8 +529,8 @@ function createLineDoubt(text: string, names: readonly string[]): DesignDoubt {
 
 const NO_COMPONENTS: DesignDiagnostic = {
   line: 1,
-  kind: 'unread',
-  words:
+  kind: 'unrecognized',
+  message:
     'No components were found. Start with a client and a service, such as `users: client, 100/s; api: service; users -> api`.',
 };
 
@@ -533,14 +548,14 @@ function reportMisspelledName(
   if (similar === undefined) return;
   const respell = (names: readonly string[]) => names.map((one) => (one === name ? similar.name : one));
   const arrows = statements
-    .flatMap((s) => (s.is === 'arrows' && s.line === line ? s.arrows : []))
+    .flatMap((s) => (s.kind === 'arrows' && s.line === line ? s.arrows : []))
     .map((arrow) => ({ ...arrow, from: respell(arrow.from), to: respell(arrow.to) }))
     .map((arrow) => ({ arrow, ...parseArrowPhrases(arrow) }));
-  draft.remarks.push({
+  draft.diagnostics.push({
     line,
     kind: 'assumed',
-    words: `\`${name}\` is not defined, but \`${similar.name}\` is.`,
-    ...(arrows.length > 0 && { instead: correctCallLine(arrows) }),
+    message: `\`${name}\` is not defined, but \`${similar.name}\` is.`,
+    ...(arrows.length > 0 && { suggestion: correctCallLine(arrows) }),
   });
 }
 
@@ -555,17 +570,17 @@ function resolveTargets(
   const resolved = targets.map((target): DesignTarget => {
     const text = formatDesignTarget(target);
     const quoted = formatTruncatedInlineCode(text);
-    if (target.what === 'unrecognized') {
-      const why = errors?.get(text);
-      messages.push(why === undefined ? `${quoted} is not a valid SLO.` : `${quoted}: ${why}.`);
+    if (target.kind === 'unrecognized') {
+      const reason = errors?.get(text);
+      messages.push(reason === undefined ? `${quoted} is not a valid SLO.` : `${quoted}: ${reason}.`);
       corrections.push(suggestDesignTargetCorrection(text));
       return { ...target, line };
     }
-    if (!('of' in target) || target.of === undefined) {
+    if (!('scope' in target) || target.scope === undefined) {
       corrections.push(text);
       return { ...target, line };
     }
-    const scope = target.of;
+    const scope = target.scope;
     const exactName =
       names.find((one) => one.toLowerCase() === scope.toLowerCase()) ?? parseRequestClassScope(target);
     // `upload p99` is about `uploaders`, provided that no other name starts that way.
@@ -573,14 +588,18 @@ function resolveTargets(
     const similar = names.filter((one) => stem.length > 2 && one.toLowerCase().startsWith(stem));
     const name = exactName ?? (similar.length === 1 ? similar[0] : undefined);
     if (name !== exactName)
-      draft.remarks.push({ line, kind: 'assumed', words: `${quoted} is taken to be about \`${name}\`.` });
-    corrections.push(formatDesignTarget({ ...target, of: name ?? findClosestMatch(scope, names) }));
-    if (name !== undefined) return { ...target, of: name, line };
+      draft.diagnostics.push({
+        line,
+        kind: 'assumed',
+        message: `${quoted} is taken to be about \`${name}\`.`,
+      });
+    corrections.push(formatDesignTarget({ ...target, scope: name ?? findClosestMatch(scope, names) }));
+    if (name !== undefined) return { ...target, scope: name, line };
     messages.push(`${quoted} refers to an unknown component, ${formatTruncatedInlineCode(scope)}.`);
-    return { what: 'unrecognized', text, line };
+    return { kind: 'unrecognized', text, line };
   });
-  for (const words of messages)
-    draft.remarks.push({ line, kind: 'unread', words, instead: corrections.join('; ') });
+  for (const message of messages)
+    draft.diagnostics.push({ line, kind: 'unrecognized', message, suggestion: corrections.join('; ') });
   return resolved;
 }
 

@@ -11,11 +11,11 @@ import {
 } from './phrases.ts';
 
 const HOUR = 3_600_000;
-const time = (what: string, fallback: number) =>
-  numberParam({ description: what, unit: 'ms', default: fallback, min: 0.001, max: HOUR });
-const share = (what: string, fallback: number) =>
-  numberParam({ description: what, unit: 'share', default: fallback, min: 0, max: 1 });
-const yes = (what: string) => booleanParam({ description: what, default: false });
+const time = (description: string, fallback: number) =>
+  numberParam({ description, unit: 'ms', default: fallback, min: 0.001, max: HOUR });
+const share = (description: string, fallback: number) =>
+  numberParam({ description, unit: 'share', default: fallback, min: 0, max: 1 });
+const flag = (description: string) => booleanParam({ description, default: false });
 
 /** A bare `reads` or `writes` is left out because it usually describes the call, as in `api -> db: writes`. */
 const listOperationPhrases = (noun: string) => [
@@ -33,7 +33,7 @@ const listOperationPhrases = (noun: string) => [
 
 export const DESIGN_CALL_SETTINGS = {
   onMiss: {
-    param: yes('the call is made only after a cache miss'),
+    param: flag('the call is made only after a cache miss'),
     phrase: 'on a miss',
     alternativePhrases: [
       'miss',
@@ -108,7 +108,7 @@ export const DESIGN_CALL_SETTINGS = {
     ],
   },
   toAllInstances: {
-    param: yes('the call is sent to every instance at once, unless a number of calls is given'),
+    param: flag('the call is sent to every instance at once, unless a number of calls is given'),
     phrase: 'to all instances',
     alternativePhrases: [
       'scatter-gather',
@@ -123,7 +123,7 @@ export const DESIGN_CALL_SETTINGS = {
       ]),
     ],
   },
-  waitsFor: {
+  requiredResponses: {
     param: intParam({
       description: 'how many of the calls that were sent at once must succeed before the caller continues',
       default: 2,
@@ -141,8 +141,8 @@ export const DESIGN_CALL_SETTINGS = {
       'quorum #',
     ],
   },
-  isFilter: {
-    param: yes('a gateway or load balancer makes this call on every request, before it chooses a route'),
+  runsBeforeRouting: {
+    param: flag('a gateway or load balancer makes this call on every request, before it chooses a route'),
     phrase: 'first',
     alternativePhrases: [
       'on every request',
@@ -157,7 +157,7 @@ export const DESIGN_CALL_SETTINGS = {
     ],
   },
   isOptional: {
-    param: yes('the caller has a fallback, so a failure of this call does not fail the request'),
+    param: flag('the caller has a fallback, so a failure of this call does not fail the request'),
     phrase: 'optional',
     alternativePhrases: [
       'with fallback',
@@ -172,22 +172,22 @@ export const DESIGN_CALL_SETTINGS = {
     ],
   },
   onReads: {
-    param: yes('only read requests make this call'),
+    param: flag('only read requests make this call'),
     phrase: 'on reads',
     alternativePhrases: listOperationPhrases('read'),
   },
   onWrites: {
-    param: yes('only write requests make this call'),
+    param: flag('only write requests make this call'),
     phrase: 'on writes',
     alternativePhrases: listOperationPhrases('write'),
   },
   async: {
-    param: yes('the caller does not wait for the response'),
+    param: flag('the caller does not wait for the response'),
     phrase: 'asynchronous',
     alternativePhrases: ['async', 'asynchronously', 'fire and forget', 'in the background'],
   },
-  together: {
-    param: yes(
+  isParallel: {
+    param: flag(
       'the call is made in parallel with the previous call or, with `50 times`, all 50 are sent at once',
     ),
     phrase: 'in parallel',
@@ -254,7 +254,7 @@ export const DESIGN_CALL_SETTINGS = {
     phrase: 'retry budget #',
     alternativePhrases: ['# retry budget', 'budget #'],
   },
-  opensAt: {
+  failureThreshold: {
     param: share('the error rate at which the circuit breaker opens', 0.5),
     phrase: 'circuit breaker at #',
     alternativePhrases: [
@@ -270,11 +270,11 @@ export const DESIGN_CALL_SETTINGS = {
     ],
   },
   breaker: {
-    param: yes('a circuit breaker with default settings'),
+    param: flag('a circuit breaker with default settings'),
     phrase: 'circuit breaker',
     alternativePhrases: ['breaker'],
   },
-  rest: {
+  openDurationMs: {
     param: time('how long the circuit breaker stays open before it allows a trial call', 5000),
     phrase: 'breaker open for #',
     alternativePhrases: ['breaker rests #', 'rests #', 'open for #'],
@@ -289,13 +289,13 @@ export const DESIGN_CALL_SETTINGS = {
     phrase: 'bulkhead of #',
     alternativePhrases: ['bulkhead #', 'at most # in flight', '# in flight'],
   },
-  hedge: {
+  hedgeDelayMs: {
     param: time('the delay before a hedged request is sent (the first response wins)', 50),
     phrase: 'hedged after #',
     alternativePhrases: ['hedge #', 'hedging #', 'hedged #'],
   },
   idempotent: {
-    param: yes('the receiver deduplicates repeated requests'),
+    param: flag('the receiver deduplicates repeated requests'),
     phrase: 'idempotent',
     alternativePhrases: ['safe to repeat', 'idempotency key'],
   },
@@ -309,41 +309,46 @@ export type DesignCallSettingValues = Readonly<
 export const parseCallSettingPhrase = (phrase: string): ParsedSettingPhrase | SettingPhraseParseFailure =>
   parseSettingPhrase(DESIGN_CALL_SETTINGS, phrase);
 
-const usual = (name: keyof typeof DESIGN_CALL_SETTINGS) => Number(DESIGN_CALL_SETTINGS[name].param.default);
+const getDefault = (name: keyof typeof DESIGN_CALL_SETTINGS) =>
+  Number(DESIGN_CALL_SETTINGS[name].param.default);
 
 /** Creates a call from its parsed settings. */
 export function createDesignCall(
   ends: Pick<DesignCall, 'from' | 'to' | 'label' | 'line'>,
   values: DesignCallSettingValues,
 ): DesignCall {
-  const figure = (name: keyof DesignCallSettingValues) => values[name] as number | undefined;
-  const breaks = values.breaker === true || values.opensAt !== undefined || values.rest !== undefined;
-  const times = figure('fanOut') ?? figure('times') ?? 1;
+  const getNumber = (name: keyof DesignCallSettingValues) => values[name] as number | undefined;
+  const breaks =
+    values.breaker === true || values.failureThreshold !== undefined || values.openDurationMs !== undefined;
+  const times = getNumber('fanOut') ?? getNumber('times') ?? 1;
   const isFanOut =
-    values.fanOut !== undefined || values.toAllInstances === true || values.waitsFor !== undefined;
+    values.fanOut !== undefined || values.toAllInstances === true || values.requiredResponses !== undefined;
   return {
     ...ends,
-    share: figure('share') ?? 1,
+    share: getNumber('share') ?? 1,
     times,
     onMiss: values.onMiss === true,
     async: values.async === true,
-    together: values.together === true || (isFanOut && times > 1),
+    isParallel: values.isParallel === true || (isFanOut && times > 1),
     ...(isFanOut && times === 1 && { toAllInstances: true }),
-    ...(values.waitsFor !== undefined && { waitsFor: figure('waitsFor') }),
-    ...(values.isFilter === true && { isFilter: true }),
+    ...(values.requiredResponses !== undefined && { requiredResponses: getNumber('requiredResponses') }),
+    ...(values.runsBeforeRouting === true && { runsBeforeRouting: true }),
     ...(values.isOptional === true && { isOptional: true }),
     ...(values.onReads !== values.onWrites && { operation: values.onReads ? 'reads' : 'writes' }),
-    ...(values.timeout !== undefined && { timeout: figure('timeout') }),
+    ...(values.timeout !== undefined && { timeout: getNumber('timeout') }),
     retries: {
-      maxRetries: figure('retries') ?? 0,
-      backoff: figure('backoff') ?? usual('backoff'),
-      ...(values.budget !== undefined && { budget: figure('budget') }),
+      maxRetries: getNumber('retries') ?? 0,
+      backoff: getNumber('backoff') ?? getDefault('backoff'),
+      ...(values.budget !== undefined && { budget: getNumber('budget') }),
     },
     ...(breaks && {
-      breaker: { opensAt: figure('opensAt') ?? usual('opensAt'), rest: figure('rest') ?? usual('rest') },
+      breaker: {
+        failureThreshold: getNumber('failureThreshold') ?? getDefault('failureThreshold'),
+        openDurationMs: getNumber('openDurationMs') ?? getDefault('openDurationMs'),
+      },
     }),
-    ...(values.bulkhead !== undefined && { bulkhead: figure('bulkhead') }),
-    ...(values.hedge !== undefined && { hedge: figure('hedge') }),
+    ...(values.bulkhead !== undefined && { bulkhead: getNumber('bulkhead') }),
+    ...(values.hedgeDelayMs !== undefined && { hedgeDelayMs: getNumber('hedgeDelayMs') }),
     idempotent: values.idempotent === true,
   };
 }
@@ -359,22 +364,25 @@ export function getCallSettingValues(
     times: call.times === 1 ? undefined : call.times,
     fanOut: undefined,
     toAllInstances: call.toAllInstances || undefined,
-    waitsFor: call.waitsFor,
-    isFilter: call.isFilter || undefined,
+    requiredResponses: call.requiredResponses,
+    runsBeforeRouting: call.runsBeforeRouting || undefined,
     isOptional: call.isOptional || undefined,
     onReads: call.operation === 'reads' || undefined,
     onWrites: call.operation === 'writes' || undefined,
     async: call.async || undefined,
-    together: call.together || undefined,
+    isParallel: call.isParallel || undefined,
     timeout: call.timeout,
     retries: retries.maxRetries === 0 ? undefined : retries.maxRetries,
-    backoff: retries.backoff === usual('backoff') ? undefined : retries.backoff,
+    backoff: retries.backoff === getDefault('backoff') ? undefined : retries.backoff,
     budget: retries.budget,
-    opensAt: breaker?.opensAt,
+    failureThreshold: breaker?.failureThreshold,
     breaker: undefined,
-    rest: breaker === undefined || breaker.rest === usual('rest') ? undefined : breaker.rest,
+    openDurationMs:
+      breaker === undefined || breaker.openDurationMs === getDefault('openDurationMs')
+        ? undefined
+        : breaker.openDurationMs,
     bulkhead: call.bulkhead,
-    hedge: call.hedge,
+    hedgeDelayMs: call.hedgeDelayMs,
     idempotent: call.idempotent || undefined,
   };
 }

@@ -3,24 +3,24 @@
 import { computeEditDistance } from '../../lib/text.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
+import { formatTruncatedInlineCode } from './diagnostic.ts';
 import { recognizeTerm } from './import/vocabulary.ts';
-import { containsAmount, isComponentDescription, looksLikeSetting, parseReplicaSource } from './labels.ts';
 import {
   COMPONENT_KIND_NAMES,
   findComponentKindByAlias,
   formatComponentKind,
   inferComponentKindFromName,
   normalizeToLowercaseWords,
-} from './names.ts';
+} from './kind-names.ts';
+import { containsAmount, isComponentDescription, looksLikeSetting, parseReplicaSource } from './labels.ts';
 import { isValidSettingPhrase } from './phrases.ts';
-import { formatTruncatedInlineCode } from './remark.ts';
 
 const KIND_IDS = Object.keys(componentKinds) as ComponentKindId[];
 
 export interface ResolvedComponentType {
   readonly kind: ComponentKindId;
   /** The phrases that remain to be parsed as settings. */
-  readonly rest: readonly string[];
+  readonly remainingPhrases: readonly string[];
   /** A sentence that says how the type was chosen. It is absent if the line states the type. */
   readonly assumption?: string;
   /** The phrase that implied the type without being its name, such as `Redis cluster`. */
@@ -41,7 +41,7 @@ export function resolveComponentType(
     const isGenericName = [kind, componentKinds[kind].title, formatComponentKind(kind)].some(
       (word) => normalizeToLowercaseWords(word) === normalizeToLowercaseWords(phrase),
     );
-    return { kind, rest: isGenericName ? phrases.toSpliced(i, 1) : phrases };
+    return { kind, remainingPhrases: isGenericName ? phrases.toSpliced(i, 1) : phrases };
   }
   const [first = ''] = phrases;
   const correction = correctTypeSpelling(first);
@@ -49,7 +49,7 @@ export function resolveComponentType(
   if (correction !== undefined && correctedKind !== undefined)
     return {
       kind: correctedKind,
-      rest: phrases.slice(1),
+      remainingPhrases: phrases.slice(1),
       assumption: `${formatTruncatedInlineCode(first)} was interpreted as ${formatTruncatedInlineCode(correction)}.`,
     };
   const namedKind = inferKindOfUntypedComponent(name, isCalled);
@@ -60,12 +60,12 @@ export function resolveComponentType(
       isComponentDescription(phrase) ||
       /\s(?:by|to|from|per|on)\s/i.test(phrase);
     if (parseReplicaSource(phrase) !== undefined && phrase === first)
-      return { kind: namedKind ?? 'database', rest: phrases, typePhrase: phrase };
+      return { kind: namedKind ?? 'database', remainingPhrases: phrases, typePhrase: phrase };
     // In `lambda 512 MB`, a comma is missing. The phrase is reported, but as an error of the right type.
     const words = phrase === first ? phrase.replace(/ [x×]?\d.*$/, '') : phrase;
     const kind =
       containsAmount(words) || isAboutSomethingElse ? undefined : inferComponentKindFromName(words);
-    if (kind !== undefined) return { kind, rest: phrases, typePhrase: phrase };
+    if (kind !== undefined) return { kind, remainingPhrases: phrases, typePhrase: phrase };
   }
   const defaultKind = isCalled || phrases.length > 0 ? 'service' : 'client';
   const kind = findBestFittingKind(
@@ -76,12 +76,12 @@ export function resolveComponentType(
     kind === namedKind &&
     normalizeToLowercaseWords(name) === normalizeToLowercaseWords(formatComponentKind(kind))
   )
-    return { kind, rest: phrases };
+    return { kind, remainingPhrases: phrases };
   const basis =
     kind === namedKind ? 'based on its name' : phrases.length > 0 ? 'based on its settings' : 'by default';
   return {
     kind,
-    rest: phrases,
+    remainingPhrases: phrases,
     assumption: `\`${name}\` was given the type ${formatTruncatedInlineCode(formatComponentKind(kind))} ${basis}.`,
   };
 }

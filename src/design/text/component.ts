@@ -10,9 +10,9 @@ import { type ComponentKindId, componentKinds, listKindAssumptions } from '../mo
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { formatDesignSettingValue } from '../model/values.ts';
 import { resolveComponentType } from './component-type.ts';
+import { type DesignDiagnostic, formatTruncatedInlineCode } from './diagnostic.ts';
+import { findComponentKindByAlias, formatComponentKind } from './kind-names.ts';
 import { isComponentDescription, parseReplicaSource } from './labels.ts';
-import { findComponentKindByAlias, formatComponentKind } from './names.ts';
-import { fitProcessingTimeToPercentiles } from './percentiles.ts';
 import {
   formatCorrectedLine,
   formatSettingPhrase,
@@ -22,8 +22,7 @@ import {
   type SettingPhraseParseFailure,
   suggestPhrasesForBareValue,
 } from './phrases.ts';
-import { type DesignDiagnostic, formatTruncatedInlineCode } from './remark.ts';
-import { rewriteSettingPhrase } from './rewrites.ts';
+import { fitProcessingTimeToPercentiles, rewriteSettingPhrase } from './rewrites.ts';
 
 const ZONE = /^(?:(?:all )?in\s+)?(?:(?:availability\s+)?zone|az)(?:\s+|-|: |=)(\S.*)$/i;
 const AWS_REGION = /^(?:in |region ?[:=] ?)?((?:us|eu|ap|sa|ca|me|af)-[a-z]+(?:-\d)?)$/i;
@@ -42,7 +41,7 @@ type SettingValues = Record<string, DesignSettingValue>;
 
 export interface ParsedComponentWithDiagnostics {
   readonly component: DesignComponent;
-  readonly remarks: readonly DesignDiagnostic[];
+  readonly diagnostics: readonly DesignDiagnostic[];
   /** There is one doubt for each phrase that was not understood and is more than a description. */
   readonly doubts: readonly DesignDoubt[];
   /** The component's line with every invalid phrase corrected or moved to a comment. */
@@ -63,7 +62,7 @@ export function parseDesignComponent(
   line: number,
   isCalled: boolean,
 ): ParsedComponentWithDiagnostics {
-  const { kind, rest, assumption } = resolveComponentType(name, phrases, isCalled);
+  const { kind, remainingPhrases, assumption } = resolveComponentType(name, phrases, isCalled);
   const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
   const assumptions = assumption === undefined ? [] : [assumption];
   const values: SettingValues = {};
@@ -74,10 +73,14 @@ export function parseDesignComponent(
   const notes: string[] = [];
   let zone: string | undefined;
   let group: string | undefined;
-  const fitted = 'work' in definitions ? fitProcessingTimeToPercentiles(name, rest) : undefined;
+  const fitted =
+    'processingTime' in definitions ? fitProcessingTimeToPercentiles(name, remainingPhrases) : undefined;
   if (fitted !== undefined) assumptions.push(fitted.assumption);
-  const expandedPhrases = (fitted?.phrases ?? rest).flatMap((phrase) => {
-    const rewritten = rewriteSettingPhrase(componentKinds[kind], scopeCapacity(kind, phrase, rest));
+  const expandedPhrases = (fitted?.phrases ?? remainingPhrases).flatMap((phrase) => {
+    const rewritten = rewriteSettingPhrase(
+      componentKinds[kind],
+      scopeCapacity(kind, phrase, remainingPhrases),
+    );
     if (rewritten === undefined) return [phrase];
     if (rewritten.assumption !== undefined) assumptions.push(rewritten.assumption);
     if (rewritten.phrases.length === 0) {
@@ -97,7 +100,7 @@ export function parseDesignComponent(
       const parsed = parseSettingPhrase(definitions, phrase);
       if ('setting' in parsed && values[parsed.setting] === undefined) {
         values[parsed.setting] = parsed.value;
-        if (parsed.as !== undefined) assumptions.push(`${parsed.as}.`);
+        if (parsed.assumption !== undefined) assumptions.push(`${parsed.assumption}.`);
       } else if ('setting' in parsed && values[parsed.setting] === parsed.value) {
         // Two phrases can say the same thing, as `80% reads` and `20% writes` do.
         continue;
@@ -140,17 +143,22 @@ export function parseDesignComponent(
       name,
       kind,
       settings,
-      assumed: Object.keys(definitions).filter((key) => values[key] === undefined),
+      defaultedSettings: Object.keys(definitions).filter((key) => values[key] === undefined),
       ...(zone !== undefined && { zone }),
       ...(zoneCount !== undefined && { zoneCount }),
       ...(group !== undefined && { group }),
       ...(notes.length > 0 && { notes }),
       line,
     },
-    remarks: [
-      ...assumptions.map((words): DesignDiagnostic => ({ line, kind: 'assumed', words })),
+    diagnostics: [
+      ...assumptions.map((message): DesignDiagnostic => ({ line, kind: 'assumed', message })),
       ...invalidPhrases.map(
-        ({ message }): DesignDiagnostic => ({ line, kind: 'unread', words: message, instead: correctedLine }),
+        ({ message }): DesignDiagnostic => ({
+          line,
+          kind: 'unrecognized',
+          message,
+          suggestion: correctedLine,
+        }),
       ),
     ],
     doubts: [
@@ -219,7 +227,7 @@ const isNote = (phrase: string): boolean =>
 function explainInvalidPhrase(
   phrase: string,
   kind: ComponentKindId,
-  { why, instead }: SettingPhraseParseFailure,
+  { reason, suggestion }: SettingPhraseParseFailure,
   values: Readonly<SettingValues>,
 ): InvalidPhrase {
   const quoted = formatTruncatedInlineCode(phrase);
@@ -232,9 +240,9 @@ function explainInvalidPhrase(
       message: `${quoted} does not say whether it is for each instance or \`in total\`.`,
       correction: perInstance,
     };
-  if (why !== '') return { phrase, message: `${quoted}: ${why}.`, correction: instead };
+  if (reason !== '') return { phrase, message: `${quoted}: ${reason}.`, correction: suggestion };
   const message = `${quoted} is not a valid ${formatComponentKind(kind)} setting.`;
-  if (instead !== undefined) return { phrase, message, correction: instead };
+  if (suggestion !== undefined) return { phrase, message, correction: suggestion };
   const meanings = /^[\d.,]+$/.test(phrase)
     ? suggestPhrasesForBareValue(settings, phrase, values).slice(0, 3)
     : [];
@@ -325,11 +333,14 @@ function listSettings({ kind, settings }: DesignComponent) {
 
 /** Returns the part of a component's line that follows its name. */
 export function formatComponentDefinition(component: DesignComponent): string {
-  const { kind, assumed, zone, zoneCount, group, notes = [] } = component;
+  const { kind, defaultedSettings, zone, zoneCount, group, notes = [] } = component;
   return [
     formatComponentKind(kind),
     ...listSettings(component)
-      .filter(({ key, definition, value }) => !assumed.includes(key) || !isDefaultValue(definition, value))
+      .filter(
+        ({ key, definition, value }) =>
+          !defaultedSettings.includes(key) || !isDefaultValue(definition, value),
+      )
       .map(({ definition, value }) => formatSettingPhrase(definition, value)),
     ...(zone === undefined ? [] : [`in ${formatZoneOrRegion(zone)}`]),
     ...(zoneCount === undefined ? [] : [`across ${formatCountWithNoun(zoneCount, 'zone')}`]),
@@ -341,5 +352,5 @@ export function formatComponentDefinition(component: DesignComponent): string {
 /** Lists the settings that use their default value, as the phrases that would set them. */
 export const listDefaultedSettingPhrases = (component: DesignComponent): readonly string[] =>
   listSettings(component)
-    .filter(({ key }) => component.assumed.includes(key))
+    .filter(({ key }) => component.defaultedSettings.includes(key))
     .map(({ definition, value }) => formatSettingPhrase(definition, value));

@@ -11,11 +11,11 @@ const DURATION = String.raw`(?<ms>zero|[\d.][\d.,]*\s*[a-zµ]*)`;
 const parseDurationMs = (text = ''): number =>
   /^(?:0|zero)$/i.test(text.trim()) ? 0 : Number(parseDesignSettingValue(duration, text).value);
 
-const defineForms = (what: 'rto' | 'rpo', sources: readonly string[]) =>
+const defineForms = (kind: 'rto' | 'rpo', sources: readonly string[]) =>
   sources.map((source) => ({
     pattern: new RegExp(`^${source}$`, 'i'),
     create: ({ ms }: Readonly<Record<string, string | undefined>>): FailureTarget => ({
-      what,
+      kind,
       ms: parseDurationMs(ms),
     }),
   }));
@@ -24,7 +24,7 @@ export const FAILURE_TARGET_FORMS = [
   {
     pattern:
       /^(?:survive|tolerate|withstand)s?\s+(?:(?:losing|(?:the\s+)?(?:loss|failure|outage) of)\s+)?(?:(?:an?|one|1|any|any one|a single)\s+)?(?:(?:whole|entire|full|aws)\s+)?region(?:al)?(?:\s+(?:failure|outage|loss)s?)?$/i,
-    create: (): FailureTarget => ({ what: 'survives', loss: 'region' }),
+    create: (): FailureTarget => ({ kind: 'survives', loss: 'region' }),
   },
   ...defineForms('rto', [
     `(?:rto|recovery time(?: objective)?|time to recover|failover time|recovers?|fails? over)${LIMIT}${DURATION}`,
@@ -39,6 +39,6 @@ export const FAILURE_TARGET_FORMS = [
 const LOSS_NAMES = { instance: 'an instance', zone: 'a zone', region: 'a Region' } as const;
 
 export const formatFailureTarget = (target: FailureTarget): string =>
-  target.what === 'survives'
+  target.kind === 'survives'
     ? `survives losing ${LOSS_NAMES[target.loss]}`
-    : `${target.what.toUpperCase()} ${target.ms === 0 ? '0' : `< ${formatDesignSettingValue(duration, target.ms)}`}`;
+    : `${target.kind.toUpperCase()} ${target.ms === 0 ? '0' : `< ${formatDesignSettingValue(duration, target.ms)}`}`;

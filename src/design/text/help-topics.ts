@@ -3,9 +3,9 @@
 import { InvalidInputError } from '../../lib/errors.ts';
 import { findClosestMatch } from '../../lib/text.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
-import { buildDesignNotationMarkdown } from './help.ts';
-import { COMPONENT_KIND_NAMES, findComponentKindByAlias, formatComponentKind } from './names.ts';
-import { formatTruncatedInlineCode } from './remark.ts';
+import { formatTruncatedInlineCode } from './diagnostic.ts';
+import { COMPONENT_KIND_NAMES, findComponentKindByAlias, formatComponentKind } from './kind-names.ts';
+import { buildDesignNotationMarkdown } from './reference.ts';
 
 export interface DesignHelpTopic {
   /** The heading in the reference, which is also the name that users ask for. */

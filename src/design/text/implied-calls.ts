@@ -4,12 +4,13 @@ import type { DesignCall, DesignComponent, DesignDoubt, DesignSettingValue } fro
 import { formatDesignDuration } from '../model/format.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { createDesignCall, parseCallSettingPhrase } from './call.ts';
+import type { DesignDiagnostic } from './diagnostic.ts';
+import { normalizeToLowercaseWords } from './kind-names.ts';
 import { parseReplicaSource } from './labels.ts';
 import { isValidSettingPhrase } from './phrases.ts';
-import type { DesignDiagnostic } from './remark.ts';
 import { rewriteSettingPhrase } from './rewrites.ts';
 
-const CALLER_SETTINGS = ['retries', 'backoff', 'budget', 'breaker', 'opensAt', 'hedge'];
+const CALLER_SETTINGS = ['retries', 'backoff', 'budget', 'breaker', 'failureThreshold', 'hedgeDelayMs'];
 
 interface InheritedCallSetting {
   /** Whether the setting applies to the calls `from` the component or to those `to` it. */
@@ -44,20 +45,20 @@ export function applyImpliedCalls(
   written: readonly DesignCall[],
 ): {
   readonly calls: readonly DesignCall[];
-  readonly remarks: readonly DesignDiagnostic[];
+  readonly diagnostics: readonly DesignDiagnostic[];
   readonly doubts: readonly DesignDoubt[];
 } {
-  const remarks: DesignDiagnostic[] = [];
+  const diagnostics: DesignDiagnostic[] = [];
   const doubts: DesignDoubt[] = [];
   const calls = written.map((call): DesignCall => {
     const callee = components.find(({ name }) => name === call.to);
     const isToEveryShard =
-      call.toAllInstances || (call.together && call.times > 1 && call.times === callee?.settings.shards);
-    if (callee?.kind !== 'search' || !isToEveryShard || call.waitsFor !== undefined) return call;
-    const words = `\`${call.to}\` sends each query to all of its shards, so \`${call.from}\` makes one call.`;
-    remarks.push({ line: call.line ?? 1, kind: 'assumed', words });
+      call.toAllInstances || (call.isParallel && call.times > 1 && call.times === callee?.settings.shards);
+    if (callee?.kind !== 'search' || !isToEveryShard || call.requiredResponses !== undefined) return call;
+    const message = `\`${call.to}\` sends each query to all of its shards, so \`${call.from}\` makes one call.`;
+    diagnostics.push({ line: call.line ?? 1, kind: 'assumed', message });
     const { toAllInstances: _, ...rest } = call;
-    return { ...rest, times: 1, together: false };
+    return { ...rest, times: 1, isParallel: false };
   });
   for (const { name, kind, notes = [], line } of components)
     for (const sourceName of notes.flatMap((note) => parseReplicaSource(note) ?? [])) {
@@ -77,14 +78,14 @@ export function applyImpliedCalls(
             { async: true },
           ),
         );
-        remarks.push({
+        diagnostics.push({
           line: line ?? 1,
           kind: 'assumed',
-          words: `\`${source.name}\` replicates to \`${name}\` asynchronously.`,
+          message: `\`${source.name}\` replicates to \`${name}\` asynchronously.`,
         });
       }
     }
-  return { calls, remarks, doubts };
+  return { calls, diagnostics, doubts };
 }
 
 /** An exponentially distributed job exceeds this multiple of its mean once in 22,000 times. */
@@ -94,26 +95,79 @@ const VISIBILITY_PER_JOB_TIME = 10;
 export function inferVisibilityTimeouts(
   written: readonly DesignComponent[],
   calls: readonly DesignCall[],
-): { readonly components: readonly DesignComponent[]; readonly remarks: readonly DesignDiagnostic[] } {
-  const remarks: DesignDiagnostic[] = [];
+): { readonly components: readonly DesignComponent[]; readonly diagnostics: readonly DesignDiagnostic[] } {
+  const diagnostics: DesignDiagnostic[] = [];
   const components = written.map((component) => {
-    const { name, settings, assumed, line = 1 } = component;
-    if (!assumed.includes('visibility')) return component;
+    const { name, settings, defaultedSettings, line = 1 } = component;
+    if (!defaultedSettings.includes('visibilityTimeout')) return component;
     const jobTimesMs = written
       .filter((consumer) => calls.some(({ from, to }) => from === name && to === consumer.name))
-      .map(({ settings: { work } }) => (typeof work === 'object' && 'mean' in work ? work.mean : 0));
-    const visibility = Math.min(
-      componentKinds.queue.settings.visibility.param.max ?? 0,
+      .map(({ settings: { processingTime } }) =>
+        typeof processingTime === 'object' && 'mean' in processingTime ? processingTime.mean : 0,
+      );
+    const visibilityTimeout = Math.min(
+      componentKinds.queue.settings.visibilityTimeout.param.max ?? 0,
       Math.ceil((VISIBILITY_PER_JOB_TIME * Math.max(0, ...jobTimesMs)) / 1000) * 1000,
     );
-    if (visibility <= Number(settings.visibility)) return component;
-    const words = `\`${name}\` is assumed to have \`visibility timeout ${formatDesignDuration(visibility)}\`, because its jobs are slow.`;
-    remarks.push({ line, kind: 'assumed', words });
+    if (visibilityTimeout <= Number(settings.visibilityTimeout)) return component;
+    const message = `\`${name}\` is assumed to have \`visibility timeout ${formatDesignDuration(visibilityTimeout)}\`, because its jobs are slow.`;
+    diagnostics.push({ line, kind: 'assumed', message });
     return {
       ...component,
-      settings: { ...settings, visibility },
-      assumed: assumed.filter((key) => key !== 'visibility'),
+      settings: { ...settings, visibilityTimeout },
+      defaultedSettings: defaultedSettings.filter((key) => key !== 'visibilityTimeout'),
     };
   });
-  return { components, remarks };
+  return { components, diagnostics };
+}
+
+const ROUTER_KINDS: ReadonlySet<ComponentKindId> = new Set(['gateway', 'balancer', 'limiter']);
+const FILTER_NAME =
+  /\b(?:o?auth[nz2]?|authenticat\w+|authori[sz]\w+|identity|idp|iam|sso|oidc|jwt|cognito|keycloak|okta|auth0|rate ?limit\w*|throttl\w+|waf|rbac|acl|access control|service (?:discovery|registry))\b/;
+const FILTER_LABEL =
+  /\b(?:authenticat\w+|authori[sz]\w+|rate ?limit\w*|(?:check|verif|validat)\w* (?:\w+ )?(?:auth|token|jwt|session|key|quota|limit|permission)s?|(?:auth|token|jwt|session|quota) (?:check|validation|verification))\b/;
+/** A label such as `/auth/*` or `POST /login` names a route, even if it leads to the auth service. */
+const ROUTE_LABEL = /(?:^|\s)\/\w|^(?:log ?in|sign ?(?:in|up)|register)\b/i;
+
+/**
+ * Marks the calls that a gateway, load balancer or rate limiter evidently makes on every request before it
+ * routes: those to an auth service, to a rate limiter, or to a cache or database drawn beside services. A call
+ * with a percentage or a request class stays a route, and so do all calls if no other route would remain.
+ *
+ * @returns The calls in the same order, with `isFilter` set where it was inferred, and a remark for each.
+ */
+export function inferFilterCalls(
+  components: readonly Pick<DesignComponent, 'name' | 'kind'>[],
+  calls: readonly DesignCall[],
+): { readonly calls: readonly DesignCall[]; readonly diagnostics: readonly DesignDiagnostic[] } {
+  const kinds = new Map(components.map(({ name, kind }) => [name, kind]));
+  const getKind = (name: string) => kinds.get(name) ?? 'service';
+  // A bucket or a search index beside services usually serves requests of its own, so it is a route.
+  const isLookupStore = (name: string) =>
+    getKind(name) === 'cache' ||
+    (componentKinds[getKind(name)].stores === 'data' && !['s3', 'search'].includes(getKind(name)));
+  const forwardsRequests = (name: string) =>
+    calls.some(({ from, to }) => from === name && !isLookupStore(to));
+  const looksLikeFilter = ({ to, label, share, onMiss, operation }: DesignCall): boolean => {
+    if (share < 1 || onMiss || operation !== undefined || ROUTE_LABEL.test(label)) return false;
+    if (isLookupStore(to) || getKind(to) === 'limiter') return !forwardsRequests(to);
+    return (
+      FILTER_NAME.test(normalizeToLowercaseWords(to)) || FILTER_LABEL.test(normalizeToLowercaseWords(label))
+    );
+  };
+  const candidates = calls.filter(
+    (call) =>
+      ROUTER_KINDS.has(getKind(call.from)) && !call.runsBeforeRouting && getKind(call.to) !== 'client',
+  );
+  const hasRoute = (router: string) =>
+    candidates.some((call) => call.from === router && !looksLikeFilter(call) && !isLookupStore(call.to));
+  const filters = candidates.filter((call) => looksLikeFilter(call) && hasRoute(call.from));
+  return {
+    calls: calls.map((call) => (filters.includes(call) ? { ...call, runsBeforeRouting: true } : call)),
+    diagnostics: filters.map(({ from, to, line = 1 }) => ({
+      line,
+      kind: 'assumed',
+      message: `\`${from}\` is assumed to call \`${to}\` on every request, before routing it. If it is one of the routes, give it a percentage, as in \`${from} -> ${to}: 10%\`.`,
+    })),
+  };
 }

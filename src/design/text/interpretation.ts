@@ -1,8 +1,8 @@
 /** Shows how a text or diagram was understood, so that its author can notice and correct a misreading. */
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { componentKinds, listIneffectiveSettings } from '../model/kinds/index.ts';
-import { formatComponentKind } from './names.ts';
-import { formatDesign } from './show.ts';
+import { formatDesign } from './format.ts';
+import { formatComponentKind } from './kind-names.ts';
 
 /**
  * Summarizes the calls, with each component's type where it first appears.
@@ -36,9 +36,17 @@ export const formatInterpretedDesign = (design: Design): string =>
   formatDesign({ ...design, components: design.components.map(spellOutSizing) });
 
 function spellOutSizing(component: DesignComponent): DesignComponent {
-  const sizing: readonly string[] = ['sends', 'work', 'hits', ...(componentKinds[component.kind].room ?? [])];
+  const sizing: readonly string[] = [
+    'requestRate',
+    'processingTime',
+    'hitRate',
+    ...(componentKinds[component.kind].capacitySettings ?? []),
+  ];
   const ineffective = listIneffectiveSettings(component);
   const isSpelledOut = (name: string) =>
     sizing.includes(name) && component.settings[name] !== 0 && !(name in ineffective);
-  return { ...component, assumed: component.assumed.filter((name) => !isSpelledOut(name)) };
+  return {
+    ...component,
+    defaultedSettings: component.defaultedSettings.filter((name) => !isSpelledOut(name)),
+  };
 }

@@ -1,6 +1,7 @@
 /** The entry point of the parser, which recognizes the format of a text and turns it into a design. */
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { buildDesignFromStatements, type DesignParseResult } from './build.ts';
+import type { DesignDiagnostic } from './diagnostic.ts';
 import { interpretSketch } from './import/interpret.ts';
 import { listDiagramBlocks } from './import/markdown.ts';
 import { describesComponents, readPlainArrows } from './import/plain-arrows.ts';
@@ -11,7 +12,6 @@ import {
   UnreadableDiagramError,
 } from './import/sketch.ts';
 import { readMermaidDiagram } from './mermaid/read.ts';
-import type { DesignDiagnostic } from './remark.ts';
 import { type DesignStatement, parseDesignStatements } from './statements.ts';
 
 export type { DesignParseResult } from './build.ts';
@@ -32,18 +32,20 @@ export const DESIGN_FILE_EXTENSIONS = ['.design', '.txt', '.md', '.mmd'] as cons
  */
 export function parseDesign(text: string): DesignParseResult {
   const result = parseDiagramOrNotation(extractDesignText(text));
-  return { ...result, remarks: capDiagnostics(result.remarks) };
+  return { ...result, diagnostics: capDiagnostics(result.diagnostics) };
 }
 
 /** Mistakes are kept in preference to other diagnostics, and the last one says how many were left out. */
 function capDiagnostics(diagnostics: readonly DesignDiagnostic[]): readonly DesignDiagnostic[] {
   if (diagnostics.length <= MAX_DIAGNOSTICS) return diagnostics;
-  const ranked = diagnostics.toSorted((a, b) => Number(b.kind === 'unread') - Number(a.kind === 'unread'));
+  const ranked = diagnostics.toSorted(
+    (a, b) => Number(b.kind === 'unrecognized') - Number(a.kind === 'unrecognized'),
+  );
   const { line, kind } = getElementOrThrow(ranked, MAX_DIAGNOSTICS - 1);
   const omittedCount = diagnostics.length - (MAX_DIAGNOSTICS - 1);
   return [
     ...ranked.slice(0, MAX_DIAGNOSTICS - 1),
-    { line, kind, words: `${omittedCount} more messages are not shown.` },
+    { line, kind, message: `${omittedCount} more messages are not shown.` },
   ];
 }
 
@@ -84,8 +86,8 @@ function parseDiagramOrNotation(text: string): DesignParseResult {
   }
 }
 
-const refuse = (line: number, words: string): DesignParseResult => ({
-  remarks: [{ line, kind: 'unread', words }],
+const refuse = (line: number, message: string): DesignParseResult => ({
+  diagnostics: [{ line, kind: 'unrecognized', message }],
 });
 
 /** Returns `undefined` for the notation, which means exactly what it says and is not interpreted. */
@@ -124,8 +126,13 @@ function buildDesignFromSketch(sketch: Sketch): DesignParseResult {
     .slice(1)
     .map((statement): DesignStatement => ({ ...statement, line: notation[statement.line - 2]?.line ?? 1 }));
   if (sketch.title)
-    statements.unshift({ is: 'title', title: sketch.title.replaceAll(';', ','), line: 1, raw: sketch.title });
-  const { design, remarks } = buildDesignFromStatements(statements);
+    statements.unshift({
+      kind: 'title',
+      title: sketch.title.replaceAll(';', ','),
+      line: 1,
+      raw: sketch.title,
+    });
+  const { design, diagnostics } = buildDesignFromStatements(statements);
   return {
     // The order of the diagram's lines is not the order of the calls, so it must not decide how they are printed.
     design: design && {
@@ -134,10 +141,10 @@ function buildDesignFromSketch(sketch: Sketch): DesignParseResult {
       calls: design.calls.map(({ line: _, ...call }) => call),
       targets: design.targets.map(({ line: _, ...target }) => target),
     },
-    remarks: [
-      ...remarks.filter(({ kind }) => kind !== 'assumed'),
+    diagnostics: [
+      ...diagnostics.filter(({ kind }) => kind !== 'assumed'),
       ...assumptions,
-      ...remarks.filter(({ kind }) => kind === 'assumed'),
+      ...diagnostics.filter(({ kind }) => kind === 'assumed'),
     ],
   };
 }

@@ -20,9 +20,9 @@ export interface ParsedSettingPhrase extends ParsedSettingValue {
 
 export interface SettingPhraseParseFailure {
   /** What is wrong and what would be accepted. It is empty if the text resembles no known phrase. */
-  readonly why: string;
+  readonly reason: string;
   /** A valid phrase that is probably what the author meant. */
-  readonly instead?: string;
+  readonly suggestion?: string;
 }
 
 /** One way to write a setting. */
@@ -31,7 +31,7 @@ interface PhraseForm {
   readonly definition: ComponentSetting<unknown>;
   readonly phrase: string;
   /** The phrase without its value, such as `instances`. */
-  readonly words: string;
+  readonly keywords: string;
   /** The stems that any match contains, in lowercase. Checking them first saves compiling most patterns. */
   readonly stems: readonly string[];
   readonly pattern: RegExp;
@@ -51,7 +51,7 @@ function getPhraseForms(settings: ComponentSettingDefinitions): readonly PhraseF
         ),
       )
       // A longer phrase is more specific, so it is tried first.
-      .sort((a, b) => b.words.length - a.words.length);
+      .sort((a, b) => b.keywords.length - a.keywords.length);
     formCache.set(settings, forms);
   }
   return forms;
@@ -71,7 +71,7 @@ function compilePhraseForm(
     setting,
     definition,
     phrase,
-    words: phrase.replace('#', '').trim(),
+    keywords: phrase.replace('#', '').trim(),
     stems: phrase
       .toLowerCase()
       .split(/[\s#-]+/)
@@ -91,8 +91,8 @@ export function parseSettingPhrase(
     stripPunctuation(text),
     ...(match === undefined ? listSpellingCorrections(settings, text.trim()) : listValueCorrections(match)),
   ];
-  const instead = candidates.find((candidate) => isValidSettingPhrase(settings, candidate));
-  return { why: match?.why ?? '', ...(instead !== undefined && { instead }) };
+  const suggestion = candidates.find((candidate) => isValidSettingPhrase(settings, candidate));
+  return { reason: match?.reason ?? '', ...(suggestion !== undefined && { suggestion }) };
 }
 
 /** Turns `(optional)`, `optional.` or `concurrency: 8` into the phrase to suggest. */
@@ -105,7 +105,7 @@ export function isValidSettingPhrase(settings: ComponentSettingDefinitions, text
 
 /** A known phrase with an invalid value. */
 interface InvalidValue {
-  readonly why: string;
+  readonly reason: string;
   readonly form: PhraseForm;
   readonly valueText: string;
 }
@@ -154,7 +154,7 @@ function matchPhrase(settings: ComponentSettingDefinitions, text: string): Phras
         if (value !== undefined) return { setting: form.setting, value };
       } catch (error) {
         if (!(error instanceof SettingValueParseError)) throw error;
-        firstFailure ??= { why: error.message, form, valueText: '' };
+        firstFailure ??= { reason: error.message, form, valueText: '' };
       }
       continue;
     }
@@ -170,7 +170,7 @@ function matchPhrase(settings: ComponentSettingDefinitions, text: string): Phras
       return { setting: form.setting, ...parseDesignSettingValue(param, canonicalText) };
     } catch (error) {
       if (!(error instanceof SettingValueParseError)) throw error;
-      if (form.words !== '') firstFailure ??= { why: error.message, form, valueText };
+      if (form.keywords !== '') firstFailure ??= { reason: error.message, form, valueText };
     }
   }
   return firstFailure;
@@ -197,15 +197,15 @@ function listSpellingCorrections(settings: ComponentSettingDefinitions, text: st
   if (words.length < 3 || words.length > 25) return [];
   const candidates = getPhraseForms(settings).filter(
     (form) =>
-      form.words[0]?.toLowerCase() === words[0]?.toLowerCase() &&
+      form.keywords[0]?.toLowerCase() === words[0]?.toLowerCase() &&
       form.phrase.includes('#') === (amount !== undefined),
   );
   const closest = findClosestMatch(
     words,
-    candidates.map((form) => form.words),
+    candidates.map((form) => form.keywords),
   );
   return candidates
-    .filter((form) => form.words === closest)
+    .filter((form) => form.keywords === closest)
     .map((form) => form.phrase.replace('#', amount ?? ''));
 }
 
@@ -239,7 +239,7 @@ export const suggestPhrasesForBareValue = (
           const match = candidate === amount ? undefined : matchPhrase(settings, candidate);
           if (match === undefined || !('setting' in match) || match.setting !== name) return false;
           // `8 errors` is accepted, but `8% errors` says what it means.
-          return match.as === undefined || candidate !== phrase.replace('#', amount);
+          return match.assumption === undefined || candidate !== phrase.replace('#', amount);
         }) ?? []
       );
     })

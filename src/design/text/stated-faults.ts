@@ -3,7 +3,7 @@ import { numberParam } from '../../sim/params.ts';
 import type { DesignComponent, DesignFault } from '../model/design.ts';
 import { listFailureDomains } from '../model/regions.ts';
 import { parseDesignSettingValue, SettingValueParseError } from '../model/values.ts';
-import { findComponentKindByAlias } from './names.ts';
+import { findComponentKindByAlias } from './kind-names.ts';
 
 /** This limit bounds the length of a run, which is extended to cover its faults. */
 export const MAX_FAULT_SECONDS = 600;
@@ -62,45 +62,48 @@ export function parseStatedFault(
       '',
     );
   const withoutEnd = text.replace(END, ' ').replace(DURATION, ' ');
-  const what = parseEffect(withoutEnd.replace(START, ' '), components);
-  if (what === undefined) return undefined;
+  const effect = parseEffect(withoutEnd.replace(START, ' '), components);
+  if (effect === undefined) return undefined;
   const [start, duration, end] = [START.exec(withoutEnd)?.[1], DURATION.exec(text)?.[1], END.exec(text)?.[1]];
   try {
-    const at = start === undefined ? DEFAULT_START_MS : parseMs(start);
-    const lasts = end ? parseMs(end) - at : duration ? parseMs(duration) : Number.POSITIVE_INFINITY;
-    return lasts > 0 ? { at, lasts, what } : undefined;
+    const atMs = start === undefined ? DEFAULT_START_MS : parseMs(start);
+    const durationMs = end ? parseMs(end) - atMs : duration ? parseMs(duration) : Number.POSITIVE_INFINITY;
+    return durationMs > 0 ? { atMs, durationMs, effect } : undefined;
   } catch (error) {
     if (error instanceof SettingValueParseError) return undefined;
     throw error;
   }
 }
 
-function parseEffect(text: string, components: readonly DesignComponent[]): DesignFault['what'] | undefined {
+function parseEffect(
+  text: string,
+  components: readonly DesignComponent[],
+): DesignFault['effect'] | undefined {
   const [, multiple, word] = SURGE.exec(splitWords(text).join(' ')) ?? [];
   const factor = word === undefined ? Number(multiple) : word === 'doubles' ? 2 : 3;
-  if (factor > 0) return { do: 'traffic', factor };
+  if (factor > 0) return { kind: 'traffic', factor };
   const slowdown = SLOWDOWN.exec(text);
   const verb = [SLOWDOWN, FLUSH, OUTAGE].find((pattern) => text.search(pattern) >= 0);
   if (verb === undefined) return undefined;
   // The size of the fleet adds nothing in `2 of the 6 instances`.
   const words = splitWords(text.replace(verb, ' ').replace(/ (?:out )?of (?:the |its )?\d+ /, ' '));
   const zone = verb === OUTAGE ? findZone(words.join(' '), components) : undefined;
-  if (zone !== undefined) return { do: 'lose-zone', zone };
+  if (zone !== undefined) return { kind: 'lose-zone', zone };
   const subject = findSubject(words, components);
   if (subject === undefined) return undefined;
   const { component, otherWords } = subject;
   const { name, kind } = component;
   if (otherWords.length === 0) {
-    if (slowdown) return { do: 'slow', component: name, factor: Number(slowdown[1] ?? slowdown[2]) };
-    if (verb === FLUSH) return kind === 'cache' ? { do: 'cold-cache', component: name } : undefined;
-    return { do: 'kill', component: name };
+    if (slowdown) return { kind: 'slow', component: name, factor: Number(slowdown[1] ?? slowdown[2]) };
+    if (verb === FLUSH) return kind === 'cache' ? { kind: 'cold-cache', component: name } : undefined;
+    return { kind: 'kill', component: name };
   }
   const [first = '', ...nouns] = otherWords;
   const count = INSTANCE.test(first) && !first.endsWith('s') ? 1 : (COUNTS[first] ?? Number(first));
   // A database's first instance is its primary, so more than one would not be a choice that the author made.
   const isValid = Number.isInteger(count) && count > 0 && (count === 1 || kind !== 'database');
   return verb === OUTAGE && isValid && nouns.every((noun) => INSTANCE.test(noun))
-    ? { do: 'kill', component: name, instances: count }
+    ? { kind: 'kill', component: name, instances: count }
     : undefined;
 }
 

@@ -1,8 +1,8 @@
 /** Splits the text of a design into statements and classifies each one. `build.ts` gives them their meaning. */
 import type { DesignTarget } from '../model/design.ts';
 import { parseCallSettingPhrase } from './call.ts';
+import { findComponentKindByAlias } from './kind-names.ts';
 import { containsAmount, looksLikeSetting } from './labels.ts';
-import { findComponentKindByAlias } from './names.ts';
 import {
   canScopeTarget,
   isTargetLabel,
@@ -29,26 +29,26 @@ export interface DesignCallArrow {
 
 export type DesignStatement = SourceText &
   (
-    | { readonly is: 'comment' }
-    | { readonly is: 'title'; readonly title: string }
+    | { readonly kind: 'comment' }
+    | { readonly kind: 'title'; readonly title: string }
     | {
-        readonly is: 'targets';
+        readonly kind: 'targets';
         readonly targets: readonly DesignTarget[];
         /** What is wrong with each unrecognized target that has a known form, by its text. */
         readonly errors?: ReadonlyMap<string, string>;
       }
     | {
-        readonly is: 'component';
+        readonly kind: 'component';
         readonly name: string;
         readonly phrases: readonly string[];
         /** The line is only a product name, such as `S3`, and has no colon. */
         readonly isBareName?: true;
       }
-    /** A line such as `zone a: shop, orders`. `where` is the phrase that each member gets, such as `in zone a`. */
-    | { readonly is: 'place'; readonly where: string; readonly members: readonly string[] }
-    | { readonly is: 'arrows'; readonly arrows: readonly DesignCallArrow[] }
-    /** `why` says what is wrong and `instead` is a corrected line. `why` is empty if the line resembles nothing. */
-    | { readonly is: 'unread'; readonly why: string; readonly instead?: string }
+    /** A line such as `zone a: shop, orders`. `location` is the phrase that each member gets, such as `in zone a`. */
+    | { readonly kind: 'placement'; readonly location: string; readonly members: readonly string[] }
+    | { readonly kind: 'arrows'; readonly arrows: readonly DesignCallArrow[] }
+    /** `reason` says what is wrong and `suggestion` is a corrected line. `reason` is empty if the line resembles nothing. */
+    | { readonly kind: 'unrecognized'; readonly reason: string; readonly suggestion?: string }
   );
 
 /**
@@ -87,21 +87,21 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
   const statements = classifyLines(text);
   const connectedNames = new Set(
     statements
-      .flatMap((s) => (s.is === 'arrows' ? s.arrows.flatMap(({ from, to }) => [...from, ...to]) : []))
+      .flatMap((s) => (s.kind === 'arrows' ? s.arrows.flatMap(({ from, to }) => [...from, ...to]) : []))
       .map((name) => name.toLowerCase()),
   );
   // Some lines can be recognized as components only once the names on the arrows are known.
   return statements.map((statement): DesignStatement => {
-    const { is, line, raw } = statement;
-    const scoped = is === 'component' ? parseScopedTargets(statement) : undefined;
+    const { kind, line, raw } = statement;
+    const scoped = kind === 'component' ? parseScopedTargets(statement) : undefined;
     if (
       scoped !== undefined &&
       statements.some(
-        (other) => other !== statement && other.is === 'component' && other.name === scoped.name,
+        (other) => other !== statement && other.kind === 'component' && other.name === scoped.name,
       )
     )
-      return { line, raw, is: 'targets', targets: scoped.targets };
-    if (is === 'targets' && statement.targets.some(({ what }) => what === 'unrecognized')) {
+      return { line, raw, kind: 'targets', targets: scoped.targets };
+    if (kind === 'targets' && statement.targets.some((target) => target.kind === 'unrecognized')) {
       const [, name = '', rest = ''] = LABELED_LINE.exec(normalize(raw)) ?? [];
       return connectedNames.has(name.toLowerCase())
         ? createComponentStatement({ line, raw }, name, rest)
@@ -109,12 +109,12 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
     }
     // Taking `users 300/s` for the title would silently leave `users` at its default rate.
     const isMistakenForTitle =
-      statement.is === 'title' &&
+      statement.kind === 'title' &&
       !MARKED_TITLE.test(raw) &&
       containsAmount(raw) &&
       [...connectedNames].some((name) => startsWithName(statement.title, name)) &&
-      !statements.some((other) => other.is === 'component' && startsWithName(statement.title, other.name));
-    return isMistakenForTitle ? { line, raw, is: 'unread', why: '' } : statement;
+      !statements.some((other) => other.kind === 'component' && startsWithName(statement.title, other.name));
+    return isMistakenForTitle ? { line, raw, kind: 'unrecognized', reason: '' } : statement;
   });
 }
 
@@ -122,13 +122,13 @@ const startsWithName = (text: string, name: string): boolean =>
   text.toLowerCase().startsWith(name.toLowerCase()) && /^[\s,=]/.test(text.slice(name.length));
 
 /** Parses a line such as `buyers: 99% success`. A latency needs a comparison, or it could be a processing time. */
-function parseScopedTargets({ name, phrases }: Extract<DesignStatement, { is: 'component' }>) {
+function parseScopedTargets({ name, phrases }: Extract<DesignStatement, { kind: 'component' }>) {
   const targets = phrases.flatMap((phrase) => {
     const result = parseDesignTarget(phrase);
     const target = result !== undefined && 'target' in result ? result.target : undefined;
     const isComparison = /[<>≤≥]|\b(?:under|below|within|less than|at least|at most)\b/i.test(phrase);
-    return target !== undefined && canScopeTarget(target) && (isComparison || target.what === 'answered')
-      ? [{ ...target, of: name }]
+    return target !== undefined && canScopeTarget(target) && (isComparison || target.kind === 'availability')
+      ? [{ ...target, scope: name }]
       : [];
   });
   return targets.length > 0 && targets.length === phrases.length ? { name, targets } : undefined;
@@ -144,17 +144,17 @@ function classifyLines(text: string): readonly DesignStatement[] {
       const title = MARKED_TITLE.exec(raw)?.[1];
       if (isFirst && title) {
         isFirst = false;
-        return [{ ...source, is: 'title', title }];
+        return [{ ...source, kind: 'title', title }];
       }
-      if (COMMENT.test(raw) || HEADING.test(raw)) return [{ ...source, is: 'comment' }];
+      if (COMMENT.test(raw) || HEADING.test(raw)) return [{ ...source, kind: 'comment' }];
       const statement = classifyStatement(source);
       const couldBeTitle = isFirst && !(looksLikeTarget(raw) && containsAmount(raw));
       isFirst = false;
-      if (statement.is !== 'unread' || statement.why !== '') return [statement];
-      if (couldBeTitle) return [{ ...source, is: 'title', title: raw.replace(BULLET, '') }];
+      if (statement.kind !== 'unrecognized' || statement.reason !== '') return [statement];
+      if (couldBeTitle) return [{ ...source, kind: 'title', title: raw.replace(BULLET, '') }];
       // A product name on a line of its own, such as `S3`, is a component.
       return isName(raw) && findComponentKindByAlias(raw) !== undefined
-        ? [{ ...source, is: 'component', name: raw, phrases: [], isBareName: true }]
+        ? [{ ...source, kind: 'component', name: raw, phrases: [], isBareName: true }]
         : [statement];
     }),
   );
@@ -175,22 +175,26 @@ function classifyStatement(source: SourceText): DesignStatement {
   const targets = parseTargetLine(source, text, label, rest);
   if (targets !== undefined) return targets;
   if (/^(?:notes?|todo|assumptions?)$/i.test(label) && !hasComponentType(rest) && rest.split(' ').length > 3)
-    return looksLikeSetting(rest) ? { ...source, is: 'unread', why: '' } : { ...source, is: 'comment' };
+    return looksLikeSetting(rest)
+      ? { ...source, kind: 'unrecognized', reason: '' }
+      : { ...source, kind: 'comment' };
   // In `uptime > 99` the sign is a comparison, not an arrow.
   const withoutComparisons = text.replace(/["“”][^"“”]*["“”]|\s>\s(?=[\d$])/g, ' ');
   if (hasArrow(withoutComparisons)) return parseArrowLine(source, text);
   if (PLACE.test(label)) {
     const members = splitSettingPhrases(rest);
     if (members.every(isName))
-      return { ...source, is: 'place', where: `in ${label.replace(/^in\s+/i, '')}`, members };
+      return { ...source, kind: 'placement', location: `in ${label.replace(/^in\s+/i, '')}`, members };
     return {
       ...source,
-      is: 'unread',
-      why: 'a zone must list the names of its components',
-      instead: `${label}: ${members.filter(isName).join(', ') || 'shop, orders'}`,
+      kind: 'unrecognized',
+      reason: 'a zone must list the names of its components',
+      suggestion: `${label}: ${members.filter(isName).join(', ') || 'shop, orders'}`,
     };
   }
-  return isName(label) ? createComponentStatement(source, label, rest) : { ...source, is: 'unread', why: '' };
+  return isName(label)
+    ? createComponentStatement(source, label, rest)
+    : { ...source, kind: 'unrecognized', reason: '' };
 }
 
 function createComponentStatement(source: SourceText, name: string, settings: string): DesignStatement {
@@ -201,7 +205,7 @@ function createComponentStatement(source: SourceText, name: string, settings: st
       return `${after}, ${isRemark ? `(${aside})` : aside}`;
     }),
   );
-  return { ...source, is: 'component', name, phrases };
+  return { ...source, kind: 'component', name, phrases };
 }
 
 const hasComponentType = (settings: string): boolean =>
@@ -229,10 +233,10 @@ function parseTargetLine(
     if (result !== undefined && 'target' in result) return result.target;
     // The text must still be recognizable as an SLO when it is formatted on a line of its own.
     const ownText = isLabeled ? `${label}: ${phrase}` : result === undefined ? `SLO: ${phrase}` : phrase;
-    if (result !== undefined) errors.set(ownText, result.why);
-    return { what: 'unrecognized', text: ownText };
+    if (result !== undefined) errors.set(ownText, result.reason);
+    return { kind: 'unrecognized', text: ownText };
   });
-  return { ...source, is: 'targets', targets, errors };
+  return { ...source, kind: 'targets', targets, errors };
 }
 
 /** Checks whether text can name a component, which requires that its line is parsed as a component's line. */
@@ -242,11 +246,11 @@ const isName = (text: string): boolean =>
   ![PLACE, COMMENT, TRAILING_COMMENT, BULLET, ARROW, /\s&\s/].some((other) => other.test(`${text} `));
 
 function parseArrowLine(source: SourceText, text: string): DesignStatement {
-  const reject = (why: string): DesignStatement => ({
+  const reject = (reason: string): DesignStatement => ({
     ...source,
-    is: 'unread',
-    why,
-    instead: correctArrowLine(text),
+    kind: 'unrecognized',
+    reason,
+    suggestion: correctArrowLine(text),
   });
   // A caption may precede the arrows, as in `Write path: api -> orders`.
   const uncaptioned = text.replace(/^[\w ]*\b(?:path|flow|reads?|writes?):\s*/i, '');
@@ -288,7 +292,7 @@ function parseArrowLine(source: SourceText, text: string): DesignStatement {
   if (last === undefined) return reject('an arrow must connect two components');
   return {
     ...source,
-    is: 'arrows',
+    kind: 'arrows',
     arrows: [...arrows, { ...last, phrases: [...last.phrases, ...trailingPhrases] }],
   };
 }

@@ -36,12 +36,12 @@ export const EXAMPLE_DESIGN_TARGETS = [
 const VERB = '(?:is|stays|must be|should be|must stay|should stay|of)';
 const BELOW = String.raw`(?:\s*(?:<=?|≤|:)\s*|\s+${VERB}?\s*(?:<=?\s*|(?:below|under|within|at most|less th[ae]n|no more than|up to|in)\s+))`;
 const ABOVE = String.raw`(?:\s*(?:>=?|≥|:|=)\s*|\s+${VERB}?\s*(?:(?:above|over|at least|more than)\s+)?)`;
-const OF = String.raw`(?:\s+(?:of|for|in)\s+(?!at least|over|more than)(?<of>[^,:<>]+?))?`;
+const OF = String.raw`(?:\s+(?:of|for|in)\s+(?!at least|over|more than)(?<scope>[^,:<>]+?))?`;
 const PERCENTILE = String.raw`(?<p>t?p\d+(?:\.\d+)?|median|mean|average|avg|\d+(?:\.\d+)?(?:th|st|nd|rd) percentile)`;
 const LATENCY = '(?:(?:end[- ]to[- ]end |request )?latency|response time)';
 const DURATION = String.raw`(?<ms>[\d.][\d.,]*\s*[a-zµ]*)`;
 /** Words before the percentile name the client, as in `checkout p99 < 1 s`. */
-const LEADING_SCOPE = String.raw`(?:(?<scope>[^,:<>\s]+(?: [^,:<>\s]+)??)\s+)??`;
+const LEADING_SCOPE = String.raw`(?:(?<leadingScope>[^,:<>\s]+(?: [^,:<>\s]+)??)\s+)??`;
 const NINES = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 const AVAILABILITY = '(?:availability|available|avail\\.?|uptime|answered|success(?: rate| ratio)?)';
 
@@ -56,31 +56,33 @@ interface TargetForm {
 
 const parseAmount = (param: typeof time, text: string | undefined) =>
   parseDesignSettingValue(param, text ?? '').value as number;
-const toScope = (of: string | undefined) =>
-  of === undefined || /^(?:overall|all requests)$/i.test(of) ? {} : { of: of.trim().replace(/['’]s?$/, '') };
+const toScope = (scope: string | undefined) =>
+  scope === undefined || /^(?:overall|all requests)$/i.test(scope)
+    ? {}
+    : { scope: scope.trim().replace(/['’]s?$/, '') };
 const compile = (source: string) => new RegExp(`^${source}$`, 'i');
 const complement = (fraction: number) => Number((1 - fraction).toPrecision(12));
 
-function createLatencyTarget({ p = '', of, scope, ms }: Captures): DesignTarget {
-  const rest = { ms: parseAmount(time, ms), ...toScope(of ?? scope) };
-  if (/^(?:mean|average|avg)$/i.test(p)) return { what: 'mean-latency', ...rest };
+function createLatencyTarget({ p = '', scope, leadingScope, ms }: Captures): DesignTarget {
+  const rest = { ms: parseAmount(time, ms), ...toScope(scope ?? leadingScope) };
+  if (/^(?:mean|average|avg)$/i.test(p)) return { kind: 'mean-latency', ...rest };
   // By convention, p999 is the 99.9th percentile.
   const digits = p.replace(/^t?p(?!100$)(\d\d)(\d+)$/i, '$1.$2').replace(/^\D+/, '');
   const percent = /^median$/i.test(p) ? 50 : Number.parseFloat(digits);
   if (!(percent > 0 && percent <= 100))
     throw new SettingValueParseError('a percentile must be above 0 and at most 100');
-  return { what: 'latency', share: Number((percent / 100).toPrecision(12)), ...rest };
+  return { kind: 'latency', share: Number((percent / 100).toPrecision(12)), ...rest };
 }
 
-const createAvailabilityTarget = ({ percent, of }: Captures): DesignTarget => ({
-  what: 'answered',
+const createAvailabilityTarget = ({ percent, scope }: Captures): DesignTarget => ({
+  kind: 'availability',
   share: parseAmount(share, percent),
-  ...toScope(of),
+  ...toScope(scope),
 });
-const createThroughputTarget = ({ perSecond, of }: Captures): DesignTarget => ({
-  what: 'throughput',
+const createThroughputTarget = ({ perSecond, scope }: Captures): DesignTarget => ({
+  kind: 'throughput',
   perSecond: parseAmount(rate, perSecond),
-  ...toScope(of),
+  ...toScope(scope),
 });
 
 const FORMS: readonly TargetForm[] = [
@@ -89,7 +91,7 @@ const FORMS: readonly TargetForm[] = [
     pattern: compile(
       `(?:all )?(?:message|job|event|task|notification)s (?:are |must be )?(?:delivered|processed)${BELOW}${DURATION}`,
     ),
-    create: ({ ms }) => ({ what: 'age', ms: parseAmount(time, ms) }),
+    create: ({ ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms) }),
   },
   {
     pattern: compile(
@@ -109,18 +111,18 @@ const FORMS: readonly TargetForm[] = [
   },
   {
     pattern: compile(
-      String.raw`(?<percent>[\d.,]+\s*%)(?:\s+(?:of\s+)?(?:all\s+)?requests|\s+of\s+(?<of>[^,]+?))?(?:\s+(?:are\s+)?(?:answered|served|complete|finish))?(?:\s+in)?${BELOW}${DURATION}`,
+      String.raw`(?<percent>[\d.,]+\s*%)(?:\s+(?:of\s+)?(?:all\s+)?requests|\s+of\s+(?<scope>[^,]+?))?(?:\s+(?:are\s+)?(?:answered|served|complete|finish))?(?:\s+in)?${BELOW}${DURATION}`,
     ),
-    create: ({ percent, of, ms }) => ({
-      what: 'latency',
+    create: ({ percent, scope, ms }) => ({
+      kind: 'latency',
       share: parseAmount(share, percent),
       ms: parseAmount(time, ms),
-      ...toScope(of),
+      ...toScope(scope),
     }),
   },
   {
     pattern: compile(
-      String.raw`(?:(?:>=?|≥|at least)\s*)?(?<percent>[\d.,]+\s*%?)(?:\s+of\s+(?:all\s+)?requests|\s+of\s+(?<of>[^,]+?))?\s+(?:${AVAILABILITY}|(?:must |should )?succeeds?|successful(?: requests)?)`,
+      String.raw`(?:(?:>=?|≥|at least)\s*)?(?<percent>[\d.,]+\s*%?)(?:\s+of\s+(?:all\s+)?requests|\s+of\s+(?<scope>[^,]+?))?\s+(?:${AVAILABILITY}|(?:must |should )?succeeds?|successful(?: requests)?)`,
     ),
     create: createAvailabilityTarget,
   },
@@ -138,12 +140,12 @@ const FORMS: readonly TargetForm[] = [
   },
   {
     pattern: compile(
-      String.raw`(?:${AVAILABILITY}${ABOVE})?(?<count>[1-9]|${NINES.join('|')})[ -](?:nines|9['’]?s)(?:\s+(?:of\s+)?${AVAILABILITY})?(?:\s+for\s+(?<of>[^,]+))?`,
+      String.raw`(?:${AVAILABILITY}${ABOVE})?(?<count>[1-9]|${NINES.join('|')})[ -](?:nines|9['’]?s)(?:\s+(?:of\s+)?${AVAILABILITY})?(?:\s+for\s+(?<scope>[^,]+))?`,
     ),
-    create: ({ count = '', of }) => ({
-      what: 'answered',
+    create: ({ count = '', scope }) => ({
+      kind: 'availability',
       share: complement(10 ** -(Number(count) || NINES.indexOf(count.toLowerCase()) + 1)),
-      ...toScope(of),
+      ...toScope(scope),
     }),
   },
   ...[
@@ -152,10 +154,10 @@ const FORMS: readonly TargetForm[] = [
   ].map(
     (source): TargetForm => ({
       pattern: compile(source),
-      create: ({ percent, of }) => ({
-        what: 'answered',
+      create: ({ percent, scope }) => ({
+        kind: 'availability',
         share: complement(parseAmount(share, percent)),
-        ...toScope(of),
+        ...toScope(scope),
       }),
     }),
   ),
@@ -168,69 +170,78 @@ const FORMS: readonly TargetForm[] = [
   },
   {
     pattern:
-      /^(?:nothing|(?:no|zero) (?:message|record|data|order|event|write)s?)(?:\s+(?:is|are))?\s+(?:lost|loss)(?:\s+in\s+(?<of>[^,]+))?$/i,
-    create: ({ of }) => ({ what: 'nothing-lost', ...toScope(of) }),
+      /^(?:nothing|(?:no|zero) (?:message|record|data|order|event|write)s?)(?:\s+(?:is|are))?\s+(?:lost|loss)(?:\s+in\s+(?<scope>[^,]+))?$/i,
+    create: ({ scope }) => ({ kind: 'no-data-loss', ...toScope(scope) }),
   },
   {
     pattern: /^(?:no lost|never lose(?: an?| any)?) (?:message|record|data|order|event|write)s?$/i,
-    create: () => ({ what: 'nothing-lost' }),
+    create: () => ({ kind: 'no-data-loss' }),
   },
   {
     pattern:
-      /^nothing(?:\s+in\s+(?<of>[^,]+?))?\s+(?:is\s+)?(?:older than|waits longer than|waits more than)\s+(?<ms>[\d.][^,]*)$/i,
-    create: ({ of, ms }) => ({ what: 'age', ms: parseAmount(time, ms), ...toScope(of) }),
+      /^nothing(?:\s+in\s+(?<scope>[^,]+?))?\s+(?:is\s+)?(?:older than|waits longer than|waits more than)\s+(?<ms>[\d.][^,]*)$/i,
+    create: ({ scope, ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms), ...toScope(scope) }),
   },
   {
     pattern: compile(
       String.raw`(?:(?:data )?freshness|end[- ]to[- ]end (?:lag|delay))${OF}${BELOW}(?<ms>[\d.][^,%]*)`,
     ),
-    create: ({ of, ms }) => ({ what: 'age', ms: parseAmount(time, ms), isEndToEnd: true, ...toScope(of) }),
+    create: ({ scope, ms }) => ({
+      kind: 'message-age',
+      ms: parseAmount(time, ms),
+      isEndToEnd: true,
+      ...toScope(scope),
+    }),
   },
   {
     pattern: compile(
       String.raw`(?:max(?:imum)? )?(?:(?:age of (?:the )?)?oldest (?:message|job|event|item)(?: age)?|(?:message |backlog |queue )?age|(?:consumer |queue |processing )?lag|(?:queue(?:ing)? |delivery |processing )?delay|queue wait(?: time)?|time in (?:the )?queue)${OF}${BELOW}(?<ms>[\d.][^,]*)`,
     ),
-    create: ({ of, ms }) => ({ what: 'age', ms: parseAmount(time, ms), ...toScope(of) }),
+    create: ({ scope, ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms), ...toScope(scope) }),
   },
   {
     pattern: compile(
-      `(?:message|job|event|task)s? (?:waits?|(?:are |is )?picked up)${BELOW}${DURATION}(?: in (?:the queue|(?<of>[^,]+)))?`,
+      `(?:message|job|event|task)s? (?:waits?|(?:are |is )?picked up)${BELOW}${DURATION}(?: in (?:the queue|(?<scope>[^,]+)))?`,
     ),
-    create: ({ of, ms }) => ({ what: 'age', ms: parseAmount(time, ms), ...toScope(of) }),
+    create: ({ scope, ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms), ...toScope(scope) }),
   },
   {
     pattern:
-      /^(?:(?<none>no)|(?:at most|below|under|less than|up to|<=?)\s*(?<percent>[\d.,]+\s*%))(?:\s+of)?\s+(?:(?:stale|outdated|old)\s+reads?|reads?(?:\s+are)?\s+(?:stale|outdated|old))(?:\s+in\s+(?<of>[^,]+))?$/i,
-    create: ({ none, percent, of }) => ({
-      what: 'stale',
+      /^(?:(?<none>no)|(?:at most|below|under|less than|up to|<=?)\s*(?<percent>[\d.,]+\s*%))(?:\s+of)?\s+(?:(?:stale|outdated|old)\s+reads?|reads?(?:\s+are)?\s+(?:stale|outdated|old))(?:\s+in\s+(?<scope>[^,]+))?$/i,
+    create: ({ none, percent, scope }) => ({
+      kind: 'stale-reads',
       share: none === undefined ? parseAmount(share, percent) : 0,
-      ...toScope(of),
+      ...toScope(scope),
     }),
   },
   {
     pattern: compile(String.raw`stale reads${OF}${BELOW}(?<percent>[\d.,]+\s*%)`),
-    create: ({ percent, of }) => ({ what: 'stale', share: parseAmount(share, percent), ...toScope(of) }),
+    create: ({ percent, scope }) => ({
+      kind: 'stale-reads',
+      share: parseAmount(share, percent),
+      ...toScope(scope),
+    }),
   },
   {
     pattern:
       /^(?:(?:total |monthly |infra )?(?:budget|costs?|bill|spend)\s*(?::|of)?\s*)?(?:(?:at most|below|under|less than|up to|<=?|≤)\s*)?(?=.*(?:\$|dollars?|usd))\$?\s*(?<dollars>[\d.,]+\s*[kKM]?)\s*(?:\$|us dollars?|dollars?|usd)?\s*(?:\/\s*|per\s+|an?\s+|each\s+)mo(?:nth)?$/i,
-    create: ({ dollars }) => ({ what: 'cost', dollars: parseAmount(money, dollars) }),
+    create: ({ dollars }) => ({ kind: 'cost', dollars: parseAmount(money, dollars) }),
   },
   {
     pattern:
       /^(?:survive|tolerate|withstand)s?\s+(?:(?:losing|(?:the\s+)?(?:loss|failure) of)\s+)?(?:(?:an?|one|1|any|any one|a single)\s+)?(?<loss>instance|server|node|(?:availability\s+)?zone|az)(?:\s+(?:failure|outage|loss)s?)?$/i,
-    create: ({ loss = '' }) => ({ what: 'survives', loss: /zone|az/i.test(loss) ? 'zone' : 'instance' }),
+    create: ({ loss = '' }) => ({ kind: 'survives', loss: /zone|az/i.test(loss) ? 'zone' : 'instance' }),
   },
   {
     pattern: /^no (?:single points? of failure|spofs?)$/i,
-    create: () => ({ what: 'survives', loss: 'instance' }),
+    create: () => ({ kind: 'survives', loss: 'instance' }),
   },
 ];
 
 /** Even a target that includes a name is much shorter than this. */
 const MAX_TARGET_LENGTH = 200;
 
-export type DesignTargetParseResult = { readonly target: DesignTarget } | { readonly why: string };
+export type DesignTargetParseResult = { readonly target: DesignTarget } | { readonly reason: string };
 
 /** Returns the target, the reason why its value is invalid, or undefined if the text has no known form. */
 export function parseDesignTarget(written: string): DesignTargetParseResult | undefined {
@@ -256,15 +267,15 @@ export function parseDesignTarget(written: string): DesignTargetParseResult | un
   );
   if (result !== undefined) return result;
   // The scope may come first or last in any form, as in `buyers availability 99.9%` or `lag < 5 s for mailers`.
-  const leading = /^(?<of>[\p{L}][\w-]*?)(?:['’]s?)? (?<rest>.+)$/u.exec(text)?.groups;
-  const trailing = /^(?<rest>.+?) (?:(?:for|on) (?<of>[\w-]+)|\((?<aside>[\w-]+)\))$/i.exec(text)?.groups;
-  for (const { rest = '', aside, of = aside } of [leading ?? {}, trailing ?? {}]) {
+  const leading = /^(?<scope>[\p{L}][\w-]*?)(?:['’]s?)? (?<rest>.+)$/u.exec(text)?.groups;
+  const trailing = /^(?<rest>.+?) (?:(?:for|on) (?<scope>[\w-]+)|\((?<aside>[\w-]+)\))$/i.exec(text)?.groups;
+  for (const { rest = '', aside, scope = aside } of [leading ?? {}, trailing ?? {}]) {
     const inner = matchTargetForms(rest);
     // Replication lag is a setting, and the delay of a retry is not the age of a message.
-    if (inner === undefined || !('target' in inner) || /^(?:replica(?:tion)?|retry)$/i.test(of ?? ''))
+    if (inner === undefined || !('target' in inner) || /^(?:replica(?:tion)?|retry)$/i.test(scope ?? ''))
       continue;
-    if (/^(?:overall|total|global|all|everyone)$/i.test(of ?? '')) return inner;
-    if (canScopeTarget(inner.target)) return { target: { ...inner.target, ...toScope(of) } };
+    if (/^(?:overall|total|global|all|everyone)$/i.test(scope ?? '')) return inner;
+    if (canScopeTarget(inner.target)) return { target: { ...inner.target, ...toScope(scope) } };
   }
   return undefined;
 }
@@ -274,8 +285,10 @@ export const canScopeTarget = (
   target: DesignTarget,
 ): target is Extract<
   DesignTarget,
-  { what: 'latency' | 'mean-latency' | 'answered' | 'throughput' | 'age' }
-> => ['latency', 'mean-latency', 'answered', 'throughput', 'age'].includes(target.what) && !('of' in target);
+  { kind: 'latency' | 'mean-latency' | 'availability' | 'throughput' | 'message-age' }
+> =>
+  ['latency', 'mean-latency', 'availability', 'throughput', 'message-age'].includes(target.kind) &&
+  !('scope' in target);
 
 function matchTargetForms(text: string): DesignTargetParseResult | undefined {
   let failure: DesignTargetParseResult | undefined;
@@ -286,7 +299,7 @@ function matchTargetForms(text: string): DesignTargetParseResult | undefined {
       return { target: create(match.groups ?? {}) };
     } catch (error) {
       if (!(error instanceof SettingValueParseError)) throw error;
-      failure ??= { why: error.message };
+      failure ??= { reason: error.message };
     }
   }
   return failure;
@@ -337,7 +350,7 @@ export function parseLabeledTarget(label: string, phrase: string): DesignTargetP
 }
 
 const isScopedTo = (target: DesignTarget, label: string): boolean =>
-  'of' in target && target.of === label && METRIC_LABEL.test(label) && !/\s/.test(label);
+  'scope' in target && target.scope === label && METRIC_LABEL.test(label) && !/\s/.test(label);
 
 /** The help does not show these spellings, but typos in them still get a suggestion. */
 const ALTERNATIVE_SPELLINGS = [
@@ -380,26 +393,26 @@ export function suggestDesignTargetCorrection(text: string): string {
 }
 
 export function formatDesignTarget(target: DesignTarget): string {
-  const of = 'of' in target && target.of !== undefined ? target.of : undefined;
-  switch (target.what) {
+  const scope = 'scope' in target && target.scope !== undefined ? target.scope : undefined;
+  switch (target.kind) {
     case 'latency': {
       const p = Number((target.share * 100).toPrecision(12));
-      return `p${p}${of ? ` for ${of}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
+      return `p${p}${scope ? ` for ${scope}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
     }
     case 'mean-latency':
-      return `mean latency${of ? ` for ${of}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
-    case 'answered':
-      return `availability ${formatDesignSettingValue(share, target.share)}${of ? ` for ${of}` : ''}`;
+      return `mean latency${scope ? ` for ${scope}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
+    case 'availability':
+      return `availability ${formatDesignSettingValue(share, target.share)}${scope ? ` for ${scope}` : ''}`;
     case 'throughput':
-      return `throughput${of ? ` for ${of}` : ''} >= ${formatDesignSettingValue(rate, target.perSecond)}`;
+      return `throughput${scope ? ` for ${scope}` : ''} >= ${formatDesignSettingValue(rate, target.perSecond)}`;
     case 'unrecognized':
       return target.text;
-    case 'nothing-lost':
-      return `no data loss${of ? ` in ${of}` : ''}`;
-    case 'age':
-      return `${target.isEndToEnd ? 'freshness' : 'message age'}${of ? ` in ${of}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
-    case 'stale':
-      return `${target.share === 0 ? 'no' : `at most ${formatDesignSettingValue(share, target.share)}`} stale reads${of ? ` in ${of}` : ''}`;
+    case 'no-data-loss':
+      return `no data loss${scope ? ` in ${scope}` : ''}`;
+    case 'message-age':
+      return `${target.isEndToEnd ? 'freshness' : 'message age'}${scope ? ` in ${scope}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
+    case 'stale-reads':
+      return `${target.share === 0 ? 'no' : `at most ${formatDesignSettingValue(share, target.share)}`} stale reads${scope ? ` in ${scope}` : ''}`;
     case 'cost':
       return `at most $${formatDesignSettingValue(money, target.dollars)} per month`;
     case 'survives':

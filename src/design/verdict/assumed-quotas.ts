@@ -7,17 +7,19 @@ import { type ComponentFailure, findRootCauseBottleneck } from './bottleneck.ts'
 /** Returns the phrase of the limit that a component hit, such as `limit 1,000/s`, if that limit is a default. */
 export function findAssumedQuota(
   component: DesignComponent,
-  mode: ComponentFailure['mode'],
+  cause: ComponentFailure['cause'],
 ): string | undefined {
   // A limiter with a limit per key throttles because of that limit.
   if (component.settings.keyLimit) return undefined;
   const isGatewayFull =
     component.kind === 'gateway' &&
-    mode === 'full' &&
-    ['instances', 'cores', 'cpuTime'].every((name) => component.assumed.includes(name));
-  const settings = isGatewayFull ? ['atOnce'] : mode === 'throttled' ? ['limit', 'concurrency'] : [];
-  const assumed = component.assumed.filter((name) => settings.includes(name));
-  return listDefaultedSettingPhrases({ ...component, assumed })[0];
+    cause === 'saturated' &&
+    ['instances', 'cores', 'cpuTime'].every((name) => component.defaultedSettings.includes(name));
+  if (!isGatewayFull && cause !== 'throttled') return undefined;
+  // Lambda throttles at its concurrency limit, and every other kind at its rate limit.
+  const setting = isGatewayFull || component.kind === 'lambda' ? 'concurrency' : 'limit';
+  const defaultedSettings = component.defaultedSettings.filter((name) => name === setting);
+  return listDefaultedSettingPhrases({ ...component, defaultedSettings })[0];
 }
 
 export function findAssumedQuotaDoubts(
@@ -31,14 +33,14 @@ export function findAssumedQuotaDoubts(
     ? [bottleneck]
     : run.components
         .filter(({ throttled }) => throttled > 0)
-        .map(({ name }) => ({ name, mode: 'throttled' as const }));
-  return suspects.flatMap(({ name, mode }) => {
-    const quota = findAssumedQuota(getDesignComponent(design, name), mode);
+        .map(({ name }) => ({ name, cause: 'throttled' as const }));
+  return suspects.flatMap(({ name, cause }) => {
+    const quota = findAssumedQuota(getDesignComponent(design, name), cause);
     if (quota === undefined) return [];
     return {
       reason: `\`${name}\` hit a limit that the design does not state (add \`${quota}\` or your own figure)`,
       components: [name],
-      targets: ['latency', 'mean-latency', 'answered', 'throughput', 'age', 'nothing-lost'],
+      targets: ['latency', 'mean-latency', 'availability', 'throughput', 'message-age', 'no-data-loss'],
       affectsOnlyMisses: true,
     };
   });

@@ -8,19 +8,19 @@ import { compileDesignForEngine } from '../simulation/plan.ts';
 /** The way in which a component failed. */
 type ComponentFailureMode =
   /** All of its slots were busy and requests queued up. */
-  | 'full'
+  | 'saturated'
   /** It rejected requests because of a rate limit. */
   | 'throttled'
   /** Its own work produced errors. */
-  | 'failing'
+  | 'errors'
   /** Its messages arrived faster than they were consumed. */
-  | 'behind'
+  | 'backlog'
   /** It lost instances. */
-  | 'gone';
+  | 'down';
 
 export interface ComponentFailure {
   readonly name: string;
-  readonly mode: ComponentFailureMode;
+  readonly cause: ComponentFailureMode;
   /** When the failure began, measured from the start of the run. */
   readonly atMs: number;
 }
@@ -90,7 +90,7 @@ function detectFailure(
   };
   // Instances that autoscaling adds do not count as lost before they start or after they stop.
   const initialInstances = Number(component.settings.instances ?? Number.POSITIVE_INFINITY);
-  const perInterval = metrics.visits / Math.max(1, sampleTimesMs.length);
+  const perInterval = metrics.requestCount / Math.max(1, sampleTimesMs.length);
   // biome-ignore-start lint/style/noNonNullAssertion: Every series has one value per sample time.
   const hasFailures = (i: number) =>
     series.failed[i]! >
@@ -98,27 +98,32 @@ function detectFailure(
   const failing = findOnset(hasFailures) ?? findSustainedThrottling(metrics, sampleTimesMs);
   const onsets: readonly (readonly [ComponentFailureMode, number | undefined])[] = [
     [
-      'gone',
+      'down',
       findOnset(
         (i) => series.instances[i]! < 0.5 * Math.min(initialInstances, Math.max(...series.instances)),
       ),
     ],
     [
-      'behind',
-      series.behind.length > 0
-        ? findOnset((i) => i >= 2 && series.behind[i]! > 5000 && series.behind[i]! > series.behind[i - 2]!)
+      'backlog',
+      series.oldestVisibleAgeMs.length > 0
+        ? findOnset(
+            (i) =>
+              i >= 2 &&
+              series.oldestVisibleAgeMs[i]! > 5000 &&
+              series.oldestVisibleAgeMs[i]! > series.oldestVisibleAgeMs[i - 2]!,
+          )
         : undefined,
     ],
-    ['full', findOnset((i) => series.busy[i]! >= SATURATION_THRESHOLD && series.waiting[i]! > 0)],
+    ['saturated', findOnset((i) => series.utilization[i]! >= SATURATION_THRESHOLD && series.waiting[i]! > 0)],
     [classifyFailures(metrics), failing],
   ];
   // biome-ignore-end lint/style/noNonNullAssertion: Every series has one value per sample time.
   const detected = onsets.filter(
-    (mode): mode is readonly [ComponentFailureMode, number] => mode[1] !== undefined,
+    (cause): cause is readonly [ComponentFailureMode, number] => cause[1] !== undefined,
   );
   if (detected.length === 0) return undefined;
-  const [mode, at] = detected.reduce((a, b) => (b[1] < a[1] ? b : a));
-  return { name: component.name, mode, atMs: at };
+  const [cause, at] = detected.reduce((a, b) => (b[1] < a[1] ? b : a));
+  return { name: component.name, cause, atMs: at };
 }
 
 /** Throttling is sustained if it occurs in this many consecutive seconds. */
@@ -133,7 +138,7 @@ function findSustainedThrottling(
   sampleTimesMs: readonly number[],
 ): number | undefined {
   if (
-    metrics.throttled <= FAILURE_RATE_THRESHOLD * metrics.visits ||
+    metrics.throttled <= FAILURE_RATE_THRESHOLD * metrics.requestCount ||
     classifyFailures(metrics) !== 'throttled'
   )
     return undefined;
@@ -151,7 +156,7 @@ function findSustainedThrottling(
 
 /** Classifies a component by its most frequent type of failure. */
 const classifyFailures = ({ refused, throttled, errors }: DesignComponentMetrics): ComponentFailureMode =>
-  throttled >= refused && throttled >= errors ? 'throttled' : refused >= errors ? 'full' : 'failing';
+  throttled >= refused && throttled >= errors ? 'throttled' : refused >= errors ? 'saturated' : 'errors';
 
 /**
  * Returns a function that lists a component's transitive callees (`to`) or callers (`from`), excluding the
@@ -192,7 +197,7 @@ export function computeOwnLatencyByComponent(
     return { ...call, firstAttempts, sequentialCount: firstAttempts / Math.max(1, fanOut) };
   });
   return run.components
-    .map(({ name, visits, latency }) => {
+    .map(({ name, requestCount, latency }) => {
       const downstreamMs = sumBy(
         calls.filter((call) => call.from === name && !call.async),
         ({ to, sequentialCount }) => sequentialCount * (mean.get(to) ?? 0),
@@ -200,7 +205,8 @@ export function computeOwnLatencyByComponent(
       const overlappingVisits = calls
         .filter((call) => call.to === name)
         .reduce((sum, call) => sum + call.firstAttempts - call.sequentialCount, 0);
-      const ownMs = (visits * latency.mean - downstreamMs) * (1 - overlappingVisits / Math.max(1, visits));
+      const ownMs =
+        (requestCount * latency.mean - downstreamMs) * (1 - overlappingVisits / Math.max(1, requestCount));
       return { name, ms: ownMs / Math.max(1, requests) };
     })
     .sort((a, b) => b.ms - a.ms);

@@ -10,9 +10,9 @@ import {
 import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { findAssumedQuotaDoubts } from './assumed-quotas.ts';
+import { findScheduleDoubts } from './changing-traffic.ts';
 import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
 import { findSamplingDoubts } from './sampling.ts';
-import { findScheduleDoubts } from './schedule.ts';
 
 /** Finds doubts in a design or in its runs, which differ only in their seed. */
 type DoubtFinder = (design: Design, runs: readonly DesignRunMetrics[]) => readonly DesignDoubt[];
@@ -40,18 +40,18 @@ export const collectDesignDoubts: DoubtFinder = (design, runs) =>
 
 /** Checks whether the outcome of a target could be different if the doubt were resolved. */
 export function canDoubtAffectTarget(design: Design, doubt: DesignDoubt, target: DesignTarget): boolean {
-  if (doubt.targets !== undefined && !doubt.targets.includes(target.what)) return false;
+  if (doubt.targets !== undefined && !doubt.targets.includes(target.kind)) return false;
   // Every component is billed, even one that receives no traffic.
-  if (doubt.components === undefined || target.what === 'cost') return true;
+  if (doubt.components === undefined || target.kind === 'cost') return true;
   const influencers = findInfluencers(design, target);
   return doubt.components.some((name) => influencers.has(name));
 }
 
 /** These targets are decided when the client gets its response, whatever happens behind a queue afterward. */
-const RESPONSE_TARGETS: readonly DesignTarget['what'][] = [
+const RESPONSE_TARGETS: readonly DesignTarget['kind'][] = [
   'latency',
   'mean-latency',
-  'answered',
+  'availability',
   'throughput',
 ];
 
@@ -62,9 +62,9 @@ const RESPONSE_TARGETS: readonly DesignTarget['what'][] = [
 function findInfluencers(design: Design, target: DesignTarget): ReadonlySet<string> {
   const { components, calls } = design;
   const clients = components.filter(({ kind }) => kind === 'client').map(({ name }) => name);
-  const scope = components.find(({ name }) => 'of' in target && name === target.of);
+  const scope = components.find(({ name }) => 'scope' in target && name === target.scope);
   const isDecoupled = ({ from }: DesignCall) =>
-    RESPONSE_TARGETS.includes(target.what) &&
+    RESPONSE_TARGETS.includes(target.kind) &&
     componentKinds[getDesignComponent(design, from).kind].stores === 'messages';
   const reached = followCalls(
     scope ? [scope.name] : clients,

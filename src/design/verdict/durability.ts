@@ -5,7 +5,7 @@ import type { DesignRunMetrics, WriteLoss } from '../simulation/metrics.ts';
 /** A loss of writes or messages, with a clause that says where it happened. */
 export interface DataLoss {
   readonly count: number;
-  readonly where: string;
+  readonly location: string;
   /** How much time the lost data covers, in milliseconds. It is `Infinity` if all stored data was lost. */
   readonly spanMs: number;
 }
@@ -27,14 +27,17 @@ export function listDataLosses(run: DesignRunMetrics, scope?: string): readonly 
     .map(({ cause, component, count, spanMs = Number.POSITIVE_INFINITY }) => ({
       count,
       spanMs,
-      where: LOSS_DESCRIPTIONS[cause](component),
+      location: LOSS_DESCRIPTIONS[cause](component),
     }));
-  const messageLosses = run.components.flatMap(({ name, messages, visits }) => {
+  const messageLosses = run.components.flatMap(({ name, messages, requestCount }) => {
     if (messages === undefined || !isInScope(name)) return [];
-    const msPerMessage = (run.seconds * 1000) / Math.max(1, visits);
+    const msPerMessage = (run.seconds * 1000) / Math.max(1, requestCount);
     return [
-      { count: messages.lost, where: `that ${name} discarded unprocessed (expired or on a failed broker)` },
-      { count: messages.dead, where: `that ${name} dead-lettered without their being processed` },
+      {
+        count: messages.lost,
+        location: `that ${name} discarded unprocessed (expired or on a failed broker)`,
+      },
+      { count: messages.deadLettered, location: `that ${name} dead-lettered without their being processed` },
     ].map((loss) => ({ ...loss, spanMs: loss.count * msPerMessage }));
   });
   return [...writeLosses, ...messageLosses]
@@ -45,8 +48,8 @@ export function listDataLosses(run: DesignRunMetrics, scope?: string): readonly 
 /** Returns text such as `lost 4,012 acknowledged writes in asynchronous calls to orders that failed or timed out`. */
 export function describeDataLosses(losses: readonly DataLoss[]): string {
   const parts = losses.map(
-    ({ count, where }, i) =>
-      `${formatRoundedCount(count)}${i > 0 ? '' : ` acknowledged write${count === 1 ? '' : 's'}`} ${where}`,
+    ({ count, location }, i) =>
+      `${formatRoundedCount(count)}${i > 0 ? '' : ` acknowledged write${count === 1 ? '' : 's'}`} ${location}`,
   );
   return `lost ${new Intl.ListFormat('en-US').format(parts)}`;
 }
@@ -60,6 +63,6 @@ export function findDurabilityDoubt(
   if (exposed !== undefined)
     return `a broker of \`${exposed.name}\` failed while it could hold the only copy of a record, and none was lost only by chance`;
   if (writes.tracked === 0) return 'no write reached a database, table, bucket or queue';
-  const cache = writes.heldOnlyIn.find((name) => scope === undefined || name === scope);
+  const cache = writes.cachesWithOnlyCopy.find((name) => scope === undefined || name === scope);
   return cache && `writes are held only in the cache \`${cache}\`, which loses them when an instance fails`;
 }

@@ -2,8 +2,8 @@ import { sumBy } from 'es-toolkit/math';
 import { AWS_PRICES } from '../../sim/aws/prices.ts';
 import { isFailureTarget } from '../model/design.ts';
 import { formatDollars } from '../model/format.ts';
+import { formatDesign } from '../text/format.ts';
 import { parseDesign } from '../text/parse.ts';
-import { formatDesign } from '../text/show.ts';
 import { proposeDesignChanges } from './remedies/index.ts';
 import type { CandidateDesignChange } from './remedies/remedy.ts';
 import { runStaticDesignChecks } from './static-checks.ts';
@@ -31,7 +31,7 @@ export interface DesignFix {
 export interface DesignFixSearchResult {
   readonly fixes: readonly DesignFix[];
   /** The number of candidate changes that were simulated. */
-  readonly tried: number;
+  readonly testedChangeCount: number;
 }
 
 /** Returns text such as `orders: 0 → 2 replicas (+$232 per month). Trade-off: replica reads lag behind writes.` */
@@ -55,20 +55,20 @@ const MAX_SEARCH_DEPTH = 3;
  */
 export function findDesignFixes(
   trial: MultiSeedDesignTrial,
-  options: DesignTrialOptions & { readonly partial?: boolean },
+  options: DesignTrialOptions & { readonly allowsPartialResult?: boolean },
 ): DesignFixSearchResult {
-  const result: SearchProgress = { fixes: [], tried: 0 };
+  const result: SearchProgress = { fixes: [], testedChangeCount: 0 };
   try {
     search(trial, options, result);
   } catch (error) {
-    if (!(error instanceof DesignTrialTimeoutError && options.partial)) throw error;
+    if (!(error instanceof DesignTrialTimeoutError && options.allowsPartialResult)) throw error;
   }
   return result;
 }
 
 interface SearchProgress {
   readonly fixes: DesignFix[];
-  tried: number;
+  testedChangeCount: number;
 }
 
 /** A design, together with the changes that led to it from the original. */
@@ -86,13 +86,14 @@ function search(original: MultiSeedDesignTrial, options: DesignTrialOptions, res
         // The text is what the user receives, so the text is what must be proven.
         const text = formatDesign(change.design);
         const { design } = parseDesign(text);
-        if (design === undefined || runStaticDesignChecks(design).some(({ stops }) => stops)) continue;
+        if (design === undefined || runStaticDesignChecks(design).some(({ isBlocking }) => isBlocking))
+          continue;
         const changes = [...base.changes, change];
         const simulate = (seeds: number) => ({
           changes,
           trial: runTrialForAllTargets(design, { ...options, seeds }),
         });
-        result.tried++;
+        result.testedChangeCount++;
         let step = simulate(1);
         if (isFixed(step, original)) step = simulate(options.seeds ?? TRIAL_SEED_COUNT);
         if (isFixed(step, original)) {
@@ -169,8 +170,8 @@ function isFixed({ changes, trial }: SearchStep, original: MultiSeedDesignTrial)
 const measureUnprocessedShare = ({ runs: [run] }: MultiSeedDesignTrial): number =>
   Math.max(
     0,
-    ...run.components.map(({ messages, visits }) =>
-      messages ? (messages.left + messages.dead + messages.lost) / Math.max(1, visits) : 0,
+    ...run.components.map(({ messages, requestCount }) =>
+      messages ? (messages.remaining + messages.deadLettered + messages.lost) / Math.max(1, requestCount) : 0,
     ),
   );
 

@@ -28,7 +28,7 @@ export const findWrittenIneffectiveSettings = (design: Design): readonly Ineffec
       (call) => [call.from, call.to].includes(component.name) && isReplicationCall(design, call),
     );
     const written = Object.entries(listIneffectiveSettings(component)).filter(
-      ([key]) => !component.assumed.includes(key) && !(key === 'lag' && hasCopy),
+      ([key]) => !component.defaultedSettings.includes(key) && !(key === 'lag' && hasCopy),
     );
     if (written.length === 0) return [];
     const keys = written.map(([key]) => key);
@@ -38,7 +38,7 @@ export const findWrittenIneffectiveSettings = (design: Design): readonly Ineffec
         ...component.settings,
         ...Object.fromEntries(keys.map((key) => [key, getDefaultSettingValue(getDefinition(key))])),
       },
-      assumed: [...component.assumed, ...keys],
+      defaultedSettings: [...component.defaultedSettings, ...keys],
     });
     return written.map(([key, cause = '']) => {
       const phrase = formatSettingPhrase(

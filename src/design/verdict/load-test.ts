@@ -1,5 +1,5 @@
 import type { Design, DesignFault } from '../model/design.ts';
-import { getSecondsForSchedule } from './schedule.ts';
+import { getSecondsForSchedule } from './changing-traffic.ts';
 import { type DesignTrialSummary, summarizeDesignTrial } from './summary.ts';
 import {
   type DesignTrialOptions,
@@ -48,7 +48,11 @@ export function findMaxSustainableLoad(
   let runs = 0;
   let seconds = 0;
   const runAtFactor = (factor: number, seed = options.seed, shouldAbort = options.shouldAbort): Step => {
-    const surge: DesignFault = { at: 0, lasts: Number.POSITIVE_INFINITY, what: { do: 'traffic', factor } };
+    const surge: DesignFault = {
+      atMs: 0,
+      durationMs: Number.POSITIVE_INFINITY,
+      effect: { kind: 'traffic', factor },
+    };
     const durationSeconds =
       options.seconds ??
       Math.max(20, getSecondsForSchedule(design), Math.ceil(Math.min(120, 60_000 / (baseRate * factor))));
@@ -65,7 +69,7 @@ export function findMaxSustainableLoad(
     seconds += durationSeconds;
     return {
       trial,
-      hasPassed: trial.targetResults.every((j) => j.isMetAsSimulated || j.target.what === 'cost'),
+      hasPassed: trial.targetResults.every((j) => j.isMetAsSimulated || j.target.kind === 'cost'),
     };
   };
   let { low, high, failingStep } = bracketLimit(runAtFactor);
@@ -88,7 +92,7 @@ export function findMaxSustainableLoad(
   }
   // A load test sets the load itself, so it does not matter that the load is below a throughput target.
   const doubt = (trialsByFactor.get(low) ?? failingStep.trial).targetResults.find(
-    ({ isInDoubt, target }) => isInDoubt && target.what !== 'cost' && target.what !== 'throughput',
+    ({ isInDoubt, target }) => isInDoubt && target.kind !== 'cost' && target.kind !== 'throughput',
   )?.reason;
   return {
     ...(doubt !== undefined && { doubt }),

@@ -6,7 +6,7 @@ import { type Design, type DesignComponent, getDesignComponent } from '../model/
 import { componentKinds } from '../model/kinds/index.ts';
 import { listSubscriptions } from '../model/subscriptions.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
-import type { DesignStaticCheckIssue } from './static-check-issue.ts';
+import type { DesignStaticCheckIssue } from '../text/diagnostic.ts';
 
 const formatNames = (names: readonly string[]): string =>
   new Intl.ListFormat('en-US').format(names.map((name) => `\`${name}\``));
@@ -16,7 +16,7 @@ export const checkMessaging = (design: Design): readonly DesignStaticCheckIssue[
   design.components.flatMap((component) =>
     [describeCompetingConsumers, describeIdleConsumers, describeWeakDurability, describeUnreplayableInput]
       .flatMap((describe) => describe(design, component))
-      .map((words) => ({ line: component.line, words, stops: false })),
+      .map((message) => ({ line: component.line, message, isBlocking: false })),
   );
 
 type Check = (design: Design, component: DesignComponent) => readonly string[];
@@ -44,7 +44,10 @@ const describeIdleConsumers: Check = (design, { name, kind, settings }) =>
   });
 
 const describeWeakDurability: Check = ({ targets }, { name, kind, settings }) => {
-  if (kind !== 'kafka' || !targets.some(({ what }) => what === 'nothing-lost' || what === 'survives'))
+  if (
+    kind !== 'kafka' ||
+    !targets.some((target) => target.kind === 'no-data-loss' || target.kind === 'survives')
+  )
     return [];
   const hasOneCopy = settings.replication === 1 || settings.instances === 1;
   if (!hasOneCopy && settings.acks === 'all') return [];
@@ -88,5 +91,5 @@ export function computeFreshnessMs(run: DesignRunMetrics, name: string): number 
     return Math.max(0, ...pathDelaysMs);
   };
   const messages = getMessages(name);
-  return getInputDelayMs(name) + (messages?.windowMs ?? 0) + (messages?.oldest ?? 0);
+  return getInputDelayMs(name) + (messages?.windowMs ?? 0) + (messages?.maxAgeMs ?? 0);
 }

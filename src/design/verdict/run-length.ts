@@ -16,9 +16,9 @@ const MAX_EXTENDED_SECONDS = 900;
 const findFailoverEndSeconds = (plan: CompiledDesign, faults: readonly DesignFault[]): number =>
   Math.max(
     0,
-    ...faults.map(({ at, lasts, what }) => {
-      const failoverMs = estimateFailoverMs(plan, what);
-      return failoverMs > 0 && failoverMs < lasts ? (at + failoverMs) / 1000 : 0;
+    ...faults.map(({ atMs, durationMs, effect }) => {
+      const failoverMs = estimateFailoverMs(plan, effect);
+      return failoverMs > 0 && failoverMs < durationMs ? (atMs + failoverMs) / 1000 : 0;
     }),
   );
 
@@ -36,8 +36,8 @@ export const getSecondsForScaling = ({ pendingScaleOuts }: DesignRunMetrics): nu
 /** Lists the targets that depend on how the run continues. Data that was lost stays lost. */
 const listLoadTargets = ({ design }: CompiledDesign) =>
   design.targets
-    .filter((target) => !isFailureTarget(target) && target.what !== 'cost' && target.what !== 'nothing-lost')
-    .map(({ what }) => what);
+    .filter((target) => !isFailureTarget(target) && target.kind !== 'cost' && target.kind !== 'no-data-loss')
+    .map(({ kind }) => kind);
 
 /** Returns a doubt if the run ended before a failover did. */
 function findFailoverDoubts(
@@ -59,10 +59,10 @@ function findFailoverDoubts(
 function findScalingDoubts(plan: CompiledDesign, run: DesignRunMetrics): readonly DesignDoubt[] {
   const hasAutoscalerRun = (run.warmUp + run.seconds) * 1e6 >= AUTOSCALING.intervalUs;
   return run.components
-    .filter(({ name, busy }) =>
+    .filter(({ name, utilization }) =>
       hasAutoscalerRun
         ? run.pendingScaleOuts.some(({ component }) => component === name)
-        : busy >
+        : utilization >
           (plan.stations[plan.findComponent(name)]?.autoscaling?.targetUtilization ?? 1) *
             (1 + AUTOSCALING.tolerance),
     )

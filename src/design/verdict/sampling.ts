@@ -8,10 +8,12 @@ const CLEAR_OVERLOAD_ERROR_RATE = 0.04;
 
 const MAX_UNEVEN_UTILIZATION = 0.8;
 
-const getWriteTimeFactor = ({ settings: { writeTime, work } }: DesignComponent): number =>
-  writeTime && typeof work === 'object' && 'mean' in work ? Number(writeTime) / work.mean : 1;
+const getWriteTimeFactor = ({ settings: { writeTime, processingTime } }: DesignComponent): number =>
+  writeTime && typeof processingTime === 'object' && 'mean' in processingTime
+    ? Number(writeTime) / processingTime.mean
+    : 1;
 
-const REQUEST_TARGETS = ['latency', 'mean-latency', 'throughput', 'answered'] as const;
+const REQUEST_TARGETS = ['latency', 'mean-latency', 'throughput', 'availability'] as const;
 
 const CAVEATS: Record<
   SamplingMetrics['caveats'][number]['cause'] | 'write-time',
@@ -24,7 +26,7 @@ const CAVEATS: Record<
   'consumers-near-capacity': {
     describe: (name) =>
       `the consumers of ${name} run within a few percent of their capacity, which is too close to call`,
-    targets: ['age'],
+    targets: ['message-age'],
   },
   bulkhead: { describe: (name) => `the bulkhead in ${name} is too small to model`, targets: REQUEST_TARGETS },
   'write-time': {
@@ -44,13 +46,13 @@ export function findSamplingDoubts(
 ): readonly DesignDoubt[] {
   if (run?.sampling === undefined) return [];
   const isOverloaded = run.clients.some(
-    ({ sent, answered }) => sent - answered > CLEAR_OVERLOAD_ERROR_RATE * sent,
+    ({ sent, succeeded }) => sent - succeeded > CLEAR_OVERLOAD_ERROR_RATE * sent,
   );
   // The waits in a sample are computed from one processing time, which is harmless only with room to spare.
   const unevenCaveats = run.components
-    .filter(({ name, busy }) => {
+    .filter(({ name, utilization }) => {
       const factor = getWriteTimeFactor(getDesignComponent(design, name));
-      return factor !== 1 && busy * Math.max(1, factor) > MAX_UNEVEN_UTILIZATION;
+      return factor !== 1 && utilization * Math.max(1, factor) > MAX_UNEVEN_UTILIZATION;
     })
     .map(({ name }) => ({ component: name, cause: 'write-time' as const }));
   return [...run.sampling.caveats, ...unevenCaveats]

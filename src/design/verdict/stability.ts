@@ -1,8 +1,8 @@
 /** Keeps a design whose backlog was still growing at the end of a run from meeting its targets. */
 import type { Design, DesignDoubt, DesignFault } from '../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
+import { getScheduleEndMs } from './changing-traffic.ts';
 import { canDoubtAffectTarget } from './doubts.ts';
-import { getScheduleEndMs } from './schedule.ts';
 import { combineTargetChecks, type DesignTargetResult } from './targets.ts';
 
 const SATURATED_UTILIZATION = 0.98;
@@ -10,9 +10,9 @@ const SATURATED_UTILIZATION = 0.98;
 const MIN_GROWTH = 10;
 
 /** Checks whether a saturated component's shortest queue got longer in each third of the run. */
-function isBacklogGrowing({ series: { waiting, busy } }: DesignComponentMetrics): boolean {
+function isBacklogGrowing({ series: { waiting, utilization } }: DesignComponentMetrics): boolean {
   const third = Math.floor(waiting.length / 3);
-  if (third === 0 || busy.slice(-third).some((value) => value < SATURATED_UTILIZATION)) return false;
+  if (third === 0 || utilization.slice(-third).some((value) => value < SATURATED_UTILIZATION)) return false;
   const getShortest = (n: number) => Math.min(...waiting.slice(n * third, (n + 1) * third));
   return getShortest(1) >= getShortest(0) && getShortest(2) > 1.1 * getShortest(1) + MIN_GROWTH;
 }
@@ -30,7 +30,7 @@ export function rejectUnstableResults(
   const [run] = runs;
   const transientEndMs = Math.max(
     design.components.some(({ settings }) => settings.spike) ? getScheduleEndMs(design) : 0,
-    ...faults.map(({ at, lasts }) => at + lasts).filter(Number.isFinite),
+    ...faults.map(({ atMs, durationMs }) => atMs + durationMs).filter(Number.isFinite),
   );
   if (run === undefined || transientEndMs > (run.warmUp + (run.seconds * 2) / 3) * 1000) return results;
   const isGrowingIn = ({ components }: DesignRunMetrics, name: string) =>
@@ -41,14 +41,14 @@ export function rejectUnstableResults(
       ({ name }): DesignDoubt => ({
         reason: `\`${name}\` is overloaded, and its backlog was still growing when the run ended`,
         components: [name],
-        targets: ['latency', 'mean-latency', 'answered', 'throughput', 'age'],
+        targets: ['latency', 'mean-latency', 'availability', 'throughput', 'message-age'],
       }),
     );
   return results.map((result) => {
-    const { target, found, measured, isMetAsSimulated } = result;
+    const { target, observed, measured, isMetAsSimulated } = result;
     const doubt = doubts.find((one) => canDoubtAffectTarget(design, one, target));
     return doubt === undefined || !isMetAsSimulated
       ? result
-      : combineTargetChecks(target, [{ isMet: false, found, measured, doubt: doubt.reason }]);
+      : combineTargetChecks(target, [{ isMet: false, observed, measured, doubt: doubt.reason }]);
   });
 }

@@ -7,9 +7,9 @@ import { formatDesignDuration, isRegionLocation } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { describeCallCycle, findEndlessCallCycle } from '../simulation/plan.ts';
+import type { DesignStaticCheckIssue } from '../text/diagnostic.ts';
 import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
 import { checkMessaging } from './messaging.ts';
-import type { DesignStaticCheckIssue } from './static-check-issue.ts';
 
 /** A total rate per second above this is almost certainly a mistake in the unit. */
 const MAX_SIMULATED_RATE = 100_000_000;
@@ -21,7 +21,7 @@ export function runStaticDesignChecks(design: Design): readonly DesignStaticChec
   const all = RULES.flatMap((rule) => rule(design));
   const problems =
     all.length > MAX_PROBLEMS
-      ? all.sort((a, b) => Number(b.stops) - Number(a.stops)).slice(0, MAX_PROBLEMS)
+      ? all.sort((a, b) => Number(b.isBlocking) - Number(a.isBlocking)).slice(0, MAX_PROBLEMS)
       : all;
   return problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
 }
@@ -30,17 +30,17 @@ type Rule = (design: Design) => readonly DesignStaticCheckIssue[];
 
 const createWarning = (line: number | undefined, message: string): DesignStaticCheckIssue => ({
   line,
-  words: message,
-  stops: false,
+  message,
+  isBlocking: false,
 });
 const createBlocker = (line: number | undefined, message: string): DesignStaticCheckIssue => ({
   line,
-  words: message,
-  stops: true,
+  message,
+  isBlocking: true,
 });
 const getStorageType = (design: Design, name: string) =>
   componentKinds[getDesignComponent(design, name).kind].stores;
-const isClient = ({ settings }: DesignComponent) => settings.sends !== undefined;
+const isClient = ({ settings }: DesignComponent) => settings.requestRate !== undefined;
 
 const checkClients: Rule = ({ components }) => {
   const clientComponents = components.filter(isClient);
@@ -51,7 +51,7 @@ const checkClients: Rule = ({ components }) => {
         'The design has no client. Add one, such as `users: client, 100/s`, and connect it with an arrow.',
       ),
     ];
-  const rate = sumBy(clientComponents, (c) => (c.settings.sends as { rate: number }).rate);
+  const rate = sumBy(clientComponents, (c) => (c.settings.requestRate as { rate: number }).rate);
   if (rate <= MAX_SIMULATED_RATE) return [];
   return [
     createBlocker(
@@ -106,7 +106,7 @@ const checkIneffectiveCaches: Rule = (design) => {
     const isReadThrough = design.calls.some((call) => call.from === cache);
     const { kind, settings } = getDesignComponent(design, cache);
     // One that never misses is being used as an in-memory store.
-    if (kind !== 'cache' || isReadThrough || settings.hits === 1) return [];
+    if (kind !== 'cache' || isReadThrough || settings.hitRate === 1) return [];
     const siblings = reads.filter((call) => call.from === from);
     const storeCall = siblings.find((call) => getStorageType(design, call.to) === 'data');
     if (!storeCall || siblings.some((call) => call.onMiss)) return [];
@@ -131,7 +131,7 @@ const checkDurability: Rule = (design) => {
   if (reachable.length === 0 || reachable.some((name) => getStorageType(design, name) !== undefined))
     return [];
   return design.targets
-    .filter(({ what }) => what === 'nothing-lost')
+    .filter(({ kind }) => kind === 'no-data-loss')
     .map(({ line }) =>
       createWarning(
         line,
@@ -206,7 +206,7 @@ const checkMissingTimeouts: Rule = (design) =>
 
 const checkSinglePointsOfFailure: Rule = (design) =>
   design.targets.flatMap((target) => {
-    if (target.what !== 'survives' || target.loss === 'region') return [];
+    if (target.kind !== 'survives' || target.loss === 'region') return [];
     const needed = new Set(design.calls.filter((c) => !c.async && !c.onMiss).map((c) => c.to));
     return design.components
       .filter((c) => needed.has(c.name))
@@ -243,13 +243,15 @@ const hasPeerInOtherZone = ({ components, calls }: Design, component: DesignComp
 function describeMissingRedundancy({ kind, settings }: DesignComponent): string | undefined {
   if (kind === 'cache' && settings.replicas !== 0) return undefined;
   if (settings.standby === 'no-standby') return 'has no standby';
-  return settings.instances === 1 && !(Number(settings.upTo ?? 0) > 1) ? 'has only one instance' : undefined;
+  return settings.instances === 1 && !(Number(settings.maxInstances ?? 0) > 1)
+    ? 'has only one instance'
+    : undefined;
 }
 
 const checkIneffectiveSettings: Rule = (design) =>
   findWrittenIneffectiveSettings(design).map(({ component, finding, cause, correctedLine }) => ({
     ...createWarning(component.line, `${finding} because ${cause}.`),
-    instead: correctedLine,
+    suggestion: correctedLine,
   }));
 
 const checkIneffectiveCallSettings: Rule = (design) =>

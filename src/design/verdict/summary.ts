@@ -8,8 +8,9 @@ import {
   formatRequestRate,
   formatRoundedCount,
 } from '../model/format.ts';
+import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
-import { formatComponentKind, inferComponentKindFromName } from '../text/names.ts';
+import { formatComponentKind, inferComponentKindFromName } from '../text/kind-names.ts';
 import { findAssumedQuota } from './assumed-quotas.ts';
 import {
   type BottleneckAnalysis,
@@ -18,6 +19,7 @@ import {
   findRootCauseBottleneck,
 } from './bottleneck.ts';
 import type { DesignTargetResult } from './targets.ts';
+import { computeStaleReadRate } from './targets.ts';
 import type { MultiSeedDesignTrial } from './trial.ts';
 
 /** A user-facing summary of a trial. The headline describes the trial's first run. */
@@ -38,7 +40,7 @@ export interface DesignVerdict {
   /** It is `missed` if any target was missed, and otherwise `undetermined` if any target is. */
   readonly status: DesignTargetResult['verdict'];
   /** Whether every target was met. */
-  readonly holds: boolean;
+  readonly isMet: boolean;
   /** A label such as `1 of 2 SLOs missed`. */
   readonly description: string;
 }
@@ -54,7 +56,7 @@ export function summarizeDesignTrial({
   const isBacklogAbsorbed =
     verdict !== undefined &&
     results.every((one) => one.isMetAsSimulated) &&
-    analysis?.bottleneck.mode === 'behind';
+    analysis?.bottleneck.cause === 'backlog';
   const finding = !analysis
     ? describeHealthyRun(design, run, results)
     : isBacklogAbsorbed
@@ -76,14 +78,14 @@ function summarizeTargets(results: readonly DesignTargetResult[]): DesignVerdict
   if (missed > 0)
     return {
       status: 'missed',
-      holds: false,
+      isMet: false,
       description: `${missed} of ${total} missed${undetermined > 0 ? `, ${undetermined} undetermined` : ''}`,
     };
   if (undetermined > 0)
-    return { status: 'undetermined', holds: false, description: `${undetermined} of ${total} undetermined` };
+    return { status: 'undetermined', isMet: false, description: `${undetermined} of ${total} undetermined` };
   return {
     status: 'met',
-    holds: true,
+    isMet: true,
     description: ALL_MET_LABELS[results.length] ?? `all ${results.length} SLOs met`,
   };
 }
@@ -110,19 +112,19 @@ function describeBottleneck(
     "the bottleneck's metrics",
   );
   const component = getDesignComponent(design, bottleneck.name);
-  if (component.kind === 'limiter' && bottleneck.mode === 'throttled')
-    return `Rate limiting: ${describeComponent(component)} throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.visits))} of its ${formatRequestRate(metrics.visits / run.seconds)} load on purpose. ${describeAssumedLimit(component, bottleneck)}Throttled requests count against the SLOs of the clients that sent them. ${describeImpact(bottleneck, run, results)}`;
+  if (component.kind === 'limiter' && bottleneck.cause === 'throttled')
+    return `Rate limiting: ${describeComponent(component)} throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.requestCount))} of its ${formatRequestRate(metrics.requestCount / run.seconds)} load on purpose. ${describeAssumedLimit(component, bottleneck)}Throttled requests count against the SLOs of the clients that sent them. ${describeImpact(bottleneck, run, results)}`;
   return `Bottleneck: ${describeComponent(component)}. ${describeCause(bottleneck, metrics, run, design)}${describeAffected(bottleneck, affected)}. ${describeAssumedLimit(component, bottleneck)}${describeImpact(bottleneck, run, results)}`;
 }
 
 /** Returns a sentence that says so if the limit that was hit is a default, and otherwise nothing. */
-function describeAssumedLimit(component: DesignComponent, { mode }: ComponentFailure): string {
-  const phrase = findAssumedQuota(component, mode);
+function describeAssumedLimit(component: DesignComponent, { cause }: ComponentFailure): string {
+  const phrase = findAssumedQuota(component, cause);
   return phrase === undefined ? '' : `“${phrase}” is an assumed default, so write your own on its line. `;
 }
 
 function describeAbsorbedBacklog(design: Design, run: DesignRunMetrics, { name }: ComponentFailure): string {
-  const oldestMs = run.components.find((c) => c.name === name)?.messages?.oldest ?? 0;
+  const oldestMs = run.components.find((c) => c.name === name)?.messages?.maxAgeMs ?? 0;
   return `Excess load was buffered in ${describeComponent(getDesignComponent(design, name))}, where messages waited up to ${formatDesignDuration(oldestMs)}. ${describeAvailabilityAndLatency(run)}`;
 }
 
@@ -135,10 +137,10 @@ const describeComponent = ({ name, kind }: DesignComponent): string =>
     ? name
     : `the ${name} ${kind === 'kafka' ? 'Kafka cluster' : formatComponentKind(kind)}`;
 
-function describeAffected({ mode }: ComponentFailure, affected: readonly ComponentFailure[]): string {
+function describeAffected({ cause }: ComponentFailure, affected: readonly ComponentFailure[]): string {
   const names = affected.map(({ name }) => name);
   if (names.length === 0) return '';
-  return `, ${mode === 'full' ? 'and requests backed up into' : 'which also affected'} ${names.length > 2 ? `${names[0]} and ${names.length - 1} other components` : names.join(' and ')}`;
+  return `, ${cause === 'saturated' ? 'and requests backed up into' : 'which also affected'} ${names.length > 2 ? `${names[0]} and ${names.length - 1} other components` : names.join(' and ')}`;
 }
 
 /**
@@ -146,20 +148,21 @@ function describeAffected({ mode }: ComponentFailure, affected: readonly Compone
  * messages.
  */
 function describeImpact(
-  { mode }: ComponentFailure,
+  { cause }: ComponentFailure,
   run: DesignRunMetrics,
   results: readonly DesignTargetResult[],
 ): string {
   const errorRate = 1 - computeSuccessRate(run);
   if (errorRate > 0.0005) return `Error rate: ${formatFractionAsPercent(errorRate)}`;
-  const isMissed = (what: string) => results.some((j) => j.target.what === what && !j.isMetAsSimulated);
-  if (mode === 'behind' || isMissed('latency') || !isMissed('age')) return describeTailLatency(run);
-  return `Messages waited up to ${formatDesignDuration(Math.max(...run.components.map((c) => c.messages?.oldest ?? 0)))}`;
+  const isMissed = (kind: string) =>
+    results.some((result) => result.target.kind === kind && !result.isMetAsSimulated);
+  if (cause === 'backlog' || isMissed('latency') || !isMissed('message-age')) return describeTailLatency(run);
+  return `Messages waited up to ${formatDesignDuration(Math.max(...run.components.map((c) => c.messages?.maxAgeMs ?? 0)))}`;
 }
 
 /** Returns the share of all requests (0 to 1) that were answered. */
 export const computeSuccessRate = ({ clients }: DesignRunMetrics): number =>
-  sumBy(clients, (c) => c.answered) /
+  sumBy(clients, (c) => c.succeeded) /
   Math.max(
     1,
     sumBy(clients, (c) => c.sent),
@@ -186,20 +189,20 @@ function describeCause(
   const component = getDesignComponent(design, failure.name);
   const onsetMs = getOnsetMs(failure, run);
   const onset = onsetMs === undefined ? '' : ` at ${formatDesignDuration(onsetMs)}`;
-  const arrivalRate = formatRequestRate(metrics.visits / run.seconds);
-  const throughput = formatRequestRate(metrics.done / run.seconds);
-  if (component.kind === 'websocket' && failure.mode === 'full' && metrics.waiting.max === 0)
+  const arrivalRate = formatRequestRate(metrics.requestCount / run.seconds);
+  const throughput = formatRequestRate(metrics.completed / run.seconds);
+  if (component.kind === 'websocket' && failure.cause === 'saturated' && metrics.waiting.max === 0)
     return describeConnectionShortage(component, metrics, onset);
-  switch (failure.mode) {
-    case 'full':
-      return `${describeSaturation(component, metrics)}${onset}${describeDownstreamWait(metrics, run, design)}${metrics.visits > 1.03 * metrics.done ? `, limiting throughput to ${throughput} of ${arrivalRate}` : ''}`;
+  switch (failure.cause) {
+    case 'saturated':
+      return `${describeSaturation(component, metrics)}${onset}${describeDownstreamWait(metrics, run, design)}${metrics.requestCount > 1.03 * metrics.completed ? `, limiting throughput to ${throughput} of ${arrivalRate}` : ''}`;
     case 'throttled':
-      return `${hasHotPartition(component) ? 'Its hottest partition' : 'It'} hit its rate limit${onset} and throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.visits))} of its ${arrivalRate} load`;
-    case 'failing':
-      return `It started failing${onset} and returned errors for ${formatFractionAsPercent(metrics.errors / Math.max(1, metrics.visits))} of its requests${describeShortTimeout(metrics, run, design)}`;
-    case 'behind':
-      return `Its consumers fell behind${onset} under a load of ${arrivalRate}, and messages waited up to ${formatDesignDuration(metrics.messages?.oldest ?? 0)}`;
-    case 'gone':
+      return `${hasHotPartition(component) ? 'Its hottest partition' : 'It'} hit its rate limit${onset} and throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.requestCount))} of its ${arrivalRate} load`;
+    case 'errors':
+      return `It started failing${onset} and returned errors for ${formatFractionAsPercent(metrics.errors / Math.max(1, metrics.requestCount))} of its requests${describeShortTimeout(metrics, run, design)}`;
+    case 'backlog':
+      return `Its consumers fell behind${onset} under a load of ${arrivalRate}, and messages waited up to ${formatDesignDuration(metrics.messages?.maxAgeMs ?? 0)}`;
+    case 'down':
       return metrics.series.instances.includes(0)
         ? `It went down${onset}`
         : `It lost most of its instances${onset}`;
@@ -240,7 +243,7 @@ function describeConnectionShortage(
 
 /** Slots may be occupied by requests that wait for a callee, even one with spare capacity. */
 function describeDownstreamWait(
-  { name, latency, visits }: DesignComponentMetrics,
+  { name, latency, requestCount }: DesignComponentMetrics,
   run: DesignRunMetrics,
   design: Design,
 ): string {
@@ -248,7 +251,7 @@ function describeDownstreamWait(
     .filter((call, i) => call.from === name && !getElementOrThrow(design.calls, i).async)
     .map(({ to, firstAttempts }) => {
       const callee = run.components.find((c) => c.name === to);
-      return { to, ms: (firstAttempts * (callee?.latency.mean ?? 0)) / Math.max(1, visits) };
+      return { to, ms: (firstAttempts * (callee?.latency.mean ?? 0)) / Math.max(1, requestCount) };
     });
   const longestWait = waits.toSorted((a, b) => b.ms - a.ms)[0];
   return longestWait && longestWait.ms > 0.6 * latency.mean ? ` while waiting for ${longestWait.to}` : '';
@@ -259,7 +262,7 @@ const UNEVEN_LOAD_RATIO = 0.7;
 
 /** Cores and row locks come first, because requests that wait for them also use up the slots. */
 function describeSaturation(
-  { kind, settings: { instances, atOnce, connections, shards, capacity } }: DesignComponent,
+  { kind, settings: { instances, concurrency, connections, shards, capacity } }: DesignComponent,
   { saturatedResource, cpu }: DesignComponentMetrics,
 ): string {
   if (saturatedResource === 'row-lock') return 'Lock contention on its hottest row serialized its writes';
@@ -273,8 +276,8 @@ function describeSaturation(
     return `The connection pool (${formatRoundedCount(connections)}) of its busiest shard ran out`;
   if (typeof connections === 'number')
     return `Its connection pool (${formatRoundedCount(connections)}) ran out`;
-  if (typeof instances === 'number' && typeof atOnce === 'number')
-    return `It reached its concurrency limit (${formatRoundedCount(instances * atOnce)})`;
+  if (typeof instances === 'number' && typeof concurrency === 'number')
+    return `It reached its concurrency limit (${formatRoundedCount(instances * concurrency)})`;
   return 'It reached 100% utilization';
 }
 
@@ -287,21 +290,21 @@ function describeHealthyRun(
   const failed = results.filter(({ isMetAsSimulated }) => !isMetAsSimulated);
   const worst = failed.find(({ verdict }) => verdict === 'missed') ?? failed[0];
   if (worst !== undefined) return explainMissWithoutBottleneck(design, run, worst);
-  const busiest = run.components.reduce((a, b) => (b.busy > a.busy ? b : a));
-  return `No bottleneck. ${describeAvailabilityAndLatency(run)}. The busiest component is ${busiest.name}, at ${Math.round(busiest.busy * 100)}% utilization`;
+  const busiest = run.components.reduce((a, b) => (b.utilization > a.utilization ? b : a));
+  return `No bottleneck. ${describeAvailabilityAndLatency(run)}. The busiest component is ${busiest.name}, at ${Math.round(busiest.utilization * 100)}% utilization`;
 }
 
 function explainMissWithoutBottleneck(
   design: Design,
   run: DesignRunMetrics,
-  { target, description, found, verdict, isInDoubt, measured }: DesignTargetResult,
+  { target, description, observed, verdict, isInDoubt, measured }: DesignTargetResult,
 ): string {
-  const isLatency = target.what === 'latency' || target.what === 'mean-latency';
+  const isLatency = target.kind === 'latency' || target.kind === 'mean-latency';
   const [slowest] = computeOwnLatencyByComponent(design, run);
   if (isLatency && slowest !== undefined && measured !== undefined && measured.value > target.ms)
     return `Latency is too high, although no component is saturated. The slowest is ${slowest.name}, at ${formatDesignDuration(slowest.ms)} per request${describeTailAmplification(getDesignComponent(design, slowest.name))}`;
-  const outcome = verdict === 'missed' || isInDoubt ? `was missed: ${found}` : 'was missed in some runs';
-  const cause = isLatency || target.what === 'answered' ? describeMainErrorSource(run) : '';
+  const outcome = verdict === 'missed' || isInDoubt ? `was missed: ${observed}` : 'was missed in some runs';
+  const cause = isLatency || target.kind === 'availability' ? describeMainErrorSource(run) : '';
   return `${description} ${outcome}${cause}`;
 }
 
@@ -319,8 +322,36 @@ function describeMainErrorSource({ clients, components, calls }: DesignRunMetric
       [errors, `errors in ${name}`] as const,
     ]),
     ...calls.map(({ from, to, timedOut }) => [timedOut, `timeouts of calls from ${from} to ${to}`] as const),
-    ...clients.map(({ name, failed }) => [failed.gaveUp, `timeouts at ${name}`] as const),
+    ...clients.map(({ name, failed }) => [failed.timedOut, `timeouts at ${name}`] as const),
   ];
   const [count = 0, description] = sources.toSorted((a, b) => b[0] - a[0])[0] ?? [];
   return count > 0 ? `. Most failures were ${description}` : '';
+}
+
+/** A stale read rate below this value is not worth a warning. */
+const STALE_READ_THRESHOLD = 0.0005;
+
+/** Returns one sentence for each important finding of the run that no target covers. */
+export function collectDesignRunWarnings({
+  design,
+  runs,
+}: Pick<MultiSeedDesignTrial, 'design' | 'runs'>): readonly string[] {
+  const [run] = runs;
+  const hasStaleTarget = design.targets.some(({ kind }) => kind === 'stale-reads');
+  const staleWarnings = run.components.flatMap(({ name, replicas }) =>
+    !hasStaleTarget && replicas !== undefined && computeStaleReadRate(replicas) >= STALE_READ_THRESHOLD
+      ? [
+          `${formatFractionAsPercent(computeStaleReadRate(replicas))} of reads from the \`${name}\` replicas were stale. If that matters, add an SLO such as \`at most 1% stale reads\`.`,
+        ]
+      : [],
+  );
+  // Duplicates inside the system can be undone, but a third party's charge or email cannot.
+  const duplicateWarnings = run.calls.flatMap(({ from, to, duplicates }) =>
+    duplicates > 0 && componentKinds[getDesignComponent(design, to).kind].isThirdParty === true
+      ? [
+          `\`${to}\` processed ${formatRoundedCount(duplicates)} of the requests from \`${from}\` twice, because they were retried after the first attempt had succeeded. If it deduplicates requests, mark the call \`idempotent\`.`,
+        ]
+      : [],
+  );
+  return [...staleWarnings, ...duplicateWarnings];
 }

@@ -79,15 +79,15 @@ class LossExperiment {
   evaluate(target: FailureTarget): DesignTargetResult {
     const { design, faults } = this.#baseline;
     const { seed, seeds = TRIAL_SEED_COUNT } = this.#options;
-    const outage = faults.find(({ what }) => what.do === 'kill' || what.do === 'lose-zone');
-    const usesInjectedFault = target.what !== 'survives' && outage !== undefined;
-    const scopes = target.what === 'survives' ? [target.loss] : listRecoveryScopes(design);
+    const outage = faults.find(({ effect }) => effect.kind === 'kill' || effect.kind === 'lose-zone');
+    const usesInjectedFault = target.kind !== 'survives' && outage !== undefined;
+    const scopes = target.kind === 'survives' ? [target.loss] : listRecoveryScopes(design);
     if (!usesInjectedFault && scopes.includes('region') && listHostingRegions(design).length < 2)
-      return combineTargetChecks(target, [{ isMet: false, found: 'the design runs in only one Region' }]);
+      return combineTargetChecks(target, [{ isMet: false, observed: 'the design runs in only one Region' }]);
     const losses = usesInjectedFault
       ? [
           {
-            name: outage.what.do === 'kill' ? outage.what.component : describeZoneFault(outage),
+            name: outage.effect.kind === 'kill' ? outage.effect.component : describeZoneFault(outage),
             fault: outage,
           },
         ]
@@ -105,7 +105,7 @@ class LossExperiment {
     }
     if (worst === undefined)
       return combineTargetChecks(target, [
-        { isMet: true, found: `the design has no ${scopes.join(' or ')} that can fail` },
+        { isMet: true, observed: `the design has no ${scopes.join(' or ')} that can fail` },
       ]);
     const { loss } = worst;
     return combineTargetChecks(
@@ -135,34 +135,34 @@ class LossExperiment {
   /** Lists the losses that can matter. Managed services and components without traffic have no instance to lose. */
   #listLosses(scope: LossScope): readonly Loss[] {
     const plan = this.#plan;
-    const createLoss = (name: string, what: DesignFault['what']): Loss => ({
+    const createLoss = (name: string, effect: DesignFault['effect']): Loss => ({
       name,
-      fault: { at: LOSS_TIME_MS, lasts: Number.POSITIVE_INFINITY, what },
+      fault: { atMs: LOSS_TIME_MS, durationMs: Number.POSITIVE_INFINITY, effect },
     });
-    const loseLocation = (zone: string) => createLoss(formatZoneOrRegion(zone), { do: 'lose-zone', zone });
+    const loseLocation = (zone: string) => createLoss(formatZoneOrRegion(zone), { kind: 'lose-zone', zone });
     if (scope === 'region') return listHostingRegions(plan.design).map(loseLocation);
     if (scope === 'zone')
       return removeMilderLosses(plan, listZonesPaddedWithDefaults(plan.design).map(loseLocation));
     return this.#baseline.runs[0].components
       .filter(
-        ({ name, visits }) =>
-          visits > 0 && !getElementOrThrow(plan.stations, plan.findComponent(name)).isManaged,
+        ({ name, requestCount }) =>
+          requestCount > 0 && !getElementOrThrow(plan.stations, plan.findComponent(name)).isManaged,
       )
       .map(({ name }) =>
-        createLoss(`one instance of ${name}`, { do: 'kill', component: name, instances: 1 }),
+        createLoss(`one instance of ${name}`, { kind: 'kill', component: name, instances: 1 }),
       );
   }
 }
 
-const describeZoneFault = ({ what }: DesignFault): string =>
-  what.do === 'lose-zone' ? formatZoneOrRegion(what.zone) : '';
+const describeZoneFault = ({ effect }: DesignFault): string =>
+  effect.kind === 'lose-zone' ? formatZoneOrRegion(effect.zone) : '';
 
 /**
  * RTO and RPO apply to the losses that the design claims to survive. If it names none, they apply to losing an
  * instance, a zone and, if it has several, a Region.
  */
 function listRecoveryScopes(design: Design): readonly LossScope[] {
-  const claimed = design.targets.flatMap((target) => (target.what === 'survives' ? [target.loss] : []));
+  const claimed = design.targets.flatMap((target) => (target.kind === 'survives' ? [target.loss] : []));
   if (claimed.length > 0) return claimed;
   return listHostingRegions(design).length > 1 ? ['region', 'zone', 'instance'] : ['zone', 'instance'];
 }
@@ -172,7 +172,7 @@ function listRecoveryScopes(design: Design): readonly LossScope[] {
  * component's first instance, so a design that is spread evenly needs only one run.
  */
 function removeMilderLosses(plan: CompiledDesign, losses: readonly Loss[]): readonly Loss[] {
-  const damages = losses.map(({ fault }) => findFailedInstances(plan, fault.what));
+  const damages = losses.map(({ fault }) => findFailedInstances(plan, fault.effect));
   return losses.filter((_, i) => {
     const damage = [...getElementOrThrow(damages, i)];
     const isCoveredBy = (other: ReadonlyMap<number, readonly number[]>) =>
@@ -184,50 +184,50 @@ function removeMilderLosses(plan: CompiledDesign, losses: readonly Loss[]): read
 function checkLoss(target: FailureTarget, lossName: string, trial: MultiSeedDesignTrial): LossCheck {
   const [run] = trial.runs;
   const after = `after losing ${lossName}`;
-  if (target.what === 'rpo') return checkRecoveryPoint(target.ms, after, run);
+  if (target.kind === 'rpo') return checkRecoveryPoint(target.ms, after, run);
   const { outageMs = 0, isCutShort = false } = run.recovery ?? {};
   const lastingOutage = findLastingOutage(trial);
   if (lastingOutage !== undefined)
     return {
       isMet: false,
       severity: Number.POSITIVE_INFINITY,
-      found: `${lastingOutage} ${after}, and it did not recover`,
+      observed: `${lastingOutage} ${after}, and it did not recover`,
       ...(isCutShort &&
-        (target.what === 'survives' || target.ms > outageMs) && {
+        (target.kind === 'survives' || target.ms > outageMs) && {
           doubt: 'failover takes longer than a run can last',
         }),
     };
   const outage = `${outageMs === 0 ? 'there was no outage' : `the outage lasted ${formatDesignDuration(outageMs)}`} ${after}`;
-  if (target.what === 'rto')
+  if (target.kind === 'rto')
     return {
       isMet: outageMs <= target.ms,
       severity: outageMs,
-      found: outage,
+      observed: outage,
       measured: { value: outageMs, unit: 'ms' },
     };
   const missed = trial.targetResults.find(
     (result) =>
       !result.isMetAsSimulated &&
-      result.target.what !== 'cost' &&
+      result.target.kind !== 'cost' &&
       (result.measured !== undefined || !result.isInDoubt),
   );
   return {
     isMet: missed === undefined,
     severity: outageMs,
-    found:
+    observed:
       missed === undefined
         ? `${outage}, and availability was ${formatFractionAsPercent(computeSuccessRate(run))} afterward`
-        : `${outage}, but then the design missed its ${missed.description}: ${missed.found}`,
+        : `${outage}, but then the design missed its ${missed.description}: ${missed.observed}`,
   };
 }
 
 /** Describes how requests or background work are still failing in the period after failover, if they are. */
 function findLastingOutage({ design, runs: [run], targetResults }: MultiSeedDesignTrial): string | undefined {
   const successRate = computeSuccessRate(run);
-  const availability = targetResults.filter(({ target }) => target.what === 'answered');
+  const availability = targetResults.filter(({ target }) => target.kind === 'availability');
   const isAvailable =
     successRate >= MIN_SUCCESS_RATE ||
-    (availability.some(({ target }) => !('of' in target)) &&
+    (availability.some(({ target }) => !('scope' in target)) &&
       availability.every(({ isMetAsSimulated }) => isMetAsSimulated));
   if (!isAvailable || run.abortReason !== undefined)
     return `availability was ${formatFractionAsPercent(successRate)}`;
@@ -238,8 +238,8 @@ function findLastingOutage({ design, runs: [run], targetResults }: MultiSeedDesi
       !isReplicationCall(design, getElementOrThrow(design.calls, i))
     )
       return `background work from ${from} to ${to} kept failing`;
-  const stalled = run.components.find(({ name, series: { behind } }) => {
-    const growthMs = (behind.at(-1) ?? 0) - (behind[0] ?? 0);
+  const stalled = run.components.find(({ name, series: { oldestVisibleAgeMs } }) => {
+    const growthMs = (oldestVisibleAgeMs.at(-1) ?? 0) - (oldestVisibleAgeMs[0] ?? 0);
     return growthMs > Math.max(1000, run.seconds * 50) && design.calls.some(({ from }) => from === name);
   });
   return stalled && `the backlog in ${stalled.name} kept growing`;
@@ -250,8 +250,8 @@ function checkRecoveryPoint(limitMs: number, after: string, run: DesignRunMetric
   if (losses.length === 0) {
     const doubt = findDurabilityDoubt(run);
     return doubt === undefined
-      ? { isMet: true, severity: 0, found: `no acknowledged write was lost ${after}` }
-      : { isMet: true, severity: 0, found: 'durability was not tested', doubt };
+      ? { isMet: true, severity: 0, observed: `no acknowledged write was lost ${after}` }
+      : { isMet: true, severity: 0, observed: 'durability was not tested', doubt };
   }
   const spanMs = Math.max(...losses.map((loss) => loss.spanMs));
   const extent = Number.isFinite(spanMs)
@@ -260,6 +260,6 @@ function checkRecoveryPoint(limitMs: number, after: string, run: DesignRunMetric
   return {
     isMet: limitMs > 0 && spanMs <= limitMs,
     severity: spanMs,
-    found: `${after}, the design ${describeDataLosses(losses)} (${extent})`,
+    observed: `${after}, the design ${describeDataLosses(losses)} (${extent})`,
   };
 }

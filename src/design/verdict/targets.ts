@@ -16,7 +16,7 @@ import {
   formatRoundedCount,
 } from '../model/format.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
-import { formatTruncatedInlineCode } from '../text/remark.ts';
+import { formatTruncatedInlineCode } from '../text/diagnostic.ts';
 import { canDoubtAffectTarget } from './doubts.ts';
 import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';
 import { computeFreshnessMs } from './messaging.ts';
@@ -32,8 +32,8 @@ export interface DesignTargetResult {
   /** Why the verdict is `undetermined`, as a clause without a final period. It is absent otherwise. */
   readonly reason?: string;
   /** What the first run measured, such as `p99 was 412 ms`. */
-  readonly found: string;
-  /** The number in `found`. It is absent if nothing was measured. */
+  readonly observed: string;
+  /** The number in `observed`. It is absent if nothing was measured. */
   readonly measured?: MeasuredValue;
   /** The simulated loss that the design did not withstand, so that the diagram can show it. */
   readonly failedLoss?: DesignFault;
@@ -52,7 +52,7 @@ interface MeasuredValue {
 /** The part of a result that users see. Its field names appear in the JSON output. */
 export type DesignTargetReport = Pick<
   DesignTargetResult,
-  'description' | 'verdict' | 'reason' | 'found' | 'measured'
+  'description' | 'verdict' | 'reason' | 'observed' | 'measured'
 >;
 
 /**
@@ -64,13 +64,13 @@ type DesignTargetVerdict = 'met' | 'missed' | 'undetermined';
 const VERDICT_SYMBOLS = { met: '✓', missed: '✗', undetermined: '?' } as const;
 
 /** Returns text such as `✗ Availability SLO (99%): 79% of requests succeeded`. */
-export const formatTargetResult = ({ verdict, description, found, reason }: DesignTargetReport): string =>
-  `${VERDICT_SYMBOLS[verdict]} ${description}: ${found}${reason === undefined ? '' : `. Undetermined because ${reason}.`}`;
+export const formatTargetResult = ({ verdict, description, observed, reason }: DesignTargetReport): string =>
+  `${VERDICT_SYMBOLS[verdict]} ${description}: ${observed}${reason === undefined ? '' : `. Undetermined because ${reason}.`}`;
 
 /** Whether a target was met in one run, and a description of the measured value. */
 export interface TargetCheck {
   readonly isMet: boolean;
-  readonly found: string;
+  readonly observed: string;
   readonly measured?: MeasuredValue;
   /** Why this run cannot decide the target, as a clause. It makes the verdict `undetermined`. */
   readonly doubt?: string;
@@ -110,7 +110,7 @@ export function combineTargetChecks(
   checks: readonly TargetCheck[],
 ): DesignTargetResult {
   const passCount = checks.filter((one) => one.isMet).length;
-  const { found, measured } = getElementOrThrow(checks, 0);
+  const { observed, measured } = getElementOrThrow(checks, 0);
   const doubt = checks.find((one) => one.doubt !== undefined)?.doubt;
   const reason =
     doubt ??
@@ -122,7 +122,7 @@ export function combineTargetChecks(
     description: describeDesignTarget(target),
     verdict: reason !== undefined ? 'undetermined' : passCount === 0 ? 'missed' : 'met',
     ...(reason !== undefined && { reason }),
-    found,
+    observed,
     ...(measured && { measured }),
     isMetAsSimulated: passCount === checks.length,
     isInDoubt: doubt !== undefined,
@@ -141,15 +141,15 @@ export const applyDesignDoubts = (
         !(one.affectsOnlyMisses && result.isMetAsSimulated) &&
         canDoubtAffectTarget(design, one, result.target),
     );
-    return doubt === undefined || result.target.what === 'unrecognized'
+    return doubt === undefined || result.target.kind === 'unrecognized'
       ? result
       : { ...result, verdict: 'undetermined', reason: doubt.reason, isInDoubt: true };
   });
 
 /** Describes a target without its verdict. */
 function describeDesignTarget(target: DesignTarget): string {
-  const scope = 'of' in target && target.of !== undefined ? ` for ${target.of}` : '';
-  switch (target.what) {
+  const scope = 'scope' in target && target.scope !== undefined ? ` for ${target.scope}` : '';
+  switch (target.kind) {
     case 'latency':
       return `Latency SLO${scope} (${formatPercentile(target.share)} < ${formatDesignDuration(target.ms)})`;
     case 'mean-latency':
@@ -158,13 +158,13 @@ function describeDesignTarget(target: DesignTarget): string {
       return `Throughput SLO${scope} (at least ${formatRequestRate(target.perSecond)})`;
     case 'unrecognized':
       return `SLO ${formatTruncatedInlineCode(target.text)}`;
-    case 'answered':
+    case 'availability':
       return `Availability SLO${scope} (${Number((target.share * 100).toPrecision(12))}%)`;
-    case 'nothing-lost':
+    case 'no-data-loss':
       return `Durability SLO${scope} (no data loss)`;
-    case 'age':
+    case 'message-age':
       return `${target.isEndToEnd ? 'Freshness' : 'Message age'} SLO${scope} (under ${formatDesignDuration(target.ms)})`;
-    case 'stale':
+    case 'stale-reads':
       return `Freshness SLO${scope} (${target.share === 0 ? 'no' : `at most ${formatFractionAsPercent(target.share)}`} stale reads)`;
     case 'cost':
       return `Budget (${formatDollars(target.dollars)} per month)`;
@@ -177,16 +177,20 @@ function describeDesignTarget(target: DesignTarget): string {
   }
 }
 
-type TargetOf<Type extends DesignTarget['what']> = Extract<DesignTarget, { what: Type }>;
+type TargetOf<Type extends DesignTarget['kind']> = Extract<DesignTarget, { kind: Type }>;
 
 /** The requests that a target is about, as seen by a client or by a component. */
-interface RequestSample extends Pick<DesignClientMetrics, 'sent' | 'answered' | 'latency'> {
+interface RequestSample extends Pick<DesignClientMetrics, 'sent' | 'succeeded' | 'latency'> {
   /** The number of requests that started, including those that were still open when the run ended. */
   readonly started: number;
 }
 
 /** The run gives no evidence against such a target, so searches for fixes and load limits pass over it. */
-const createUnmeasuredCheck = (doubt: string): TargetCheck => ({ isMet: true, found: 'not measured', doubt });
+const createUnmeasuredCheck = (doubt: string): TargetCheck => ({
+  isMet: true,
+  observed: 'not measured',
+  doubt,
+});
 
 const NO_REQUESTS = createUnmeasuredCheck('no requests were completed');
 
@@ -223,8 +227,8 @@ function checkLatency(
   runCount: number,
 ): TargetCheck {
   // A request that failed also missed the latency target.
-  const getShareInTime = ({ latency, answered, sent }: RequestSample) =>
-    (latency.within(ms) * answered) / sent;
+  const getShareInTime = ({ latency, succeeded, sent }: RequestSample) =>
+    (latency.getShareWithin(ms) * succeeded) / sent;
   const [worst] = samples
     .filter(({ sent }) => sent > 0)
     .toSorted(
@@ -232,18 +236,18 @@ function checkLatency(
         getShareInTime(a) - getShareInTime(b) || b.latency.quantile(share) - a.latency.quantile(share),
     );
   if (worst === undefined) return NO_REQUESTS;
-  const { sent, answered, latency } = worst;
-  if (answered === 0) return { isMet: false, found: 'no requests succeeded' };
+  const { sent, succeeded, latency } = worst;
+  if (succeeded === 0) return { isMet: false, observed: 'no requests succeeded' };
   const isMet = getShareInTime(worst) >= share;
   const percentileMs = latency.quantile(share);
-  const found = `${formatPercentile(share)} was ${formatDesignDuration(percentileMs)}`;
-  if (!isMet && percentileMs <= ms && answered < sent)
+  const observed = `${formatPercentile(share)} was ${formatDesignDuration(percentileMs)}`;
+  if (!isMet && percentileMs <= ms && succeeded < sent)
     return {
       isMet,
-      found: `${found} for successful requests, but ${formatFractionAsPercent(1 - answered / sent)} of requests failed`,
+      observed: `${observed} for successful requests, but ${formatFractionAsPercent(1 - succeeded / sent)} of requests failed`,
       measured: { value: percentileMs, unit: 'ms' },
     };
-  const check: TargetCheck = { isMet, found, measured: { value: percentileMs, unit: 'ms' } };
+  const check: TargetCheck = { isMet, observed, measured: { value: percentileMs, unit: 'ms' } };
   return requireEnoughRequests(
     check,
     sum(samples.map((one) => one.sent)) / sampleWeight,
@@ -254,27 +258,27 @@ function checkLatency(
 
 function checkMeanLatency({ ms }: TargetOf<'mean-latency'>, samples: readonly RequestSample[]): TargetCheck {
   if (samples.every(({ sent }) => sent === 0)) return NO_REQUESTS;
-  if (samples.some(({ sent, answered }) => sent > 0 && answered === 0))
-    return { isMet: false, found: 'no requests succeeded' };
+  if (samples.some(({ sent, succeeded }) => sent > 0 && succeeded === 0))
+    return { isMet: false, observed: 'no requests succeeded' };
   const meanMs = Math.max(...samples.map(({ latency }) => latency.mean));
   return {
     isMet: meanMs <= ms,
-    found: `the mean was ${formatDesignDuration(meanMs)}`,
+    observed: `the mean was ${formatDesignDuration(meanMs)}`,
     measured: { value: meanMs, unit: 'ms' },
   };
 }
 
 function checkAvailability(
-  { share }: TargetOf<'answered'>,
+  { share }: TargetOf<'availability'>,
   samples: readonly RequestSample[],
   sampleWeight: number,
 ): TargetCheck {
   const sent = sum(samples.map((one) => one.sent));
   if (sent === 0) return NO_REQUESTS;
-  const successRate = sum(samples.map((one) => one.answered)) / sent;
+  const successRate = sum(samples.map((one) => one.succeeded)) / sent;
   const check: TargetCheck = {
     isMet: successRate >= share,
-    found: `${formatFractionAsPercent(successRate)} of requests succeeded`,
+    observed: `${formatFractionAsPercent(successRate)} of requests succeeded`,
     measured: { value: successRate, unit: 'ratio' },
   };
   return requireEnoughRequests(check, sent / sampleWeight, share, MIN_ALLOWED_FAILURES);
@@ -289,14 +293,14 @@ function checkThroughput(
   seconds: number,
 ): TargetCheck {
   const offered = sum(samples.map((one) => one.started)) / seconds;
-  const throughput = sum(samples.map((one) => one.answered)) / seconds;
+  const throughput = sum(samples.map((one) => one.succeeded)) / seconds;
   const isKeepingUp = throughput >= MIN_COMPLETED_SHARE * offered;
   // Arrivals are random, so a client with exactly the required rate sends slightly less in half of all runs.
   const tolerance = Math.max(0.02, 4 / Math.sqrt(perSecond * seconds));
   const isLoadTooLow = offered < perSecond * (1 - tolerance);
   return {
     isMet: throughput >= perSecond || isKeepingUp,
-    found: `throughput was ${formatRequestRate(throughput)}`,
+    observed: `throughput was ${formatRequestRate(throughput)}`,
     measured: { value: throughput, unit: 'requests/s' },
     ...(isKeepingUp && isLoadTooLow && { doubt: `the load was only ${formatRequestRate(offered)}` }),
   };
@@ -308,84 +312,89 @@ function checkTarget(
   runCount: number,
   monthlyDollars: number | undefined,
 ): TargetCheck {
-  switch (target.what) {
+  switch (target.kind) {
     case 'latency':
-      return checkLatency(target, selectRequests(run, target.of), run.sampling?.weight ?? 1, runCount);
+      return checkLatency(target, selectRequests(run, target.scope), run.sampling?.weight ?? 1, runCount);
     case 'mean-latency':
-      return checkMeanLatency(target, selectRequests(run, target.of));
-    case 'answered':
-      return checkAvailability(target, selectRequests(run, target.of), run.sampling?.weight ?? 1);
+      return checkMeanLatency(target, selectRequests(run, target.scope));
+    case 'availability':
+      return checkAvailability(target, selectRequests(run, target.scope), run.sampling?.weight ?? 1);
     case 'throughput':
-      return checkThroughput(target, selectRequests(run, target.of), run.seconds);
+      return checkThroughput(target, selectRequests(run, target.scope), run.seconds);
     case 'unrecognized':
       return createUnmeasuredCheck('it was not understood');
-    case 'nothing-lost': {
-      const stores = selectMessageStores(run, target.of);
-      const losses = listDataLosses(run, target.of);
-      if (losses.length > 0) return { isMet: false, found: describeDataLosses(losses) };
-      const doubt = findDurabilityDoubt(run, target.of);
-      if (doubt !== undefined) return { isMet: true, found: 'durability was not tested', doubt };
+    case 'no-data-loss': {
+      const stores = selectMessageStores(run, target.scope);
+      const losses = listDataLosses(run, target.scope);
+      if (losses.length > 0) return { isMet: false, observed: describeDataLosses(losses) };
+      const doubt = findDurabilityDoubt(run, target.scope);
+      if (doubt !== undefined) return { isMet: true, observed: 'durability was not tested', doubt };
       const first = Math.min(...stores.map((one) => predictFirstLossMs(one, run.sampleTimesMs)));
       return first < Number.POSITIVE_INFINITY
         ? {
             isMet: false,
-            found: `the backlog is growing, so messages will start to expire after ${formatDesignDuration(first)}`,
+            observed: `the backlog is growing, so messages will start to expire after ${formatDesignDuration(first)}`,
           }
-        : { isMet: true, found: 'no acknowledged write was lost' };
+        : { isMet: true, observed: 'no acknowledged write was lost' };
     }
-    case 'stale': {
+    case 'stale-reads': {
       const replicated = run.components.flatMap(({ name, replicas }) =>
-        replicas !== undefined && (target.of === undefined || name === target.of) ? [replicas] : [],
+        replicas !== undefined && (target.scope === undefined || name === target.scope) ? [replicas] : [],
       );
       if (replicated.length === 0) return createUnmeasuredCheck('no reads go to replicas');
       const worst = Math.max(0, ...replicated.map(computeStaleReadRate));
       return {
         isMet: worst <= target.share,
-        found: `${formatFractionAsPercent(worst)} of replica reads were stale`,
+        observed: `${formatFractionAsPercent(worst)} of replica reads were stale`,
         measured: { value: worst, unit: 'ratio' },
       };
     }
-    case 'age':
+    case 'message-age':
       return checkMessageAge(target, run);
     case 'cost':
       if (monthlyDollars === undefined) return createUnmeasuredCheck('no cost estimate is available');
       return {
         isMet: monthlyDollars <= target.dollars,
-        found: `the estimated cost is ${formatDollars(monthlyDollars)}`,
+        observed: `the estimated cost is ${formatDollars(monthlyDollars)}`,
         measured: { value: monthlyDollars, unit: 'USD/month' },
       };
   }
 }
 
-function checkMessageAge({ of, ms, isEndToEnd }: TargetOf<'age'>, run: DesignRunMetrics): TargetCheck {
+function checkMessageAge(
+  { scope, ms, isEndToEnd }: TargetOf<'message-age'>,
+  run: DesignRunMetrics,
+): TargetCheck {
   const allStores = selectMessageStores(run, undefined);
   // A consumer's name selects its own lag, even if the consumer stores messages too.
   const consumed = allStores.flatMap((store) =>
     store.messages.consumerLag
-      .filter(({ consumers }) => of !== undefined && consumers.includes(of))
+      .filter(({ consumers }) => scope !== undefined && consumers.includes(scope))
       .map(({ maxMs }) => ({ store, maxMs })),
   );
   const lags = [
     ...consumed,
-    ...selectMessageStores(run, of).map((store) => ({ store, maxMs: store.messages.oldest })),
+    ...selectMessageStores(run, scope).map((store) => ({ store, maxMs: store.messages.maxAgeMs })),
   ];
-  if (lags.every(({ store }) => store.visits === 0))
+  if (lags.every(({ store }) => store.requestCount === 0))
     return createUnmeasuredCheck('no messages go through a queue or stream');
   const oldestMs = isEndToEnd
     ? Math.max(
-        ...(of === undefined ? allStores.map(({ name }) => name) : [of]).map((name) =>
+        ...(scope === undefined ? allStores.map(({ name }) => name) : [scope]).map((name) =>
           computeFreshnessMs(run, name),
         ),
       )
     : Math.max(...lags.map(({ maxMs }) => maxMs));
   // A store's series follows its slowest subscription, so it says nothing about a consumer that is well ahead.
   const isGrowing = lags.some(
-    ({ store, maxMs }) => maxMs >= (store.series.behind.at(-1) ?? 0) && isFallingBehind(store.series.behind),
+    ({ store, maxMs }) =>
+      maxMs >= (store.series.oldestVisibleAgeMs.at(-1) ?? 0) &&
+      isFallingBehind(store.series.oldestVisibleAgeMs),
   );
   return {
     isMet: oldestMs <= ms && !isGrowing,
     measured: { value: oldestMs, unit: 'ms' },
-    found: `${isEndToEnd ? 'results were delayed by up to' : 'the oldest message waited'} ${formatDesignDuration(oldestMs)}${isGrowing && oldestMs <= ms ? ', and the backlog keeps growing' : ''}`,
+    observed: `${isEndToEnd ? 'results were delayed by up to' : 'the oldest message waited'} ${formatDesignDuration(oldestMs)}${isGrowing && oldestMs <= ms ? ', and the backlog keeps growing' : ''}`,
   };
 }
 
@@ -409,13 +418,14 @@ function predictFirstLossMs(
   { messages, series }: MessageStoreMetrics,
   sampleTimesMs: readonly number[],
 ): number {
-  if (!isFallingBehind(series.behind)) return Number.POSITIVE_INFINITY;
-  const { behind } = series;
-  const [half, end] = [Math.floor(behind.length / 2), behind.length - 1];
+  if (!isFallingBehind(series.oldestVisibleAgeMs)) return Number.POSITIVE_INFINITY;
+  const { oldestVisibleAgeMs } = series;
+  const [half, end] = [Math.floor(oldestVisibleAgeMs.length / 2), oldestVisibleAgeMs.length - 1];
   const endMs = getElementOrThrow(sampleTimesMs, end);
-  const finalLagMs = getElementOrThrow(behind, end);
+  const finalLagMs = getElementOrThrow(oldestVisibleAgeMs, end);
   const lagGrowthRate =
-    (finalLagMs - getElementOrThrow(behind, half)) / (endMs - getElementOrThrow(sampleTimesMs, half));
+    (finalLagMs - getElementOrThrow(oldestVisibleAgeMs, half)) /
+    (endMs - getElementOrThrow(sampleTimesMs, half));
   return lagGrowthRate > 0
     ? endMs + (messages.retention - finalLagMs) / lagGrowthRate
     : Number.POSITIVE_INFINITY;
@@ -434,8 +444,15 @@ export const computeStaleReadRate = ({
 function selectRequests(run: DesignRunMetrics, name: string | undefined): readonly RequestSample[] {
   const component = run.components.find((one) => one.name === name);
   if (component !== undefined) {
-    const { visits, done, refused, throttled, errors, latency } = component;
-    return [{ started: visits, sent: done + refused + throttled + errors, answered: done, latency }];
+    const { requestCount, completed, refused, throttled, errors, latency } = component;
+    return [
+      {
+        started: requestCount,
+        sent: completed + refused + throttled + errors,
+        succeeded: completed,
+        latency,
+      },
+    ];
   }
   if ((name === 'reads' || name === 'writes') && !run.clients.some((client) => client.name === name))
     return run.clients.flatMap(({ [name]: requests, sent, series }) =>

@@ -9,17 +9,17 @@ import { type DataTransferRate, listDataTransferRates } from '../simulation/data
 import { DesignSimulation } from '../simulation/index.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { compileDesignForEngine } from '../simulation/plan.ts';
-import { collectDesignDoubts } from './doubts.ts';
-import { applyRunLengthDoubts, getSecondsForFailover, getSecondsForScaling } from './run-length.ts';
-import { findSamplingDoubts } from './sampling.ts';
 import {
   getMaxWarmUpSeconds,
   getSecondsForSchedule,
   normalizeRunForBilling,
   sumRequestRates,
-} from './schedule.ts';
+} from './changing-traffic.ts';
+import { collectDesignDoubts } from './doubts.ts';
+import { applySteadyStateAvailability } from './rare-failures.ts';
+import { applyRunLengthDoubts, getSecondsForFailover, getSecondsForScaling } from './run-length.ts';
+import { findSamplingDoubts } from './sampling.ts';
 import { rejectUnstableResults } from './stability.ts';
-import { applySteadyStateAvailability } from './steady-state.ts';
 import { applyDesignDoubts, type DesignTargetResult, evaluateDesignTargets } from './targets.ts';
 
 /** A target counts as met only if it is met under this many consecutive seeds. */
@@ -86,8 +86,8 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
   let seconds = options.seconds ?? chooseSimulationSeconds(design, faults);
   // The warm-up is shortened so that no fault ends before measuring starts.
   const warmUpLimits = faults
-    .filter(({ at, lasts }) => at > 0 && Number.isFinite(lasts))
-    .map(({ at }) => at / 2000);
+    .filter(({ atMs, durationMs }) => atMs > 0 && Number.isFinite(durationMs))
+    .map(({ atMs }) => atMs / 2000);
   const warmUp = options.warmUp ?? Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
   const simulationPlan = compileDesignForEngine(design);
   let { sampleWeight } = options;
@@ -168,7 +168,9 @@ const TARGET_REQUEST_COUNT = 60_000;
 /** Chooses a duration that yields stable percentiles, lets queues fill and covers every fault, failover and spike. */
 export function chooseSimulationSeconds(design: Design, faults: readonly DesignFault[]): number {
   const baseSeconds = clamp(TARGET_REQUEST_COUNT / getTotalRequestRate(design), 20, 120);
-  const ends = faults.map(({ at, lasts }) => (Number.isFinite(lasts) ? at + lasts * 1.5 : at * 2) / 1000);
+  const ends = faults.map(
+    ({ atMs, durationMs }) => (Number.isFinite(durationMs) ? atMs + durationMs * 1.5 : atMs * 2) / 1000,
+  );
   const failoverSeconds =
     faults.length > 0 ? getSecondsForFailover(compileDesignForEngine(design), faults) : 0;
   return Math.ceil(Math.max(baseSeconds, failoverSeconds, getSecondsForSchedule(design), ...ends));
@@ -183,7 +185,7 @@ export function estimateMonthlyCostSeries(design: Design, run: DesignRunMetrics)
   const transfers = listDataTransferRates(design, run);
   return sampleTimesMs.map((end, i) => {
     const usage = components.flatMap(({ name, series }) =>
-      series.used[i] ? [{ name, used: series.used[i] }] : [],
+      series.billableUsage[i] ? [{ name, billableUsage: series.billableUsage[i] }] : [],
     );
     return extrapolateMonthlyCost(
       design,
@@ -194,7 +196,7 @@ export function estimateMonthlyCostSeries(design: Design, run: DesignRunMetrics)
   });
 }
 
-type ComponentUsage = Pick<DesignComponentMetrics, 'name' | 'used'>;
+type ComponentUsage = Pick<DesignComponentMetrics, 'name' | 'billableUsage'>;
 
 /** Estimates the cost of a month at the usage measured over `seconds`. */
 function extrapolateMonthlyCost(
@@ -207,7 +209,7 @@ function extrapolateMonthlyCost(
   return estimateMonthlyCost(
     components.flatMap((measured) => {
       const component = getDesignComponent(design, measured.name);
-      const requests = (measured.used.requests ?? 0) * scale;
+      const requests = (measured.billableUsage.requests ?? 0) * scale;
       const gigabytes = transfers
         .filter((transfer) => transfer.component === measured.name)
         .map(({ price, kilobytesPerRequest }) => [price, (requests * kilobytesPerRequest) / 1e6] as const);
@@ -220,9 +222,16 @@ function extrapolateMonthlyCost(
   );
 }
 
-function listBilledUsage({ kind, settings }: DesignComponent, { used }: ComponentUsage, scale: number) {
+function listBilledUsage(
+  { kind, settings }: DesignComponent,
+  { billableUsage }: ComponentUsage,
+  scale: number,
+) {
   const month = Object.fromEntries(
-    Object.entries(used).map(([resource, n]) => [resource, resource === 'instances' ? n : n * scale]),
+    Object.entries(billableUsage).map(([resource, n]) => [
+      resource,
+      resource === 'instances' ? n : n * scale,
+    ]),
   ) as MonthlyUsageTotals;
   // The cast is safe because the settings were parsed with this kind's own definitions.
   return (

@@ -27,10 +27,10 @@ export function findWorstDesignFault(
   options: DesignTrialOptions & { readonly seconds: number },
 ): { readonly fault: DesignFault; readonly impact?: FaultImpact } {
   const thirdMs = Math.round(options.seconds / 3) * 1000;
-  const createFault = (effect: DesignFault['what']): DesignFault => ({
-    at: thirdMs,
-    lasts: thirdMs,
-    what: effect,
+  const createFault = (effect: DesignFault['effect']): DesignFault => ({
+    atMs: thirdMs,
+    durationMs: thirdMs,
+    effect,
   });
   const simulate = (...faults: DesignFault[]) =>
     runMultiSeedDesignTrial(design, { ...options, seeds: 1, faults }).runs[0];
@@ -43,40 +43,40 @@ export function findWorstDesignFault(
       return { fault, impact: measureImpact(fault, run, baseline), score: scoreImpact(design, run) };
     })
     .sort((a, b) => b.score - a.score);
-  return worst ?? { fault: createFault({ do: 'traffic', factor: 10 }) };
+  return worst ?? { fault: createFault({ kind: 'traffic', factor: 10 }) };
 }
 
 function measureImpact(
-  { at, lasts }: DesignFault,
+  { atMs, durationMs }: DesignFault,
   run: DesignRunMetrics,
   baseline: DesignRunMetrics,
 ): FaultImpact {
-  const listValues = ({ clients, sampleTimesMs }: DesignRunMetrics, name: 'sent' | 'answered' | 'p99') =>
+  const listValues = ({ clients, sampleTimesMs }: DesignRunMetrics, name: 'sent' | 'succeeded' | 'p99') =>
     clients.flatMap(({ series }) =>
       series[name].filter((value, i) => {
         const timeMs = sampleTimesMs[i] ?? 0;
-        return Number.isFinite(value) && timeMs > at && timeMs <= at + lasts;
+        return Number.isFinite(value) && timeMs > atMs && timeMs <= atMs + durationMs;
       }),
     );
   return {
-    errorRate: Math.max(0, 1 - sum(listValues(run, 'answered')) / Math.max(1, sum(listValues(run, 'sent')))),
+    errorRate: Math.max(0, 1 - sum(listValues(run, 'succeeded')) / Math.max(1, sum(listValues(run, 'sent')))),
     slowdown:
       Math.max(0, ...listValues(run, 'p99')) / Math.max(Number.EPSILON, ...listValues(baseline, 'p99')),
   };
 }
 
-function listCandidateFaults(design: Design, baseline: DesignRunMetrics): DesignFault['what'][] {
+function listCandidateFaults(design: Design, baseline: DesignRunMetrics): DesignFault['effect'][] {
   const { stations, findComponent } = compileDesignForEngine(design);
   return baseline.components
-    .filter(({ visits }) => visits > 0)
-    .sort((a, b) => b.busy - a.busy)
+    .filter(({ requestCount }) => requestCount > 0)
+    .sort((a, b) => b.utilization - a.utilization)
     .flatMap(({ name: component }) => {
       const { kind } = getElementOrThrow(design.components, findComponent(component));
       const { isManaged } = getElementOrThrow(stations, findComponent(component));
       return [
-        ...(isManaged ? [] : [{ do: 'kill', component, instances: 1 } as const]),
-        ...(isManaged || kind === 'database' ? [{ do: 'slow', component, factor: 10 } as const] : []),
-        ...(kind === 'cache' ? [{ do: 'cold-cache', component } as const] : []),
+        ...(isManaged ? [] : [{ kind: 'kill', component, instances: 1 } as const]),
+        ...(isManaged || kind === 'database' ? [{ kind: 'slow', component, factor: 10 } as const] : []),
+        ...(kind === 'cache' ? [{ kind: 'cold-cache', component } as const] : []),
       ];
     });
 }
@@ -86,9 +86,10 @@ function listCandidateFaults(design: Design, baseline: DesignRunMetrics): Design
  * users barely notice the fault.
  */
 function scoreImpact({ targets }: Design, { clients, components, seconds }: DesignRunMetrics): number {
-  const deadlineMs = targets.find((target) => target.what === 'latency')?.ms ?? DEFAULT_DEADLINE_MS;
-  const served = sumBy(clients, (c) => c.answered && c.answered * c.latency.within(deadlineMs));
+  const deadlineMs = targets.find((target) => target.kind === 'latency')?.ms ?? DEFAULT_DEADLINE_MS;
+  const served = sumBy(clients, (c) => c.succeeded && c.succeeded * c.latency.getShareWithin(deadlineMs));
   const sent = sumBy(clients, (c) => c.sent);
-  const backlogShare = Math.max(0, ...components.flatMap(({ series }) => series.behind)) / 1000 / seconds;
+  const backlogShare =
+    Math.max(0, ...components.flatMap(({ series }) => series.oldestVisibleAgeMs)) / 1000 / seconds;
   return 1 - served / Math.max(1, sent) + backlogShare / 20;
 }

@@ -7,7 +7,7 @@ import { parseArgumentLine, tokenizeArguments } from '../../bot/argument-parser.
 import { crossFeatureActions } from '../../bot/links.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
 import type { LessonDesign, LessonDiagram } from '../../content/lessons/pages.ts';
-import { buildQuestionDesignRunConfig } from '../../design/examples/proof.ts';
+import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import { InvalidInputError } from '../../lib/errors.ts';
 import { requireDefined } from '../../lib/invariants.ts';
@@ -109,7 +109,7 @@ export async function drawLessonDesign(design: LessonDesign, { workers }: Course
   const runConfig = buildQuestionDesignRunConfig(design);
   return {
     runConfig,
-    ...(await workers.run(designJob, { do: 'run', runConfig, fixes: false, theme })),
+    ...(await workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: false, theme })),
   };
 }
 

@@ -85,4 +85,4 @@ export async function loadDesign(
   return runConfig;
 }
 
-export const createDesignRunConfig = (text: string): DesignRunConfig => ({ text, seed: 1, trouble: [] });
+export const createDesignRunConfig = (text: string): DesignRunConfig => ({ text, seed: 1, faults: [] });

@@ -2,7 +2,11 @@ import type { DesignRunView } from '../../design/diagram/view/types.ts';
 import type { DesignFault } from '../../design/model/design.ts';
 import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import type { CorrectedDesignText } from '../../design/text/corrections.ts';
-import type { DesignLabRequest, DesignReport, ParsedDesignWithIssues } from '../../design/verdict/lab.ts';
+import type {
+  DesignLabRequest,
+  DesignReport,
+  ParsedDesignWithIssues,
+} from '../../design/verdict/evaluate.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText } from '../../infra/render/index.ts';
 import { getImageByteCount } from '../../infra/render/jobs.ts';
@@ -30,7 +34,7 @@ export const designJob: WorkerJobDescriptor<
 
 /** Like `designJob` for one design, but returns the diagram as data, which the web app draws itself. */
 export const designViewJob: WorkerJobDescriptor<
-  Exclude<DesignLabRequest, { do: 'compare' }>,
+  Exclude<DesignLabRequest, { kind: 'compare' }>,
   { readonly report: DesignReport; readonly view: Pick<DesignRunView, 'subtitle' | 'boxes' | 'arrows'> }
 > = {
   name: 'design-view',

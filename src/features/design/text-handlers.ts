@@ -1,12 +1,12 @@
 /** Implements the jobs that parse a design. The main thread never parses a text that a user wrote. */
-import { applyDesignSettingOverrides, replaceDesignText } from '../../design/edit/amend.ts';
+import { applyDesignSettingOverrides, replaceDesignText } from '../../design/edit/variants.ts';
 import { applySuggestedCorrections } from '../../design/text/corrections.ts';
+import { describeDefaultedSettings, formatDesign } from '../../design/text/format.ts';
 import { formatInterpretedDesign, summarizeDesignInterpretation } from '../../design/text/interpretation.ts';
 import { formatDesignAsMermaid } from '../../design/text/mermaid/write.ts';
 import { extractDesignText } from '../../design/text/parse.ts';
-import { describeDefaultedSettings, formatDesign } from '../../design/text/show.ts';
-import { parseDesignFault } from '../../design/verdict/faults.ts';
-import { parseAndCheckDesign, parseRunnableDesign } from '../../design/verdict/lab.ts';
+import { parseAndCheckDesign, parseRunnableDesign } from '../../design/verdict/evaluate.ts';
+import { parseDesignFault } from '../../design/verdict/fault-input.ts';
 import { defineTextJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import {
   assertRunnableJob,

@@ -1,12 +1,12 @@
-import { buildDesignViewResult, simulateAndBuildDesignView } from '../../design/diagram/handle-request.ts';
+import { buildDesignViewResult, simulateAndBuildDesignView } from '../../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../../design/diagram/svg.ts';
+import { generateReferenceDesignQuestion } from '../../design/examples/generated-questions.ts';
 import { type DesignLibrary, loadDesignLibrary } from '../../design/examples/library.ts';
-import { generateReferenceDesignQuestion } from '../../design/examples/question.ts';
 import {
   type DesignLabRequest,
   type DesignRunOptions,
   parseRunnableDesign,
-} from '../../design/verdict/lab.ts';
+} from '../../design/verdict/evaluate.ts';
 import { convertSvgToPng } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
 import type { GeneratedQuestion } from '../../sim/question-generation.ts';
@@ -33,7 +33,8 @@ export const designJobHandlers: readonly JobHandler[] = [
 
 /** A simulation polls its budget, but the parser cannot, so each text first has to prove that it parses in time. */
 function assertReadable(request: DesignLabRequest, { readText }: JobBudget): void {
-  const configs = 'against' in request ? [request.runConfig, request.against] : [request.runConfig];
+  const configs =
+    request.kind === 'compare' ? [request.runConfig, request.otherRunConfig] : [request.runConfig];
   readText(() => configs.map(({ text }) => parseRunnableDesign(text)));
 }
 

@@ -6,9 +6,13 @@
 
 import type { Design, DesignCall, DesignComponent, DesignFault } from '../../design/model/design.ts';
 import type { DesignRunConfig } from '../../design/model/run-config.ts';
-import { formatDesign } from '../../design/text/show.ts';
+import { formatDesign } from '../../design/text/format.ts';
+import {
+  formatDesignIssue,
+  parseAndCheckDesign,
+  parseRunnableDesign,
+} from '../../design/verdict/evaluate.ts';
 import { findWrittenIneffectiveSettings } from '../../design/verdict/ineffective-settings.ts';
-import { formatDesignIssue, parseAndCheckDesign, parseRunnableDesign } from '../../design/verdict/lab.ts';
 import { InvalidInputError } from '../../lib/errors.ts';
 import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { createRandomStream } from '../../sim/random.ts';
@@ -26,37 +30,37 @@ export const DESIGN_TASK_RULES_TEXT = [
 
 /** The settings that the candidate may change, by component type. */
 const EDITABLE_SETTINGS: Readonly<Record<string, readonly string[]>> = {
-  service: ['instances', 'queue', 'upTo'],
+  service: ['instances', 'queue', 'maxInstances'],
   database: ['replicas', 'queue', 'standby'],
-  cache: ['instances', 'hits'],
+  cache: ['instances', 'hitRate'],
 };
 const ADDABLE_COMPONENTS = ['balancer', 'cache', 'queue'];
 
-const FAULTS: readonly DesignFault['what'][] = [
-  { do: 'kill', component: 'shop', instances: 1 },
-  { do: 'kill', component: 'receipts' },
-  { do: 'errors', component: 'payments', share: 0.15 },
-  { do: 'slow', component: 'catalogue', factor: SLOWDOWN_FACTOR },
-  { do: 'traffic', factor: SURGE_FACTOR },
+const FAULTS: readonly DesignFault['effect'][] = [
+  { kind: 'kill', component: 'shop', instances: 1 },
+  { kind: 'kill', component: 'receipts' },
+  { kind: 'errors', component: 'payments', share: 0.15 },
+  { kind: 'slow', component: 'catalogue', factor: SLOWDOWN_FACTOR },
+  { kind: 'traffic', factor: SURGE_FACTOR },
 ];
 
 export const createFaultFreeRunConfig = (text: string): DesignRunConfig => ({
   text,
   seed: 1,
   seconds: RUN_SECONDS,
-  trouble: [],
+  faults: [],
 });
 
 /** Injects three different faults in sequence, because a design could survive a single fault by luck. */
 export function createDesignTaskFaultRunConfig(text: string, seed: number): DesignRunConfig {
   const random = createRandomStream(seed, 'unannounced');
   const remaining = [...FAULTS];
-  const faults = [12_000, 28_000, 44_000].map((at) => ({
-    at,
-    lasts: 10_000,
-    what: getElementOrThrow(remaining.splice(Math.floor(random() * remaining.length), 1), 0),
+  const faults = [12_000, 28_000, 44_000].map((atMs) => ({
+    atMs,
+    durationMs: 10_000,
+    effect: getElementOrThrow(remaining.splice(Math.floor(random() * remaining.length), 1), 0),
   }));
-  return { ...createFaultFreeRunConfig(text), seed, trouble: faults };
+  return { ...createFaultFreeRunConfig(text), seed, faults };
 }
 
 /**
@@ -65,10 +69,10 @@ export function createDesignTaskFaultRunConfig(text: string, seed: number): Desi
  */
 export function validateAndApplyTaskTargets(submittedText: string, learnerId: number): string {
   const starterDesign = parseAndCheckDesign(createStarterDesign(learnerId)).design;
-  const { design, remarks: diagnostics } = parseRunnableDesign(submittedText);
+  const { design, diagnostics } = parseRunnableDesign(submittedText);
   // These would make the SLOs undetermined, which must not cost the candidate a graded submission.
   const parseErrors = [
-    ...diagnostics.filter(({ kind }) => kind === 'unread').map(formatDesignIssue),
+    ...diagnostics.filter(({ kind }) => kind === 'unrecognized').map(formatDesignIssue),
     ...findWrittenIneffectiveSettings(design).map(
       ({ finding, cause, correctedLine }) => `${finding} because ${cause}. Try \`${correctedLine}\`.`,
     ),
@@ -82,7 +86,7 @@ export function validateAndApplyTaskTargets(submittedText: string, learnerId: nu
     ...design,
     preservedLines: [],
     targets: starterDesign.targets
-      .filter(({ what }) => hasQueue || (what !== 'age' && what !== 'nothing-lost'))
+      .filter(({ kind }) => hasQueue || (kind !== 'message-age' && kind !== 'no-data-loss'))
       .map(({ line: _, ...target }) => target),
   });
 }
@@ -133,7 +137,7 @@ function* findComponentErrors({ components }: Design, starterDesign: Design): Ge
   );
   if (
     cache &&
-    (!hasSameFixedSettings(cache, defaultCache) || Number(cache.settings.hits) > MAX_CACHE_HIT_RATE)
+    (!hasSameFixedSettings(cache, defaultCache) || Number(cache.settings.hitRate) > MAX_CACHE_HIT_RATE)
   )
     yield `For the cache, you can set only the number of instances and a hit ratio of up to \`${100 * MAX_CACHE_HIT_RATE}% hits\`.`;
 }
@@ -165,7 +169,7 @@ function findConnectionErrors({ components, calls }: Design): string[] {
       (call.async && !isQueued)
     )
       return [`\`${formatCall(call)}\` must be called synchronously for every order.`];
-    const canRepeat = call.retries.maxRetries > 0 || call.hedge !== undefined;
+    const canRepeat = call.retries.maxRetries > 0 || call.hedgeDelayMs !== undefined;
     return canRepeat && !call.idempotent && ['payments', 'shop', balancer].includes(call.to)
       ? [`Retrying or hedging \`${formatCall(call)}\` could charge a customer twice. Mark it \`idempotent\`.`]
       : [];

@@ -2,9 +2,9 @@
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { retargetDesign } from '../../design/edit/retarget.ts';
 import { countInstances } from '../../design/model/design.ts';
+import { formatDesign } from '../../design/text/format.ts';
 import { parseDesign } from '../../design/text/parse.ts';
-import { formatDesign } from '../../design/text/show.ts';
-import { parseRunnableDesign } from '../../design/verdict/lab.ts';
+import { parseRunnableDesign } from '../../design/verdict/evaluate.ts';
 import {
   defineJobHandler,
   defineTextJobHandler,

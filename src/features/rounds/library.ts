@@ -27,7 +27,7 @@ const headerSchema = z.strictObject({
   /** The alarm describes the symptom and never the cause. */
   alarm: z.string().max(60),
   design: z.string().optional(),
-  trouble: designRunConfigSchema.shape.trouble.default([]),
+  faults: designRunConfigSchema.shape.faults.default([]),
   run: z
     .strictObject({ scenario: z.string(), preset: z.string(), target: z.string(), system: z.string() })
     .optional(),

@@ -3,7 +3,7 @@
  * from the run rather than being written in advance.
  */
 
-import { buildQuestionDesignRunConfig } from '../../design/examples/proof.ts';
+import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import { describeDesignFault } from '../../design/model/fault-description.ts';
 import { formatDesignDuration } from '../../design/model/format.ts';
 import type {
@@ -11,8 +11,8 @@ import type {
   DesignComponentMetrics,
   DesignRunMetrics,
 } from '../../design/simulation/metrics.ts';
-import { formatComponentKind } from '../../design/text/names.ts';
-import { parseAndCheckDesign } from '../../design/verdict/lab.ts';
+import { formatComponentKind } from '../../design/text/kind-names.ts';
+import { parseAndCheckDesign } from '../../design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../design/verdict/trial.ts';
 import { formatPercent, formatThousands, formatUsAsSeconds } from '../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
@@ -117,7 +117,7 @@ function observeScenario(
 
 function observeDesign(
   text: string,
-  { trouble: faults }: IncidentDefinition,
+  { faults }: IncidentDefinition,
   seed: number,
   { shouldAbort }: SimulationOptions,
 ): IncidentSimulationResult {
@@ -155,7 +155,7 @@ function observeDesign(
     system: `${components.map(({ name, kind }) => `**${name}** (${formatComponentKind(kind)})`).join(', ')}. Calls: ${run.calls.map(({ from, to }) => `${from} → ${to}`).join(', ')}.`,
     target: targetResults.map(({ description }) => description).join('; '),
     meetsTarget: targetResults.every(({ verdict }) => verdict === 'met'),
-    summary: `Target: ${targetResults.map(({ description, found }) => `${description}; ${found}`).join('. ')}`,
+    summary: `Target: ${targetResults.map(({ description, observed }) => `${description}; ${observed}`).join('. ')}`,
     trigger: faults.map(describeDesignFault).join(' '),
     graphs: buildCustomerGraphs(run),
     evidence,
@@ -192,15 +192,15 @@ const toRatePerSecond = ({ sampleTimesMs, warmUp }: DesignRunMetrics, counts: re
   );
 
 function buildCustomerGraphs(run: DesignRunMetrics): IncidentMetricChart[] {
-  const { sent, answered, p99 } = getElementOrThrow(run.clients, 0).series;
-  const age = run.components.find(({ messages }) => messages)?.series.age;
+  const { sent, succeeded, p99 } = getElementOrThrow(run.clients, 0).series;
+  const age = run.components.find(({ messages }) => messages)?.series.oldestAgeMs;
   return [
     {
       title: 'Requests',
       unit: 'per second',
       series: [
         toSeries(run, 'sent', toRatePerSecond(run, sent), 'warning'),
-        toSeries(run, 'succeeded', toRatePerSecond(run, answered)),
+        toSeries(run, 'succeeded', toRatePerSecond(run, succeeded)),
       ],
     },
     age
@@ -222,7 +222,7 @@ const buildComponentGraphs = (
     run,
     'Utilization',
     '%',
-    series.busy.map((share) => share * 100),
+    series.utilization.map((share) => share * 100),
   ),
   createSingleSeriesGraph(run, 'Queue length', 'requests', series.waiting),
   createSingleSeriesGraph(run, 'Errors', 'per second', toRatePerSecond(run, series.failed)),
@@ -245,20 +245,22 @@ const formatCallStats = ({
   `to ${to}: ${formatCounts({ calls: firstAttempts, retries, succeeded: ok, 'timed out': timedOut, failed, 'rejected locally': rejected })}`;
 
 const formatComponentStats = ({
-  visits,
-  done,
+  requestCount,
+  completed,
   refused,
   throttled,
   errors,
-  wasted,
+  completedAfterTimeout,
   latency,
-  hits,
+  hitRate,
   messages,
 }: DesignComponentMetrics): string[] => [
-  `requests in ${RUN_SECONDS} s: ${formatCounts({ received: visits, completed: done, rejected: refused, throttled, errors, 'completed after the caller timed out': wasted })}`,
+  `requests in ${RUN_SECONDS} s: ${formatCounts({ received: requestCount, completed, rejected: refused, throttled, errors, 'completed after the caller timed out': completedAfterTimeout })}`,
   `latency: p50 ${formatDesignDuration(latency.p50)}, p99 ${formatDesignDuration(latency.p99)}`,
-  ...(hits === undefined ? [] : [`hit ratio: ${formatPercent(hits)}`]),
+  ...(hitRate === undefined ? [] : [`hit ratio: ${formatPercent(hitRate)}`]),
   ...(messages
-    ? [`messages in queue: ${messages.left}, dead-lettered: ${messages.dead}, expired: ${messages.lost}`]
+    ? [
+        `messages in queue: ${messages.remaining}, dead-lettered: ${messages.deadLettered}, expired: ${messages.lost}`,
+      ]
     : []),
 ];

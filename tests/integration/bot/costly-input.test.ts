@@ -12,7 +12,7 @@ it.each([
   [[], `/design check ${DESIGN}`, {}],
   [[], `/design break kill api ${DESIGN}`, {}],
   [['/assess design'], 'assess:rehearse', { design: DESIGN }],
-  [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
+  [['/mock start checkout'], 'mock:said', { message: 'About 500 requests per second.' }],
   [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
 ])('leaves the reading to the pool, and reports its budget: %j, %s', async (steps, input, fields) => {
   const group = await TestStudyGroup.open();
@@ -34,9 +34,9 @@ it('limits options and fields that declare no limit, even in a list or in a form
 });
 
 it('reports at most a hundred diagnostics, and says how many it left out', () => {
-  const { remarks } = parseDesign(
+  const { diagnostics } = parseDesign(
     `${DESIGN}\n${Array.from({ length: 90 }, (_, i) => `s${i}: service, blue, green`).join('\n')}`,
   );
-  expect(remarks).toHaveLength(100);
-  expect(remarks.at(-1)?.words).toMatch(/^\d+ more messages/);
+  expect(diagnostics).toHaveLength(100);
+  expect(diagnostics.at(-1)?.message).toMatch(/^\d+ more messages/);
 });

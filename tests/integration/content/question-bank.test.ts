@@ -81,18 +81,18 @@ describe('question bank', () => {
   });
 
   it('rejects a proof whose design shows something else or does not parse', () => {
-    const checkProof = (db: string, trouble?: string) =>
+    const checkProof = (db: string, fault?: string) =>
       findQuestionProofProblems(
         {
           ...bank.questions[0]!,
           run: undefined,
-          design: { text: `users: client, 10/s; db: database, ${db}; users -> db`, trouble },
-          shows: [parseRunExpectation('metric users.answered > 0.99')],
+          design: { text: `users: client, 10/s; db: database, ${db}; users -> db`, fault },
+          shows: [parseRunExpectation('metric users.successRate > 0.99')],
         },
         sims,
       ).join();
     expect(checkProof('5 ms')).toBe('');
-    expect(checkProof('5 ms', 'kill:db')).toMatch(/users.answered is 0.\d+, not > 0.99/);
+    expect(checkProof('5 ms', 'kill:db')).toMatch(/users.successRate is 0.\d+, not > 0.99/);
     expect(checkProof('7 giraffes')).toContain('giraffes');
   });
 });

@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
 import { summarizeDesignTrial } from '../../../src/design/verdict/summary.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 function parseAround(line: string, rate = 100) {
-  const { design, remarks } = parseDesign(`users: client, ${rate}/s\nit: ${line}\nusers -> it`);
-  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
-  return { design: design!, assumptions: remarks.map(({ words }) => words).join('\n') };
+  const { design, diagnostics } = parseDesign(`users: client, ${rate}/s\nit: ${line}\nusers -> it`);
+  expect(diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
+  return { design: design!, assumptions: diagnostics.map(({ message }) => message).join('\n') };
 }
 
-function run(line: string, rate: number, seconds = 10, fault?: DesignFault['what']) {
-  const faults = fault ? [{ at: 0, lasts: Number.POSITIVE_INFINITY, what: fault }] : [];
+function run(line: string, rate: number, seconds = 10, fault?: DesignFault['effect']) {
+  const faults = fault ? [{ atMs: 0, durationMs: Number.POSITIVE_INFINITY, effect: fault }] : [];
   const trial = runMultiSeedDesignTrial(parseAround(line, rate).design, {
     seed: 1,
     seeds: 1,
@@ -24,14 +24,14 @@ function run(line: string, rate: number, seconds = 10, fault?: DesignFault['what
   const metrics = trial.runs[0].components[0]!;
   return {
     ...metrics,
-    throughput: metrics.done / seconds,
-    errorRate: metrics.errors / metrics.visits,
+    throughput: metrics.completed / seconds,
+    errorRate: metrics.errors / metrics.requestCount,
     headline: summarizeDesignTrial(trial).headline,
     dollars: trial.cost.dollars,
   };
 }
 
-const killInstances = (instances: number) => ({ do: 'kill', component: 'it', instances }) as const;
+const killInstances = (instances: number) => ({ kind: 'kill', component: 'it', instances }) as const;
 const expectNear = (value: number, expected: number, tolerance = 0.05) =>
   expect(Math.abs(value / expected - 1), `${value}, expected ${expected}`).toBeLessThan(tolerance);
 
@@ -39,8 +39,8 @@ describe('phrases', () => {
   it.each<[string, Record<string, unknown>]>([
     ['service, 2 vCPU, 200 ms of CPU', { cores: 2, cpuTime: 200 }],
     ['service, 4 cores each, CPU time 5 ms', { cores: 4, cpuTime: 5 }],
-    ['service, scales to 40 at 70 % CPU', { upTo: 40, targetUtilization: 0.7 }],
-    ['service, autoscales from 3 to 9 pods', { instances: 3, upTo: 9 }],
+    ['service, scales to 40 at 70 % CPU', { maxInstances: 40, targetUtilization: 0.7 }],
+    ['service, autoscales from 3 to 9 pods', { instances: 3, maxInstances: 9 }],
     ['postgres, 100 % writes, one hot row', { reads: 0, rows: { text: 'hot:1' } }],
     ['mysql, 70% reads, 30% writes, 5% of writes go to one row', { reads: 0.7, rows: { text: 'hot:0.05' } }],
     ['postgres, 8 shards, sharded by user_id, 20% of traffic on one shard', { shards: 8, hotShard: 0.2 }],
@@ -126,7 +126,7 @@ describe('Cassandra', () => {
   );
 
   it('keeps a quorum when a zone is lost, even with uneven zones', () =>
-    expect(run('cassandra, 10 nodes', 500, 2, { do: 'lose-zone', zone: 'a' }).errors).toBe(0));
+    expect(run('cassandra, 10 nodes', 500, 2, { kind: 'lose-zone', zone: 'a' }).errors).toBe(0));
 
   it('returns stale data only if R + W <= RF', () => {
     // Every read follows a recent write, and it misses the one replica that has it two times out of three.
@@ -138,14 +138,15 @@ describe('Cassandra', () => {
 });
 
 describe('Redis', () => {
-  it('runs 100,000 operations per second on a node', () => expectNear(run('redis', 50_000, 0.5).busy, 0.5));
+  it('runs 100,000 operations per second on a node', () =>
+    expectNear(run('redis', 50_000, 0.5).utilization, 0.5));
 
   it('saturates the one node that has a hot key', () =>
     expect(run('redis, 6 nodes, 1,000 ops/s, hot key 80%', 2000, 3).headline).toContain('hottest node'));
 
   it('keeps its keys if a replica takes over', () => {
-    const { hits } = run('redis, 1 replica, failover in 100 ms, keys uniform', 1000, 3, killInstances(1));
-    expectNear(hits!, 0.9);
+    const { hitRate } = run('redis, 1 replica, failover in 100 ms, keys uniform', 1000, 3, killInstances(1));
+    expectNear(hitRate!, 0.9);
   });
 });
 
@@ -155,7 +156,7 @@ describe('a search cluster', () => {
 
   it('survives the loss of a node only with replicas', () => {
     expect(run('elasticsearch', 100, 2, killInstances(1)).errors).toBe(0);
-    expect(run('elasticsearch, no replicas, 100% reads', 100, 2, killInstances(1)).done).toBe(0);
+    expect(run('elasticsearch, no replicas, 100% reads', 100, 2, killInstances(1)).completed).toBe(0);
   });
 });
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { buildDesignAltText, buildDesignComparisonAltText } from '../../../src/design/diagram/alt-text.ts';
 import { buildDesignComparisonView } from '../../../src/design/diagram/comparison.ts';
-import { simulateAndBuildDesignView } from '../../../src/design/diagram/handle-request.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
 import { layoutDesignComparison, layoutDesignRun } from '../../../src/design/diagram/layout.ts';
 import {
   type DiagramGraph,
@@ -34,7 +34,7 @@ beforeAll(() => {
   configureFonts();
 });
 
-const people = createComponent('People', 'client', { sends: 'poisson:50' });
+const people = createComponent('People', 'client', { requestRate: 'poisson:50' });
 const createServices = (names: readonly string[]) => names.map((name) => createComponent(name, 'service'));
 const createNames = (count: number) => Array.from({ length: count }, (_, i) => `Part ${i + 1}`);
 
@@ -155,8 +155,8 @@ describe('design diagram', () => {
 
   it('marks the bottleneck and the affected components with icons', () => {
     const view = createFixtureView(runTicketShop());
-    expect(view.boxes.filter((box) => box.state === 'first').map((box) => box.name)).toEqual(['Seats']);
-    expect(view.boxes.filter((box) => box.state === 'dragged').map((box) => box.name)).toContain(
+    expect(view.boxes.filter((box) => box.role === 'bottleneck').map((box) => box.name)).toEqual(['Seats']);
+    expect(view.boxes.filter((box) => box.role === 'affected').map((box) => box.name)).toContain(
       'Booking API',
     );
     const icons = layoutDesignRun(view).tags.map((tag) => tag.text);
@@ -168,7 +168,7 @@ describe('design diagram', () => {
     const { boxes, tracks } = createFixtureView(runTicketShop());
     const { points } = tracks.find(({ title }) => title === 'Queue length')!.series[0]!;
     const peak = Math.round(Math.max(...points.map(([, value]) => value)));
-    expect(boxes.find(({ state }) => state === 'first')!.keyMetric).toBe(`up to ${peak} queued`);
+    expect(boxes.find(({ role }) => role === 'bottleneck')!.keyMetric).toBe(`up to ${peak} queued`);
   });
 
   /** The database can handle the average load, but not the bursts. */
@@ -178,8 +178,9 @@ shop: service, 6 instances, 8 ms
 seats: database, 10 connections, 20 ms, 0% reads
 p99 < 500 ms; availability 99.9%
 ${rest}`;
-    const runConfig = { text, seed: 1, trouble: [] };
-    return simulateAndBuildDesignView({ do: 'run', runConfig, fixes: false }).view as DesignRunView;
+    const runConfig = { text, seed: 1, faults: [] };
+    return simulateAndBuildDesignView({ kind: 'run', runConfig, shouldFindFixes: false })
+      .view as DesignRunView;
   };
 
   it('marks the moment that the headline is about', () => {
@@ -197,13 +198,13 @@ fans -> shop -> orders -> workers -> seats
 message age < 1 min`);
     expect(headline).toMatch(/^Excess load was buffered in/);
     expect(badge?.tone).toBe('good');
-    expect(boxes.filter(({ state }) => state !== 'well')).toEqual([]);
+    expect(boxes.filter(({ role }) => role !== undefined)).toEqual([]);
   });
 
   it('shows killed components with their downtime, and lost zones', () => {
     const view = createFixtureView(runTicketShopWithOutage());
     expect(view.boxes.find((box) => box.name === 'Seats')).toMatchObject({
-      state: 'first',
+      role: 'bottleneck',
       down: 'down for 15 s',
     });
     expect(layoutDesignRun(view).words.map((word) => word.text)).toEqual(
@@ -335,9 +336,9 @@ describe('placement of arbitrary diagrams', () => {
 it('draws the loss that a design did not withstand instead of its healthy run', () => {
   const text = 'users: client, 20/s; db: database, no standby; users -> db; survives losing a zone';
   const { view } = simulateAndBuildDesignView({
-    do: 'run',
-    runConfig: { text, seed: 1, trouble: [] },
-    fixes: false,
+    kind: 'run',
+    runConfig: { text, seed: 1, faults: [] },
+    shouldFindFixes: false,
   });
   expect(view.headline).toContain('after losing zone a');
   expect(view.faults).toHaveLength(1);

@@ -8,7 +8,7 @@ import { computeRetryAmplification } from '../../../src/sim/theory.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 
 const createClient = (rate: number, timeoutMs = 3_600_000) =>
-  createComponent('people', 'client', { sends: `poisson:${rate}`, patience: timeoutMs });
+  createComponent('people', 'client', { requestRate: `poisson:${rate}`, timeout: timeoutMs });
 const measure = (
   components: DesignComponent[],
   calls: DesignCall[],
@@ -26,10 +26,18 @@ describe('agreement with queueing theory', () => {
   });
 
   it('an immediate hedge halves exponential latency and doubles the work', () => {
-    const wide = createComponent('wide', 'service', { instances: 1, atOnce: 10_000, work: 'exp:100' });
-    const metrics = measure([createClient(50), wide], [createCall('people', 'wide', { hedge: 0 })], 1000);
+    const wide = createComponent('wide', 'service', {
+      instances: 1,
+      concurrency: 10_000,
+      processingTime: 'exp:100',
+    });
+    const metrics = measure(
+      [createClient(50), wide],
+      [createCall('people', 'wide', { hedgeDelayMs: 0 })],
+      1000,
+    );
     expectWithinPercent(metrics.clients[0]!.latency.mean, 50, 2);
-    expectWithinPercent(getComponent(metrics, 'wide').visits / metrics.calls[0]!.firstAttempts, 2, 1);
+    expectWithinPercent(getComponent(metrics, 'wide').requestCount / metrics.calls[0]!.firstAttempts, 2, 1);
     // The losing request also runs to completion, so a payment would be charged twice.
     expectWithinPercent(metrics.calls[0]!.duplicates / metrics.calls[0]!.firstAttempts, 1, 1);
   });
@@ -40,13 +48,13 @@ describe('calls', () => {
     const metrics = measure(
       [
         createClient(20),
-        createComponent('slow', 'service', { instances: 1, atOnce: 10_000, work: 'exp:100' }),
+        createComponent('slow', 'service', { instances: 1, concurrency: 10_000, processingTime: 'exp:100' }),
       ],
       [createCall('people', 'slow', { timeout: 200 })],
       2000,
     );
     expectWithinPercent(metrics.calls[0]!.timedOut / metrics.calls[0]!.firstAttempts, Math.exp(-2), 3);
-    expectWithinPercent(getComponent(metrics, 'slow').wasted, metrics.calls[0]!.timedOut, 1);
+    expectWithinPercent(getComponent(metrics, 'slow').completedAfterTimeout, metrics.calls[0]!.timedOut, 1);
     expect(metrics.clients[0]!.latency.max).toBeLessThanOrEqual(200);
   });
 });
@@ -57,28 +65,36 @@ describe('components', () => {
       [
         createClient(200),
         createComponent('api', 'service'),
-        createComponent('cache', 'cache', { hits: 0.8 }),
+        createComponent('cache', 'cache', { hitRate: 0.8 }),
         createComponent('db', 'database'),
       ],
       [createCall('people', 'api'), createCall('api', 'cache'), createCall('api', 'db', { onMiss: true })],
       200,
     );
-    expectWithinPercent(getComponent(metrics, 'cache').hits!, 0.8, 1);
-    expectWithinPercent(getComponent(metrics, 'db').visits / getComponent(metrics, 'cache').visits, 0.2, 5);
+    expectWithinPercent(getComponent(metrics, 'cache').hitRate!, 0.8, 1);
+    expectWithinPercent(
+      getComponent(metrics, 'db').requestCount / getComponent(metrics, 'cache').requestCount,
+      0.2,
+      5,
+    );
   });
 
   it('a read-through cache keeps serving while it waits for the origin', () => {
     const metrics = measure(
       [
         createClient(500),
-        createComponent('cache', 'cache', { hits: 0.5 }),
-        createComponent('db', 'database', { work: 'exp:20' }),
+        createComponent('cache', 'cache', { hitRate: 0.5 }),
+        createComponent('db', 'database', { processingTime: 'exp:20' }),
       ],
       [createCall('people', 'cache'), createCall('cache', 'db')],
       50,
     );
     expect(getComponent(metrics, 'cache').waiting.max).toBe(0);
-    expectWithinPercent(getComponent(metrics, 'db').visits / getComponent(metrics, 'cache').visits, 0.5, 5);
+    expectWithinPercent(
+      getComponent(metrics, 'db').requestCount / getComponent(metrics, 'cache').requestCount,
+      0.5,
+      5,
+    );
   });
 
   it('consumers share the messages of a queue evenly', () => {
@@ -86,12 +102,12 @@ describe('components', () => {
       [
         createClient(50),
         createComponent('jobs', 'queue'),
-        createComponent('workers', 'service', { instances: 5, atOnce: 10, work: 'exp:20' }),
+        createComponent('workers', 'service', { instances: 5, concurrency: 10, processingTime: 'exp:20' }),
       ],
       [createCall('people', 'jobs'), createCall('jobs', 'workers')],
       200,
     );
-    expectWithinPercent(getComponent(metrics, 'workers').busy, (50 * 0.02) / 50, 10);
+    expectWithinPercent(getComponent(metrics, 'workers').utilization, (50 * 0.02) / 50, 10);
   });
 
   it('a stream delivers each record once', () => {
@@ -99,39 +115,48 @@ describe('components', () => {
       [
         createClient(200),
         createComponent('log', 'stream', { shards: 8 }),
-        createComponent('reader', 'service', { work: 'exp:5' }),
+        createComponent('reader', 'service', { processingTime: 'exp:5' }),
       ],
       [createCall('people', 'log'), createCall('log', 'reader')],
       100,
     );
-    expectWithinPercent(getComponent(metrics, 'reader').visits, getComponent(metrics, 'log').visits, 1);
+    expectWithinPercent(
+      getComponent(metrics, 'reader').requestCount,
+      getComponent(metrics, 'log').requestCount,
+      1,
+    );
   });
 
   it('a queue redelivers failed messages and then dead-letters them, losing none', () => {
     const metrics = measure(
       [
         createClient(50),
-        createComponent('jobs', 'queue', { visibility: 1000, receives: 3 }),
-        createComponent('workers', 'service', { instances: 2, atOnce: 10, work: 'exp:20', errors: 0.2 }),
+        createComponent('jobs', 'queue', { visibilityTimeout: 1000, maxReceives: 3 }),
+        createComponent('workers', 'service', {
+          instances: 2,
+          concurrency: 10,
+          processingTime: 'exp:20',
+          errors: 0.2,
+        }),
       ],
       [createCall('people', 'jobs'), createCall('jobs', 'workers')],
       1000,
     );
-    const { messages, visits } = getComponent(metrics, 'jobs');
-    expectWithinPercent(messages!.dead / visits, 0.2 ** 3, 15);
+    const { messages, requestCount } = getComponent(metrics, 'jobs');
+    expectWithinPercent(messages!.deadLettered / requestCount, 0.2 ** 3, 15);
     expectWithinPercent(
-      getComponent(metrics, 'workers').visits / visits,
+      getComponent(metrics, 'workers').requestCount / requestCount,
       computeRetryAmplification(1, 3, 0.2),
       2,
     );
     expect(messages).toMatchObject({ lost: 0 });
     // The message was hidden for the visibility timeout after each of two failures.
-    expect(messages!.oldest).toBeGreaterThanOrEqual(2000);
-    expect(metrics.clients[0]!.failed).toEqual({ error: 0, refused: 0, throttled: 0, gaveUp: 0 });
+    expect(messages!.maxAgeMs).toBeGreaterThanOrEqual(2000);
+    expect(metrics.clients[0]!.failed).toEqual({ error: 0, refused: 0, throttled: 0, timedOut: 0 });
   });
 
   it('aborts a run whose open requests grow without bound and names the component', () => {
-    const slow = createComponent('bank', 'external', { work: 'fixed:3600000', limit: 1e9 });
+    const slow = createComponent('bank', 'external', { processingTime: 'fixed:3600000', limit: 1e9 });
     const metrics = measure([createClient(100_000), slow], [createCall('people', 'bank')], 60);
     expect(metrics.abortReason).toMatch(
       /^The run stopped at \d+\.\d s because 12,500,000 requests were in flight, most of them in bank/,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { findDesignFixes, formatDesignFix } from '../../../src/design/verdict/fixes.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/lab.ts';
 import { proposeDesignChanges } from '../../../src/design/verdict/remedies/index.ts';
 import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
 
@@ -89,7 +89,7 @@ it('sends asynchronous writes through a queue when their database can go down', 
     ...OPTIONS,
     // A failed message is retried after the visibility timeout of 30 seconds.
     seconds: 90,
-    faults: [{ at: 5000, lasts: 5000, what: { do: 'kill', component: 'orders' } }],
+    faults: [{ atMs: 5000, durationMs: 5000, effect: { kind: 'kill', component: 'orders' } }],
   } as const;
   const { fixes } = findDesignFixes(runTrialForAllTargets(design, options), options);
   expect(fixes.map(formatDesignFix)[0]).toMatch(/^send writes to orders through a durable queue/);

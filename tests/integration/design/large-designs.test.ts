@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { simulateAndBuildDesignView } from '../../../src/design/diagram/handle-request.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import design from '../../../src/features/design/commands/index.ts';
 import { runLargeShopDesign } from '../../support/designs.ts';
 import { createTestApp, type TestApp, TestUser } from '../../support/test-app.ts';
@@ -78,18 +78,18 @@ it('runs forty components and reports the bottleneck within the diagram and alt 
   // Defaults are left out, because a written setting that has no effect makes the SLO undetermined.
   const components = large.components.map((c) => ({
     ...c,
-    assumed: Object.keys(c.settings),
+    defaultedSettings: Object.keys(c.settings),
   }));
   const text = formatDesign({ ...large, components })
     .replaceAll(/[:,] backoff 0 ms/g, '')
     .replace('limit 20/s', 'limit 5/s');
   const { view, alt, reports } = simulateAndBuildDesignView({
-    do: 'run',
-    runConfig: { text, seed: 1, trouble: [], seconds: 8 },
-    fixes: false,
+    kind: 'run',
+    runConfig: { text, seed: 1, faults: [], seconds: 8 },
+    shouldFindFixes: false,
   });
   expect(reports[0]!.headline).toMatch(/^Bottleneck: Card network\./);
-  expect(reports[0]!.remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  expect(reports[0]!.diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
   expect('boxes' in view && view.boxes.length).toBeLessThan(21);
   expect(alt.length).toBeLessThanOrEqual(1024);
 });

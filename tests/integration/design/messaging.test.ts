@@ -8,25 +8,25 @@ import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 function run(text: string, seconds = 10, killed?: string) {
   const parsed = parseDesign(text.replaceAll('; ', '\n'));
   const design = parsed.design!;
-  expect(parsed.remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  expect(parsed.diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
   const faults: DesignFault[] =
     killed === undefined
       ? []
       : [
           {
-            at: 5000,
-            lasts: Number.POSITIVE_INFINITY,
-            what: { do: 'kill', component: killed, instances: 1 },
+            atMs: 5000,
+            durationMs: Number.POSITIVE_INFINITY,
+            effect: { kind: 'kill', component: killed, instances: 1 },
           },
         ];
   const { runs, targetResults } = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds, faults });
   const get = (name: string) => runs[0]!.components.find((c) => c.name === name)!;
   return {
     get,
-    getRate: (name: string) => get(name).done / runs[0]!.seconds,
+    getRate: (name: string) => get(name).completed / runs[0]!.seconds,
     verdicts: targetResults.map(({ verdict }) => verdict),
     warnings: runStaticDesignChecks(design)
-      .map(({ words }) => words)
+      .map(({ message }) => message)
       .join('\n'),
   };
 }
@@ -35,8 +35,8 @@ const expectNear = (actual: number, expected: number, tolerance = 0.05) =>
   expect(Math.abs(actual / expected - 1), `${actual} instead of ${expected}`).toBeLessThan(tolerance);
 
 const parseComponent = (line: string) => {
-  const { design, remarks } = parseDesign(`users: client\nit: ${line}\nusers -> it`);
-  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  const { design, diagnostics } = parseDesign(`users: client\nit: ${line}\nusers -> it`);
+  expect(diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
   return design!.components[1]!;
 };
 
@@ -46,10 +46,14 @@ describe('queues and topics', () => {
 
   it('lets two consumers of a queue compete, with the backlog of an M/M/2 queue', () => {
     const { get, warnings } = run(buildWorkers('sqs'), 400);
-    for (const name of ['a', 'b']) expectNear(get(name).busy, 0.75);
+    for (const name of ['a', 'b']) expectNear(get(name).utilization, 0.75);
     // A message is waiting for a share C × ρ of the time, where Erlang's C formula gives C = 0.643.
-    const { behind } = get('jobs').series;
-    expectNear(behind.filter((ms) => ms > 0).length / behind.length, 0.643 * 0.75, 0.25);
+    const { oldestVisibleAgeMs } = get('jobs').series;
+    expectNear(
+      oldestVisibleAgeMs.filter((ms) => ms > 0).length / oldestVisibleAgeMs.length,
+      0.643 * 0.75,
+      0.25,
+    );
     expect(warnings).toMatch(/`a` and `b` compete .* `jobs: topic`/);
   });
 
@@ -82,7 +86,7 @@ describe('Kafka', () => {
       instances: 6,
       replication: 2,
       acks: '1',
-      record: 2,
+      recordSize: 2,
       retention: 259_200_000,
       keys: { text: 'hot:0.2' },
     }));
@@ -177,7 +181,7 @@ describe('Kafka', () => {
       runStaticDesignChecks(
         parseDesign('users: client\nlog: kafka\na: service\nusers -> log -> a -> log').design!,
       ),
-    ).toContainEqual(expect.objectContaining({ stops: true })));
+    ).toContainEqual(expect.objectContaining({ isBlocking: true })));
 });
 
 describe('a stream processor', () => {
@@ -199,7 +203,7 @@ describe('a stream processor', () => {
       'job',
     );
     // The tasks were 25% busy, so half of a checkpoint interval takes 3 seconds to repeat.
-    expectNear(get('log').messages!.oldest, 2000 + 3000, 0.1);
-    expect(get('log').messages!.left).toBeLessThan(100);
+    expectNear(get('log').messages!.maxAgeMs, 2000 + 3000, 0.1);
+    expect(get('log').messages!.remaining).toBeLessThan(100);
   });
 });

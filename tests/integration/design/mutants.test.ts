@@ -33,7 +33,7 @@ describe('engine invariants', () => {
     components: [
       createClients(100),
       createComponent('jobs', 'queue'),
-      createComponent('workers', 'service', { instances: 1, atOnce: 1, work: 'exp:20' }),
+      createComponent('workers', 'service', { instances: 1, concurrency: 1, processingTime: 'exp:20' }),
     ],
     calls: [createCall('people', 'jobs'), createCall('jobs', 'workers')],
   };
@@ -56,7 +56,7 @@ describe('engine invariants', () => {
       protected override leave(visit: number, outcome: number): void {
         const i = this.visits.instance[visit]!;
         super.leave(visit, outcome);
-        this.busyArea[i]! += 1000;
+        this.busySlotTimeUs[i]! += 1000;
       }
     }
     expect(() => measureRuleCase(jobs, { engine: LeakyKernel })).toThrow(/^jobs: Little's law is broken/);
@@ -74,7 +74,7 @@ describe('engine invariants', () => {
     const components = [
       createClients(10),
       createComponent('jobs', 'kafka', { partitions: 1 }),
-      createComponent('workers', 'service', { work: 'fixed:100000' }),
+      createComponent('workers', 'service', { processingTime: 'fixed:100000' }),
     ];
     expect(() => measureRuleCase({ ...jobs, components }, { engine: UnorderedKernel })).toThrow(
       'jobs: one group is reading shard 0 twice at once',
@@ -84,13 +84,13 @@ describe('engine invariants', () => {
   it('catches a visit that ends twice', () => {
     class DoubleCountingKernel extends DesignEngineKernel {
       protected override reject(visit: number, outcome: number): void {
-        this.ended[this.visits.component[visit]! * 8 + outcome]!++;
+        this.outcomeCounts[this.visits.component[visit]! * 8 + outcome]!++;
         super.reject(visit, outcome);
       }
     }
     const full = createSingleComponentSetup(
       300,
-      createComponent('it', 'service', { instances: 1, atOnce: 1, queue: 0 }),
+      createComponent('it', 'service', { instances: 1, concurrency: 1, queue: 0 }),
     );
     expect(() => measureRuleCase(full, { engine: DoubleCountingKernel })).toThrow(
       /^it: \d+ requests reached it, \d+ ended/,
@@ -112,7 +112,7 @@ it('a breaker stays closed below its threshold, unlike a mutant that counts fail
   }
   const countRejected = (errors: number, engine?: typeof DesignEngineKernel) => {
     const parts = [createClients(100), createComponent('it', 'service', { errors })];
-    const calls = [createCall('people', 'it', { breaker: { opensAt: 0.7, rest: 1000 } })];
+    const calls = [createCall('people', 'it', { breaker: { failureThreshold: 0.7, openDurationMs: 1000 } })];
     return measureRuleCase({ components: parts, calls }, { engine }).calls[0]!.rejected;
   };
   expect(countRejected(0.9)).toBeGreaterThan(1000);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { generateReferenceDesignQuestion } from '../../../src/design/examples/generated-questions.ts';
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
-import { generateReferenceDesignQuestion } from '../../../src/design/examples/question.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 const { references, get } = loadDesignLibrary();

@@ -10,23 +10,22 @@ import { createCall, createComponent, createDesign } from '../../support/design.
  */
 const STRESS_SETTINGS: Readonly<Record<string, readonly (string | number)[]>> = {
   instances: [1, 2, 5],
-  atOnce: [1, 4, 32],
+  concurrency: [1, 4, 32, 1000],
   queue: [0, 5, 100],
   errors: [0, 0.1, 0.9],
-  upTo: [0, 10],
-  ready: [2000],
-  visibility: [0, 50, 1000],
-  receives: [0, 1, 5],
+  maxInstances: [0, 10],
+  startupTime: [2000],
+  visibilityTimeout: [0, 50, 1000],
+  maxReceives: [0, 1, 5],
   limit: [20, 200, 1000],
-  concurrency: [0, 3, 1000],
   replicas: [0, 2],
-  hits: [0, 0.5, 1],
+  hitRate: [0, 0.5, 1],
   entries: [50],
-  distinct: [500],
-  expires: [0, 100],
-  notices: [0, 1000],
+  keyCount: [500],
+  ttl: [0, 100],
+  detectionDelay: [0, 1000],
   shedAfter: [0, 5],
-  work: ['exp:10', 'fixed:0', 'exp:50'],
+  processingTime: ['exp:10', 'fixed:0', 'exp:50'],
 };
 
 const NON_CLIENT_KINDS = Object.keys(componentKinds).filter((id): id is ComponentKindId => id !== 'client');
@@ -38,10 +37,10 @@ function generateRandomDesign(seed: number) {
     rng() < probability ? make() : {};
   const components: DesignComponent[] = [
     createComponent('people', 'client', {
-      sends: pick(['poisson:200', 'burst:50:10:2']),
-      patience: 500,
+      requestRate: pick(['poisson:200', 'burst:50:10:2']),
+      timeout: 500,
       reads: '70% reads',
-      favors: pick(['', 'prioritize writes']),
+      prioritizedClass: pick(['', 'prioritize writes']),
     }),
   ];
   const calls: DesignCall[] = [];
@@ -59,30 +58,30 @@ function generateRandomDesign(seed: number) {
           times: pick([1, 1, 3]),
           onMiss: rng() < 0.2,
           async: rng() < 0.2,
-          together: rng() < 0.2,
+          isParallel: rng() < 0.2,
           retries: pick([
             { maxRetries: 0, backoff: 0 },
             { maxRetries: 2, backoff: 10 },
             { maxRetries: 3, backoff: 0, budget: 0.1 },
           ]),
-          ...maybe(0.2, () => ({ toAllInstances: true, waitsFor: pick([1, 2]) })),
-          ...maybe(0.2, () => ({ isFilter: true })),
+          ...maybe(0.2, () => ({ toAllInstances: true, requiredResponses: pick([1, 2]) })),
+          ...maybe(0.2, () => ({ runsBeforeRouting: true })),
           ...maybe(0.6, () => ({ timeout: pick([5, 50, 1000]) })),
-          ...maybe(0.2, () => ({ breaker: { opensAt: 0.5, rest: 500 } })),
+          ...maybe(0.2, () => ({ breaker: { failureThreshold: 0.5, openDurationMs: 500 } })),
           ...maybe(0.2, () => ({ bulkhead: 2 })),
-          ...maybe(0.2, () => ({ hedge: pick([0, 20]) })),
+          ...maybe(0.2, () => ({ hedgeDelayMs: pick([0, 20]) })),
         }),
       );
     components.push(createComponent(component, kind, Object.fromEntries(settings)));
-    const what = pick<DesignFault['what']>([
-      { do: 'kill', component },
-      { do: 'kill', component, instances: 1 },
-      { do: 'slow', component, factor: 5 },
-      { do: 'errors', component, share: 0.5 },
-      { do: 'lose-zone', zone: 'a' },
-      { do: 'traffic', factor: pick([0, 3]) },
+    const effect = pick<DesignFault['effect']>([
+      { kind: 'kill', component },
+      { kind: 'kill', component, instances: 1 },
+      { kind: 'slow', component, factor: 5 },
+      { kind: 'errors', component, share: 0.5 },
+      { kind: 'lose-zone', zone: 'a' },
+      { kind: 'traffic', factor: pick([0, 3]) },
     ]);
-    if (rng() < 0.5) faults.push({ at: rng() * 3000, lasts: pick([10, 1000, Infinity]), what });
+    if (rng() < 0.5) faults.push({ atMs: rng() * 3000, durationMs: pick([10, 1000, Infinity]), effect });
   }
   return { design: createDesign(components, calls), faults };
 }

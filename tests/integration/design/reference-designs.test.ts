@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import type { Design } from '../../../src/design/model/design.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
-import { sumPeakRates } from '../../../src/design/verdict/schedule.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
+import { sumPeakRates } from '../../../src/design/verdict/changing-traffic.ts';
 import { getTotalRequestRate, runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
@@ -19,7 +19,7 @@ const chooseSeconds = (design: Design): number =>
 /** Every verdict is far from its threshold, so one seed is enough. */
 const evaluateTargets = (design: Design) =>
   runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: chooseSeconds(design) }).targetResults.map(
-    ({ description, verdict, found, reason }) => ({ description, verdict, found, reason }),
+    ({ description, verdict, observed, reason }) => ({ description, verdict, observed, reason }),
   );
 
 describe.each(references)('the designs of $id', ({ peakRate, problem, first, working }) => {

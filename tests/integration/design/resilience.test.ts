@@ -4,15 +4,15 @@ import { DesignSimulation, simulateDesign } from '../../../src/design/simulation
 import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { formatDesignTarget, parseDesignTarget } from '../../../src/design/text/targets.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
 import { formatTargetResult } from '../../../src/design/verdict/targets.ts';
 
 function parse(text: string) {
-  const { design, remarks } = parseRunnableDesign(
+  const { design, diagnostics } = parseRunnableDesign(
     text.includes('client') ? text : `u: client, 50/s\n${text}`,
   );
-  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  expect(diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
   return design;
 }
 const runTrial = (text: string, faults: DesignFault[] = [], seconds?: number) =>
@@ -20,11 +20,17 @@ const runTrial = (text: string, faults: DesignFault[] = [], seconds?: number) =>
 /** Returns the verdict of the last target. */
 const judge = (...args: Parameters<typeof runTrial>) =>
   formatTargetResult(runTrial(...args).targetResults.at(-1)!);
-const kill = (component: string, lasts = Number.POSITIVE_INFINITY, instances?: number): DesignFault[] => [
-  { at: 20_000, lasts, what: { do: 'kill', component, instances } },
-];
+const kill = (
+  component: string,
+  durationMs = Number.POSITIVE_INFINITY,
+  instances?: number,
+): DesignFault[] => [{ atMs: 20_000, durationMs, effect: { kind: 'kill', component, instances } }];
 const loseRegion: DesignFault[] = [
-  { at: 20_000, lasts: Number.POSITIVE_INFINITY, what: { do: 'lose-zone', zone: 'Region us-east-1' } },
+  {
+    atMs: 20_000,
+    durationMs: Number.POSITIVE_INFINITY,
+    effect: { kind: 'lose-zone', zone: 'Region us-east-1' },
+  },
 ];
 
 describe('no data loss', () => {
@@ -120,9 +126,12 @@ u -> front; front -> east -> a; front -> west -> b; a ~> b; b ~> a`;
 
 describe('routing by health checks', () => {
   const countFailures = (front: string, faults: DesignFault[]) => {
-    const { sent, answered } = simulateDesign(parse(buildTwoRegions(front)), { seed: 1, seconds: 80, faults })
-      .clients[0]!;
-    return sent - answered;
+    const { sent, succeeded } = simulateDesign(parse(buildTwoRegions(front)), {
+      seed: 1,
+      seconds: 80,
+      faults,
+    }).clients[0]!;
+    return sent - succeeded;
   };
   it.each<[string, DesignFault[], number]>([
     ['load balancer, health checks 10 s', loseRegion, 5],
@@ -220,9 +229,9 @@ describe('run length', () => {
 
   it('loses a zone of a fleet of 100,000', () => {
     const design = parse('a: service, 100,000 instances; u -> a');
-    const faults: DesignFault[] = [{ at: 1000, lasts: 1e9, what: { do: 'lose-zone', zone: 'a' } }];
+    const faults: DesignFault[] = [{ atMs: 1000, durationMs: 1e9, effect: { kind: 'lose-zone', zone: 'a' } }];
     const { components } = simulateDesign(design, { seed: 1, warmUp: 65, seconds: 5, faults });
-    expect(components[0]).toMatchObject({ errors: 0, used: { instances: 66_666 } });
+    expect(components[0]).toMatchObject({ errors: 0, billableUsage: { instances: 66_666 } });
   });
 });
 

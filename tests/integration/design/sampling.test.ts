@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { SAMPLING_CASES } from '../../../bench/design-sampling-cases.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
-import { parseRunnableDesign, simulateAndEvaluateDesign } from '../../../src/design/verdict/lab.ts';
+import { parseRunnableDesign, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 const simulate = (text: string, faults: readonly DesignFault[] = [], sampleWeight?: number) =>
   simulateDesign(parseRunnableDesign(text).design, { seed: 1, seconds: 6, warmUp: 2, faults, sampleWeight });
 
 const getErrorRate = ({ clients: [client] }: ReturnType<typeof simulate>) =>
-  1 - client!.answered / client!.sent;
+  1 - client!.succeeded / client!.sent;
 
 it('matches M/M/1 for each of 12,500 instances at a million requests per second', () => {
   const { clients, components } = simulate(
@@ -17,8 +17,8 @@ it('matches M/M/1 for each of 12,500 instances at a million requests per second'
   );
   expect(clients[0]!.sent / 6e6).toBeCloseTo(1, 1);
   expect(clients[0]!.latency.mean / 50).toBeCloseTo(1, 1);
-  expect(components[1]!.busy).toBeCloseTo(0.8, 1);
-  expect(components[1]!.waited / components[1]!.visits).toBeCloseTo(0.8, 1);
+  expect(components[1]!.utilization).toBeCloseTo(0.8, 1);
+  expect(components[1]!.waited / components[1]!.requestCount).toBeCloseTo(0.8, 1);
 });
 
 it.each([
@@ -33,7 +33,7 @@ it.each([
 
 it('fails only the requests of a lost instance, however small its share of the sample is', () => {
   const run = simulate('users: client, 200,000/s; api: service, 100 instances; users -> api', [
-    { at: 1000, lasts: Infinity, what: { do: 'kill', component: 'api', instances: 1 } },
+    { atMs: 1000, durationMs: Infinity, effect: { kind: 'kill', component: 'api', instances: 1 } },
   ]);
   expect(getErrorRate(run)).toBeCloseTo(0.01, 2);
 });
@@ -46,7 +46,7 @@ it.each(['saturated database behind thread pools', 'saturated cores', 'Kafka con
     expect(sampled.sampling?.weight).toBe(5);
     expect(Math.abs(getErrorRate(sampled) - getErrorRate(full))).toBeLessThan(0.015);
     expect(sampled.clients[0]!.latency.p50 / full.clients[0]!.latency.p50).toBeCloseTo(1, 1);
-    const getAge = ({ components }: typeof full) => components[0]!.messages?.oldest ?? 1;
+    const getAge = ({ components }: typeof full) => components[0]!.messages?.maxAgeMs ?? 1;
     // The oldest record of a full run is on whichever partition was unluckiest, so it is a little older.
     expect(Math.abs(getAge(sampled) / getAge(full) - 1)).toBeLessThan(0.25);
   },
@@ -54,7 +54,7 @@ it.each(['saturated database behind thread pools', 'saturated cores', 'Kafka con
 
 it('states the method, and withholds a verdict that is too close to call', () => {
   const text = 'users: client, 1,000,000/s; api: service, 320 instances; users -> api; p99 < 1 s';
-  const { report } = simulateAndEvaluateDesign({ text, seed: 1, trouble: [], seconds: 3 });
+  const { report } = simulateAndEvaluateDesign({ text, seed: 1, faults: [], seconds: 3 });
   expect(report.load).toContain('1 request in 250 simulated');
   expect(report.targets[0]).toMatchObject({ verdict: 'undetermined' });
   expect(JSON.stringify(report.targets[0])).toContain('too close to call');

@@ -42,7 +42,7 @@ function measureComponent(
 ) {
   const metrics = simulateDesign(
     createDesign(
-      [createComponent('people', 'client', { sends: rate, patience: 3_600_000 }), component],
+      [createComponent('people', 'client', { requestRate: rate, timeout: 3_600_000 }), component],
       [createCall('people', component.name, callOverrides)],
     ),
     { seed: 1, seconds, warmUp: 0, faults },
@@ -67,7 +67,7 @@ describe('each component matches its standalone scenario', () => {
     });
     const { it, client } = measureComponent(
       'poisson:100',
-      createComponent('f', 'lambda', { work: 'exp:300', concurrency: 25 }),
+      createComponent('f', 'lambda', { processingTime: 'exp:300', concurrency: 25 }),
       1000,
     );
     expectWithinPercent(it.throttled / client.sent, full.throttled_share!, 5);
@@ -80,7 +80,7 @@ describe('each component matches its standalone scenario', () => {
     });
     const seldom = measureComponent(
       'poisson:0.005',
-      createComponent('f', 'lambda', { work: 'fixed:10' }),
+      createComponent('f', 'lambda', { processingTime: 'fixed:10' }),
       2_000_000,
     );
     expectWithinPercent((seldom.it.latency.mean - 10) / 400, rare.cold_share!, 6);
@@ -99,7 +99,7 @@ describe('each component matches its standalone scenario', () => {
     });
     const table = createComponent('t', 'dynamodb', {
       capacity: 'provisioned',
-      written: 1,
+      writeShare: 1,
       writes: 3999,
       reads: 1,
       keys: 'hot:0.5',
@@ -116,8 +116,8 @@ describe('each component matches its standalone scenario', () => {
         messages: '400',
         consumers: '5',
         arrivals: 'poisson:0.2',
-        work: 'exp:10000',
-        visibility: '20000',
+        processingTime: 'exp:10000',
+        visibilityTimeout: '20000',
         latency: 'fixed:0.1',
         maxReceives: '1000',
       },
@@ -126,9 +126,13 @@ describe('each component matches its standalone scenario', () => {
     const metrics = simulateDesign(
       createDesign(
         [
-          createComponent('people', 'client', { sends: 'poisson:20' }),
-          createComponent('jobs', 'queue', { visibility: 20_000, receives: 1000 }),
-          createComponent('workers', 'service', { instances: 5, atOnce: 1000, work: 'exp:10000' }),
+          createComponent('people', 'client', { requestRate: 'poisson:20' }),
+          createComponent('jobs', 'queue', { visibilityTimeout: 20_000, maxReceives: 1000 }),
+          createComponent('workers', 'service', {
+            instances: 5,
+            concurrency: 1000,
+            processingTime: 'exp:10000',
+          }),
         ],
         [createCall('people', 'jobs'), createCall('jobs', 'workers')],
       ),
@@ -150,10 +154,10 @@ describe('each component matches its standalone scenario', () => {
     });
     const { it } = measureComponent(
       'poisson:3000',
-      createComponent('s', 'stream', { shards: 2, record: 0.5 }),
+      createComponent('s', 'stream', { shards: 2, recordSize: 0.5 }),
       60,
     );
-    expectWithinPercent(it.done / (60 * 2000), full.capacity_used_share!, 5);
+    expectWithinPercent(it.completed / (60 * 2000), full.capacity_used_share!, 5);
   });
 
   it('SQS: the last message of a batch waits for all earlier ones', () => {
@@ -165,8 +169,8 @@ describe('each component matches its standalone scenario', () => {
         messages: '400',
         consumers: '5',
         arrivals: 'poisson:0.1',
-        work: 'mix:0.5*fixed:10000+0.5*fixed:20000',
-        visibility: '15000',
+        processingTime: 'mix:0.5*fixed:10000+0.5*fixed:20000',
+        visibilityTimeout: '15000',
         latency: 'fixed:0.1',
         maxReceives: '1000',
       },
@@ -175,9 +179,13 @@ describe('each component matches its standalone scenario', () => {
     const metrics = simulateDesign(
       createDesign(
         [
-          createComponent('people', 'client', { sends: 'poisson:10' }),
-          createComponent('jobs', 'queue', { visibility: 15_000, receives: 1000, batch: 2 }),
-          createComponent('workers', 'service', { instances: 50, atOnce: 1, work: 'fixed:10000' }),
+          createComponent('people', 'client', { requestRate: 'poisson:10' }),
+          createComponent('jobs', 'queue', { visibilityTimeout: 15_000, maxReceives: 1000, batch: 2 }),
+          createComponent('workers', 'service', {
+            instances: 50,
+            concurrency: 1,
+            processingTime: 'fixed:10000',
+          }),
         ],
         [createCall('people', 'jobs'), createCall('jobs', 'workers')],
       ),
@@ -195,9 +203,9 @@ describe('each component matches its standalone scenario', () => {
     const metrics = simulateDesign(
       createDesign(
         [
-          createComponent('people', 'client', { sends: 'poisson:0.5' }),
+          createComponent('people', 'client', { requestRate: 'poisson:0.5' }),
           createComponent('s', 'stream'),
-          createComponent('reader', 'service', { instances: 1, atOnce: 1, work: 'fixed:200' }),
+          createComponent('reader', 'service', { instances: 1, concurrency: 1, processingTime: 'fixed:200' }),
         ],
         [createCall('people', 's'), createCall('s', 'reader')],
       ),
@@ -206,7 +214,11 @@ describe('each component matches its standalone scenario', () => {
         seconds: 216_000,
         warmUp: 0,
         faults: [
-          { at: 14_400_000, lasts: 129_600_000, what: { do: 'slow', component: 'reader', factor: 100 } },
+          {
+            atMs: 14_400_000,
+            durationMs: 129_600_000,
+            effect: { kind: 'slow', component: 'reader', factor: 100 },
+          },
         ],
       },
     );
@@ -242,7 +254,11 @@ describe('each component matches its standalone scenario', () => {
   it('S3: writes are capped per prefix', () => {
     const overrides = { arrivals: 'poisson:5000', splitAfter: '7200000', attempts: '1', simSeconds: '60' };
     const slow = measureScenario(s3, 'prefix-throttle', overrides);
-    const { it, client } = measureComponent('poisson:5000', createComponent('b', 's3', { written: 1 }), 60);
+    const { it, client } = measureComponent(
+      'poisson:5000',
+      createComponent('b', 's3', { writeShare: 1 }),
+      60,
+    );
     expectWithinPercent(it.throttled / client.sent, slow.refused_share!, 3);
   });
 
@@ -261,10 +277,15 @@ describe('each component matches its standalone scenario', () => {
     const sick = measureScenario(breaker, Object.keys(breaker.presets)[0]!, overrides, 3);
     const { call: web } = measureComponent(
       'poisson:100',
-      createComponent('d', 'service', { instances: 1, atOnce: 8, work: 'uniform:10:30', queue: 1000 }),
+      createComponent('d', 'service', {
+        instances: 1,
+        concurrency: 8,
+        processingTime: 'uniform:10:30',
+        queue: 1000,
+      }),
       60,
-      { timeout: 250, breaker: { opensAt: 0.5, rest: 1000 } },
-      [{ at: 10_000, lasts: 30_000, what: { do: 'errors', component: 'd', share: 0.95 } }],
+      { timeout: 250, breaker: { failureThreshold: 0.5, openDurationMs: 1000 } },
+      [{ atMs: 10_000, durationMs: 30_000, effect: { kind: 'errors', component: 'd', share: 0.95 } }],
     );
     expectWithinPercent(web.rejected / (web.rejected + web.firstAttempts), sick.rejected_share!, 5);
   });
@@ -288,12 +309,17 @@ describe('each component matches its standalone scenario', () => {
     const storm = measureScenario(timeoutRetry, 'storm', overrides, 3);
     const { call: c, client } = measureComponent(
       'poisson:150',
-      createComponent('d', 'service', { instances: 1, atOnce: 10, work: 'exp:50', queue: 100_000 }),
+      createComponent('d', 'service', {
+        instances: 1,
+        concurrency: 10,
+        processingTime: 'exp:50',
+        queue: 100_000,
+      }),
       100,
       { timeout: 250, retries: { maxRetries: 2, backoff: 40 } },
-      [{ at: 20_000, lasts: 3000, what: { do: 'slow', component: 'd', factor: 3 } }],
+      [{ atMs: 20_000, durationMs: 3000, effect: { kind: 'slow', component: 'd', factor: 3 } }],
     );
     expectWithinPercent((c.firstAttempts + c.retries) / c.firstAttempts, storm.amplification!, 3);
-    expectWithinPercent(client.answered / client.sent, storm.answered_share!, 5);
+    expectWithinPercent(client.succeeded / client.sent, storm.answered_share!, 5);
   });
 });

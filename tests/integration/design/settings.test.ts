@@ -18,9 +18,9 @@ type RawSettings = Readonly<Record<string, string | number>>;
 /** Serializes everything that a user sees of a run: its metrics, its target results and its cost. */
 function captureVisibleResults(testDesign: Design, killedComponent: string): string {
   const fault: DesignFault = {
-    at: 20_000,
-    lasts: Number.POSITIVE_INFINITY,
-    what: { do: 'kill', component: killedComponent, instances: 1 },
+    atMs: 20_000,
+    durationMs: Number.POSITIVE_INFINITY,
+    effect: { kind: 'kill', component: killedComponent, instances: 1 },
   };
   const { runs, targetResults, cost } = runMultiSeedDesignTrial(testDesign, {
     seed: 1,
@@ -29,7 +29,7 @@ function captureVisibleResults(testDesign: Design, killedComponent: string): str
     faults: [fault],
   });
   const { clients, calls, components } = runs[0]!;
-  const componentResults = components.map(({ used: _, messages, ...one }) => [
+  const componentResults = components.map(({ billableUsage: _, messages, ...one }) => [
     one,
     { ...messages, retention: 0 },
   ]);
@@ -38,11 +38,11 @@ function captureVisibleResults(testDesign: Design, killedComponent: string): str
 
 /** These base settings load each kind enough for all of its settings to matter. */
 const BASE_SETTINGS: Partial<Record<ComponentKindId, RawSettings>> = {
-  gateway: { atOnce: 1, work: 'exp:40' },
-  limiter: { atOnce: 1, work: 'exp:40' },
-  websocket: { atOnce: 1, work: 'exp:40' },
-  service: { atOnce: 1, work: 'exp:40', upTo: 10 },
-  database: { connections: 1, work: 'exp:40', replicas: 1 },
+  gateway: { concurrency: 1, processingTime: 'exp:40' },
+  limiter: { concurrency: 1, processingTime: 'exp:40' },
+  websocket: { concurrency: 1, processingTime: 'exp:40' },
+  service: { concurrency: 1, processingTime: 'exp:40', maxInstances: 10 },
+  database: { connections: 1, processingTime: 'exp:40', replicas: 1 },
   dynamodb: { capacity: 'provisioned', writes: 10, reads: 20 },
   kafka: { partitions: 2 },
   processor: { window: 10_000 },
@@ -51,10 +51,10 @@ const BASE_SETTINGS: Partial<Record<ComponentKindId, RawSettings>> = {
 };
 /** Some settings matter only in combination with others. The keys are the kind and the setting name. */
 const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
-  'gateway limit': { atOnce: 100 },
-  'limiter limit': { atOnce: 100 },
+  'gateway limit': { concurrency: 100 },
+  'limiter limit': { concurrency: 100 },
   'limiter burst': { limit: 20 },
-  'limiter keyLimit': { distinct: 5 },
+  'limiter keyLimit': { keyCount: 5 },
   'limiter distinct': { keyLimit: 0.01, burst: 1 },
   'limiter keys': { keyLimit: 1 },
   'websocket maxConnections': { connections: 200_000 },
@@ -68,31 +68,31 @@ const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
   'cassandra keys': { instances: 6 },
   'cassandra lag': { readConsistency: 'ONE', writeConsistency: 'ONE' },
   'database hotShard': { shards: 2 },
-  'service targetUtilization': { ready: 1000 },
-  'cache keys': { expires: 1000 },
-  'cache distinct': { expires: 1000 },
-  'dynamodb keys': { item: 50, written: 1, writes: 6000 },
+  'service targetUtilization': { startupTime: 1000 },
+  'cache keys': { ttl: 1000 },
+  'cache distinct': { ttl: 1000 },
+  'dynamodb keys': { itemSize: 50, writeShare: 1, writes: 6000 },
   'service mttr': { mtbf: 10_000 },
   'database mttr': { mtbf: 10_000 },
   'cache mttr': { mtbf: 10_000, instances: 3 },
-  'service upTo': { ready: 1000 },
+  'service upTo': { startupTime: 1000 },
   'queue brokers': { capacity: 40 },
   'topic brokers': { capacity: 40 },
-  'dynamodb isNew': { capacity: 'on-demand', item: 100, written: 1 },
-  'dynamodb quota': { capacity: 'on-demand', written: 1 },
+  'dynamodb isNew': { capacity: 'on-demand', itemSize: 100, writeShare: 1 },
+  'dynamodb quota': { capacity: 'on-demand', writeShare: 1 },
   'stream keys': { shards: 4 },
-  's3 prefixes': { written: 1 },
+  's3 prefixes': { writeShare: 1 },
 };
 /**
  * These values replace the automatic ones where values near the default make no difference in a short run.
  */
 const CONTRASTING_VALUES: Readonly<Record<string, readonly [number, number]>> = {
-  patience: [50, 3000],
+  timeout: [50, 3000],
   limit: [20, 1000],
-  ready: [1000, 20_000],
-  notices: [1000, 20_000],
+  startupTime: [1000, 20_000],
+  detectionDelay: [1000, 20_000],
   failover: [1000, 20_000],
-  upTo: [3, 10],
+  maxInstances: [3, 10],
   mtbf: [0, 10_000],
   mttr: [1000, 20_000],
   ttl: [1000, 20_000],
@@ -129,8 +129,13 @@ function getTestValues(
 /** Builds a design with a client in front of the component and a slow, flaky service behind it. */
 function buildDesignAround(kind: ComponentKindId, settings: RawSettings): Design {
   const it = createComponent('it', kind, settings);
-  const slow = createComponent('slow', 'service', { instances: 3, atOnce: 1, work: 'exp:35', errors: 0.05 });
-  const people = createComponent('people', 'client', { sends: 'poisson:100', patience: 3000 });
+  const slow = createComponent('slow', 'service', {
+    instances: 3,
+    concurrency: 1,
+    processingTime: 'exp:35',
+    errors: 0.05,
+  });
+  const people = createComponent('people', 'client', { requestRate: 'poisson:100', timeout: 3000 });
   const last = componentKinds[kind].stores === 'data' ? [] : [createCall('it', 'slow')];
   if (kind === 'balancer' || kind === 'dns') {
     // A router needs several endpoints, of which the last is the nearest.
@@ -159,15 +164,15 @@ function buildDesignAround(kind: ComponentKindId, settings: RawSettings): Design
     kind === 'client'
       ? createDesign([it, slow, createComponent('other', 'service')], [...last, createCall('it', 'other')])
       : createDesign([people, it, slow], [createCall('people', 'it'), ...last]);
-  return { ...built, targets: [{ what: 'nothing-lost' }] };
+  return { ...built, targets: [{ kind: 'no-data-loss' }] };
 }
 
 /** These client settings act through the parser or against other clients, so they are tested as text. */
 const WRITTEN_CLIENT_SETTINGS: Readonly<Record<string, readonly [string, string]>> = {
   users: ['10k DAU', '20k DAU'],
-  perUser: ['10k DAU', '10k DAU, 30 requests per user per day'],
+  requestsPerUserPerDay: ['10k DAU', '10k DAU, 30 requests per user per day'],
   priority: ['20/s', '20/s, high priority'],
-  favors: ['20/s, 50% reads', '20/s, 50% reads, prioritize writes'],
+  prioritizedClass: ['20/s, 50% reads', '20/s, 50% reads, prioritize writes'],
   connections: ['20/s', '20/s, 1M connections'],
 };
 
@@ -227,10 +232,10 @@ shop -> fast
 shop -> slow: ${phrases}`).design!;
     const prerequisites: Readonly<Record<string, string>> = {
       backoff: '3 retries, ',
-      waitsFor: 'fan-out 3, ',
+      requiredResponses: 'fan-out 3, ',
       budget: '3 retries, ',
-      rest: 'breaker at 5 %, ',
-      opensAt: 'breaker, ',
+      openDurationMs: 'breaker at 5 %, ',
+      failureThreshold: 'breaker, ',
       breaker: 'timeout 10 ms, ',
       idempotent: 'timeout 20 ms, 1 retry, ',
     };
@@ -241,8 +246,8 @@ shop -> slow: ${phrases}`).design!;
       timeout: 30,
       retries: 2,
       backoff: 400,
-      opensAt: 0.1,
-      rest: 20_000,
+      failureThreshold: 0.1,
+      openDurationMs: 20_000,
       bulkhead: 1,
       budget: 0.01,
     };
@@ -282,20 +287,20 @@ describe('settings that have no effect in combination', () => {
     expect(runStaticDesignChecks(built!)).toEqual([
       {
         line: 2,
-        words: expect.stringMatching(expectedMessage),
-        stops: false,
-        instead: expect.stringMatching(/^it: /),
+        message: expect.stringMatching(expectedMessage),
+        isBlocking: false,
+        suggestion: expect.stringMatching(/^it: /),
       },
     ]);
     expect(Object.keys(listIneffectiveSettings(built!.components[1]!))).not.toEqual([]);
   });
 
   it('write units imply a provisioned table', () => {
-    const { design: built, remarks } = parseDesign(
+    const { design: built, diagnostics } = parseDesign(
       'people: client\ntable: DynamoDB, 50 write units\npeople -> table',
     );
     expect(built!.components[1]!.settings).toMatchObject({ capacity: 'provisioned', writes: 50 });
-    expect(remarks.map(({ words }) => words)).toContain(
+    expect(diagnostics.map(({ message }) => message)).toContain(
       '`table` is assumed to be `provisioned` because it specifies write units.',
     );
   });

@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import client, { getClientSettings } from '../../../src/design/model/kinds/client.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { summarizeDesignTrial } from '../../../src/design/verdict/summary.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 /** Parses a design that must be fully understood and must keep its meaning when it is formatted. */
 function parse(text: string) {
-  const { design, remarks } = parseRunnableDesign(`Test\n${text}`);
-  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  const { design, diagnostics } = parseRunnableDesign(`Test\n${text}`);
+  expect(diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
   const formatted = formatDesign(design);
   expect(formatDesign(parseDesign(formatted).design!)).toBe(formatted);
   return design;
@@ -21,7 +21,7 @@ function run(text: string, seconds = 10, faults: readonly DesignFault[] = []) {
   const metrics = simulateDesign(parse(text), { seed: 1, seconds, faults });
   const get = (name: string) => metrics.components.find((one) => one.name === name)!;
   const users = metrics.clients[0]!;
-  return { ...metrics, get, users, getShare: (name: string) => get(name).visits / users.sent };
+  return { ...metrics, get, users, getShare: (name: string) => get(name).requestCount / users.sent };
 }
 
 const judge = (text: string, seconds?: number) =>
@@ -47,12 +47,14 @@ describe('a gateway', () => {
     const { get, users } = run(
       `${FRONT}; guard: service, 100% errors; gw -> orders & carts; gw -> guard: on every request`,
     );
-    expect([get('orders').visits, users.answered]).toEqual([0, 0]);
+    expect([get('orders').requestCount, users.succeeded]).toEqual([0, 0]);
   });
 
   it.each(['10%', 'POST /login'])('treats auth as a route if its arrow says %s', (label) => {
     expect(
-      parse(`${FRONT}; gw -> orders & carts; gw -> auth: ${label}`).calls.some((call) => call.isFilter),
+      parse(`${FRONT}; gw -> orders & carts; gw -> auth: ${label}`).calls.some(
+        (call) => call.runsBeforeRouting,
+      ),
     ).toBe(false);
   });
 
@@ -104,19 +106,19 @@ describe('overload', () => {
   it('sheds the lowest priority first, also downstream', () => {
     const { clients } = run(`buyers: client, 50/s, high priority; bots: client, 200/s, low priority
       lb: load balancer; ${API}, shed above 20 waiting; buyers & bots -> lb -> api`);
-    expect(clients[0]!.answered).toBe(clients[0]!.sent);
-    expect(clients[1]!.answered / clients[1]!.sent).toBeCloseTo(0.25, 1);
+    expect(clients[0]!.succeeded).toBe(clients[0]!.sent);
+    expect(clients[1]!.succeeded / clients[1]!.sent).toBeCloseTo(0.25, 1);
   });
 
   it('can favor the writes of one client', () => {
     const { users } = run(`users: client, 200/s, 80% reads, prioritize writes; ${API}; users -> api`);
-    expect(users.writes!.answered).toBe(users.writes!.sent);
-    expect(users.reads!.answered).toBeLessThan(users.reads!.sent / 2);
+    expect(users.writes!.succeeded).toBe(users.writes!.sent);
+    expect(users.reads!.succeeded).toBeLessThan(users.reads!.sent / 2);
   });
 
   it('keeps its goodput if it sheds by queueing delay', () => {
     const getGoodput = (setting: string) =>
-      run(`users: client, 200/s, timeout 300 ms; ${API}${setting}; users -> api`).users.answered / 10;
+      run(`users: client, 200/s, timeout 300 ms; ${API}${setting}; users -> api`).users.succeeded / 10;
     expect(getGoodput('')).toBe(0);
     expect(getGoodput(', sheds load')).toBeGreaterThan(95);
   });
@@ -193,7 +195,7 @@ describe('scatter-gather', () => {
   it('fails with any one call, unless it waits for only some', () => {
     const getSuccessRate = (call: string) => {
       const { users } = run(buildSearch('2% errors', call), 40);
-      return users.answered / users.sent;
+      return users.succeeded / users.sent;
     };
     expect(getSuccessRate('fan-out 50')).toBeCloseTo(0.98 ** 50, 1);
     expect(getSuccessRate('fan-out 50, first 40')).toBe(1);
@@ -215,7 +217,7 @@ describe('a rate limiter', () => {
     const { users } = run(
       'users: client, 400/s; guard: rate limiter, 600/min per user, 5 users; api: service; users -> guard -> api',
     );
-    expect(users.answered / 500).toBeCloseTo(1, 1);
+    expect(users.succeeded / 500).toBeCloseTo(1, 1);
   });
 });
 
@@ -247,21 +249,21 @@ describe('pushes and WebSocket gateways', () => {
 
   it('refuses the users who do not fit', () => {
     const trial = judge(buildChat('4 instances'), 10);
-    const { answered, sent } = trial.runs[0].clients[0]!;
-    expect(answered / sent).toBeCloseTo(0.4, 1);
+    const { succeeded, sent } = trial.runs[0].clients[0]!;
+    expect(succeeded / sent).toBeCloseTo(0.4, 1);
     expect(JSON.stringify(summarizeDesignTrial(trial))).toContain('400,000 of 1,000,000 connections');
   });
 
   it('reconnects the users of a lost instance at the handshake rate', () => {
     const kill: DesignFault = {
-      at: 5000,
-      lasts: Number.POSITIVE_INFINITY,
-      what: { do: 'kill', component: 'ws', instances: 1 },
+      atMs: 5000,
+      durationMs: Number.POSITIVE_INFINITY,
+      effect: { kind: 'kill', component: 'ws', instances: 1 },
     };
     // Half a million users reconnect in 10 s, so on average a quarter of all messages fail during that time.
     const { users } = run(buildChat('2 instances, 1M connections per instance, handshakes 50,000/s'), 20, [
       kill,
     ]);
-    expect((users.sent - users.answered) / 2000).toBeCloseTo(0.25, 1);
+    expect((users.sent - users.succeeded) / 2000).toBeCloseTo(0.25, 1);
   });
 });

@@ -22,14 +22,14 @@ function copyProblem(): string {
 
 /** Reads every file, including those that are parsed on first access, and returns the first error. */
 function findFirstError(folder: string): string | undefined {
-  const { references, problems } = loadDesignLibrary(loadProblemCatalog(folder));
+  const { references, errors } = loadDesignLibrary(loadProblemCatalog(folder));
   try {
     for (const { problem, first, working } of references)
       expect([problem.rubric, problem.modelAnswer, first.design, working.design]).not.toContain(undefined);
   } catch (error) {
     return (error as Error).message;
   }
-  return problems[0];
+  return errors[0];
 }
 
 /** Edits a file of a copied problem, and returns the resulting error and the line of the edit. */

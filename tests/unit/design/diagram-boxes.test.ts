@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatDesign } from '../../../src/design/text/show.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/lab.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
+import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 
 const importFlowchart = (body: string) => parseRunnableDesign(`flowchart LR\n${body}`);
 const listLines = (body: string) => formatDesign(importFlowchart(body).design).split('\n');
@@ -49,7 +49,7 @@ describe('the boxes of an imported diagram', () => {
   });
 
   it('says that the design is an interpretation', () => {
-    expect(importFlowchart('Users --> API --> DB').remarks[0]?.words).toMatch(/interpretation.*Check/);
+    expect(importFlowchart('Users --> API --> DB').diagnostics[0]?.message).toMatch(/interpretation.*Check/);
   });
 
   it.each([

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { recognizeTerm } from '../../../src/design/text/import/vocabulary.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 const createFlowchart = (body: string) => `flowchart LR\n${body}`;
@@ -239,15 +239,15 @@ const DIAGRAMS: Readonly<Record<string, readonly [diagram: string, calls: string
 
 describe('importing a diagram', () => {
   it.each(Object.entries(DIAGRAMS))('%s', (_name, [diagram, calls, ...components]) => {
-    const { design, remarks } = parseRunnableDesign(diagram);
+    const { design, diagnostics } = parseRunnableDesign(diagram);
     const notation = formatDesign(design);
     const lines = notation.split('\n');
     expect(lines.filter((line) => line.includes(' -> ')).join('; ')).toBe(calls);
     expect(lines).toEqual(expect.arrayContaining(components));
-    expect(remarks.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
+    expect(diagnostics.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
     expect(formatDesign(parseDesign(notation).design!)).toBe(notation);
     const [run] = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: 2 }).runs;
-    expect(run.components.filter(({ visits }) => visits === 0)).toEqual([]);
+    expect(run.components.filter(({ requestCount }) => requestCount === 0)).toEqual([]);
   });
 
   it('sends each request of a client with several arrows along just one of them', () => {
@@ -257,7 +257,7 @@ describe('importing a diagram', () => {
       seeds: 1,
       seconds: 10,
     }).runs;
-    for (const { visits } of components) expect(visits / clients[0]!.sent).toBeCloseTo(0.5, 1);
+    for (const { requestCount } of components) expect(requestCount / clients[0]!.sent).toBeCloseTo(0.5, 1);
   });
 
   it('keeps a failover arrow as a standby route', () => {
@@ -265,7 +265,9 @@ describe('importing a diagram', () => {
       createFlowchart('Users --> DNS\nDNS -.->|failover when east is unhealthy| West\nDNS --> East'),
     );
     const [{ components }] = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: 2 }).runs;
-    expect(components.filter(({ visits }) => visits === 0).map(({ name }) => name)).toEqual(['West']);
+    expect(components.filter(({ requestCount }) => requestCount === 0).map(({ name }) => name)).toEqual([
+      'West',
+    ]);
   });
 
   it('lowers the assumed load to what the default capacity can handle', () => {

@@ -4,8 +4,8 @@ import { applyDesignEdit, applyDesignFix, type DesignEdit } from '../../../src/d
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import type { Design } from '../../../src/design/model/design.ts';
 import { type ComponentKindId, componentKinds } from '../../../src/design/model/kinds/index.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
 import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
 
 const parse = (text: string): Design => requireDefined(parseDesign(text).design, text);
@@ -23,8 +23,8 @@ four nines`;
 
 it.each<[DesignEdit, string, string]>([
   [{ type: 'set-component', name: 'shop', setting: 'instances', value: '8' }, '4 servers', '8 instances'],
-  [{ type: 'set-component', name: 'shop', setting: 'work', value: '' }, ', 10ms', ''],
-  [{ type: 'set-component', name: 'users', setting: 'sends', value: '500' }, '2k rps', '500/s'],
+  [{ type: 'set-component', name: 'shop', setting: 'processingTime', value: '' }, ', 10ms', ''],
+  [{ type: 'set-component', name: 'users', setting: 'requestRate', value: '500' }, '2k rps', '500/s'],
   [
     { type: 'set-component', name: 'shop db', setting: 'replicas', value: '2' },
     'Postgres',
@@ -108,8 +108,8 @@ it('applies a suggested fix in the author’s wording', () => {
 });
 
 it('refuses a short text that multiplies into too many calls', () => {
-  const { remarks } = parseDesign(`a: service\n${'a, '.repeat(300)}a -> ${'b, '.repeat(300)}b`);
-  expect(remarks[0]?.words).toContain('at most 1,000 calls');
+  const { diagnostics } = parseDesign(`a: service\n${'a, '.repeat(300)}a -> ${'b, '.repeat(300)}b`);
+  expect(diagnostics[0]?.message).toContain('at most 1,000 calls');
 });
 
 describe('on the reference designs', () => {
@@ -144,9 +144,9 @@ describe('on the reference designs', () => {
         (after) => after.calls[index]?.timeout === 123,
       ],
       [
-        { type: 'set-component', name: server, setting: 'work', value: 'exactly 7 ms' },
+        { type: 'set-component', name: server, setting: 'processingTime', value: 'exactly 7 ms' },
         [server],
-        (after) => JSON.stringify(find(after, server)?.settings.work).includes('fixed:7'),
+        (after) => JSON.stringify(find(after, server)?.settings.processingTime).includes('fixed:7'),
       ],
     ];
   }
@@ -159,7 +159,7 @@ describe('on the reference designs', () => {
         for (const [edit, names, hasEffect] of listCases(design, pick)) {
           if (
             edit.type === 'set-component' &&
-            !design.components.some((c) => c.name === edit.name && 'work' in c.settings)
+            !design.components.some((c) => c.name === edit.name && 'processingTime' in c.settings)
           )
             continue;
           const { text: edited, notice } = applyDesignEdit(text, edit);
@@ -174,7 +174,7 @@ describe('on the reference designs', () => {
           );
           const describeParts = ({ components, calls, targets }: Design) =>
             [...components, ...calls, ...targets].map((part) =>
-              JSON.stringify({ ...part, line: 0, assumed: 0 }),
+              JSON.stringify({ ...part, line: 0, defaultedSettings: 0 }),
             );
           expect(describeParts(after), context).toEqual(
             expect.arrayContaining(describeParts(design).filter(isUnrelated)),

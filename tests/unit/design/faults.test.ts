@@ -14,17 +14,17 @@ const SECONDS = 100;
 const runWithFault = (
   components: DesignComponent[],
   calls: DesignCall[],
-  effect: DesignFault['what'],
-  lasts = 30_000,
+  effect: DesignFault['effect'],
+  durationMs = 30_000,
 ): DesignRunMetrics =>
   simulateDesign(createDesign(components, calls), {
     seed: 1,
     seconds: SECONDS,
     warmUp: 20,
-    faults: [{ at: 50_000, lasts, what: effect }],
+    faults: [{ atMs: 50_000, durationMs, effect }],
   });
 
-const people = createComponent('people', 'client', { sends: 'poisson:200', patience: 2000 });
+const people = createComponent('people', 'client', { requestRate: 'poisson:200', timeout: 2000 });
 const getComponent = (metrics: DesignRunMetrics, name: string) =>
   metrics.components.find((c) => c.name === name)!;
 /** Sums a series over the intervals that end between `from` and `to` seconds. */
@@ -40,11 +40,11 @@ describe('faults', () => {
     const metrics = runWithFault(
       [
         people,
-        createComponent('lb', 'balancer', { by: 'round-robin', notices: 5000 }),
+        createComponent('lb', 'balancer', { algorithm: 'round-robin', detectionDelay: 5000 }),
         createComponent('api', 'service', { instances: 4 }),
       ],
       [createCall('people', 'lb'), createCall('lb', 'api')],
-      { do: 'kill', component: 'api', instances: 1 },
+      { kind: 'kill', component: 'api', instances: 1 },
     );
     const { failed, instances } = getComponent(metrics, 'api').series;
     expect(sumBetween(metrics, failed, 50, 55) / (5 * 200)).toBeCloseTo(0.25, 1);
@@ -56,7 +56,7 @@ describe('faults', () => {
     const metrics = runWithFault(
       [people, createComponent('db', 'database', { replicas: 1, reads: 0.5, failover: 10_000 })],
       [createCall('people', 'db')],
-      { do: 'kill', component: 'db', instances: 1 },
+      { kind: 'kill', component: 'db', instances: 1 },
       Number.POSITIVE_INFINITY,
     );
     const { failed } = getComponent(metrics, 'db').series;
@@ -74,7 +74,7 @@ describe('faults', () => {
     const calls = [createCall('people', 'api'), createCall('api', 'db'), createCall('api', 'table')];
     expect(listZonesPaddedWithDefaults(createDesign(components, calls))).toEqual(['eu-1', 'a', 'b']);
     const getSurvivingInstances = (zone: string) => {
-      const metrics = runWithFault(components, calls, { do: 'lose-zone', zone });
+      const metrics = runWithFault(components, calls, { kind: 'lose-zone', zone });
       return ['api', 'db', 'table'].map((name) => Math.min(...getComponent(metrics, name).series.instances));
     };
     expect(getSurvivingInstances('eu-1')).toEqual([2, 0, 1]);
@@ -88,27 +88,27 @@ describe('faults', () => {
     const components = [
       people,
       createComponent('api', 'service'),
-      createComponent('cache', 'cache', { hits: 0.9, distinct: 10_000 }),
-      createComponent('db', 'database', { work: 'exp:5' }),
+      createComponent('cache', 'cache', { hitRate: 0.9, keyCount: 10_000 }),
+      createComponent('db', 'database', { processingTime: 'exp:5' }),
     ];
     const calls = [
       createCall('people', 'api'),
       createCall('api', 'cache'),
       createCall('api', 'db', { onMiss: true }),
     ];
-    const surge = runWithFault(components, calls, { do: 'traffic', factor: 3 });
+    const surge = runWithFault(components, calls, { kind: 'traffic', factor: 3 });
     const { sent } = surge.clients[0]!.series;
     expect(sumBetween(surge, sent, 50, 80) / sumBetween(surge, sent, 20, 50)).toBeCloseTo(3, 0);
     expect(sumBetween(surge, sent, 90, 120) / sumBetween(surge, sent, 20, 50)).toBeCloseTo(1, 1);
-    const slow = runWithFault(components, calls, { do: 'slow', component: 'db', factor: 10 });
+    const slow = runWithFault(components, calls, { kind: 'slow', component: 'db', factor: 10 });
     expect(
-      getComponent(slow, 'db').series.busy[45]! / getComponent(slow, 'db').series.busy[10]!,
+      getComponent(slow, 'db').series.utilization[45]! / getComponent(slow, 'db').series.utilization[10]!,
     ).toBeGreaterThan(5);
-    const errors = runWithFault(components, calls, { do: 'errors', component: 'db', share: 0.5 });
+    const errors = runWithFault(components, calls, { kind: 'errors', component: 'db', share: 0.5 });
     expect(getComponent(errors, 'db').errors / (30 * 200 * 0.1 * 0.5)).toBeCloseTo(1, 0);
-    const cold = runWithFault(components, calls, { do: 'cold-cache', component: 'cache' });
+    const cold = runWithFault(components, calls, { kind: 'cold-cache', component: 'cache' });
     expect(
-      getComponent(cold, 'db').series.busy[30]! / getComponent(cold, 'db').series.busy[20]!,
+      getComponent(cold, 'db').series.utilization[30]! / getComponent(cold, 'db').series.utilization[20]!,
     ).toBeGreaterThan(3);
   });
 
@@ -116,13 +116,13 @@ describe('faults', () => {
     const metrics = runWithFault(
       [
         people,
-        createComponent('jobs', 'queue', { visibility: 1000, receives: 3 }),
+        createComponent('jobs', 'queue', { visibilityTimeout: 1000, maxReceives: 3 }),
         createComponent('workers', 'service'),
       ],
       [createCall('people', 'jobs'), createCall('jobs', 'workers')],
-      { do: 'poison', component: 'jobs' },
+      { kind: 'poison', component: 'jobs' },
     );
-    expect(getComponent(metrics, 'jobs').messages).toMatchObject({ dead: 1, lost: 0 });
+    expect(getComponent(metrics, 'jobs').messages).toMatchObject({ deadLettered: 1, lost: 0 });
   });
 
   it('message age keeps growing while consumers fail, even when messages are hidden', () => {
@@ -134,14 +134,14 @@ describe('faults', () => {
         createComponent('db', 'database'),
       ],
       [createCall('people', 'jobs'), createCall('jobs', 'workers'), createCall('workers', 'db')],
-      { do: 'kill', component: 'db' },
+      { kind: 'kill', component: 'db' },
       20_000,
     );
-    const { age, behind } = getComponent(metrics, 'jobs').series;
+    const { oldestAgeMs, oldestVisibleAgeMs } = getComponent(metrics, 'jobs').series;
     // Each message is received and fails immediately, so none is waiting and none is processed.
-    expect(Math.max(...behind.slice(32, 48))).toBeLessThan(1000);
-    for (let i = 32; i < 48; i++) expect(age[i]! - age[i - 1]!).toBeCloseTo(1000, -2);
-    expect(age[99]).toBeLessThan(1000);
+    expect(Math.max(...oldestVisibleAgeMs.slice(32, 48))).toBeLessThan(1000);
+    for (let i = 32; i < 48; i++) expect(oldestAgeMs[i]! - oldestAgeMs[i - 1]!).toBeCloseTo(1000, -2);
+    expect(oldestAgeMs[99]).toBeLessThan(1000);
   });
 
   it('a service scales out under load after its startup delay', () => {
@@ -150,14 +150,14 @@ describe('faults', () => {
         people,
         createComponent('api', 'service', {
           instances: 2,
-          atOnce: 4,
-          upTo: 10,
-          ready: 10_000,
-          work: 'exp:20',
+          concurrency: 4,
+          maxInstances: 10,
+          startupTime: 10_000,
+          processingTime: 'exp:20',
         }),
       ],
       [createCall('people', 'api')],
-      { do: 'traffic', factor: 4 },
+      { kind: 'traffic', factor: 4 },
       Number.POSITIVE_INFINITY,
     );
     const { instances } = getComponent(metrics, 'api').series;
@@ -172,17 +172,17 @@ it("losing a Region takes down all of its instances, and losing a zone only that
     createComponent('shop', 'service', { instances: 3 }, { zone: 'Region eu' }),
   ];
   const measureSuccessRate = (zone: string) =>
-    answeredShare(runWithFault(components, [createCall('people', 'shop')], { do: 'lose-zone', zone }));
+    answeredShare(runWithFault(components, [createCall('people', 'shop')], { kind: 'lose-zone', zone }));
   expect(measureSuccessRate('Region eu')).toBeLessThan(0.72);
   expect(measureSuccessRate('a')).toBeCloseTo(0.9, 1);
 });
 
 it.each([
-  ['dynamodb', { keys: 'zipf:2', written: 1 }],
+  ['dynamodb', { keys: 'zipf:2', writeShare: 1 }],
   ['stream', { keys: 'zipf:2', shards: 8 }],
 ] as const)('retries do not cure a hot key of a %s', (kind, settings) => {
   const components = [
-    createComponent('people', 'client', { sends: 'poisson:3000' }),
+    createComponent('people', 'client', { requestRate: 'poisson:3000' }),
     createComponent('store', kind, settings),
   ];
   const measureSuccessRate = (maxRetries: number) =>

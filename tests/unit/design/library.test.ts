@@ -3,10 +3,10 @@ import { createQuestionGeneratorRegistry } from '../../../src/content/questions/
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 
-const { references, problems, get, findDesignText } = loadDesignLibrary();
+const { references, errors, get, findDesignText } = loadDesignLibrary();
 
 it('loads the designs of every problem', () => {
-  expect(problems).toEqual([]);
+  expect(errors).toEqual([]);
   expect(references.length).toBeGreaterThanOrEqual(36);
 });
 

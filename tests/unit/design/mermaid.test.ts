@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { formatDesignAsMermaid } from '../../../src/design/text/mermaid/write.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
 
 /** Each entry has a chart in a common style and the design that it should parse to. */
 const CHARTS: Readonly<Record<string, readonly [chart: string, design: string]>> = {
@@ -84,11 +84,11 @@ describe('importing a Mermaid flowchart', () => {
   });
 
   it('reports what it assumed, with the line in the diagram', () => {
-    const { design, remarks } = parseDesign(
+    const { design, diagnostics } = parseDesign(
       'flowchart LR\nUsers --> Api\nApi --> X[(Blobby)]\nX -->|returns rows| Api\nApi -.-> Users',
     );
     expect(design!.calls.map(({ from, to }) => `${from} ${to}`)).toEqual(['Users Api', 'Api Blobby']);
-    expect(remarks.map(({ line, kind, words }) => `${line} ${kind}: ${words}`)).toEqual([
+    expect(diagnostics.map(({ line, kind, message }) => `${line} ${kind}: ${message}`)).toEqual([
       '2 assumed: This design is an interpretation of your diagram and may be wrong. Check its components and calls before you trust the result.',
       '4 assumed: The arrow from `Blobby` to `Api` is a response, which every call already includes.',
       '5 assumed: The arrow from `Api` to `Users` is a response, which every call already includes.',
@@ -103,7 +103,7 @@ describe('exporting to Mermaid', () => {
   it.each(references)('$id survives a round trip', ({ first, working }) => {
     for (const { text, design } of [first, working]) {
       const reparsed = parseDesign(formatDesignAsMermaid(design));
-      expect(reparsed.remarks.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
+      expect(reparsed.diagnostics.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
       expect(formatDesign(reparsed.design!).split('\n')).toEqual(expandChains(text));
     }
   });

@@ -1,10 +1,11 @@
 /** Tests the boundary of the notation: what it accepts, and the errors for everything else. */
 import { describe, expect, it } from 'vitest';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
 
 const BASE = 'Shop\nusers: client\napi: service\nusers -> api -> it';
-const listErrors = (text: string) => parseDesign(text).remarks.filter(({ kind }) => kind === 'unread');
+const listErrors = (text: string) =>
+  parseDesign(text).diagnostics.filter(({ kind }) => kind === 'unrecognized');
 
 describe('the notation', () => {
   it.each([
@@ -47,12 +48,12 @@ describe('the notation', () => {
       'one api node dies at t=30s',
       30_000,
       Number.POSITIVE_INFINITY,
-      { do: 'kill', component: 'api', instances: 1 },
+      { kind: 'kill', component: 'api', instances: 1 },
     ],
-    ['zone c fails at 60 s for 5 minutes', 60_000, 300_000, { do: 'lose-zone', zone: 'c' }],
-    ['api is 10x slower from 10 s to 40 s', 10_000, 30_000, { do: 'slow', component: 'api', factor: 10 }],
-  ])('reads the fault `%s`', (line, at, lasts, what) => {
-    expect(parseDesign(`${BASE}\n${line}`).design!.faults).toEqual([{ at, lasts, what }]);
+    ['zone c fails at 60 s for 5 minutes', 60_000, 300_000, { kind: 'lose-zone', zone: 'c' }],
+    ['api is 10x slower from 10 s to 40 s', 10_000, 30_000, { kind: 'slow', component: 'api', factor: 10 }],
+  ])('reads the fault `%s`', (line, atMs, durationMs, effect) => {
+    expect(parseDesign(`${BASE}\n${line}`).design!.faults).toEqual([{ atMs, durationMs, effect }]);
   });
 });
 
@@ -79,15 +80,15 @@ describe('text that is not in the notation', () => {
     'api fails sometimes',
   ])('reports `%s` with a corrected line that has no error', (line) => {
     const errors = listErrors(`${BASE}\n${line}`);
-    expect(errors).toMatchObject([{ line: 5, instead: expect.any(String) }]);
-    expect(listErrors(`${BASE}\n${errors[0]!.instead}`)).toEqual([]);
+    expect(errors).toMatchObject([{ line: 5, suggestion: expect.any(String) }]);
+    expect(listErrors(`${BASE}\n${errors[0]!.suggestion}`)).toEqual([]);
   });
 
   it.each([
     ['it: service, concurrency: 8', 'it: service, concurrency 8'],
     ['api -> it: optional.', 'api -> it: optional'],
-  ])('suggests that `%s` should be `%s`', (line, instead) => {
-    expect(listErrors(`${BASE}\n${line}`)).toMatchObject([{ instead }]);
+  ])('suggests that `%s` should be `%s`', (line, suggestion) => {
+    expect(listErrors(`${BASE}\n${line}`)).toMatchObject([{ suggestion }]);
   });
 
   it('does not take a component without a colon for the title', () => {
@@ -100,12 +101,12 @@ describe('text that is not in the notation', () => {
   it.each(['foobardb', 'foobardb, 3 instances', 'mosql'])(
     'refuses the unknown type in `store: %s`',
     (type) => {
-      const { design, remarks } = parseDesign(`${BASE}\nstore: ${type}\napi -> store`);
+      const { design, diagnostics } = parseDesign(`${BASE}\nstore: ${type}\napi -> store`);
       expect(design).toBeUndefined();
-      expect(remarks[0]).toMatchObject({
+      expect(diagnostics[0]).toMatchObject({
         line: 5,
-        words: expect.stringMatching(/^Unknown component type `\w+`.* service, .*database/),
-        instead: expect.stringMatching(/^store: database/),
+        message: expect.stringMatching(/^Unknown component type `\w+`.* service, .*database/),
+        suggestion: expect.stringMatching(/^store: database/),
       });
     },
   );

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import type { Design } from '../../../src/design/model/design.ts';
 import type { ComponentSettingDefinitions } from '../../../src/design/model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../../../src/design/model/kinds/index.ts';
-import { buildDesignNotationMarkdown } from '../../../src/design/text/help.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { listExampleSettingPhrases } from '../../../src/design/text/phrases.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
+import { buildDesignNotationMarkdown } from '../../../src/design/text/reference.ts';
 
 /** Removes line numbers so that designs can be compared by meaning. */
 const stripLineNumbers = (design: Design | undefined) =>
@@ -16,8 +16,8 @@ const parseValid = (text: string): Design => parseDesign(text).design!;
 const getSettings = (text: string, name: string) =>
   JSON.parse(JSON.stringify(parseValid(text).components.find((c) => c.name === name)!.settings));
 const listDiagnostics = (text: string) =>
-  parseDesign(text).remarks.map(
-    ({ line, words, instead }) => `${line}: ${words}${instead ? ` → ${instead}` : ''}`,
+  parseDesign(text).diagnostics.map(
+    ({ line, message, suggestion }) => `${line}: ${message}${suggestion ? ` → ${suggestion}` : ''}`,
   );
 
 const TICKETS = `Ticket sale
@@ -43,11 +43,11 @@ describe('design parser', () => {
     expect(design.title).toBe('Ticket sale');
     expect(getSettings(TICKETS, 'shop')).toMatchObject({
       instances: 6,
-      atOnce: 32,
-      work: { text: 'exp:8', mean: 8 },
+      concurrency: 32,
+      processingTime: { text: 'exp:8', mean: 8 },
     });
-    expect(getSettings(TICKETS, 'shoppers')).toMatchObject({ sends: { text: 'poisson:300' } });
-    expect(design.components.find((c) => c.name === 'orders')!.assumed).toContain('standby');
+    expect(getSettings(TICKETS, 'shoppers')).toMatchObject({ requestRate: { text: 'poisson:300' } });
+    expect(design.components.find((c) => c.name === 'orders')!.defaultedSettings).toContain('standby');
     expect(design.calls.map((c) => `${c.from} ${c.to}`)).toEqual([
       'shoppers shop',
       'shop seats',
@@ -64,11 +64,11 @@ describe('design parser', () => {
       retries: { maxRetries: 2 },
     });
     expect(design.targets.map(({ line: _, ...target }) => target)).toEqual([
-      { what: 'latency', share: 0.99, ms: 300 },
-      { what: 'answered', share: 0.999 },
-      { what: 'nothing-lost', of: 'mails' },
-      { what: 'cost', dollars: 2000 },
-      { what: 'survives', loss: 'zone' },
+      { kind: 'latency', share: 0.99, ms: 300 },
+      { kind: 'availability', share: 0.999 },
+      { kind: 'no-data-loss', scope: 'mails' },
+      { kind: 'cost', dollars: 2000 },
+      { kind: 'survives', loss: 'zone' },
     ]);
     expect(formatDesign(design)).toBe(TICKETS);
   });
@@ -96,7 +96,7 @@ describe('design parser', () => {
   });
 
   it('accepts common ways of writing numbers', () => {
-    const parseRate = (rate: string) => getSettings(`u: client, ${rate}`, 'u').sends.text;
+    const parseRate = (rate: string) => getSettings(`u: client, ${rate}`, 'u').requestRate.text;
     for (const rate of [
       '1,000 requests a second',
       '1k/s',
@@ -106,7 +106,7 @@ describe('design parser', () => {
     ])
       expect(parseRate(rate)).toBe('poisson:1000');
     expect(parseRate('burst:100:5:20')).toBe('burst:100:5:20');
-    const parseServiceTime = (time: string) => getSettings(`s: service, ${time}`, 's').work.text;
+    const parseServiceTime = (time: string) => getSettings(`s: service, ${time}`, 's').processingTime.text;
     expect([
       parseServiceTime('0.2 s'),
       parseServiceTime('takes 200ms'),
@@ -115,8 +115,8 @@ describe('design parser', () => {
       parseServiceTime('pareto:2:3'),
     ]).toEqual(['exp:200', 'exp:200', 'fixed:5', 'uniform:5:10', 'pareto:2:3']);
     expect(getSettings('c: cache, 99.9% hits, ttl 2 min, keys zipf:1.1', 'c')).toMatchObject({
-      hits: 0.999,
-      expires: 120_000,
+      hitRate: 0.999,
+      ttl: 120_000,
     });
   });
 
@@ -128,8 +128,8 @@ describe('design parser', () => {
       return found;
     };
     for (const text of ['at most 1 % stale reads', 'below 1 % of reads stale', 'less than 1% outdated reads'])
-      expect(target(text)).toEqual({ what: 'stale', share: 0.01 });
-    expect(target('no stale reads in orders')).toEqual({ what: 'stale', share: 0, of: 'orders' });
+      expect(target(text)).toEqual({ kind: 'stale-reads', share: 0.01 });
+    expect(target('no stale reads in orders')).toEqual({ kind: 'stale-reads', share: 0, scope: 'orders' });
   });
 
   it('accepts every arrow style', () => {
@@ -183,13 +183,13 @@ describe('design parser', () => {
   it('reports input that is empty or exceeds the limits', () => {
     const many = Array.from({ length: 140 }, (_, i) => `s${i}: service`).join('\n');
     expect(parseDesign(many)).toMatchObject({
-      remarks: [{ words: expect.stringContaining('at most 100 components') }],
+      diagnostics: [{ message: expect.stringContaining('at most 100 components') }],
     });
-    expect(parseDesign('x'.repeat(20_001)).remarks[0]!.words).toContain('at most 20,000 characters');
-    expect(parseDesign(`Shop\napi: service, ${'1'.repeat(19_000)}`).remarks).toMatchObject([
-      { line: 2, words: expect.stringContaining('at most 2,000 characters') },
+    expect(parseDesign('x'.repeat(20_001)).diagnostics[0]!.message).toContain('at most 20,000 characters');
+    expect(parseDesign(`Shop\napi: service, ${'1'.repeat(19_000)}`).diagnostics).toMatchObject([
+      { line: 2, message: expect.stringContaining('at most 2,000 characters') },
     ]);
-    expect(parseDesign('').remarks[0]!.words).toContain('No components were found');
+    expect(parseDesign('').diagnostics[0]!.message).toContain('No components were found');
   });
 });
 
@@ -303,13 +303,15 @@ describe('diagnostics', () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 4 }), (lines) => {
         const listErrors = (text: string) =>
-          parseDesign(`Title\nfirst: client\n${text}`).remarks.filter(({ kind }) => kind === 'unread');
-        for (const { instead } of listErrors(lines.join('\n'))) {
-          expect(instead).toBeDefined();
-          // An SLO can name a component that another line defines.
-          expect(listErrors(instead!).filter(({ words }) => !words.includes('unknown component'))).toEqual(
-            [],
+          parseDesign(`Title\nfirst: client\n${text}`).diagnostics.filter(
+            ({ kind }) => kind === 'unrecognized',
           );
+        for (const { suggestion } of listErrors(lines.join('\n'))) {
+          expect(suggestion).toBeDefined();
+          // An SLO can name a component that another line defines.
+          expect(
+            listErrors(suggestion!).filter(({ message }) => !message.includes('unknown component')),
+          ).toEqual([]);
         }
       }),
       { numRuns: 150, seed: 1 },

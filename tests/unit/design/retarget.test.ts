@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { retargetDesign } from '../../../src/design/edit/retarget.ts';
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import type { Design } from '../../../src/design/model/design.ts';
+import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesign } from '../../../src/design/text/show.ts';
-import { sumPeakRates } from '../../../src/design/verdict/schedule.ts';
+import { sumPeakRates } from '../../../src/design/verdict/changing-traffic.ts';
 
 function parseStrictly(text: string): Design {
-  const { design, remarks } = parseDesign(text);
-  expect(remarks.filter(({ kind }) => kind === 'unread')).toEqual([]);
+  const { design, diagnostics } = parseDesign(text);
+  expect(diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
   return design!;
 }
 
@@ -86,20 +86,20 @@ describe('the SLOs', () => {
   const listTargets = (rest: string) => retarget(buildDesign(['100/s'], rest), reference).design.targets;
 
   it('replace those of the design', () => {
-    expect(listTargets('p99 < 1 min; availability 50%')).toMatchObject([{ what: 'latency', ms: 100 }]);
+    expect(listTargets('p99 < 1 min; availability 50%')).toMatchObject([{ kind: 'latency', ms: 100 }]);
   });
 
   it('include the message age only if the design has a message broker', () => {
     expect(listTargets('events: kafka; sink: service; api -> events -> sink')).toMatchObject([
-      { what: 'latency' },
-      { what: 'age' },
+      { kind: 'latency' },
+      { kind: 'message-age' },
     ]);
   });
 });
 
 describe.each(loadDesignLibrary().references)('$id', ({ working, peakRate }) => {
   const hasLatencyOrAvailabilitySlo = ({ targets }: Design) =>
-    targets.some(({ what }) => what === 'latency' || what === 'answered');
+    targets.some(({ kind }) => kind === 'latency' || kind === 'availability');
 
   it('leaves the load of its own working design alone and keeps an SLO', () => {
     const { design, wasLoadRaised } = retarget(working.design, working.design);

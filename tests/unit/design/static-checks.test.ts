@@ -5,7 +5,7 @@ import { runStaticDesignChecks } from '../../../src/design/verdict/static-checks
 
 const listProblems = (text: string) =>
   runStaticDesignChecks(parseDesign(text).design!).map(
-    ({ line, words, stops }) => `${line ?? '-'}${stops ? '!' : ''} ${words}`,
+    ({ line, message, isBlocking }) => `${line ?? '-'}${isBlocking ? '!' : ''} ${message}`,
   );
 
 /** Each design has exactly one problem. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { simulateAndBuildDesignView } from '../../../src/design/diagram/handle-request.ts';
-import { runDesignLoadTest, simulateAndEvaluateDesign } from '../../../src/design/verdict/lab.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
+import { runDesignLoadTest, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 
-const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, trouble: [], seconds });
+const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, faults: [], seconds });
 const run = (text: string, seconds?: number) =>
   simulateAndEvaluateDesign(createConfig(text, seconds), { shouldFindFixes: false }).report;
 const listVerdicts = (text: string) => run(text).targets.map(({ verdict }) => verdict);
@@ -56,8 +56,11 @@ describe('undetermined targets', () => {
 
   it('shows the doubt in the verdict, headline, badge and load test, and proposes no fix', () => {
     const runConfig = createConfig(`${SHOP}\nseats: 1 connection, 12 flux capacitors\np90 < 20 ms`, 2);
-    const { view, reports } = simulateAndBuildDesignView({ do: 'run', runConfig, fixes: true });
-    expect(reports[0]).toMatchObject({ verdict: { status: 'undetermined', holds: false }, tried: 0 });
+    const { view, reports } = simulateAndBuildDesignView({ kind: 'run', runConfig, shouldFindFixes: true });
+    expect(reports[0]).toMatchObject({
+      verdict: { status: 'undetermined', isMet: false },
+      testedChangeCount: 0,
+    });
     expect(reports[0].headline).toMatch(/^Undetermined because “12 flux capacitors” on “seats”/);
     expect(view).toMatchObject({ badge: { tone: 'warm' } });
     expect(runDesignLoadTest(runConfig).report).toMatchObject({
@@ -111,7 +114,7 @@ describe('findings', () => {
 
 describe('limits and defaults', () => {
   const runTitled = (lines: string, seconds = 6) =>
-    simulateAndEvaluateDesign({ text: `Test\n${lines}`, seed: 1, trouble: [], seconds }).report;
+    simulateAndEvaluateDesign({ text: `Test\n${lines}`, seed: 1, faults: [], seconds }).report;
 
   it.each([
     ['on demand', 'met'],
@@ -158,7 +161,7 @@ describe('limits and defaults', () => {
 
 describe('quotas and optional calls', () => {
   const evaluate = (text: string) =>
-    simulateAndEvaluateDesign({ text: `${text}\navailability 99%`, seed: 1, trouble: [], seconds: 4 }).report
+    simulateAndEvaluateDesign({ text: `${text}\navailability 99%`, seed: 1, faults: [], seconds: 4 }).report
       .targets[0];
 
   it('lets a quota decide a miss only if the design states it', () => {

@@ -43,7 +43,7 @@ interface DesignCanvasProps {
   onInspect(): void;
   /** Without it, calls cannot be added and nothing can be deleted. */
   onEdit?(edit: DesignEdit): void;
-  readonly dragged: DraggedPositions;
+  readonly draggedPositions: DraggedPositions;
   onDrag(positions: DraggedPositions): void;
 }
 
@@ -84,7 +84,7 @@ function Canvas({
   onSelect,
   onInspect,
   onEdit,
-  dragged,
+  draggedPositions,
   onDrag,
 }: DesignCanvasProps) {
   const [container, { width, height }] = useElementSize<HTMLDivElement>();
@@ -98,7 +98,7 @@ function Canvas({
   const positions = new Map(
     design.components.map(({ name }, i) => [
       name,
-      dragged.get(name) ?? layout.positions[i] ?? { x: 0, y: 0 },
+      draggedPositions.get(name) ?? layout.positions[i] ?? { x: 0, y: 0 },
     ]),
   );
   const getPosition = (name: string) => positions.get(name) ?? { x: 0, y: 0 };
@@ -123,7 +123,7 @@ function Canvas({
   const findId = (name: string) => nodes.find((node) => node.data.component.name === name)?.id ?? '';
   const edges = design.calls.map(({ from, to, async }, i): CallEdgeType => {
     const failure = result?.failingCalls.find((call) => call.from === from && call.to === to);
-    const route = dragged.has(from) || dragged.has(to) ? undefined : layout.routes[i];
+    const route = draggedPositions.has(from) || draggedPositions.has(to) ? undefined : layout.routes[i];
     const color = selection === i ? '--accent' : failure ? '--danger' : '--text-muted';
     return {
       id: String(i),
@@ -152,7 +152,13 @@ function Canvas({
     void flow.setViewport(getViewportForBounds(bounds, width, height, ZOOM.min, ZOOM.fit, padding));
   };
   const fitAfterChange = useEffectEvent(fitView);
-  const fitKey = JSON.stringify([layout.positions, width, height, flow.viewportInitialized, !dragged.size]);
+  const fitKey = JSON.stringify([
+    layout.positions,
+    width,
+    height,
+    flow.viewportInitialized,
+    !draggedPositions.size,
+  ]);
   // Dragging the first node changes the key too, and must not move the view under the pointer.
   const isDragging = useRef(false);
   useEffect(() => {
@@ -167,7 +173,7 @@ function Canvas({
       if (change.type === 'select' && change.selected) onSelect(toSelection(change.id));
       if (change.type === 'position' && change.position) {
         isDragging.current = change.dragging === true;
-        onDrag(new Map(dragged).set(findName(change.id), change.position));
+        onDrag(new Map(draggedPositions).set(findName(change.id), change.position));
       }
     }
   };
@@ -224,7 +230,7 @@ function Canvas({
           <IconButton icon={Plus} label="Zoom in" onClick={() => flow.zoomIn()} />
           <IconButton icon={Minus} label="Zoom out" onClick={() => flow.zoomOut()} />
           <IconButton icon={Maximize} label="Fit to view" onClick={fitView} />
-          {dragged.size > 0 && (
+          {draggedPositions.size > 0 && (
             <button type="button" className="ghost" onClick={() => onDrag(new Map())}>
               <WandSparkles />
               Auto layout

@@ -207,7 +207,7 @@ function Workspace({
             onSelect={setSelection}
             onInspect={() => setTab('settings')}
             onEdit={isEditable ? tryEdit : undefined}
-            dragged={new Map(draggedEntries)}
+            draggedPositions={new Map(draggedEntries)}
             onDrag={(positions) => setDraggedEntries([...positions])}
           />
         </div>

@@ -84,10 +84,10 @@ function DesignForm({ design, assumptions, isReadOnly, onSelect, onEdit }: Inspe
                 key={name}
                 label={`Traffic from ${name}`}
                 value={formatDesignSettingValue(
-                  componentKinds.client.settings.sends.param,
-                  settings.sends ?? '',
+                  componentKinds.client.settings.requestRate.param,
+                  settings.requestRate ?? '',
                 )}
-                onCommit={(value) => onEdit({ type: 'set-component', name, setting: 'sends', value })}
+                onCommit={(value) => onEdit({ type: 'set-component', name, setting: 'requestRate', value })}
               />
             ))}
           {!components.some(({ kind }) => kind === 'client') && (
@@ -153,8 +153,8 @@ function FormHeader({
 
 function ComponentForm(props: InspectorProps & { readonly component: DesignComponent }) {
   const { design, component, isReadOnly, onSelect, onEdit } = props;
-  const { name, kind, settings, assumed } = component;
-  const { title, description, room = [], settings: definitions } = componentKinds[kind];
+  const { name, kind, settings, defaultedSettings } = component;
+  const { title, description, capacitySettings = [], settings: definitions } = componentKinds[kind];
   const [callee, setCallee] = useState('');
   return (
     <>
@@ -167,10 +167,10 @@ function ComponentForm(props: InspectorProps & { readonly component: DesignCompo
       <SettingFields
         definitions={definitions}
         values={Object.fromEntries(
-          Object.entries(settings).filter(([setting]) => !assumed.includes(setting)),
+          Object.entries(settings).filter(([setting]) => !defaultedSettings.includes(setting)),
         )}
         defaults={settings}
-        common={[...room, 'sends', 'work', 'hits']}
+        common={[...capacitySettings, 'requestRate', 'processingTime', 'hitRate']}
         ineffective={listIneffectiveSettings(component)}
         isReadOnly={isReadOnly}
         onCommit={(setting, value) => onEdit({ type: 'set-component', name, setting, value })}
@@ -318,8 +318,7 @@ function SettingFields({
 
 /** These settings are written as a bare value, or as a whole phrase, so their phrases make poor labels. */
 const SETTING_LABELS: Readonly<Record<string, string>> = {
-  sends: 'Traffic',
-  work: 'Processing time',
+  requestRate: 'Traffic',
   share: 'Share of requests',
 };
 

@@ -26,23 +26,23 @@ export interface DesignAnalysis {
 
 /** Parses and checks a design. It never throws because of the text. */
 export function analyzeDesign(text: string): DesignAnalysis {
-  const { design, remarks } = parseDesign(text);
+  const { design, diagnostics } = parseDesign(text);
   if (!design && isBlankDesign(text)) return { isBlank: true, issues: [], assumptions: [] };
   const issues = [
-    ...remarks
+    ...diagnostics
       .filter(({ kind }) => kind !== 'assumed')
-      .map((remark) => ({ ...remark, stops: remark.kind === 'unread' })),
+      .map((diagnostic) => ({ ...diagnostic, isBlocking: diagnostic.kind === 'unrecognized' })),
     ...(design ? runStaticDesignChecks(design) : []),
   ]
-    .sort((a, b) => Number(b.stops) - Number(a.stops))
+    .sort((a, b) => Number(b.isBlocking) - Number(a.isBlocking))
     .map(
-      ({ line, words, instead, stops }): DesignIssue => ({
+      ({ line, message, suggestion, isBlocking }): DesignIssue => ({
         line,
-        severity: stops ? 'error' : 'warning',
-        message: words,
-        correction: instead,
+        severity: isBlocking ? 'error' : 'warning',
+        message,
+        correction: suggestion,
       }),
     );
-  const assumptions = remarks.filter(({ kind }) => kind === 'assumed').map(({ words }) => words);
+  const assumptions = diagnostics.filter(({ kind }) => kind === 'assumed').map(({ message }) => message);
   return { design, isBlank: false, issues, assumptions };
 }

@@ -3,6 +3,7 @@ import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { DiagramRect } from '../place/index.ts';
+import type { ComponentRole } from '../view/types.ts';
 import type { ComponentBoxView } from '../view.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
 import { buildComponentIconPath, COMPONENT_ICON_SIZE } from './glyphs.ts';
@@ -18,15 +19,15 @@ interface Style {
   readonly dash?: readonly number[];
 }
 
-const STYLES: Readonly<Record<ComponentBoxView['state'], Style>> = {
-  first: { stroke: 'bad', strokeWidth: 5, fill: 'bad', fillOpacity: 0.25 },
-  dragged: { stroke: 'warning', strokeWidth: 3, fill: 'warning', fillOpacity: 0.1 },
-  well: { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 },
+const ROLE_STYLES: Readonly<Record<ComponentRole, Style>> = {
+  bottleneck: { stroke: 'bad', strokeWidth: 5, fill: 'bad', fillOpacity: 0.25 },
+  affected: { stroke: 'warning', strokeWidth: 3, fill: 'warning', fillOpacity: 0.1 },
 };
+const HEALTHY_STYLE: Style = { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 };
 /** The style of a component that lost instances but is not the bottleneck. */
-const DOWN_STYLE: Style = { ...STYLES.well, stroke: 'fault', dash: [7, 5] };
+const DOWN_STYLE: Style = { ...HEALTHY_STYLE, stroke: 'fault', dash: [7, 5] };
 /** Icons keep the status readable without relying on color. */
-const STATUS_ICONS = { first: ['×', 'bad'], dragged: ['!', 'warning'] } as const;
+const STATUS_ICONS = { bottleneck: ['×', 'bad'], affected: ['!', 'warning'] } as const;
 
 const getTextLines = (box: ComponentBoxView, maxNameWidth: number) => {
   const down = box.down === undefined ? [] : [`× ${box.down}`];
@@ -64,14 +65,15 @@ export function layoutComponentBox(
   maxNameWidth: number,
 ): void {
   const area = { x: roundPx(x), y: roundPx(y), width, height, radius: 10 };
-  const style = box.state === 'well' && box.down !== undefined ? DOWN_STYLE : STYLES[box.state];
+  const plainStyle = box.down === undefined ? HEALTHY_STYLE : DOWN_STYLE;
+  const style = box.role ? ROLE_STYLES[box.role] : plainStyle;
   draft.boxes.push({ ...area, fill: 'background' }, { ...area, ...style });
   draft.marks.push({
     path: buildComponentIconPath(box.kind, x + BOX.pad, y + 12),
     stroke: 'muted',
     strokeWidth: 2,
   });
-  const metricPaint = box.state === 'well' ? 'muted' : 'text';
+  const metricPaint = box.role ? 'text' : 'muted';
   getTextLines(box, maxNameWidth).forEach((line, i) => {
     const style = [{ weight: 600 }, { paint: metricPaint }, { paint: 'lost' }][i] as {
       weight?: 600;
@@ -88,17 +90,12 @@ export function layoutComponentBox(
         paint: 'muted',
       });
   });
-  if (box.state !== 'well') layoutStatusIcon(draft, box.state, x + 2, y + 2);
+  if (box.role) layoutStatusIcon(draft, box.role, x + 2, y + 2);
 }
 
 /** Draws the icon centered on (`x`, `y`). */
-export function layoutStatusIcon(
-  draft: DiagramBuilder,
-  state: keyof typeof STATUS_ICONS,
-  x: number,
-  y: number,
-): void {
-  const [icon, paint] = STATUS_ICONS[state];
+export function layoutStatusIcon(draft: DiagramBuilder, role: ComponentRole, x: number, y: number): void {
+  const [icon, paint] = STATUS_ICONS[role];
   draft.plates.push({
     x: roundPx(x - 16),
     y: roundPx(y - 16),

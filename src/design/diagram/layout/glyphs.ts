@@ -25,7 +25,7 @@ const GLYPHS: Readonly<Record<ComponentBoxView['kind'], string>> = {
   cdn: 'm2,12a10,10 0 1 0 20,0a10,10 0 1 0 -20,0h20m-10,-10c-6,6 -6,14 0,20c6,-6 6,-14 0,-20',
   dns: 'm12,1v3m0,6v3m0,6v4m-8,-19h14l4,3l-4,3h-14zm16,9h-14l-4,3l4,3h14z',
   external: 'm10,4h-7v17h17v-7m-7,-11h8v8m0,-8l-10,10',
-  folded: 'm2,8h14v14h-14zm3.5,0v-3.5h14v14h-3.5m-7,-14v-3h14v14h-3.5',
+  collapsed: 'm2,8h14v14h-14zm3.5,0v-3.5h14v14h-3.5m-7,-14v-3h14v14h-3.5',
 };
 
 export const COMPONENT_ICON_SIZE = 24;

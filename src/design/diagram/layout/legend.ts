@@ -3,6 +3,7 @@ import { measureTextWidth, truncateToWidth, wrapText } from '../../../infra/rend
 import { DIAGRAM_MARGIN_PX } from '../../../infra/render/timeline/captions.ts';
 import { SERIES_DASH_PATTERNS } from '../../../infra/render/timeline/tracks.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
+import type { ComponentRole } from '../view/types.ts';
 import type { ArchitectureView, ComponentBoxView } from '../view.ts';
 import { ASYNC_ARROW_DASH } from './arrow.ts';
 import { layoutStatusIcon } from './box.ts';
@@ -13,11 +14,11 @@ const ROW_HEIGHT = 38;
 const NOTE_LINE_HEIGHT = 32;
 
 const getKindTitle = (kind: ComponentBoxView['kind']) =>
-  kind === 'folded' ? '' : componentKinds[kind].title;
+  kind === 'collapsed' ? '' : componentKinds[kind].title;
 
 /** A name such as `Seat cache` already explains its icon. */
 function isKindClearFromName({ kind, name }: ComponentBoxView): boolean {
-  if (kind === 'folded') return true;
+  if (kind === 'collapsed') return true;
   const { id, title, aliases } = componentKinds[kind];
   const paddedName = ` ${name.toLowerCase()} `;
   return [id, title, ...title.split(' ').slice(-1), ...aliases].some((word) =>
@@ -45,9 +46,9 @@ export function layoutDesignLegend(
   right: number,
   runs: readonly string[] = [],
 ): number {
-  const hasState = (state: ComponentBoxView['state']) => view.boxes.some((box) => box.state === state);
-  const createIconDrawer = (state: 'first' | 'dragged') => (x: number, y: number) =>
-    layoutStatusIcon(draft, state, x + 13, y);
+  const hasRole = (role: ComponentRole) => view.boxes.some((box) => box.role === role);
+  const createIconDrawer = (role: ComponentRole) => (x: number, y: number) =>
+    layoutStatusIcon(draft, role, x + 13, y);
   const entries = runs.map((caption, run): LegendEntry => {
     const dash = SERIES_DASH_PATTERNS[run];
     return {
@@ -61,8 +62,8 @@ export function layoutDesignLegend(
         }),
     };
   });
-  if (hasState('first')) entries.push({ label: 'Bottleneck', draw: createIconDrawer('first') });
-  if (hasState('dragged')) entries.push({ label: 'Also affected', draw: createIconDrawer('dragged') });
+  if (hasRole('bottleneck')) entries.push({ label: 'Bottleneck', draw: createIconDrawer('bottleneck') });
+  if (hasRole('affected')) entries.push({ label: 'Also affected', draw: createIconDrawer('affected') });
   if (view.arrows.some((arrow) => arrow.async))
     entries.push({
       label: 'Asynchronous call',

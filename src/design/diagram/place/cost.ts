@@ -8,7 +8,7 @@ export interface BoxChainOrderingInput {
     readonly halfWidth: number;
     readonly frame?: number;
   }[];
-  readonly frames: readonly { readonly within?: number }[];
+  readonly frames: readonly { readonly parentFrame?: number }[];
   /** The arrows between chains. Each end has an offset from the center of its chain. */
   readonly links: readonly Link[];
   readonly availableWidth: number;

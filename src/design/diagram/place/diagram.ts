@@ -1,7 +1,7 @@
 /** The boxes, frames and arrows to be positioned. Sizes are in pixels. */
 export interface DiagramGraph {
   readonly boxes: readonly { readonly width: number; readonly height: number; readonly frame?: number }[];
-  readonly frames: readonly { readonly within?: number }[];
+  readonly frames: readonly { readonly parentFrame?: number }[];
   readonly arrows: readonly {
     readonly from: number;
     readonly to: number;

@@ -15,7 +15,11 @@ function computeNesting({
   const depths = frames.map(() => 0);
   const inside: number[][] = frames.map(() => []);
   boxes.forEach(({ frame }, box) => {
-    for (let current = frame, level = 1; current !== undefined; current = frames[current]!.within, level++) {
+    for (
+      let current = frame, level = 1;
+      current !== undefined;
+      current = frames[current]!.parentFrame, level++
+    ) {
       depths[current] = Math.max(depths[current]!, level);
       inside[current]!.push(box);
     }

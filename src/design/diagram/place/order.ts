@@ -106,8 +106,8 @@ function buildLayoutTree({ chains, frames }: BoxChainOrderingInput): LayoutNode[
       ...chains.flatMap(({ row, frame }, i) =>
         frame === outer ? [{ left: i, right: i, first: row, last: row, x: i }] : [],
       ),
-      ...frames.flatMap(({ within }, f) => {
-        if (within !== outer) return [];
+      ...frames.flatMap(({ parentFrame }, f) => {
+        if (parentFrame !== outer) return [];
         const children = getChildren(f);
         const left = chains.length + 2 * f;
         return [

@@ -54,7 +54,7 @@ export function buildBoxViews(
         : componentMetrics
           ? formatKeyMetric(componentMetrics, measured.seconds, component.name === annotations.bottleneck)
           : '',
-      state: getBoxState(component.name, annotations),
+      role: getComponentRole(component.name, annotations),
       ...(down !== undefined && { down }),
       ...frame,
     };
@@ -63,17 +63,16 @@ export function buildBoxViews(
 
 const buildCollapsedBox = (name: string, { components }: ComponentsInOneBox): ComponentBoxView => ({
   name: sanitizeLabel(name, 80),
-  kind: 'folded',
+  kind: 'collapsed',
   kindTitle: formatCountWithNoun(components.length, 'component'),
   keyMetric: `${components.length} healthy`,
-  state: 'well',
 });
 
-const getBoxState = (
+const getComponentRole = (
   name: string,
   { bottleneck, affected }: DesignDiagramFindings,
-): ComponentBoxView['state'] =>
-  name === bottleneck ? 'first' : affected.includes(name) ? 'dragged' : 'well';
+): ComponentBoxView['role'] =>
+  name === bottleneck ? 'bottleneck' : affected.includes(name) ? 'affected' : undefined;
 
 function describeDowntime(
   { series }: DesignComponentMetrics,
@@ -87,9 +86,9 @@ function describeDowntime(
   return `down for ${formatDesignDuration(downIntervals * getSampleIntervalMs(sampleTimesMs))}`;
 }
 
-const formatClientMetric = ({ sent, answered }: DesignClientMetrics, seconds: number): string =>
-  sent > 0 && answered < sent * (1 - NOTABLE_CLIENT_ERROR_RATE)
-    ? `${formatFractionAsPercent(1 - answered / sent)} error rate`
+const formatClientMetric = ({ sent, succeeded }: DesignClientMetrics, seconds: number): string =>
+  sent > 0 && succeeded < sent * (1 - NOTABLE_CLIENT_ERROR_RATE)
+    ? `${formatFractionAsPercent(1 - succeeded / sent)} error rate`
     : `${formatRequestRate(sent / seconds)} sent`;
 
 /**
@@ -97,19 +96,23 @@ const formatClientMetric = ({ sent, answered }: DesignClientMetrics, seconds: nu
  * utilization.
  */
 function formatKeyMetric(component: DesignComponentMetrics, seconds: number, isBottleneck: boolean): string {
-  const { visits, series, hits, messages, busy } = component;
+  const { requestCount, series, hitRate, messages, utilization } = component;
   const worst = getTopFailure(component);
-  if (worst.count > visits * FAILURE_RATE_THRESHOLD)
-    return `${formatFractionAsPercent(worst.count / visits)} ${worst.word}`;
+  if (worst.count > requestCount * FAILURE_RATE_THRESHOLD)
+    return `${formatFractionAsPercent(worst.count / requestCount)} ${worst.word}`;
   // A stream processor only buffers its results, so its utilization says more than its backlog.
-  if (messages && messages.windowMs === undefined) return `backlog of ${formatRoundedCount(messages.left)}`;
+  if (messages && messages.windowMs === undefined)
+    return `backlog of ${formatRoundedCount(messages.remaining)}`;
   // The box reports the peak of the charted series, which averages each interval, so that the two agree.
   const peakQueueLength = Math.max(0, ...series.waiting);
   if (peakQueueLength >= QUEUE_LENGTH_THRESHOLD) return `up to ${formatRoundedCount(peakQueueLength)} queued`;
   // The mean over a whole run hides the periods in which the component was saturated.
-  if (isBottleneck && busy < 0.9 && Math.max(...series.busy) >= 0.98) return 'saturated at peak';
-  if (hits !== undefined) return `${formatWholePercent(hits)} hit rate`;
-  return busy >= 0.005 ? `${formatWholePercent(busy)} utilization` : formatRequestRate(visits / seconds);
+  if (isBottleneck && utilization < 0.9 && Math.max(...series.utilization) >= 0.98)
+    return 'saturated at peak';
+  if (hitRate !== undefined) return `${formatWholePercent(hitRate)} hit rate`;
+  return utilization >= 0.005
+    ? `${formatWholePercent(utilization)} utilization`
+    : formatRequestRate(requestCount / seconds);
 }
 
 /** Decimals would only add noise to an unremarkable value. */
@@ -125,4 +128,4 @@ const getTopFailure = ({ refused, throttled, errors }: DesignComponentMetrics) =
 
 /** Checks whether the component's box reports its failures, in which case the arrows to it do not need to. */
 export const hasNotableFailureRate = (component: DesignComponentMetrics | undefined): boolean =>
-  component !== undefined && getTopFailure(component).count > component.visits * FAILURE_RATE_THRESHOLD;
+  component !== undefined && getTopFailure(component).count > component.requestCount * FAILURE_RATE_THRESHOLD;

@@ -13,7 +13,7 @@ import type { DesignDiagramFindings, GroupFrameView } from './types.ts';
  */
 export const MAX_EXPANDED_BOXES = 14;
 /** A component is notable if its failure rate or its utilization reaches these values. */
-const NOTABLE_THRESHOLDS = { failed: 0.01, busy: 0.9 };
+const NOTABLE_THRESHOLDS = { failed: 0.01, utilization: 0.9 };
 
 /** The components that are drawn as one box. */
 export interface ComponentsInOneBox {
@@ -29,7 +29,7 @@ export interface DiagramCollapsePlan {
   /** Maps a component's name to the index of its slot. */
   readonly slotByName: ReadonlyMap<string, number>;
   readonly frames: readonly GroupFrameView[];
-  readonly notices: readonly string[];
+  readonly footnotes: readonly string[];
 }
 
 /**
@@ -89,14 +89,21 @@ export function findComponentsToKeepVisible(
     ...annotations.affected,
     ...(annotations.bottleneck === undefined ? [] : [annotations.bottleneck]),
   ]);
-  for (const { what } of annotations.faults) if ('component' in what) notable.add(what.component);
+  for (const { effect } of annotations.faults) if ('component' in effect) notable.add(effect.component);
   for (const component of measured.components) if (!isHealthy(component)) notable.add(component.name);
   for (const { name, kind } of design.components) if (kind === 'client') notable.add(name);
   return notable;
 }
 
-const isHealthy = ({ visits, refused, throttled, errors, busy }: DesignComponentMetrics): boolean =>
-  busy < NOTABLE_THRESHOLDS.busy && refused + throttled + errors <= visits * NOTABLE_THRESHOLDS.failed;
+const isHealthy = ({
+  requestCount,
+  refused,
+  throttled,
+  errors,
+  utilization,
+}: DesignComponentMetrics): boolean =>
+  utilization < NOTABLE_THRESHOLDS.utilization &&
+  refused + throttled + errors <= requestCount * NOTABLE_THRESHOLDS.failed;
 
 /**
  * Collapses more components. Callers of notable components stay expanded, as do as many ungrouped components
@@ -148,20 +155,25 @@ function assignFrames(
   const frames: GroupFrameView[] = [];
   const frameIndexByKey = new Map<string, number>();
   const lost = new Set(
-    annotations.faults.flatMap(({ what }) => (what.do === 'lose-zone' ? [what.zone.toLowerCase()] : [])),
+    annotations.faults.flatMap(({ effect }) =>
+      effect.kind === 'lose-zone' ? [effect.zone.toLowerCase()] : [],
+    ),
   );
   const getOrCreateFrame = (
     name: string,
     key: string,
-    within: number | undefined,
+    parentFrame: number | undefined,
     isLost: boolean,
   ): number => {
     const existing = frameIndexByKey.get(key);
     if (existing !== undefined) return existing;
     frameIndexByKey.set(key, frames.length);
     return (
-      frames.push({ name: sanitizeLabel(name, 60), ...(within !== undefined && { within }), lost: isLost }) -
-      1
+      frames.push({
+        name: sanitizeLabel(name, 60),
+        ...(parentFrame !== undefined && { parentFrame }),
+        lost: isLost,
+      }) - 1
     );
   };
   const placed = slots.map((slot): ComponentsInOneBox => {
@@ -188,7 +200,7 @@ function assignFrames(
       slots.flatMap((slot, i) => slot.components.map((component) => [component.name, i] as const)),
     ),
     frames,
-    notices:
+    footnotes:
       hidden.length === 0
         ? []
         : [

@@ -10,9 +10,9 @@ export function buildDesignFaultViews(
   { from, to }: { readonly from: number; readonly to: number },
 ): FaultIntervalView[] {
   return faults
-    .map(({ at, lasts, what: effect }) => ({
-      from: Math.max(from, at * 1000),
-      to: Math.min(to, (at + lasts) * 1000),
+    .map(({ atMs, durationMs, effect }) => ({
+      from: Math.max(from, atMs * 1000),
+      to: Math.min(to, (atMs + durationMs) * 1000),
       labels: listFaultLabels(effect).map((label) => sanitizeLabel(label, 80)),
       partitionBoundaries: [],
     }))
@@ -24,8 +24,8 @@ export function buildDesignFaultViews(
 export const formatZoneLabel = (zone: string): string => (zone.length === 1 ? `zone ${zone}` : zone);
 
 /** Returns alternative labels, longest first. */
-function listFaultLabels(effect: DesignFault['what']): readonly string[] {
-  switch (effect.do) {
+function listFaultLabels(effect: DesignFault['effect']): readonly string[] {
+  switch (effect.kind) {
     case 'kill':
       return effect.instances === undefined
         ? [`${effect.component} down`, 'down']

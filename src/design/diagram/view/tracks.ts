@@ -29,7 +29,7 @@ export function buildDesignCharts(
   shouldIncludeAll = false,
 ): MetricChartView[] {
   const hasFailures = metrics.clients.some(
-    ({ sent, answered }) => answered < sent * (1 - NOTABLE_CLIENT_ERROR_RATE),
+    ({ sent, succeeded }) => succeeded < sent * (1 - NOTABLE_CLIENT_ERROR_RATE),
   );
   const tracks = [
     buildLatencyTrack(design, metrics),
@@ -57,10 +57,10 @@ const toPoints = (
 
 /** Charts the client that misses a latency target, or else the one that a target names, or else the largest. */
 function buildLatencyTrack(design: Design, metrics: DesignRunMetrics): MetricChartView | undefined {
-  const targets = design.targets.filter((target) => target.what === 'latency');
-  const targetClient = targets.find((target) => target.of !== undefined)?.of;
+  const targets = design.targets.filter((target) => target.kind === 'latency');
+  const targetClient = targets.find((target) => target.scope !== undefined)?.scope;
   const isTooSlow = ({ name, latency }: DesignClientMetrics) =>
-    targets.some(({ of = name, share, ms }) => of === name && latency.quantile(share) > ms);
+    targets.some(({ scope = name, share, ms }) => scope === name && latency.quantile(share) > ms);
   const client =
     metrics.clients.find(isTooSlow) ??
     metrics.clients.find(({ name }) => name === targetClient) ??
@@ -69,10 +69,10 @@ function buildLatencyTrack(design: Design, metrics: DesignRunMetrics): MetricCha
       undefined,
     );
   if (client === undefined) return;
-  const { p50, p99, answered } = client.series;
+  const { p50, p99, succeeded } = client.series;
   const [unit, factor] = chooseTimeUnit([...p99, ...targets.map(({ ms }) => ms)]);
   // Responses to requests sent during the warm-up have no recorded latency.
-  const hasLatency = (i: number) => (answered[i] ?? 0) > 0 && (p99[i] ?? 0) > 0;
+  const hasLatency = (i: number) => (succeeded[i] ?? 0) > 0 && (p99[i] ?? 0) > 0;
   const clientSuffix = metrics.clients.length > 1 ? ` of ${sanitizeLabel(client.name, 24)}` : '';
   const series: TimeSeriesView[] = [
     {
@@ -84,7 +84,7 @@ function buildLatencyTrack(design: Design, metrics: DesignRunMetrics): MetricCha
     { legend: 'p50', tone: 'strong', chartType: 'line', points: toPoints(metrics, p50, factor, hasLatency) },
   ];
   const limits = targets
-    .filter(({ of }) => of === undefined || of === client.name)
+    .filter(({ scope }) => scope === undefined || scope === client.name)
     .map(
       ({ share, ms }): ThresholdLineView => ({
         legend: `p${Number((share * 100).toFixed(2))} SLO`,
@@ -97,11 +97,11 @@ function buildLatencyTrack(design: Design, metrics: DesignRunMetrics): MetricCha
 function buildRequestsTrack(metrics: DesignRunMetrics): MetricChartView | undefined {
   const { clients, sampleTimesMs } = metrics;
   const length = getSampleIntervalMs(sampleTimesMs) / 1000;
-  const sum = (of: 'sent' | 'answered') =>
+  const sum = (of: 'sent' | 'succeeded') =>
     sampleTimesMs.map((_, i) => sumBy(clients, (client) => client.series[of][i] ?? 0) / length);
   return createTrack('Throughput', 'requests per second', [
     { legend: 'sent', tone: 'quiet', chartType: 'area', points: toPoints(metrics, sum('sent')) },
-    { legend: 'succeeded', tone: 'good', chartType: 'line', points: toPoints(metrics, sum('answered')) },
+    { legend: 'succeeded', tone: 'good', chartType: 'line', points: toPoints(metrics, sum('succeeded')) },
   ]);
 }
 
@@ -115,20 +115,20 @@ function buildBacklogTrack(
   bottleneckName: string | undefined,
   minQueueLength: number,
 ): MetricChartView | undefined {
-  const target = design.targets.find((t) => t.what === 'age');
+  const target = design.targets.find((t) => t.kind === 'message-age');
   const findWorst = (of: (component: DesignComponentMetrics) => number) =>
     metrics.components.toSorted((a, b) => of(b) - of(a)).find((component) => of(component) > 0);
   const findByName = (name: string | undefined) =>
     metrics.components.find((component) => component.name === name);
-  const queue = findByName(target?.of) ?? findWorst((component) => component.messages?.oldest ?? 0);
+  const queue = findByName(target?.scope) ?? findWorst((component) => component.messages?.maxAgeMs ?? 0);
   const bottleneck = findByName(bottleneckName);
   if (queue && (target || bottleneck === undefined || bottleneck === queue)) {
-    const [unit, factor] = chooseTimeUnit([...queue.series.age, ...(target ? [target.ms] : [])]);
+    const [unit, factor] = chooseTimeUnit([...queue.series.oldestAgeMs, ...(target ? [target.ms] : [])]);
     const series: TimeSeriesView = {
       legend: sanitizeLabel(queue.name, 40),
       tone: 'accent',
       chartType: 'area',
-      points: toPoints(metrics, queue.series.age, factor),
+      points: toPoints(metrics, queue.series.oldestAgeMs, factor),
     };
     return createTrack(
       'Age of oldest message',
@@ -161,7 +161,7 @@ function buildCostTrack(
   shouldIncludeAll: boolean,
   hasFailures: boolean,
 ): MetricChartView | undefined {
-  const target = design.targets.find((t) => t.what === 'cost');
+  const target = design.targets.find((t) => t.kind === 'cost');
   const costs = estimateMonthlyCostSeries(design, metrics);
   const sorted = costs.toSorted((a, b) => a - b);
   const quantile = (q: number) => sorted[Math.floor(sorted.length * q)] ?? 0;

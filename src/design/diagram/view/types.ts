@@ -48,17 +48,21 @@ export interface DesignRunView extends ArchitectureView, DesignChartsView {
   readonly footer: readonly string[];
 }
 
+/** The part that a component played in a failure: it failed first, or it failed as a consequence. */
+export type ComponentRole = 'bottleneck' | 'affected';
+
 /** One component, or several collapsed into one box. */
 export interface ComponentBoxView {
   readonly name: string;
-  readonly kind: ComponentKindId | 'folded';
+  readonly kind: ComponentKindId | 'collapsed';
   /** The display name of the component's kind. */
   readonly kindTitle: string;
   /** The peak number of instances, if there is more than one. */
   readonly instances?: number;
   /** The most relevant metric, such as `97 % busy`. */
   readonly keyMetric: string;
-  readonly state: 'first' | 'dragged' | 'well';
+  /** It is absent for a healthy component. */
+  readonly role?: ComponentRole;
   /** The worst loss of instances, such as `2 of 4 down` or `down for 15 s`. */
   readonly down?: string;
   /** The index of the enclosing frame. */
@@ -69,7 +73,7 @@ export interface ComponentBoxView {
 export interface GroupFrameView {
   readonly name: string;
   /** The index of the enclosing frame. */
-  readonly within?: number;
+  readonly parentFrame?: number;
   readonly lost: boolean;
 }
 

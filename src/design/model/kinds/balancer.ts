@@ -12,7 +12,7 @@ export default defineComponentKind({
   description: 'Distributes requests across instances and skips any that fail their health checks.',
   aliases: ['loadbalancer', 'lb', 'alb', 'nlb', 'elb', 'nginx', 'haproxy', 'proxy'],
   settings: {
-    by: {
+    algorithm: {
       param: choiceParam({
         description: 'the load balancing algorithm',
         default: 'two-choices',
@@ -31,7 +31,7 @@ export default defineComponentKind({
         rr: 'round-robin',
       },
     },
-    notices: {
+    detectionDelay: {
       param: numberParam({
         description: 'how long health checks take to detect that an instance has failed or recovered',
         unit: 'ms',
@@ -63,7 +63,7 @@ export default defineComponentKind({
         weighted: 'active-active',
       },
     },
-    work: defineServiceTimeSetting('fixed:0'),
+    processingTime: defineServiceTimeSetting('fixed:0'),
     limit: defineRateLimitSetting(0),
   },
   rewrites: [
@@ -78,11 +78,11 @@ export default defineComponentKind({
   getBilledUsage: () => [['balancer.hours', toMonthlyInstanceHours(1)]],
   station: (settings) => ({
     isProxy: true,
-    choosesOne: true,
+    choosesOneCall: true,
     isManaged: true,
-    ...(settings.work.mean > 0 && { serviceTime: settings.work }),
+    ...(settings.processingTime.mean > 0 && { serviceTime: settings.processingTime }),
     ...toRateLimitSpec(settings.limit),
-    balancing: { by: settings.by, detectionDelayMs: settings.notices },
+    balancing: { algorithm: settings.algorithm, detectionDelayMs: settings.detectionDelay },
     routing: { policy: settings.mode === 'active-passive' ? 'failover' : 'weighted', ttlMs: 0 },
   }),
 });

@@ -26,7 +26,7 @@ export default defineComponentKind({
       ...defineNodesSetting(1, ['# nodes', '# shards']),
       phrase: '# instances',
     },
-    hits: {
+    hitRate: {
       param: numberParam({
         description: 'the hit rate, used when no cache size is set',
         unit: 'share',
@@ -51,7 +51,7 @@ export default defineComponentKind({
       param: keyDistributionParam({ description: 'the distribution of requested keys', default: 'zipf:1' }),
       phrase: 'keys #',
     },
-    distinct: {
+    keyCount: {
       param: intParam({
         description: 'the number of distinct keys',
         unit: 'keys',
@@ -62,7 +62,7 @@ export default defineComponentKind({
       phrase: '# keys',
       alternativePhrases: ['# different keys'],
     },
-    expires: {
+    ttl: {
       param: numberParam({
         description: 'how long an entry stays cached (0 means it never expires)',
         unit: 'ms',
@@ -73,7 +73,7 @@ export default defineComponentKind({
       phrase: 'TTL #',
       alternativePhrases: ['expires after #', 'expiry #'],
     },
-    work: defineServiceTimeSetting('exp:0.1'),
+    processingTime: defineServiceTimeSetting('exp:0.1'),
     throughput: {
       param: numberParam({
         description: 'how many operations the single thread of one node can run',
@@ -123,11 +123,11 @@ export default defineComponentKind({
   ],
   findIneffectiveSettings: (settings) => ({
     ...(settings.entries > 0 && {
-      hits: `the hit rate is determined by its ${settings.entries.toLocaleString('en-US')} entries and the key distribution`,
+      hitRate: `the hit rate is determined by its ${settings.entries.toLocaleString('en-US')} entries and the key distribution`,
     }),
     ...(settings.replicas === 0 && { failover: 'it has no replicas (add `1 replica`)' }),
   }),
-  room: ['instances', 'entries'],
+  capacitySettings: ['instances', 'entries'],
   getBilledUsage: (settings) => [
     ['cache.valkey.m7g.large', toMonthlyInstanceHours(settings.instances * (1 + settings.replicas))],
   ],
@@ -140,10 +140,10 @@ export default defineComponentKind({
       primary: { shards: settings.instances, failover: settings.failover },
       promotesAsyncReplica: true,
     }),
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     createCache: (rng, sampleWeight) =>
       settings.entries > 0
         ? new LruCacheModel(settings.entries, settings, rng, sampleWeight)
-        : new FixedHitRateCache(settings.hits, settings, rng, sampleWeight),
+        : new FixedHitRateCache(settings.hitRate, settings, rng, sampleWeight),
   }),
 });

@@ -7,7 +7,7 @@ import { defineRateLimitSetting, LIMIT_REWRITES, toRateLimitSpec } from './capac
 import { defineResponseSizeSetting, defineServiceTimeSetting, MISS_RATE_REWRITES } from './shared.ts';
 
 /** We assume that file popularity follows Zipf's law (Breslau et al., INFOCOM 1999). */
-const FILE_POPULARITY = { keys: parseKeyDistribution('zipf:1'), distinct: 10_000, expires: 0 };
+const FILE_POPULARITY = { keys: parseKeyDistribution('zipf:1'), keyCount: 10_000, ttl: 0 };
 
 const RESPONSE_SIZE = defineResponseSizeSetting(
   0,
@@ -21,7 +21,7 @@ export default defineComponentKind({
   description: 'Serves cached content from edge locations near users. Misses go to the origin.',
   aliases: ['cloudfront', 'akamai', 'fastly', 'cloudflare', 'edge cache'],
   settings: {
-    hits: {
+    hitRate: {
       param: numberParam({
         description: 'the cache hit rate',
         unit: 'share',
@@ -32,7 +32,7 @@ export default defineComponentKind({
       phrase: '# hit rate',
       alternativePhrases: ['hits #', 'hit rate #', 'hit ratio #', '# hits', '# hit ratio'],
     },
-    object: {
+    objectSize: {
       ...RESPONSE_SIZE,
       phrase: 'objects of #',
       alternativePhrases: [
@@ -42,17 +42,17 @@ export default defineComponentKind({
         ...(RESPONSE_SIZE.alternativePhrases ?? []),
       ],
     },
-    work: defineServiceTimeSetting('exp:10'),
+    processingTime: defineServiceTimeSetting('exp:10'),
     limit: defineRateLimitSetting(CLOUDFRONT_LIMITS.rate.value),
   },
   rewrites: [...LIMIT_REWRITES, ...MISS_RATE_REWRITES],
-  sizeSetting: 'object',
+  sizeSetting: 'objectSize',
   getBilledUsage: (_, month) => [['cloudfront.requests', month.requests]],
   station: (settings) => ({
     isManaged: true,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     ...toRateLimitSpec(settings.limit),
     createCache: (rng, sampleWeight) =>
-      new FixedHitRateCache(settings.hits, FILE_POPULARITY, rng, sampleWeight),
+      new FixedHitRateCache(settings.hitRate, FILE_POPULARITY, rng, sampleWeight),
   }),
 });

@@ -21,7 +21,7 @@ const SECONDS_PER_DAY = 86_400;
 const DEFAULT_DAILY_REQUESTS_PER_USER = 10;
 
 const TRAFFIC_SETTINGS = {
-  users: {
+  dailyActiveUsers: {
     param: intParam({
       description: 'the number of daily active users, which sets the request rate',
       unit: 'users',
@@ -39,7 +39,7 @@ const TRAFFIC_SETTINGS = {
       '# users/day',
     ],
   },
-  perUser: {
+  requestsPerUserPerDay: {
     param: numberParam({
       description: `how active each of those users is (0 assumes ${DEFAULT_DAILY_REQUESTS_PER_USER})`,
       default: 0,
@@ -92,7 +92,7 @@ const TRAFFIC_SETTINGS = {
     'the priority in every wait queue: critical (`priority 0`), high (1), normal (2, the default) or low (3, and so on up to 9)',
     parsePriority,
   ),
-  favors: definePhraseSetting(
+  prioritizedClass: definePhraseSetting(
     'prioritize writes',
     'serves that class of this client’s requests before the other',
     parseFavoredClass,
@@ -137,7 +137,7 @@ const client = defineComponentKind({
     'sensor',
   ],
   settings: {
-    sends: {
+    requestRate: {
       // A rate that is too high to simulate still parses. The static checks report it.
       param: arrivalsParam({ description: 'the request rate', default: 'poisson:100', max: 1e12 }),
       phrase: '#',
@@ -153,7 +153,7 @@ const client = defineComponentKind({
         '# load',
       ],
     },
-    patience: {
+    timeout: {
       param: numberParam({
         description: 'how long the client waits for a response',
         unit: 'ms',
@@ -164,7 +164,7 @@ const client = defineComponentKind({
       phrase: 'timeout #',
       alternativePhrases: ['gives up after #', 'patience #', 'waits #'],
     },
-    choosesOne: {
+    choosesOneCall: {
       param: booleanParam({
         description:
           'each request makes just one of the client’s calls, weighted by their percentages (if you omit it, it makes all of them in order)',
@@ -173,7 +173,7 @@ const client = defineComponentKind({
       phrase: 'one call per request',
       alternativePhrases: ['one call each', 'picks one call', 'chooses one call'],
     },
-    response: defineResponseSizeSetting(
+    responseSize: defineResponseSizeSetting(
       0,
       'the size of the responses that it downloads (0 uses the size that the design returns)',
     ),
@@ -186,9 +186,19 @@ const client = defineComponentKind({
       assumption: 'is taken to be the size of each response',
     },
   ],
-  sizeSetting: 'response',
-  findIneffectiveSettings: ({ users, perUser, reads, writes, readRate, writeRate }) => ({
-    ...(perUser > 0 && users === 0 && { perUser: 'the number of users is not stated (add `1M DAU`)' }),
+  sizeSetting: 'responseSize',
+  findIneffectiveSettings: ({
+    dailyActiveUsers,
+    requestsPerUserPerDay,
+    reads,
+    writes,
+    readRate,
+    writeRate,
+  }) => ({
+    ...(requestsPerUserPerDay > 0 &&
+      dailyActiveUsers === 0 && {
+        requestsPerUserPerDay: 'the number of users is not stated (add `1M DAU`)',
+      }),
     ...(reads !== 0 &&
       writes !== 0 &&
       Math.abs(reads.amount + writes.amount - 1) > 0.001 && {
@@ -200,13 +210,13 @@ const client = defineComponentKind({
   }),
   station: (settings) => ({
     isManaged: true,
-    choosesOne: settings.choosesOne,
+    choosesOneCall: settings.choosesOneCall,
     workload: {
-      arrivals: settings.sends,
-      timeoutMs: settings.patience,
+      arrivals: settings.requestRate,
+      timeoutMs: settings.timeout,
       readShare: getReadShare(settings),
       priorities: getPriorities(settings),
-      schedule: createSchedule(settings, settings.sends.rate),
+      schedule: createSchedule(settings, settings.requestRate.rate),
     },
   }),
 });
@@ -233,27 +243,30 @@ export function getReadShare({ reads, writes, readRate, writeRate }: TrafficSett
 export function deriveRequestRate(
   settings: TrafficSettings,
 ): { readonly perSecond: number; readonly basis: string; readonly isFallback?: true } | undefined {
-  const { users, readRate, writeRate, peak } = settings;
+  const { dailyActiveUsers, readRate, writeRate, peak } = settings;
   const readShare = getReadShare(settings) ?? 0;
   if (readRate !== 0 && readRate.amount > 0 && readShare > 0)
     return { perSecond: readRate.amount / readShare, basis: 'its reads and writes' };
   if (writeRate !== 0 && writeRate.amount > 0 && readShare < 1)
     return { perSecond: writeRate.amount / (1 - readShare), basis: 'its reads and writes' };
-  const perUser = settings.perUser || DEFAULT_DAILY_REQUESTS_PER_USER;
-  if (users > 0)
+  const perUser = settings.requestsPerUserPerDay || DEFAULT_DAILY_REQUESTS_PER_USER;
+  if (dailyActiveUsers > 0)
     return {
-      perSecond: (users * perUser) / SECONDS_PER_DAY,
-      basis: `${users.toLocaleString('en-US')} users and ${perUser} requests per user per day`,
+      perSecond: (dailyActiveUsers * perUser) / SECONDS_PER_DAY,
+      basis: `${dailyActiveUsers.toLocaleString('en-US')} users and ${perUser} requests per user per day`,
     };
   if (peak === 0 || peak.isMultiple || peak.amount === 0) return undefined;
   return { perSecond: peak.amount, basis: 'its peak', isFallback: true };
 }
 
-function getPriorities({ priority, favors }: TrafficSettings): readonly [reads: number, writes: number] {
+function getPriorities({
+  priority,
+  prioritizedClass,
+}: TrafficSettings): readonly [reads: number, writes: number] {
   const level = priority === 0 ? NORMAL_PRIORITY : priority.amount;
-  if (favors === 0) return [level, level];
+  if (prioritizedClass === 0) return [level, level];
   // Half a level puts the favored class ahead of the other without overtaking more important clients.
-  return favors.operation === 'reads' ? [level - 0.5, level] : [level, level - 0.5];
+  return prioritizedClass.operation === 'reads' ? [level - 0.5, level] : [level, level - 0.5];
 }
 
 function createSchedule(

@@ -11,7 +11,7 @@ const DEFAULT_CORES = 2;
 interface CpuSettings {
   readonly cores: number;
   readonly cpuTime: number;
-  readonly work: DistributionSampler;
+  readonly processingTime: DistributionSampler;
   readonly capacity?: number;
 }
 
@@ -80,12 +80,12 @@ export const toOptionalCpuSpec = ({
 /** Says what was filled in if a design gives only the cores or only the CPU time. */
 export function describeCpuAssumptions(
   name: string,
-  { cores, cpuTime, work, capacity = 0 }: CpuSettings,
+  { cores, cpuTime, processingTime, capacity = 0 }: CpuSettings,
 ): string[] {
   if (capacity > 0) return [];
   if (cores > 0 && cpuTime === 0)
     return [
-      `All of the processing time of \`${name}\` (${formatDesignDuration(work.mean)}) is assumed to be CPU time. If part of it is waiting, add a setting such as \`1 ms of CPU\`.`,
+      `All of the processing time of \`${name}\` (${formatDesignDuration(processingTime.mean)}) is assumed to be CPU time. If part of it is waiting, add a setting such as \`1 ms of CPU\`.`,
     ];
   return cores === 0 && cpuTime > 0
     ? [`\`${name}\` is assumed to have ${DEFAULT_CORES} vCPUs per instance.`]

@@ -90,7 +90,7 @@ export default defineComponentKind({
       ],
     },
     queue: defineQueueLimitSetting(1000),
-    work: defineServiceTimeSetting('exp:5'),
+    processingTime: defineServiceTimeSetting('exp:5'),
     writeTime: {
       param: numberParam({
         description: 'the mean processing time of a write (0 means the same as that of a read)',
@@ -281,7 +281,7 @@ export default defineComponentKind({
     ...(settings.shards === 1 && { hotShard: 'it has only one shard (add `8 shards`)' }),
     ...(settings.standby === 'no-standby' && { failover: 'it has no standby to fail over to' }),
   }),
-  room: ['connections', 'replicas'],
+  capacitySettings: ['connections', 'replicas'],
   getBilledUsage: ({ shards, replicas, standby, cores }) => {
     const hours = toMonthlyInstanceHours(shards * (1 + replicas + (standby === 'no-standby' ? 0 : 1)));
     return [cores > 0 ? ['rds.postgresql.m6g.vcpu', hours * cores] : ['rds.postgresql.m6g.large', hours]];
@@ -290,9 +290,11 @@ export default defineComponentKind({
     instances: settings.shards * (1 + settings.replicas),
     concurrency: settings.connections,
     queueLimit: settings.queue,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     ...(settings.writeTime > 0 &&
-      settings.work.mean > 0 && { writeTimeFactor: settings.writeTime / settings.work.mean }),
+      settings.processingTime.mean > 0 && {
+        writeTimeFactor: settings.writeTime / settings.processingTime.mean,
+      }),
     cpu: toOptionalCpuSpec(settings),
     locksRows: getSkewedKeys(settings.rows) !== undefined,
     createKeyRouter: (health, rng) =>

@@ -101,7 +101,7 @@ export default defineComponentKind({
       phrase: 'lookup #',
       alternativePhrases: ['#', 'latency #', 'adds #', 'resolves in #'],
     },
-    notices: {
+    detectionDelay: {
       param: numberParam({
         description: 'how long health checks take to detect that an endpoint has failed or recovered',
         unit: 'ms',
@@ -127,12 +127,12 @@ export default defineComponentKind({
   ],
   station: (settings) => ({
     isProxy: true,
-    choosesOne: true,
+    choosesOneCall: true,
     isManaged: true,
     ...(settings.lookup > 0 && {
       serviceTime: LOOKUP_TIME.param.parse(`fixed:${settings.lookup}`, 'lookup time'),
     }),
-    balancing: { by: 'round-robin', detectionDelayMs: settings.notices },
+    balancing: { algorithm: 'round-robin', detectionDelayMs: settings.detectionDelay },
     routing: { policy: settings.routing, ttlMs: settings.ttl },
   }),
 });

@@ -61,7 +61,7 @@ export default defineComponentKind({
       alternativePhrases: ['# wcu'],
       implies: { capacity: 'provisioned' },
     },
-    written: {
+    writeShare: {
       param: numberParam({
         description: 'the percentage of requests that are writes',
         unit: 'share',
@@ -72,7 +72,7 @@ export default defineComponentKind({
       phrase: '# writes',
       alternativePhrases: ['writes #'],
     },
-    item: {
+    itemSize: {
       param: numberParam({
         description: 'the item size',
         unit: 'KB',
@@ -87,7 +87,7 @@ export default defineComponentKind({
       param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
       phrase: 'keys #',
     },
-    work: defineServiceTimeSetting('exp:4'),
+    processingTime: defineServiceTimeSetting('exp:4'),
     isNew: {
       param: booleanParam({
         description:
@@ -128,8 +128,8 @@ export default defineComponentKind({
     capacity === 'provisioned'
       ? { isNew: 'its capacity is provisioned', quota: 'its capacity is provisioned' }
       : {},
-  sizeSetting: 'item',
-  room: ['writes', 'reads'],
+  sizeSetting: 'itemSize',
+  capacitySettings: ['writes', 'reads'],
   getBilledUsage: (settings, month) =>
     settings.capacity === 'on-demand'
       ? [
@@ -142,7 +142,7 @@ export default defineComponentKind({
         ],
   station: (settings, getUsualTraffic) => ({
     isManaged: true,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     createGate: (rng) => new TableGate(settings, settings.isNew ? undefined : getUsualTraffic?.(), rng),
   }),
 });
@@ -151,8 +151,8 @@ interface TableSettings {
   readonly capacity: 'provisioned' | 'on-demand';
   readonly reads: number;
   readonly writes: number;
-  readonly written: number;
-  readonly item: number;
+  readonly writeShare: number;
+  readonly itemSize: number;
   readonly keys: KeyDistribution;
   readonly quota: number;
 }
@@ -167,8 +167,8 @@ const MAX_PARTITIONS = 100_000;
  */
 class TableGate implements AdmissionGate {
   /** Encodes the partition and the operation as an index into `usedCapacity`. */
-  ticket = -1;
-  readonly used = { reads: 0, writes: 0 };
+  resourceId = -1;
+  readonly billableUsage = { reads: 0, writes: 0 };
   /** Holds the reads and writes of each partition, followed by those of the whole table. */
   readonly usedCapacity: Float64Array;
   readonly #partitionLimits: readonly [number, number];
@@ -183,7 +183,7 @@ class TableGate implements AdmissionGate {
   #second = 0;
 
   constructor(
-    { capacity, reads, writes, written, item, keys, quota }: TableSettings,
+    { capacity, reads, writes, writeShare, itemSize, keys, quota }: TableSettings,
     usual: UsualTraffic | undefined,
     rng: () => number,
   ) {
@@ -193,10 +193,13 @@ class TableGate implements AdmissionGate {
     const partitionsNeeded =
       Math.max(reads, isOnDemand ? warmReads.value : 0) / partitionReads.value +
       Math.max(writes, isOnDemand ? warmWrites.value : 0) / partitionWrites.value;
-    this.#units = [computeDynamoDbReadUnits(item, 'eventual'), computeDynamoDbWriteUnits(item, 'standard')];
+    this.#units = [
+      computeDynamoDbReadUnits(itemSize, 'eventual'),
+      computeDynamoDbWriteUnits(itemSize, 'standard'),
+    ];
     const { reads: readRate = 0, writes: writeRate = 0, unclassified = 0 } = usual ?? {};
-    const grownReads = 2 * (readRate + unclassified * (1 - written)) * this.#units[0];
-    const grownWrites = 2 * (writeRate + unclassified * written) * this.#units[1];
+    const grownReads = 2 * (readRate + unclassified * (1 - writeShare)) * this.#units[0];
+    const grownWrites = 2 * (writeRate + unclassified * writeShare) * this.#units[1];
     const grownPartitions = grownReads / partitionReads.value + grownWrites / partitionWrites.value;
     const unitQuota = quota || Math.max(tableQuota.value, grownReads, grownWrites);
     const count = Math.min(
@@ -226,30 +229,30 @@ class TableGate implements AdmissionGate {
     this.#sampleKey = keys.start(countEvenlySpreadKeys(count));
     this.#keys = keys;
     this.#rng = rng;
-    this.#writeShare = written;
+    this.#writeShare = writeShare;
   }
 
-  admit(nowUs: number, previousTicket: number, requested: number): number {
+  admit(nowUs: number, previousResourceId: number, requested: number): number {
     for (const second = Math.floor(nowUs / 1e6); this.#second < second; this.#second++)
       this.#admission.tick();
     const partition =
-      previousTicket >= 0 ? previousTicket >> 1 : this.#sampleKey(this.#rng) % this.#partitionCount;
+      previousResourceId >= 0 ? previousResourceId >> 1 : this.#sampleKey(this.#rng) % this.#partitionCount;
     const operation = (
-      previousTicket >= 0
-        ? previousTicket % 2 === DYNAMODB_WRITE
+      previousResourceId >= 0
+        ? previousResourceId % 2 === DYNAMODB_WRITE
         : requested === OPERATION_UNSPECIFIED
           ? this.#rng() < this.#writeShare
           : requested === OPERATION_WRITE
     )
       ? DYNAMODB_WRITE
       : DYNAMODB_READ;
-    this.ticket = partition * 2 + operation;
+    this.resourceId = partition * 2 + operation;
     const units = this.#units[operation];
     if (this.#admission.getThrottleReason(partition, operation, units) !== undefined)
       return -OUTCOME_THROTTLED;
     this.#admission.take(partition, operation, units);
     this.#bill(operation);
-    this.usedCapacity[this.ticket]! += units / this.#partitionLimits[operation];
+    this.usedCapacity[this.resourceId]! += units / this.#partitionLimits[operation];
     this.usedCapacity[this.#partitionCount * 2 + operation]! += units / this.#capacity[operation];
     return 0;
   }
@@ -257,7 +260,7 @@ class TableGate implements AdmissionGate {
   leave(): void {}
 
   #bill(operation: number): void {
-    this.used[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] += this.#units[operation]!;
+    this.billableUsage[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] += this.#units[operation]!;
   }
 
   describeLimits(): GateLimits {
@@ -270,9 +273,9 @@ class TableGate implements AdmissionGate {
         sharedLimits: [{ perSecond: this.#capacity[operation]! / units }],
       })),
       writeShare: this.#writeShare,
-      hasPartitionTickets: true,
-      onAdmitted: (_, ticket) => {
-        this.#bill(ticket % 2);
+      hasPartitionResourceIds: true,
+      onAdmitted: (_, resourceId) => {
+        this.#bill(resourceId % 2);
         return 0;
       },
     };

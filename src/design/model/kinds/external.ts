@@ -26,10 +26,10 @@ export default defineComponentKind({
   ],
   isThirdParty: true,
   settings: {
-    work: defineServiceTimeSetting('lognormal:5:0.5'),
+    processingTime: defineServiceTimeSetting('lognormal:5:0.5'),
     errors: defineErrorRateSetting(0.001),
     limit: defineRateLimitSetting(1000),
-    atOnce: {
+    concurrency: {
       param: intParam({
         description: 'the maximum number of concurrent requests (0 means no limit)',
         unit: 'requests',
@@ -49,11 +49,12 @@ export default defineComponentKind({
       assumption: 'is modeled as calls that fail independently, and not as outages',
     },
   ],
-  deriveSettings: ({ atOnce }) => (atOnce ? [['limit 0/s', 'it is limited by its concurrency']] : []),
+  deriveSettings: ({ concurrency }) =>
+    concurrency ? [['limit 0/s', 'it is limited by its concurrency']] : [],
   station: (settings) => ({
     isManaged: true,
-    serviceTime: settings.work,
-    ...(settings.atOnce > 0 && { concurrency: settings.atOnce, queueLimit: 0 }),
+    serviceTime: settings.processingTime,
+    ...(settings.concurrency > 0 && { concurrency: settings.concurrency, queueLimit: 0 }),
     errorRate: settings.errors,
     ...toRateLimitSpec(settings.limit),
   }),

@@ -110,7 +110,7 @@ export default defineComponentKind({
       phrase: 'acks #',
       alternativePhrases: ['acks=#', 'acks = #', '# acks'],
     },
-    record: {
+    recordSize: {
       param: numberParam({ description: 'the record size', unit: 'KB', default: 1, min: 0.001, max: 10_240 }),
       phrase: 'records of #',
       alternativePhrases: [
@@ -163,7 +163,7 @@ export default defineComponentKind({
     // The default is `log.retention.hours`.
     retention: defineMessageRetentionSetting(7 * DAY_MS, 60_000, 3650 * DAY_MS),
     // We assume this time for a round trip to the leader.
-    work: defineServiceTimeSetting('exp:2'),
+    processingTime: defineServiceTimeSetting('exp:2'),
   },
   rewrites: [
     ...createCapacityRewrites('broker'),
@@ -185,16 +185,16 @@ export default defineComponentKind({
     },
     ...PARTITION_KEY_REWRITES,
   ],
-  sizeSetting: 'record',
+  sizeSetting: 'recordSize',
   findIneffectiveSettings: ({ instances, replication }) => ({
     ...(replication > instances && {
       replication: `each replica needs its own broker (add \`${replication} brokers\`)`,
     }),
     ...(Math.min(replication, instances) === 1 && { election: 'no other replica can become the leader' }),
   }),
-  room: ['partitions', 'instances'],
+  capacitySettings: ['partitions', 'instances'],
   getBilledUsage: (settings, month) => {
-    const gigabytes = (month.requests * settings.record) / 1e6;
+    const gigabytes = (month.requests * settings.recordSize) / 1e6;
     return [
       ['msk.brokers', toMonthlyInstanceHours(settings.instances * BROKER_SIZE_FACTORS[settings.size])],
       ['msk.in', gigabytes],
@@ -203,9 +203,9 @@ export default defineComponentKind({
   },
   station: (settings) => ({
     instances: settings.instances,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     isUnreplicated: Math.min(settings.replication, settings.instances) === 1,
-    balancing: { by: 'round-robin', detectionDelayMs: CONSUMER_SESSION_TIMEOUT_MS },
+    balancing: { algorithm: 'round-robin', detectionDelayMs: CONSUMER_SESSION_TIMEOUT_MS },
     createGate: (rng) =>
       new KafkaCluster(
         {
@@ -215,16 +215,16 @@ export default defineComponentKind({
           acks: settings.acks,
           keys: settings.keys,
           electionMs: settings.election,
-          recordsPerPartition: PARTITION_KB_PER_SECOND / settings.record,
+          recordsPerPartition: PARTITION_KB_PER_SECOND / settings.recordSize,
           recordsPerBroker:
             settings.capacity ||
-            (BROKER_KB_PER_SECOND * BROKER_SIZE_FACTORS[settings.size]) / settings.record,
+            (BROKER_KB_PER_SECOND * BROKER_SIZE_FACTORS[settings.size]) / settings.recordSize,
         },
         rng,
       ),
     messageStorage: {
-      visibility: Number.POSITIVE_INFINITY,
-      receives: 0,
+      visibilityTimeout: Number.POSITIVE_INFINITY,
+      maxReceives: 0,
       retention: settings.retention,
       shards: settings.partitions,
       batch: settings.batch,

@@ -21,8 +21,8 @@ export default defineComponentKind({
     'A serverless function. Each execution environment handles one request at a time, and new environments incur a cold start.',
   aliases: ['function', 'faas', 'serverless', 'cloud function'],
   settings: {
-    work: defineServiceTimeSetting('exp:50'),
-    cold: {
+    processingTime: defineServiceTimeSetting('exp:50'),
+    coldStart: {
       param: numberParam({
         description: 'the time it takes to initialize a new execution environment',
         unit: 'ms',
@@ -65,7 +65,7 @@ export default defineComponentKind({
       alternativePhrases: ['memory #', '#'],
     },
     errors: defineErrorRateSetting(),
-    response: APPLICATION_RESPONSE_SIZE_SETTING,
+    responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
   },
   rewrites: [
     {
@@ -73,8 +73,8 @@ export default defineComponentKind({
       toPhrases: () => ['cold start 0 ms'],
     },
   ],
-  sizeSetting: 'response',
-  room: ['concurrency'],
+  sizeSetting: 'responseSize',
+  capacitySettings: ['concurrency'],
   getBilledUsage: (_, month) => [
     ['lambda.requests', month.requests],
     ['lambda.x86', month['GB-seconds'] ?? 0],
@@ -84,11 +84,11 @@ export default defineComponentKind({
     // Messages from a queue wait in the queue instead of being throttled, as with the maximum concurrency of
     // an event source.
     concurrency: Math.max(1, settings.concurrency),
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     errorRate: settings.errors,
     queueLimit: 0,
     createGate: (_, sampleWeight) =>
-      new EnvironmentPoolGate(settings.concurrency, settings.cold, sampleWeight),
+      new EnvironmentPoolGate(settings.concurrency, settings.coldStart, sampleWeight),
     pollIntervalMs: LAMBDA_LIMITS.pollEvery.value,
     gigabytes: settings.memory / 1024,
   }),
@@ -105,8 +105,8 @@ const MIN_SAMPLED_SCALING_RATE = 25;
 
 /** Uses the same pool of execution environments as the `lambda` scenario. */
 class EnvironmentPoolGate implements AdmissionGate {
-  ticket = -1;
-  readonly used = {};
+  resourceId = -1;
+  readonly billableUsage = {};
   // The function's concurrency slots already measure its utilization.
   readonly usedCapacity = new Float64Array(0);
   readonly #pool: LambdaEnvironmentPool;
@@ -130,20 +130,20 @@ class EnvironmentPoolGate implements AdmissionGate {
   }
 
   admit(nowUs: number): number {
-    this.ticket = this.#pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
-    if (this.ticket < 0) return -OUTCOME_THROTTLED;
-    this.#pool.setIdleLifetime(this.ticket, IDLE_LIFETIME_MS * 1000);
+    this.resourceId = this.#pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
+    if (this.resourceId < 0) return -OUTCOME_THROTTLED;
+    this.#pool.setIdleLifetime(this.resourceId, IDLE_LIFETIME_MS * 1000);
     return this.#pool.wasColdStart ? this.#coldStartMs : 0;
   }
 
-  leave(nowUs: number, ticket: number): void {
-    this.#pool.release(nowUs, ticket);
+  leave(nowUs: number, resourceId: number): void {
+    this.#pool.release(nowUs, resourceId);
   }
 
   describeLimits(): GateLimits {
     return {
       byOperation: [describeOverallLimit(this.#maxRate, this.#maxRate)],
-      hasPartitionTickets: false,
+      hasPartitionResourceIds: false,
       onAdmitted: (nowUs) => this.admit(nowUs),
     };
   }

@@ -1,9 +1,11 @@
 import { API_GATEWAY_LIMITS } from '../../../sim/aws/api-gateway.ts';
+import type { KeyDistribution } from '../../../sim/keys.ts';
 import { intParam, keyDistributionParam, numberParam } from '../../../sim/params.ts';
+import { TokenBucket } from '../../../sim/token-bucket.ts';
 import { toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
-import { RateLimitGate } from '../mechanisms/gates.ts';
-import { PerKeyRateLimitGate } from '../mechanisms/limiter-gate.ts';
+import { type AdmissionGate, type GateLimits, RateLimitGate } from '../mechanisms/gates.ts';
+import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import {
   defineConcurrencySetting,
   defineErrorRateSetting,
@@ -39,9 +41,9 @@ export default defineComponentKind({
   ],
   settings: {
     instances: defineInstancesSetting(2),
-    atOnce: defineConcurrencySetting(10_000),
+    concurrency: defineConcurrencySetting(10_000),
     queue: defineQueueLimitSetting(1000),
-    work: defineServiceTimeSetting('exp:0.5'),
+    processingTime: defineServiceTimeSetting('exp:0.5'),
     limit: {
       param: numberParam({
         description: 'the limit on all requests together, shared by all instances',
@@ -94,7 +96,7 @@ export default defineComponentKind({
       phrase: 'burst #',
       alternativePhrases: ['# burst', 'burst size #', 'bucket size #', 'bucket #', 'capacity #', '# tokens'],
     },
-    distinct: {
+    keyCount: {
       param: intParam({
         description: 'the number of users or other keys that send requests',
         unit: 'keys',
@@ -116,19 +118,19 @@ export default defineComponentKind({
   },
   findIneffectiveSettings: ({ keyLimit }) => {
     const reason = 'it has no limit per key (add `10/s per key`)';
-    return keyLimit > 0 ? {} : { distinct: reason, keys: reason };
+    return keyLimit > 0 ? {} : { keyCount: reason, keys: reason };
   },
   // The limit is a decision and not a shortage, so raising it is not offered as a fix.
-  room: ['instances'],
+  capacitySettings: ['instances'],
   getBilledUsage: (_, month) => [['ec2.m7g.large', toMonthlyInstanceHours(month.instances)]],
   station: (settings) => ({
     instances: settings.instances,
-    concurrency: settings.atOnce,
+    concurrency: settings.concurrency,
     queueLimit: settings.queue,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     errorRate: settings.errors,
     isProxy: true,
-    choosesOne: true,
+    choosesOneCall: true,
     throttlesOnPurpose: true,
     createGate: (rng) =>
       settings.keyLimit > 0
@@ -138,10 +140,77 @@ export default defineComponentKind({
               perSecond: settings.keyLimit,
               burst: settings.burst || Math.max(MIN_DEFAULT_KEY_BURST, settings.keyLimit),
               keys: settings.keys,
-              keyCount: settings.distinct,
+              keyCount: settings.keyCount,
             },
             rng,
           )
         : new RateLimitGate(settings.limit, settings.burst || settings.limit),
   }),
 });
+
+interface PerKeyLimitSpec {
+  /** The limit on all keys together, per second. */
+  readonly totalPerSecond: number;
+  readonly perSecond: number;
+  readonly burst: number;
+  readonly keys: KeyDistribution;
+  readonly keyCount: number;
+}
+
+/** Each class of keys is this share of the size of all more popular keys together. */
+const KEY_CLASS_GROWTH = 0.05;
+
+/** Gives each key, such as a user or an API key, its own token bucket in front of an overall rate limit. */
+class PerKeyRateLimitGate implements AdmissionGate {
+  /** The key of the last request. */
+  resourceId = -1;
+  readonly billableUsage = {};
+  readonly usedCapacity: Float64Array;
+  readonly #spec: PerKeyLimitSpec;
+  readonly #total: RateLimitGate;
+  /** A bucket starts full, so it is created only when its key first appears. */
+  readonly #buckets = new Map<number, TokenBucket>();
+  readonly #sampleKey: () => number;
+
+  constructor(spec: PerKeyLimitSpec, rng: () => number) {
+    const sampler = spec.keys.start(spec.keyCount);
+    this.#spec = spec;
+    this.#total = new RateLimitGate(spec.totalPerSecond);
+    this.usedCapacity = this.#total.usedCapacity;
+    this.#sampleKey = () => sampler(rng);
+  }
+
+  admit(nowUs: number, previousResourceId: number): number {
+    this.resourceId = previousResourceId >= 0 ? previousResourceId : this.#sampleKey();
+    let bucket = this.#buckets.get(this.resourceId);
+    if (bucket === undefined) {
+      bucket = new TokenBucket(this.#spec.burst, this.#spec.perSecond / 1e6);
+      this.#buckets.set(this.resourceId, bucket);
+    }
+    return bucket.take(nowUs) ? this.#total.admit(nowUs) : -OUTCOME_THROTTLED;
+  }
+
+  leave(): void {}
+
+  /** There can be millions of keys, so those of similar popularity are described as one partition. */
+  describeLimits(): GateLimits {
+    const { keys, keyCount, perSecond, burst, totalPerSecond } = this.#spec;
+    const keyShares = keys.shares(keyCount);
+    const classes: { share: number; size: number }[] = [];
+    for (
+      let first = 0, size = 1;
+      first < keyCount;
+      first += size, size = Math.ceil(first * KEY_CLASS_GROWTH)
+    ) {
+      const members = keyShares.subarray(first, first + size);
+      classes.push({ share: members.reduce((sum, share) => sum + share), size: members.length });
+    }
+    const limits = {
+      shares: Float64Array.from(classes, ({ share }) => share),
+      getPartitionLimit: (partition: number) => perSecond * (classes[partition]?.size ?? 0),
+      bucketSize: burst,
+      sharedLimits: [{ perSecond: totalPerSecond, burst: totalPerSecond }],
+    };
+    return { byOperation: [limits], hasPartitionResourceIds: true };
+  }
+}

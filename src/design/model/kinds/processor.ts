@@ -55,7 +55,7 @@ export default defineComponentKind({
         '# subtasks',
       ],
     },
-    work: {
+    processingTime: {
       // We assume 5,000 records per second per core, which is typical of a job that keeps state.
       ...defineServiceTimeSetting('exp:0.2'),
     },
@@ -77,7 +77,7 @@ export default defineComponentKind({
         'aggregates over #',
       ],
     },
-    distinct: {
+    keyCount: {
       param: intParam({
         description: 'the number of equally popular keys that records are grouped by',
         unit: 'keys',
@@ -127,8 +127,8 @@ export default defineComponentKind({
     },
   ],
   findIneffectiveSettings: ({ window }) =>
-    window === 0 ? { distinct: 'nothing is aggregated (add `window 1 min`)' } : {},
-  room: ['instances'],
+    window === 0 ? { keyCount: 'nothing is aggregated (add `window 1 min`)' } : {},
+  capacitySettings: ['instances'],
   // Each task runs on one KPU, and every application pays for one more that orchestrates it.
   getBilledUsage: ({ instances }) => [
     ['flink.kpus', toMonthlyInstanceHours(instances + 1)],
@@ -137,14 +137,14 @@ export default defineComponentKind({
   station: (settings) => ({
     instances: settings.instances,
     concurrency: 1,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     streamJob: {
       windowMs: settings.window,
-      keyCount: settings.distinct,
+      keyCount: settings.keyCount,
       checkpointIntervalMs: settings.checkpoint,
       restartMs: settings.restart,
     },
     // Sinks write asynchronously, so results wait in a buffer and do not hold up a task.
-    messageStorage: { visibility: SINK_TIMEOUT_MS, receives: 0, retention: 24 * HOUR_MS },
+    messageStorage: { visibilityTimeout: SINK_TIMEOUT_MS, maxReceives: 0, retention: 24 * HOUR_MS },
   }),
 });

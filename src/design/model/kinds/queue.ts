@@ -13,7 +13,7 @@ export default defineComponentKind({
   aliases: ['sqs', 'rabbitmq', 'message queue', 'mq', 'task queue', 'jobs'],
   stores: 'messages',
   settings: {
-    visibility: {
+    visibilityTimeout: {
       param: numberParam({
         description: 'how long a consumer has to delete a message before it is redelivered',
         unit: 'ms',
@@ -24,7 +24,7 @@ export default defineComponentKind({
       phrase: 'visibility timeout #',
       alternativePhrases: ['visibility #', 'hidden for #'],
     },
-    receives: {
+    maxReceives: {
       param: intParam({
         description: 'the number of receives before a message moves to the dead-letter queue (0 means never)',
         unit: 'receives',
@@ -57,7 +57,7 @@ export default defineComponentKind({
       SQS_QUOTAS.minRetention.value,
       SQS_QUOTAS.maxRetention.value,
     ),
-    work: defineServiceTimeSetting('exp:8'),
+    processingTime: defineServiceTimeSetting('exp:8'),
     brokers: {
       param: intParam({
         description: 'the number of brokers, which matters only if each has a capacity (they never fail)',
@@ -83,11 +83,11 @@ export default defineComponentKind({
   ],
   station: (settings) => ({
     isManaged: true,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     ...toRateLimitSpec(settings.capacity * settings.brokers),
     messageStorage: {
-      visibility: settings.visibility,
-      receives: settings.receives,
+      visibilityTimeout: settings.visibilityTimeout,
+      maxReceives: settings.maxReceives,
       retention: settings.retention,
       batch: settings.batch,
     },

@@ -29,7 +29,7 @@ export default defineComponentKind({
       phrase: '# prefixes',
       alternativePhrases: ['# prefix'],
     },
-    written: {
+    writeShare: {
       param: numberParam({
         description: 'the percentage of requests that are writes',
         unit: 'share',
@@ -40,7 +40,7 @@ export default defineComponentKind({
       phrase: '# writes',
       alternativePhrases: ['writes #'],
     },
-    object: {
+    objectSize: {
       param: numberParam({
         description: 'the object size (the cost estimate includes storage for one month of writes)',
         unit: 'KB',
@@ -51,20 +51,20 @@ export default defineComponentKind({
       phrase: 'objects of #',
       alternativePhrases: ['object #', '# objects', 'object size #', 'files of #', '# files'],
     },
-    work: defineServiceTimeSetting('lognormal:3.2:0.4'),
+    processingTime: defineServiceTimeSetting('lognormal:3.2:0.4'),
   },
   // These are the limits that every prefix has.
-  sizeSetting: 'object',
-  room: ['prefixes'],
+  sizeSetting: 'objectSize',
+  capacitySettings: ['prefixes'],
   getBilledUsage: (settings, month) => [
     ['s3.writes', month.writes ?? 0],
     ['s3.reads', month.reads ?? 0],
-    ['s3.storage', ((month.writes ?? 0) * settings.object) / 1e6],
+    ['s3.storage', ((month.writes ?? 0) * settings.objectSize) / 1e6],
   ],
   station: (settings) => ({
     isManaged: true,
-    serviceTime: settings.work,
-    createGate: (rng) => new PrefixGate(settings.prefixes, settings.written, rng),
+    serviceTime: settings.processingTime,
+    createGate: (rng) => new PrefixGate(settings.prefixes, settings.writeShare, rng),
   }),
 });
 
@@ -74,8 +74,8 @@ export default defineComponentKind({
  */
 class PrefixGate implements AdmissionGate {
   /** Encodes the prefix and the operation as an index into `usedCapacity`. */
-  ticket = -1;
-  readonly used = { reads: 0, writes: 0 };
+  resourceId = -1;
+  readonly billableUsage = { reads: 0, writes: 0 };
   /** Holds the writes and reads of each prefix. */
   readonly usedCapacity: Float64Array;
   readonly #keySpaces: (S3BucketKeySpace | undefined)[];
@@ -89,19 +89,20 @@ class PrefixGate implements AdmissionGate {
     this.#rng = rng;
   }
 
-  admit(nowUs: number, previousTicket: number, operation: number): number {
+  admit(nowUs: number, previousResourceId: number, operation: number): number {
     const prefix =
-      previousTicket >= 0 ? previousTicket >> 1 : Math.floor(this.#rng() * this.#keySpaces.length);
+      previousResourceId >= 0 ? previousResourceId >> 1 : Math.floor(this.#rng() * this.#keySpaces.length);
     this.#keySpaces[prefix] ??= new S3BucketKeySpace(S3_LIMITS.writeLimit.value, S3_LIMITS.readLimit.value, {
       enforcesLimits: true,
       splitsWithoutGap: true,
     });
-    const isRead = previousTicket >= 0 ? previousTicket % 2 === 1 : this.#isRead(operation);
-    this.ticket = prefix * 2 + Number(isRead);
+    const isRead = previousResourceId >= 0 ? previousResourceId % 2 === 1 : this.#isRead(operation);
+    this.resourceId = prefix * 2 + Number(isRead);
     if (!this.#keySpaces[prefix].tryServe(nowUs, 0, isRead)) return -OUTCOME_THROTTLED;
-    if (isRead) this.used.reads++;
-    else this.used.writes++;
-    this.usedCapacity[this.ticket]! += 1 / (isRead ? S3_LIMITS.readLimit.value : S3_LIMITS.writeLimit.value);
+    if (isRead) this.billableUsage.reads++;
+    else this.billableUsage.writes++;
+    this.usedCapacity[this.resourceId]! +=
+      1 / (isRead ? S3_LIMITS.readLimit.value : S3_LIMITS.writeLimit.value);
     return 0;
   }
 
@@ -120,9 +121,9 @@ class PrefixGate implements AdmissionGate {
         describeOverallLimit(value * this.#keySpaces.length),
       ),
       writeShare: this.#writeShare,
-      hasPartitionTickets: true,
+      hasPartitionResourceIds: true,
       onAdmitted: (_, operation) => {
-        this.used[operation === OPERATION_READ ? 'reads' : 'writes']++;
+        this.billableUsage[operation === OPERATION_READ ? 'reads' : 'writes']++;
         return 0;
       },
     };

@@ -69,7 +69,7 @@ export default defineComponentKind({
       alternativePhrases: ['# replicas each', '# replicas per shard', '# replica shards', 'replicas #'],
     },
     reads: defineReadShareSetting(0.9),
-    work: defineServiceTimeSetting('exp:10'),
+    processingTime: defineServiceTimeSetting('exp:10'),
     cores: defineCoresSetting(4),
     cpuTime: defineCpuTimeSetting(2, 'shard'),
     capacity: defineCapacitySetting('node'),
@@ -91,7 +91,7 @@ export default defineComponentKind({
     { pattern: /^no replicas?$/i, toPhrases: () => ['0 replicas'] },
     { pattern: /^(\d[\d.]* ?m?s) per shard$/i, toPhrases: ([, time = '']) => [time] },
   ],
-  deriveSettings: ({ shards = 0, replicas = 1, cores, work, capacity }) => [
+  deriveSettings: ({ shards = 0, replicas = 1, cores, processingTime, capacity }) => [
     ...(shards > MAX_SHARDS_ON_DEFAULT_NODES
       ? [
           [
@@ -100,10 +100,10 @@ export default defineComponentKind({
           ] as const,
         ]
       : []),
-    ...(cores && work && !capacity
+    ...(cores && processingTime && !capacity
       ? [
           [
-            `${Number(work.mean.toPrecision(3))} ms of CPU`,
+            `${Number(processingTime.mean.toPrecision(3))} ms of CPU`,
             'a query keeps a core busy unless you say otherwise',
           ] as const,
         ]
@@ -121,13 +121,13 @@ export default defineComponentKind({
           replicas: `each copy of a shard needs its own node, and it has ${formatCountWithNoun(instances, 'node')}`,
         }
       : {},
-  room: ['instances', 'cores', 'replicas'],
+  capacitySettings: ['instances', 'cores', 'replicas'],
   getBilledUsage: ({ instances, cores }) => [
     ['opensearch.m6g.vcpu', toMonthlyInstanceHours(instances * cores)],
   ],
   station: (settings) => ({
     instances: settings.instances,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     cpu: toCapacityCpuSpec(settings.capacity, settings.cores) ?? {
       cores: settings.cores,
       timeMs: settings.cpuTime,

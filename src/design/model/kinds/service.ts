@@ -63,15 +63,15 @@ export default defineComponentKind({
   ],
   settings: {
     instances: defineInstancesSetting(2, ['# workers', '# consumers', '# pods', '# tasks']),
-    atOnce: defineConcurrencySetting(32),
+    concurrency: defineConcurrencySetting(32),
     queue: defineQueueLimitSetting(100),
-    work: defineServiceTimeSetting('exp:10'),
+    processingTime: defineServiceTimeSetting('exp:10'),
     cores: defineCoresSetting(0),
     cpuTime: defineCpuTimeSetting(0, 'request'),
     capacity: defineCapacitySetting('instance'),
     errors: defineErrorRateSetting(),
     ...LOAD_SHEDDING_SETTINGS,
-    upTo: {
+    maxInstances: {
       param: intParam({
         description: 'the maximum number of instances for autoscaling (0 disables autoscaling)',
         unit: 'instances',
@@ -115,7 +115,7 @@ export default defineComponentKind({
         'autoscales at # CPU',
       ],
     },
-    ready: {
+    startupTime: {
       param: numberParam({
         description: 'how long a new instance takes to start serving requests',
         unit: 'ms',
@@ -144,10 +144,10 @@ export default defineComponentKind({
         'new instances take #',
       ],
     },
-    response: APPLICATION_RESPONSE_SIZE_SETTING,
+    responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
     ...FAILURE_SETTINGS,
   },
-  sizeSetting: 'response',
+  sizeSetting: 'responseSize',
   rewrites: [
     ...CPU_REWRITES,
     ...createCapacityRewrites('instance'),
@@ -190,18 +190,20 @@ export default defineComponentKind({
       : []),
   ],
   findIneffectiveSettings: (settings) => {
-    const grows = settings.upTo > settings.instances;
+    const grows = settings.maxInstances > settings.instances;
     return {
       ...findIneffectiveCpuTime(settings),
-      ...(settings.upTo > 0 &&
-        !grows && { upTo: `it already starts with ${formatCountWithNoun(settings.instances, 'instance')}` }),
+      ...(settings.maxInstances > 0 &&
+        !grows && {
+          maxInstances: `it already starts with ${formatCountWithNoun(settings.instances, 'instance')}`,
+        }),
       ...(!grows && {
-        ready: 'autoscaling is off (add `scales to 20`)',
+        startupTime: 'autoscaling is off (add `scales to 20`)',
         targetUtilization: 'autoscaling is off (add `scales to 20`)',
       }),
     };
   },
-  room: ['instances'],
+  capacitySettings: ['instances'],
   getBilledUsage: ({ cores }, month) => [
     cores > 0
       ? ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * cores)]
@@ -209,15 +211,15 @@ export default defineComponentKind({
   ],
   station: (settings) => ({
     instances: settings.instances,
-    concurrency: settings.atOnce,
+    concurrency: settings.concurrency,
     ...getWaitQueueLimits(settings),
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     cpu: toOptionalCpuSpec(settings),
     errorRate: settings.errors,
-    ...(settings.upTo > settings.instances && {
+    ...(settings.maxInstances > settings.instances && {
       autoscaling: {
-        to: settings.upTo,
-        ready: settings.ready,
+        maxInstances: settings.maxInstances,
+        startupTime: settings.startupTime,
         targetUtilization: settings.targetUtilization,
       },
     }),

@@ -35,7 +35,7 @@ export default defineComponentKind({
       phrase: '# shards',
       alternativePhrases: ['# partitions'],
     },
-    record: {
+    recordSize: {
       param: numberParam({
         description: 'the record size',
         unit: 'KB',
@@ -55,32 +55,32 @@ export default defineComponentKind({
       DAY_MS,
       365 * DAY_MS,
     ),
-    work: defineServiceTimeSetting('exp:12'),
+    processingTime: defineServiceTimeSetting('exp:12'),
   },
   rewrites: [...HOT_KEY_REWRITES, ...PARTITION_KEY_REWRITES],
-  sizeSetting: 'record',
-  room: ['shards'],
+  sizeSetting: 'recordSize',
+  capacitySettings: ['shards'],
   getBilledUsage: (settings, month) => [
     ['kinesis.shards', toMonthlyInstanceHours(settings.shards)],
-    ['kinesis.puts', month.requests * Math.ceil(settings.record / 25)],
+    ['kinesis.puts', month.requests * Math.ceil(settings.recordSize / 25)],
   ],
   station: (settings) => ({
     isManaged: true,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     createGate: (rng) => new ShardGate(settings, rng),
     messageStorage: {
-      visibility: Number.POSITIVE_INFINITY,
-      receives: 0,
+      visibilityTimeout: Number.POSITIVE_INFINITY,
+      maxReceives: 0,
       retention: settings.retention,
       shards: settings.shards,
     },
   }),
 });
 
-/** Applies the same shard limits as the `kinesis` scenario. The ticket is the record's shard. */
+/** Applies the same shard limits as the `kinesis` scenario. The resource id is the record's shard. */
 class ShardGate implements AdmissionGate {
-  ticket = -1;
-  readonly used = {};
+  resourceId = -1;
+  readonly billableUsage = {};
   readonly usedCapacity: Float64Array;
   readonly #capacityPerRecord: number;
   readonly #limits: readonly KinesisShardWriteLimiter[];
@@ -89,14 +89,14 @@ class ShardGate implements AdmissionGate {
   readonly #sampleKey: (rng: () => number) => number;
   readonly #rng: () => number;
 
-  constructor(settings: { shards: number; record: number; keys: KeyDistribution }, rng: () => number) {
+  constructor(settings: { shards: number; recordSize: number; keys: KeyDistribution }, rng: () => number) {
     const { recordsPerSecond, bytesPerSecond } = KINESIS_LIMITS;
     this.#limits = Array.from(
       { length: settings.shards },
       () => new KinesisShardWriteLimiter(recordsPerSecond.value, bytesPerSecond.value),
     );
     this.usedCapacity = new Float64Array(settings.shards);
-    this.#bytes = settings.record * 1024;
+    this.#bytes = settings.recordSize * 1024;
     this.#capacityPerRecord = Math.max(1 / recordsPerSecond.value, this.#bytes / bytesPerSecond.value);
     this.#sampleKey = settings.keys.start(countEvenlySpreadKeys(settings.shards));
     this.#keys = settings.keys;
@@ -109,9 +109,10 @@ class ShardGate implements AdmissionGate {
     return sumSharesByPartition(this.#keys.shares(countEvenlySpreadKeys(shardCount)), shardCount);
   }
 
-  admit(nowUs: number, previousTicket: number): number {
-    const shard = previousTicket >= 0 ? previousTicket : this.#sampleKey(this.#rng) % this.#limits.length;
-    this.ticket = shard;
+  admit(nowUs: number, previousResourceId: number): number {
+    const shard =
+      previousResourceId >= 0 ? previousResourceId : this.#sampleKey(this.#rng) % this.#limits.length;
+    this.resourceId = shard;
     const limit = this.#limits[shard]!;
     if (!limit.fits(nowUs, this.#bytes)) return -OUTCOME_THROTTLED;
     limit.take(this.#bytes);
@@ -126,6 +127,6 @@ class ShardGate implements AdmissionGate {
       shares: this.getPartitionShares(),
       getPartitionLimit: () => 1 / this.#capacityPerRecord,
     };
-    return { byOperation: [limits], hasPartitionTickets: true };
+    return { byOperation: [limits], hasPartitionResourceIds: true };
   }
 }

@@ -1,7 +1,8 @@
 import { intParam, numberParam } from '../../../sim/params.ts';
 import { toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
-import { ConnectionGate } from '../mechanisms/connection-gate.ts';
+import type { AdmissionGate } from '../mechanisms/gates.ts';
+import { OUTCOME_REFUSED } from '../mechanisms/outcomes.ts';
 import {
   CPU_REWRITES,
   defineCoresSetting,
@@ -88,9 +89,9 @@ export default defineComponentKind({
       phrase: 'handshakes #',
       alternativePhrases: ['# handshakes', 'handshake rate #', 'reconnects #', 'accepts #'],
     },
-    atOnce: defineConcurrencySetting(10_000),
+    concurrency: defineConcurrencySetting(10_000),
     queue: defineQueueLimitSetting(1000),
-    work: defineServiceTimeSetting('exp:1'),
+    processingTime: defineServiceTimeSetting('exp:1'),
     cores: defineCoresSetting(0),
     cpuTime: defineCpuTimeSetting(0, 'message'),
     errors: defineErrorRateSetting(),
@@ -103,7 +104,7 @@ export default defineComponentKind({
       'the number of open connections is not stated (add `1M connections` to it or to its client)';
     return connections > 0 ? {} : { maxConnections: reason, handshakes: reason };
   },
-  room: ['instances'],
+  capacitySettings: ['instances'],
   getBilledUsage: ({ cores }, month) => [
     cores > 0
       ? ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * cores)]
@@ -111,9 +112,9 @@ export default defineComponentKind({
   ],
   station: (settings) => ({
     instances: settings.instances,
-    concurrency: settings.atOnce,
+    concurrency: settings.concurrency,
     queueLimit: settings.queue,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     cpu: toOptionalCpuSpec(settings),
     errorRate: settings.errors,
     isProxy: true,
@@ -130,3 +131,69 @@ export default defineComponentKind({
       ),
   }),
 });
+
+interface ConnectionGateSpec {
+  readonly instances: number;
+  /** The number of connections that users want to keep open. */
+  readonly demand: number;
+  readonly capacityPerInstance: number;
+  /** The number of new connections that one instance accepts per second. */
+  readonly handshakesPerSecond: number;
+}
+
+/**
+ * Models long-lived connections as a quantity rather than one by one, because there can be millions. A message
+ * from or to a user who is not connected is refused. The users of a lost instance all reconnect at once, and the
+ * other instances accept them as fast as their handshake rate and their spare capacity allow.
+ */
+class ConnectionGate implements AdmissionGate {
+  readonly resourceId = -1;
+  readonly billableUsage = {};
+  readonly usedCapacity = new Float64Array(1);
+  readonly #spec: ConnectionGateSpec;
+  readonly #rng: () => number;
+  #instances: number;
+  #connected: number;
+  #updatedAtUs = 0;
+  #usedSeconds = 0;
+
+  constructor(spec: ConnectionGateSpec, rng: () => number) {
+    this.#spec = spec;
+    this.#rng = rng;
+    this.#instances = spec.instances;
+    this.#connected = Math.min(spec.demand, spec.instances * spec.capacityPerInstance);
+  }
+
+  admit(nowUs: number): number {
+    this.#advance(nowUs);
+    const { demand } = this.#spec;
+    return this.#connected >= demand || this.#rng() * demand < this.#connected ? 0 : -OUTCOME_REFUSED;
+  }
+
+  leave(): void {}
+
+  onInstanceDown(nowUs: number): void {
+    this.#advance(nowUs);
+    this.#connected -= this.#connected / this.#instances;
+    this.#instances--;
+  }
+
+  onInstanceUp(nowUs: number): void {
+    this.#advance(nowUs);
+    this.#instances++;
+  }
+
+  #advance(nowUs: number): void {
+    const { demand, capacityPerInstance, handshakesPerSecond } = this.#spec;
+    const seconds = (nowUs - this.#updatedAtUs) / 1e6;
+    const capacity = this.#instances * capacityPerInstance;
+    this.#updatedAtUs = nowUs;
+    this.#connected = Math.min(
+      demand,
+      capacity,
+      this.#connected + seconds * handshakesPerSecond * this.#instances,
+    );
+    if (capacity > 0) this.#usedSeconds += (seconds * this.#connected) / capacity;
+    this.usedCapacity[0] = this.#usedSeconds;
+  }
+}

@@ -21,12 +21,12 @@ export default defineComponentKind({
       phrase: '# steps',
       alternativePhrases: ['# transitions'],
     },
-    work: defineServiceTimeSetting('exp:25'),
+    processingTime: defineServiceTimeSetting('exp:25'),
   },
   getBilledUsage: (_, month) => [['steps.transitions', month.transitions ?? 0]],
   station: (settings) => ({
     isManaged: true,
-    serviceTime: settings.work,
+    serviceTime: settings.processingTime,
     createGate: () =>
       new RateLimitGate(STANDARD_WORKFLOW_LIMITS.startRate.value, STANDARD_WORKFLOW_LIMITS.startBurst.value),
     // These are the defaults of Retry in the Amazon States Language (specification, "Errors").

@@ -24,9 +24,9 @@ export interface CacheModel {
 
 interface CacheKeySettings {
   readonly keys: KeyDistribution;
-  readonly distinct: number;
+  readonly keyCount: number;
   /** The time to live in milliseconds, or 0 if entries never expire. */
-  readonly expires: number;
+  readonly ttl: number;
 }
 
 /** Provides the key distribution and the expiration logic that both cache models share. */
@@ -46,11 +46,11 @@ abstract class CacheModelBase {
   readonly #keySampler: (rng: () => number) => number;
   readonly #rng: () => number;
 
-  constructor({ keys, distinct, expires }: CacheKeySettings, rng: () => number, keysPerEntry: number) {
+  constructor({ keys, keyCount: distinct, ttl }: CacheKeySettings, rng: () => number, keysPerEntry: number) {
     this.keysPerEntry = keysPerEntry;
     this.#keyCount = distinct;
     this.storedAtUs = new Float64Array(Math.ceil(distinct / keysPerEntry)).fill(Number.NEGATIVE_INFINITY);
-    this.#ttlUs = expires > 0 ? expires * 1000 : Number.MAX_VALUE;
+    this.#ttlUs = ttl > 0 ? ttl * 1000 : Number.MAX_VALUE;
     this.#keys = keys;
     this.#keySampler = keys.start(distinct);
     this.#rng = rng;
@@ -95,17 +95,17 @@ const capacityCache = new WeakMap<KeyDistribution, Map<string, CacheCapacity>>()
  * Computes how many of the most popular keys, plus what fraction of the next one, account for the given share
  * of requests.
  */
-function computeCapacityForHitRate(hitRate: number, { keys, distinct }: CacheKeySettings): CacheCapacity {
+function computeCapacityForHitRate(hitRate: number, { keys, keyCount }: CacheKeySettings): CacheCapacity {
   const byHitRate = capacityCache.get(keys) ?? new Map<string, CacheCapacity>();
   capacityCache.set(keys, byHitRate);
-  const cacheKey = `${hitRate} ${distinct}`;
+  const cacheKey = `${hitRate} ${keyCount}`;
   const cached = byHitRate.get(cacheKey);
   if (cached) return cached;
-  const shares = keys.shares(distinct);
+  const shares = keys.shares(keyCount);
   let sum = 0;
   let capacity = 0;
-  while (capacity < distinct && sum + shares[capacity]! <= hitRate) sum += shares[capacity++]!;
-  const result = { capacity, lastKeyHitRate: capacity < distinct ? (hitRate - sum) / shares[capacity]! : 0 };
+  while (capacity < keyCount && sum + shares[capacity]! <= hitRate) sum += shares[capacity++]!;
+  const result = { capacity, lastKeyHitRate: capacity < keyCount ? (hitRate - sum) / shares[capacity]! : 0 };
   byHitRate.set(cacheKey, result);
   return result;
 }

@@ -12,22 +12,22 @@ export interface AdmissionGate {
    * The resource that the last request received or asked for, such as an environment or a shard, or -1 for
    * none.
    */
-  readonly ticket: number;
+  readonly resourceId: number;
   /**
    * The seconds of capacity used so far by each partition, shard or limit. Each provides one second of
    * capacity per second.
    */
   readonly usedCapacity: Float64Array;
   /** The billable usage so far, for the cost estimate. */
-  readonly used: Readonly<Record<string, number>>;
+  readonly billableUsage: Readonly<Record<string, number>>;
   /**
    * Returns the added delay in milliseconds, such as a cold start, or a negated outcome code if the request
-   * is rejected. `previousTicket` is the ticket of an earlier attempt, or -1. A retry must ask for the same
+   * is rejected. `previousResourceId` is that of an earlier attempt, or -1. A retry must ask for the same
    * key, or retries would cure a hot key. `operation` is one of the `OPERATION_` constants.
    */
-  admit(nowUs: number, previousTicket: number, operation: number): number;
+  admit(nowUs: number, previousResourceId: number, operation: number): number;
   /** Records that an admitted request has finished. */
-  leave(nowUs: number, ticket: number): void;
+  leave(nowUs: number, resourceId: number): void;
   /** A gate that holds connections implements these two, because its capacity depends on the live instances. */
   onInstanceDown?(nowUs: number): void;
   onInstanceUp?(nowUs: number): void;
@@ -42,10 +42,10 @@ export interface GateLimits {
   readonly byOperation: readonly ThroughputLimits[];
   /** With two entries, the share of writes (0 to 1) among requests whose caller does not say. */
   readonly writeShare?: number;
-  /** Whether a ticket is partition × the number of entries + the entry's index. */
-  readonly hasPartitionTickets: boolean;
+  /** Whether a resource id is partition × the number of entries + the entry's index. */
+  readonly hasPartitionResourceIds: boolean;
   /** Does what `admit` does besides enforcing the limits, and returns what `admit` would. */
-  onAdmitted?(nowUs: number, ticket: number): number;
+  onAdmitted?(nowUs: number, resourceId: number): number;
 }
 
 /** Rates are requests per second. A request must fit its partition's limit and then every limit that it shares. */
@@ -69,8 +69,8 @@ export const describeOverallLimit = (perSecond: number, burst?: number): Through
 
 /** A token bucket that admits a fixed rate of requests, plus a burst after an idle period. */
 export class RateLimitGate implements AdmissionGate {
-  readonly ticket = -1;
-  readonly used = {};
+  readonly resourceId = -1;
+  readonly billableUsage = {};
   readonly usedCapacity = new Float64Array(1);
   readonly #capacityPerRequest: number;
   readonly #bucket: TokenBucket;
@@ -91,6 +91,6 @@ export class RateLimitGate implements AdmissionGate {
   leave(): void {}
 
   describeLimits(): GateLimits {
-    return { byOperation: [this.#limit], hasPartitionTickets: false };
+    return { byOperation: [this.#limit], hasPartitionResourceIds: false };
   }
 }

@@ -32,13 +32,13 @@ const MIN_KEY_COUNT = 10_000;
 const BURST_US = 1_000_000;
 
 /**
- * The brokers and partitions of a Kafka cluster. As a gate, it enforces their write throughput, and its ticket
+ * The brokers and partitions of a Kafka cluster. As a gate, it enforces their write throughput, and its resource id
  * is the record's partition. Partition `p` has its replicas on consecutive brokers, starting at `p % brokers`,
  * and the first one that is up leads it.
  */
 export class KafkaCluster implements AdmissionGate {
-  ticket = -1;
-  readonly used = {};
+  resourceId = -1;
+  readonly billableUsage = {};
   /** The partitions come first, followed by the brokers. */
   readonly usedCapacity: Float64Array;
   /** Whether a leader has failed while it could hold the only copy of an acknowledged record. */
@@ -69,11 +69,11 @@ export class KafkaCluster implements AdmissionGate {
     return sumSharesByPartition(this.#spec.keys.shares(this.#keyCount), this.#spec.partitions);
   }
 
-  admit(nowUs: number, previousTicket: number): number {
+  admit(nowUs: number, previousResourceId: number): number {
     const { partitions, brokers, replicationFactor, acks, recordsPerPartition, recordsPerBroker } =
       this.#spec;
-    const partition = previousTicket >= 0 ? previousTicket : this.#sampleKey(this.#rng) % partitions;
-    this.ticket = partition;
+    const partition = previousResourceId >= 0 ? previousResourceId : this.#sampleKey(this.#rng) % partitions;
+    this.resourceId = partition;
     let liveReplicas = 0;
     let busyUntilUs = this.#busyUntilUs[partition]!;
     for (let replica = 0; replica < replicationFactor; replica++) {
@@ -114,7 +114,7 @@ export class KafkaCluster implements AdmissionGate {
     };
     return {
       byOperation: [limits],
-      hasPartitionTickets: true,
+      hasPartitionResourceIds: true,
       onAdmitted: (nowUs, partition) => this.admit(nowUs, partition),
     };
   }

@@ -40,21 +40,25 @@ export interface QueueingStationSpec {
   /** The component is a rate limiter, so its callers pass its throttling on instead of reporting an error. */
   readonly throttlesOnPurpose?: boolean;
   /** After its filter calls, the component makes only one of its other calls, chosen at random by their shares. */
-  readonly choosesOne?: boolean;
+  readonly choosesOneCall?: boolean;
   /**
    * How the component, as a caller, balances requests over instances, and how long it takes to detect a
    * failure or recovery.
    */
-  readonly balancing?: { readonly by: LoadBalancingPolicy; readonly detectionDelayMs: number };
+  readonly balancing?: { readonly algorithm: LoadBalancingPolicy; readonly detectionDelayMs: number };
   /**
-   * How a component with `choosesOne` picks among its healthy endpoints, and for how long callers cache its
+   * How a component with `choosesOneCall` picks among its healthy endpoints, and for how long callers cache its
    * choice (see `routing.ts`).
    */
   readonly routing?: { readonly policy: 'weighted' | 'failover' | 'latency'; readonly ttlMs: number };
   /**
-   * The component scales out to at most `to` instances, each of which takes `ready` milliseconds to start.
+   * The component scales out to at most `maxInstances`, each of which takes `startupTime` milliseconds to start.
    */
-  readonly autoscaling?: { readonly to: number; readonly ready: number; readonly targetUtilization: number };
+  readonly autoscaling?: {
+    readonly maxInstances: number;
+    readonly startupTime: number;
+    readonly targetUtilization: number;
+  };
   /**
    * The instances form `shards` groups of equal size, each with one primary (see `findShardOfPrimary`). A
    * failed primary is replaced after `failover` milliseconds, if at all.
@@ -121,9 +125,9 @@ export interface StreamJobSpec {
 
 interface MessageStorageSpec {
   /** The visibility timeout in milliseconds, after which an unprocessed message is delivered again. */
-  readonly visibility: number;
+  readonly visibilityTimeout: number;
   /** The number of receives after which a message is dead-lettered, or 0 for no limit. */
-  readonly receives: number;
+  readonly maxReceives: number;
   /** The time in milliseconds after which a message is deleted, even if it was never processed. */
   readonly retention: number;
   /** The number of messages that a consumer receives at once. The default is 1. */

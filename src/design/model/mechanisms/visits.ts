@@ -49,10 +49,10 @@ export class ComponentVisitTable {
   tolerableFailures = new Int32Array(1024);
   /** The cache component that missed or failed, or -1 for none. */
   cache = new Int32Array(1024);
-  /** The ticket from the component's admission gate (see `gates.ts`). */
-  ticket = new Int32Array(1024);
+  /** The resource id from the component's admission gate (see `gates.ts`). */
+  resourceId = new Int32Array(1024);
   /** The caller instance whose guards count this call as in flight, or -1 for none. */
-  permit = new Int32Array(1024);
+  guardedInstance = new Int32Array(1024);
   /** One of the `VISIT_` constants below. */
   state = new Int32Array(1024);
   /** When the visit's own work is done, after which it only waits for its calls. */
@@ -88,7 +88,7 @@ export class ComponentVisitTable {
     this.priorityRank[visit] = this.#normalPriorityRank;
     this.cache[visit] = NONE;
     this.hedgeSibling[visit] = NONE;
-    this.ticket[visit] = NONE;
+    this.resourceId[visit] = NONE;
     this.state[visit] = VISIT_FOR_CLIENT_REQUEST;
     return visit;
   }
@@ -144,8 +144,8 @@ export class ComponentVisitTable {
     this.neededResponses = growInts(this.neededResponses);
     this.tolerableFailures = growInts(this.tolerableFailures);
     this.cache = growInts(this.cache);
-    this.ticket = growInts(this.ticket);
-    this.permit = growInts(this.permit);
+    this.resourceId = growInts(this.resourceId);
+    this.guardedInstance = growInts(this.guardedInstance);
     this.state = growInts(this.state);
     this.next = growInts(this.next);
     this.generation = growInts(this.generation);

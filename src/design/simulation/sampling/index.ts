@@ -11,12 +11,13 @@
  *   (`steady-state-wait.ts`), and from its backlog when it does not (`fluid-queue.ts`).
  * - `slot-pool.ts` gives the sample its share of a service's slots, so that a slow dependency exhausts them.
  * - `sampled-gate.ts` applies rate limits, and `lane-pacer.ts` applies the order within a stream's partitions.
- * - `extrapolate.ts` scales the counts back up.
+ * - `extrapolateMetrics` scales the counts back up.
  *
  * `npm run bench -- design-sampling` compares the results with full simulations.
  */
 import type { ArrivalProcess } from '../../../sim/random.ts';
 import type { DesignFault } from '../../model/design.ts';
+import type { DesignComponentMetrics, DesignRunMetrics } from '../metrics.ts';
 import type { CompiledDesign } from '../plan.ts';
 
 /** Every request is simulated up to this mean rate per second. Above it, a sample has the second rate. */
@@ -35,9 +36,9 @@ export function chooseSampleWeight(
   maxRequests = Number.POSITIVE_INFINITY,
 ): number {
   const endMs = seconds * 1000;
-  const surge = faults.reduce((factor, { at, lasts, what }) => {
-    const activeShare = Math.max(0, Math.min(endMs, at + lasts) - at) / endMs;
-    return what.do === 'traffic' ? factor * (1 + (what.factor - 1) * activeShare) : factor;
+  const surge = faults.reduce((factor, { atMs, durationMs, effect }) => {
+    const activeShare = Math.max(0, Math.min(endMs, atMs + durationMs) - atMs) / endMs;
+    return effect.kind === 'traffic' ? factor * (1 + (effect.factor - 1) * activeShare) : factor;
   }, 1);
   const meanRate = plan.stations.reduce((sum, { workload }, c) => {
     if (workload === undefined || plan.firstCall[c] === plan.firstCall[c + 1]) return sum;
@@ -75,6 +76,64 @@ function sampleArrivals({ text, rate, getRateAt }: ArrivalProcess, weight: numbe
         nowUs += gapUs;
         return gapUs;
       };
+    },
+  };
+}
+
+type NumericKey<T> = { [K in keyof T]-?: T[K] extends number ? K : never }[keyof T];
+
+/** Usage that follows from the estimated load, so it already describes the full traffic. */
+const UNSAMPLED_USAGE = new Set(['instances', 'GB-seconds']);
+
+/** Scales the counts of a sampled run up to the full traffic. Times, shares and queue lengths already are. */
+export function extrapolateMetrics(run: DesignRunMetrics, weight: number): DesignRunMetrics {
+  const scale = <T extends object>(counts: T, ...keys: NumericKey<T>[]): T => ({
+    ...counts,
+    ...Object.fromEntries(keys.map((key) => [key, Number(counts[key]) * weight])),
+  });
+  const scaleSeries = (counts: readonly number[]) => counts.map((count) => count * weight);
+  const scaleUsage = (used: DesignComponentMetrics['billableUsage']) =>
+    scale(used, ...Object.keys(used).filter((resource) => !UNSAMPLED_USAGE.has(resource)));
+  return {
+    ...run,
+    clients: run.clients.map(({ reads, writes, series, ...client }) => ({
+      ...scale(client, 'sent', 'succeeded'),
+      failed: scale(client.failed, 'error', 'refused', 'throttled', 'timedOut'),
+      ...(reads && { reads: scale(reads, 'sent', 'succeeded') }),
+      ...(writes && { writes: scale(writes, 'sent', 'succeeded') }),
+      series: { ...series, sent: scaleSeries(series.sent), succeeded: scaleSeries(series.succeeded) },
+    })),
+    components: run.components.map(({ replicas, messages, series, ...component }) => ({
+      ...scale(
+        component,
+        'requestCount',
+        'waited',
+        'completed',
+        'refused',
+        'throttled',
+        'errors',
+        'completedAfterTimeout',
+      ),
+      ...(replicas && { replicas: scale(replicas, 'reads', 'stale') }),
+      ...(messages && {
+        messages: {
+          ...scale(messages, 'lost', 'deadLettered', 'remaining'),
+          consumerLag: messages.consumerLag.map((lag) => scale(lag, 'backlog')),
+        },
+      }),
+      series: {
+        ...series,
+        failed: scaleSeries(series.failed),
+        billableUsage: series.billableUsage.map(scaleUsage),
+      },
+      billableUsage: scaleUsage(component.billableUsage),
+    })),
+    calls: run.calls.map((call) =>
+      scale(call, 'firstAttempts', 'retries', 'hedges', 'ok', 'timedOut', 'failed', 'rejected', 'duplicates'),
+    ),
+    writes: {
+      ...scale(run.writes, 'tracked'),
+      losses: run.writes.losses.map((loss) => scale(loss, 'count')),
     },
   };
 }

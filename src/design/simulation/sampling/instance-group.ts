@@ -30,7 +30,7 @@ export interface ComponentLoad {
   readonly workVariability: number;
   readonly holdVariability: number;
   readonly balancing: LoadBalancingPolicy;
-  readonly isPulled: boolean;
+  readonly onlyConsumesMessages: boolean;
 }
 
 /** Within this range of utilization, a small error in the estimated load changes the outcome. */
@@ -39,7 +39,7 @@ const BORDERLINE_UTILIZATION = { min: 0.95, max: 1.03 };
 export const isBorderline = (utilization: number): boolean =>
   utilization > BORDERLINE_UTILIZATION.min && utilization < BORDERLINE_UTILIZATION.max;
 
-const judgeLoad = (utilization: number, relativeError: number): LoadVerdict =>
+const classifyLoad = (utilization: number, relativeError: number): LoadVerdict =>
   utilization * (1 + 3 * relativeError) < 1
     ? 'stable'
     : utilization * (1 - 3 * relativeError) > 1
@@ -60,10 +60,10 @@ export class InstanceGroup {
   slotVerdict: LoadVerdict = 'stable';
   /** The mean time in a slot, including waits for a core or a lock. */
   holdUs = 0;
-  /** These describe one instance during the current tick. `innerWaiting` counts waits for cores and locks. */
+  /** These describe one instance during the current tick. */
   busySlots = 0;
-  outerWaiting = 0;
-  innerWaiting = 0;
+  waitingForSlot = 0;
+  waitingForCpuOrLock = 0;
   cpuUtilization = 0;
   rowUtilization = 0;
   readonly #station: QueueingStationSpec;
@@ -113,7 +113,7 @@ export class InstanceGroup {
       lock: (1 + load.workVariability) / hotWriteShare - 1,
     }[this.#bottleneck];
     this.utilization = perUs / capacity;
-    const verdict = judgeLoad(this.utilization, load.relativeError);
+    const verdict = classifyLoad(this.utilization, load.relativeError);
     this.slotVerdict = this.#bottleneck === 'slots' ? verdict : 'stable';
     const queueLimit = Math.min(
       this.#station.queueLimit ?? Number.POSITIVE_INFINITY,
@@ -139,11 +139,11 @@ export class InstanceGroup {
             serviceVariability: load.workVariability,
           });
     const meanCpuWaitUs = this.#cpuWait.probability * this.#cpuWait.meanUs;
-    this.innerWaiting = Math.min(backlog, this.#innerLimit) + throughput * meanCpuWaitUs;
-    this.holdUs = load.holdUs + (throughput > 0 ? this.innerWaiting / throughput : 0);
+    this.waitingForCpuOrLock = Math.min(backlog, this.#innerLimit) + throughput * meanCpuWaitUs;
+    this.holdUs = load.holdUs + (throughput > 0 ? this.waitingForCpuOrLock / throughput : 0);
     this.busySlots = Math.min(slots, throughput * this.holdUs);
     this.#slotWait =
-      backlog > 0 || verdict === 'overloaded' || load.isPulled
+      backlog > 0 || verdict === 'overloaded' || load.onlyConsumesMessages
         ? NO_WAIT
         : computeSteadyStateWait({
             ...identical,
@@ -153,7 +153,7 @@ export class InstanceGroup {
             serviceVariability: load.holdVariability,
           });
     this.#refusalProbability = computeRefusalProbability(this.#slotWait, this.holdUs / slots, queueLimit);
-    this.outerWaiting =
+    this.waitingForSlot =
       Math.max(0, backlog - this.#innerLimit) +
       Math.min(queueLimit, throughput * this.#slotWait.probability * this.#slotWait.meanUs);
   }

@@ -15,8 +15,8 @@ const REFRESH_INTERVAL_US = 200_000;
  * estimates the full rate at each partition and throttles the share of requests that exceeds its limit.
  */
 export class SampledGate implements AdmissionGate {
-  ticket = -1;
-  readonly used: AdmissionGate['used'];
+  resourceId = -1;
+  readonly billableUsage: AdmissionGate['billableUsage'];
   /** The only entry follows the busiest limit. */
   readonly usedCapacity = new Float64Array(1);
   /** The simulated time during which chance alone could have throttled a noticeable share of requests. */
@@ -30,34 +30,34 @@ export class SampledGate implements AdmissionGate {
   #usedUntilUs = 0;
 
   constructor(gate: AdmissionGate, limits: GateLimits, weight: number, rng: () => number) {
-    this.used = gate.used;
+    this.billableUsage = gate.billableUsage;
     this.#gate = gate;
     this.#limits = limits;
     this.#throttles = limits.byOperation.map((one) => new Throttle(one, weight, rng));
     this.#rng = rng;
   }
 
-  /** The ticket is that of the wrapped gate, so a retry asks for the same partition. */
-  admit(nowUs: number, previousTicket: number, operation: number): number {
+  /** The resource id is that of the wrapped gate, so a retry asks for the same partition. */
+  admit(nowUs: number, previousResourceId: number, operation: number): number {
     if (nowUs >= this.#refreshedAtUs + REFRESH_INTERVAL_US) this.#refresh(nowUs);
     const { length } = this.#throttles;
-    const isRetry = previousTicket >= 0 && this.#limits.hasPartitionTickets;
-    const ticket = isRetry ? previousTicket : this.#drawTicket(operation);
-    const throttle = this.#throttles[ticket % length]!;
-    this.ticket = this.#limits.hasPartitionTickets ? ticket : -1;
-    this.usedCapacity[0]! += (throttle.busiest * (nowUs - this.#usedUntilUs)) / 1e6;
+    const isRetry = previousResourceId >= 0 && this.#limits.hasPartitionResourceIds;
+    const resourceId = isRetry ? previousResourceId : this.#drawResourceId(operation);
+    const throttle = this.#throttles[resourceId % length]!;
+    this.resourceId = this.#limits.hasPartitionResourceIds ? resourceId : -1;
+    this.usedCapacity[0]! += (throttle.maxUtilization * (nowUs - this.#usedUntilUs)) / 1e6;
     this.#usedUntilUs = nowUs;
-    if (!throttle.tryAdmit(Math.floor(ticket / length), isRetry)) return -OUTCOME_THROTTLED;
-    const delayMs = this.#limits.onAdmitted?.(nowUs, ticket) ?? 0;
-    if (!this.#limits.hasPartitionTickets) this.ticket = this.#gate.ticket;
+    if (!throttle.tryAdmit(Math.floor(resourceId / length), isRetry)) return -OUTCOME_THROTTLED;
+    const delayMs = this.#limits.onAdmitted?.(nowUs, resourceId) ?? 0;
+    if (!this.#limits.hasPartitionResourceIds) this.resourceId = this.#gate.resourceId;
     return delayMs;
   }
 
-  leave(nowUs: number, ticket: number): void {
-    this.#gate.leave(nowUs, ticket);
+  leave(nowUs: number, resourceId: number): void {
+    this.#gate.leave(nowUs, resourceId);
   }
 
-  #drawTicket(operation: number): number {
+  #drawResourceId(operation: number): number {
     const { length } = this.#throttles;
     let index = length === 1 ? 0 : operation;
     if (index === OPERATION_UNSPECIFIED)
@@ -70,8 +70,8 @@ export class SampledGate implements AdmissionGate {
     this.#refreshedAtUs = nowUs;
     if (this.#throttles.some(({ isBorderline }) => isBorderline)) this.borderlineUs += elapsedUs;
     for (const throttle of this.#throttles) throttle.refresh(elapsedUs);
-    const busiest = Math.max(...this.#throttles.map((throttle) => throttle.busiest));
-    for (const throttle of this.#throttles) throttle.busiest = busiest;
+    const busiest = Math.max(...this.#throttles.map((throttle) => throttle.maxUtilization));
+    for (const throttle of this.#throttles) throttle.maxUtilization = busiest;
   }
 }
 
@@ -81,7 +81,7 @@ const MIN_BORDERLINE_SHARE = 0.01;
 /** Decides what share of each partition's requests fits into its own limit and those that it shares. */
 class Throttle {
   /** The utilization (0 to 1) of the busiest limit. */
-  busiest = 0;
+  maxUtilization = 0;
   isBorderline = false;
   readonly drawPartition: () => number;
   readonly #limits: ThroughputLimits;
@@ -129,7 +129,7 @@ class Throttle {
     // The count within a bucket's worth of requests varies by its square root.
     const margin = Math.min(0.5, 1 / Math.sqrt(bucketSize));
     const utilization = (firstRate + retryRate) * this.#utilizationPerRate;
-    this.busiest = Math.min(1, utilization);
+    this.maxUtilization = Math.min(1, utilization);
     this.isBorderline = false;
     const areBucketsFull = sharedLimits.every(({ burst = 0 }, n) => this.#tokens[n] === burst);
     if (utilization < 1 - margin && !this.#isThrottling && areBucketsFull) return;

@@ -91,7 +91,7 @@ export class SampledKernel extends DesignEngineKernel {
         instanceCount,
         balancing: isKeyed ? 'random' : (callers[0]?.balancing ?? 'random'),
         hasSlotPool: spec.concurrency !== undefined && (!isKeyed || isPulledFromQueue),
-        isPulled: callers.every(({ from }) => plan.stations[from]!.messageStorage !== undefined),
+        onlyConsumesMessages: callers.every(({ from }) => plan.stations[from]!.messageStorage !== undefined),
         listShares: () => this.#listShares(component, rowShares),
         rowShares,
       },
@@ -105,7 +105,7 @@ export class SampledKernel extends DesignEngineKernel {
 
   #listShares(component: number, rowShares: Float64Array | undefined): (InstanceShares | undefined)[] {
     const first = this.firstInstance[component]!;
-    const listed = this.members.subarray(first, first + this.listedCount[component]!);
+    const listed = this.registeredInstances.subarray(first, first + this.registeredCount[component]!);
     const shares = new Array<InstanceShares | undefined>(this.firstInstance[component + 1]! - first).fill(
       undefined,
     );
@@ -199,8 +199,8 @@ export class SampledKernel extends DesignEngineKernel {
     const station = this.#stations[component];
     if (station === undefined) return;
     const instance = i - this.firstInstance[component]!;
-    this.busyArea[i]! += elapsedUs * station.countBusySlots(instance);
-    this.waitingArea[i]! += elapsedUs * station.countWaiting(instance);
+    this.busySlotTimeUs[i]! += elapsedUs * station.countBusySlots(instance);
+    this.waitingTimeUs[i]! += elapsedUs * station.countWaiting(instance);
   }
 
   protected override chooseInstance(component: number, balancing: LoadBalancingPolicy, key: number): number {
@@ -315,14 +315,14 @@ export class SampledKernel extends DesignEngineKernel {
     const router = this.keyRouters[component];
     const first = this.firstInstance[component]!;
     if (router !== undefined && visit >= 0) {
-      const ticket = this.visits.ticket[visit]!;
-      const instance = router.route(ticket >> 1, (ticket & 1) === OPERATION_WRITE);
+      const resourceId = this.visits.resourceId[visit]!;
+      const instance = router.route(resourceId >> 1, (resourceId & 1) === OPERATION_WRITE);
       return instance >= 0 && this.status[first + instance] !== INSTANCE_DOWN ? first + instance : -1;
     }
-    const count = this.listedCount[component]!;
+    const count = this.registeredCount[component]!;
     const start = Math.floor(this.#rng() * count);
     for (let n = 0; n < count; n++) {
-      const i = this.members[first + ((start + n) % count)]!;
+      const i = this.registeredInstances[first + ((start + n) % count)]!;
       if (this.status[i] === INSTANCE_UP) return i;
     }
     return -1;
@@ -331,7 +331,7 @@ export class SampledKernel extends DesignEngineKernel {
   /** A managed service throttles the requests that exceed its concurrency limit. */
   #refuse(visit: number, outcome?: number): void {
     const component = this.visits.component[visit]!;
-    this.gates[component]?.leave(this.now, this.visits.ticket[visit]!);
+    this.gates[component]?.leave(this.now, this.visits.resourceId[visit]!);
     this.reject(
       visit,
       outcome ?? (this.plan.stations[component]!.isManaged ? OUTCOME_THROTTLED : OUTCOME_REFUSED),
@@ -342,7 +342,7 @@ export class SampledKernel extends DesignEngineKernel {
     const station = this.#stations[component]!;
     station.downstream.add(this.now - this.visits.workEndsAtUs[visit]!);
     if (station.pool === undefined) return;
-    station.pool.setBusy(this.now, station.pool.busy - 1);
+    station.pool.setBusy(this.now, station.pool.busySlots - 1);
     this.#fillSlots(component, station);
   }
 

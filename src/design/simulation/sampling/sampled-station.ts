@@ -20,7 +20,7 @@ export interface SampledStationSource {
   /** Whether sampled requests hold real slots (see `SlotPool`) or only observe the load. */
   readonly hasSlotPool: boolean;
   /** Whether the component only consumes messages, which wait in their queue and not for a slot. */
-  readonly isPulled: boolean;
+  readonly onlyConsumesMessages: boolean;
   /** Returns each instance's current shares, or `undefined` for one that is down. */
   listShares(): readonly (InstanceShares | undefined)[];
   /** Each row's share of the writes, if the component locks rows. */
@@ -94,12 +94,12 @@ export class SampledStation {
   /** Returns the mean number of requests that wait for a slot at an instance. */
   countWaiting(instance: number): number {
     const group = this.getGroup(instance);
-    return group === undefined ? 0 : group.outerWaiting + this.#countPoolWaiting() / this.#liveCount;
+    return group === undefined ? 0 : group.waitingForSlot + this.#countPoolWaiting() / this.#liveCount;
   }
 
   countAllWaiting(): number {
     return this.#groups.reduce(
-      (sum, group) => sum + group.size * group.outerWaiting,
+      (sum, group) => sum + group.size * group.waitingForSlot,
       this.#countPoolWaiting(),
     );
   }
@@ -135,7 +135,7 @@ export class SampledStation {
 
   #estimateLoad(slowdown: number): ComponentLoad {
     const { reads, writes, downstream } = this;
-    const { spec, balancing, isPulled } = this.#source;
+    const { spec, balancing, onlyConsumesMessages } = this.#source;
     const serviceUs = (spec.serviceTime?.mean ?? 0) * slowdown * 1000;
     const cpuUs = spec.cpu?.timeMs === undefined ? serviceUs : spec.cpu.timeMs * slowdown * 1000;
     const workUs = Math.max(serviceUs, cpuUs);
@@ -153,7 +153,7 @@ export class SampledStation {
       // We assume that the time in downstream calls is about as variable as an exponential distribution.
       holdVariability: (this.#workVariability * workUs ** 2 + downstream.value ** 2) / holdUs ** 2 || 0,
       balancing,
-      isPulled,
+      onlyConsumesMessages,
     };
   }
 
@@ -195,7 +195,7 @@ export class SampledStation {
     if (elapsedUs === 0) return;
     let rowUtilization = 0;
     for (const group of this.#groups) {
-      this.#innerWaitUs += group.size * group.innerWaiting * elapsedUs;
+      this.#innerWaitUs += group.size * group.waitingForCpuOrLock * elapsedUs;
       rowUtilization = Math.max(rowUtilization, group.rowUtilization);
     }
     this.#hottestRowBusyUs += rowUtilization * elapsedUs;

@@ -12,9 +12,9 @@ import { type LoadVerdict, NOISE_ALLOWANCE } from './fluid-queue.ts';
  */
 export class SlotPool {
   /** The sampled requests that hold a slot, and those that wait for one. */
-  busy = 0;
+  busySlots = 0;
   waiting = 0;
-  /** The requests among `busy` that are still in a computed wait, and a heap of the times when those end. */
+  /** The requests among `busySlots` that are still in a computed wait, and a heap of the times when those end. */
   #delayedCount = 0;
   readonly #delayEnds = new DesignEventQueue();
   #slots = Number.POSITIVE_INFINITY;
@@ -51,19 +51,19 @@ export class SlotPool {
   /** Sets the number of slots in use. */
   setBusy(nowUs: number, busy: number): void {
     this.#accrue(nowUs);
-    this.busy = busy;
+    this.busySlots = busy;
   }
 
   /** Admits a request that starts to use its slot only after a computed wait. */
   take(nowUs: number, waitUs: number): void {
-    this.setBusy(nowUs, this.busy + 1);
+    this.setBusy(nowUs, this.busySlots + 1);
     if (waitUs === 0) return;
     this.#delayedCount++;
     this.#delayEnds.push(nowUs + waitUs, 0, 0);
   }
 
   #countInUse(): number {
-    return Math.max(0, this.busy - this.#delayedCount);
+    return Math.max(0, this.busySlots - this.#delayedCount);
   }
 
   #accrue(nowUs: number): void {

@@ -1,7 +1,7 @@
 /** Gives each box of a sketch a name and a kind, and attaches the arrows of groups to their boxes. */
 import type { ComponentSettingDefinitions } from '../../model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../../model/kinds/index.ts';
-import { findComponentKindByAlias, formatComponentKind } from '../names.ts';
+import { findComponentKindByAlias, formatComponentKind } from '../kind-names.ts';
 import { parseSettingPhrase } from '../phrases.ts';
 import { splitSettingPhrases } from '../statements.ts';
 import {

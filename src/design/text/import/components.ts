@@ -1,5 +1,5 @@
 /** Decides which boxes are components of their own: not steps, operations tools, copies or replicas. */
-import { formatComponentKind } from '../names.ts';
+import { formatComponentKind } from '../kind-names.ts';
 import { convertToName, isAction, listValidSettings } from './boxes.ts';
 import {
   type ArchitectureGraph,

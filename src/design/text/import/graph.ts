@@ -1,6 +1,6 @@
 /** The working copy of a sketch, which the steps of the interpretation change until it is a design. */
 import { type ComponentKindId, componentKinds } from '../../model/kinds/index.ts';
-import type { DesignDiagnostic } from '../remark.ts';
+import type { DesignDiagnostic } from '../diagnostic.ts';
 import { checkDiagramSize, type Sketch } from './sketch.ts';
 import type { BoxRole } from './vocabulary.ts';
 
@@ -104,7 +104,7 @@ export class ArchitectureGraph {
 
   /** Records a decision for the author of the diagram to check. */
   assume({ line }: { readonly line: number }, sentence: string): void {
-    this.assumptions.push({ line, kind: 'assumed', words: sentence });
+    this.assumptions.push({ line, kind: 'assumed', message: sentence });
   }
 
   listIncoming(node: GraphNode): GraphEdge[] {

@@ -1,8 +1,8 @@
 /** Decides what a sketch means and writes that in the design notation. Every format goes through these steps. */
 import { parseCallSettingPhrase } from '../call.ts';
+import type { DesignDiagnostic } from '../diagnostic.ts';
+import { formatComponentKind } from '../kind-names.ts';
 import { looksLikeSetting } from '../labels.ts';
-import { formatComponentKind } from '../names.ts';
-import type { DesignDiagnostic } from '../remark.ts';
 import { splitSettingPhrases } from '../statements.ts';
 import { buildGraph, findDeclaredKind, listValidSettings } from './boxes.ts';
 import {
@@ -131,7 +131,7 @@ export function interpretSketch(sketch: Sketch): SketchInterpretation {
   checkConfidence(graph, drawn, line);
   reportKinds(graph);
   reportOmittedLabels(graph);
-  graph.assumptions.unshift({ line, kind: 'assumed', words: INTERPRETATION_NOTICE });
+  graph.assumptions.unshift({ line, kind: 'assumed', message: INTERPRETATION_NOTICE });
   return {
     notation: [
       ...graph.nodes.map((node) => ({ line: node.line, text: formatNode(node) })),
@@ -139,7 +139,7 @@ export function interpretSketch(sketch: Sketch): SketchInterpretation {
       ...sketch.notation,
     ],
     assumptions: graph.assumptions.filter(
-      ({ words }, index, all) => all.findIndex((other) => other.words === words) === index,
+      ({ message }, index, all) => all.findIndex((other) => other.message === message) === index,
     ),
   };
 }
@@ -213,7 +213,7 @@ const isSetting = (phrase: string): boolean => 'setting' in parseCallSettingPhra
 /** Lists the phrases of a label that the notation can hold. */
 function listKeptPhrases({ format }: ArchitectureGraph, label: string): string[] {
   const isMisspelled = (phrase: string) =>
-    /^[a-z ]+ \d+ ?m?s$/i.test(phrase) && 'instead' in parseCallSettingPhrase(phrase);
+    /^[a-z ]+ \d+ ?m?s$/i.test(phrase) && 'suggestion' in parseCallSettingPhrase(phrase);
   const isPlainLabel = (phrase: string) =>
     phrase.length <= MAX_LABEL_LENGTH && /^\p{L}[\p{L} /'-]*$/u.test(phrase) && !looksLikeSetting(phrase);
   // Labels in diagrams are prose. Only plain text is held to the notation, in which a figure must be a setting.

@@ -26,7 +26,7 @@ export function resolveLoops(graph: ArchitectureGraph): void {
   for (const edge of deliveries) graph.removeEdge(edge);
   const writeBacks: GraphEdge[] = [];
   const republishing: GraphEdge[] = [];
-  const hasDrawnResponses = graph.assumptions.some(({ words }) => words.includes('is a response'));
+  const hasDrawnResponses = graph.assumptions.some(({ message }) => message.includes('is a response'));
   const visit = (node: GraphNode, path: readonly GraphEdge[]): void => {
     const outgoing = graph.listOutgoing(node).filter((edge) => !isPush(graph, edge));
     for (const edge of outgoing) {

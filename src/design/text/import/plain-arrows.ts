@@ -13,7 +13,8 @@ import {
 /** Checks whether a text describes any component, which makes it a design in the notation and not a sketch. */
 export const describesComponents = (text: string): boolean =>
   parseDesignStatements(text).some(
-    (statement) => statement.is === 'place' || (statement.is === 'component' && statement.phrases.length > 0),
+    (statement) =>
+      statement.kind === 'placement' || (statement.kind === 'component' && statement.phrases.length > 0),
   );
 
 const WRITTEN_ARROW = /[-=─~]{1,80}[>▶►→]|[→▶►⟶]/g;
@@ -27,19 +28,21 @@ const CALL_REMARK = /\s*\(((?:on |if )?(?:a |cache )?(?:hit|miss)|reads?|writes?
 
 /** @returns The sketch, or `undefined` if the text has no arrows. */
 export function readPlainArrows(text: string): Sketch | undefined {
-  const remarks: string[] = [];
+  const diagnostics: string[] = [];
   const lines = joinContinuedLines(
     splitIntoNumberedLines(text).map(({ text: written }) => ({
       arrowColumns: [...written.matchAll(WRITTEN_ARROW)].map(({ index }) => index),
       text: /[-=─~.]>|[→▶►⟶←◀◄↔]/.test(written)
         ? normalizeArrows(
-            written.replaceAll('§', '').replace(/\([^()]*\)/g, (remark) => `§${remarks.push(remark) - 1}`),
+            written
+              .replaceAll('§', '')
+              .replace(/\([^()]*\)/g, (remark) => `§${diagnostics.push(remark) - 1}`),
           )
         : written,
     })),
   );
   const restore = (masked: string) =>
-    masked.replace(REMARK_MARKER, (marker, index) => remarks[Number(index)] ?? marker);
+    masked.replace(REMARK_MARKER, (marker, index) => diagnostics[Number(index)] ?? marker);
   const boxes = new Map<string, SketchBox>();
   const addBox = (masked: string, line: number): string => {
     const written = restore(masked).replace(CALL_REMARK, '').replace(/\.$/, '');
@@ -61,7 +64,7 @@ export function readPlainArrows(text: string): Sketch | undefined {
   let title: string | undefined;
   for (const statement of parseDesignStatements(lines.join('\n'))) {
     const { line, raw } = statement;
-    if (statement.is === 'arrows')
+    if (statement.kind === 'arrows')
       for (const { from, to, async: isDotted, phrases } of statement.arrows)
         for (const source of from.map((name) => addBox(name, line)))
           for (const target of to) {
@@ -72,9 +75,9 @@ export function readPlainArrows(text: string): Sketch | undefined {
             checkDiagramSize('arrows', arrows.length + 1, line);
             arrows.push({ from: source, to: addBox(target, line), label, heads: 1, isDotted, line });
           }
-    else if (statement.is === 'title') title = restore(statement.title).replace(/:$/, '');
-    else if (statement.is === 'component') addBox(statement.name, line);
-    else if (statement.is !== 'comment' || /^[#/]/.test(raw)) notation.push({ line, text: restore(raw) });
+    else if (statement.kind === 'title') title = restore(statement.title).replace(/:$/, '');
+    else if (statement.kind === 'component') addBox(statement.name, line);
+    else if (statement.kind !== 'comment' || /^[#/]/.test(raw)) notation.push({ line, text: restore(raw) });
   }
   return arrows.length === 0
     ? undefined

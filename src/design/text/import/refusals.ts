@@ -122,7 +122,7 @@ export function checkConfidence(graph: ArchitectureGraph, drawn: readonly GraphN
       firstGroupArrow,
       `${graph.groupArrowLines.length} arrows start or end at a whole group, so they do not say which of its boxes make or receive the call.`,
     );
-  const assumptionCount = new Set(graph.assumptions.map(({ words }) => words)).size;
+  const assumptionCount = new Set(graph.assumptions.map(({ message }) => message)).size;
   if (assumptionCount > MAX_ASSUMPTIONS)
     throw refuse(
       drawn,

@@ -3,7 +3,7 @@
  * unambiguous, with looser words and with products that a kind only approximates.
  */
 import { type ComponentKindId, componentKinds } from '../../model/kinds/index.ts';
-import { findComponentKindByAlias, splitIntoSingularWords } from '../names.ts';
+import { findComponentKindByAlias, splitIntoSingularWords } from '../kind-names.ts';
 
 /**
  * The part that a box plays in a diagram, where its kind does not say it:

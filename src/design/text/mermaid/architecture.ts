@@ -1,4 +1,6 @@
 /** Reads a Mermaid architecture diagram (https://mermaid.js.org/syntax/architecture.html). */
+
+import { formatTruncatedInlineCode } from '../diagnostic.ts';
 import {
   type NumberedLine,
   type Sketch,
@@ -9,7 +11,6 @@ import {
   UnreadableDiagramError,
 } from '../import/sketch.ts';
 import { recognizeTerm } from '../import/vocabulary.ts';
-import { formatTruncatedInlineCode } from '../remark.ts';
 
 const DECLARATION =
   /^(group|service|junction)\s+([\w-]+)\s*(?:\(([^)]*)\)|"[^"]*")?\s*(?:\[(.*)\])?(?:\s*in\s+([\w-]+))?$/;

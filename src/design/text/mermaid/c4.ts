@@ -1,4 +1,6 @@
 /** Reads a C4 diagram (https://mermaid.js.org/syntax/c4.html). */
+
+import { formatTruncatedInlineCode } from '../diagnostic.ts';
 import {
   type NumberedLine,
   type Sketch,
@@ -8,7 +10,6 @@ import {
   splitLabelIntoLines,
   UnreadableDiagramError,
 } from '../import/sketch.ts';
-import { formatTruncatedInlineCode } from '../remark.ts';
 
 const ELEMENT = /^(Person|System|Container|Component)(Db|Queue)?(_Ext)?$/;
 const BOUNDARY = /Boundary$|^(?:Deployment_)?Node(?:_[LR])?$/;

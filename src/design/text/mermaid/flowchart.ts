@@ -1,5 +1,6 @@
 /** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
 import type { ComponentKindId } from '../../model/kinds/index.ts';
+import { formatTruncatedInlineCode } from '../diagnostic.ts';
 import {
   checkDiagramSize,
   type NumberedLine,
@@ -10,7 +11,6 @@ import {
   splitLabelIntoLines,
   UnreadableDiagramError,
 } from '../import/sketch.ts';
-import { formatTruncatedInlineCode } from '../remark.ts';
 
 const STYLING =
   /^(?:style|classDef|class|linkStyle|click|direction|accTitle|accDescr|title|[Nn]ote)(?:\s+[^\s\-=&]|:)/;

@@ -53,7 +53,7 @@ const isComment = ({ text }: NumberedLine): boolean => text.startsWith('%%');
 /** Mermaid has no syntax for SLOs, so they are written as comments. */
 function readTargetComment({ line, text }: NumberedLine): NumberedLine[] {
   const comment = text.slice(2).trim();
-  return parseDesignStatements(comment).some((statement) => statement.is === 'targets')
+  return parseDesignStatements(comment).some((statement) => statement.kind === 'targets')
     ? [{ line, text: comment }]
     : [];
 }

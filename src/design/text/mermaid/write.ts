@@ -48,7 +48,7 @@ function box(component: DesignComponent): string {
       ? ['[(', ')]']
       : componentKinds[kind].stores === 'messages'
         ? ['[[', ']]']
-        : 'sends' in componentKinds[kind].settings
+        : 'requestRate' in componentKinds[kind].settings
           ? ['([', '])']
           : ['[', ']'];
   const text = `${name}<br>${formatComponentDefinition({ ...component, group: undefined })}`;

@@ -14,7 +14,7 @@ import {
   withCallsReplaced,
   withComponentSettings,
   withComponents,
-} from '../../text/changes.ts';
+} from '../../text/model-changes.ts';
 import type { Diagnosis, Overload } from './diagnosis.ts';
 import { getCallReadShare, getClassReadShare, getStoreReadShare, runsApplicationCode } from './operations.ts';
 import type { Remedy } from './remedy.ts';
@@ -53,8 +53,8 @@ function withReadsRemoved(design: Design, store: DesignComponent, removedShare: 
   const before = getStoreReadShare(store);
   if (before === undefined || before === 1) return design;
   const reads = roundShare(Math.max(0, before - removedShare) / (1 - removedShare));
-  if ('written' in store.settings)
-    return withComponentSettings(design, store, { written: roundShare(1 - reads) });
+  if ('writeShare' in store.settings)
+    return withComponentSettings(design, store, { writeShare: roundShare(1 - reads) });
   return withComponentSettings(design, store, { reads });
 }
 
@@ -96,10 +96,10 @@ export const addCache: Remedy = (diagnosis) => {
   return [
     listSufficientHitRates(overload, cacheableShare).map((hitRate) => {
       const hits = roundShare(hitRate * hitRateFactor);
-      const cache = createComponent(design, `${component.name} cache`, 'cache', { instances, hits });
+      const cache = createComponent(design, `${component.name} cache`, 'cache', { instances, hitRate: hits });
       const rewired = withCallsReplaced(withComponents(design, cache), calls, (call) => [
         createCall(call.from, cache.name, { operation: call.operation }),
-        { ...call, onMiss: true, together: false },
+        { ...call, onMiss: true, isParallel: false },
       ]);
       return {
         description: `${component.name}: add a cache that serves ${formatFractionAsPercent(hitRate)} of reads`,
@@ -127,7 +127,7 @@ export const addCdn: Remedy = (diagnosis) => {
   return [
     listSufficientHitRates(overload, cacheableShare).map((hitRate) => {
       const cdn = createComponent(design, `${component.name} CDN`, 'cdn', {
-        hits: roundShare(hitRate * hitRateFactor),
+        hitRate: roundShare(hitRate * hitRateFactor),
       });
       const rewired = withCallsReplaced(withComponents(design, cdn), calls, (call) => [
         { ...call, to: cdn.name },

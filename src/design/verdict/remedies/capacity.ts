@@ -5,7 +5,7 @@ import { parseKeyDistribution } from '../../../sim/keys.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../../model/design.ts';
 import type { ComponentSettingDefinitions } from '../../model/kind.ts';
 import { componentKinds, listIneffectiveSettings } from '../../model/kinds/index.ts';
-import { describeSettingChange, withComponentSettings } from '../../text/changes.ts';
+import { describeSettingChange, withComponentSettings } from '../../text/model-changes.ts';
 import { findSlowestConsumerGroup, type Overload } from './diagnosis.ts';
 import { getClassReadShare, getStoreReadShare } from './operations.ts';
 import { type ChangeSeries, listSizes, type Remedy } from './remedy.ts';
@@ -28,7 +28,7 @@ function proposeValues(
   const keepsOtherSettings = (value: number) =>
     Object.keys(
       listIneffectiveSettings({ ...component, settings: { ...component.settings, [name]: value } }),
-    ).every((other) => other in ineffective || component.assumed.includes(other));
+    ).every((other) => other in ineffective || component.defaultedSettings.includes(other));
   return values.filter(keepsOtherSettings).map((value) => ({
     description: describeSettingChange(component.name, component.settings[name], setting.phrase, value),
     tradeOff,
@@ -67,7 +67,7 @@ const scaleComponent = (
   component: DesignComponent,
   loadFactor: number,
 ): readonly ChangeSeries[] =>
-  (componentKinds[component.kind].room ?? []).map((name) =>
+  (componentKinds[component.kind].capacitySettings ?? []).map((name) =>
     scaleSetting(design, component, name, loadFactor),
   );
 
@@ -159,7 +159,8 @@ export const splitHotKey: Remedy = ({ design, overload }) => {
   const { component, loadFactor } = overload;
   if (!componentKinds[component.kind].stores && component.kind !== 'cache') return [];
   return Object.entries(component.settings).map(([name, value]): ChangeSeries => {
-    if (typeof value !== 'object' || !('shares' in value) || component.assumed.includes(name)) return [];
+    if (typeof value !== 'object' || !('shares' in value) || component.defaultedSettings.includes(name))
+      return [];
     const withKeys = (text: string) =>
       withComponentSettings(design, component, { [name]: parseKeyDistribution(text) });
     const [shape, hotShare, hotKeyCount = 1] = value.text.split(':');

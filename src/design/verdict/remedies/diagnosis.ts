@@ -62,13 +62,15 @@ export function diagnoseTrial(trial: MultiSeedDesignTrial): Diagnosis {
   const diagnosis = { trial, design, run, failing, peakFactor, ...demand };
   const metrics = analysis
     ? run.components.find(({ name }) => name === analysis.bottleneck.name)
-    : run.components.filter(({ busy }) => busy > HIGH_UTILIZATION).sort((a, b) => b.busy - a.busy)[0];
-  const mode = analysis?.bottleneck.mode ?? 'full';
-  if (metrics === undefined || mode === 'failing' || mode === 'gone') return diagnosis;
+    : run.components
+        .filter(({ utilization }) => utilization > HIGH_UTILIZATION)
+        .sort((a, b) => b.utilization - a.utilization)[0];
+  const failureCause = analysis?.bottleneck.cause ?? 'saturated';
+  if (metrics === undefined || failureCause === 'errors' || failureCause === 'down') return diagnosis;
   const cause =
-    mode === 'behind'
+    failureCause === 'backlog'
       ? 'backlog'
-      : mode === 'throttled'
+      : failureCause === 'throttled'
         ? 'rate-limit'
         : (metrics.saturatedResource ?? findBusiestResource(metrics));
   const capacity = cause === 'backlog' ? measureDrainRate(metrics, run) : measureCapacity(metrics, run);
@@ -83,13 +85,13 @@ export function diagnoseTrial(trial: MultiSeedDesignTrial): Diagnosis {
   };
 }
 
-/** A component's `busy` is the highest of its resources' utilizations, so the one that equals it is the limit. */
+/** A component's `utilization` is the highest among its resources, so the one that equals it is the limit. */
 const findBusiestResource = ({
-  busy,
+  utilization,
   cpu,
-  hottestRowBusy = -1,
+  hottestRowUtilization = -1,
 }: DesignComponentMetrics): Overload['cause'] =>
-  hottestRowBusy >= busy ? 'row-lock' : (cpu?.busiest ?? -1) >= busy ? 'cpu' : 'slots';
+  hottestRowUtilization >= utilization ? 'row-lock' : (cpu?.busiest ?? -1) >= utilization ? 'cpu' : 'slots';
 
 /**
  * An overloaded component slows its callers down, so it sees only part of the demand. This model passes the
@@ -107,7 +109,7 @@ function createDemandModel(
     const isConsumer = componentKinds[getDesignComponent(design, call.from).kind].stores === 'messages';
     const callsPerRequest = isConsumer
       ? call.share
-      : firstAttempts / Math.max(1, caller.visits - caller.refused - caller.throttled);
+      : firstAttempts / Math.max(1, caller.requestCount - caller.refused - caller.throttled);
     return getDemand(call.from) * callsPerRequest;
   };
   const getDemand = (name: string): number => {
@@ -141,17 +143,24 @@ const getPercentile = (values: readonly number[], share: number): number =>
   values.toSorted((a, b) => a - b)[Math.floor(share * (values.length - 1))] ?? 0;
 
 /** Returns the throughput while the component was saturated, or else extrapolates it to full utilization. */
-function measureCapacity({ series, done, busy }: DesignComponentMetrics, run: DesignRunMetrics): number {
+function measureCapacity(
+  { series, completed, utilization }: DesignComponentMetrics,
+  run: DesignRunMetrics,
+): number {
   const intervalSeconds = run.seconds / run.sampleTimesMs.length;
-  const saturatedRates = series.used.flatMap(({ requests = 0 }, i) => {
+  const saturatedRates = series.billableUsage.flatMap(({ requests = 0 }, i) => {
     const failed = series.failed[i] ?? 0;
-    const isSaturated = (series.busy[i] ?? 0) >= SATURATED_UTILIZATION || failed > 0.01 * requests;
+    const isSaturated = (series.utilization[i] ?? 0) >= SATURATED_UTILIZATION || failed > 0.01 * requests;
     return isSaturated ? [(requests - failed) / intervalSeconds] : [];
   });
-  const extrapolated = done / run.seconds / (busy || 1);
-  if (saturatedRates.length <= (busy > 0 ? MIN_SATURATED_SHARE * series.used.length : 0)) return extrapolated;
+  const extrapolated = completed / run.seconds / (utilization || 1);
+  if (saturatedRates.length <= (utilization > 0 ? MIN_SATURATED_SHARE * series.billableUsage.length : 0))
+    return extrapolated;
   // While a queue fills, more requests are admitted than are served, so the lower estimate is the right one.
-  return Math.min(getPercentile(saturatedRates, 0.5), busy > 0 ? extrapolated : Number.POSITIVE_INFINITY);
+  return Math.min(
+    getPercentile(saturatedRates, 0.5),
+    utilization > 0 ? extrapolated : Number.POSITIVE_INFINITY,
+  );
 }
 
 export const findSlowestConsumerGroup = ({
@@ -161,4 +170,4 @@ export const findSlowestConsumerGroup = ({
 
 /** Returns the messages per second that the slowest consumers took. Their backlog has grown since the warm-up began. */
 const measureDrainRate = (metrics: DesignComponentMetrics, { seconds, warmUp }: DesignRunMetrics): number =>
-  metrics.done / seconds - (findSlowestConsumerGroup(metrics)?.backlog ?? 0) / (seconds + warmUp);
+  metrics.completed / seconds - (findSlowestConsumerGroup(metrics)?.backlog ?? 0) / (seconds + warmUp);

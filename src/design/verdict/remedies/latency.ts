@@ -2,7 +2,7 @@
 import { type Design, type DesignCall, getDesignComponent } from '../../model/design.ts';
 import { formatDesignDuration } from '../../model/format.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
-import { createCall, withCallsReplaced, withComponentSettings } from '../../text/changes.ts';
+import { createCall, withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { computeOwnLatencyByComponent } from '../bottleneck.ts';
 import { getCallReadShare, getClassReadShare, runsApplicationCode } from './operations.ts';
 import { type ChangeSeries, joinNames, type Remedy, roundUp } from './remedy.ts';
@@ -19,15 +19,15 @@ export const parallelizeCalls: Remedy = ({ design, overload }) =>
       const later = calls.slice(1);
       // A call that follows a miss needs the cache's answer first.
       if (
-        later.every((call) => call.together) ||
-        calls.some((call) => call.onMiss || call.isFilter || call.times > 1)
+        later.every((call) => call.isParallel) ||
+        calls.some((call) => call.onMiss || call.runsBeforeRouting || call.times > 1)
       )
         return [];
       return [
         {
           description: `${name}: call ${joinNames(calls.map(({ to }) => to))} in parallel`,
           tradeOff: 'no call can use another’s result',
-          design: withCallsReplaced(design, later, (call) => [{ ...call, together: true }]),
+          design: withCallsReplaced(design, later, (call) => [{ ...call, isParallel: true }]),
         },
       ];
     });
@@ -35,7 +35,7 @@ export const parallelizeCalls: Remedy = ({ design, overload }) =>
 /** Cuts the tail latency of the slowest dependency (Dean and Barroso, "The Tail at Scale", 2013). */
 export const hedgeSlowReads: Remedy = ({ design, run, failing }) => {
   // Hedged requests would add to an overload.
-  if (failing.size > 0 || !design.targets.some(({ what }) => what === 'latency')) return [];
+  if (failing.size > 0 || !design.targets.some(({ kind }) => kind === 'latency')) return [];
   const [slowest] = computeOwnLatencyByComponent(design, run);
   const metrics = run.components.find(({ name }) => name === slowest?.name);
   if (metrics === undefined) return [];
@@ -43,7 +43,7 @@ export const hedgeSlowReads: Remedy = ({ design, run, failing }) => {
     (call) =>
       call.to === metrics.name &&
       !call.async &&
-      call.hedge === undefined &&
+      call.hedgeDelayMs === undefined &&
       runsApplicationCode(design, call.from) &&
       getCallReadShare(design, call) !== 0,
   );
@@ -54,11 +54,11 @@ export const hedgeSlowReads: Remedy = ({ design, run, failing }) => {
   ];
   return [
     delays.map(({ ms, extraLoad }) => {
-      const hedge = roundUp(ms);
+      const hedgeDelayMs = roundUp(ms);
       return {
-        description: `${metrics.name}: hedge requests after ${formatDesignDuration(hedge)}`,
+        description: `${metrics.name}: hedge requests after ${formatDesignDuration(hedgeDelayMs)}`,
         tradeOff: `about ${extraLoad} more requests, which must be idempotent`,
-        design: withCallsReplaced(design, calls, (call) => [{ ...call, hedge, idempotent: true }]),
+        design: withCallsReplaced(design, calls, (call) => [{ ...call, hedgeDelayMs, idempotent: true }]),
       };
     }),
   ];

@@ -10,7 +10,7 @@ import {
 } from '../../model/design.ts';
 import { getClientSettings, getReadShare } from '../../model/kinds/client.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
-import { normalizeToLowercaseWords } from '../../text/names.ts';
+import { normalizeToLowercaseWords } from '../../text/kind-names.ts';
 
 const READ_WORDS =
   /\b(?:read|get|fetch|search|quer|look|find|ask|gather|list|load|view|brows|check|suggest|autocomplete|recommend|rank|download|select|scan|auth|verif|validat|pric|quot)/;
@@ -24,7 +24,7 @@ const BACKGROUND_WORDS =
 export function getStoreReadShare({ kind, settings }: DesignComponent): number | undefined {
   if (componentKinds[kind].stores !== 'data') return undefined;
   // DynamoDB has both settings, and its `reads` are capacity units.
-  if (typeof settings.written === 'number') return 1 - settings.written;
+  if (typeof settings.writeShare === 'number') return 1 - settings.writeShare;
   return typeof settings.reads === 'number' ? settings.reads : 1;
 }
 
@@ -44,7 +44,7 @@ export function getClassReadShare(design: Design, call: DesignCall): number | un
     const client = caller.kind === 'client' ? getClientSettings(caller) : undefined;
     const share = operation === undefined ? client && getReadShare(client) : Number(operation === 'reads');
     if (share === undefined) return undefined;
-    const weight = client?.sends.rate ?? 1;
+    const weight = client?.requestRate.rate ?? 1;
     reads += weight * share;
     total += weight;
   }
@@ -76,7 +76,7 @@ const NEEDS_RESULT_WORDS = /\b(?:reserv|limit|quota|lock|seat|stock|inventor|bal
 export const canDeferCall = (design: Design, call: DesignCall): boolean =>
   !call.async &&
   !call.onMiss &&
-  !call.isFilter &&
+  !call.runsBeforeRouting &&
   getCallReadShare(design, call) === 0 &&
   !NEEDS_RESULT_WORDS.test(normalizeToLowercaseWords(`${call.from} ${call.to} ${call.label}`));
 

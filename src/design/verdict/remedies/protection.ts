@@ -2,7 +2,7 @@
 import type { Design } from '../../model/design.ts';
 import { formatRoundedCount } from '../../model/format.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
-import { withCallsReplaced, withComponentSettings } from '../../text/changes.ts';
+import { withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { joinNames, type Remedy } from './remedy.ts';
 
 const RETRY_BUDGET = 0.1;
@@ -38,7 +38,9 @@ export const addCircuitBreaker: Remedy = ({ design, failing }) =>
       {
         description: `${call.from} → ${call.to}: add a circuit breaker`,
         tradeOff: 'every call fails while the breaker is open',
-        design: withCallsReplaced(design, [call], () => [{ ...call, breaker: { opensAt: 0.5, rest: 5000 } }]),
+        design: withCallsReplaced(design, [call], () => [
+          { ...call, breaker: { failureThreshold: 0.5, openDurationMs: 5000 } },
+        ]),
       },
     ]);
 
@@ -56,14 +58,19 @@ export const shedLoad: Remedy = ({ design, overload, getDemand }) => {
   const { component, capacity, metrics } = overload;
   const { queue } = component.settings;
   const servedShare = capacity / getDemand(component.name);
-  const targets = design.targets.filter((target) => target.what === 'answered' || target.what === 'latency');
-  if (typeof queue !== 'number' || targets.some(({ of, share }) => of === undefined && share > servedShare))
+  const targets = design.targets.filter(
+    (target) => target.kind === 'availability' || target.kind === 'latency',
+  );
+  if (
+    typeof queue !== 'number' ||
+    targets.some(({ scope, share }) => scope === undefined && share > servedShare)
+  )
     return [];
-  const favored = [...new Set(targets.flatMap(({ of }) => of ?? []))];
+  const favored = [...new Set(targets.flatMap(({ scope }) => scope ?? []))];
   const prioritized = favored.reduce(prioritize, design);
-  const limitsMs = targets.flatMap((target) => (target.what === 'latency' ? [target.ms] : []));
+  const limitsMs = targets.flatMap((target) => (target.kind === 'latency' ? [target.ms] : []));
   const limitMs = limitsMs.length > 0 ? Math.min(...limitsMs) : DEFAULT_LATENCY_MS;
-  const capacityPerInstance = capacity / Math.max(1, metrics.used.instances ?? 1);
+  const capacityPerInstance = capacity / Math.max(1, metrics.billableUsage.instances ?? 1);
   const lengths = WAITING_SHARES.map((share) =>
     Math.min(queue, Math.ceil((capacityPerInstance * share * limitMs) / 1000)),
   );
@@ -79,14 +86,14 @@ export const shedLoad: Remedy = ({ design, overload, getDemand }) => {
 
 /** Gives priority to the scope of a target, which is a client's name, `reads` or `writes`. */
 function prioritize(design: Design, scope: string): Design {
-  const { priority, favors } = componentKinds.client.settings;
+  const { priority, prioritizedClass } = componentKinds.client.settings;
   const clients = design.components.filter(({ kind }) => kind === 'client');
   const named = clients.find(({ name }) => name === scope);
   if (named)
     return withComponentSettings(design, named, { priority: priority.param.parse('high priority', '') });
-  const favored = favors.param.parse(`prioritize ${scope}`, '');
+  const favored = prioritizedClass.param.parse(`prioritize ${scope}`, '');
   return clients.reduce(
-    (changed, client) => withComponentSettings(changed, client, { favors: favored }),
+    (changed, client) => withComponentSettings(changed, client, { prioritizedClass: favored }),
     design,
   );
 }

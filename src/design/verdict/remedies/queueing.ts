@@ -3,7 +3,7 @@
 import { sumBy } from 'es-toolkit/math';
 import { type DesignCall, getDesignComponent } from '../../model/design.ts';
 import { isDurableAsyncWrite } from '../../model/write-paths.ts';
-import { createCall, createComponent, withCallsReplaced, withComponents } from '../../text/changes.ts';
+import { createCall, createComponent, withCallsReplaced, withComponents } from '../../text/model-changes.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { canDeferCall, runsApplicationCode } from './operations.ts';
 import { type ChangeSeries, joinNames, type Remedy, roundUp } from './remedy.ts';
@@ -85,11 +85,12 @@ function proposeQueues(
 /** Sizes the workers by Little's law, from the mean rate of messages and the time that each one takes. */
 function createWorkers({ design, getCallDemand }: Diagnosis, callee: string, calls: readonly DesignCall[]) {
   const { settings: defaults } = createComponent(design, 'workers', 'service');
-  const busyMs = sumBy([defaults.work, getDesignComponent(design, callee).settings.work], (work) =>
-    typeof work === 'object' && 'mean' in work ? Number(work.mean) : 0,
+  const busyMs = sumBy(
+    [defaults.processingTime, getDesignComponent(design, callee).settings.processingTime],
+    (work) => (typeof work === 'object' && 'mean' in work ? Number(work.mean) : 0),
   );
   const rate = sumBy(calls, getCallDemand);
-  const needed = (rate * busyMs) / 1000 / Number(defaults.atOnce) / WORKER_UTILIZATION;
+  const needed = (rate * busyMs) / 1000 / Number(defaults.concurrency) / WORKER_UTILIZATION;
   const instances = Math.max(MIN_WORKERS, roundUp(needed));
   return createComponent(design, `${callee} workers`, 'service', { instances });
 }

@@ -7,7 +7,7 @@ import {
 } from '../../model/design.ts';
 import { isRegionLocation } from '../../model/format.ts';
 import { isCallImplicitlyAsync } from '../../text/build.ts';
-import { withCallsReplaced, withComponentSettings } from '../../text/changes.ts';
+import { withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { computeStaleReadRate } from '../targets.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { type ChangeSeries, joinNames, type Remedy } from './remedy.ts';
@@ -18,13 +18,13 @@ const ZONE_COUNT = 3;
 function listExposedComponents({ design, trial }: Diagnosis): readonly DesignComponent[] {
   const areAllExposed =
     trial.targetResults.some(({ target, verdict }) => isFailureTarget(target) && verdict !== 'met') ||
-    trial.faults.some(({ what }) => what.do === 'lose-zone');
+    trial.faults.some(({ effect }) => effect.kind === 'lose-zone');
   return design.components.filter(
     ({ name, kind }) =>
       kind !== 'client' &&
       (areAllExposed ||
         trial.faults.some(
-          ({ what }) => (what.do === 'kill' || what.do === 'errors') && what.component === name,
+          ({ effect }) => (effect.kind === 'kill' || effect.kind === 'errors') && effect.component === name,
         )),
   );
 }
@@ -84,7 +84,7 @@ const MAX_UTILIZATION_AFTER_LOSS = 0.8;
 /** Provisions for the loss of a zone in advance (static stability), since the other two must take its load. */
 export const addSpareCapacity: Remedy = (diagnosis) => {
   const countNeeded = ({ name, settings }: DesignComponent): number => {
-    const busy = diagnosis.run.components.find((metrics) => metrics.name === name)?.busy ?? 0;
+    const busy = diagnosis.run.components.find((metrics) => metrics.name === name)?.utilization ?? 0;
     const perZone = (Number(settings.instances) * busy) / MAX_UTILIZATION_AFTER_LOSS / (ZONE_COUNT - 1);
     return ZONE_COUNT * Math.ceil(perZone);
   };
@@ -110,10 +110,12 @@ export const detectFailuresSooner: Remedy = (diagnosis) => [
     diagnosis.design,
     listExposedComponents(diagnosis).length === 0
       ? []
-      : diagnosis.design.components.filter(({ settings }) => Number(settings.notices) > FASTEST_DETECTION_MS),
+      : diagnosis.design.components.filter(
+          ({ settings }) => Number(settings.detectionDelay) > FASTEST_DETECTION_MS,
+        ),
     `detect failures in ${FASTEST_DETECTION_MS / 1000} s`,
     'a brief stall can take a healthy instance out of service',
-    (design, router) => withComponentSettings(design, router, { notices: FASTEST_DETECTION_MS }),
+    (design, router) => withComponentSettings(design, router, { detectionDelay: FASTEST_DETECTION_MS }),
   ),
 ];
 
@@ -176,7 +178,7 @@ export const awaitLostWrites: Remedy = ({ design, run }) =>
 
 /** Extra capacity does not prevent stale reads, but reading from the primary or from a quorum does. */
 export const readConsistently: Remedy = ({ design, run }) => {
-  if (!design.targets.some(({ what }) => what === 'stale')) return [];
+  if (!design.targets.some(({ kind }) => kind === 'stale-reads')) return [];
   return run.components
     .filter(({ replicas }) => replicas && computeStaleReadRate(replicas) > 0)
     .map(({ name }) => getDesignComponent(design, name))

@@ -11,8 +11,8 @@ import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { designViewJob, parseFaultJob } from '../jobs.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import { findDesignById, replaceDesign, requireSavedDesign } from './resolve-design.ts';
+import { MAX_DESIGN_TITLE_LENGTH } from './run-reply.ts';
 import { buildDesignRunResult } from './run-result.ts';
-import { MAX_DESIGN_TITLE_LENGTH } from './view.ts';
 
 const MAX_LISTED_RUNS = 50;
 const shortText = z.string().max(200);
@@ -35,7 +35,7 @@ export const designEndpoints = defineEndpoints<DesignApi, DesignServices>({
     policy: allowAll,
     async run({ id }, context) {
       const runConfig = await findDesignById(id, context);
-      if (runConfig) return { text: runConfig.text, faults: runConfig.trouble.map(describeDesignFault) };
+      if (runConfig) return { text: runConfig.text, faults: runConfig.faults.map(describeDesignFault) };
       const suggestion = context.designs.suggestId(id);
       throw new UserError(
         `There is no design \`${id.slice(0, 60)}\`. ${suggestion ? `Did you mean \`${suggestion}\`?` : 'Its author may have deleted it.'}`,
@@ -68,15 +68,15 @@ export const designEndpoints = defineEndpoints<DesignApi, DesignServices>({
       const { report, view } = await context.workers.run(
         designViewJob,
         experiment.type === 'load-test'
-          ? { do: 'limit', runConfig: requestedConfig }
+          ? { kind: 'load-test', runConfig: requestedConfig }
           : experiment.type === 'worst-fault'
-            ? { do: 'weakest', runConfig: requestedConfig, upTo: false }
-            : { do: 'run', runConfig: requestedConfig, fixes: true },
+            ? { kind: 'worst-fault', runConfig: requestedConfig, shouldStopAtFault: false }
+            : { kind: 'run', runConfig: requestedConfig, shouldFindFixes: true },
       );
-      const runConfig = report.broken ?? requestedConfig;
+      const runConfig = report.faultRunConfig ?? requestedConfig;
       return {
         id: await saveDesign(runConfig, context, { isCurrent: true }),
-        faults: runConfig.trouble.map(describeDesignFault),
+        faults: runConfig.faults.map(describeDesignFault),
         // A load test ends with a run that is overloaded on purpose, so its verdict says nothing about the design.
         ...buildDesignRunResult(
           experiment.type === 'load-test' ? { ...report, verdict: undefined } : report,
@@ -96,5 +96,5 @@ async function buildRunConfig(
     return replaceDesign(await requireSavedDesign(experiment.id, context), text, context);
   const runConfig = createDesignRunConfig(text);
   if (experiment.type !== 'fault') return runConfig;
-  return { ...runConfig, trouble: [await context.workers.run(parseFaultJob, { ...experiment, text })] };
+  return { ...runConfig, faults: [await context.workers.run(parseFaultJob, { ...experiment, text })] };
 }

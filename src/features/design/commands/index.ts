@@ -27,7 +27,7 @@ import {
 } from './forms.ts';
 import { buildDesignHelpReply, completeDesignHelpTopic } from './help.ts';
 import { buildDesignLibraryReply, buildReferenceDesignReply } from './library.ts';
-import { attributeErrorsToDesign, offerEditOnDesignError } from './recovery.ts';
+import { attributeErrorsToDesign, offerEditOnDesignError } from './rejected-designs.ts';
 import {
   type DesignReplyHandler,
   designReplyHandlers,
@@ -150,7 +150,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
             duration: `${duration}`,
             at: `${at}`,
           });
-          return replyWithDesignRun({ text: designText, seed, trouble: [fault] }, context);
+          return replyWithDesignRun({ text: designText, seed, faults: [fault] }, context);
         });
       },
     }),
@@ -299,7 +299,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
         const fault = await readDesignFaultForm(interaction, runConfig.text, context);
         return 'errorReply' in fault
           ? fault.errorReply
-          : replyWithDesignRun({ text: runConfig.text, seed: runConfig.seed, trouble: [fault] }, context);
+          : replyWithDesignRun({ text: runConfig.text, seed: runConfig.seed, faults: [fault] }, context);
       },
     },
     check: {

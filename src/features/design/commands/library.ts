@@ -79,13 +79,13 @@ const buildModelAnswerNote = ({ id }: ReferenceDesignCaseStudy): MessageBlock =>
 
 /** Explains why an unmodified reference design fails or meets its SLOs. Other runs get no blocks. */
 export function buildReferenceExplanationBlocks(
-  { text: designText, trouble }: DesignRunConfig,
+  { text: designText, faults }: DesignRunConfig,
   { references }: DesignLibrary,
 ): MessageBlock[] {
   const reference = references.find(
     ({ first, working }) => first.text === designText || working.text === designText,
   );
-  if (reference === undefined || trouble.length > 0) return [];
+  if (reference === undefined || faults.length > 0) return [];
   return reference.working.text === designText
     ? [text(reference.working.explanation), buildModelAnswerNote(reference)]
     : [

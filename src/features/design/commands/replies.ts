@@ -13,7 +13,7 @@ import {
 import { formatCostLine } from '../../../design/model/cost.ts';
 import { formatDollars } from '../../../design/model/format.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { formatDesignIssue } from '../../../design/verdict/lab.ts';
+import { formatDesignIssue } from '../../../design/verdict/evaluate.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
@@ -23,7 +23,7 @@ import { reviewSavedDesign, saveDesign } from '../design-cache.ts';
 import { assertRunnableJob, type DesignReview, designJob, reviewDesignJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import type { DesignFollowUpAction } from './forms.ts';
-import { attributeErrorsToDesign, createTextFileBlock, offerEditOnDesignError } from './recovery.ts';
+import { attributeErrorsToDesign, createTextFileBlock, offerEditOnDesignError } from './rejected-designs.ts';
 import {
   buildDesignRunReply,
   buildDesignWarningBlocks,
@@ -31,7 +31,7 @@ import {
   buildTargetAndCostBlocks,
   createCorrectInterpretationButton,
   MAX_DESIGN_TITLE_LENGTH,
-} from './view.ts';
+} from './run-reply.ts';
 
 export type DesignReplyHandler = (runConfig: DesignRunConfig, context: DesignContext) => Promise<Reply>;
 
@@ -46,7 +46,7 @@ const withEditOnError =
 export const replyWithDesignRun = withEditOnError(async (runConfig, context) =>
   buildDesignRunReply(
     runConfig,
-    await context.workers.run(designJob, { do: 'run', runConfig, fixes: true }),
+    await context.workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: true }),
     context,
   ),
 );
@@ -60,9 +60,9 @@ export async function replyWithDesignComparison(
   for (const config of [runConfig, otherConfig])
     await attributeErrorsToDesign(config, () => context.workers.run(assertRunnableJob, config.text));
   const result = await context.workers.run(designJob, {
-    do: 'compare',
+    kind: 'compare',
     runConfig,
-    against: otherConfig,
+    otherRunConfig: otherConfig,
   });
   const [upper] = result.reports;
   const lower = getElementOrThrow(result.reports, 1);
@@ -101,7 +101,7 @@ export const designReplyHandlers: Readonly<Record<DesignFollowUpAction, DesignRe
 };
 
 async function buildLoadTestReply(runConfig: DesignRunConfig, context: DesignContext): Promise<Reply> {
-  const result = await context.workers.run(designJob, { do: 'limit', runConfig });
+  const result = await context.workers.run(designJob, { kind: 'load-test', runConfig });
   const [report] = result.reports;
   const id = await saveDesign(runConfig, context, { isCurrent: true });
   return {
@@ -125,12 +125,12 @@ async function buildStaticCheckReply(runConfig: DesignRunConfig, context: Design
   return privateReply(
     heading(`${truncateAtWord(title, MAX_DESIGN_TITLE_LENGTH)}: design review`),
     text(
-      `The design has ${formatCountWithNoun(counts.components, 'component')}, ${formatCountWithNoun(counts.calls, 'call')} and ${formatCountWithNoun(counts.targets, 'SLO')}.${review.problems.length === 0 && review.remarks.every(({ kind }) => kind !== 'unread') ? ' It is ready to run.' : ''}`,
+      `The design has ${formatCountWithNoun(counts.components, 'component')}, ${formatCountWithNoun(counts.calls, 'call')} and ${formatCountWithNoun(counts.targets, 'SLO')}.${review.problems.length === 0 && review.diagnostics.every(({ kind }) => kind !== 'unrecognized') ? ' It is ready to run.' : ''}`,
     ),
     ...buildDesignWarningBlocks(review),
     ...buildInterpretationBlocks(id, review, 'check'),
     buttons(
-      ...(review.problems.some(({ stops }) => stops)
+      ...(review.problems.some(({ isBlocking }) => isBlocking)
         ? []
         : [
             {
@@ -172,7 +172,8 @@ export async function replyWithCostEstimate(
   runConfig: DesignRunConfig,
   { workers }: DesignContext,
 ): Promise<Reply> {
-  const { title, cost } = (await workers.run(designJob, { do: 'run', runConfig, fixes: false })).reports[0];
+  const { title, cost } = (await workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: false }))
+    .reports[0];
   const sources = new Set(
     cost.lines.map(({ source, url, accessedOn }) => `[${source}](${url}), ${accessedOn}`),
   );
@@ -195,7 +196,7 @@ export function replyWithDiagnosticsAndDefaults(id: string, review: DesignReview
     heading(`${truncateAtWord(title, MAX_DESIGN_TITLE_LENGTH)}: assumptions`),
     createListBlock('assumed.txt', 'Assumptions', [
       `Interpreted as: ${summary}`,
-      ...[...review.problems, ...review.remarks].map(formatDesignIssue),
+      ...[...review.problems, ...review.diagnostics].map(formatDesignIssue),
       defaults.length > 0
         ? 'These settings use their default values:'
         : 'The design specifies every setting, so no defaults were used.',

@@ -1,13 +1,13 @@
 import { UserError } from '../../../bot/command.ts';
 import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
-import { buildQuestionDesignRunConfig } from '../../../design/examples/proof.ts';
+import { buildQuestionDesignRunConfig } from '../../../design/examples/question-runs.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
 import { DESIGN_FILE_EXTENSIONS, MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { createDesignRunConfig, loadDesign } from '../design-cache.ts';
 import { extractDesignJob, replaceDesignJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
-import { RejectedDesignError } from './recovery.ts';
+import { RejectedDesignError } from './rejected-designs.ts';
 
 /**
  * Loads the saved design that a button refers to.
@@ -97,7 +97,7 @@ export const inheritFaultsForComparison = async (
   second: DesignRunConfig,
   { workers }: DesignContext,
 ): Promise<DesignRunConfig> =>
-  second.trouble.length > 0 || second.text === first.text
+  second.faults.length > 0 || second.text === first.text
     ? second
     : workers.run(replaceDesignJob, { original: first, text: second.text, isChange: true });
 
@@ -131,4 +131,4 @@ export const replaceDesign = async (
   text: string,
   { workers }: DesignContext,
 ): Promise<DesignRunConfig> =>
-  original.trouble.length === 0 ? { ...original, text } : workers.run(replaceDesignJob, { original, text });
+  original.faults.length === 0 ? { ...original, text } : workers.run(replaceDesignJob, { original, text });

@@ -6,11 +6,11 @@ import {
   formatFractionAsPercent,
   formatRequestRate,
 } from '../../../design/model/format.ts';
+import type { DesignReport } from '../../../design/verdict/evaluate.ts';
 import { formatFixCost } from '../../../design/verdict/fixes.ts';
-import type { DesignReport } from '../../../design/verdict/lab.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import type { ComponentResult, DesignDiagramResult, DesignRunResult } from '../api.ts';
-import { describeFixSearch } from './view.ts';
+import { describeFixSearch } from './run-reply.ts';
 
 type DiagramView = Pick<DesignRunView, 'subtitle' | 'boxes' | 'arrows'>;
 
@@ -26,10 +26,10 @@ export function buildDesignRunResult(
     headline: `${report.headline}.`,
     ...(verdict && { verdict: { status: verdict.status, label: verdict.description } }),
     load: report.load,
-    targets: report.targets.map(({ description, verdict: status, found, reason }) => ({
+    targets: report.targets.map(({ description, verdict: status, observed, reason }) => ({
       label: description,
       status,
-      detail: reason === undefined ? found : `${found}. Undetermined because ${reason}.`,
+      detail: reason === undefined ? observed : `${observed}. Undetermined because ${reason}.`,
     })),
     clients: report.clients.map(({ name, throughputPerSecond, latencyMs, errorRate }) => ({
       name,
@@ -39,14 +39,14 @@ export function buildDesignRunResult(
       errorRate: errorRate === null ? NOT_MEASURED : formatFractionAsPercent(errorRate),
     })),
     cost: { total: formatDollars(cost.dollars), lines: cost.lines.map(formatCostLine), note: cost.note },
-    ...(report.tried > 0 && { fixSummary: describeFixSearch(report) }),
+    ...(report.testedChangeCount > 0 && { fixSummary: describeFixSearch(report) }),
     fixes: report.fixes.map((fix) => ({
       change: fix.description,
       cost: formatFixCost(fix),
       tradeOff: fix.tradeOff,
       text: fix.text,
     })),
-    warnings: report.noticed,
+    warnings: report.warnings,
     diagram: buildDiagramResult(report, view),
   };
 }
@@ -57,13 +57,13 @@ function buildDiagramResult(
 ): DesignDiagramResult {
   const describeComponent = (name: string, utilization?: number): ComponentResult => {
     // The view of a large design collapses its healthy components, so they have no box.
-    const box = boxes.find((one) => one.name === name && one.kind !== 'folded');
+    const box = boxes.find((one) => one.name === name && one.kind !== 'collapsed');
     return {
       name,
       metric:
         box?.keyMetric ?? (utilization === undefined ? '' : `${Math.round(utilization * 100)}% utilization`),
       utilization,
-      role: box && ({ first: 'bottleneck', dragged: 'affected', well: undefined } as const)[box.state],
+      role: box?.role,
       down: box?.down,
     };
   };

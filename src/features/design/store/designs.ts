@@ -10,6 +10,7 @@ import {
   fetchFirstRow,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeDesignRunConfig } from './legacy-designs.ts';
 
 export const designTables = defineTables((schema) => {
   const { table, integer, text, primaryKey, index } = schema;
@@ -33,7 +34,8 @@ export const designTables = defineTables((schema) => {
 /** The `at` of a design that the learner was offered but has not run. */
 const NEVER_RAN = 0;
 
-const parseDesign = (json: string): DesignRunConfig => designRunConfigSchema.parse(JSON.parse(json));
+const parseStoredRunConfig = (json: string): DesignRunConfig =>
+  designRunConfigSchema.parse(upgradeDesignRunConfig(JSON.parse(json)));
 
 /**
  * Stores run configs. A design is personal data, so it is removed when the last learner who ran it is
@@ -79,7 +81,7 @@ export function createDesignRepository(database: Database) {
       }),
     async get(id: string): Promise<DesignRunConfig | undefined> {
       const json = await database.read((db) => getJson(db, id.toLowerCase()));
-      return json === undefined ? undefined : parseDesign(json);
+      return json === undefined ? undefined : parseStoredRunConfig(json);
     },
     /** Returns the designs that the learner has run and when each last ran, most recent first. */
     async listRuns(
@@ -94,14 +96,14 @@ export function createDesignRepository(database: Database) {
           .orderBy(desc(designs.at), designs.id)
           .limit(limit),
       );
-      return rows.map(({ id, json, at }) => ({ id, text: parseDesign(json).text, at }));
+      return rows.map(({ id, json, at }) => ({ id, text: parseStoredRunConfig(json).text, at }));
     },
     /** Returns the design that the learner ran most recently. */
     async findLatest(
       learnerId: number,
     ): Promise<{ readonly id: string; readonly runConfig: DesignRunConfig } | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectLatest(db, { learner: learnerId })));
-      return row && { id: row.id, runConfig: parseDesign(row.json) };
+      return row && { id: row.id, runConfig: parseStoredRunConfig(row.json) };
     },
   };
 }

@@ -174,9 +174,9 @@ async function drawSolvableSeed(context: ExamContext): Promise<number> {
 
 async function runDesign(runConfig: DesignRunConfig, { workers }: ExamContext) {
   const { picture, reports, alt } = await workers.run(designJob, {
-    do: 'run',
+    kind: 'run',
     runConfig,
-    fixes: false,
+    shouldFindFixes: false,
   });
   const { targets } = getElementOrThrow(reports, 0);
   const blocks: MessageBlock[] = [
@@ -207,7 +207,7 @@ async function showDesignResult(submission: ExamDesignSubmission, context: ExamC
   const passed = submission.passed ?? meetsTargets;
   return reply(
     heading(`Design exam: ${passed ? 'passed' : 'not passed'}`),
-    text(runConfig.trouble.map(describeDesignFault).join('\n')),
+    text(runConfig.faults.map(describeDesignFault).join('\n')),
     ...blocks,
     ...(passed
       ? []

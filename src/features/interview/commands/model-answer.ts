@@ -127,13 +127,15 @@ async function buildIllustration(
   const variant = section === 'High-level design' ? working : section === 'Deep dives' && first;
   if (!variant) return [];
   const runConfig = createDesignRunConfig(variant.text);
-  const picture = await context.workers.run(designJob, { do: 'run', runConfig, fixes: false }).then(
-    (result) => buildDesignImageBlock(getElementOrThrow(result.reports, 0).title, result),
-    (error: unknown) => {
-      if (error instanceof InvalidInputError) return code(variant.text);
-      throw error;
-    },
-  );
+  const picture = await context.workers
+    .run(designJob, { kind: 'run', runConfig, shouldFindFixes: false })
+    .then(
+      (result) => buildDesignImageBlock(getElementOrThrow(result.reports, 0).title, result),
+      (error: unknown) => {
+        if (error instanceof InvalidInputError) return code(variant.text);
+        throw error;
+      },
+    );
   const openAction = crossFeatureActions.design.open.id({ designId: await saveDesign(runConfig, context) });
   return [
     text(

@@ -6,7 +6,7 @@ import {
   type DesignReport,
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
-} from '../../../design/verdict/lab.ts';
+} from '../../../design/verdict/evaluate.ts';
 import { formatTargetResult } from '../../../design/verdict/targets.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { formatThousands } from '../../../lib/format.ts';
@@ -88,20 +88,20 @@ export async function checkCandidateDesign(
     : [];
   try {
     const result = await context.workers.run(designJob, {
-      do: 'run',
+      kind: 'run',
       runConfig,
-      fixes: false,
+      shouldFindFixes: false,
     });
     const report = getElementOrThrow(result.reports, 0);
     const { outcome, conclusion } = judgeReport(report, instanceCount, reference.design);
-    const unread = report.remarks
-      .filter(({ kind }) => kind === 'unread')
+    const unrecognized = report.diagnostics
+      .filter(({ kind }) => kind === 'unrecognized')
       .slice(0, MAX_REPORTED_DESIGN_ISSUES);
     const lines = [
       ...loadNote,
       conclusion,
       ...report.targets.map(formatTargetResult),
-      ...unread.map(formatDesignIssue),
+      ...unrecognized.map(formatDesignIssue),
     ];
     return {
       check: { ...submission, outcome, feedback: lines.join('\n') },
@@ -129,7 +129,7 @@ function findShortcut({ components }: DesignReport, count: number, reference: De
     return 'No request reaches a data store, so this design can’t solve the problem.';
   if (
     usedStores.every(({ type }) => type === 'cache') &&
-    reference.targets.some(({ what }) => what === 'nothing-lost')
+    reference.targets.some((target) => target.kind === 'no-data-loss')
   )
     return 'No request reaches durable storage, and this problem must not lose data.';
   const needed = countInstances(reference);

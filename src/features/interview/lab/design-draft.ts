@@ -1,7 +1,7 @@
 /** Drafts a runnable design from the components that the candidate has mentioned, for them to correct. */
 import type { Design } from '../../../design/model/design.ts';
-import { formatDesign } from '../../../design/text/show.ts';
-import { listSendingClients } from '../../../design/verdict/schedule.ts';
+import { formatDesign } from '../../../design/text/format.ts';
+import { listSendingClients } from '../../../design/verdict/changing-traffic.ts';
 
 interface DraftComponent {
   /** The code is a single letter, so that a button id can carry all of them. */
@@ -54,7 +54,7 @@ export function draftDesignFromComponents(codes: string, reference: Design): str
     group: undefined,
   }));
   const [entry, ...path] = [has('c') && 'edge', has('b') && 'balancer', 'api'].filter(Boolean);
-  const targets = reference.targets.filter((target) => ['latency', 'answered'].includes(target.what));
+  const targets = reference.targets.filter((target) => ['latency', 'availability'].includes(target.kind));
   const formatLines = (parts: Partial<Design>) =>
     formatDesign({ title: 'Draft', components: [], calls: [], targets: [], ...parts })
       .split('\n')

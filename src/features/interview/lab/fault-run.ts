@@ -100,17 +100,17 @@ async function simulateDesign(
   context: InterviewContext,
 ): Promise<SimulationOutput> {
   const result = await context.workers.run(designJob, {
-    do: 'weakest',
+    kind: 'worst-fault',
     runConfig: createDesignRunConfig(designText),
-    upTo: stopAtFault,
+    shouldStopAtFault: stopAtFault,
   });
   const report = getElementOrThrow(result.reports, 0);
-  const broken = requireDefined(report.broken, 'the design with its fault');
+  const broken = requireDefined(report.faultRunConfig, 'the design with its fault');
   const picture = [buildDesignImageBlock(report.title, result)];
   if (stopAtFault)
     return {
       picture,
-      summary: broken.trouble.map(describeDesignFault).join(' '),
+      summary: broken.faults.map(describeDesignFault).join(' '),
       question: report.faultImpact && createPredictionQuestion(report.faultImpact),
     };
   const openAction = crossFeatureActions.design.open.id({ designId: await saveDesign(broken, context) });

@@ -48,7 +48,7 @@ function callEndpoint(endpoint: string, input: object) {
 }
 
 it.each(CASES)('opens a saved run with its text and an error (%#)', async (text, line, error) => {
-  const id = await site.store.designs.save({ text, seed: 1, trouble: [] }, 1, 1);
+  const id = await site.store.designs.save({ text, seed: 1, faults: [] }, 1, 1);
   expect(await ana.runCommand(`/design run ${id}`)).toContain(`Line ${line}: ${error}`);
   expect(await ana.sendEvent({ kind: 'press', action: `design:open:${id}` })).toContain(
     `Line ${line}: ${error}`,

@@ -1,7 +1,7 @@
 /** Tests the simulations that run during an interview: the candidate's design, or a protocol behind the problem. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { parseRunnableDesign, runDesignWithWorstFault } from '../../../../src/design/verdict/lab.ts';
+import { parseRunnableDesign, runDesignWithWorstFault } from '../../../../src/design/verdict/evaluate.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { designJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
@@ -132,8 +132,7 @@ it('stops at the fault, and grades the prediction by the run that it then reveal
 
 it('draws the partial picture from the same run that is later revealed', () => {
   const [partialRun, fullRun] = [true, false].map(
-    (upTo) =>
-      runDesignWithWorstFault({ text: createShopDesign(), seed: 1, trouble: [] }, upTo).trial.runs[0]!,
+    (upTo) => runDesignWithWorstFault({ text: createShopDesign(), seed: 1, faults: [] }, upTo).trial.runs[0]!,
   );
   const countSent = ({ clients, sampleTimesMs }: NonNullable<typeof partialRun>) =>
     clients[0]!.series.sent.filter((_, i) => sampleTimesMs[i]! <= 14_400).reduce((a, b) => a + b);

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
-import { parseRunnableDesign } from '../../../../src/design/verdict/lab.ts';
+import { parseRunnableDesign } from '../../../../src/design/verdict/evaluate.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import type { InterviewApi } from '../../../../src/features/interview/api.ts';

@@ -132,9 +132,9 @@ it('lets a partner confirm points, which gives the interview no automatic score'
 it('shows every section of the model answer, with diagrams of its two designs', async () => {
   // The design lab's tests run the reference designs, so a trivial one stands in for them here.
   const standIn = await site.workers.run(designJob, {
-    do: 'run',
+    kind: 'run',
     runConfig: createDesignRunConfig('people: client, 1/s\nweb: service\npeople -> web'),
-    fixes: false,
+    shouldFindFixes: false,
   });
   const requests: unknown[] = [];
   site.workers.stub(designJob, (request) => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseAndCheckDesign } from '../../../../src/design/verdict/lab.ts';
+import { parseAndCheckDesign } from '../../../../src/design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../../../src/design/verdict/trial.ts';
 import { findLongestClientOutage } from '../../../../src/features/rounds/duel.ts';
 import { INCIDENT_SEED_COUNT } from '../../../../src/features/rounds/incident.ts';

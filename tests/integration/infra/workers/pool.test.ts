@@ -6,9 +6,9 @@ import {
   runAsRequester,
   runWithCurrentChatEvent,
 } from '../../../../src/chat/request-context.ts';
-import { simulateAndBuildDesignView } from '../../../../src/design/diagram/handle-request.ts';
+import { simulateAndBuildDesignView } from '../../../../src/design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../../../../src/design/diagram/svg.ts';
-import type { DesignLabRequest } from '../../../../src/design/verdict/lab.ts';
+import type { DesignLabRequest } from '../../../../src/design/verdict/evaluate.ts';
 import { designJob } from '../../../../src/features/design/jobs.ts';
 import {
   chooseRunsToCompareJob,
@@ -79,9 +79,9 @@ describe('rendering in a worker', () => {
     const text =
       'people: client, 200/s\nshop: service, 1 instance, 1 at once, 10 ms\npeople -> shop\n99 % answered';
     const request: DesignLabRequest = {
-      do: 'run',
-      runConfig: { text, seed: 1, trouble: [], seconds: 20 },
-      fixes: true,
+      kind: 'run',
+      runConfig: { text, seed: 1, faults: [], seconds: 20 },
+      shouldFindFixes: true,
     };
     const { picture, reports, alt } = await workers.run(designJob, { ...request, theme: 'light' });
     const inProcess = simulateAndBuildDesignView(request);

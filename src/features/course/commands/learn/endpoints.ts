@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { buildQuestionDesignRunConfig } from '../../../../design/examples/proof.ts';
+import { buildQuestionDesignRunConfig } from '../../../../design/examples/question-runs.ts';
 import { stripMarkdown } from '../../../../lib/text.ts';
 import { saveDesign } from '../../../design/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';

@@ -6,8 +6,8 @@ import {
   type Problem,
 } from '../../../../content/problems/index.ts';
 import { retargetDesign } from '../../../../design/edit/retarget.ts';
+import { formatDesign } from '../../../../design/text/format.ts';
 import { parseDesign } from '../../../../design/text/parse.ts';
-import { formatDesign } from '../../../../design/text/show.ts';
 import { formatDesignTarget } from '../../../../design/text/targets.ts';
 import { requireDefined } from '../../../../lib/invariants.ts';
 import { getCurriculum } from '../../../course/index.ts';

@@ -1,12 +1,12 @@
 import { InvalidInputError } from '../../lib/errors.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
-import { withComponentSettings } from '../text/changes.ts';
 import { parseDesignComponent } from '../text/component.ts';
-import { formatComponentKind } from '../text/names.ts';
+import { formatDesign } from '../text/format.ts';
+import { formatComponentKind } from '../text/kind-names.ts';
+import { withComponentSettings } from '../text/model-changes.ts';
 import { parseDesign } from '../text/parse.ts';
-import { formatDesign } from '../text/show.ts';
 import { parseDesignStatements } from '../text/statements.ts';
-import { canApplyDesignFault } from '../verdict/faults.ts';
+import { canApplyDesignFault } from '../verdict/fault-input.ts';
 
 /** Swaps in another design while keeping the seed and every fault whose target the new design also has. */
 export function replaceDesignText(original: DesignRunConfig, text: string): DesignRunConfig {
@@ -14,7 +14,7 @@ export function replaceDesignText(original: DesignRunConfig, text: string): Desi
   return {
     ...original,
     text,
-    trouble: original.trouble.filter((one) => design && canApplyDesignFault(design, one)),
+    faults: original.faults.filter((one) => design && canApplyDesignFault(design, one)),
   };
 }
 
@@ -27,25 +27,27 @@ export function replaceDesignText(original: DesignRunConfig, text: string): Desi
 export function applyDesignSettingOverrides(text: string, change: string): string {
   const statements = parseDesignStatements(change);
   let { design } = parseDesign(text);
-  if (design === undefined || !statements.every((one) => one.is === 'component')) return change;
+  if (design === undefined || !statements.every((one) => one.kind === 'component')) return change;
   for (const { name, phrases, line } of statements) {
     const existing = design.components.find((c) => c.name.toLowerCase() === name.toLowerCase());
     if (existing === undefined)
       throw new InvalidInputError(
         `Unknown component \`${name.slice(0, 60)}\`. The design has these components: ${design.components.map((c) => c.name).join(', ')}.`,
       );
-    const { component, remarks } = parseDesignComponent(
+    const { component, diagnostics } = parseDesignComponent(
       existing.name,
       [formatComponentKind(existing.kind), ...phrases],
       line,
       true,
     );
-    const unparsed = remarks.find(({ kind }) => kind === 'unread');
+    const unparsed = diagnostics.find(({ kind }) => kind === 'unrecognized');
     if (unparsed)
       throw new InvalidInputError(
-        `${unparsed.words}${unparsed.instead ? ` Try \`${unparsed.instead}\`.` : ''}`,
+        `${unparsed.message}${unparsed.suggestion ? ` Try \`${unparsed.suggestion}\`.` : ''}`,
       );
-    const overrides = Object.entries(component.settings).filter(([key]) => !component.assumed.includes(key));
+    const overrides = Object.entries(component.settings).filter(
+      ([key]) => !component.defaultedSettings.includes(key),
+    );
     design = withComponentSettings(design, existing, Object.fromEntries(overrides));
   }
   return formatDesign(design);

@@ -29,24 +29,24 @@ export function parseDesignFault(
     );
   };
   return {
-    at: parseMs(startSeconds, 'The start time'),
-    lasts: parseMs(durationSeconds, 'The duration'),
-    what: parseFaultEffect(design, faultType, componentName),
+    atMs: parseMs(startSeconds, 'The start time'),
+    durationMs: parseMs(durationSeconds, 'The duration'),
+    effect: parseFaultEffect(design, faultType, componentName),
   };
 }
 
 /** Checks whether the design contains the fault's target. */
-export function canApplyDesignFault(design: Design, { what }: DesignFault): boolean {
-  if (what.do === 'lose-zone')
-    return listFailureDomains(design).some((zone) => zone.toLowerCase() === what.zone.toLowerCase());
-  if (what.do === 'traffic') return what.client === undefined;
-  if (what.do === 'poison')
+export function canApplyDesignFault(design: Design, { effect }: DesignFault): boolean {
+  if (effect.kind === 'lose-zone')
+    return listFailureDomains(design).some((zone) => zone.toLowerCase() === effect.zone.toLowerCase());
+  if (effect.kind === 'traffic') return effect.client === undefined;
+  if (effect.kind === 'poison')
     return design.components.some(
-      ({ name, kind }) => name === what.component && componentKinds[kind].stores === 'messages',
+      ({ name, kind }) => name === effect.component && componentKinds[kind].stores === 'messages',
     );
-  const requiredKind = what.do === 'cold-cache' ? 'cache' : undefined;
+  const requiredKind = effect.kind === 'cold-cache' ? 'cache' : undefined;
   return design.components.some(
-    ({ name, kind }) => name === what.component && kind === (requiredKind ?? kind),
+    ({ name, kind }) => name === effect.component && kind === (requiredKind ?? kind),
   );
 }
 
@@ -63,16 +63,16 @@ function resolveZone(design: Design, input: string, component: DesignComponent |
   );
 }
 
-function parseFaultEffect(design: Design, faultType: string, componentName: string): DesignFault['what'] {
+function parseFaultEffect(design: Design, faultType: string, componentName: string): DesignFault['effect'] {
   const option = DESIGN_FAULT_OPTIONS.find((one) => one.value === faultType);
   if (option === undefined)
     throw new InvalidInputError(
       `Unknown fault. Choose one of these: ${DESIGN_FAULT_OPTIONS.map((one) => `\`${one.value}\``).join(', ')}.`,
     );
-  if (option.value === 'traffic') return { do: 'traffic', factor: 10 };
+  if (option.value === 'traffic') return { kind: 'traffic', factor: 10 };
   const component = design.components.find((c) => c.name.toLowerCase() === componentName.toLowerCase());
   if (option.value === 'lose-zone')
-    return { do: 'lose-zone', zone: resolveZone(design, componentName, component) };
+    return { kind: 'lose-zone', zone: resolveZone(design, componentName, component) };
   if (component === undefined || component.kind === 'client')
     throw new InvalidInputError(
       `Choose a component for this fault: ${design.components
@@ -89,18 +89,18 @@ function parseFaultEffect(design: Design, faultType: string, componentName: stri
   };
   switch (option.value) {
     case 'kill':
-      return { do: 'kill', component: name };
+      return { kind: 'kill', component: name };
     case 'kill-one':
-      return { do: 'kill', component: name, instances: 1 };
+      return { kind: 'kill', component: name, instances: 1 };
     case 'slow':
-      return { do: 'slow', component: name, factor: 10 };
+      return { kind: 'slow', component: name, factor: 10 };
     case 'errors':
-      return { do: 'errors', component: name, share: 0.5 };
+      return { kind: 'errors', component: name, share: 0.5 };
     case 'cold-cache':
       requireKind('cache', 'cache');
-      return { do: 'cold-cache', component: name };
+      return { kind: 'cold-cache', component: name };
     case 'poison':
       if (componentKinds[kind].stores !== 'messages') requireKind('queue', 'queue');
-      return { do: 'poison', component: name };
+      return { kind: 'poison', component: name };
   }
 }

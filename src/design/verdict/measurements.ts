@@ -55,20 +55,12 @@ interface ComponentMeasurements extends RequestMeasurements {
 
 interface BottleneckReport {
   readonly name: string;
-  readonly cause: (typeof BOTTLENECK_CAUSES)[ComponentFailure['mode']];
+  readonly cause: ComponentFailure['cause'];
   /** When the failure began, measured from the start of the warm-up. */
   readonly onsetSeconds: number;
   /** The callers that failed as a consequence. */
   readonly affected: readonly string[];
 }
-
-const BOTTLENECK_CAUSES = {
-  full: 'saturated',
-  throttled: 'throttled',
-  failing: 'errors',
-  behind: 'backlog',
-  gone: 'down',
-} as const satisfies Record<ComponentFailure['mode'], string>;
 
 const divideOrNull = (count: number, total: number): number | null => (total === 0 ? null : count / total);
 
@@ -89,39 +81,39 @@ export function buildDesignMeasurements(
       sampleWeight: sampling?.weight ?? 1,
       ...(abortReason !== undefined && { abortReason }),
     },
-    clients: clients.map(({ name, sent, answered, latency, series }) => ({
+    clients: clients.map(({ name, sent, succeeded, latency, series }) => ({
       name,
       offeredPerSecond: sum(series.sent) / seconds,
-      throughputPerSecond: answered / seconds,
-      errorRate: divideOrNull(sent - answered, sent),
-      latencyMs: summarizeLatency(latency, answered),
+      throughputPerSecond: succeeded / seconds,
+      errorRate: divideOrNull(sent - succeeded, sent),
+      latencyMs: summarizeLatency(latency, succeeded),
     })),
     components: components.map(
       ({
         name,
-        visits,
-        done,
+        requestCount,
+        completed,
         refused,
         throttled,
         errors,
         latency,
-        busy,
+        utilization,
         waiting,
         waited,
-        hits,
+        hitRate,
         messages,
       }) => ({
         name,
         type: getDesignComponent(design, name).kind,
-        offeredPerSecond: visits / seconds,
-        throughputPerSecond: done / seconds,
-        errorRate: divideOrNull(refused + throttled + errors, done + refused + throttled + errors),
-        latencyMs: summarizeLatency(latency, done),
-        utilization: busy,
+        offeredPerSecond: requestCount / seconds,
+        throughputPerSecond: completed / seconds,
+        errorRate: divideOrNull(refused + throttled + errors, completed + refused + throttled + errors),
+        latencyMs: summarizeLatency(latency, completed),
+        utilization,
         queueLength: waiting,
-        waitedShare: divideOrNull(waited, visits),
-        ...(hits !== undefined && { hitRate: hits }),
-        ...(messages && { backlog: { messages: messages.left, maxAgeMs: messages.oldest } }),
+        waitedShare: divideOrNull(waited, requestCount),
+        ...(hitRate !== undefined && { hitRate }),
+        ...(messages && { backlog: { messages: messages.remaining, maxAgeMs: messages.maxAgeMs } }),
       }),
     ),
     bottleneck:
@@ -129,7 +121,7 @@ export function buildDesignMeasurements(
         ? null
         : {
             name: analysis.bottleneck.name,
-            cause: BOTTLENECK_CAUSES[analysis.bottleneck.mode],
+            cause: analysis.bottleneck.cause,
             onsetSeconds: analysis.bottleneck.atMs / 1000,
             affected: analysis.affected.map(({ name }) => name),
           },

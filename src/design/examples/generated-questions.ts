@@ -5,8 +5,8 @@ import { type Design, getDesignComponent } from '../model/design.ts';
 import { formatDesignDuration, formatRequestRate, formatRoundedCount } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignComponentMetrics } from '../simulation/metrics.ts';
-import { withComponentSettings } from '../text/changes.ts';
-import { formatDesign } from '../text/show.ts';
+import { formatDesign } from '../text/format.ts';
+import { withComponentSettings } from '../text/model-changes.ts';
 import { findRootCauseBottleneck } from '../verdict/bottleneck.ts';
 import { findSamplingDoubts } from '../verdict/sampling.ts';
 import { summarizeDesignTrial } from '../verdict/summary.ts';
@@ -76,28 +76,28 @@ function generateConsumerCountQuestion(
   );
   const call = consumerCalls[Math.floor(rng() * consumerCalls.length)];
   if (call === undefined) return undefined;
-  const work = componentKinds.service.settings.work.param.parse(
+  const processingTime = componentKinds.service.settings.processingTime.param.parse(
     `exp:${SERVICE_TIMES_MS[Math.floor(rng() * SERVICE_TIMES_MS.length)]}`,
-    'work',
+    'processingTime',
   );
   const withConsumers = (concurrency: number): Design => ({
     ...withComponentSettings(working.design, getComponent(call.to), {
       instances: 1,
-      atOnce: concurrency,
-      work,
+      concurrency,
+      processingTime,
     }),
-    targets: [{ what: 'age', ms: 60_000, of: call.from }],
+    targets: [{ kind: 'message-age', ms: 60_000, scope: call.from }],
   });
   const seconds = hasHeavyTraffic(working.design) ? 10 : 20;
   const runWithConsumers = (n: number, seeds = 1) =>
     runMultiSeedDesignTrial(withConsumers(n), { seed, seconds, seeds });
   // With bursty traffic, a short run says nothing about the long run.
   if (/burst:|spike to/.test(working.text)) return undefined;
-  const { visits, latency } = requireDefined(
+  const { requestCount, latency } = requireDefined(
     runWithConsumers(AMPLE_CONSUMERS).runs[0].components.find((c) => c.name === call.to),
     "the consumer's metrics",
   );
-  const needed = (visits / seconds) * (latency.mean / 1000);
+  const needed = (requestCount / seconds) * (latency.mean / 1000);
   // The choices stay well clear of the required number, because a short run cannot decide a borderline case.
   const correctIndex = Math.floor(rng() * 4);
   const consumerCounts = [0, 1, 2, 3].map((i) =>
@@ -113,9 +113,9 @@ function generateConsumerCountQuestion(
     choices: consumerCounts.map((n, i) => ({
       text: `${formatRoundedCount(n)} concurrent ${n === 1 ? 'worker' : 'workers'}`,
       isCorrect: i === correctIndex,
-      explanation: `${i < correctIndex ? 'This is too low' : i > correctIndex ? 'This is more than you need' : 'This is enough'}. In a ${seconds}-second run, ${getElementOrThrow(results, i).found}.`,
+      explanation: `${i < correctIndex ? 'This is too low' : i > correctIndex ? 'This is more than you need' : 'This is enough'}. In a ${seconds}-second run, ${getElementOrThrow(results, i).observed}.`,
     })),
-    explanation: `Messages arrive at ${formatRequestRate(visits / seconds)}, and each takes ${formatDesignDuration(latency.mean)} to process, including downstream calls. By Little’s law, the average concurrency is the product of the two, or about ${formatRoundedCount(needed)}. With less than that, the backlog grows without bound.`,
+    explanation: `Messages arrive at ${formatRequestRate(requestCount / seconds)}, and each takes ${formatDesignDuration(latency.mean)} to process, including downstream calls. By Little’s law, the average concurrency is the product of the two, or about ${formatRoundedCount(needed)}. With less than that, the backlog grows without bound.`,
   };
 }
 
@@ -173,7 +173,7 @@ function explainWrongChoice(
   bottleneck: string | undefined,
   components: readonly DesignComponentMetrics[],
 ): string {
-  const busy = components.find((one) => one.name === name)?.busy ?? 0;
+  const busy = components.find((one) => one.name === name)?.utilization ?? 0;
   return busy > 0.95 && bottleneck !== undefined
     ? `It was also saturated, but only because it was waiting for ${bottleneck}.`
     : `Its utilization was ${Math.round(busy * 100)}%, so it had spare capacity.`;
@@ -182,8 +182,8 @@ function explainWrongChoice(
 /** Scales one capacity setting of one component. */
 function varyCapacity(design: Design, rng: () => number): Design {
   const candidates = design.components.flatMap((component) => {
-    const { room } = componentKinds[component.kind] as { room?: readonly string[] };
-    const name = room?.[0];
+    const { capacitySettings } = componentKinds[component.kind] as { capacitySettings?: readonly string[] };
+    const name = capacitySettings?.[0];
     return name !== undefined && typeof component.settings[name] === 'number' ? [{ component, name }] : [];
   });
   const picked = candidates[Math.floor(rng() * candidates.length)];

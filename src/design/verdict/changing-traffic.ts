@@ -32,7 +32,7 @@ export const sumRequestRates = (design: Design, getFactor: (schedule: TrafficSch
 /** Returns the highest requests per second of a client, including its bursts, spike, ramp and daily peak. */
 export function getPeakRate(component: DesignComponent): number {
   const settings = getClientSettings(component);
-  const { rate, peakRate = rate } = settings.sends;
+  const { rate, peakRate = rate } = settings.requestRate;
   return peakRate * (client.station(settings).workload?.schedule?.maxFactor ?? 1);
 }
 
@@ -70,7 +70,15 @@ export function findScheduleDoubts(
   return [
     {
       reason: `the run was too short for the spike or ramp, which ends at ${formatDesignDuration(endMs)}`,
-      targets: ['latency', 'mean-latency', 'throughput', 'answered', 'age', 'stale', 'nothing-lost'],
+      targets: [
+        'latency',
+        'mean-latency',
+        'throughput',
+        'availability',
+        'message-age',
+        'stale-reads',
+        'no-data-loss',
+      ],
     },
   ];
 }
@@ -97,18 +105,20 @@ export function normalizeRunForBilling(design: Design, run: DesignRunMetrics): D
   const successScales = new Map<string, number>();
   const components = run.components.map((component): DesignComponentMetrics => {
     const { name, series } = component;
-    const sumUsage = (resource: string) => sum((i) => series.used[i]?.[resource]);
-    const visits = sumUsage('requests') * scale;
-    const done = Math.max(0, visits - sum((i) => series.failed[i]) * scale);
-    successScales.set(name, done / Math.max(1, component.done));
+    const sumUsage = (resource: string) => sum((i) => series.billableUsage[i]?.[resource]);
+    const requestCount = sumUsage('requests') * scale;
+    const completed = Math.max(0, requestCount - sum((i) => series.failed[i]) * scale);
+    successScales.set(name, completed / Math.max(1, component.completed));
     // Instances that autoscaling added follow the traffic, but the initial ones are always billed.
     const meanInstances = (sumUsage('instances') / intervals.length) * Math.min(1, ratio);
-    const used = Object.fromEntries(Object.keys(component.used).map((key) => [key, sumUsage(key) * scale]));
+    const used = Object.fromEntries(
+      Object.keys(component.billableUsage).map((key) => [key, sumUsage(key) * scale]),
+    );
     return {
       ...component,
-      visits,
-      done,
-      used: { ...used, instances: Math.max(series.instances[0] ?? 0, meanInstances) },
+      requestCount,
+      completed,
+      billableUsage: { ...used, instances: Math.max(series.instances[0] ?? 0, meanInstances) },
     };
   });
   const calls = run.calls.map((call) => {

@@ -11,13 +11,13 @@ import {
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
 import { formatDollars } from '../../../design/model/format.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { formatDesignFix } from '../../../design/verdict/fixes.ts';
 import {
   type DesignReport,
   describeFixedTargets,
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
-} from '../../../design/verdict/lab.ts';
+} from '../../../design/verdict/evaluate.ts';
+import { formatDesignFix } from '../../../design/verdict/fixes.ts';
 import { formatTargetResult } from '../../../design/verdict/targets.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
@@ -28,7 +28,7 @@ import type { DesignJobResult, DesignReview } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import type { DesignFollowUpAction } from './forms.ts';
 import { buildReferenceExplanationBlocks } from './library.ts';
-import { createCorrectionButtons } from './recovery.ts';
+import { createCorrectionButtons } from './rejected-designs.ts';
 
 /** The maximum length of a design's title in a heading. Slack limits the whole heading to 150 characters. */
 export const MAX_DESIGN_TITLE_LENGTH = 70;
@@ -61,7 +61,7 @@ export async function buildDesignRunReply(
         `${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: ${report.verdict?.description ?? 'results'}`,
       ),
       buildDesignImageBlock(report.title, result),
-      text([...runConfig.trouble.map(describeDesignFault), `${report.headline}.`].join('\n')),
+      text([...runConfig.faults.map(describeDesignFault), `${report.headline}.`].join('\n')),
       ...buildTargetAndCostBlocks(report),
       ...(fixes.length > 0
         ? [
@@ -77,12 +77,12 @@ export async function buildDesignRunReply(
               ),
             ),
           ]
-        : report.tried > 0
+        : report.testedChangeCount > 0
           ? [text(describeFixSearch(report))]
           : []),
       ...buildReferenceExplanationBlocks(runConfig, context.designs),
-      ...(report.noticed.length > 0
-        ? [text(report.noticed.map((warning) => `⚠ ${warning}`).join('\n'))]
+      ...(report.warnings.length > 0
+        ? [text(report.warnings.map((warning) => `⚠ ${warning}`).join('\n'))]
         : []),
       ...buildDesignWarningBlocks(report),
       ...(isWorkingDesign ? [] : buildInterpretationBlocks(id, review, 'open')),
@@ -94,10 +94,10 @@ export async function buildDesignRunReply(
 
 /** Introduces the suggested fixes, or explains why a search found none. */
 export function describeFixSearch(report: DesignReport): string {
-  const tested = `I tested ${formatCountWithNoun(report.tried, 'change')}`;
+  const tested = `I tested ${formatCountWithNoun(report.testedChangeCount, 'change')}`;
   if (report.fixes.length > 0)
     return `${tested}. ${report.fixes.length === 1 ? 'This change' : 'Each of these changes'} meets ${describeFixedTargets(report)}:`;
-  return report.hurried
+  return report.isFixSearchIncomplete
     ? 'I ran out of time before finding a change that meets all SLOs. Edit the design to try your own.'
     : `${tested}, but could not meet all SLOs. Look for work that could be done asynchronously and for repeated reads that could be cached.`;
 }
@@ -148,11 +148,11 @@ const truncateLines = (lines: readonly string[], maxLines: number): readonly str
  */
 export function buildInterpretationBlocks(
   id: string,
-  { remarks: diagnostics, summary, defaults, correctionCount }: DesignReview,
+  { diagnostics, summary, defaults, correctionCount }: DesignReview,
   next: DesignFollowUpAction,
   introduction = 'Interpreted as',
 ): MessageBlock[] {
-  const order = { unread: 0, mended: 1, dropped: 2, assumed: 3 } as const;
+  const order = { unrecognized: 0, ignored: 1, assumed: 2 } as const;
   const mistakeCount = diagnostics.filter(({ kind }) => kind !== 'assumed').length;
   const lines = [
     `${introduction}: ${truncateAtWord(summary, MAX_INTERPRETATION_LENGTH)}`,
@@ -175,11 +175,11 @@ export const createCorrectInterpretationButton = (designId: string): Button => (
   label: 'Correct interpretation',
 });
 
-const buildFollowUpButtons = (id: string, { trouble }: DesignRunConfig): MessageBlock =>
+const buildFollowUpButtons = (id: string, { faults }: DesignRunConfig): MessageBlock =>
   buttons(
     {
       action: designActions.break.id({ designId: id }),
-      label: trouble.length > 0 ? 'Inject another fault' : 'Inject a fault',
+      label: faults.length > 0 ? 'Inject another fault' : 'Inject a fault',
       style: 'primary',
     },
     { action: designActions.limit.id({ designId: id }), label: 'Load test' },

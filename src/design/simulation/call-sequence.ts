@@ -15,7 +15,7 @@ import {
   VISIT_AWAITING_DOWNSTREAM,
   VISIT_IN_BACKGROUND,
 } from '../model/mechanisms/visits.ts';
-import { EngineCallAttemptLayer } from './calls.ts';
+import { EngineCallAttemptLayer } from './call-attempts.ts';
 import type { CompiledDesign } from './plan.ts';
 
 /**
@@ -60,7 +60,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
     this.#hasCacheFallback = toFlags((c) => c.hasCacheFallback);
     this.#isReplication = toFlags((c) => c.isReplication);
     this.#async = toFlags((c) => c.call.async && !c.isEnqueue);
-    this.#isParallel = toFlags((c) => c.call.together && c.fanOut === 0);
+    this.#isParallel = toFlags((c) => c.call.isParallel && c.fanOut === 0);
     this.#rngs = calls.map((c) =>
       createRandomStream(seed, `${c.call.from} → ${c.call.to}: ${c.designIndex}`),
     );
@@ -223,7 +223,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
       return;
     }
     const passesMissOn =
-      this.#isProxy[visits.component[visit]!] === 1 && !this.plan.calls[callIndex]!.call.isFilter;
+      this.#isProxy[visits.component[visit]!] === 1 && !this.plan.calls[callIndex]!.call.runsBeforeRouting;
     if (this.#hasCacheFallback[callIndex] === 0 && !passesMissOn) {
       this.caches[cache]!.put(key, this.now);
       return;

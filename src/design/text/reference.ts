@@ -6,7 +6,7 @@ import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { DESIGN_CALL_SETTINGS } from './call.ts';
-import { formatComponentKind } from './names.ts';
+import { formatComponentKind } from './kind-names.ts';
 import { DESIGN_FILE_EXTENSIONS } from './parse.ts';
 import { formatSettingPhrase } from './phrases.ts';
 import { EXAMPLE_DESIGN_TARGETS } from './targets.ts';

@@ -1,7 +1,7 @@
 import { type NonEmptyArray, requireDefined } from '../../lib/invariants.ts';
 import type { DesignFault } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
-import { describeDesignChanges } from '../text/changes.ts';
+import { describeDesignChanges } from '../text/model-changes.ts';
 import {
   type DesignLabRequest,
   type DesignReport,
@@ -11,7 +11,7 @@ import {
   runDesignLoadTest,
   runDesignWithWorstFault,
   simulateAndEvaluateDesign,
-} from '../verdict/lab.ts';
+} from '../verdict/evaluate.ts';
 import { computeSuccessRate, type DesignVerdict, getOnsetMs } from '../verdict/summary.ts';
 import { chooseSimulationSeconds, runMultiSeedDesignTrial } from '../verdict/trial.ts';
 import { buildDesignAltText, buildDesignComparisonAltText } from './alt-text.ts';
@@ -35,37 +35,40 @@ export function simulateAndBuildDesignView(
   request: DesignLabRequest,
   limits: Pick<DesignRunOptions, 'shouldAbort' | 'shouldStopSearch'> = {},
 ): DesignLabResponse {
-  if (request.do === 'compare') {
-    const configs = [request.runConfig, request.against];
+  if (request.kind === 'compare') {
+    const configs = [request.runConfig, request.otherRunConfig];
     // Both runs must last equally long, or they would not see the same arrivals.
     const durations = configs.map(
       (one) =>
         one.seconds ??
         chooseSimulationSeconds(
           parseRunnableDesign(one.text).design,
-          configs.flatMap(({ trouble }) => trouble),
+          configs.flatMap(({ faults }) => faults),
         ),
     );
     const seconds = Math.min(...durations);
     return buildComparisonResponse(
       simulateAndEvaluateDesign({ ...request.runConfig, seconds }, limits),
-      simulateAndEvaluateDesign({ ...request.against, seconds }, limits),
+      simulateAndEvaluateDesign({ ...request.otherRunConfig, seconds }, limits),
     );
   }
   const run =
-    request.do === 'limit'
+    request.kind === 'load-test'
       ? runDesignLoadTest(request.runConfig, limits)
-      : request.do === 'weakest'
-        ? runDesignWithWorstFault(request.runConfig, request.upTo, limits.shouldAbort)
-        : simulateAndEvaluateDesign(request.runConfig, { shouldFindFixes: request.fixes, ...limits });
+      : request.kind === 'worst-fault'
+        ? runDesignWithWorstFault(request.runConfig, request.shouldStopAtFault, limits.shouldAbort)
+        : simulateAndEvaluateDesign(request.runConfig, {
+            shouldFindFixes: request.shouldFindFixes,
+            ...limits,
+          });
   const fullView =
-    (request.do === 'run' && buildFailedLossView(run, limits)) ||
+    (request.kind === 'run' && buildFailedLossView(run, limits)) ||
     buildDesignRunView(run.design, run.trial.runs[0], toAnnotations(run));
   const view =
-    request.do === 'weakest' && request.upTo
+    request.kind === 'worst-fault' && request.shouldStopAtFault
       ? extendToUpcomingFaults(
           fullView,
-          requireDefined(run.report.broken, 'the run config with the fault').trouble,
+          requireDefined(run.report.faultRunConfig, 'the run config with the fault').faults,
         )
       : fullView;
   return { view, reports: [run.report], alt: buildDesignAltText(view).join('\n') };
@@ -91,7 +94,7 @@ function buildFailedLossView(
   if (loss === undefined || summary.analysis || trial.faults.length > 0) return undefined;
   const [{ seed }] = trial.runs;
   // The warm-up ends well before the loss, so that the charts show the moment at which it happens.
-  const warmUp = loss.at / 1000 / 5;
+  const warmUp = loss.atMs / 1000 / 5;
   const [lossRun] = runMultiSeedDesignTrial(design, {
     seed,
     seeds: 1,
@@ -108,7 +111,7 @@ function buildFailedLossView(
 
 /** Extends the time axis to the end of the faults, leaving the tracks empty there. */
 function extendToUpcomingFaults(view: DesignRunView, faults: readonly DesignFault[]): DesignRunView {
-  const to = Math.max(...faults.map(({ at, lasts }) => at + lasts)) * 1000;
+  const to = Math.max(...faults.map(({ atMs, durationMs }) => atMs + durationMs)) * 1000;
   return { ...view, to, faults: buildDesignFaultViews(faults, { from: view.from, to }) };
 }
 

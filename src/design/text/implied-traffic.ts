@@ -12,7 +12,7 @@ import {
 import { formatRequestRate } from '../model/format.ts';
 import client, { deriveRequestRate, getClientSettings, getReadShare } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
-import type { DesignDiagnostic } from './remark.ts';
+import type { DesignDiagnostic } from './diagnostic.ts';
 
 type DesignParts = Pick<Design, 'components' | 'calls' | 'targets'>;
 
@@ -28,47 +28,48 @@ const DEFAULT_MIX = '90% reads';
  */
 export function inferTrafficSettings(design: DesignParts): {
   readonly components: readonly DesignComponent[];
-  readonly remarks: readonly DesignDiagnostic[];
+  readonly diagnostics: readonly DesignDiagnostic[];
   readonly doubts: readonly DesignDoubt[];
 } {
-  const remarks: DesignDiagnostic[] = [];
+  const diagnostics: DesignDiagnostic[] = [];
   const components = design.components.map((component) => {
     const inferences = listInferences(design, component);
-    for (const { words } of inferences) remarks.push({ line: component.line ?? 1, kind: 'assumed', words });
+    for (const { message } of inferences)
+      diagnostics.push({ line: component.line ?? 1, kind: 'assumed', message });
     const values = Object.fromEntries(inferences.flatMap(({ entry }) => (entry ? [entry] : [])));
     return {
       ...component,
       settings: { ...component.settings, ...values },
-      assumed: component.assumed.filter((name) => !(name in values)),
+      defaultedSettings: component.defaultedSettings.filter((name) => !(name in values)),
     };
   });
   const doubts = components
     .filter((component) => hasUnusedConnections(design, component))
     .map(({ name }) => ({ reason: `the connections of \`${name}\` have no effect`, components: [name] }));
-  return { components, remarks, doubts };
+  return { components, diagnostics, doubts };
 }
 
 /** Once a client states its mix of reads and writes, an arrow labeled only `reads` or `writes` carries just that class. */
 export function inferCallClasses(
   components: readonly DesignComponent[],
   calls: readonly DesignCall[],
-): { readonly calls: readonly DesignCall[]; readonly remarks: readonly DesignDiagnostic[] } {
+): { readonly calls: readonly DesignCall[]; readonly diagnostics: readonly DesignDiagnostic[] } {
   const hasClasses = components.some(
     (component) => component.kind === 'client' && getReadShare(getClientSettings(component)) !== undefined,
   );
-  const remarks: DesignDiagnostic[] = [];
+  const diagnostics: DesignDiagnostic[] = [];
   const classified = calls.map((call): DesignCall => {
     const operation = (['reads', 'writes'] as const).find((word) => word === call.label.toLowerCase());
     if (!hasClasses || operation === undefined || call.operation !== undefined) return call;
-    const words = `\`${call.from} -> ${call.to}\` is assumed to be made only \`on ${operation}\`.`;
-    remarks.push({ line: call.line ?? 1, kind: 'assumed', words });
+    const message = `\`${call.from} -> ${call.to}\` is assumed to be made only \`on ${operation}\`.`;
+    diagnostics.push({ line: call.line ?? 1, kind: 'assumed', message });
     return { ...call, operation, label: '' };
   });
-  return { calls: classified, remarks };
+  return { calls: classified, diagnostics };
 }
 
 interface Inference {
-  readonly words: string;
+  readonly message: string;
   readonly entry?: readonly [setting: string, value: DesignSettingValue];
 }
 
@@ -85,7 +86,7 @@ function listInferences(design: DesignParts, component: DesignComponent): readon
     ...(hasUnusedConnections(design, component)
       ? [
           {
-            words: `The connections of \`${name}\` are not counted, because it does not connect to a WebSocket gateway.`,
+            message: `The connections of \`${name}\` are not counted, because it does not connect to a WebSocket gateway.`,
           },
         ]
       : []),
@@ -97,18 +98,21 @@ function inferRate(component: DesignComponent): readonly Inference[] {
   const derived = deriveRequestRate(settings);
   if (derived === undefined) return [];
   const rate = Number(derived.perSecond.toPrecision(4));
-  if (component.assumed.includes('sends'))
+  if (component.defaultedSettings.includes('requestRate'))
     return [
       {
-        words: `\`${component.name}\` sends ${formatRequestRate(rate)}, based on ${derived.basis}.`,
-        entry: ['sends', client.settings.sends.param.parse(`poisson:${rate}`, 'the request rate')],
+        message: `\`${component.name}\` sends ${formatRequestRate(rate)}, based on ${derived.basis}.`,
+        entry: [
+          'requestRate',
+          client.settings.requestRate.param.parse(`poisson:${rate}`, 'the request rate'),
+        ],
       },
     ];
-  return rate === settings.sends.rate || derived.isFallback
+  return rate === settings.requestRate.rate || derived.isFallback
     ? []
     : [
         {
-          words: `\`${component.name}\` sends its stated rate and not the ${formatRequestRate(rate)} that would follow from ${derived.basis}.`,
+          message: `\`${component.name}\` sends its stated rate and not the ${formatRequestRate(rate)} that would follow from ${derived.basis}.`,
         },
       ];
 }
@@ -119,13 +123,13 @@ function inferMix(
 ): readonly Inference[] {
   const settings = getClientSettings(component);
   const usesClasses =
-    settings.favors !== 0 ||
+    settings.prioritizedClass !== 0 ||
     calls.some(({ operation }) => operation !== undefined) ||
     targets.some((target) => getTargetRequestClass(components, target) !== undefined);
   if (!usesClasses || getReadShare(settings) !== undefined) return [];
   return [
     {
-      words: `\`${component.name}\` is assumed to send \`${DEFAULT_MIX}\`, because the design treats reads and writes differently.`,
+      message: `\`${component.name}\` is assumed to send \`${DEFAULT_MIX}\`, because the design treats reads and writes differently.`,
       entry: ['reads', client.settings.reads.param.parse(DEFAULT_MIX, 'the share of reads')],
     },
   ];
@@ -155,24 +159,24 @@ function inferConnections(design: DesignParts, { name, settings }: DesignCompone
     ? []
     : [
         {
-          words: `\`${name}\` holds ${total.toLocaleString('en-US')} connections from its clients.`,
+          message: `\`${name}\` holds ${total.toLocaleString('en-US')} connections from its clients.`,
           entry: ['connections', total],
         },
       ];
 }
 
-const REQUEST_TARGETS: ReadonlySet<DesignTarget['what']> = new Set([
+const REQUEST_TARGETS: ReadonlySet<DesignTarget['kind']> = new Set([
   'latency',
   'mean-latency',
-  'answered',
+  'availability',
   'throughput',
 ]);
 
 /** Returns the request class that a target is about, as in `p99 for reads < 50 ms` or `write p99 < 1 s`. */
 export function parseRequestClassScope(target: DesignTarget): RequestOperation | undefined {
-  if (!REQUEST_TARGETS.has(target.what) || !('of' in target)) return undefined;
+  if (!REQUEST_TARGETS.has(target.kind) || !('scope' in target)) return undefined;
   const noun = /^(?:all |the )?(read|write)(?:s| requests| path| traffic)?$/.exec(
-    target.of?.toLowerCase() ?? '',
+    target.scope?.toLowerCase() ?? '',
   )?.[1];
   if (noun === undefined) return undefined;
   return noun === 'read' ? 'reads' : 'writes';

@@ -12,12 +12,14 @@ import {
   OUTCOME_TIMED_OUT,
 } from '../model/mechanisms/outcomes.ts';
 import type { LoadBalancingPolicy } from '../model/mechanisms/station.ts';
+import type { ComponentVisitTable } from '../model/mechanisms/visits.ts';
 import {
   OPERATION_UNSPECIFIED,
   VISIT_IN_BACKOFF,
   VISIT_IN_TRANSIT,
   VISIT_WORKING,
 } from '../model/mechanisms/visits.ts';
+import { estimateRegionRoundTripMs } from '../model/regions.ts';
 import {
   CALL_TIMEOUT_EVENT,
   HEDGE_DUE_EVENT,
@@ -26,7 +28,6 @@ import {
 } from './event-queue.ts';
 import { CallResilienceGuards } from './guards.ts';
 import type { CompiledDesign } from './plan.ts';
-import { RegionLatencies } from './region-latencies.ts';
 import { EngineConcurrencyLayer } from './stations.ts';
 import { TimeoutRingBuffers } from './timeout-rings.ts';
 import { WriteLedger } from './write-ledger.ts';
@@ -115,7 +116,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     );
     this.#hedges = new TimeoutRingBuffers(
       this.visits,
-      calls.map((c) => (c.call.hedge === undefined ? -1 : c.call.hedge * 1000)),
+      calls.map((c) => (c.call.hedgeDelayMs === undefined ? -1 : c.call.hedgeDelayMs * 1000)),
     );
     this.#guards = calls.map((c) =>
       CallResilienceGuards.isNeededFor(c.call)
@@ -155,7 +156,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
   #scatter(caller: number, callIndex: number, fanOut: number): void {
     const { visits } = this;
     const generation = visits.generation[caller];
-    const needed = Math.min(fanOut, this.plan.calls[callIndex]!.call.waitsFor ?? fanOut);
+    const needed = Math.min(fanOut, this.plan.calls[callIndex]!.call.requiredResponses ?? fanOut);
     visits.gatherCall[caller] = callIndex;
     visits.neededResponses[caller] = needed;
     visits.tolerableFailures[caller] = fanOut - needed;
@@ -238,7 +239,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
         else this.#failRound(caller, callIndex, OUTCOME_REJECTED_BY_GUARD);
         return;
       }
-      visits.permit[attempt] = callerInstance;
+      visits.guardedInstance[attempt] = callerInstance;
     }
     counter[callIndex]!++;
     const timeoutUs = this.#timeouts.timeoutUs[callIndex]!;
@@ -274,7 +275,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     const callIndex = visits.call[attempt]!;
     if (!this.#isAwaited(attempt)) {
       if (caller >= 0) this.#abandon(attempt);
-      if (outcome <= OUTCOME_ERROR) this.wasted[visits.component[attempt]!]!++;
+      if (outcome <= OUTCOME_ERROR) this.completedAfterTimeout[visits.component[attempt]!]!++;
       if (outcome === OUTCOME_OK && caller === SUPERSEDED && this.#idempotent[callIndex] === 0)
         this.counts.duplicates[callIndex]!++;
       this.#release(attempt);
@@ -296,12 +297,12 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     const priorAttempts = visits.priorAttempts[attempt]!;
     const round = visits.round[attempt]!;
     const key = visits.key[attempt]!;
-    const ticket = visits.ticket[attempt]!;
+    const resourceId = visits.resourceId[attempt]!;
     const cache = visits.cache[attempt]! >= 0 ? visits.cache[attempt]! : visits.component[attempt]!;
     this.#release(attempt);
     if (outcome > OUTCOME_CACHE_MISS) {
       this.counts.failed[callIndex]!++;
-      this.#retry(caller, callIndex, priorAttempts, round, outcome, ticket);
+      this.#retry(caller, callIndex, priorAttempts, round, outcome, resourceId);
       return;
     }
     this.counts.ok[callIndex]!++;
@@ -316,7 +317,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     priorAttempts: number,
     round: number,
     outcome: number,
-    ticket: number,
+    resourceId: number,
   ): boolean {
     if (
       priorAttempts >= this.#maxRetries[callIndex]! ||
@@ -327,7 +328,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     }
     const attempt = this.#prepare(caller, callIndex, priorAttempts + 1, round);
     this.visits.state[attempt] = VISIT_IN_BACKOFF;
-    this.visits.ticket[attempt] = ticket;
+    this.visits.resourceId[attempt] = resourceId;
     const backoffUs =
       computeBackoffMs(this.#backoff[callIndex]!, priorAttempts + 1, 0, this.#rngs[callIndex]!) * 1000;
     this.events.push(this.now + backoffUs, RETRY_DUE_EVENT, attempt);
@@ -365,7 +366,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
           visits.priorAttempts[attempt]!,
           visits.round[attempt]!,
           OUTCOME_TIMED_OUT,
-          visits.ticket[attempt]!,
+          visits.resourceId[attempt]!,
         )
       )
         visits.caller[attempt] = SUPERSEDED;
@@ -390,7 +391,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
         visits.priorAttempts[attempt]!,
         visits.round[attempt]!,
       );
-      visits.ticket[hedgedAttempt] = visits.ticket[attempt]!;
+      visits.resourceId[hedgedAttempt] = visits.resourceId[attempt]!;
       visits.hedgeSibling[attempt] = hedgedAttempt;
       visits.hedgeSibling[hedgedAttempt] = attempt;
       this.#dispatch(hedgedAttempt, callIndex, this.counts.hedges);
@@ -411,14 +412,47 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
   #endPermit(attempt: number, hasFailed: boolean): void {
     const { visits } = this;
     const guards = this.#guards[visits.call[attempt]!];
-    if (guards === undefined || visits.permit[attempt]! < 0) return;
-    guards.end(visits.permit[attempt]!, hasFailed, visits.startedAtUs[attempt]!, this.now);
-    visits.permit[attempt] = -1;
+    if (guards === undefined || visits.guardedInstance[attempt]! < 0) return;
+    guards.end(visits.guardedInstance[attempt]!, hasFailed, visits.startedAtUs[attempt]!, this.now);
+    visits.guardedInstance[attempt] = -1;
   }
 
   /** If the instance was lost during the work, the row cannot be reused until its pending event fires. */
   #release(attempt: number): void {
     if (this.visits.state[attempt] === VISIT_WORKING) this.visits.markLost(attempt);
     else this.visits.release(attempt);
+  }
+}
+
+/** Looks up the network time of calls between Regions. */
+class RegionLatencies {
+  readonly #plan: CompiledDesign;
+  readonly #visits: ComponentVisitTable;
+  /** The round-trip times between components. */
+  readonly #roundTripsUs: readonly Float64Array[];
+
+  static isNeededFor({ regions }: CompiledDesign): boolean {
+    return new Set(regions.filter((region) => region !== undefined)).size > 1;
+  }
+
+  constructor(plan: CompiledDesign, visits: ComponentVisitTable) {
+    this.#plan = plan;
+    this.#visits = visits;
+    // Consumers fetch messages ahead of time, so distance does not limit their throughput.
+    this.#roundTripsUs = plan.regions.map((from, c) =>
+      Float64Array.from(plan.regions, (to) =>
+        plan.stations[c]!.messageStorage ? 0 : estimateRegionRoundTripMs(from, to) * 1000,
+      ),
+    );
+  }
+
+  /** A request that passed through a global component, such as DNS, still comes from its sender's Region. */
+  getRoundTripUs(attempt: number): number {
+    const { caller, callerGeneration, component, generation } = this.#visits;
+    for (let v = attempt; caller[v]! >= 0 && generation[caller[v]!] === callerGeneration[v]; v = caller[v]!) {
+      const sender = component[caller[v]!]!;
+      if (this.#plan.regions[sender] !== undefined) return this.#roundTripsUs[sender]![component[attempt]!]!;
+    }
+    return 0;
   }
 }

@@ -4,9 +4,9 @@ import type { QuestionDesignSpec, RunObservations } from '../../content/question
 import { InvalidInputError } from '../../lib/errors.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
-import { parseDesignFault } from '../verdict/faults.ts';
+import { parseAndCheckDesign } from '../verdict/evaluate.ts';
+import { parseDesignFault } from '../verdict/fault-input.ts';
 import { findWrittenIneffectiveSettings } from '../verdict/ineffective-settings.ts';
-import { parseAndCheckDesign } from '../verdict/lab.ts';
 import { summarizeDesignTrial } from '../verdict/summary.ts';
 import { runMultiSeedDesignTrial } from '../verdict/trial.ts';
 
@@ -17,18 +17,19 @@ import { runMultiSeedDesignTrial } from '../verdict/trial.ts';
  */
 export function buildQuestionDesignRunConfig({
   text,
-  trouble: faultSpec,
+  fault: faultSpec,
 }: QuestionDesignSpec): DesignRunConfig {
-  const { design, remarks, problems } = parseAndCheckDesign(text);
-  const issue = remarks.find(({ kind }) => kind === 'unread') ?? problems.find(({ stops }) => stops);
-  if (issue) throw new InvalidInputError(issue.words);
+  const { design, diagnostics, problems } = parseAndCheckDesign(text);
+  const issue =
+    diagnostics.find(({ kind }) => kind === 'unrecognized') ?? problems.find(({ isBlocking }) => isBlocking);
+  if (issue) throw new InvalidInputError(issue.message);
   const [ineffective] = findWrittenIneffectiveSettings(design);
   if (ineffective) throw new InvalidInputError(`${ineffective.finding} because ${ineffective.cause}.`);
   const [faultType, componentName = '', seconds = ''] = faultSpec?.split(':') ?? [];
   return {
     text,
     seed: 1,
-    trouble: faultType === undefined ? [] : [parseDesignFault(design, faultType, componentName, seconds)],
+    faults: faultType === undefined ? [] : [parseDesignFault(design, faultType, componentName, seconds)],
   };
 }
 
@@ -38,7 +39,7 @@ export function buildQuestionDesignRunConfig({
  * @throws InvalidInputError if the design is invalid.
  */
 export function simulateQuestionDesign(lines: QuestionDesignSpec): RunObservations {
-  const { text, seed, trouble: faults } = buildQuestionDesignRunConfig(lines);
+  const { text, seed, faults } = buildQuestionDesignRunConfig(lines);
   const trial = runMultiSeedDesignTrial(parseAndCheckDesign(text).design, { seed, faults, seeds: 1 });
   return {
     verdicts: [],
@@ -48,8 +49,8 @@ export function simulateQuestionDesign(lines: QuestionDesignSpec): RunObservatio
 }
 
 /**
- * Names each metric `component.metric`. Shares range from 0 to 1, times are in milliseconds, `rate` and
- * `done` are per second and the rest are counts.
+ * Names each metric `component.metric`. Shares range from 0 to 1, times are in milliseconds, `arrivalRate` and
+ * `throughput` are per second and the rest are counts.
  */
 function flattenMetrics({ clients, components, seconds }: DesignRunMetrics): Record<string, number> {
   const prefixMetrics = (name: string, values: Record<string, number | undefined>) =>
@@ -57,19 +58,30 @@ function flattenMetrics({ clients, components, seconds }: DesignRunMetrics): Rec
       value === undefined ? [] : [[`${name}.${metric}`, value]],
     );
   return Object.fromEntries([
-    ...clients.flatMap(({ name, sent, answered, latency: { mean, p50, p99 } }) =>
-      prefixMetrics(name, { answered: answered / sent, mean, p50, p99 }),
+    ...clients.flatMap(({ name, sent, succeeded, latency: { mean, p50, p99 } }) =>
+      prefixMetrics(name, { successRate: succeeded / sent, mean, p50, p99 }),
     ),
-    ...components.flatMap(({ name, visits, done, busy, refused, throttled, wasted, hits, messages }) =>
-      prefixMetrics(name, {
-        rate: visits / seconds,
-        done: done / seconds,
-        busy,
-        refused: refused + throttled,
-        inVain: wasted,
-        hits,
-        oldest: messages?.oldest,
-      }),
+    ...components.flatMap(
+      ({
+        name,
+        requestCount,
+        completed,
+        utilization,
+        refused,
+        throttled,
+        completedAfterTimeout,
+        hitRate,
+        messages,
+      }) =>
+        prefixMetrics(name, {
+          arrivalRate: requestCount / seconds,
+          throughput: completed / seconds,
+          utilization,
+          rejected: refused + throttled,
+          completedAfterTimeout,
+          hitRate,
+          maxMessageAge: messages?.maxAgeMs,
+        }),
     ),
   ]);
 }

@@ -65,7 +65,7 @@ function estimateUnavailability(
       };
     }
     // With too few instances for the load, the excess is shed.
-    const needed = Math.max(1e-6, instances * (findMetrics(c)?.busy ?? 0));
+    const needed = Math.max(1e-6, instances * (findMetrics(c)?.utilization ?? 0));
     return {
       lasting: sum(
         listShortageProbabilities(instances, needed, downShare).map((p, up) => p * (1 - up / needed)),
@@ -78,7 +78,7 @@ function estimateUnavailability(
     if (earlier !== undefined) return earlier;
     known.set(c, { lasting: 0, transient: 0 });
     const own = estimateOwn(c);
-    const visits = findMetrics(c)?.visits ?? 0;
+    const visits = findMetrics(c)?.requestCount ?? 0;
     const callees = (isRouter(plan, c) ? listCallIndexes(plan, c) : listRequiredCalls(plan, c)).map(
       (callIndex) => {
         const { to, call, designIndex } = getElementOrThrow(plan.calls, callIndex);
@@ -134,12 +134,12 @@ export function applySteadyStateAvailability(
     (rates, c) => rates && areFailuresSimulated(rates, getInstanceCount(c)),
   );
   return results.map((result) => {
-    const { target, found } = result;
-    if (target.what !== 'answered') return result;
-    const named = run.clients.filter(({ name }) => name === target.of);
+    const { target, observed } = result;
+    if (target.kind !== 'availability') return result;
+    const named = run.clients.filter(({ name }) => name === target.scope);
     const clients = named.length > 0 ? named : run.clients;
     const sent = Math.max(1, sum(clients.map((one) => one.sent)));
-    const measured = sum(clients.map(({ answered }) => answered)) / sent;
+    const measured = sum(clients.map(({ succeeded }) => succeeded)) / sent;
     const computed =
       1 -
       sum(
@@ -150,8 +150,8 @@ export function applySteadyStateAvailability(
         sent;
     // Failures that the run may already contain must not be counted twice.
     const longRun = isPartlySimulated ? computed : measured * computed;
-    const summary = `${found} in the run, and with random failures the long-run availability is ${isPartlySimulated ? 'at most' : 'about'} ${formatFractionAsPercent(longRun)}`;
-    const estimate = { found: summary, measured: { value: longRun, unit: 'ratio' } } as const;
+    const summary = `${observed} in the run, and with random failures the long-run availability is ${isPartlySimulated ? 'at most' : 'about'} ${formatFractionAsPercent(longRun)}`;
+    const estimate = { observed: summary, measured: { value: longRun, unit: 'ratio' } } as const;
     if (longRun < target.share) return combineTargetChecks(target, [{ isMet: false, ...estimate }]);
     if (!isPartlySimulated || result.isMetAsSimulated) return { ...result, ...estimate };
     const doubt = 'the runs contain too few random failures to be representative';

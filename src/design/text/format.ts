@@ -35,7 +35,7 @@ export function formatDesign(design: Design): string {
 /** Marks a title with `#` if it would otherwise be parsed as another statement. */
 function formatTitleLine(title: string): string {
   const [first] = parseDesignStatements(title);
-  return first?.is === 'title' && first.title === title ? title : `# ${title}`;
+  return first?.kind === 'title' && first.title === title ? title : `# ${title}`;
 }
 
 /** Returns what follows a call's colon, such as `reads seats, timeout 200 ms`. It may be empty. */
@@ -73,9 +73,9 @@ const isSwitchedOff = (value: DesignSettingValue | undefined): boolean =>
 export const describeDefaultedSettings = ({ components }: Design): string[] =>
   components.flatMap((component) => {
     const ineffective = listIneffectiveSettings(component);
-    const assumed = component.assumed.filter(
+    const defaultedSettings = component.defaultedSettings.filter(
       (name) => !isSwitchedOff(component.settings[name]) && !(name in ineffective),
     );
-    const phrases = listDefaultedSettingPhrases({ ...component, assumed }).join(', ');
+    const phrases = listDefaultedSettingPhrases({ ...component, defaultedSettings }).join(', ');
     return phrases === '' ? [] : [`${component.name}: ${phrases}`];
   });

@@ -7,17 +7,17 @@ import { type Design, isFailureTarget } from '../model/design.ts';
 import { describeDesignFault } from '../model/fault-description.ts';
 import { formatRequestRate, formatRoundedCount } from '../model/format.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
+import type { DesignDiagnostic, DesignStaticCheckIssue } from '../text/diagnostic.ts';
+import { describeDefaultedSettings } from '../text/format.ts';
 import { parseDesign } from '../text/parse.ts';
-import type { DesignDiagnostic } from '../text/remark.ts';
-import { describeDefaultedSettings } from '../text/show.ts';
+import { describeRequestRate } from './changing-traffic.ts';
 import { type DesignFix, findDesignFixes } from './fixes.ts';
 import { findMaxSustainableLoad } from './load-test.ts';
-import { buildDesignMeasurements, type DesignMeasurements } from './results.ts';
+import { buildDesignMeasurements, type DesignMeasurements } from './measurements.ts';
 import { describeSample } from './sampling.ts';
-import { describeRequestRate } from './schedule.ts';
-import type { DesignStaticCheckIssue } from './static-check-issue.ts';
 import { runStaticDesignChecks } from './static-checks.ts';
 import {
+  collectDesignRunWarnings,
   type DesignTrialSummary,
   type DesignVerdict,
   qualifyHeadline,
@@ -31,21 +31,24 @@ import {
   runMultiSeedDesignTrial,
   TRIAL_SEED_COUNT,
 } from './trial.ts';
-import { collectDesignRunWarnings } from './warnings.ts';
 import { type FaultImpact, findWorstDesignFault } from './worst-fault.ts';
 
 /** A request to the design lab. It is plain data so that it can be passed between threads. */
 export type DesignLabRequest =
   /**
-   * Runs and evaluates the design. With `fixes`, it also searches for changes that meet any missed targets.
+   * Runs and evaluates the design. With `shouldFindFixes`, it also searches for changes that meet any missed targets.
    */
-  | { readonly do: 'run'; readonly runConfig: DesignRunConfig; readonly fixes: boolean }
+  | { readonly kind: 'run'; readonly runConfig: DesignRunConfig; readonly shouldFindFixes: boolean }
   /** Runs both designs on the same arrivals. */
-  | { readonly do: 'compare'; readonly runConfig: DesignRunConfig; readonly against: DesignRunConfig }
-  /** Injects the most damaging fault. With `upTo`, the run ends just before the fault. */
-  | { readonly do: 'weakest'; readonly runConfig: DesignRunConfig; readonly upTo: boolean }
+  | {
+      readonly kind: 'compare';
+      readonly runConfig: DesignRunConfig;
+      readonly otherRunConfig: DesignRunConfig;
+    }
+  /** Injects the most damaging fault. With `shouldStopAtFault`, the run ends just before the fault. */
+  | { readonly kind: 'worst-fault'; readonly runConfig: DesignRunConfig; readonly shouldStopAtFault: boolean }
   /** Finds the load at which the first target is missed. */
-  | { readonly do: 'limit'; readonly runConfig: DesignRunConfig };
+  | { readonly kind: 'load-test'; readonly runConfig: DesignRunConfig };
 
 /**
  * The user-facing results for one design. This is the output of `design --format json`, so its field names
@@ -58,24 +61,24 @@ export interface DesignReport extends DesignMeasurements {
   readonly targets: readonly DesignTargetReport[];
   readonly cost: MonthlyCostEstimate;
   /** The parser's diagnostics on what it assumed, corrected or ignored, by line. */
-  readonly remarks: readonly DesignDiagnostic[];
+  readonly diagnostics: readonly DesignDiagnostic[];
   readonly problems: readonly DesignStaticCheckIssue[];
   /** Warnings about things that the run revealed but no target covers. */
-  readonly noticed: readonly string[];
+  readonly warnings: readonly string[];
   /** Changes that met every target under every seed, each with the full text of the changed design. */
   readonly fixes: readonly DesignFix[];
   /** The number of candidate changes that were simulated. */
-  readonly tried: number;
+  readonly testedChangeCount: number;
   /** The search for fixes ran out of time. */
-  readonly hurried?: true;
+  readonly isFixSearchIncomplete?: true;
   /** Describes the load, seeds and duration of the run. */
   readonly load: string;
   /** The defaulted settings, with one line per component, such as `shop: concurrency 32, queue of 100`. */
-  readonly assumed: readonly string[];
+  readonly defaultedSettings: readonly string[];
   /** In a load test, something that could change the maximum throughput is in doubt. */
   readonly isLimitUndetermined?: true;
   /** The run config that includes the fault, if the lab chose the fault. */
-  readonly broken?: DesignRunConfig;
+  readonly faultRunConfig?: DesignRunConfig;
   /** What that fault will do, if the run stopped before it. A learner's prediction is checked against this. */
   readonly faultImpact?: FaultImpact;
 }
@@ -93,7 +96,7 @@ const neverStop: StopCondition = () => false;
 
 export interface ParsedDesignWithIssues {
   readonly design: Design;
-  readonly remarks: readonly DesignDiagnostic[];
+  readonly diagnostics: readonly DesignDiagnostic[];
   /** The problems that the static checks found. */
   readonly problems: readonly DesignStaticCheckIssue[];
 }
@@ -104,10 +107,10 @@ export interface ParsedDesignWithIssues {
  * @throws InvalidInputError if the text contains no recognizable design.
  */
 export function parseAndCheckDesign(text: string): ParsedDesignWithIssues {
-  const { design, remarks } = parseDesign(text);
-  if (design !== undefined) return { design, remarks, problems: runStaticDesignChecks(design) };
+  const { design, diagnostics } = parseDesign(text);
+  if (design !== undefined) return { design, diagnostics, problems: runStaticDesignChecks(design) };
   throw new InvalidInputError(
-    formatIssues(remarks) ||
+    formatIssues(diagnostics) ||
       'No design was found in this text. Write one component per line, such as `api: service`.',
   );
 }
@@ -120,10 +123,10 @@ export function parseAndCheckDesign(text: string): ParsedDesignWithIssues {
  */
 export function parseRunnableDesign(text: string): ParsedDesignWithIssues {
   const checked = parseAndCheckDesign(text);
-  const blockers = checked.problems.filter((problem) => problem.stops);
+  const blockers = checked.problems.filter((problem) => problem.isBlocking);
   if (blockers.length > 0)
     throw new InvalidInputError(
-      formatIssues([...blockers, ...checked.remarks.filter(({ kind }) => kind === 'unread')]),
+      formatIssues([...blockers, ...checked.diagnostics.filter(({ kind }) => kind === 'unrecognized')]),
     );
   return checked;
 }
@@ -133,8 +136,8 @@ const MAX_ISSUE_LENGTH = 700;
 
 /** Formats a problem or diagnostic as `Line 3: … Try …`, with the corrected line if there is one. */
 export function formatDesignIssue(issue: DesignStaticCheckIssue | DesignDiagnostic): string {
-  const suggestion = 'instead' in issue && issue.instead ? ` Try \`${issue.instead}\`.` : '';
-  return `${issue.line === undefined ? '' : `Line ${issue.line}: `}${truncateAtWord(issue.words, MAX_ISSUE_LENGTH)}${suggestion}`;
+  const suggestion = 'suggestion' in issue && issue.suggestion ? ` Try \`${issue.suggestion}\`.` : '';
+  return `${issue.line === undefined ? '' : `Line ${issue.line}: `}${truncateAtWord(issue.message, MAX_ISSUE_LENGTH)}${suggestion}`;
 }
 
 /** Says which SLOs the suggested fixes meet. A fix cannot settle an SLO that is undetermined for another reason. */
@@ -164,10 +167,10 @@ export interface DesignRunOptions {
  * @throws InvalidInputError if the design cannot run.
  * @throws DesignTrialTimeoutError if `shouldAbort` returns true.
  * @example
- * const { report } = simulateAndEvaluateDesign({ text, seed: 1, trouble: [] }, { shouldFindFixes: true });
+ * const { report } = simulateAndEvaluateDesign({ text, seed: 1, faults: [] }, { shouldFindFixes: true });
  */
 export function simulateAndEvaluateDesign(
-  { text, seed, trouble: faults, seconds }: DesignRunConfig,
+  { text, seed, faults, seconds }: DesignRunConfig,
   { shouldFindFixes = false, shouldStopSearch, shouldAbort = neverStop }: DesignRunOptions = {},
 ): EvaluatedDesignRun {
   const checked = parseRunnableDesign(text);
@@ -181,18 +184,18 @@ export function simulateAndEvaluateDesign(
     shouldFindFixes && needsFix
       ? findDesignFixes(trial, {
           ...options,
-          ...(shouldStopSearch && { shouldAbort: shouldStopSearch, partial: true }),
+          ...(shouldStopSearch && { shouldAbort: shouldStopSearch, allowsPartialResult: true }),
         })
-      : { fixes: [], tried: 0 };
+      : { fixes: [], testedChangeCount: 0 };
   return buildEvaluatedRun(checked, trial, summary, {
-    noticed: collectDesignRunWarnings(trial),
+    warnings: collectDesignRunWarnings(trial),
     ...fixSearch,
-    ...(shouldStopSearch?.() && { hurried: true }),
+    ...(shouldStopSearch?.() && { isFixSearchIncomplete: true }),
   });
 }
 
 const buildEvaluatedRun = (
-  { design, remarks, problems }: ParsedDesignWithIssues,
+  { design, diagnostics, problems }: ParsedDesignWithIssues,
   trial: MultiSeedDesignTrial,
   summary: DesignTrialSummary,
   overrides: Partial<DesignReport>,
@@ -204,21 +207,21 @@ const buildEvaluatedRun = (
     title: design.title,
     headline: summary.headline,
     ...(summary.verdict && { verdict: summary.verdict }),
-    targets: trial.targetResults.map(({ description, verdict, reason, found, measured }) => ({
+    targets: trial.targetResults.map(({ description, verdict, reason, observed, measured }) => ({
       description,
       verdict,
       ...(reason !== undefined && { reason }),
-      found,
+      observed,
       ...(measured && { measured }),
     })),
     ...buildDesignMeasurements(design, trial.runs[0], summary.analysis),
     cost: trial.cost,
-    remarks,
+    diagnostics,
     problems,
-    assumed: describeDefaultedSettings(design),
-    noticed: [],
+    defaultedSettings: describeDefaultedSettings(design),
+    warnings: [],
     fixes: [],
-    tried: 0,
+    testedChangeCount: 0,
     load: describeLoad(trial),
     ...overrides,
   },
@@ -240,7 +243,7 @@ export function runDesignWithWorstFault(
   const { design } = checked;
   const seconds = Math.min(MAX_WEAKEST_RUN_SECONDS, chooseSimulationSeconds(design, []));
   const { fault, impact } = findWorstDesignFault(design, { seed, seconds, shouldAbort });
-  const broken = { text, seed, seconds, trouble: [fault] };
+  const faultRunConfig = { text, seed, seconds, faults: [fault] };
   const warmUp = seconds / 10;
   const trial = shouldStopAtFault
     ? runMultiSeedDesignTrial(design, {
@@ -248,17 +251,18 @@ export function runDesignWithWorstFault(
         shouldAbort,
         seeds: 1,
         warmUp,
-        seconds: fault.at / 1000 - warmUp,
+        seconds: fault.atMs / 1000 - warmUp,
       })
     : runTrialForAllTargets(design, { seed, seconds, faults: [fault], shouldAbort });
-  if (!shouldStopAtFault) return buildEvaluatedRun(checked, trial, summarizeDesignTrial(trial), { broken });
+  if (!shouldStopAtFault)
+    return buildEvaluatedRun(checked, trial, summarizeDesignTrial(trial), { faultRunConfig });
   const headline = `${describeDesignFault(fault)} What happens next?`;
   const load = `${describeRequestRate(design)}, seed ${seed}`;
   return buildEvaluatedRun(
     checked,
     trial,
     { ...summarizeDesignTrial(trial), headline, verdict: undefined },
-    { broken, load, targets: [], faultImpact: impact },
+    { faultRunConfig, load, targets: [], faultImpact: impact },
   );
 }
 
@@ -274,14 +278,14 @@ function describeLoad({ design, runs }: MultiSeedDesignTrial): string {
  * missed.
  */
 export function runDesignLoadTest(
-  { text, seed, trouble: faults }: DesignRunConfig,
+  { text, seed, faults }: DesignRunConfig,
   { shouldAbort = neverStop, shouldStopSearch }: DesignRunOptions = {},
 ): EvaluatedDesignRun {
   const checked = parseRunnableDesign(text);
   const { design } = checked;
   if (
     design.targets.every(
-      (target) => target.what === 'cost' || target.what === 'unrecognized' || isFailureTarget(target),
+      (target) => target.kind === 'cost' || target.kind === 'unrecognized' || isFailureTarget(target),
     )
   )
     throw new InvalidInputError(
@@ -306,7 +310,7 @@ export function runDesignLoadTest(
       : {
           ...result.summary,
           headline: qualifyHeadline(finding, result.doubt),
-          verdict: { status: 'undetermined', holds: false, description: 'limit undetermined' },
+          verdict: { status: 'undetermined', isMet: false, description: 'limit undetermined' },
         };
   return buildEvaluatedRun(checked, trial, summary, {
     load,

@@ -22,7 +22,7 @@ export function createComponent(
     name,
     kind,
     settings: { ...Object.fromEntries(defaults), ...overrides },
-    assumed: Object.keys(definitions).filter((key) => !(key in overrides)),
+    defaultedSettings: Object.keys(definitions).filter((key) => !(key in overrides)),
   };
 }
 
@@ -61,7 +61,7 @@ export function withComponentSettings(
   const changed = {
     ...component,
     settings: { ...component.settings, ...overrides },
-    assumed: component.assumed.filter((name) => !(name in overrides)),
+    defaultedSettings: component.defaultedSettings.filter((name) => !(name in overrides)),
   };
   return { ...design, components: design.components.map((c) => (c.name === changed.name ? changed : c)) };
 }
