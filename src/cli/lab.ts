@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
 import { loadScenarios } from '../infra/content-loader.ts';
-import type { Experiment, ExperimentVariant } from '../lab/experiment.ts';
+import { ANOMALY_PHRASES, type Experiment, type ExperimentVariant } from '../lab/experiment.ts';
 import { EXPERIMENTS } from '../lab/experiments/index.ts';
 import type { LabOptions } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
@@ -172,7 +172,8 @@ async function repeatVariant(
   }
   print(`  To run the simulation: ${formatRunShellCommand(scenario, simulation.runConfig)}`);
   const count = outcomes.filter((outcome) => outcome === 'anomaly').length;
-  if (runs > 1) print('', `${variant.title}: ${count} of ${runs} runs showed ${variant.anomaly}.`);
+  if (runs > 1)
+    print('', `${variant.title}: ${count} of ${runs} runs showed ${ANOMALY_PHRASES[variant.anomaly]}.`);
   return outcomes;
 }
 
@@ -180,17 +181,18 @@ function describeOutcome(
   { anomaly, isAnomalyExpected }: ExperimentVariant,
   outcome: LabReport['outcome'],
 ): string {
+  const phrase = ANOMALY_PHRASES[anomaly];
   switch (outcome) {
     case 'anomaly':
-      return `This run showed ${anomaly}, which this configuration ${isAnomalyExpected ? 'allows' : 'should prevent'}.`;
+      return `This run showed ${phrase}, which this configuration ${isAnomalyExpected ? 'allows' : 'should prevent'}.`;
     case 'other-violation':
-      return `This run failed the check, but the checker did not identify ${anomaly}.`;
+      return `This run failed the check, but the checker did not identify ${phrase}.`;
     case 'no-violation':
       return isAnomalyExpected
-        ? `This run happened not to show ${anomaly}, which this configuration allows. Timing varies, so try --runs 5.`
-        : `This run did not show ${anomaly}, which this configuration should prevent.`;
+        ? `This run happened not to show ${phrase}, which this configuration allows. Timing varies, so try --runs 5.`
+        : `This run did not show ${phrase}, which this configuration should prevent.`;
     case 'undecided':
-      return `The checker could not decide whether this run showed ${anomaly}.`;
+      return `The checker could not decide whether this run showed ${phrase}.`;
   }
 }
 

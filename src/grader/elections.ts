@@ -1,5 +1,5 @@
 import { getElementOrThrow } from '../lib/invariants.ts';
-import type { LiveSimulationState, SimulationRun } from '../sim/scenario.ts';
+import type { LiveSimulationState, PropertyVerdict, SimulationRun } from '../sim/scenario.ts';
 import {
   type ChurnFault,
   type ChurnModel,
@@ -110,20 +110,17 @@ export const ELECTION_CHURN: ChurnModel = {
 export const hasLowLatency = ({ latency, fsync }: NetworkAndDiskParams): boolean =>
   latency.mean <= 20 && fsync.mean <= 4;
 
-/**
- * Strips the evidence from a violation message. A history checker's message ends with the name of the
- * anomaly, and other messages begin with what happened.
- */
-function summarizeViolation(detail: string): string {
-  if (detail.startsWith('No order')) return 'These operations are not linearizable';
-  const summary = /: ([^:]{5,60})\.$/.exec(detail)?.[1] ?? getElementOrThrow(detail.split(/[,;:] /), 0);
+/** Strips the evidence from a violation message, which begins with what happened. */
+function summarizeViolation({ property, detail }: PropertyVerdict): string {
+  if (property === 'linearizable') return 'These operations are not linearizable';
+  const summary = getElementOrThrow(detail.split(/[,;:] /), 0);
   return summary.replace(/^[a-z](?!\d)/, (first) => first.toUpperCase());
 }
 
 /** Describes the violation if there is one, and otherwise how the elections went. */
 export function getElectionHeadline(run: SimulationRun): string {
   const violation = run.verdicts.find((v) => !v.holds);
-  if (violation) return summarizeViolation(violation.detail);
+  if (violation) return summarizeViolation(violation);
   const leaders = run.events.filter((e) => e.kind === 'state' && e.state === 'leader');
   return leaders.length === 1
     ? 'One leader is elected and remains the leader'

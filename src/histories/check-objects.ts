@@ -46,13 +46,17 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
       const found = result.findCounterexample?.(isOutOfTime);
       const counterexample = found && {
         ...found,
-        detail:
-          options.model === 'mutex'
-            ? MUTEX_VIOLATION
-            : found.detail + describeOmittedWrites(file, spec, found),
+        ...(options.model === 'mutex'
+          ? MUTEX_VIOLATION
+          : { detail: found.detail + describeOmittedWrites(file, spec, found) }),
       };
       const lostWrites = holds === false ? findLostWrites(ops, spec) : [];
       return {
+        anomalies: [
+          ...(lostWrites.length > 0 ? (['lost write'] as const) : []),
+          ...(counterexample?.anomaly ? [counterexample.anomaly] : []),
+        ],
+        mainFinding: (lostWrites[0] ?? counterexample)?.detail,
         buildReport(isReportOutOfTime) {
           // Real-time order includes each process's own order, so linearizability implies sequential consistency.
           const sequential =
@@ -170,8 +174,11 @@ function describeOmittedWrites(
   return ` No other write of ${value} can explain this: the latest (${numberedBy} ${latest.op}) completed before these operations began.`;
 }
 
-const MUTEX_VIOLATION =
-  'These operations cannot all have succeeded on one lock, whichever of the others took effect.';
+/** A lock has no reads, so the register's explanation and anomaly don't apply. */
+const MUTEX_VIOLATION = {
+  detail: 'These operations cannot all have succeeded on one lock, whichever of the others took effect.',
+  anomaly: undefined,
+};
 
 /** A lock is a compare-and-set register that holds whether it is taken. */
 function convertMutexHistory(file: HistoryFile): CheckableHistory {

@@ -59,6 +59,8 @@ export function checkTransactionHistory(file: HistoryFile, options: TransactionC
         ? `No violation of ${isolation} found.`
         : `Undecided: ${gaveUp}`,
     explain: () => ({
+      anomalies: anomalies.flatMap(({ name }) => name ?? []),
+      mainFinding: worst?.detail,
       buildReport: () => ({ json, lines }),
       layoutDiagram(diagramOptions) {
         // Lanes show the order of the statements, and make the run comparable with one that has no cycle.

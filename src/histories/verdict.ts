@@ -1,7 +1,7 @@
 import type { DiagramLayout } from '../infra/render/diagram-layout.ts';
 import { InvalidInputError } from '../lib/errors.ts';
 import { formatHistoryOperation } from '../sim/histories/operation.ts';
-import type { HistoryOperation, TimeBudget } from '../sim/history.ts';
+import type { AnomalyName, HistoryOperation, TimeBudget } from '../sim/history.ts';
 import type { RecordingTimelineOptions } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 
@@ -16,6 +16,10 @@ export interface HistoryVerdict {
 }
 
 interface HistoryExplanation {
+  /** The prohibited anomalies that the checker could name. A check can fail without any. */
+  readonly anomalies: readonly AnomalyName[];
+  /** A sentence or two that explain the most serious violation, if there is one. */
+  readonly mainFinding: string | undefined;
   /** Runs the remaining checks until the time is up. The JSON field names are a stable contract. */
   buildReport(isOutOfTime: TimeBudget): {
     readonly json: Readonly<Record<string, unknown>>;

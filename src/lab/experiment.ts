@@ -1,4 +1,5 @@
 /** What an experiment declares. The experiments themselves are in `experiments/`. */
+import type { AnomalyName } from '../sim/history.ts';
 import type { Lab } from './lab.ts';
 import type { Recorder } from './recorder.ts';
 import type { ServerRequirement } from './servers.ts';
@@ -13,8 +14,12 @@ export interface Experiment {
   readonly variants: readonly ExperimentVariant[];
 }
 
-/** The anomalies that an experiment can look for, as phrases that fit "This run showed …". */
-export type Anomaly = 'a stale read' | 'lost acknowledged writes' | 'write skew';
+/** The anomalies that an experiment can look for, each with a phrase that fits "This run showed …". */
+export const ANOMALY_PHRASES = {
+  'stale read': 'a stale read',
+  'lost write': 'lost acknowledged writes',
+  'write skew': 'write skew',
+} satisfies Partial<Record<AnomalyName, string>>;
 
 export interface ExperimentVariant {
   /** The value of `--variant`. Files are named `<experiment>-<variant>`. */
@@ -23,7 +28,7 @@ export interface ExperimentVariant {
   readonly title: string;
   /** The options with which `check-history` checks the recording. */
   readonly check: { readonly model: string; readonly isolation?: string; readonly initial?: string };
-  readonly anomaly: Anomaly;
+  readonly anomaly: keyof typeof ANOMALY_PHRASES;
   /** Whether the product allows the anomaly in this configuration. If it doesn't, finding one is a failure. */
   readonly isAnomalyExpected: boolean;
   /** The matching simulation. `settings` holds parameters as they are typed after `--set`. */

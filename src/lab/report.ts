@@ -17,7 +17,7 @@ import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../infra/render/timeline/view.ts';
 import { formatSimulateCommandArgs } from '../sim/run-config.ts';
 import type { SimulationRun } from '../sim/scenario.ts';
-import type { Anomaly, ExperimentVariant } from './experiment.ts';
+import { ANOMALY_PHRASES, type ExperimentVariant } from './experiment.ts';
 import { Lab, type LabOptions } from './lab.ts';
 
 export interface LabReport {
@@ -31,13 +31,6 @@ export interface LabReport {
   readonly findings: readonly string[];
   layoutDiagram(): DiagramLayout;
 }
-
-/** A failed check alone doesn't prove that a run showed the anomaly. The checker's JSON report has to name it. */
-const ANOMALY_PATTERNS: Readonly<Record<Anomaly, RegExp>> = {
-  'a stale read': /stale read/,
-  'lost acknowledged writes': /"lostWrites"/,
-  'write skew': /write skew/i,
-};
 
 /** Recordings are small, so explaining one normally takes milliseconds. */
 const EXPLANATION_BUDGET_SECONDS = 5;
@@ -72,8 +65,9 @@ export function checkLabRecording({ check, anomaly }: ExperimentVariant, fileTex
   const { holds, summary, explain } = checkHistory(file, check);
   const isOutOfTime = startTimeBudget(EXPLANATION_BUDGET_SECONDS);
   const explanation = explain(isOutOfTime);
-  const { json, lines } = explanation.buildReport(isOutOfTime);
-  const violation = ANOMALY_PATTERNS[anomaly].test(JSON.stringify(json)) ? 'anomaly' : 'other-violation';
+  const { lines } = explanation.buildReport(isOutOfTime);
+  // A failed check alone doesn't prove that a run showed the anomaly. The checker has to name it.
+  const violation = explanation.anomalies.includes(anomaly) ? 'anomaly' : 'other-violation';
   const outcome = holds === undefined ? 'undecided' : holds ? 'no-violation' : violation;
   return {
     fileText,
@@ -83,7 +77,7 @@ export function checkLabRecording({ check, anomaly }: ExperimentVariant, fileTex
     layoutDiagram: () =>
       explanation.layoutDiagram({
         window: 'all',
-        ...(outcome === 'anomaly' && { headline: `This run showed ${anomaly}` }),
+        ...(outcome === 'anomaly' && { headline: `This run showed ${ANOMALY_PHRASES[anomaly]}` }),
       }),
   };
 }
@@ -101,7 +95,7 @@ export async function renderLabDiagram(
   const layouts = [
     layoutBanner(
       `Real: ${report.source}`,
-      wasMissed ? `This run happened not to show ${variant.anomaly}` : variant.title,
+      wasMissed ? `This run happened not to show ${ANOMALY_PHRASES[variant.anomaly]}` : variant.title,
     ),
     report.layoutDiagram(),
     layoutBanner('Simulated', formatSimulateCommandArgs(simulation.scenario, simulation.runConfig) ?? ''),

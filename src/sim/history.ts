@@ -8,6 +8,7 @@ export {
   type SequentialSpecName,
 } from './histories/models.ts';
 export type {
+  AnomalyName,
   ConsistencyResult,
   Counterexample,
   HistoryOperation,

@@ -1,8 +1,10 @@
 /** Runs every experiment of `quorum lab` on the real servers. This is `npm run test:lab`. */
+
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { ANOMALY_PHRASES } from '../../src/lab/experiment.ts';
 import { EXPERIMENTS } from '../../src/lab/experiments/index.ts';
 import { findServer } from '../../src/lab/servers.ts';
 import { runCliAsync } from '../support/process.ts';
@@ -18,7 +20,9 @@ it.for(cases)('$id $name', async ({ id, server, name, check, anomaly, isAnomalyE
 
   const run = await runCliAsync('lab', [id, '--variant', name, '--out', '.'], process.env, folder);
   expect(run.status, run.stderr).toBe(0);
-  expect(run.stdout).toContain(`This run ${isAnomalyExpected ? 'showed' : 'did not show'} ${anomaly}`);
+  expect(run.stdout).toContain(
+    `This run ${isAnomalyExpected ? 'showed' : 'did not show'} ${ANOMALY_PHRASES[anomaly]}`,
+  );
   expect(readdirSync(folder).sort()).toEqual([`${id}-${name}.jsonl`, `${id}-${name}.png`]);
 
   const flags = Object.entries(check).flatMap(([option, value]) => [`--${option}`, value]);

@@ -22,7 +22,7 @@ export const etcdExperiment: Experiment = {
       name: 'serializable',
       title: 'Serializable reads from a partitioned leader',
       check: { model: 'register' },
-      anomaly: 'a stale read',
+      anomaly: 'stale read',
       isAnomalyExpected: true,
       simulation: { scenario: 'raft', preset: 'stale-leader-read', settings: { nodes: '3' } },
       run: (lab) => partitionLeader(lab, { serializable: true }),
@@ -31,7 +31,7 @@ export const etcdExperiment: Experiment = {
       name: 'linearizable',
       title: 'Linearizable reads from a partitioned leader',
       check: { model: 'register' },
-      anomaly: 'a stale read',
+      anomaly: 'stale read',
       isAnomalyExpected: false,
       simulation: {
         scenario: 'raft',

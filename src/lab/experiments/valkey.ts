@@ -26,7 +26,7 @@ export const valkeyExperiment: Experiment = {
       name: 'failover',
       title: 'Writes to a partitioned primary during a Sentinel failover',
       check: { model: 'register' },
-      anomaly: 'lost acknowledged writes',
+      anomaly: 'lost write',
       isAnomalyExpected: true,
       simulation: {
         scenario: 'rds',

@@ -61,7 +61,7 @@ export function createLazyConsistencyViolation(
     return {
       ops: sorted.map((op) => op.op),
       keys: [...new Set(sorted.map((op) => op.key))],
-      detail: describeCounterexample(sorted, model, order),
+      ...describeCounterexample(sorted, model, order),
       isMinimal,
     };
   };
@@ -208,27 +208,37 @@ function describeCounterexample(
   ops: readonly HistoryOperation[],
   model: SequentialSpec,
   order: 'real-time' | 'program',
-): string {
+): Pick<Counterexample, 'detail' | 'anomaly'> {
   const orderText = order === 'real-time' ? 'real-time order' : "each process's own order";
   if (ops.length > MAX_LISTED_OPERATIONS)
-    return `No ordering that respects ${orderText} can explain these ${ops.length.toLocaleString('en-US')} operations.`;
+    return {
+      detail: `No ordering that respects ${orderText} can explain these ${ops.length.toLocaleString('en-US')} operations.`,
+    };
   const reads = ops.filter((op) => model.isReadOnly(op));
   const last = reads.at(-1);
   if (last && model.name !== 'queue' && model.name !== 'multi-register' && order === 'real-time') {
     const writes = ops.filter((op) => model.getWrittenValue(op) !== undefined);
     const wasWritten =
       isSameOperationValue(last.value, model.initial) || writes.some((w) => mayObserveWrite(last, w, model));
-    if (!wasWritten) return `${describeHistoryOperation(last)} returned a value that had not been written.`;
+    if (!wasWritten)
+      return { detail: `${describeHistoryOperation(last)} returned a value that had not been written.` };
     const newer = reads.find((r) => r !== last && r.outcome === 'ok' && precedes(r, last));
     const overwritten = writes.filter(
       (w) => w.outcome === 'ok' && precedes(w, last) && !mayObserveWrite(last, w, model),
     );
     if (ops.length <= 4 && newer && !isSameOperationValue(newer.value, last.value))
-      return `${describeHistoryOperation(last)} ran after ${describeHistoryOperation(newer)}, so the value went back in time${describeWriteOrder(writes, last, model)}.`;
+      return {
+        detail: `${describeHistoryOperation(last)} ran after ${describeHistoryOperation(newer)}, so the value went back in time${describeWriteOrder(writes, last, model)}.`,
+      };
     if (ops.length <= 3 && overwritten.length > 0)
-      return `${describeHistoryOperation(last)} is a stale read because ${overwritten.map(describeHistoryOperation).join(' and ')} had already completed.`;
+      return {
+        detail: `${describeHistoryOperation(last)} is a stale read because ${overwritten.map(describeHistoryOperation).join(' and ')} had already completed.`,
+        anomaly: 'stale read',
+      };
   }
-  return `No ordering that respects ${orderText} can explain ${joinWithAnd(ops.map(describeHistoryOperation))}.`;
+  return {
+    detail: `No ordering that respects ${orderText} can explain ${joinWithAnd(ops.map(describeHistoryOperation))}.`,
+  };
 }
 
 function mayObserveWrite(read: HistoryOperation, write: HistoryOperation, model: SequentialSpec): boolean {

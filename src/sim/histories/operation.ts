@@ -40,12 +40,30 @@ export interface ConsistencyResult {
 /** Returns true once the time is up. The caller supplies it, because the checkers never read a clock. */
 export type TimeBudget = () => boolean;
 
+/** The everyday names of the anomalies that the checkers recognize. */
+export type AnomalyName =
+  | 'stale read'
+  | 'lost write'
+  | 'lost update'
+  | 'dirty read'
+  | 'dirty write'
+  | 'non-repeatable read'
+  | 'phantom read'
+  | 'read skew'
+  | 'write skew'
+  | 'read-only transaction anomaly'
+  | 'long fork'
+  | 'causal reverse'
+  | 'circular information flow';
+
 /** A set of operations that violates the model on its own. */
 export interface Counterexample {
   readonly ops: readonly number[];
   readonly keys: readonly string[];
   /** A one-sentence explanation. */
   readonly detail: string;
+  /** It is present only if the operations have exactly this pattern. */
+  readonly anomaly?: AnomalyName;
   /**
    * True if no operation can be removed, and false if the budget ran out first. Checkers that don't shrink
    * their counterexamples omit it.

@@ -1,12 +1,13 @@
+import type { AnomalyName } from '../histories/operation.ts';
 import { type Access, describeAccess, getTransactionName } from './accesses.ts';
 import type { CycleStep } from './cycles.ts';
-import { explainCycle, LOST_WRITE } from './explain.ts';
+import { explainCycle } from './explain.ts';
 import { describeMicroOperation, formatKey } from './format.ts';
 import { DependencyGraph, getCommitDeadline, RW, WR } from './graph.ts';
 import { type AnomalyType, PROHIBITING_LEVELS } from './levels.ts';
 import type { MicroOperation, Transaction, TransactionAnomaly } from './types.ts';
 
-const EVERYDAY_NAMES: Partial<Record<AnomalyType, string>> = {
+const EVERYDAY_NAMES: Partial<Record<AnomalyType, AnomalyName>> = {
   G1a: 'dirty read',
   G1b: 'dirty read',
   'lost-update': 'lost update',
@@ -77,12 +78,12 @@ export class IsolationAnalysis {
   listAnomalies(): TransactionAnomaly[] {
     const types = Object.keys(PROHIBITING_LEVELS);
     const all = [...this.#examples.values()].sort((a, b) => types.indexOf(a.type) - types.indexOf(b.type));
-    const loss = all.find(({ name }) => name === LOST_WRITE);
+    const loss = all.find(({ name }) => name === 'lost write');
     const isRedundant = (anomaly: TransactionAnomaly) => {
       const { type, name, rulesOut, transactions } = anomaly;
       // Every later read misses a lost append, which would otherwise be reported again as a stale read.
       if (loss && anomaly !== loss && type.endsWith('realtime')) {
-        if (name === LOST_WRITE) return true;
+        if (name === 'lost write') return true;
         const missed = anomaly.evidence[1];
         const append = missed && transactions[1]?.ops[missed.index];
         if (name === 'stale read' && append && this.#unread.has(append)) return true;
@@ -133,7 +134,7 @@ export class IsolationAnalysis {
       'incompatible-order',
       [append, earlierRead, lastRead],
       `${describeAccess(append)} and committed, and ${getTransactionName(earlierRead)} saw it, but later ${describeAccess(lastRead)}, in which another element has taken its place.`,
-      { name: LOST_WRITE },
+      { name: 'lost write' },
     );
   }
 

@@ -11,8 +11,6 @@ type Pattern = Pick<TransactionAnomaly, 'name' | 'detail'>;
 /** The committed appends that no read contains, each with the last read that saw all the others. */
 type UnreadAppends = ReadonlyMap<MicroOperation, Access | undefined>;
 
-export const LOST_WRITE = 'lost write';
-
 export function explainCycle(
   history: readonly Transaction[],
   found: readonly CycleStep[],
@@ -112,7 +110,7 @@ function recognizeLostAppend(
     if (!read || read.transaction.invoke <= getCommitDeadline(appender)) continue;
     const [a, b] = [appender, getElementOrThrow(history, from)].map(formatTransactionName);
     return {
-      name: LOST_WRITE,
+      name: 'lost write',
       detail: `${a} ${describeMicroOperation(append)} and committed, but no read contains it. Later, ${describeAccess(read)}, which includes an append by ${b}, although ${b} must come after ${a}.`,
     };
   }

@@ -1,3 +1,4 @@
+import type { AnomalyName } from '../histories/operation.ts';
 import type { OperationOutcome } from '../trace.ts';
 import type { AnomalyType, IsolationLevel } from './levels.ts';
 
@@ -64,7 +65,7 @@ export interface TransactionDependency {
 export interface TransactionAnomaly {
   readonly type: AnomalyType;
   /** The everyday name, such as `write skew`. It is present only if the anomaly has exactly that pattern. */
-  readonly name?: string;
+  readonly name?: AnomalyName;
   /** One sentence that says what happened. */
   readonly detail: string;
   /** The transactions involved. In a cycle, dependency `i` leads from transaction `i` to the next one. */
