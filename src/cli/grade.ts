@@ -27,7 +27,7 @@ import {
   UsageError,
   writeOutput,
 } from './command-line.ts';
-import { formatGradeAsJson, formatGradeAsText, formatHints, type GradeReport } from './grade-report.ts';
+import { formatGradeAsJson, formatGradeAsText, formatHints, type GradeOutput } from './grade-output.ts';
 import { getStarterCode, readSubmission, splitAtDoubleDash } from './submission.ts';
 
 const DETAILS = `
@@ -180,7 +180,7 @@ async function gradeSubmission(
       (options.trace && seed !== undefined ? { stage: grade.stage, seed } : undefined);
     if (options.trace && !tracedRun && grade.verdict === 'pass')
       process.stderr.write('No run failed. To trace one that passed, add --stage and --seed.\n');
-    const report: GradeReport = {
+    const output: GradeOutput = {
       exercise,
       code,
       path,
@@ -191,7 +191,7 @@ async function gradeSubmission(
       imageFile,
       submissionCode: earnsCode ? encodeLocalGradeToken({ ...grade, language }) : undefined,
     };
-    writeOutput(format === 'json' ? formatGradeAsJson(report) : formatGradeAsText(report), options.out);
+    writeOutput(format === 'json' ? formatGradeAsJson(output) : formatGradeAsText(output), options.out);
     if (grade.verdict !== 'pass') process.exitCode = EXIT_FAILURE;
   } finally {
     if (isTypeScript) forceExitIfStuck();

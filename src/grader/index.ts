@@ -12,7 +12,7 @@
  * 6. `self-test.ts` checks that a grader rejects the mutants and accepts the correct solutions.
  * 7. `patterns/` grades a node between callers and services, and `service.ts` validates what it sends them.
  * 8. `judge.ts` runs one seed of one stage.
- * 9. `grading.ts` is the service that commands call, and `grade.ts` has its results.
+ * 9. `grading.ts` is the service that commands call, `grade.ts` has its results, and `report.ts` describes them.
  * 10. `seed-scheduler.ts` schedules a submission's seeds, and `threads.ts` runs them in `worker.ts`.
  * 11. `story.ts` explains a failing run, and `presentation.ts` chooses what to draw. `run-trace.ts` and
  * `livelock.ts` describe it in text, and `failure-playback.ts` records it for the web app.
@@ -32,5 +32,4 @@ export {
   type GradingService,
 } from './grading.ts';
 export { MAX_SUBMISSION_CHARACTERS } from './javascript/transpile.ts';
-export { NONDETERMINISM_MESSAGE } from './judge.ts';
 export { type CodingExercise, listExerciseIds, loadExercise } from './library.ts';

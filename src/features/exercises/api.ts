@@ -1,4 +1,5 @@
 /** The JSON API of the web app's exercise workspace. This file has only types. */
+import type { GradeReport } from '../../grader/report-types.ts';
 import type { Playback } from '../../sim/playback.ts';
 
 export type ExerciseApi = {
@@ -75,39 +76,6 @@ export interface ExerciseDetails extends ExerciseSummary {
 export interface ApiReferenceEntry {
   readonly signature: string;
   readonly description: string;
-}
-
-/** A final or partial grade. While grading continues, `pass` means only that nothing has failed yet. */
-export interface GradeReport {
-  readonly verdict: AttemptSummary['verdict'];
-  /** A stage has no run counts if an earlier one failed. */
-  readonly stages: readonly {
-    readonly title: string;
-    readonly runs?: { readonly passed: number; readonly completed: number; readonly total: number };
-  }[];
-  /** The checks of the stages that were run. A failing run counts against only the first check that it fails. */
-  readonly checks: readonly {
-    readonly name: string;
-    readonly description: string;
-    readonly failedRunCount: number;
-    readonly skipReason?: string;
-  }[];
-  readonly problem?: GradingProblem;
-}
-
-/** A failed check or an error. All of its text is plain, because the submission controls part of it. */
-export interface GradingProblem {
-  readonly title: string;
-  readonly detail: string;
-  readonly notes: readonly string[];
-  /** The faults that trigger the failure, in order. */
-  readonly faults: readonly string[];
-  /** The line of the submitted text that caused an error, starting at 1. */
-  readonly line?: number;
-  /** The submission's own stack frames, innermost first. */
-  readonly stack: readonly { readonly function: string; readonly line: number }[];
-  /** Absent if the problem belongs to no run, as with a syntax error. */
-  readonly run?: { readonly stage: string; readonly seed: number };
 }
 
 export interface SubmissionResult {

@@ -13,10 +13,9 @@ import { Link } from 'wouter';
 import type {
   AttemptSummary,
   ExerciseDetails,
-  GradeReport,
-  GradingProblem,
   SubmissionResult,
 } from '../../../../src/features/exercises/api.ts';
+import type { GradeReport, GradingProblem } from '../../../../src/grader/report-types.ts';
 import { formatCountWithNoun } from '../../../../src/lib/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';

@@ -1,12 +1,8 @@
 /** Submits solutions, and remembers the last result across reloads and tabs. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type {
-  ExerciseDetails,
-  GradeReport,
-  Solution,
-  SubmissionResult,
-} from '../../../../src/features/exercises/api.ts';
+import type { ExerciseDetails, Solution, SubmissionResult } from '../../../../src/features/exercises/api.ts';
+import type { GradeReport } from '../../../../src/grader/report-types.ts';
 import { formatThousands } from '../../../../src/lib/format.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';

@@ -4,18 +4,29 @@ import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { API_CHEAT_SHEET, API_REFERENCE } from '../../../grader/api-reference.ts';
 import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
-import { loadExercise, MAX_SUBMISSION_CHARACTERS } from '../../../grader/index.ts';
+import {
+  type CodingExercise,
+  loadExercise,
+  MAX_SUBMISSION_CHARACTERS,
+  type SubmissionGrade,
+} from '../../../grader/index.ts';
 import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
 import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
+import { buildGradeReport } from '../../../grader/report.ts';
+import type { GradeReport } from '../../../grader/report-types.ts';
 import { assertStageExists, FULL_RUN_COUNT } from '../../../grader/run-plan.ts';
 import { requireDefined } from '../../../lib/invariants.ts';
+import { truncate } from '../../../lib/text.ts';
 import type { AttemptSummary, ExerciseApi, ExerciseDetails, ExerciseSummary, Solution } from '../api.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
 import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../store/exercise-attempts.ts';
 import { ERASED_DURING_GRADING_NOTICE, gradeAndRecordSubmission, loadFailedRun } from '../submissions.ts';
-import { buildGradeReport, replayFailingRun } from './grade-report.ts';
+import { replayFailingRun } from './failing-run.ts';
 import { type ExerciseProgress, loadAllProgress, loadExerciseProgress } from './progress.ts';
 import { attemptAuthorPolicy } from './submit.ts';
+
+/** A submission controls the length of its error message, which is sent again with every progress update. */
+const MAX_DETAIL_LENGTH = 2000;
 
 const MAX_LISTED_ATTEMPTS = 30;
 
@@ -56,9 +67,10 @@ export const exerciseEndpoints = defineEndpoints<ExerciseApi, ExerciseServices>(
       const exercise = await loadExercise(solution.exercise);
       await assertGradable(solution, context);
       const outcome = await gradeAndRecordSubmission(exercise, solution, context, {
-        onProgress: ({ gradeSoFar }) => context.reportProgress(buildGradeReport(exercise, gradeSoFar)),
+        onProgress: ({ gradeSoFar }) =>
+          context.reportProgress(buildWebReport(exercise, gradeSoFar, solution)),
       });
-      const report = buildGradeReport(exercise, outcome.grade);
+      const report = buildWebReport(exercise, outcome.grade, solution);
       if (outcome.status === 'published') return { report, notice: PUBLISHED_SOLUTION_NOTICE };
       if (outcome.status === 'erased') return { report, notice: ERASED_DURING_GRADING_NOTICE };
       const { attempt, attemptNumber, points, hasUnlockedStage } = outcome.scored;
@@ -168,4 +180,12 @@ async function loadExerciseDetails(id: string, context: ExerciseContext): Promis
       },
     }),
   };
+}
+
+function buildWebReport(exercise: CodingExercise, grade: SubmissionGrade, { source }: Solution): GradeReport {
+  const report = buildGradeReport(exercise, grade, { source });
+  const { problem } = report;
+  return problem
+    ? { ...report, problem: { ...problem, detail: truncate(problem.detail, MAX_DETAIL_LENGTH) } }
+    : report;
 }

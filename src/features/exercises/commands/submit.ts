@@ -100,7 +100,8 @@ async function gradeSubmission(
     onProgress: ({ gradeSoFar }) => onProgress?.(renderGradingProgress(exercise, gradeSoFar, source)),
   });
   const { grade } = outcome;
-  if (outcome.status === 'published') return privateReply(...renderBundledSolutionGrade(exercise, grade));
+  if (outcome.status === 'published')
+    return privateReply(...renderBundledSolutionGrade(exercise, grade, source));
   if (outcome.status === 'erased') return privateReply(text(ERASED_DURING_GRADING_NOTICE));
   const trace = await traceFailure(code, grade, context);
   // The name appears in a shell command, so an unusual one is replaced.

@@ -12,19 +12,17 @@ import {
   type MessageBlock,
   text,
 } from '../../../chat/index.ts';
-import { formatDiagnosis } from '../../../grader/diagnosis.ts';
-import {
-  type CodingExercise,
-  type GradingLimits,
-  type GradingPropertyViolation,
-  NONDETERMINISM_MESSAGE,
-  type RenderedGradingViolation,
-  type SubmissionGrade,
+import type {
+  CodingExercise,
+  GradingLimits,
+  RenderedGradingViolation,
+  SubmissionGrade,
 } from '../../../grader/index.ts';
 import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
+import { buildGradeReport, describeViolation } from '../../../grader/report.ts';
+import type { GradeReport, GradingProblem } from '../../../grader/report-types.ts';
 import { formatRunTrace, type RunTraceLine } from '../../../grader/run-trace.ts';
-import { formatErrorLocation } from '../../../grader/source-files.ts';
-import { formatStackFrame, locateStackFrames } from '../../../grader/stack-trace.ts';
+import { formatStackFrame } from '../../../grader/stack-trace.ts';
 import { formatApproximateDuration, formatCountWithNoun } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
@@ -63,24 +61,26 @@ export const renderGradingStarted = (
   ),
 ];
 
-export const renderGradingProgress = (
+export function renderGradingProgress(
   exercise: CodingExercise,
   gradeSoFar: SubmissionGrade,
   source: string,
-): MessageBlock[] =>
-  gradeSoFar.verdict === 'pass'
-    ? [
-        heading(`${exercise.title}: running tests`),
-        renderStages(exercise, gradeSoFar),
-        footnote('All checks have passed so far.'),
-      ]
-    : [
-        ...renderProblem(exercise, gradeSoFar, source),
-        renderStages(exercise, gradeSoFar),
-        footnote(
-          'The remaining tests are still running. A stage is complete when all of its runs pass. Choose Cancel to stop and keep the results so far.',
-        ),
-      ];
+): MessageBlock[] {
+  const report = buildGradeReport(exercise, gradeSoFar, { source });
+  if (!report.problem)
+    return [
+      heading(`${exercise.title}: running tests`),
+      renderStages(report),
+      footnote('All checks have passed so far.'),
+    ];
+  return [
+    ...renderProblem(exercise, gradeSoFar, report.problem),
+    renderStages(report),
+    footnote(
+      'The remaining tests are still running. A stage is complete when all of its runs pass. Choose Cancel to stop and keep the results so far.',
+    ),
+  ];
+}
 
 export function renderGrade(
   exercise: CodingExercise,
@@ -94,7 +94,9 @@ export function renderGrade(
     exerciseActions.rate.id({ exerciseId: exercise.id, stars }),
   );
   const earned = points > 0 ? [`**+${points} points.**`] : [];
-  if (grade.verdict === 'pass')
+  const report = buildGradeReport(exercise, grade, { source, fileName: evidence.fileName });
+  const { problem } = report;
+  if (!problem)
     return [
       heading(`${exercise.title}: solved`),
       text(
@@ -103,7 +105,7 @@ export function renderGrade(
           ...earned,
         ].join(' '),
       ),
-      renderStages(exercise, grade),
+      renderStages(report),
       buttons(
         { action: exerciseActions.list.id(), label: 'More exercises', style: 'primary' },
         createLessonButton(exercise),
@@ -118,9 +120,9 @@ export function renderGrade(
     ...(attempt.questions.length > 0 ? ['Related questions were added to your next `/review`'] : []),
   ];
   return [
-    ...renderProblem(exercise, grade, source),
-    ...renderEvidence(grade, source, evidence),
-    renderStages(exercise, grade),
+    ...renderProblem(exercise, grade, problem),
+    ...renderEvidence(exercise, problem, evidence),
+    renderStages(report),
     ...(news.length > 0 ? [text(news.join(' '))] : []),
     footnote(footnoteParts.join(' · ')),
     ...(summary
@@ -139,19 +141,20 @@ export function renderGrade(
 }
 
 function renderEvidence(
-  { exercise, stage, seed, stack = [] }: SubmissionGrade,
-  source: string,
+  { id }: CodingExercise,
+  { run, stack }: GradingProblem,
   { trace, fileName }: FailureEvidence,
 ): MessageBlock[] {
-  if (seed === null) return [];
-  const frames = locateStackFrames(stack.slice(0, MAX_LISTED_FRAMES), source, fileName);
+  if (!run) return [];
+  const { stage, seed } = run;
+  const frames = stack.slice(0, MAX_LISTED_FRAMES);
   return [
     ...(frames.length > 0
       ? [code(frames.map((frame) => truncateAtWord(formatStackFrame(frame), 120)).join('\n'))]
       : []),
-    ...(trace.length > 0 ? [renderTraceFile(exercise, trace)] : []),
+    ...(trace.length > 0 ? [renderTraceFile(id, trace)] : []),
     text(
-      `To replay seed ${seed} on your own machine: \`npm run -s grade -- ${exercise} ${fileName} --stage ${stage} --seed ${seed} --trace\``,
+      `To replay seed ${seed} on your own machine: \`npm run -s grade -- ${id} ${fileName} --stage ${stage} --seed ${seed} --trace\``,
     ),
   ];
 }
@@ -167,9 +170,10 @@ export const renderTraceFile = (exerciseId: string, trace: readonly RunTraceLine
 export const renderBundledSolutionGrade = (
   exercise: CodingExercise,
   grade: SubmissionGrade,
+  source: string,
 ): MessageBlock[] => [
   heading(`${exercise.title}: the published solution passes`),
-  renderStages(exercise, grade),
+  renderStages(buildGradeReport(exercise, grade, { source })),
   text(PUBLISHED_SOLUTION_NOTICE),
   buttons(createSubmitButton(exercise.id), createLessonButton(exercise)),
 ];
@@ -184,7 +188,11 @@ export function renderFailedRunReplay(
   const { step, verdicts } = summary;
   const stage = exercise.stages[attempt.done.length] ?? getElementOrThrow(exercise.stages, 0);
   return [
-    ...renderViolation(exercise, { ...getElementOrThrow(verdicts, 0), ...rendered }),
+    ...renderViolation(
+      exercise,
+      describeViolation(exercise, { ...getElementOrThrow(verdicts, 0), ...rendered }),
+      rendered,
+    ),
     ...(step ? [text(`▶ **${formatVirtualTime(step.at)}** ${sanitizeSubmissionText(step.text, 300)}.`)] : []),
     footnote(
       `${attempt.passed} of ${formatCountWithNoun(attempt.seeds, 'run')} passed · ${formatReopenHint(attempt)}`,
@@ -220,42 +228,40 @@ const renderNextSteps = (exercise: CodingExercise, stage: string, ...extraButton
 const sanitizeSubmissionText = (untrusted: string, maxLength: number): string =>
   truncateAtWord(escapeDisplayName(untrusted.replace(/[\s\p{Cc}]+/gu, ' ')), maxLength);
 
+const renderProblemHeading = (exercise: CodingExercise, { title }: GradingProblem): MessageBlock =>
+  heading(`${exercise.title}: ${title.charAt(0).toLowerCase()}${title.slice(1)}`);
+
 function renderProblem(
   exercise: CodingExercise,
-  { failure, detail, line, seed }: SubmissionGrade,
-  source: string,
+  { failure }: SubmissionGrade,
+  problem: GradingProblem,
 ): MessageBlock[] {
-  if (failure) return renderViolation(exercise, failure);
-  const sourceLine = line === undefined ? undefined : source.split('\n')[line - 1]?.trim();
+  if (failure) return renderViolation(exercise, problem, failure);
+  const { locationPrefix, detail, codeExcerpt } = problem;
   return [
-    heading(
-      `${exercise.title}: ${seed === null ? 'your code could not be tested' : 'a run ended with an error'}`,
-    ),
-    text(`${escapeDisplayName(formatErrorLocation(source, line))}${truncateAtWord(detail, 700)}`),
-    ...(sourceLine ? [code(truncateAtWord(sourceLine, 160))] : []),
+    renderProblemHeading(exercise, problem),
+    text(`${escapeDisplayName(locationPrefix)}${truncateAtWord(detail, 700)}`),
+    ...(codeExcerpt ? [code(codeExcerpt)] : []),
   ];
 }
 
 function renderViolation(
-  { id, title, stages }: CodingExercise,
-  failure: Omit<GradingPropertyViolation, 'seed'>,
+  exercise: CodingExercise,
+  problem: GradingProblem,
+  { picture: bytes, summary }: Partial<RenderedGradingViolation>,
 ): MessageBlock[] {
-  const { property, detail, picture: bytes, summary, faults = [], isDeterministic, diagnosis } = failure;
-  const blocks = [
-    heading(`${title}: the check “${property}” failed`),
-    text(sanitizeSubmissionText(detail, 400)),
-  ];
+  const { detail, notes, faults } = problem;
+  const blocks = [renderProblemHeading(exercise, problem), text(sanitizeSubmissionText(detail, 400))];
   if (bytes && summary)
     blocks.push({
       kind: 'image',
-      name: `${id}.png`,
+      name: `${exercise.id}.png`,
       bytes,
       mime: 'image/png',
       alt: formatRunAltText(summary),
       title: truncateAtWord(summary.headline, 120),
     });
-  const formatStage = (stageId: string) => `“${stages.find((stage) => stage.id === stageId)?.title}”`;
-  if (diagnosis) blocks.push(text(formatDiagnosis(diagnosis, formatStage)));
+  blocks.push(...notes.map((note) => text(note)));
   const omittedText =
     faults.length > MAX_LISTED_FAULTS
       ? ` (${formatCountWithNoun(faults.length - MAX_LISTED_FAULTS, 'earlier fault')} not shown)`
@@ -266,21 +272,19 @@ function renderViolation(
         [`Faults that trigger the failure${omittedText}:`, ...faults.slice(-MAX_LISTED_FAULTS)].join('\n- '),
       ),
     );
-  return isDeterministic === false ? [...blocks, text(NONDETERMINISM_MESSAGE)] : blocks;
+  return blocks;
 }
 
-function renderStages(exercise: CodingExercise, grade: SubmissionGrade): MessageBlock {
-  const lines = exercise.stages.map(({ id, title }) => {
-    const tally = grade.stages.find(({ stage }) => stage === id);
-    if (!tally) return `🔒 ${title}`;
-    const { passed, judged, seeds } = tally;
-    if (passed === seeds) return `✓ ${title}: ${formatCountWithNoun(seeds, 'run')}`;
-    if (passed < judged) return `✗ **${title}**: ${passed} of ${formatCountWithNoun(judged, 'run')} passed`;
-    return `${'▰'.repeat((PROGRESS_BAR_WIDTH * judged) / seeds).padEnd(PROGRESS_BAR_WIDTH, '▱')} ${title}: ${judged} of ${formatCountWithNoun(seeds, 'run')}`;
+function renderStages(report: GradeReport): MessageBlock {
+  if (!report.stages.some(({ runs }) => runs?.completed))
+    return text('No runs were completed, so there are no test results yet.');
+  const lines = report.stages.map(({ title, runs }) => {
+    if (!runs) return `🔒 ${title}`;
+    const { passed, completed, total } = runs;
+    if (passed === total) return `✓ ${title}: ${formatCountWithNoun(total, 'run')}`;
+    if (passed < completed)
+      return `✗ **${title}**: ${passed} of ${formatCountWithNoun(completed, 'run')} passed`;
+    return `${'▰'.repeat((PROGRESS_BAR_WIDTH * completed) / total).padEnd(PROGRESS_BAR_WIDTH, '▱')} ${title}: ${completed} of ${formatCountWithNoun(total, 'run')}`;
   });
-  if (grade.skippedCheck)
-    lines.push(`⚠ The check “${grade.skippedCheck.property}” was skipped. ${grade.skippedCheck.reason}`);
-  return text(
-    grade.seeds === 0 ? 'No runs were completed, so there are no test results yet.' : lines.join('\n'),
-  );
+  return text([...lines, ...report.warnings.map((warning) => `⚠ ${warning}`)].join('\n'));
 }

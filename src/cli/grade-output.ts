@@ -1,16 +1,17 @@
 /** Formats the result of `quorum grade` as text or JSON. */
 import { basename } from 'node:path';
-import { formatDiagnosis } from '../grader/diagnosis.ts';
 import type { SubmissionGrade } from '../grader/index.ts';
 import type { SubmittedCode } from '../grader/language.ts';
 import type { CodingExercise } from '../grader/library.ts';
+import { buildGradeReport } from '../grader/report.ts';
 import { excerptRunTrace, formatRunTrace, type RunTraceLine } from '../grader/run-trace.ts';
-import { formatErrorLocation, locateSourceLine } from '../grader/source-files.ts';
-import { formatStackFrame, locateStackFrames } from '../grader/stack-trace.ts';
+import { locateSourceLine } from '../grader/source-files.ts';
+import { formatStackFrame } from '../grader/stack-trace.ts';
 import { projectRoot } from '../infra/content-loader.ts';
 import { formatQuorumCommand, quoteForShell } from './exercise-project.ts';
 
-export interface GradeReport {
+/** A grade, and everything else that the command prints with it. */
+export interface GradeOutput {
   readonly exercise: CodingExercise;
   readonly code: SubmittedCode;
   /** The file or folder as it was typed. It is absent for a command. */
@@ -25,15 +26,12 @@ export interface GradeReport {
   readonly submissionCode: string | undefined;
 }
 
-const NONDETERMINISM_HINT =
-  'Replaying the same run gave a different result. Common causes are reading the system clock, unseeded randomness, hash table iteration order, and threads.';
-
 /** Returns the command that repeats the failing run from the current directory, if a run failed. */
 function formatReplayCommand({
   grade: { exercise, stage, seed },
   code,
   path,
-}: GradeReport): string | undefined {
+}: GradeOutput): string | undefined {
   if (seed === null) return undefined;
   const selection = ['--stage', stage, '--seed', String(seed), '--trace'];
   const words = code.command
@@ -43,10 +41,14 @@ function formatReplayCommand({
   return process.cwd() === projectRoot ? `npm run -s grade -- ${args}` : formatQuorumCommand(`grade ${args}`);
 }
 
-const getStack = ({ grade, code, path }: GradeReport) =>
-  locateStackFrames(grade.stack ?? [], code.source, basename(path ?? 'program'));
+const buildReport = ({ exercise, grade, code, path }: GradeOutput) =>
+  buildGradeReport(exercise, grade, {
+    source: code.source,
+    fileName: basename(path ?? 'program'),
+    namesStagesById: true,
+  });
 
-const getShownTrace = ({ trace, showsWholeTrace }: GradeReport) =>
+const getShownTrace = ({ trace, showsWholeTrace }: GradeOutput) =>
   showsWholeTrace ? trace : excerptRunTrace(trace);
 
 const getStageHints = ({ stages }: CodingExercise, stage: string): readonly string[] =>
@@ -62,9 +64,9 @@ export function formatHints(exercise: CodingExercise, stage: string, count: numb
   ].join('\n');
 }
 
-export function formatGradeAsJson(report: GradeReport): string {
-  const { exercise, code, hintCount, trace } = report;
-  const { failure, ...grade } = report.grade;
+export function formatGradeAsJson(output: GradeOutput): string {
+  const { exercise, code, hintCount, trace } = output;
+  const { failure, ...grade } = output.grade;
   return JSON.stringify({
     ...grade,
     ...(failure && {
@@ -73,22 +75,22 @@ export function formatGradeAsJson(report: GradeReport): string {
       diagnosis: failure.diagnosis,
     }),
     ...(grade.line !== undefined && locateSourceLine(code.source, grade.line)),
-    ...(grade.stack && { stack: getStack(report) }),
-    ...(trace.length > 0 && { trace: getShownTrace(report) }),
+    ...(grade.stack && { stack: buildReport(output).problem?.stack }),
+    ...(trace.length > 0 && { trace: getShownTrace(output) }),
     ...(hintCount > 0 &&
       grade.verdict !== 'pass' && { hints: getStageHints(exercise, grade.stage).slice(0, hintCount) }),
-    replay: formatReplayCommand(report),
-    code: report.submissionCode,
+    replay: formatReplayCommand(output),
+    code: output.submissionCode,
   });
 }
 
-export function formatGradeAsText(report: GradeReport): string {
-  const { exercise, grade, hintCount, submissionCode } = report;
-  const replayCommand = formatReplayCommand(report);
+export function formatGradeAsText(output: GradeOutput): string {
+  const { exercise, grade, hintCount, submissionCode } = output;
+  const replayCommand = formatReplayCommand(output);
   const hasPassed = grade.verdict === 'pass';
-  const verdict = formatVerdict(report).join('\n');
+  const verdict = formatVerdict(output).join('\n');
   // A whole trace is thousands of lines long, so it comes first and the verdict stays on the screen.
-  const paragraphs = report.showsWholeTrace ? [formatTrace(report), verdict] : [verdict, formatTrace(report)];
+  const paragraphs = output.showsWholeTrace ? [formatTrace(output), verdict] : [verdict, formatTrace(output)];
   return [
     ...paragraphs,
     replayCommand && `Replay this run with its whole trace:\n  ${replayCommand}`,
@@ -103,42 +105,39 @@ export function formatGradeAsText(report: GradeReport): string {
     .join('\n\n');
 }
 
-function formatTrace(report: GradeReport): string | undefined {
-  if (report.trace.length === 0) return undefined;
-  const title = report.showsWholeTrace ? 'The run' : 'The end of the run';
-  return `${title} (your output is marked with |):\n${formatRunTrace(getShownTrace(report))}`;
+function formatTrace(output: GradeOutput): string | undefined {
+  if (output.trace.length === 0) return undefined;
+  const title = output.showsWholeTrace ? 'The run' : 'The end of the run';
+  return `${title} (your output is marked with |):\n${formatRunTrace(getShownTrace(output))}`;
 }
 
-function formatVerdict(report: GradeReport): string[] {
-  const { grade, code, imageFile } = report;
-  const { verdict, complete, stage, property, seed, detail, line } = grade;
-  const { skippedCheck } = grade;
-  const notices = skippedCheck
-    ? [`! The check "${skippedCheck.property}" was skipped. ${skippedCheck.reason}`]
-    : [];
-  if (verdict === 'pass')
+function formatVerdict(output: GradeOutput): string[] {
+  const { grade, imageFile } = output;
+  const { complete, stage } = grade;
+  const report = buildReport(output);
+  const { problem } = report;
+  const warnings = report.warnings.map((warning) => `! ${warning}`);
+  if (!problem)
     return complete
-      ? [`✓ ${detail}`, ...notices]
-      : [detail, 'For a full grade, leave out --seed, --stage and --seeds.', ...notices];
-  const passedStages = grade.done.map((id) =>
-    complete ? `✓ ${id}` : `- ${id}: no failure in this partial check`,
-  );
-  if (verdict === 'error')
+      ? [`✓ ${grade.detail}`, ...warnings]
+      : [grade.detail, 'For a full grade, leave out --seed, --stage and --seeds.', ...warnings];
+  const { run, locationPrefix, detail, stack, notes } = problem;
+  const passedStages = report.stages
+    .filter(({ hasPassed }) => hasPassed)
+    .map(({ id }) => (complete ? `✓ ${id}` : `- ${id}: no failure in this partial check`));
+  if (report.verdict === 'error')
     return [
       ...passedStages,
-      seed === null
-        ? `! ${stage}: the code failed to run. ${formatErrorLocation(code.source, line)}${detail}`
-        : `! ${stage}: seed ${seed} ended with an error. ${formatErrorLocation(code.source, line)}${detail}`,
-      ...getStack(report).map((frame) => `    ${formatStackFrame(frame)}`),
+      `! ${stage}: ${run ? `seed ${run.seed} ended with an error` : 'the code failed to run'}. ${locationPrefix}${detail}`,
+      ...stack.map((frame) => `    ${formatStackFrame(frame)}`),
     ];
-  const { passed = 0, judged = 0 } = grade.stages.find((counts) => counts.stage === stage) ?? {};
+  const { passed = 0, completed = 0 } = report.stages.find(({ id }) => id === stage)?.runs ?? {};
   return [
     ...passedStages,
-    `✗ ${stage}: ${passed} of ${judged} runs passed.`,
-    `  ${property}: ${detail} (seed ${seed})`,
-    ...(grade.failure?.diagnosis ? [`  ${formatDiagnosis(grade.failure.diagnosis)}`] : []),
-    ...(grade.failure?.isDeterministic === false ? [`  ${NONDETERMINISM_HINT}`] : []),
+    `✗ ${stage}: ${passed} of ${completed} runs passed.`,
+    `  ${grade.property}: ${detail} (seed ${grade.seed})`,
+    ...notes.map((note) => `  ${note}`),
     ...(imageFile ? [`  Diagram of the failing run: ${imageFile}`] : []),
-    ...notices,
+    ...warnings,
   ];
 }
