@@ -62,7 +62,7 @@ describe('undetermined targets', () => {
       testedChangeCount: 0,
     });
     expect(reports[0].headline).toMatch(/^Undetermined because “12 flux capacitors” on “seats”/);
-    expect(view).toMatchObject({ badge: { tone: 'warm' } });
+    expect(view).toMatchObject({ badge: { tone: 'warning' } });
     expect(runDesignLoadTest(runConfig).report).toMatchObject({
       isLimitUndetermined: true,
       headline: expect.stringMatching(/^Undetermined because/),

@@ -67,7 +67,7 @@ export const createTopicsPanel = (heading: string, width: number | 'width'): Cha
       12,
       0,
       `${width} * (datum.share || 0)`,
-      "paint[datum.share >= 0.9 ? 'good' : datum.share >= 0.7 ? 'strong' : 'warm']",
+      "paint[datum.share >= 0.9 ? 'good' : datum.share >= 0.7 ? 'strong' : 'warning']",
       { yOffset: 8 },
     ),
   ],
@@ -137,7 +137,7 @@ export const dueCardsPanel: ChartPanel = {
     y: { field: 'data', type: 'quantitative', stack: null, axis: null },
   },
   layer: [
-    { mark: { type: 'bar', fill: { expr: "paint[datum.day == 1 ? 'warm' : 'strong']" } } },
+    { mark: { type: 'bar', fill: { expr: "paint[datum.day == 1 ? 'warning' : 'strong']" } } },
     filterChartLayer(
       'datum.data > 0',
       createTextLayer('strong', "format(datum.data, '.3~s')", { yOffset: -14, align: 'center' }),

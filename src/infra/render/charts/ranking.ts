@@ -32,7 +32,9 @@ export const leaderboardChartSpec: TopLevelSpec = {
     filterChartLayer('datum.you', createBarLayer(48, 0, 'width', 'paint.grid')),
     filterChartLayer(
       'datum.rank <= 3',
-      createBarLayer(36, 10, 54, "paint[['second', 'muted', 'warm'][datum.rank - 1]]", { cornerRadius: 18 }),
+      createBarLayer(36, 10, 54, "paint[['secondary', 'muted', 'warning'][datum.rank - 1]]", {
+        cornerRadius: 18,
+      }),
     ),
     createTextLayer('strong', 'datum.rank', {
       x: 32,
@@ -40,7 +42,12 @@ export const leaderboardChartSpec: TopLevelSpec = {
       color: { expr: "paint[datum.rank > 3 ? 'muted' : datum.rank == 2 ? 'background' : 'on secondary']" },
     }),
     createTextLayer('strong', "fit(datum.name, bars - 98, 'strong')", { x: 74 }),
-    createBarLayer(26, 'bars', 'bars + max(4, datum.points * unit)', "paint[datum.you ? 'warm' : 'strong']"),
+    createBarLayer(
+      26,
+      'bars',
+      'bars + max(4, datum.points * unit)',
+      "paint[datum.you ? 'warning' : 'strong']",
+    ),
     createTextLayer('strong', "format(datum.points, ',.0f')", {
       x: { expr: 'bars + max(4, datum.points * unit) + 10' },
     }),
