@@ -77,7 +77,7 @@ export const CORRECT_COMMIT_PARTICIPANT_RULES: CommitParticipantRules = {
   keepsLock: true,
 };
 
-export type ParticipantTimer = 'logged' | 'work' | 'prepareTimeout' | 'inDoubtTimeout';
+export type ParticipantTimer = 'logWritten' | 'work' | 'prepareTimeout' | 'inDoubtTimeout';
 export type ParticipantEffect = ProtocolEffect<TwoPhaseCommitMessage, ParticipantTimer>;
 export type ParticipantTransition = readonly [CommitParticipantState, ...ParticipantEffect[]];
 export interface ForcedWriteCompletion {

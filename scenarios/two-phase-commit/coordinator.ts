@@ -82,7 +82,7 @@ export const CORRECT_COMMIT_COORDINATOR_RULES: CommitCoordinatorRules = {
   answersAfterForce: true,
 };
 
-type Timer = 'logged' | 'deadline' | 'resend';
+type Timer = 'logWritten' | 'deadline' | 'resend';
 type NodeEffect = ProtocolEffect<TwoPhaseCommitMessage, Timer>;
 type Transition = readonly [CommitCoordinatorState, ...NodeEffect[]];
 type Logged = { readonly tx: string; readonly record: 'started' | 'committed' | 'aborted' };
@@ -366,7 +366,7 @@ export function createCommitCoordinatorProtocol(
       },
     },
     onTimer: {
-      logged(state, ctx, data) {
+      logWritten(state, ctx, data) {
         const { tx, record } = data as Logged;
         const transaction = state.transactions[tx];
         if (record === 'started')

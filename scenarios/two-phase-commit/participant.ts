@@ -211,7 +211,7 @@ export function createCommitParticipantProtocol(
           ...askForCommitDecision(tx, ctx),
         ];
       },
-      logged(state, ctx, data) {
+      logWritten(state, ctx, data) {
         const { tx, status, writtenLog } = data as ForcedWriteCompletion;
         const branch = state.branches[tx];
         const durable = { ...state, disk: writtenLog };

@@ -77,12 +77,12 @@ export const getParticipantBalanceChange = (index: number, participants: number)
 export const forceLogWrite = (
   image: unknown,
   completion: unknown,
-): ProtocolEffect<TwoPhaseCommitMessage, 'logged'>[] => [
+): ProtocolEffect<TwoPhaseCommitMessage, 'logWritten'>[] => [
   saveToDisk(image),
-  scheduleUncancelableTimer('logged', 0, completion),
+  scheduleUncancelableTimer('logWritten', 0, completion),
 ];
 
 /** What a mutant does instead of forcing the log: it continues at once and writes nothing. */
-export const skipLogWrite = (completion: unknown): ProtocolEffect<TwoPhaseCommitMessage, 'logged'>[] => [
-  scheduleUncancelableTimer('logged', 0, completion),
+export const skipLogWrite = (completion: unknown): ProtocolEffect<TwoPhaseCommitMessage, 'logWritten'>[] => [
+  scheduleUncancelableTimer('logWritten', 0, completion),
 ];

@@ -1,7 +1,7 @@
 import type { DiagramLayout } from '../../src/infra/render/diagram-layout.ts';
 import { measureTextWidth } from '../../src/infra/render/text-metrics.ts';
 
-type Label = DiagramLayout['words'][number];
+type Label = DiagramLayout['texts'][number];
 
 export function getLabelExtent(label: Label): [number, number] {
   const width = measureTextWidth(label.text, label.size, label.weight);
@@ -12,7 +12,7 @@ export function getLabelExtent(label: Label): [number, number] {
 
 /** Returns the labels that extend beyond the image. */
 export function findClippedLabels(sheet: DiagramLayout): string[] {
-  return sheet.words
+  return sheet.texts
     .filter((label) => {
       const [left, right] = getLabelExtent(label);
       return left < 0 || right > sheet.width + 1 || label.y < 0 || label.y > sheet.height;
@@ -23,8 +23,8 @@ export function findClippedLabels(sheet: DiagramLayout): string[] {
 /** Returns the pairs of labels on the same line that overlap. */
 export function findOverlappingLabels(sheet: DiagramLayout): string[] {
   const found: string[] = [];
-  sheet.words.forEach((a, i) => {
-    for (const b of sheet.words.slice(i + 1)) {
+  sheet.texts.forEach((a, i) => {
+    for (const b of sheet.texts.slice(i + 1)) {
       if (Math.abs(a.y - b.y) > Math.min(a.size, b.size) * 0.6) continue;
       const [a1, a2] = getLabelExtent(a);
       const [b1, b2] = getLabelExtent(b);

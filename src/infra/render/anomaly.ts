@@ -45,10 +45,10 @@ const EDGE_STYLES: Record<
   TransactionDependency['kind'],
   { paint: ColorRole; dash?: number[]; meaning: string }
 > = {
-  ww: { paint: 'ink decide', meaning: 'ww: its write was overwritten' },
-  wr: { paint: 'ink data', meaning: 'wr: its write was read' },
-  rw: { paint: 'ink bad', dash: [12, 7], meaning: 'rw: it missed a write' },
-  realtime: { paint: 'ink quiet', dash: [3, 6], meaning: 'real time: it finished first' },
+  ww: { paint: 'arrow decide', meaning: 'ww: its write was overwritten' },
+  wr: { paint: 'arrow data', meaning: 'wr: its write was read' },
+  rw: { paint: 'arrow bad', dash: [12, 7], meaning: 'rw: it missed a write' },
+  realtime: { paint: 'arrow quiet', dash: [3, 6], meaning: 'real time: it finished first' },
 };
 
 /**
@@ -249,7 +249,7 @@ function layoutArrow(
   const text = truncateToWidth(sanitizeLabel(label), 180, 22, 600);
   const width = measureTextWidth(text, 22, 600) + 20;
   const { x, y } = getPoint(0.5 - 10 / length);
-  builder.plates.push({
+  builder.overlayBoxes.push({
     x: roundPx(x - width / 2),
     y: roundPx(y - 18),
     width: roundPx(width),

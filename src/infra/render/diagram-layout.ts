@@ -14,7 +14,7 @@ export interface DiagramLayout {
   /** The area in which time runs from left to right, including its headers. */
   readonly plot?: PixelRect;
   /** Regions that an animation must not simply reveal from left to right. They are not drawn. */
-  readonly cues: readonly AnimationRevealRegion[];
+  readonly revealRegions: readonly AnimationRevealRegion[];
   /** Background bands. */
   readonly areas: readonly BoxShape[];
   /** Grid lines and lane lines. */
@@ -25,12 +25,12 @@ export interface DiagramLayout {
   readonly boxes: readonly BoxShape[];
   /** Crosses, measured spans and the playhead. */
   readonly marks: readonly PathShape[];
-  readonly words: readonly TextShape[];
+  readonly texts: readonly TextShape[];
   /** This layer and the following ones are overlays that dim future events and highlight the current step. */
-  readonly veils: readonly BoxShape[];
-  readonly pointers: readonly PathShape[];
-  readonly plates: readonly BoxShape[];
-  readonly tags: readonly TextShape[];
+  readonly overlayAreas: readonly BoxShape[];
+  readonly overlayLines: readonly PathShape[];
+  readonly overlayBoxes: readonly BoxShape[];
+  readonly overlayTexts: readonly TextShape[];
 }
 
 export interface PixelRect {
@@ -87,17 +87,17 @@ export type TextShapeStyle = Partial<Pick<TextShape, 'paint' | 'size' | 'weight'
 /** Collects shapes into a `DiagramLayout`. */
 export class DiagramBuilder {
   readonly width: number;
-  readonly cues: AnimationRevealRegion[] = [];
+  readonly revealRegions: AnimationRevealRegion[] = [];
   readonly areas: BoxShape[] = [];
   readonly lines: PathShape[] = [];
   readonly links: PathShape[] = [];
   readonly boxes: BoxShape[] = [];
   readonly marks: PathShape[] = [];
-  readonly words: TextShape[] = [];
-  readonly veils: BoxShape[] = [];
-  readonly pointers: PathShape[] = [];
-  readonly plates: BoxShape[] = [];
-  readonly tags: TextShape[] = [];
+  readonly texts: TextShape[] = [];
+  readonly overlayAreas: BoxShape[] = [];
+  readonly overlayLines: PathShape[] = [];
+  readonly overlayBoxes: BoxShape[] = [];
+  readonly overlayTexts: TextShape[] = [];
 
   constructor(width: number) {
     this.width = width;
@@ -105,11 +105,11 @@ export class DiagramBuilder {
 
   /** Adds a text and returns its width in pixels. */
   addText(text: string, x: number, y: number, style: TextShapeStyle = {}): number {
-    return this.#write(this.words, text, x, y, style);
+    return this.#write(this.texts, text, x, y, style);
   }
 
   addOverlayText(text: string, x: number, y: number, style: TextShapeStyle = {}): number {
-    return this.#write(this.tags, text, x, y, style);
+    return this.#write(this.overlayTexts, text, x, y, style);
   }
 
   #write(layer: TextShape[], text: string, x: number, y: number, style: TextShapeStyle): number {
@@ -120,9 +120,38 @@ export class DiagramBuilder {
   }
 
   build(height: number, plot?: PixelRect): DiagramLayout {
-    const { width, areas, lines, links, boxes, marks, words, veils, pointers, plates, tags } = this;
-    const layers = { areas, lines, links, boxes, marks, words, veils, pointers, plates, tags };
-    return { width, height: Math.round(height), ...(plot && { plot }), cues: this.cues, ...layers };
+    const {
+      width,
+      areas,
+      lines,
+      links,
+      boxes,
+      marks,
+      texts,
+      overlayAreas,
+      overlayLines,
+      overlayBoxes,
+      overlayTexts,
+    } = this;
+    const layers = {
+      areas,
+      lines,
+      links,
+      boxes,
+      marks,
+      texts,
+      overlayAreas,
+      overlayLines,
+      overlayBoxes,
+      overlayTexts,
+    };
+    return {
+      width,
+      height: Math.round(height),
+      ...(plot && { plot }),
+      revealRegions: this.revealRegions,
+      ...layers,
+    };
   }
 }
 

@@ -126,7 +126,7 @@ class FrameAnimator {
     });
     this.#fullImage = fullImage;
     this.#width = width;
-    this.#cues = layout.cues.map((cue) => ({
+    this.#cues = layout.revealRegions.map((cue) => ({
       ...toPixelArea(cue),
       revealX: cue.revealX * scale,
       grows: cue.grows,

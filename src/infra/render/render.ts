@@ -145,11 +145,11 @@ const LAYERS = [
   'links',
   'boxes',
   'marks',
-  'words',
-  'veils',
-  'pointers',
-  'plates',
-  'tags',
+  'texts',
+  'overlayAreas',
+  'overlayLines',
+  'overlayBoxes',
+  'overlayTexts',
 ] as const;
 type Layer = (typeof LAYERS)[number];
 
@@ -187,11 +187,11 @@ function createSpec(theme: ColorTheme): vega.Spec {
       createPathMark('links'),
       createRectMark('boxes'),
       createPathMark('marks'),
-      createTextMark('words'),
-      createRectMark('veils'),
-      createPathMark('pointers'),
-      createRectMark('plates'),
-      createTextMark('tags'),
+      createTextMark('texts'),
+      createRectMark('overlayAreas'),
+      createPathMark('overlayLines'),
+      createRectMark('overlayBoxes'),
+      createTextMark('overlayTexts'),
     ],
   };
 }

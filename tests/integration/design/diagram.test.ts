@@ -130,7 +130,7 @@ describe('design diagram', () => {
       expect(findClippedLabels(sheet)).toEqual([]);
       expect(findOverlappingLabels(sheet)).toEqual([]);
       expect(
-        Math.min(...[...sheet.words, ...sheet.tags].map((word) => (word.size * 550) / sheet.width)),
+        Math.min(...[...sheet.texts, ...sheet.overlayTexts].map((word) => (word.size * 550) / sheet.width)),
       ).toBe(11);
       for (const theme of ['dark', 'light'] as ColorTheme[]) {
         const svg = await renderDesignSvg(view, theme);
@@ -159,7 +159,7 @@ describe('design diagram', () => {
     expect(view.boxes.filter((box) => box.role === 'affected').map((box) => box.name)).toContain(
       'Booking API',
     );
-    const icons = layoutDesignRun(view).tags.map((tag) => tag.text);
+    const icons = layoutDesignRun(view).overlayTexts.map((tag) => tag.text);
     expect(icons.filter((sign) => sign === '×')).toHaveLength(2);
     expect(icons).toContain('!');
   });
@@ -187,7 +187,7 @@ ${rest}`;
     const view = runTicketSale('fans -> shop -> seats');
     expect(view.headline).toContain(`ran out at ${Math.round(view.onset!.at / 1e6)} s`);
     const sheet = layoutDesignRun(view);
-    expect(sheet.words.map(({ text }) => text)).toContain('Bottleneck: seats');
+    expect(sheet.texts.map(({ text }) => text)).toContain('Bottleneck: seats');
     expect(findOverlappingLabels(sheet)).toEqual([]);
   });
 
@@ -207,7 +207,7 @@ message age < 1 min`);
       role: 'bottleneck',
       down: 'down for 15 s',
     });
-    expect(layoutDesignRun(view).words.map((word) => word.text)).toEqual(
+    expect(layoutDesignRun(view).texts.map((word) => word.text)).toEqual(
       expect.arrayContaining(['Seats down', '× down for 15 s']),
     );
     expect(createFixtureView(runOrdersWithZoneLoss()).frames).toContainEqual({ name: 'zone a', lost: true });
@@ -245,7 +245,7 @@ describe('comparison diagram', () => {
     const sheet = layoutDesignComparison(view);
     expect(findClippedLabels(sheet)).toEqual([]);
     expect(findOverlappingLabels(sheet)).toEqual([]);
-    const words = sheet.words.map((word) => word.text);
+    const words = sheet.texts.map((word) => word.text);
     for (const run of view.runs) expect(words.filter((word) => word === run.caption)).toHaveLength(2);
     for (const { series } of view.tracks)
       expect(new Set(series.map((one) => one.run))).toEqual(new Set([0, 1]));
@@ -270,7 +270,7 @@ describe('comparison diagram of large designs', () => {
     );
     const sheet = layoutDesignComparison(view);
     expect(sheet.height).toBeLessThanOrEqual(2000);
-    const words = sheet.words.map((word) => word.text);
+    const words = sheet.texts.map((word) => word.text);
     expect(words).toContain('well (same architecture as below)');
     expect(words.filter((word) => word === 'Warehouse')).toHaveLength(1);
   });

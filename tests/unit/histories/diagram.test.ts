@@ -44,7 +44,7 @@ describe('the timeline of a recording', () => {
     ['all on one client', Array.from({ length: 16 }, (_, i) => 440 + 100 * i)],
   ])('labels every blamed operation when they are %s', (_, ops) => {
     for (const view of [draw(ops), draw(ops, 'all')]) {
-      const texts = layoutTimeline(view).words.map(({ text }) => text);
+      const texts = layoutTimeline(view).texts.map(({ text }) => text);
       expect(texts).toEqual(expect.arrayContaining(ops.map((op) => `write x=${op}`)));
     }
   });

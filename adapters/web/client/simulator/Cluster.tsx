@@ -278,7 +278,7 @@ function MessageDot({ message, time, layout, palette, hasLabel, onSelect }: Mess
   const position = interpolate(layout, from, to, progress * message.traveledShare, DIRECTION_OFFSET);
   const [a, b] = [layout.locate(from), layout.locate(to)];
   const isDropped = message.dropReason !== undefined && progress === 1;
-  const color = palette[`ink ${style}`];
+  const color = palette[`arrow ${style}`];
   return (
     <ShapeButton
       subject={{ kind: 'message', message }}

@@ -240,7 +240,7 @@ const MessageLegend = memo(function MessageLegend({
     <p className="legend">
       {[...styleByLegend].slice(0, 8).map(([legend, style]) => (
         <span key={legend}>
-          <Swatch color={palette[`ink ${style}`]} dashes={style === 'reply' ? [3, 2] : undefined} />
+          <Swatch color={palette[`arrow ${style}`]} dashes={style === 'reply' ? [3, 2] : undefined} />
           {legend}
         </span>
       ))}

@@ -192,7 +192,7 @@ function drawMessage(canvas: Canvas, message: Message): void {
   const { x1, y1, x2, y2 } = getArrow(layout, message);
   const isRoutine = message.style === 'quiet' || message.style === 'reply';
   const crowding = clamp(layout.messages.length / (layout.right - layout.left), 0, 1);
-  const color = fade(palette[`ink ${message.style}`], (isRoutine ? 0.65 : 1) - 0.35 * crowding);
+  const color = fade(palette[`arrow ${message.style}`], (isRoutine ? 0.65 : 1) - 0.35 * crowding);
   const path: Point[] = [
     [x1, y1],
     [x2, y2],
@@ -347,4 +347,4 @@ function drawChart(canvas: Canvas, chart: Chart, top: number): void {
 
 /** The yellow of the bars is too pale for a thin line on a light background. */
 export const getSeriesColor = (palette: Palette, tone: StateBar['tone']): string =>
-  palette[tone === 'secondary' ? 'ink grant' : tone === 'quiet' ? 'ink quiet' : tone];
+  palette[tone === 'secondary' ? 'arrow grant' : tone === 'quiet' ? 'arrow quiet' : tone];

@@ -22,7 +22,7 @@ export function layoutCallArrow(
   const length = 9 + width * 1.2;
   const halfWidth = 5 + width * 0.8;
   const neck = { x: tip.x - dx * length, y: tip.y - dy * length };
-  const paint: ColorRole = arrow.isFailing ? 'lost' : 'ink quiet';
+  const paint: ColorRole = arrow.isFailing ? 'lost' : 'arrow quiet';
   draft.links.push({
     path: buildRoundedPath([...points.slice(0, -1), neck]),
     stroke: paint,

@@ -96,7 +96,7 @@ export function layoutComponentBox(
 /** Draws the icon centered on (`x`, `y`). */
 export function layoutStatusIcon(draft: DiagramBuilder, role: ComponentRole, x: number, y: number): void {
   const [icon, paint] = STATUS_ICONS[role];
-  draft.plates.push({
+  draft.overlayBoxes.push({
     x: roundPx(x - 16),
     y: roundPx(y - 16),
     width: 32,

@@ -70,7 +70,7 @@ export function layoutDesignLegend(
       draw: (x, y) =>
         draft.marks.push({
           path: formatLinePath(x, y, x + 28, y),
-          stroke: 'ink quiet',
+          stroke: 'arrow quiet',
           strokeWidth: 5,
           dash: ASYNC_ARROW_DASH,
         }),

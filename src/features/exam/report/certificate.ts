@@ -60,7 +60,7 @@ export function layoutCertificate({
     const y = 352 + 56 * i;
     draft.marks.push({
       path: createCheckmarkPath(LEFT + 12, y),
-      stroke: 'ink decide',
+      stroke: 'arrow decide',
       strokeWidth: 4,
       cap: 'round',
     });

@@ -248,7 +248,7 @@ export function layoutTimelineAnnotations(
     const width = Math.max(flag.x2 - flag.x1, 3);
     const { fault } = flag;
     if (flag.textX < flag.x1)
-      builder.cues.push({
+      builder.revealRegions.push({
         x: flag.textX,
         y,
         width: flag.x1 - flag.textX,

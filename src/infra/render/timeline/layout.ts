@@ -263,5 +263,5 @@ export function layoutMeasuredSpan(
   });
   builder.addText(text, start, y, style);
   const first = Math.min(start, x1) - 2;
-  builder.cues.push({ x: first, y: y - 12, width: x2 - first, height: 24, revealX: x2 });
+  builder.revealRegions.push({ x: first, y: y - 12, width: x2 - first, height: 24, revealX: x2 });
 }

@@ -115,7 +115,7 @@ function layoutSymbol(
     builder.addText(sign, x + width / 2, y, { size: 18, weight: 700, align: 'center', paint: textPaint });
   } else if (entry.style === 'lost') {
     builder.marks.push(
-      { path: formatLinePath(x, y, x + 24, y), stroke: 'lost way', strokeWidth: 2.4 },
+      { path: formatLinePath(x, y, x + 24, y), stroke: 'lost arrow', strokeWidth: 2.4 },
       { path: formatCrossPath(x + 26, y, 6), stroke: 'lost', strokeWidth: 3 },
     );
   } else layoutArrows(builder, entry.style, [{ x1: x, y1: y, x2: x + width, y2: y, isEndVisible: true }], 3);

@@ -104,7 +104,7 @@ export function layoutMarks(area: RunPlotArea<NumberedMarksView & ClientRowsView
           ? getClientRowY(area, mark.row)
           : axisRowTop - 2,
   }));
-  const labels = builder.words.map(({ x, y, text, size, weight, align }): PixelRect => {
+  const labels = builder.texts.map(({ x, y, text, size, weight, align }): PixelRect => {
     const width = measureTextWidth(text, size, weight);
     const offset = { left: 0, center: width / 2, right: width }[align];
     return { x: x - offset, y: y - size / 2, width, height: size };
@@ -121,7 +121,7 @@ export function layoutMarks(area: RunPlotArea<NumberedMarksView & ClientRowsView
       .filter((candidate) => placed.every((other) => getDistance(candidate, other) >= SPACING_PX))
       .sort((a, b) => getCost(a) - getCost(b));
     placed.push(center);
-    builder.pointers.push(
+    builder.overlayLines.push(
       isOnAxis(mark)
         ? {
             path: formatLinePath(event.x, area.top, event.x, event.y),
@@ -137,7 +137,7 @@ export function layoutMarks(area: RunPlotArea<NumberedMarksView & ClientRowsView
 }
 
 export function layoutMarkNumber(builder: DiagramBuilder, number: number, center: Point): void {
-  builder.plates.push({
+  builder.overlayBoxes.push({
     x: roundPx(center.x - RADIUS_PX),
     y: roundPx(center.y - RADIUS_PX),
     width: 2 * RADIUS_PX,

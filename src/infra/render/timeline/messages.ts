@@ -262,7 +262,7 @@ export function layoutMessageArrows(area: RunPlotArea<TrafficView>, showOutcomes
   });
   // The map follows the order of `messages`, so the most important styles are drawn last.
   for (const [style, arrows] of segmentsByStyle) layoutArrows(builder, style, arrows);
-  if (lostPaths !== '') builder.links.push({ path: lostPaths, stroke: 'lost way', strokeWidth: 2 });
+  if (lostPaths !== '') builder.links.push({ path: lostPaths, stroke: 'lost arrow', strokeWidth: 2 });
   if (crossPaths !== '') builder.marks.push({ path: crossPaths, stroke: 'lost', strokeWidth: 3 });
   if (view.messages.length <= MAX_LABELED_MESSAGES) labelMessages(area, segments);
 }
@@ -275,7 +275,7 @@ export function layoutArrows(
   extraHeadSize = 0,
 ): void {
   const { width, arrowhead, size, dash } = ARROW_STYLES[style];
-  const paint: ColorRole = `ink ${style}`;
+  const paint: ColorRole = `arrow ${style}`;
   const path = segments.map(({ x1, y1, x2, y2 }) => formatLinePath(x1, y1, x2, y2)).join('');
   builder.links.push({ path, stroke: paint, strokeWidth: width, ...(dash && { dash }) });
   const heads = segments

@@ -320,7 +320,7 @@ function layoutOperation(
   const bar = { x: roundPx(x1), y: y - HALF_BAR_HEIGHT_PX, width, height: 2 * HALF_BAR_HEIGHT_PX };
   layoutOperationBar(builder, style, bar);
   if (op.isInCounterexample && style !== 'anomaly') layoutAlertOutline(builder, bar);
-  builder.cues.push({ ...bar, revealX: x(op.to), grows: true });
+  builder.revealRegions.push({ ...bar, revealX: x(op.to), grows: true });
   const inside = { weight: 600, paint: textPaint, align: 'center' } as const;
   const [fullLabel = ''] = op.labels;
   const spelledOut = style === 'fail' || style === 'unknown' ? [`${fullLabel} ${outcome}`] : [];
@@ -347,7 +347,7 @@ function layoutOperation(
     const start = fitsAfter ? x1 + width + 6 : x1 - 6 - labelWidth;
     builder.addText(label, start, y, { paint: op.isInCounterexample ? 'text' : 'muted', size });
     if (fitsAfter) return start + labelWidth;
-    builder.cues.push({ ...bar, x: start, width: labelWidth, revealX: x(op.to) });
+    builder.revealRegions.push({ ...bar, x: start, width: labelWidth, revealX: x(op.to) });
     return x1 + width;
   }
   layoutSign();
@@ -361,7 +361,7 @@ function layoutOperation(
 }
 
 export function layoutOutline(builder: DiagramBuilder, bounds: PixelRect): void {
-  builder.veils.push({ ...bounds, radius: 4, stroke: 'step', strokeWidth: 3 });
+  builder.overlayAreas.push({ ...bounds, radius: 4, stroke: 'step', strokeWidth: 3 });
 }
 
 export function layoutAlertOutline(builder: DiagramBuilder, bounds: PixelRect): void {
@@ -371,7 +371,7 @@ export function layoutAlertOutline(builder: DiagramBuilder, bounds: PixelRect): 
 
 /** Draws a disc with an exclamation mark. It sits on a bar's corner so that the label stays visible. */
 function layoutAlertMarker(builder: DiagramBuilder, x: number, y: number): void {
-  builder.plates.push({
+  builder.overlayBoxes.push({
     x: roundPx(x - MARKER_RADIUS_PX),
     y: roundPx(y - MARKER_RADIUS_PX),
     width: 2 * MARKER_RADIUS_PX,

@@ -17,7 +17,7 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
   const { view, builder, x, top, bottom, right } = area;
   if (view.until !== undefined && view.until < view.to) {
     const at = x(view.until);
-    builder.pointers.push({
+    builder.overlayLines.push({
       path: formatLinePath(at, top, at, axisTop),
       stroke: 'muted',
       strokeWidth: 2,
@@ -36,7 +36,7 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
   const at = x(step.at);
   // Events after the playhead are dimmed.
   if (right - at > 4 && !view.keepsLaterEventsVisible)
-    builder.veils.push({
+    builder.overlayAreas.push({
       x: roundPx(at),
       y: top,
       width: roundPx(right - at + 2),
@@ -44,7 +44,7 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
       fill: 'background',
       fillOpacity: 0.5,
     });
-  builder.pointers.push({
+  builder.overlayLines.push({
     path: formatLinePath(at, top - 4, at, axisTop + 2),
     stroke: 'step',
     strokeWidth: 2,
@@ -52,7 +52,7 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
   layoutHighlightedAxisLabel(builder, createPlayheadLabel(area, step), axisTop);
   if (step.lane !== undefined) {
     const y = area.y(step.lane);
-    builder.pointers.push({ path: formatCirclePath(at, y, 11), stroke: 'step', strokeWidth: 3 });
+    builder.overlayLines.push({ path: formatCirclePath(at, y, 11), stroke: 'step', strokeWidth: 3 });
   }
   if (step.message !== undefined) highlightMessage(area, step.message);
 }
@@ -70,17 +70,17 @@ function highlightMessage(area: RunPlotArea<TimelineView>, index: number): void 
   if (segment === undefined) return;
   const hasArrived = message.outcome === 'arrived' && segment.isEndVisible;
   const { arrowhead } = ARROW_STYLES[message.style];
-  builder.pointers.push({
+  builder.overlayLines.push({
     path: formatLinePath(segment.x1, segment.y1, segment.x2, segment.y2),
     stroke: 'step',
     strokeWidth: 4,
   });
   if (hasArrived)
-    builder.pointers.push(
+    builder.overlayLines.push(
       styleArrowheads(formatArrowheadPath(segment, arrowhead, 15), arrowhead, 15, 'step'),
     );
   if (message.outcome === 'lost')
-    builder.pointers.push({
+    builder.overlayLines.push({
       path: formatCrossPath(segment.x2, segment.y2, 8),
       stroke: 'lost',
       strokeWidth: 4,
@@ -91,7 +91,7 @@ function highlightMessage(area: RunPlotArea<TimelineView>, index: number): void 
   const y = (segment.y1 + segment.y2) / 2;
   const fitsOnRight = x + 14 + width <= right;
   const from = fitsOnRight ? x + 14 : Math.max(left, x - 14 - width);
-  builder.plates.push({
+  builder.overlayBoxes.push({
     x: roundPx(from),
     y: roundPx(y - 15),
     width: roundPx(width),
@@ -142,7 +142,7 @@ function layoutHighlightedAxisLabel(
   label: HighlightedAxisLabel,
   axisTop: number,
 ): void {
-  builder.plates.push({
+  builder.overlayBoxes.push({
     x: roundPx(label.centerX - label.width / 2),
     y: axisTop + 2,
     width: roundPx(label.width),

@@ -232,7 +232,7 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
     fittingSize < fontSizes.legend ? Math.max(16, fittingSize) : fontSizes.legend,
   );
   trackLegend.x = keysLeft;
-  builder.cues.push({ x: left, y: top + 4, width: right - left, height: 24, revealX: 0 });
+  builder.revealRegions.push({ x: left, y: top + 4, width: right - left, height: 24, revealX: 0 });
   const labeled = new Set<string>();
   track.series.forEach((series, i) => {
     const dash =

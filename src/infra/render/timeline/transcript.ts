@@ -85,7 +85,7 @@ export function layoutTranscript(
     const height = layoutEntry(builder, entry, x, firstLineY, width) * LINE_HEIGHT_PX + PADDING_PX.row;
     if (entry.stepNumber !== undefined)
       layoutMarkNumber(builder, entry.stepNumber, { x: left - 28, y: firstLineY });
-    builder.cues.push({
+    builder.revealRegions.push({
       x: 0,
       y,
       width: DIAGRAM_WIDTH_PX,

@@ -189,7 +189,7 @@ it('draws a QR code that can be scanned from a compressed preview at chat size',
   const longUrl = `https://interview-preparation.engineering.eu-west-1.example.com/quorum/certificates/${code}`;
   for (const pageUrl of [view.pageUrl, longUrl]) {
     const layout = layoutExamImage({ ...view, pageUrl });
-    expect(layout.words.map(({ text }) => text).join('\n')).toMatch(
+    expect(layout.texts.map(({ text }) => text).join('\n')).toMatch(
       new RegExp(`Unproctored.*unsupervised.*\nVerify at ${pageUrl}`),
     );
     const { bytes } = await convertSvgToPng(await renderLayoutSvg(layout));
@@ -204,7 +204,7 @@ it('says that there is no verification page when the bot has no public address',
   const { ana, tools, folder, views } = await awardCertificate();
   Object.assign(tools, { issuer: openCertificateKeyStore(folder) });
   expect(await ana.runCommand('/assess certificate')).toContain('no web address or QR code');
-  expect(JSON.stringify(layoutExamImage(views.at(-1)!).words)).not.toContain('http');
+  expect(JSON.stringify(layoutExamImage(views.at(-1)!).texts)).not.toContain('http');
 });
 
 it('shows on a public page whether a certificate is valid, revoked or unknown', async () => {

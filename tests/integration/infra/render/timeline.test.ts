@@ -157,7 +157,7 @@ describe('a timeline image', () => {
       buildTimelineView(builder.run({ nodes: ['n1'], lengthMs: 1000, look: raftPresentation })),
     );
     const bars = sheet.boxes.filter((box) => box.height === 26);
-    const labels = sheet.words.filter((word) => /T\d|term/.test(word.text));
+    const labels = sheet.texts.filter((word) => /T\d|term/.test(word.text));
     expect(labels.some((word) => /^T\d+$/.test(word.text))).toBe(true);
     expect(labels.some((word) => /^leader · term/.test(word.text))).toBe(true);
     expect(labels.length).toBeLessThan(16);
@@ -183,7 +183,7 @@ describe('a timeline image', () => {
         limit: { legend: 'limit', value },
       };
       const run = builder.run({ nodes: ['n1'], lengthMs: 100, look: { charts: [track] } });
-      const texts = layoutTimeline(buildTimelineView(run)).words.map((word) => word.text);
+      const texts = layoutTimeline(buildTimelineView(run)).texts.map((word) => word.text);
       expect(texts).toEqual(expect.arrayContaining([top, legend]));
     },
   );
@@ -192,12 +192,12 @@ describe('a timeline image', () => {
     const run = createPartitionRun();
     const send = run.events.findIndex((event) => event.kind === 'send' && event.type === 'RequestVote');
     const stepped = layoutTimeline(buildTimelineView(run, { step: send }));
-    expect(stepped.tags.map((tag) => tag.text)).toEqual(['162 ms', 'vote request']);
-    expect(stepped.veils).toHaveLength(1);
+    expect(stepped.overlayTexts.map((tag) => tag.text)).toEqual(['162 ms', 'vote request']);
+    expect(stepped.overlayAreas).toHaveLength(1);
     const cut = layoutTimeline(buildTimelineView(run, { until: 300_000 }));
     const edge = cut.plot!.x + cut.plot!.width * 0.3 + 30;
     expect(cut.boxes.filter((box) => box.y < 530 && box.x + box.width > edge)).toEqual([]);
-    expect(cut.words.map((word) => word.text)).toContain('?');
+    expect(cut.texts.map((word) => word.text)).toContain('?');
   });
 });
 

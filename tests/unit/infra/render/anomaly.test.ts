@@ -10,7 +10,7 @@ function layoutFirstAnomaly(lines: string[], isolation: IsolationLevel) {
     isolation: 'serializable',
   });
   const layout = layoutTransactionAnomaly(anomalies[0]!, { isolation });
-  return { ...layout, texts: [...layout.words, ...layout.tags].map(({ text }) => text) };
+  return { ...layout, texts: [...layout.texts, ...layout.overlayTexts].map(({ text }) => text) };
 }
 
 describe('layoutTransactionAnomaly', () => {

@@ -157,8 +157,8 @@ describe('the comparison diagram', () => {
       [1, 35],
       [1, 20],
     ]);
-    const { words } = layoutComparison(view);
-    const labels = words.filter(({ text }) => ['storm', 'fixed', '6,000'].includes(text));
+    const { texts } = layoutComparison(view);
+    const labels = texts.filter(({ text }) => ['storm', 'fixed', '6,000'].includes(text));
     expect(labels.sort((a, b) => a.y - b.y).map(({ text }) => text)).toEqual([
       'storm',
       '6,000',

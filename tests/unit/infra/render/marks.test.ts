@@ -39,10 +39,10 @@ describe('numbered marks', () => {
   });
 
   it.each(['0 ms', '430 ms'])('keeps six numbers at %s apart', (mark) => {
-    const { tags } = layoutTimeline(buildTimelineView(run, { marks: new Array(6).fill(mark) }));
-    expect(tags.map(({ text }) => text)).toEqual(['1', '2', '3', '4', '5', '6']);
-    for (const [i, a] of tags.entries())
-      for (const b of tags.slice(0, i)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(38);
+    const { overlayTexts } = layoutTimeline(buildTimelineView(run, { marks: new Array(6).fill(mark) }));
+    expect(overlayTexts.map(({ text }) => text)).toEqual(['1', '2', '3', '4', '5', '6']);
+    for (const [i, a] of overlayTexts.entries())
+      for (const b of overlayTexts.slice(0, i)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(38);
   });
 
   it('marks the first run of a comparison', () => {
