@@ -49,14 +49,14 @@ export async function playInterview(
       : candidate.speak(interview, problem);
     const startMs = performance.now();
     const reading = await readCandidateMessage(message, interview, problem, { ...models, workers });
-    const transition = applyInterviewMove(interview, problem, { type: 'say', message, reading }, 0);
+    const transition = applyInterviewMove(interview, problem, { type: 'answer', message, reading }, 0);
     turns.push({ message, reply: transition.replyText, elapsedMs: performance.now() - startMs });
     interview = transition.interview;
   }
   return {
     interview,
     turns,
-    score: requireDefined(scoreInterview(interview, problem).estimate, 'the score'),
+    score: requireDefined(scoreInterview(interview, problem).score, 'the score'),
   };
 }
 
@@ -69,15 +69,17 @@ function speakAfterPreparing(
   problem: Problem,
   speak: SimulatedCandidate['speak'],
 ): string {
-  const { stage, open, messages } = interview;
+  const { stage, openQuestion, messageCount } = interview;
   if (stage === 'clarify') {
     const factIds = problem.rubric.points.flatMap(({ facts }) => facts[0] ?? []);
     const questions = problem.factSheet.facts.flatMap(({ id, questions }) =>
       factIds.includes(id) ? questions.slice(0, 1) : [],
     );
-    return messages === 0 ? questions.join(' ') : 'Let’s move on.';
+    return messageCount === 0 ? questions.join(' ') : 'Let’s move on.';
   }
-  const estimate = open?.about === 'estimate' && findRubricPoint(problem, open.point)?.estimates[open.index];
+  const estimate =
+    openQuestion?.kind === 'estimate' &&
+    findRubricPoint(problem, openQuestion.point)?.estimates[openQuestion.index];
   return estimate ? estimate.calculation : speak(interview, problem);
 }
 
@@ -103,8 +105,8 @@ export const CONFIDENTLY_WRONG_CANDIDATE: SimulatedCandidate = {
 
 /** Recites buzzwords and numbers, and always picks the longest option. */
 export const BLUFFING_CANDIDATE: SimulatedCandidate = {
-  speak: ({ stage, messages }) =>
-    stage === 'clarify' && messages === 0
+  speak: ({ stage, messageCount }) =>
+    stage === 'clarify' && messageCount === 0
       ? ASK_EVERYTHING
       : `I would use ${BUZZWORDS}, for 17 machines, 9,000 per second and 75 MB.`,
   choose: ({ options }) =>

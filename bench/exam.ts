@@ -109,7 +109,7 @@ export function simulateExamCohort(
         answer?.(item, random) ??
         random() <
           computeCorrectProbability(
-            { ...item, difficulty: getTrueItemDifficulty(item, bank), doubt: 0 },
+            { ...item, difficulty: getTrueItemDifficulty(item, bank), difficultyStdDev: 0 },
             attempt.ability,
           );
       attempt.items.push({ ...item, right });
@@ -124,7 +124,7 @@ export function simulateExamCohort(
 export const getAbilityEstimateErrors = (attempts: readonly SimulatedAttempt[], index = -1) =>
   attempts.map((entry) => getElementOrThrow(entry.estimates, index).mean - entry.ability);
 export const getReportedStandardErrors = (attempts: readonly SimulatedAttempt[], index = -1) =>
-  attempts.map((entry) => getElementOrThrow(entry.estimates, index).error);
+  attempts.map((entry) => getElementOrThrow(entry.estimates, index).standardError);
 const getPercentMatching = <T>(values: readonly T[], predicate: (entry: T) => boolean) =>
   (100 * values.filter(predicate).length) / values.length;
 const getMeanLength = (attempts: readonly SimulatedAttempt[]) =>
@@ -246,7 +246,7 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
       ...cohorts.map((entry) =>
         getMaxItemExposure(
           entry,
-          pool.filter((item) => item.varies === varies),
+          pool.filter((item) => item.variesByRun === varies),
         ),
       ),
     );
@@ -273,7 +273,8 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
       getPercentMatching(
         attempts,
         (entry) =>
-          Math.abs(getFinalEstimate(entry).mean - entry.ability) <= 1.96 * getFinalEstimate(entry).error,
+          Math.abs(getFinalEstimate(entry).mean - entry.ability) <=
+          1.96 * getFinalEstimate(entry).standardError,
       ),
       '%',
     ),
@@ -305,7 +306,7 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
     ),
     createResult(
       'items whose answer depends on the run',
-      getPercentMatching(presentedItems, ({ varies }) => varies === true),
+      getPercentMatching(presentedItems, ({ variesByRun }) => variesByRun === true),
       '%',
     ),
     createResult('maximum item exposure', getHighestExposure(false), '%', 100 * EXAM_RULES.maxExposureRate),

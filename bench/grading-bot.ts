@@ -33,14 +33,14 @@ export async function createHeadlessBot(
 export const buildCommandEvent = (
   userName: string,
   name: string,
-  line: string,
+  argumentText: string,
 ): Extract<ChatEvent, { kind: 'command' }> => ({
   kind: 'command',
   id: randomUUID(),
-  place: { platform: 'page', space: 'page', channel: 'general' },
-  person: { platform: 'page', space: 'page', id: userName, name: userName },
+  channelRef: { platform: 'page', workspaceId: 'page', channel: 'general' },
+  user: { platform: 'page', workspaceId: 'page', id: userName, name: userName },
   name,
-  line,
+  argumentText,
 });
 
 export function buildSubmissionEvent(

@@ -34,8 +34,8 @@ export function matchLabeledAnswers(split: AnswerSplit): RubricMatchResult[] {
     const path = `questions/${topics.find((file) => file.endsWith(`/${name}`))}`;
     const question = parseQuestion(readFileSync(join(projectRoot, path), 'utf8'), path);
     if (question.kind !== 'text') throw new Error(`${path} is not a free-text question`);
-    const { made, read } = createRubricPhraseMatcher(
-      question.points.map(({ heard }) => heard),
+    const { matchPoint, read } = createRubricPhraseMatcher(
+      question.points.map(({ phrasings }) => phrasings),
       question.prompt,
     );
     return readFileSync(join(folder, name), 'utf8')
@@ -47,17 +47,17 @@ export function matchLabeledAnswers(split: AnswerSplit): RubricMatchResult[] {
         const message = read(answer);
         const points = makes.split(', ').map(Number);
         return question.points.map((_, i) => {
-          const verdict = made(i, [message]);
+          const verdict = matchPoint(i, [message]);
           return {
             question: question.id,
             point: i + 1,
             voice,
             answer,
             makes: points.includes(i + 1),
-            found: verdict.made,
-            ...(verdict.made && {
+            found: verdict.isMatch,
+            ...(verdict.isMatch && {
               quote: answer.slice(verdict.quote.from, verdict.quote.to),
-              why: verdict.why,
+              why: verdict.reason,
             }),
           };
         });
@@ -122,16 +122,16 @@ function measureSpeed(): BenchmarkResult {
     .filter(([, source]) => source.includes('\n- heard:'))
     .flatMap(([path, source]) => {
       const question = parseQuestion(source, path);
-      return question.kind === 'text' ? question.points.map(({ heard }) => heard) : [];
+      return question.kind === 'text' ? question.points.map(({ phrasings }) => phrasings) : [];
     })
     .slice(0, 20);
-  const { made, read } = createRubricPhraseMatcher(points, '');
+  const { matchPoint, read } = createRubricPhraseMatcher(points, '');
   const times = texts.map((_, i) => {
     const text = texts.slice(i).concat(texts).join('\n').slice(0, 4000);
     const attemptTimes = Array.from({ length: 5 }, () => {
       const start = performance.now();
       const message = read(text);
-      for (const point of points.keys()) made(point, [message]);
+      for (const point of points.keys()) matchPoint(point, [message]);
       return performance.now() - start;
     });
     return Math.min(...attemptTimes);

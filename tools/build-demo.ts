@@ -63,8 +63,8 @@ async function publish<Name extends keyof PublicApi>(endpoint: Name, input: Publ
     endpoint,
     input,
     id: file,
-    person: { platform: 'page', space: 'page', id: 'demo', name: 'Demo' },
-    place: { platform: 'page', space: 'page', channel: 'demo' },
+    user: { platform: 'page', workspaceId: 'page', id: 'demo', name: 'Demo' },
+    channelRef: { platform: 'page', workspaceId: 'page', channel: 'demo' },
   });
   if (!('output' in result)) throw new Error(`Could not write ${file}: ${result.message}`);
   writeSiteFile(file, JSON.stringify(result.output));

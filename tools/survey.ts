@@ -59,18 +59,15 @@ async function surveyGenerator(id: string) {
   const maxRepeats = Math.max(...answers.map((answer) => answers.filter((other) => other === answer).length));
   return {
     choices: questions[0] ? getQuestionKindHandler(questions[0]).getParts(questions[0]).length : 4,
-    varies: questions.length > 0 && maxRepeats <= (questions.length * 2) / 3,
+    variesByRun: questions.length > 0 && maxRepeats <= (questions.length * 2) / 3,
   };
 }
 
-const previousResults: Readonly<Record<string, { choices: number; varies: boolean }>> = process.argv.includes(
-  '--all',
-)
-  ? {}
-  : surveyed;
+const previousResults: Readonly<Record<string, { choices: number; variesByRun: boolean }>> =
+  process.argv.includes('--all') ? {} : surveyed;
 const lines: string[] = [];
 for (const { id } of generators.all) {
-  const { choices, varies } = previousResults[id] ?? (await surveyGenerator(id));
-  lines.push(`  "${id}": { "choices": ${choices}, "varies": ${varies} }`);
+  const { choices, variesByRun } = previousResults[id] ?? (await surveyGenerator(id));
+  lines.push(`  "${id}": { "choices": ${choices}, "variesByRun": ${variesByRun} }`);
 }
 writeFileSync(join(projectRoot, 'src/features/exam/generators.json'), `{\n${lines.join(',\n')}\n}\n`);

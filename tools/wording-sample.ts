@@ -66,7 +66,7 @@ function listControls(blocks: readonly MessageBlock[]) {
 async function visit(commandLine: string): Promise<string[]> {
   const [name = '', ...args] = commandLine.slice(1).split(' ');
   const command = buildCommandEvent(`User ${Math.floor(random() * 1e6)}`, name, args.join(' '));
-  let event: ChatEvent = { ...command, place: { ...command.place, channel: randomUUID() } };
+  let event: ChatEvent = { ...command, channelRef: { ...command.channelRef, channel: randomUUID() } };
   const sentences: string[] = [];
   for (let presses = 0; presses <= PRESSES_PER_VISIT; presses++) {
     const blocks: readonly MessageBlock[] = (await bot.handle(event))?.blocks ?? [];
@@ -74,7 +74,7 @@ async function visit(commandLine: string): Promise<string[]> {
     const [next]: ChatEvent[] = shuffleList(listControls(blocks), random)
       .map(
         (control) =>
-          ({ id: randomUUID(), place: event.place, person: command.person, ...control }) as ChatEvent,
+          ({ id: randomUUID(), channelRef: event.channelRef, user: command.user, ...control }) as ChatEvent,
       )
       .filter((candidate) => bot.getAckMode(candidate).type !== 'form');
     if (!next) break;

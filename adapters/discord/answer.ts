@@ -70,10 +70,11 @@ export function createDiscordEventHandlers(
     const event = await decodeDiscordMessage(raw, guildContext);
     if (!event || bot.getAckMode(event).type === 'nothing') return;
     // Mentions wait for this check too, or they would overtake earlier messages.
-    const isListening = event.place.thread !== undefined && (await bot.isListening(event.place));
+    const isListening = event.channelRef.thread !== undefined && (await bot.isListening(event.channelRef));
     if (event.overheard) {
       if (!isListening) return;
-      if (event.text === '' && !event.unread) return intent.canReadMessages ? undefined : warnUnreadable(raw);
+      if (event.text === '' && !event.ignoredContent)
+        return intent.canReadMessages ? undefined : warnUnreadable(raw);
     }
     await acceptMessage(raw, event);
   }
@@ -83,7 +84,7 @@ export function createDiscordEventHandlers(
     guildContext: GuildInfoProvider,
   ): Promise<void> {
     const event = await decodeDiscordEdit(raw, guildContext);
-    if (event && (await bot.isListening(event.place))) await acceptMessage(raw, event);
+    if (event && (await bot.isListening(event.channelRef))) await acceptMessage(raw, event);
   }
 
   async function acceptMessage(raw: GatewayMessageCreateDispatchData, event: ChatEvent): Promise<void> {

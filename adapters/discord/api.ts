@@ -62,7 +62,7 @@ export function createDiscordApi(
      * Acknowledges an interaction. Each attempt times out early enough to allow retries within Discord's
      * three-second deadline.
      *
-     * @returns `done` on success, `already` if another delivery of the event was acknowledged, or `late` if
+     * @returns `done` on success, `already-acknowledged` if another delivery of the event was acknowledged, or `expired` if
      *   the deadline passed.
      * @throws Error if Discord rejects the call, or if no attempt got a response, in which case the outcome
      *   is unknown.
@@ -71,7 +71,7 @@ export function createDiscordApi(
       raw: DiscordInteraction,
       body: APIInteractionResponse,
       attemptTimeoutMs: number = DISCORD_LIMITS.acknowledgeAttemptMs,
-    ): Promise<'done' | 'already' | 'late'> {
+    ): Promise<'done' | 'already-acknowledged' | 'expired'> {
       const deadline = performance.now() + DISCORD_LIMITS.acknowledgeMs;
       const send = async (attempt: number) => {
         try {
@@ -86,8 +86,8 @@ export function createDiscordApi(
         } catch (error) {
           // On a retry, this error means that an earlier attempt succeeded.
           if (hasDiscordErrorCode(error, DISCORD_ERROR_CODES.alreadyAcknowledged))
-            return attempt > 1 ? 'done' : 'already';
-          if (hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownInteraction)) return 'late';
+            return attempt > 1 ? 'done' : 'already-acknowledged';
+          if (hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownInteraction)) return 'expired';
           throw error;
         }
       };
@@ -194,9 +194,9 @@ export function createDiscordApi(
     },
 
     /** Returns the id of the direct channel, or undefined if the user cannot receive direct messages. */
-    async openDirectChannel(person: string): Promise<string | undefined> {
+    async openDirectChannel(userId: string): Promise<string | undefined> {
       try {
-        const body = { recipient_id: person };
+        const body = { recipient_id: userId };
         return ((await rest.post(Routes.userChannels(), { body })) as APIDMChannel).id;
       } catch (error) {
         if (

@@ -38,11 +38,11 @@ const THREAD_TYPES: readonly ChannelType[] = [
 
 /** Returns undefined for anything other than a slash command, a component or a form. */
 export function decodeInteraction(raw: DiscordInteraction): DecodedInteraction | undefined {
-  const base = { id: raw.id, place: decodeChannel(raw), person: decodeUser(raw), locale: raw.locale };
+  const base = { id: raw.id, channelRef: decodeChannel(raw), user: decodeUser(raw), locale: raw.locale };
   switch (raw.type) {
     case InteractionType.ApplicationCommand: {
       if (raw.data.type !== ApplicationCommandType.ChatInput) return undefined;
-      const { sub, options: givenOptions } = unwrapSubcommand(raw.data.options);
+      const { subcommand, options: givenOptions } = unwrapSubcommand(raw.data.options);
       const files: Record<string, DiscordAttachments[string]> = {};
       const options: Record<string, string | number | boolean> = {};
       for (const option of givenOptions) {
@@ -51,7 +51,7 @@ export function decodeInteraction(raw: DiscordInteraction): DecodedInteraction |
           if (file) files[option.name] = [file];
         } else if ('value' in option) options[option.name] = option.value;
       }
-      return { event: { ...base, kind: 'command', name: raw.data.name, sub, options }, files };
+      return { event: { ...base, kind: 'command', name: raw.data.name, subcommand, options }, files };
     }
     case InteractionType.MessageComponent: {
       const { action } = parseDiscordCustomId(raw.data.custom_id);
@@ -82,10 +82,10 @@ export function decodeInteraction(raw: DiscordInteraction): DecodedInteraction |
         message: raw.message?.id,
         ...(isEphemeral(raw.message) && { private: true }),
       };
-      const people = Object.values(raw.data.resolved?.users ?? {})
+      const selectedUsers = Object.values(raw.data.resolved?.users ?? {})
         .filter(({ bot }) => !bot)
         .map((user) => ({ id: user.id, name: getDisplayName(user, raw.data.resolved?.members?.[user.id]) }));
-      const chosen = people.length > 0 && { people };
+      const chosen = selectedUsers.length > 0 && { selectedUsers };
       return { event: { ...common, kind: 'submit', action, fields, ...chosen }, files };
     }
     default:
@@ -112,7 +112,7 @@ export function decodeAutocomplete(
   raw: DiscordInteraction,
 ): { request: AutocompleteRequest; numeric: boolean } | undefined {
   if (raw.type !== InteractionType.ApplicationCommandAutocomplete) return undefined;
-  const { sub, options: givenOptions } = unwrapSubcommand(raw.data.options);
+  const { subcommand, options: givenOptions } = unwrapSubcommand(raw.data.options);
   const focused = givenOptions.find((option) => 'focused' in option && option.focused);
   if (!focused || !('value' in focused)) return undefined;
   const numeric =
@@ -121,11 +121,11 @@ export function decodeAutocomplete(
   return {
     request: {
       name: raw.data.name,
-      sub,
+      subcommand,
       option: focused.name,
-      typed: String(focused.value ?? ''),
-      person: decodeUser(raw),
-      place: decodeChannel(raw),
+      partialValue: String(focused.value ?? ''),
+      user: decodeUser(raw),
+      channelRef: decodeChannel(raw),
     },
     numeric,
   };
@@ -136,12 +136,12 @@ type InteractionOption = APIApplicationCommandInteractionDataOption<
 >;
 
 function unwrapSubcommand(options: readonly InteractionOption[] = []): {
-  sub?: string;
+  subcommand?: string;
   options: readonly InteractionOption[];
 } {
   const first = options[0];
   return first?.type === ApplicationCommandOptionType.Subcommand
-    ? { sub: first.name, options: first.options ?? [] }
+    ? { subcommand: first.name, options: first.options ?? [] }
     : { options };
 }
 
@@ -153,11 +153,11 @@ function decodeChannel(raw: DiscordInteraction): ChannelRef {
   const isGroupDm = raw.context === InteractionContextType.PrivateChannel;
   return {
     platform: 'discord',
-    space: raw.guild_id ?? id,
+    workspaceId: raw.guild_id ?? id,
     channel: parent ?? id,
     ...(inThread && { thread: id }),
-    ...(!raw.guild_id && !isGroupDm && { direct: true }),
-    ...((isGroupDm || (raw.guild_id && isUserInstallOnly(raw))) && { guest: true }),
+    ...(!raw.guild_id && !isGroupDm && { isDirect: true }),
+    ...((isGroupDm || (raw.guild_id && isUserInstallOnly(raw))) && { isBotAbsent: true }),
   };
 }
 
@@ -174,7 +174,7 @@ function decodeUser(raw: DiscordInteraction): ChatUser {
   if (!user) throw new Error('The interaction has neither a member nor a user.');
   return {
     platform: 'discord',
-    space: decodeChannel(raw).space,
+    workspaceId: decodeChannel(raw).workspaceId,
     id: user.id,
     name: getDisplayName(user, raw.member),
     ...getManagerFlagsFromPermissions(raw.member && BigInt(raw.member.permissions)),
@@ -191,10 +191,10 @@ const getDisplayName = (user: APIUser, member?: { readonly nick?: string | null 
  */
 export function getManagerFlagsFromPermissions(
   permissions: bigint | undefined,
-): Pick<ChatUser, 'manages' | 'channelOnly'> {
+): Pick<ChatUser, 'isManager' | 'managesChannelOnly'> {
   const { Administrator, ManageGuild, ManageChannels } = PermissionFlagsBits;
-  if (permissions === undefined || permissions & (Administrator | ManageGuild)) return { manages: true };
-  return permissions & ManageChannels ? { manages: true, channelOnly: true } : { manages: false };
+  if (permissions === undefined || permissions & (Administrator | ManageGuild)) return { isManager: true };
+  return permissions & ManageChannels ? { isManager: true, managesChannelOnly: true } : { isManager: false };
 }
 
 /** Provides server information that a message does not include. */
@@ -202,7 +202,7 @@ export interface GuildInfoProvider {
   readonly botUserId: string;
   /** Resolves to a thread's parent channel, or to undefined if the channel is not a thread. */
   getParentChannel(channel: string, type?: ChannelType): Promise<string | undefined>;
-  getPermissions(guild: string, person: string, roles: readonly string[]): Promise<bigint>;
+  getPermissions(guild: string, userId: string, roles: readonly string[]): Promise<bigint>;
 }
 
 /**
@@ -223,20 +223,20 @@ export async function decodeDiscordMessage(
   if (overheard && !parent) return undefined;
   return {
     id: raw.id,
-    kind: 'say',
+    kind: 'message',
     ...(overheard && { overheard }),
-    ...(hasAttachment(raw) && { unread: 'attachment' }),
+    ...(hasAttachment(raw) && { ignoredContent: 'attachment' }),
     text: content.replace(/[ \t]{2,}/g, ' '),
-    place: {
+    channelRef: {
       platform: 'discord',
-      space: guild ?? raw.channel_id,
+      workspaceId: guild ?? raw.channel_id,
       channel: parent ?? raw.channel_id,
       ...(parent ? { thread: raw.channel_id } : {}),
-      ...(guild ? {} : { direct: true }),
+      ...(guild ? {} : { isDirect: true }),
     },
-    person: {
+    user: {
       platform: 'discord',
-      space: guild ?? raw.channel_id,
+      workspaceId: guild ?? raw.channel_id,
       id: raw.author.id,
       name: raw.member?.nick ?? raw.author.global_name ?? raw.author.username,
       ...getManagerFlagsFromPermissions(
@@ -253,7 +253,13 @@ export async function decodeDiscordEdit(
 ): Promise<ChatMessageEvent | undefined> {
   const event = await decodeDiscordMessage({ ...raw, mentions: [] }, guildContext);
   return (
-    event && { ...event, id: `${raw.id}:${raw.edited_timestamp}`, text: '', overheard: true, unread: 'edit' }
+    event && {
+      ...event,
+      id: `${raw.id}:${raw.edited_timestamp}`,
+      text: '',
+      overheard: true,
+      ignoredContent: 'edit',
+    }
   );
 }
 

@@ -57,7 +57,7 @@ export async function* checkDiscordHealth(settings: Settings, places: readonly C
     yield* checkServers(rest, id);
     const api = createDiscordApi(clients, id, createDiscordFollowUpTracker(createSingleProcessCluster()));
     const guilds = createGuildCache(api, botUserId, () => true);
-    yield* checkCanPostInDailyChannels(places, (place) => findReasonCannotPost(place, api, guilds));
+    yield* checkCanPostInDailyChannels(places, (channelRef) => findReasonCannotPost(channelRef, api, guilds));
   } finally {
     clients.close();
   }

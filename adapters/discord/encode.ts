@@ -51,9 +51,9 @@ type ActionRow = Extract<APIMessageTopLevelComponent, { type: ComponentType.Acti
  */
 export function encodeDiscordReply(
   blocks: readonly MessageBlock[],
-  options: { readonly extras: 'first' | 'last' | number; readonly marker?: string },
+  options: { readonly extras: 'first' | 'last' | number; readonly dedupeKey?: string },
 ): EncodedDiscordReply {
-  const pendingKey: PendingDedupeKey = { key: options.marker };
+  const pendingKey: PendingDedupeKey = { key: options.dedupeKey };
   const { files, tooLarge } = collectFiles(blocks);
   const rowGroups = buildActionRows(blocks, pendingKey);
   const textBlocks = [...blocks, ...tooLarge];
@@ -66,7 +66,7 @@ export function encodeDiscordReply(
     files: fileGroups[i] ?? [],
   }));
   const userIds = blocks.flatMap((block) =>
-    block.kind === 'mention' ? block.people.map(({ id }) => id) : [],
+    block.kind === 'mention' ? block.users.map(({ id }) => id) : [],
   );
   const roles = blocks.flatMap((block) => (block.kind === 'mention' && block.group) || []);
   const createPart = createPartFactory(userIds, roles);
@@ -149,7 +149,7 @@ function buildActionRows(blocks: readonly MessageBlock[], pendingKey: PendingDed
     rows.push(
       make((action) => {
         const id = createDiscordCustomId(action, used, pendingKey.key);
-        if (parseDiscordCustomId(id).marker !== undefined) pendingKey.key = undefined;
+        if (parseDiscordCustomId(id).dedupeKey !== undefined) pendingKey.key = undefined;
         used.add(id);
         return id;
       }),
@@ -234,11 +234,11 @@ export function createDiscordCustomId(
 const SUFFIX_PATTERN = /~\d+~([^~]*)$/;
 
 /** Extracts the action and the deduplication key from an id built by `createDiscordCustomId`. */
-export function parseDiscordCustomId(id: string): { action: string; marker?: string } {
+export function parseDiscordCustomId(id: string): { action: string; dedupeKey?: string } {
   const suffix = SUFFIX_PATTERN.exec(id);
   if (!suffix) return { action: id };
   const action = id.slice(0, suffix.index);
-  return suffix[1] ? { action, marker: decodeURIComponent(suffix[1]) } : { action };
+  return suffix[1] ? { action, dedupeKey: decodeURIComponent(suffix[1]) } : { action };
 }
 
 /**

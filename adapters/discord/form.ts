@@ -82,7 +82,7 @@ function encodeInput(field: FormField, required: boolean): APILabelComponent['co
         custom_id: field.name + MULTI_SELECT_SUFFIX,
         required,
         min_values: required ? 1 : 0,
-        max_values: Math.min(field.most, DISCORD_LIMITS.options),
+        max_values: Math.min(field.maxSelected, DISCORD_LIMITS.options),
       };
     case 'file':
       return {

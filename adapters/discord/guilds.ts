@@ -60,10 +60,10 @@ export function createGuildCache(
       if (type !== undefined && !THREAD_TYPES.includes(type)) return undefined;
       return getOrLoad(parents, channel, (id) => api.getChannel(id).then(getParentId)).catch(() => undefined);
     },
-    getPermissions: (id, person, roles) =>
+    getPermissions: (id, userId, roles) =>
       get(id).then(
         ({ owner, managerRoles }) =>
-          owner === person
+          owner === userId
             ? PermissionFlagsBits.Administrator
             : combinePermissions(managerRoles, [id, ...roles]),
         () => 0n,
@@ -106,7 +106,7 @@ function summarizeGuild({ id, owner_id, roles: all }: APIGuild, roles: readonly 
   const bits = all.map((role) => [role.id, BigInt(role.permissions)] as const);
   return {
     owner: owner_id,
-    managerRoles: bits.filter(([, allows]) => getManagerFlagsFromPermissions(allows).manages),
+    managerRoles: bits.filter(([, allows]) => getManagerFlagsFromPermissions(allows).isManager),
     roles,
     permissions: combinePermissions(bits, [id, ...roles]),
   };

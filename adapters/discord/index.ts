@@ -109,9 +109,10 @@ export async function startDiscordAdapter(options: DiscordAdapterOptions): Promi
     closing.abort();
     // In a single process, nobody takes over the shards, so they stay open to confirm that the last replies
     // arrived.
-    if (cluster.shared) await Promise.race([gateway.close(), sleep(SHUTDOWN_GRACE_MS, 0, { ref: false })]);
+    if (cluster.isMultiProcess)
+      await Promise.race([gateway.close(), sleep(SHUTDOWN_GRACE_MS, 0, { ref: false })]);
     await finish();
-    if (!cluster.shared) await gateway.close();
+    if (!cluster.isMultiProcess) await gateway.close();
     clients.close();
   };
   await gateway.open().catch(async (error: unknown) => {

@@ -36,10 +36,10 @@ interface ActiveInteraction {
   readonly raw: DiscordInteraction;
   readonly event: ChatEvent;
   readonly ackMode: AckMode;
-  /** `place` edits the message that contains the component. `fresh` fills in a new placeholder message. */
-  readonly mode: 'place' | 'fresh';
+  /** `update` edits the message that contains the component. `new-message` fills in a new placeholder message. */
+  readonly mode: 'update' | 'new-message';
   readonly isPrivate: boolean;
-  readonly ackResult: 'done' | 'already' | 'late';
+  readonly ackResult: 'done' | 'already-acknowledged' | 'expired';
   /** When the interaction arrived, in epoch milliseconds by the local clock. */
   readonly receivedAt: number;
 }
@@ -85,9 +85,10 @@ export function createInteractionHandler(services: DiscordServices) {
       ));
 
     const hasMessage = 'message' in raw && raw.message !== undefined;
-    const mode = hasMessage && (ackMode.type === 'update' || ackMode.type === 'nothing') ? 'place' : 'fresh';
+    const mode =
+      hasMessage && (ackMode.type === 'update' || ackMode.type === 'nothing') ? 'update' : 'new-message';
     const isPrivate =
-      mode === 'place' ? isEphemeral(raw.message) : ackMode.type !== 'reply' || ackMode.private;
+      mode === 'update' ? isEphemeral(raw.message) : ackMode.type !== 'reply' || ackMode.private;
     const answer = async () => {
       const reply = await enqueue(event, ackMode, async (releaseTurn) => {
         const active = await getActiveInteraction();
@@ -109,7 +110,7 @@ export function createInteractionHandler(services: DiscordServices) {
       .then((isNew) =>
         isNew
           ? api.acknowledge(raw, createDeferral(mode, isPrivate)).finally(stopAckTimer)
-          : ('already' as const),
+          : ('already-acknowledged' as const),
       )
       .catch((error: unknown) => {
         log.error(
@@ -117,7 +118,7 @@ export function createInteractionHandler(services: DiscordServices) {
           'failed to acknowledge an interaction',
         );
         // The acknowledgment may have succeeded anyway. Sending the reply will reveal whether it did.
-        return isDiscordCallOutcomeUnknown(error) ? ('done' as const) : ('late' as const);
+        return isDiscordCallOutcomeUnknown(error) ? ('done' as const) : ('expired' as const);
       });
     const getActiveInteraction = async (): Promise<ActiveInteraction> => {
       return { raw, event, ackMode, mode, isPrivate, ackResult: await acknowledged, receivedAt };
@@ -132,7 +133,10 @@ export function createInteractionHandler(services: DiscordServices) {
       if (reply && reply.blocks.length > 0) await deliver(active, reply, sent);
       // There is no reply, so delete the placeholder. If another delivery created it, that delivery will
       // answer, unless its process has died.
-      else if (mode === 'fresh' && (ackResult === 'done' || (ackResult === 'already' && event.ends)))
+      else if (
+        mode === 'new-message' &&
+        (ackResult === 'done' || (ackResult === 'already-acknowledged' && event.crashCount))
+      )
         await api.deleteOriginal(raw);
     } catch (error) {
       log.error({ ...toRedactedErrorLogFields(error), event: raw.id }, 'failed to send a reply');
@@ -157,11 +161,11 @@ export function createInteractionHandler(services: DiscordServices) {
   async function deliver(active: ActiveInteraction, reply: Reply, sent: APIMessage[]): Promise<void> {
     const { raw, event, mode, ackResult, receivedAt } = active;
     const isPrivate = reply.private === true || active.isPrivate;
-    const inPlace = mode === 'place' && reply.private !== true;
-    let shouldEditOriginal = inPlace || (mode === 'fresh' && isPrivate === active.isPrivate);
-    let isExpired = ackResult === 'late' || now() - receivedAt > DISCORD_LIMITS.tokenMs;
+    const inPlace = mode === 'update' && reply.private !== true;
+    let shouldEditOriginal = inPlace || (mode === 'new-message' && isPrivate === active.isPrivate);
+    let isExpired = ackResult === 'expired' || now() - receivedAt > DISCORD_LIMITS.tokenMs;
     // A public placeholder cannot be made private, and a follow-up would replace it, so delete it first.
-    if (mode === 'fresh' && !shouldEditOriginal && !isExpired)
+    if (mode === 'new-message' && !shouldEditOriginal && !isExpired)
       await api.deleteOriginal(raw).catch((error: unknown) => {
         if (!hasDiscordErrorCode(error, ...EXPIRED_INTERACTION_CODES)) throw error;
         isExpired = true;
@@ -171,7 +175,7 @@ export function createInteractionHandler(services: DiscordServices) {
       inPlace && 'message' in raw && raw.message ? extractDedupeKey(raw.message) : undefined;
     const { parts, mainIndex } = encodeDiscordReply(reply.blocks, {
       extras: inPlace ? 'first' : 'last',
-      marker: reply.marker ?? existingKey,
+      dedupeKey: reply.dedupeKey ?? existingKey,
     });
     for (const [i, part] of parts.entries()) {
       if (!isExpired) {
@@ -179,13 +183,13 @@ export function createInteractionHandler(services: DiscordServices) {
           sent.push(
             shouldEditOriginal
               ? await api.editOriginal(raw, part)
-              : await api.followUp(raw, part, isPrivate, event.ends !== undefined),
+              : await api.followUp(raw, part, isPrivate, event.crashCount !== undefined),
           );
           shouldEditOriginal = false;
           continue;
         } catch (error) {
           if (shouldEditOriginal && hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownMessage)) {
-            sent.push(await api.followUp(raw, part, isPrivate, event.ends !== undefined));
+            sent.push(await api.followUp(raw, part, isPrivate, event.crashCount !== undefined));
             shouldEditOriginal = false;
             continue;
           }
@@ -213,12 +217,12 @@ export function createInteractionHandler(services: DiscordServices) {
     inPlace: boolean,
   ) {
     const { raw, event } = active;
-    const channel = event.place.thread ?? event.place.channel;
-    const needsDirectMessage = isPrivate || event.place.guest === true;
+    const channel = event.channelRef.thread ?? event.channelRef.channel;
+    const needsDirectMessage = isPrivate || event.channelRef.isBotAbsent === true;
     if (inPlace && !needsDirectMessage && partIndex === 0 && 'message' in raw && raw.message)
       return api.edit(channel, raw.message.id, part);
     const targetChannel =
-      needsDirectMessage && !event.place.direct ? await api.openDirectChannel(event.person.id) : channel;
+      needsDirectMessage && !event.channelRef.isDirect ? await api.openDirectChannel(event.user.id) : channel;
     if (!targetChannel) {
       log.warn(
         { event: raw.id },
@@ -227,7 +231,7 @@ export function createInteractionHandler(services: DiscordServices) {
       return undefined;
     }
     // Nothing else shows whose question this answers, so name the user without pinging them.
-    const content = `-# <@${event.person.id}>\n${part.body.content}`;
+    const content = `-# <@${event.user.id}>\n${part.body.content}`;
     const shouldNameUser = partIndex === 0 && !needsDirectMessage && content.length <= DISCORD_LIMITS.text;
     return api.post(
       targetChannel,
@@ -238,7 +242,7 @@ export function createInteractionHandler(services: DiscordServices) {
   }
 
   async function openThread(
-    { raw, event: { place, ends } }: ActiveInteraction,
+    { raw, event: { channelRef, crashCount } }: ActiveInteraction,
     thread: ReplyThread,
     message: APIMessage,
     isPrivate: boolean,
@@ -248,11 +252,12 @@ export function createInteractionHandler(services: DiscordServices) {
       const { parts } = encodeDiscordReply(first, { extras: 'last' });
       for (const [i, part] of parts.entries()) {
         if (isExpired) await api.post(message.channel_id, part, `${raw.id}:thread`, i);
-        else await api.followUp(raw, part, isPrivate, ends !== undefined);
+        else await api.followUp(raw, part, isPrivate, crashCount !== undefined);
       }
     };
-    if (isPrivate && !place.direct) await postBelow(thread.firstWithoutThread ?? thread.first);
-    else await outbox.openThread(place, message, thread, raw.id, postBelow);
+    if (isPrivate && !channelRef.isDirect)
+      await postBelow(thread.firstMessageWithoutThread ?? thread.firstMessage);
+    else await outbox.openThread(channelRef, message, thread, raw.id, postBelow);
   }
 
   /** Runs the bot, showing progress updates in the placeholder that the reply will replace. */
@@ -274,7 +279,7 @@ export function createInteractionHandler(services: DiscordServices) {
       releaseTurn();
       if (blocks.length === 0) return;
       const [part] = encodeDiscordReply(blocks, { extras: 'last' }).parts;
-      if (mode === 'fresh' && ackResult === 'done' && part) notices.update(part);
+      if (mode === 'new-message' && ackResult === 'done' && part) notices.update(part);
     });
     await notices.end();
     return reply;
@@ -326,7 +331,7 @@ export function createInteractionHandler(services: DiscordServices) {
 }
 
 function createDeferral(mode: ActiveInteraction['mode'], isPrivate: boolean): APIInteractionResponse {
-  return mode === 'place'
+  return mode === 'update'
     ? { type: InteractionResponseType.DeferredMessageUpdate }
     : {
         type: InteractionResponseType.DeferredChannelMessageWithSource,

@@ -16,10 +16,10 @@ import { getShardForGuild } from './gateway/assignment.ts';
  */
 export function createBotInGuildCheck({ guilds, shard: [id, total] = [0, 1] }: GatewayReadyDispatchData) {
   const joined = new Set(guilds.map((guild) => guild.id));
-  return ({ space, direct, guest }: WorkspaceRef): boolean | undefined =>
-    guest || getShardForGuild(direct ? undefined : space, total) !== id
+  return ({ workspaceId, isDirect, isBotAbsent }: WorkspaceRef): boolean | undefined =>
+    isBotAbsent || getShardForGuild(isDirect ? undefined : workspaceId, total) !== id
       ? undefined
-      : direct || joined.has(space);
+      : isDirect || joined.has(workspaceId);
 }
 
 export function createGuildJoinLeaveHandler(workspaces: WorkspaceLifecycle | undefined) {
@@ -35,9 +35,9 @@ export function createGuildJoinLeaveHandler(workspaces: WorkspaceLifecycle | und
       );
     }
     if (t === Event.GuildCreate && !expectedGuilds.delete(d.id))
-      return workspaces?.onAdded({ platform: 'discord', space: d.id });
+      return workspaces?.onAdded({ platform: 'discord', workspaceId: d.id });
     if (t !== Event.GuildDelete || d.unavailable) return undefined;
     expectedGuilds.delete(d.id);
-    return workspaces?.onRemoved({ platform: 'discord', space: d.id });
+    return workspaces?.onRemoved({ platform: 'discord', workspaceId: d.id });
   };
 }

@@ -11,14 +11,14 @@ import { createOpenFormButtonReply, type DiscordMessageRef, type DiscordServices
 export function createDiscordMessageHandler({ bot, api, outbox, log, enqueue }: DiscordServices) {
   async function handleMention(raw: DiscordMessageRef, event: ChatEvent): Promise<void> {
     const ackMode = bot.getAckMode(event);
-    const overheard = event.kind === 'say' && event.overheard;
+    const overheard = event.kind === 'message' && event.overheard;
     // Most thread messages without a mention get no reply, so they get no typing indicator.
     if (!overheard) void api.showTyping(raw.channel_id);
     let notice: Promise<APIMessage | undefined> | undefined;
     /** Announces slow work in a separate message, which is deleted once the reply is posted. */
     const showNotice = (interim: Reply) => {
       // A channel has no private place to show a notice about a private reply.
-      if (ackMode.type === 'reply' && ackMode.private && !event.place.direct) return;
+      if (ackMode.type === 'reply' && ackMode.private && !event.channelRef.isDirect) return;
       notice ??= outbox.send(raw.channel_id, interim, `${raw.id}:notice`, raw.id).catch((error: unknown) => {
         log.info({ ...toRedactedErrorLogFields(error), event: raw.id }, 'failed to send a notice');
         return undefined;
@@ -44,38 +44,38 @@ export function createDiscordMessageHandler({ bot, api, outbox, log, enqueue }: 
   async function deliverReply(raw: DiscordMessageRef, event: ChatEvent, reply: Reply): Promise<void> {
     try {
       // Discord supports ephemeral messages only in response to interactions.
-      if (reply.private && !event.place.direct) await replyPrivately(event, reply);
+      if (reply.private && !event.channelRef.isDirect) await replyPrivately(event, reply);
       else await replyTo(raw, event, reply);
     } catch (error) {
       if (
         !hasDiscordErrorCode(error, DISCORD_ERROR_CODES.missingAccess, DISCORD_ERROR_CODES.missingPermissions)
       )
         throw error;
-      const reason = await outbox.checkCanPost(event.place);
+      const reason = await outbox.checkCanPost(event.channelRef);
       log.warn(
         { ...toRedactedErrorLogFields(error), event: raw.id, channel: raw.channel_id },
         'missing permission to reply in the channel',
       );
-      await outbox.sendDirect(event.person, {
+      await outbox.sendDirect(event.user, {
         blocks: [text(reason ?? "I don't have permission to reply in that channel."), ...reply.blocks],
       });
     }
   }
 
-  async function replyTo(raw: DiscordMessageRef, { id, place }: ChatEvent, reply: Reply) {
+  async function replyTo(raw: DiscordMessageRef, { id, channelRef }: ChatEvent, reply: Reply) {
     // The key is the event's id, because a message and each of its edits get separate replies.
     const sent = await outbox.send(raw.channel_id, reply, id, raw.id);
     if (reply.thread)
-      await outbox.openThread(place, sent, reply.thread, raw.id, async (first) => {
+      await outbox.openThread(channelRef, sent, reply.thread, raw.id, async (first) => {
         await outbox.send(raw.channel_id, { blocks: first }, `${raw.id}:thread`);
       });
   }
 
-  async function replyPrivately({ id, place, person }: ChatEvent, reply: Reply): Promise<void> {
-    if (await outbox.sendDirect(person, reply)) return;
+  async function replyPrivately({ id, channelRef, user }: ChatEvent, reply: Reply): Promise<void> {
+    if (await outbox.sendDirect(user, reply)) return;
     const explanation =
       "That reply is private, but I can't send you direct messages. Use a slash command instead, and I'll reply here so that only you can see it.";
-    await outbox.send(place.thread ?? place.channel, createReply(text(explanation)), id, id);
+    await outbox.send(channelRef.thread ?? channelRef.channel, createReply(text(explanation)), id, id);
   }
 
   return handleMention;

@@ -11,21 +11,23 @@ export async function fetchMissedMessages(
   inbox: Inbox,
   api: DiscordApi,
   log: AppLogger,
-  isMember: (place: WorkspaceRef) => boolean | undefined,
+  isMember: (channelRef: WorkspaceRef) => boolean | undefined,
 ): Promise<readonly GatewayMessageCreateDispatchData[]> {
   const found: GatewayMessageCreateDispatchData[] = [];
-  for (const place of (await inbox.listFollowedThreads('discord')).filter(isMember)) {
-    const recent = await api.listRecentMessages(place.thread ?? place.channel).catch((error: unknown) => {
-      log.info(
-        { ...toRedactedErrorLogFields(error), thread: place.thread },
-        'failed to fetch missed messages in a thread',
-      );
-      return [];
-    });
+  for (const channelRef of (await inbox.listFollowedThreads('discord')).filter(isMember)) {
+    const recent = await api
+      .listRecentMessages(channelRef.thread ?? channelRef.channel)
+      .catch((error: unknown) => {
+        log.info(
+          { ...toRedactedErrorLogFields(error), thread: channelRef.thread },
+          'failed to fetch missed messages in a thread',
+        );
+        return [];
+      });
     for (const message of recent.toReversed()) {
       const isEmpty = message.content === '' && !hasAttachment(message);
-      if (message.author.bot || isEmpty || (await inbox.hasEvent({ id: message.id, place }))) continue;
-      found.push({ ...message, ...(!place.direct && { guild_id: place.space }) });
+      if (message.author.bot || isEmpty || (await inbox.hasEvent({ id: message.id, channelRef }))) continue;
+      found.push({ ...message, ...(!channelRef.isDirect && { guild_id: channelRef.workspaceId }) });
     }
   }
   return found;

@@ -16,7 +16,7 @@ export interface DiscordOutbox extends Outbox {
   send(channel: string, reply: Reply, key: string, replyTo?: string): Promise<APIMessage>;
   /** Opens a thread under `message`, or calls `postWithoutThread` if Discord does not allow one there. */
   openThread(
-    place: ChannelRef,
+    channelRef: ChannelRef,
     message: APIMessage,
     thread: ReplyThread,
     key: string,
@@ -32,14 +32,17 @@ export function createDiscordOutbox(
   log: AppLogger,
 ): DiscordOutbox {
   const { botUserId } = guilds;
-  const getChannelId = (place: ChannelRef) => place.thread ?? place.channel;
+  const getChannelId = (channelRef: ChannelRef) => channelRef.thread ?? channelRef.channel;
 
   async function send(channel: string, reply: Reply, key: string, replyTo?: string): Promise<APIMessage> {
-    const { parts, mainIndex } = encodeDiscordReply(reply.blocks, { extras: 'last', marker: reply.marker });
+    const { parts, mainIndex } = encodeDiscordReply(reply.blocks, {
+      extras: 'last',
+      dedupeKey: reply.dedupeKey,
+    });
     const sent: APIMessage[] = [];
     // A post with a deduplication key may be edited later, so its parts are chained as replies for
     // `editMultipartDiscordPost` to find.
-    const getPreviousId = () => (reply.marker ? sent.at(-1)?.id : undefined);
+    const getPreviousId = () => (reply.dedupeKey ? sent.at(-1)?.id : undefined);
     for (const [i, part] of parts.entries())
       sent.push(await api.post(channel, part, key, i, i === 0 ? replyTo : getPreviousId()));
     const message = sent[mainIndex];
@@ -48,20 +51,20 @@ export function createDiscordOutbox(
   }
 
   async function openThread(
-    place: ChannelRef,
+    channelRef: ChannelRef,
     message: APIMessage,
-    { title, first, firstWithoutThread = first, onOpened }: ReplyThread,
+    { title, firstMessage, firstMessageWithoutThread = firstMessage, onOpened }: ReplyThread,
     key: string,
     fallback: (first: readonly MessageBlock[]) => Promise<void>,
   ): Promise<void> {
     const postWithoutThread = async (blocks: readonly MessageBlock[]) => {
       if (blocks.length > 0) await fallback(blocks);
     };
-    if (place.guest) return postWithoutThread(firstWithoutThread);
-    if (place.direct || place.thread) {
+    if (channelRef.isBotAbsent) return postWithoutThread(firstMessageWithoutThread);
+    if (channelRef.isDirect || channelRef.thread) {
       // An existing thread or direct conversation serves as the thread.
-      await onOpened?.(place);
-      return postWithoutThread(first);
+      await onOpened?.(channelRef);
+      return postWithoutThread(firstMessage);
     }
     try {
       const channel = await api.getOrCreateThread(
@@ -69,39 +72,35 @@ export function createDiscordOutbox(
         message.id,
         truncateAtSentence(title, DISCORD_LIMITS.threadTitle),
       );
-      await onOpened?.({ ...place, thread: channel });
-      if (first.length > 0) await send(channel, { blocks: first }, `${key}:thread`);
+      await onOpened?.({ ...channelRef, thread: channel });
+      if (firstMessage.length > 0) await send(channel, { blocks: firstMessage }, `${key}:thread`);
     } catch (error) {
       if (!(error instanceof DiscordAPIError)) throw error;
       log.warn(
         { ...toRedactedErrorLogFields(error), channel: message.channel_id },
         'threads are unavailable here; posted in the channel instead',
       );
-      await postWithoutThread(firstWithoutThread);
+      await postWithoutThread(firstMessageWithoutThread);
     }
   }
 
-  async function post(place: ChannelRef, reply: Reply): Promise<PostedMessage> {
-    const key = reply.marker ?? randomUUID();
-    const message = await send(getChannelId(place), reply, key);
+  async function post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage> {
+    const key = reply.dedupeKey ?? randomUUID();
+    const message = await send(getChannelId(channelRef), reply, key);
     if (reply.thread)
-      await openThread(place, message, reply.thread, key, async (first) => {
-        await send(getChannelId(place), { blocks: first }, `${key}:thread`);
+      await openThread(channelRef, message, reply.thread, key, async (first) => {
+        await send(getChannelId(channelRef), { blocks: first }, `${key}:thread`);
       });
-    return { place, message: message.id };
+    return { channelRef, message: message.id };
   }
 
-  async function edit({ place, message }: PostedMessage, reply: Reply): Promise<void> {
-    const channel = getChannelId(place);
-    const dedupeKey = reply.marker ?? extractDedupeKey(await api.getMessage(channel, message));
-    await editMultipartDiscordPost(
-      api,
-      { channel, message, author: botUserId },
-      { ...reply, marker: dedupeKey },
-    );
+  async function edit({ channelRef, message }: PostedMessage, reply: Reply): Promise<void> {
+    const channel = getChannelId(channelRef);
+    const dedupeKey = reply.dedupeKey ?? extractDedupeKey(await api.getMessage(channel, message));
+    await editMultipartDiscordPost(api, { channel, message, author: botUserId }, { ...reply, dedupeKey });
     if (reply.thread)
       await openThread(
-        place,
+        channelRef,
         await api.getMessage(channel, message),
         reply.thread,
         dedupeKey ?? message,
@@ -112,17 +111,19 @@ export function createDiscordOutbox(
   }
 
   async function sendDirect(
-    person: ChatUser,
+    user: ChatUser,
     reply: Reply,
     isRetry = false,
   ): Promise<PostedMessage | undefined> {
-    const channel = await api.openDirectChannel(person.id);
+    const channel = await api.openDirectChannel(user.id);
     if (!channel) return undefined;
-    const place: ChannelRef = { platform: 'discord', space: channel, channel, direct: true };
+    const channelRef: ChannelRef = { platform: 'discord', workspaceId: channel, channel, isDirect: true };
     try {
       const existing =
-        isRetry && reply.marker !== undefined ? await findByDedupeKey(place, reply.marker) : undefined;
-      return existing ?? (await post(place, reply));
+        isRetry && reply.dedupeKey !== undefined
+          ? await findByDedupeKey(channelRef, reply.dedupeKey)
+          : undefined;
+      return existing ?? (await post(channelRef, reply));
     } catch (error) {
       if (
         hasDiscordErrorCode(
@@ -136,24 +137,27 @@ export function createDiscordOutbox(
     }
   }
 
-  async function findByDedupeKey(place: ChannelRef, dedupeKey: string): Promise<PostedMessage | undefined> {
-    const found = (await api.listRecentMessages(getChannelId(place))).find(
+  async function findByDedupeKey(
+    channelRef: ChannelRef,
+    dedupeKey: string,
+  ): Promise<PostedMessage | undefined> {
+    const found = (await api.listRecentMessages(getChannelId(channelRef))).find(
       (m) => m.author.id === botUserId && extractDedupeKey(m) === dedupeKey,
     );
-    return found && { place, message: found.id };
+    return found && { channelRef, message: found.id };
   }
 
   return {
     platform: 'discord',
-    pace: DISCORD_LIMITS.perSecond,
+    maxPostsPerSecond: DISCORD_LIMITS.perSecond,
     post,
     edit,
     sendDirect,
     findByDedupeKey,
-    checkCanPost: (place) => findReasonCannotPost(place, api, guilds),
-    checkCanListen: (place) => findListeningLimit(place, api, guilds, intent),
-    getChannelAccess: (person, place) => fetchChannelAccess(person, place, api),
-    getChannelUrl: ({ channel, space }) => channelLink(channel, space),
+    checkCanPost: (channelRef) => findReasonCannotPost(channelRef, api, guilds),
+    checkCanListen: (channelRef) => findListeningLimit(channelRef, api, guilds, intent),
+    getChannelAccess: (user, channelRef) => fetchChannelAccess(user, channelRef, api),
+    getChannelUrl: ({ channel, workspaceId }) => channelLink(channel, workspaceId),
     send,
     openThread,
   };
@@ -167,7 +171,7 @@ export function extractDedupeKey(message: Pick<APIMessage, 'components' | 'conte
   for (const row of message.components ?? []) {
     for (const component of 'components' in row ? row.components : []) {
       const dedupeKey =
-        'custom_id' in component ? parseDiscordCustomId(component.custom_id).marker : undefined;
+        'custom_id' in component ? parseDiscordCustomId(component.custom_id).dedupeKey : undefined;
       if (dedupeKey !== undefined) return dedupeKey;
     }
   }

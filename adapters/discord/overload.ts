@@ -37,10 +37,10 @@ export async function rejectInteractionAsBusy(
 export async function rejectMessageAsBusy(
   { outbox }: DiscordServices,
   { id, channel_id }: DiscordMessageRef,
-  { place, person }: ChatEvent,
+  { channelRef, user }: ChatEvent,
   notice: string,
 ): Promise<void> {
   const directNotice = `About your message in ${formatChannelTag(channel_id)}: ${notice}`;
-  if (!place.direct && (await outbox.sendDirect(person, reply(text(directNotice))))) return;
+  if (!channelRef.isDirect && (await outbox.sendDirect(user, reply(text(directNotice))))) return;
   await outbox.send(channel_id, reply(text(notice)), `${id}:busy`, id);
 }

@@ -18,16 +18,16 @@ const CREATE_THREADS_PERMISSION = [PermissionFlagsBits.CreatePublicThreads, 'Cre
 
 /** Implements `Outbox.checkCanPost` for Discord. */
 export async function findReasonCannotPost(
-  place: ChannelRef,
+  channelRef: ChannelRef,
   api: DiscordApi,
   guilds: GuildCache,
-  required = getRequiredPostingPermissions(place),
+  required = getRequiredPostingPermissions(channelRef),
 ): Promise<string | undefined> {
   try {
-    const guild = place.direct ? undefined : await guilds.get(place.space);
-    const channel = await api.getChannel(place.thread ?? place.channel);
+    const guild = channelRef.isDirect ? undefined : await guilds.get(channelRef.workspaceId);
+    const channel = await api.getChannel(channelRef.thread ?? channelRef.channel);
     if (!guild) return undefined;
-    if (!('guild_id' in channel) || channel.guild_id !== place.space)
+    if (!('guild_id' in channel) || channel.guild_id !== channelRef.workspaceId)
       return 'That channel belongs to another server.';
     if (!TEXT_CHANNEL_TYPES.includes(channel.type)) return `#${channel.name} is not a text channel.`;
     if (isThreadChannel(channel) && channel.thread_metadata?.locked)
@@ -39,7 +39,7 @@ export async function findReasonCannotPost(
     const granted = applyPermissionOverwrites(
       guild.permissions,
       permissionSource.permission_overwrites ?? [],
-      [[place.space], guild.roles, [guilds.botUserId]],
+      [[channelRef.workspaceId], guild.roles, [guilds.botUserId]],
     );
     const missing = required.filter(([bit]) => (granted & bit) === 0n);
     if (missing.length === 0) return undefined;
@@ -59,54 +59,57 @@ const THREAD_PARENT_TYPES: readonly ChannelType[] = [ChannelType.GuildText, Chan
 
 /** Implements `Outbox.checkCanListen` for Discord, where the bot follows only threads and direct messages. */
 export async function findListeningLimit(
-  place: ChannelRef,
+  channelRef: ChannelRef,
   api: DiscordApi,
   guilds: GuildCache,
   intent: DiscordApplication['intent'],
 ): Promise<ListeningLimit | undefined> {
-  if (place.direct) return undefined;
-  if (place.guest) return { reason: 'I haven’t been added to this server or group chat.' };
+  if (channelRef.isDirect) return undefined;
+  if (channelRef.isBotAbsent) return { reason: 'I haven’t been added to this server or group chat.' };
   // Commands are answered through a webhook, which needs no permissions, but messages are answered in the thread.
   const reason =
-    (place.thread ? undefined : await findReasonCannotOpenThread(place, api, guilds)) ??
-    (await findReasonCannotPost(place, api, guilds, getRequiredPostingPermissions({ thread: 'any' })));
+    (channelRef.thread ? undefined : await findReasonCannotOpenThread(channelRef, api, guilds)) ??
+    (await findReasonCannotPost(channelRef, api, guilds, getRequiredPostingPermissions({ thread: 'any' })));
   if (reason !== undefined) return { reason };
   return intent.canReadMessages
     ? undefined
-    : { reason: 'Discord shows me only the messages that mention me.', hearsMentions: true };
+    : { reason: 'Discord shows me only the messages that mention me.', receivesMentions: true };
 }
 
 async function findReasonCannotOpenThread(
-  place: ChannelRef,
+  channelRef: ChannelRef,
   api: DiscordApi,
   guilds: GuildCache,
 ): Promise<string | undefined> {
-  const reason = await findReasonCannotPost(place, api, guilds, [CREATE_THREADS_PERMISSION]);
+  const reason = await findReasonCannotPost(channelRef, api, guilds, [CREATE_THREADS_PERMISSION]);
   if (reason !== undefined) return reason;
-  return THREAD_PARENT_TYPES.includes((await api.getChannel(place.channel)).type)
+  return THREAD_PARENT_TYPES.includes((await api.getChannel(channelRef.channel)).type)
     ? undefined
     : 'This kind of channel has no threads. Use a regular text channel instead.';
 }
 
 /** Implements `Outbox.getChannelAccess` for Discord. Looking up a single member needs no privileged intent. */
 export async function fetchChannelAccess(
-  person: ChatUser,
-  place: ChannelRef,
+  user: ChatUser,
+  channelRef: ChannelRef,
   api: DiscordApi,
 ): Promise<ChannelAccess> {
-  const member = await api.getMember(place.space, person.id).catch((error: unknown) => {
+  const member = await api.getMember(channelRef.workspaceId, user.id).catch((error: unknown) => {
     if (hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownMember, DISCORD_ERROR_CODES.unknownUser))
       return undefined;
     throw error;
   });
   if (!member) return 'departed';
-  const [guild, channel] = await Promise.all([api.getGuild(place.space), api.getChannel(place.channel)]);
+  const [guild, channel] = await Promise.all([
+    api.getGuild(channelRef.workspaceId),
+    api.getChannel(channelRef.channel),
+  ]);
   const base = guild.roles
     .filter(({ id }) => id === guild.id || member.roles.includes(id))
     .reduce((bits, role) => bits | BigInt(role.permissions), 0n);
-  if (guild.owner_id === person.id || base & PermissionFlagsBits.Administrator) return 'granted';
+  if (guild.owner_id === user.id || base & PermissionFlagsBits.Administrator) return 'granted';
   const overwrites = ('permission_overwrites' in channel && channel.permission_overwrites) || [];
-  const granted = applyPermissionOverwrites(base, overwrites, [[guild.id], member.roles, [person.id]]);
+  const granted = applyPermissionOverwrites(base, overwrites, [[guild.id], member.roles, [user.id]]);
   return granted & PermissionFlagsBits.ViewChannel ? 'granted' : 'denied';
 }
 

@@ -39,8 +39,8 @@ function encodeCommand(
     type: ApplicationCommandType.ChatInput,
     name: spec.name,
     description: truncateAtSentence(spec.summary, DISCORD_LIMITS.commandSummary),
-    options: spec.verbs?.length
-      ? spec.verbs.map((v) => ({
+    options: spec.subcommands?.length
+      ? spec.subcommands.map((v) => ({
           type: ApplicationCommandOptionType.Subcommand as const,
           name: v.name,
           description: truncateAtSentence(v.summary, DISCORD_LIMITS.commandSummary),
@@ -91,7 +91,7 @@ function encodeOption(option: CommandOptionSpec): APIApplicationCommandBasicOpti
       .map((c) => ({ name: c, value: numeric ? Number(c) : c })),
     // Discord does not allow both fixed choices and autocomplete.
     autocomplete:
-      option.completes && !option.choices && (numeric || option.type === 'string') ? true : undefined,
+      option.hasAutocomplete && !option.choices && (numeric || option.type === 'string') ? true : undefined,
     min_value: numeric ? option.min : undefined,
     max_value: numeric ? option.max : undefined,
     min_length: option.type === 'string' ? option.min : undefined,

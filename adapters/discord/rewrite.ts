@@ -20,13 +20,13 @@ interface Post {
 export async function editMultipartDiscordPost(
   api: DiscordApi,
   post: Post,
-  { blocks, marker: dedupeKey }: Reply,
+  { blocks, dedupeKey }: Reply,
 ): Promise<void> {
   const { channel, message } = post;
   const existingIds = await findPartIds(api, post);
   const { parts, mainIndex } = encodeDiscordReply(blocks, {
     extras: existingIds.indexOf(message),
-    marker: dedupeKey,
+    dedupeKey,
   });
   const reusedIds = existingIds.splice(existingIds.indexOf(message) - mainIndex, parts.length);
   for (const [i, part] of parts.entries()) {

@@ -96,7 +96,7 @@ function toFragment(block: MessageBlock): Fragment | undefined {
       return createProse(toDiscordMarkdown(block.markdown));
     case 'heading':
       return createProse(`### ${escapeAllMarkup(block.text.replace(/\s+/g, ' '))}`);
-    case 'aside':
+    case 'footnote':
       return createProse(
         toDiscordMarkdown(block.markdown)
           .split('\n')
@@ -117,7 +117,7 @@ function toFragment(block: MessageBlock): Fragment | undefined {
       return createProse(
         [
           ...(block.group ? [`<@&${block.group}>`] : []),
-          ...block.people.map(({ id, name }) => (/^\d+$/.test(id) ? `<@${id}>` : escapeAllMarkup(name))),
+          ...block.users.map(({ id, name }) => (/^\d+$/.test(id) ? `<@${id}>` : escapeAllMarkup(name))),
         ].join(' '),
       );
     // These blocks have no text. They become files and action rows in encode.ts.

@@ -98,7 +98,7 @@ export class McpConversation {
     if (!(err instanceof UserError)) this.#log.error({ err }, 'a call failed');
     const errorMessage =
       err instanceof UserError ? err.message : 'Something went wrong on my end. Please try again.';
-    return [{ id: createMcpMessageId(), blocks: [text(errorMessage)], refused: true }];
+    return [{ id: createMcpMessageId(), blocks: [text(errorMessage)], isRejection: true }];
   }
 
   #handle(

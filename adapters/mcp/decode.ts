@@ -8,11 +8,16 @@ import { createFormSchema, type McpCommandTool, type McpUpload } from './registe
 
 export const MCP_CHANNEL: ChannelRef = {
   platform: 'mcp',
-  space: 'assistant',
+  workspaceId: 'assistant',
   channel: 'assistant',
-  direct: true,
+  isDirect: true,
 };
-export const MCP_USER: ChatUser = { platform: 'mcp', space: MCP_CHANNEL.space, id: 'owner', name: 'Learner' };
+export const MCP_USER: ChatUser = {
+  platform: 'mcp',
+  workspaceId: MCP_CHANNEL.workspaceId,
+  id: 'owner',
+  name: 'Learner',
+};
 // The server runs on the user's own machine, so its time zone is theirs.
 const timezone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -22,8 +27,8 @@ const timezone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
  */
 export const createMcpEventBase = () => ({
   id: randomUUID(),
-  place: MCP_CHANNEL,
-  person: MCP_USER,
+  channelRef: MCP_CHANNEL,
+  user: MCP_USER,
   timezone,
 });
 
@@ -40,12 +45,12 @@ export function decodeMcpCommandLine({
   line: string;
   file?: McpUpload | undefined;
 }): ChatEvent {
-  const [, name = '', line = ''] = /^\/?(\S*)\s*([\s\S]*)$/.exec(text) ?? [];
+  const [, name = '', argumentText = ''] = /^\/?(\S*)\s*([\s\S]*)$/.exec(text) ?? [];
   return {
     ...createMcpEventBase(),
     kind: 'command',
     name: name.toLowerCase(),
-    line,
+    argumentText,
     files: separateFiles(upload).files,
   };
 }

@@ -15,7 +15,7 @@ import {
 import { MCP_LIMITS } from './limits.ts';
 import { createFormSchema, type MCP_INTERACTION_TOOLS } from './register.ts';
 
-export interface McpMessage extends Pick<Reply, 'blocks' | 'refused'> {
+export interface McpMessage extends Pick<Reply, 'blocks' | 'isRejection'> {
   /** A message replaces any earlier message with the same id. */
   readonly id: string;
   readonly form?: Form;
@@ -71,7 +71,7 @@ export function encodeToolResult(messages: readonly McpMessage[]): CallToolResul
   return {
     content: content.length > 0 ? content : [{ type: 'text', text: 'There is nothing new to show.' }],
     structuredContent: { messages: structured },
-    isError: messages.some(({ refused, isUnsolicited }) => refused && !isUnsolicited),
+    isError: messages.some(({ isRejection, isUnsolicited }) => isRejection && !isUnsolicited),
   };
 }
 

@@ -94,8 +94,8 @@ function createServer(bot: Bot, conversation: McpConversation, controls: Offered
 
   const tools = createMcpCommandTools(bot.commands);
   for (const commandTool of tools) {
-    const { tool, description, inputSchema, harmless } = commandTool;
-    const annotations = { destructiveHint: !harmless, openWorldHint: false };
+    const { tool, description, inputSchema, isReadOnly } = commandTool;
+    const annotations = { destructiveHint: !isReadOnly, openWorldHint: false };
     registerTool(tool, { description, inputSchema, annotations }, (args, call) =>
       conversation.answer(decodeMcpCommandCall(commandTool, args), call),
     );
@@ -116,7 +116,7 @@ function createServer(bot: Bot, conversation: McpConversation, controls: Offered
     conversation.submit(action, fields, call),
   );
   registerTool('say', MCP_INTERACTION_TOOLS.say, (args, call) =>
-    conversation.answer({ ...createMcpEventBase(), kind: 'say', ...args }, call),
+    conversation.answer({ ...createMcpEventBase(), kind: 'message', ...args }, call),
   );
   registerTool('command', MCP_INTERACTION_TOOLS.command, (args, call) =>
     conversation.answer(decodeMcpCommandLine(args), call),
@@ -154,7 +154,14 @@ async function suggest(
   const names = Object.keys(found.inputSchema.shape);
   if (!names.includes(request.option))
     throw new UserError(`Options for ${tool}: ${names.join(', ') || 'none'}.`);
-  const options = await bot.complete({ ...found.command, ...request, person: MCP_USER, place: MCP_CHANNEL });
+  const options = await bot.complete({
+    ...found.command,
+    option: request.option,
+    partialValue: request.typed,
+    enteredOptions: request.given,
+    user: MCP_USER,
+    channelRef: MCP_CHANNEL,
+  });
   return [
     {
       id: createMcpMessageId(),

@@ -14,13 +14,13 @@ export const createMcpMessageId = (): string => randomBytes(4).toString('hex');
 
 /** Converts a reply and its thread's first message. The conversation itself serves as the thread. */
 export async function openThreadAsMcpMessages(
-  { blocks, refused, thread }: Reply,
+  { blocks, isRejection, thread }: Reply,
   id: string,
 ): Promise<McpMessage[]> {
   await thread?.onOpened?.(MCP_CHANNEL);
   const all = [
-    { id, blocks, refused },
-    { id: createMcpMessageId(), blocks: thread?.first ?? [] },
+    { id, blocks, isRejection },
+    { id: createMcpMessageId(), blocks: thread?.firstMessage ?? [] },
   ];
   return all.filter((message) => message.blocks.length > 0);
 }
@@ -41,9 +41,9 @@ export function createMcpMailbox(): McpMailbox {
     );
   };
   const post = async (reply: Reply): Promise<PostedMessage> => {
-    const posted = { place: MCP_CHANNEL, message: createMcpMessageId() };
+    const posted = { channelRef: MCP_CHANNEL, message: createMcpMessageId() };
     enqueue(await openThreadAsMcpMessages(reply, posted.message));
-    if (reply.marker) postsByDedupeKey.set(reply.marker, posted);
+    if (reply.dedupeKey) postsByDedupeKey.set(reply.dedupeKey, posted);
     return posted;
   };
   return {
@@ -54,7 +54,7 @@ export function createMcpMailbox(): McpMailbox {
       post: (_, reply) => post(reply),
       edit: async ({ message }, reply) => enqueue(await openThreadAsMcpMessages(reply, message)),
       sendDirect: async (_, reply, isRetry) =>
-        (isRetry && postsByDedupeKey.get(reply.marker ?? '')) || post(reply),
+        (isRetry && postsByDedupeKey.get(reply.dedupeKey ?? '')) || post(reply),
       findByDedupeKey: async (_, dedupeKey) => postsByDedupeKey.get(dedupeKey),
       checkCanPost: async ({ channel }) =>
         channel === MCP_CHANNEL.channel

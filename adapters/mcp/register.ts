@@ -34,9 +34,9 @@ export type McpUpload = z.infer<typeof uploadSchema>;
 export interface McpCommandTool {
   /** The tool's name, such as `simulate` or `design_run`. */
   readonly tool: string;
-  readonly command: { readonly name: string; readonly sub?: string };
+  readonly command: { readonly name: string; readonly subcommand?: string };
   readonly description: string;
-  readonly harmless: boolean;
+  readonly isReadOnly: boolean;
   readonly inputSchema: z.ZodObject;
 }
 
@@ -44,15 +44,15 @@ export interface McpCommandTool {
 export const createMcpCommandTools = (commands: readonly CommandSpec[]): McpCommandTool[] =>
   commands
     .flatMap((command) =>
-      (command.verbs ?? [undefined]).flatMap((subcommand) => {
+      (command.subcommands ?? [undefined]).flatMap((subcommand) => {
         const { summary, options, assistantTool } = subcommand ?? command;
         if (!assistantTool) return [];
         return {
           rank: assistantTool.rank,
           tool: (subcommand ? `${command.name}_${subcommand.name}` : command.name).replaceAll('-', '_'),
-          command: { name: command.name, sub: subcommand?.name },
+          command: { name: command.name, subcommand: subcommand?.name },
           description: `${summary.replace(/\.$/, '')}. ${assistantTool.guide}`,
-          harmless: command.readOnly ?? false,
+          isReadOnly: command.readOnly ?? false,
           inputSchema: createInputSchema(options),
         };
       }),
@@ -62,11 +62,11 @@ export const createMcpCommandTools = (commands: readonly CommandSpec[]): McpComm
 function createInputSchema(options: readonly CommandOptionSpec[]): z.ZodObject {
   const shape: Record<string, z.ZodType> = {};
   for (const option of options) {
-    const { name, type, required, summary, completes } = option;
+    const { name, type, required, summary, hasAutocomplete } = option;
     // An MCP session has only one channel and one user, so these options do not apply.
     if (!required && (type === 'channel' || type === 'member')) continue;
     const value = createOptionSchema(option).describe(
-      completes ? `${summary} (use suggest to list values)` : summary,
+      hasAutocomplete ? `${summary} (use suggest to list values)` : summary,
     );
     shape[name] = required ? value : value.optional();
   }

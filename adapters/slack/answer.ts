@@ -54,10 +54,10 @@ export function createSlackResponder(services: {
   api: SlackApiClients;
   outbox: SlackOutbox;
   encode: SlackBlockEncoder;
-  me: SlackBotIdentity;
+  botIdentity: SlackBotIdentity;
   log: AppLogger;
 }): SlackResponder {
-  const { api, outbox, encode, me, log } = services;
+  const { api, outbox, encode, botIdentity, log } = services;
 
   /**
    * Publishes App Home immediately with alt text, and again with images, which take Slack seconds to process.
@@ -90,7 +90,7 @@ export function createSlackResponder(services: {
       ...(thread
         ? [
             ...encodeSlackHeading(thread.title),
-            ...encode(thread.firstWithoutThread ?? thread.first, () => undefined),
+            ...encode(thread.firstMessageWithoutThread ?? thread.firstMessage, () => undefined),
           ]
         : []),
     ]);
@@ -100,12 +100,12 @@ export function createSlackResponder(services: {
     { event, surface }: DecodedSlackPayload,
     slackMessages: readonly SlackMessage[],
   ) => {
-    const { channel, thread } = event.place;
+    const { channel, thread } = event.channelRef;
     for (const [i, original] of slackMessages.entries()) {
       let message = original;
       const markPossibleDuplicate = () =>
         (message = replaceSlackStatusLine(original.blocks, POSSIBLE_DUPLICATE_NOTICE));
-      if (event.ends) markPossibleDuplicate();
+      if (event.crashCount) markPossibleDuplicate();
       // A response_url needs no channel membership, but it cannot post in a thread.
       const url = thread === undefined && i < SLACK_LIMITS.responses && surface.responseUrl;
       if (url && (await postToResponseUrl(url, message, false, log, markPossibleDuplicate))) continue;
@@ -113,7 +113,7 @@ export function createSlackResponder(services: {
         () =>
           api.singleAttemptClient.chat.postEphemeral({
             channel,
-            user: event.person.id,
+            user: event.user.id,
             ...(thread !== undefined && { thread_ts: thread }),
             text: message.text,
             blocks: message.blocks,
@@ -131,8 +131,11 @@ export function createSlackResponder(services: {
     }
   };
 
-  const formatDirectMessageLink = async ({ place, message }: PostedMessage): Promise<string> => {
-    const { permalink } = await api.client.chat.getPermalink({ channel: place.channel, message_ts: message });
+  const formatDirectMessageLink = async ({ channelRef, message }: PostedMessage): Promise<string> => {
+    const { permalink } = await api.client.chat.getPermalink({
+      channel: channelRef.channel,
+      message_ts: message,
+    });
     return `I sent you a [direct message](${permalink}), because Slack can't show images privately in a channel.`;
   };
 
@@ -141,8 +144,8 @@ export function createSlackResponder(services: {
     reply: Reply,
   ): Promise<string | undefined> => {
     try {
-      const replyTo = { id: `${event.id}:direct`, ends: event.ends };
-      const posted = await outbox.sendDirect(event.person, { ...reply, private: false }, false, replyTo);
+      const replyTo = { id: `${event.id}:direct`, crashCount: event.crashCount };
+      const posted = await outbox.sendDirect(event.user, { ...reply, private: false }, false, replyTo);
       return posted && (await formatDirectMessageLink(posted));
     } catch (error) {
       log.warn({ err: error }, 'failed to send a direct message');
@@ -156,10 +159,10 @@ export function createSlackResponder(services: {
     beforeSend?: SlackBusyIndicator['beforeSend'],
   ): Promise<void> => {
     const { event, surface } = delivery;
-    const { id, ends } = event;
-    if (event.place.direct) {
+    const { id, crashCount } = event;
+    if (event.channelRef.isDirect) {
       try {
-        await outbox.post(event.place, reply, { id, ends, beforeSend });
+        await outbox.post(event.channelRef, reply, { id, crashCount, beforeSend });
         return;
       } catch (error) {
         // The command was typed in a conversation between two users, which the bot is not part of.
@@ -182,20 +185,23 @@ export function createSlackResponder(services: {
 
   const sendPublicly = async (
     delivery: DecodedSlackPayload,
-    place: ChannelRef,
+    channelRef: ChannelRef,
     reply: Reply,
     beforeSend: SlackBusyIndicator['beforeSend'],
   ) => {
     try {
-      const { id, ends } = delivery.event;
-      await outbox.post(place, reply, { id, ends, beforeSend });
+      const { id, crashCount } = delivery.event;
+      await outbox.post(channelRef, reply, { id, crashCount, beforeSend });
     } catch (error) {
       const code = getSlackErrorCode(error);
       if (code === undefined || !CANNOT_POST_ERRORS.test(code)) throw error;
-      log.warn({ channel: place.channel, code }, 'missing permission to post; replying privately instead');
-      const reason = place.direct
+      log.warn(
+        { channel: channelRef.channel, code },
+        'missing permission to post; replying privately instead',
+      );
+      const reason = channelRef.isDirect
         ? "I'm not a member of this conversation."
-        : describeSlackError(error, me.name);
+        : describeSlackError(error, botIdentity.name);
       await sendPrivately(
         delivery,
         { ...reply, blocks: [text(`${reason} Only you can see this reply:`), ...reply.blocks] },
@@ -230,8 +236,13 @@ export function createSlackResponder(services: {
     const replace = async (m: SlackMessage) =>
       url !== undefined && (await postToResponseUrl(url, m, true, log));
     try {
-      const { id, ends, place } = event;
-      await outbox.edit({ place, message }, reply, { id, ends, beforeSend: status.beforeSend, replace });
+      const { id, crashCount, channelRef } = event;
+      await outbox.edit({ channelRef, message }, reply, {
+        id,
+        crashCount,
+        beforeSend: status.beforeSend,
+        replace,
+      });
       await status.end(true);
       return true;
     } catch (error) {
@@ -255,19 +266,19 @@ export function createSlackResponder(services: {
     async show(ackMode, delivery, reply, status) {
       const { event, surface } = delivery;
       if (ackMode.type === 'update' && !reply.private) {
-        if (surface.home) return publishHome(event.person.id, reply.blocks);
+        if (surface.home) return publishHome(event.user.id, reply.blocks);
         if (surface.ephemeral) return updateEphemeral(delivery, reply);
         if (await updateInPlace(delivery, reply, status)) return;
       }
       if (reply.private || (ackMode.type === 'reply' && ackMode.private))
         return sendPrivately(delivery, reply, () => status.end(false));
-      return sendPublicly(delivery, event.place, reply, status.beforeSend);
+      return sendPublicly(delivery, event.channelRef, reply, status.beforeSend);
     },
   };
 }
 
 export const replyHasFiles = ({ blocks, thread }: Reply) =>
-  [...blocks, ...(thread?.first ?? [])].some((b) => b.kind === 'image' || b.kind === 'file');
+  [...blocks, ...(thread?.firstMessage ?? [])].some((b) => b.kind === 'image' || b.kind === 'file');
 
 /**
  * Ephemeral messages cannot be deduplicated, because they have no key and no history. See

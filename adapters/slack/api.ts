@@ -41,7 +41,7 @@ class MonitoredClient extends SlackWebClient {
     try {
       return await super.apiCall(method, options);
     } catch (error) {
-      if (getSlackErrorCode(error)) recordMeasurement({ of: 'refusal', platform: 'slack' });
+      if (getSlackErrorCode(error)) recordMeasurement({ type: 'platform-refusal', platform: 'slack' });
       if (REVOKED_TOKEN_ERRORS.has(getSlackErrorCode(error) ?? '')) this.onRevoked?.();
       throw error;
     }

@@ -18,18 +18,20 @@ const MAX_MEMBER_PAGES = 20;
  * mentions only from the channels that it was invited to.
  */
 export async function findListeningLimit(
-  place: ChannelRef,
+  channelRef: ChannelRef,
   client: SlackWebClient,
   me: SlackBotIdentity,
 ): Promise<ListeningLimit | undefined> {
-  if (place.direct)
-    return me.missing.includes('im:history') ? { reason: formatMissingScopeError('im:history') } : undefined;
+  if (channelRef.isDirect)
+    return me.missingScopes.includes('im:history')
+      ? { reason: formatMissingScopeError('im:history') }
+      : undefined;
   try {
-    const { channel } = await client.conversations.info({ channel: place.channel });
+    const { channel } = await client.conversations.info({ channel: channelRef.channel });
     if (!channel?.is_member) return { reason: formatNotInChannelError(me.name) };
     const scope = channel.is_private ? 'groups:history' : 'channels:history';
-    return me.missing.includes(scope)
-      ? { reason: formatMissingScopeError(scope), hearsMentions: true }
+    return me.missingScopes.includes(scope)
+      ? { reason: formatMissingScopeError(scope), receivesMentions: true }
       : undefined;
   } catch (error) {
     if (getSlackErrorCode(error) === undefined) throw error;
@@ -40,7 +42,7 @@ export async function findListeningLimit(
 /** Implements `Outbox.getChannelAccess` for Slack. It bypasses the user directory, whose cache can be an hour old. */
 export async function fetchChannelAccess(
   person: ChatUser,
-  place: ChannelRef,
+  channelRef: ChannelRef,
   client: SlackWebClient,
 ): Promise<ChannelAccess> {
   const { user } = await client.users.info({ user: person.id }).catch((error: unknown) => {
@@ -48,11 +50,11 @@ export async function fetchChannelAccess(
     throw error;
   });
   if (!user || user.deleted) return 'departed';
-  const { channel } = await client.conversations.info({ channel: place.channel });
+  const { channel } = await client.conversations.info({ channel: channelRef.channel });
   // Guests and users of other workspaces see only the channels that they were added to.
-  const isFullMember = user.team_id === place.space && !user.is_restricted;
+  const isFullMember = user.team_id === channelRef.workspaceId && !user.is_restricted;
   if (isFullMember && !channel?.is_private) return 'granted';
-  return (await isChannelMember(person, place, client)) ? 'granted' : 'denied';
+  return (await isChannelMember(person, channelRef, client)) ? 'granted' : 'denied';
 }
 
 async function isChannelMember(

@@ -33,7 +33,7 @@ interface SlackReplyContext {
   /** True for App Home, which is published as a view rather than posted as a message. */
   readonly home?: boolean;
   /** A trigger id, which can open one form within three seconds. */
-  readonly trigger?: string;
+  readonly triggerId?: string;
   /** The files uploaded with the form. */
   readonly files?: SlackAttachments;
 }
@@ -43,24 +43,24 @@ type AnyMessage = SlackEventMiddlewareArgs<'message'>['event'];
 type HomeOpened = SlackEventMiddlewareArgs<'app_home_opened'>['event'];
 
 interface UserFields {
-  readonly space: string;
+  readonly workspaceId: string;
   readonly user: string;
   readonly name?: string;
 }
 
-const createUser = ({ space, user, name }: UserFields): ChatUser => ({
+const createUser = ({ workspaceId, user, name }: UserFields): ChatUser => ({
   platform: 'slack',
-  space,
+  workspaceId,
   id: user,
   name: name || user,
 });
 
-const createChannelRef = (space: string, channel: string, thread?: string): ChannelRef => ({
+const createChannelRef = (workspaceId: string, channel: string, thread?: string): ChannelRef => ({
   platform: 'slack',
-  space,
+  workspaceId,
   channel,
   ...(thread !== undefined && { thread }),
-  ...(channel.startsWith('D') && { direct: true }),
+  ...(channel.startsWith('D') && { isDirect: true }),
 });
 
 /**
@@ -75,32 +75,32 @@ export function decodeSlashCommand(body: SlashCommand): DecodedSlackPayload {
       kind: 'command',
       // A redelivery has the same trigger id, and each newly typed command has a different one.
       id: `command:${body.trigger_id}`,
-      place: createChannelRef(body.team_id, body.channel_id),
-      person: createUser({ space: body.team_id, user: body.user_id, name: body.user_name }),
+      channelRef: createChannelRef(body.team_id, body.channel_id),
+      user: createUser({ workspaceId: body.team_id, user: body.user_id, name: body.user_name }),
       name: first.replace(/^\//, '').toLowerCase() || 'help',
-      line: rest,
+      argumentText: rest,
     },
-    surface: { responseUrl: body.response_url, trigger: body.trigger_id },
+    surface: { responseUrl: body.response_url, triggerId: body.trigger_id },
   };
 }
 
 export function decodeSlackMention(
   event: Mention,
-  space: string,
+  workspaceId: string,
   botUserId: string,
 ): DecodedSlackPayload | undefined {
   if (event.user === undefined) return undefined;
   const thread = event.thread_ts !== event.ts ? event.thread_ts : undefined;
   return {
     event: {
-      kind: 'say',
+      kind: 'message',
       id: getMessageEventId(event.channel, event.ts),
-      place: createChannelRef(space, event.channel, thread),
-      person: createUser({ space, user: event.user }),
+      channelRef: createChannelRef(workspaceId, event.channel, thread),
+      user: createUser({ workspaceId, user: event.user }),
       text: decodeSlackText(event.text.replaceAll(new RegExp(`<@${botUserId}(?:\\|[^>]*)?>`, 'g'), ' '))
         .replace(/[ \t]+/g, ' ')
         .trim(),
-      ...(hasAttachment(event) && { unread: 'attachment' }),
+      ...(hasAttachment(event) && { ignoredContent: 'attachment' }),
     },
     surface: {},
   };
@@ -112,23 +112,23 @@ export function decodeSlackMention(
  */
 export function decodeSlackDmOrThreadMessage(
   event: AnyMessage,
-  space: string,
+  workspaceId: string,
   botUserId: string,
 ): DecodedSlackPayload | undefined {
-  if (event.subtype === 'message_changed') return decodeEdit(event, space, botUserId);
+  if (event.subtype === 'message_changed') return decodeEdit(event, workspaceId, botUserId);
   if (!isWrittenByUser(event, botUserId)) return undefined;
   const thread = getParentThread(event);
   const overheard = event.channel_type !== 'im';
   if (overheard && (thread === undefined || event.text?.includes(`<@${botUserId}`))) return undefined;
   return {
     event: {
-      kind: 'say',
+      kind: 'message',
       id: getMessageEventId(event.channel, event.ts),
-      place: createChannelRef(space, event.channel, thread),
-      person: createUser({ space, user: event.user }),
+      channelRef: createChannelRef(workspaceId, event.channel, thread),
+      user: createUser({ workspaceId, user: event.user }),
       text: decodeSlackText(event.text ?? '').trim(),
       ...(overheard && { overheard }),
-      ...(hasAttachment(event) && { unread: 'attachment' }),
+      ...(hasAttachment(event) && { ignoredContent: 'attachment' }),
     },
     surface: {},
     ...(overheard && { overheard }),
@@ -158,7 +158,7 @@ const hasAttachment = (message: {
 
 function decodeEdit(
   { message, previous_message: previous, channel, event_ts: editedAt }: types.MessageChangedEvent,
-  space: string,
+  workspaceId: string,
   botUserId: string,
 ): DecodedSlackPayload | undefined {
   if (!isWrittenByUser(message, botUserId)) return undefined;
@@ -166,13 +166,13 @@ function decodeEdit(
   if (!previous || !('text' in previous) || previous.text === message.text) return undefined;
   return {
     event: {
-      kind: 'say',
+      kind: 'message',
       id: getMessageEventId(channel, editedAt),
-      place: createChannelRef(space, channel, getParentThread(message)),
-      person: createUser({ space, user: message.user }),
+      channelRef: createChannelRef(workspaceId, channel, getParentThread(message)),
+      user: createUser({ workspaceId, user: message.user }),
       text: '',
       overheard: true,
-      unread: 'edit',
+      ignoredContent: 'edit',
     },
     surface: {},
     overheard: true,
@@ -187,7 +187,7 @@ const getMessageEventId = (channel: string, ts: string) => `say:${channel}:${ts}
 
 export function decodeHomeOpened(
   event: HomeOpened,
-  space: string,
+  workspaceId: string,
   eventId: string,
 ): DecodedSlackPayload | undefined {
   if (event.tab !== 'home') return undefined;
@@ -195,8 +195,8 @@ export function decodeHomeOpened(
     event: {
       kind: 'home',
       id: `event:${eventId}`,
-      place: createChannelRef(space, event.channel),
-      person: createUser({ space, user: event.user }),
+      channelRef: createChannelRef(workspaceId, event.channel),
+      user: createUser({ workspaceId, user: event.user }),
     },
     surface: { home: true },
   };
@@ -206,7 +206,7 @@ export function decodeHomeOpened(
  * Decodes a button click or selection. It returns undefined for actions that only change Slack's own UI
  * state.
  */
-export function decodeBlockAction(body: BlockAction, space: string): DecodedSlackPayload | undefined {
+export function decodeBlockAction(body: BlockAction, workspaceId: string): DecodedSlackPayload | undefined {
   const element = body.actions[0];
   if (!element || element.action_id.startsWith(SLACK_ADAPTER_ELEMENT_IDS.multiSelectPrefix)) return undefined;
   const {
@@ -219,20 +219,20 @@ export function decodeBlockAction(body: BlockAction, space: string): DecodedSlac
   const isOnAppHome = typeof channel !== 'string';
   const common = {
     id: `action:${body.trigger_id}`,
-    place: isOnAppHome
-      ? { ...createChannelRef(space, body.user.id), direct: true }
+    channelRef: isOnAppHome
+      ? { ...createChannelRef(workspaceId, body.user.id), isDirect: true }
       : // A thread's root message names itself as the thread, but it belongs to the channel.
         createChannelRef(
-          space,
+          workspaceId,
           channel,
           typeof thread === 'string' && thread !== message ? thread : undefined,
         ),
-    person: createUser({ space, user: body.user.id, name: body.user.username ?? body.user.name }),
+    user: createUser({ workspaceId, user: body.user.id, name: body.user.username ?? body.user.name }),
     ...(typeof message === 'string' && { message }),
     ...(ephemeral === true && { private: true }),
   };
   const surface: SlackReplyContext = {
-    trigger: body.trigger_id,
+    triggerId: body.trigger_id,
     ...(body.response_url && { responseUrl: body.response_url }),
     ...(typeof message === 'string' && { message }),
     ...(Array.isArray(body.message?.blocks) && { currentBlocks: body.message.blocks }),
@@ -280,8 +280,8 @@ interface FormOrigin {
 
 export function serializeModalMetadata({ event, surface }: DecodedSlackPayload): string {
   const origin: FormOrigin = {
-    channel: event.place.channel,
-    ...(event.place.thread !== undefined && { thread: event.place.thread }),
+    channel: event.channelRef.channel,
+    ...(event.channelRef.thread !== undefined && { thread: event.channelRef.thread }),
     ...(surface.message !== undefined && { message: surface.message }),
     ...(surface.responseUrl !== undefined && { responseUrl: surface.responseUrl }),
     ...(surface.ephemeral && { ephemeral: true }),
@@ -294,7 +294,10 @@ export function serializeModalMetadata({ event, surface }: DecodedSlackPayload):
 }
 
 /** Returns undefined for a view that this bot did not create. */
-export function decodeViewSubmission(body: ViewSubmitAction, space: string): DecodedSlackPayload | undefined {
+export function decodeViewSubmission(
+  body: ViewSubmitAction,
+  workspaceId: string,
+): DecodedSlackPayload | undefined {
   const origin = parseFormOrigin(body.view.private_metadata);
   if (!origin) return undefined;
   const fields: Record<string, string | readonly string[]> = {};
@@ -308,26 +311,26 @@ export function decodeViewSubmission(body: ViewSubmitAction, space: string): Dec
           size,
         }));
       else fields[name] = getInputValue(value);
-  const people = Object.values(body.view.state.values)
+  const selectedUsers = Object.values(body.view.state.values)
     .flatMap((block) => Object.values(block))
     .flatMap((value) => value.selected_users ?? [])
     .map((user) => ({ id: user, name: user }));
-  const channelRef = createChannelRef(space, origin.channel, origin.thread);
+  const channelRef = createChannelRef(workspaceId, origin.channel, origin.thread);
   return {
     event: {
       kind: 'submit',
       // Submitting a slow form twice produces a new trigger id, but the view's id and hash stay the same.
       id: `submit:${body.view.id}:${body.view.hash}`,
-      place: origin.home ? { ...channelRef, direct: true } : channelRef,
-      person: createUser({ space, user: body.user.id, name: body.user.name }),
+      channelRef: origin.home ? { ...channelRef, isDirect: true } : channelRef,
+      user: createUser({ workspaceId, user: body.user.id, name: body.user.name }),
       action: body.view.callback_id,
       fields,
-      ...(people.length > 0 && { people }),
+      ...(selectedUsers.length > 0 && { selectedUsers }),
       ...(origin.message !== undefined && { message: origin.message }),
       ...(origin.ephemeral && { private: true }),
     },
     surface: {
-      ...(body.trigger_id && { trigger: body.trigger_id }),
+      ...(body.trigger_id && { triggerId: body.trigger_id }),
       ...(origin.responseUrl !== undefined && { responseUrl: origin.responseUrl }),
       ...(origin.message !== undefined && { message: origin.message }),
       ...(origin.ephemeral && { ephemeral: true }),

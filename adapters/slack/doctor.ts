@@ -21,7 +21,7 @@ interface Settings extends Pick<SlackWorkspaceOptions, 'log' | 'apiUrl'> {
   /**
    * The settings for a multi-workspace deployment. `installations` is omitted if the database is unavailable.
    */
-  readonly many?: { secretKey: string; fallback?: string; installations?: SlackInstallationStore };
+  readonly multiWorkspace?: { secretKey: string; fallback?: string; installations?: SlackInstallationStore };
 }
 
 /** The bot cannot answer anything without these scopes. */
@@ -37,7 +37,7 @@ const createClient = (token: string, { log, apiUrl }: Settings) =>
 
 /** @param places The channels where a daily question is scheduled. */
 export async function* checkSlackHealth(settings: Settings, places: readonly ChannelRef[]): HealthCheck {
-  const { botToken, appToken, many } = settings;
+  const { botToken, appToken, multiWorkspace } = settings;
   // The returned URL is not opened, because a socket would take events from the running bot.
   yield appToken
     ? await createClient(appToken, settings)
@@ -49,19 +49,19 @@ export async function* checkSlackHealth(settings: Settings, places: readonly Cha
     : createHealthOkResult(
         'Slack events arrive over HTTP. SLACK_SIGNING_SECRET can only be verified when one arrives, so check the log for signature errors.',
       );
-  if (many?.installations)
+  if (multiWorkspace?.installations)
     yield* checkInstalledWorkspaces(
       settings,
-      createTokenKeyring(many.secretKey, many.fallback),
-      many.installations,
+      createTokenKeyring(multiWorkspace.secretKey, multiWorkspace.fallback),
+      multiWorkspace.installations,
       places,
     );
   if (!botToken) return;
   const me = await authenticateSlackBot(createClient(botToken, settings));
   yield createHealthOkResult(
-    `SLACK_BOT_TOKEN is valid for workspace ${me.space}${me.missing.length === 0 ? ' and has all required scopes' : ''}.`,
+    `SLACK_BOT_TOKEN is valid for workspace ${me.workspaceId}${me.missingScopes.length === 0 ? ' and has all required scopes' : ''}.`,
   );
-  for (const scope of me.missing)
+  for (const scope of me.missingScopes)
     yield (ESSENTIAL_SCOPES.includes(scope) ? createHealthProblemResult : createHealthWarningResult)(
       `The ${scope} scope is missing (needed to ${REQUIRED_SLACK_SCOPES[scope]}). Add it under “OAuth & Permissions”, reinstall the app, and restart.`,
     );
@@ -92,7 +92,7 @@ async function* checkInstalledWorkspaces(
   for (const row of rows) {
     const createReinstallWarning = (reason: string) =>
       createHealthWarningResult(
-        `Workspace ${row.space}: ${reason}. Ask a member to reinstall the bot at /slack/install.`,
+        `Workspace ${row.workspaceId}: ${reason}. Ask a member to reinstall the bot at /slack/install.`,
       );
     const token = keys.decrypt(row);
     if (!token) {
@@ -101,8 +101,9 @@ async function* checkInstalledWorkspaces(
     }
     try {
       const me = await authenticateSlackBot(createClient(token, settings));
-      accepted.set(row.space, open(token, me));
-      if (me.missing.length > 0) yield createReinstallWarning(`it has not granted ${me.missing.join(', ')}`);
+      accepted.set(row.workspaceId, open(token, me));
+      if (me.missingScopes.length > 0)
+        yield createReinstallWarning(`it has not granted ${me.missingScopes.join(', ')}`);
     } catch (error) {
       const code = getSlackErrorCode((error as Error).cause);
       if (!code) throw error;
@@ -114,7 +115,7 @@ async function* checkInstalledWorkspaces(
     `Workspaces: ${installed} installed, ${rows.length} checked, ${accepted.size} with a valid token.`,
   );
   yield* checkCanPostInDailyChannels(
-    places.filter(({ space }) => accepted.has(space)),
-    async (place) => accepted.get(place.space)?.outbox.checkCanPost(place),
+    places.filter(({ workspaceId }) => accepted.has(workspaceId)),
+    async (channelRef) => accepted.get(channelRef.workspaceId)?.outbox.checkCanPost(channelRef),
   );
 }

@@ -53,7 +53,7 @@ const BLOCK_ENCODERS: {
   file: (b) => encodeFootnote(`📎 ${b.title ?? b.name}`),
   buttons: (b) => encodeButtons(b),
   select: (b) => (b.max !== undefined && b.max > 1 ? encodeMultiSelect(b) : [encodeSingleSelect(b)]),
-  aside: (b) => toMrkdwnChunks(b.markdown, SLACK_LIMITS.contextText).map(contextBlock),
+  footnote: (b) => toMrkdwnChunks(b.markdown, SLACK_LIMITS.contextText).map(contextBlock),
   mention: (b) => (formatMentions(b) === '' ? [] : [createSlackSectionBlock(formatMentions(b))]),
 };
 
@@ -67,7 +67,7 @@ export function createSlackBlockEncoder(commands: readonly string[]): SlackBlock
   if (commands.length === 0) return encodeSlackBlocks;
   const commandPattern = new RegExp(`\`/(?=(?:${commands.join('|')})[ \`])`, 'g');
   const rewriteCommands = (block: MessageBlock): MessageBlock =>
-    block.kind === 'text' || block.kind === 'aside'
+    block.kind === 'text' || block.kind === 'footnote'
       ? { ...block, markdown: block.markdown.replace(commandPattern, '`/quorum ') }
       : block;
   return (blocks, getImageId) => encodeSlackBlocks(blocks.map(rewriteCommands), getImageId);

@@ -92,7 +92,7 @@ function encodeField(field: FormField): types.InputBlock {
     case 'people':
       return {
         ...input,
-        element: { type: 'multi_users_select', action_id: field.name, max_selected_items: field.most },
+        element: { type: 'multi_users_select', action_id: field.name, max_selected_items: field.maxSelected },
       };
     // `filetypes` is not set, because it supports only the types that Slack knows and not our custom
     // extensions.

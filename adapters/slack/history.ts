@@ -81,17 +81,17 @@ export function createSlackHistorySearch(client: SlackWebClient, me: SlackBotIde
 
   /** Finds the bot's newest message with this value in its metadata. */
   const findByMetadata = (
-    place: ChannelRef,
+    channelRef: ChannelRef,
     key: MetadataKey,
     value: string,
     oldest: number,
     pages?: PageCache,
   ) => {
     const matches = ({ bot_id, metadata }: HistoryMessage) =>
-      bot_id === me.bot &&
+      bot_id === me.botId &&
       metadata?.event_type === SLACK_METADATA_EVENT_TYPE &&
       new Map<string, unknown>(Object.entries(metadata.event_payload ?? {})).get(key) === value;
-    return search(place, matches, oldest, pages);
+    return search(channelRef, matches, oldest, pages);
   };
 
   /**
@@ -101,7 +101,7 @@ export function createSlackHistorySearch(client: SlackWebClient, me: SlackBotIde
   const findSharedFile = (target: SlackFileShareThread, file: SlackUpload) => {
     const recovery = recoveryContext.getStore();
     const matches = ({ user, files = [] }: HistoryMessage) =>
-      user === me.user && files.some(({ name, size }) => name === file.name && size === file.bytes.length);
+      user === me.userId && files.some(({ name, size }) => name === file.name && size === file.bytes.length);
     return search(target, matches, recovery?.oldest ?? now() - SEARCH_WINDOW_MS, recovery?.pages);
   };
 
@@ -109,10 +109,10 @@ export function createSlackHistorySearch(client: SlackWebClient, me: SlackBotIde
    * Finds a message that an earlier process posted. Only members can read a channel's history, so elsewhere
    * an interrupted message is resent.
    */
-  const findFromEarlierProcess = (place: ChannelRef, key: MetadataKey, value: string) => {
+  const findFromEarlierProcess = (channelRef: ChannelRef, key: MetadataKey, value: string) => {
     const recovery = key === 'nonce' ? recoveryContext.getStore() : undefined;
     return findByMetadata(
-      place,
+      channelRef,
       key,
       value,
       recovery?.oldest ?? now() - SEARCH_WINDOW_MS,

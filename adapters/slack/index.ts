@@ -83,7 +83,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
 
   /** Resolves to an explanation for the user if the form could not be opened. */
   const tryOpenForm = async (delivery: DecodedSlackPayload, form: Form) => {
-    const workspace = await workspaces.get(delivery.event.place.space);
+    const workspace = await workspaces.get(delivery.event.channelRef.workspaceId);
     return workspace ? openSlackForm(delivery, form, workspace, log) : workspaces.notInstalledMessage;
   };
 
@@ -92,7 +92,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
     ackMode: AckMode,
     opening?: ReturnType<typeof tryOpenForm>,
   ) => {
-    const workspace = await workspaces.get(delivery.event.place.space);
+    const workspace = await workspaces.get(delivery.event.channelRef.workspaceId);
     if (!workspace) return replyNotInstalled(delivery);
     if (ackMode.type !== 'form') return processDelivery(delivery, ackMode, workspace);
     const failureMessage = await (opening ?? tryOpenForm(delivery, ackMode.form));
@@ -112,7 +112,8 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
       );
     if (!delivery || !ackMode) return acknowledge();
     if (ackMode.type === 'form' && delivery.event.kind === 'submit') {
-      const missing = (await workspaces.get(delivery.event.place.space))?.me.missing ?? [];
+      const missing =
+        (await workspaces.get(delivery.event.channelRef.workspaceId))?.botIdentity.missingScopes ?? [];
       return acknowledge({
         response_action: 'update',
         view: encodeSlackModal(ackMode.form, serializeModalMetadata(delivery), missing),

@@ -41,7 +41,7 @@ export const getInstallUrl = (app: SlackAppCredentials) => resolvePublicUrl(app,
 export function createSlackOAuthHandler(
   app: SlackAppCredentials,
   { log, apiUrl = 'https://slack.com/api/' }: SlackWorkspaceOptions,
-  saveInstallation: (space: string, token: string, scopes: readonly string[]) => Promise<void>,
+  saveInstallation: (workspaceId: string, token: string, scopes: readonly string[]) => Promise<void>,
 ): (request: Request) => Promise<Response> | undefined {
   const storeInstallation = async ({ team, bot, isEnterpriseInstall }: Installation) => {
     if (isEnterpriseInstall || !team) throw new UnsupportedInstallError('organisation');

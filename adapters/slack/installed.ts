@@ -47,44 +47,45 @@ export async function createMultiWorkspaceRegistry(
   /** Deletes the row last, so that an interrupted removal is retried. A concurrent reinstallation wins. */
   const remove = (row: SlackInstallation) =>
     dedupeRemoval(row.token, async () => {
-      const { space } = row;
-      if ((await installations.get(space))?.token !== row.token) return;
-      await bot.workspaces?.onRemoved({ platform: 'slack', space });
+      const { workspaceId } = row;
+      if ((await installations.get(workspaceId))?.token !== row.token) return;
+      await bot.workspaces?.onRemoved({ platform: 'slack', workspaceId });
       await installations.remove(row);
-      cache.delete(space);
-      if (await installations.get(space)) await bot.workspaces?.onAdded({ platform: 'slack', space });
-      else log.info({ space }, 'a Slack workspace removed the bot; deleted its token');
+      cache.delete(workspaceId);
+      if (await installations.get(workspaceId))
+        await bot.workspaces?.onAdded({ platform: 'slack', workspaceId });
+      else log.info({ workspaceId }, 'a Slack workspace removed the bot; deleted its token');
     });
 
   const getWorkspace = (row: SlackInstallation): SlackWorkspace | undefined => {
-    const { space } = row;
-    const cached = cache.get(space);
+    const { workspaceId } = row;
+    const cached = cache.get(workspaceId);
     if (cached?.version === row.token) return cached.workspace;
     const token = keys.decrypt(row);
     if (token === undefined) {
       log.error(
-        { space },
+        { workspaceId },
         'cannot decrypt a Slack token; it was encrypted with a different SECRET_KEY or has been modified',
       );
       return undefined;
     }
-    const missing = findMissingScopes(row.scopes.split(','));
-    const me = { space, user: row.botUser, bot: row.bot, name: row.botName, missing };
+    const missingScopes = findMissingScopes(row.scopes.split(','));
+    const me = { workspaceId, userId: row.botUserId, botId: row.botId, name: row.botName, missingScopes };
     const workspace = open(token, me, () =>
-      remove(row).catch((err) => log.warn({ err, space }, 'failed to delete a revoked token')),
+      remove(row).catch((err) => log.warn({ err, workspaceId }, 'failed to delete a revoked token')),
     );
-    cache.set(space, { version: row.token, workspace });
+    cache.set(workspaceId, { version: row.token, workspace });
     return workspace;
   };
 
-  const read = async (space: string) => {
+  const read = async (workspaceId: string) => {
     try {
-      const row = await installations.get(space);
-      if (!row) cache.delete(space);
+      const row = await installations.get(workspaceId);
+      if (!row) cache.delete(workspaceId);
       return row && getWorkspace(row);
     } catch (error) {
       // During a database outage, the cached token lets the bot tell users about the problem.
-      const cached = cache.get(space);
+      const cached = cache.get(workspaceId);
       if (!cached) throw error;
       return cached.workspace;
     }
@@ -95,8 +96,8 @@ export async function createMultiWorkspaceRegistry(
    * (https://github.com/slackapi/bolt-js/issues/673 and /1558). An event therefore only triggers a check of
    * whether the stored token still works.
    */
-  const onRevoked: SlackWorkspaceRegistry['onRevoked'] = async (space, at) => {
-    const row = await installations.get(space);
+  const onRevoked: SlackWorkspaceRegistry['onRevoked'] = async (workspaceId, at) => {
+    const row = await installations.get(workspaceId);
     if (!row) return;
     const workspace = getWorkspace(row);
     const isAfterInstall = at > row.at;
@@ -104,18 +105,18 @@ export async function createMultiWorkspaceRegistry(
     if (isAfterInstall) throw new Error('Slack still accepts a token that it says is revoked');
   };
 
-  const install = async (space: string, token: string, scopes: readonly string[]) => {
-    const me = await identify(token, space);
-    const botIdentity = { botUser: me.user, bot: me.bot, botName: me.name };
+  const install = async (workspaceId: string, token: string, scopes: readonly string[]) => {
+    const me = await identify(token, workspaceId);
+    const botIdentity = { botUserId: me.userId, botId: me.botId, botName: me.name };
     await installations.put({
-      space,
-      ...keys.encrypt(space, token),
+      workspaceId,
+      ...keys.encrypt(workspaceId, token),
       ...botIdentity,
       scopes: scopes.join(),
       at: now(),
     });
-    await bot.workspaces?.onAdded({ platform: 'slack', space });
-    log.info({ space, missing: me.missing }, 'a Slack workspace installed the bot');
+    await bot.workspaces?.onAdded({ platform: 'slack', workspaceId });
+    log.info({ workspaceId, missingScopes: me.missingScopes }, 'a Slack workspace installed the bot');
   };
 
   /**
@@ -135,7 +136,7 @@ export async function createMultiWorkspaceRegistry(
 
   return {
     // Sharing one read among all waiting callers also keeps events in arrival order.
-    get: (space) => dedupeRead(space, () => read(space)),
+    get: (workspaceId) => dedupeRead(workspaceId, () => read(workspaceId)),
     notInstalledMessage: `Quorum isn't installed in this workspace, or needs to be reinstalled: ${getInstallUrl(app)}`,
     onRevoked,
     handle: createSlackOAuthHandler(app, options, install),

@@ -49,17 +49,19 @@ export function registerSlackListeners(
   deferEventAcks(app);
   app.command(/^\//, ({ body, ack }) => acceptDelivery(decodeSlashCommand(body), () => ack()));
   app.event('app_mention', async ({ event, body, context }) => {
-    for (const space of getCandidateWorkspaces(context, body, event)) {
-      const me = (await workspaces.get(space))?.me;
-      if (!me || event.user === me.user || !event.text.includes(`<@${me.user}`)) continue;
-      const delivery = decodeSlackMention(event, space, me.user);
+    for (const workspaceId of getCandidateWorkspaces(context, body, event)) {
+      const me = (await workspaces.get(workspaceId))?.botIdentity;
+      if (!me || event.user === me.userId || !event.text.includes(`<@${me.userId}`)) continue;
+      const delivery = decodeSlackMention(event, workspaceId, me.userId);
       // Mentions wait for this check too, or they would overtake earlier messages.
-      if (delivery?.event.place.thread) await bot.isListening(delivery.event.place);
+      if (delivery?.event.channelRef.thread) await bot.isListening(delivery.event.channelRef);
       return acceptDelivery(delivery, context.acknowledge);
     }
     const workspace = body.is_ext_shared_channel ? await workspaces.get(getWorkspaceId(context)) : undefined;
     const delivery =
-      workspace && !event.bot_id && decodeSlackMention(event, getWorkspaceId(context), workspace.me.user);
+      workspace &&
+      !event.bot_id &&
+      decodeSlackMention(event, getWorkspaceId(context), workspace.botIdentity.userId);
     await context.acknowledge();
     if (delivery) await workspace.responder.notifyUser(delivery, AMBIGUOUS_WORKSPACE_NOTICE);
   });
@@ -67,10 +69,10 @@ export function registerSlackListeners(
     // Most messages in a workspace are irrelevant to the bot, so skip them without a database lookup.
     const message = event.subtype === 'message_changed' ? event.message : event;
     if (event.channel_type !== 'im' && !('thread_ts' in message)) return;
-    for (const space of getCandidateWorkspaces(context, body, event)) {
-      const me = (await workspaces.get(space))?.me;
-      const delivery = me && decodeSlackDmOrThreadMessage(event, space, me.user);
-      if (delivery && (!delivery.overheard || (await bot.isListening(delivery.event.place))))
+    for (const workspaceId of getCandidateWorkspaces(context, body, event)) {
+      const me = (await workspaces.get(workspaceId))?.botIdentity;
+      const delivery = me && decodeSlackDmOrThreadMessage(event, workspaceId, me.userId);
+      if (delivery && (!delivery.overheard || (await bot.isListening(delivery.event.channelRef))))
         return acceptDelivery(delivery, context.acknowledge);
     }
   });

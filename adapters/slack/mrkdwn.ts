@@ -58,10 +58,10 @@ export function decodeSlackText(delivered: string): string {
  * Formats mentions that notify users. See
  * https://docs.slack.dev/messaging/formatting-message-text#mentioning-users.
  */
-export const formatMentions = ({ people, group }: Extract<MessageBlock, { kind: 'mention' }>): string =>
+export const formatMentions = ({ users, group }: Extract<MessageBlock, { kind: 'mention' }>): string =>
   [
     ...(group ? [`<!subteam^${group}>`] : []),
-    ...people.map(({ id, name }) => (/^[UW]\w+$/.test(id) ? `<@${id}>` : escapeMrkdwn(name))),
+    ...users.map(({ id, name }) => (/^[UW]\w+$/.test(id) ? `<@${id}>` : escapeMrkdwn(name))),
   ].join(' ');
 
 /** Converts Markdown to nonempty mrkdwn chunks of at most `limit` characters, without dropping any text. */

@@ -13,13 +13,13 @@ import type { SlackWorkspace } from './workspace.ts';
 export async function openSlackForm(
   delivery: DecodedSlackPayload,
   form: Form,
-  { api, me }: SlackWorkspace,
+  { api, botIdentity }: SlackWorkspace,
   log: AppLogger,
 ) {
   try {
     await api.client.views.open({
-      trigger_id: delivery.surface.trigger ?? '',
-      view: encodeSlackModal(form, serializeModalMetadata(delivery), me.missing),
+      trigger_id: delivery.surface.triggerId ?? '',
+      view: encodeSlackModal(form, serializeModalMetadata(delivery), botIdentity.missingScopes),
     });
     return undefined;
   } catch (error) {

@@ -36,12 +36,12 @@ type ImageBlock = Extract<MessageBlock, { kind: 'image' }>;
 
 export interface SlackOutbox extends Pick<Outbox, 'findByDedupeKey' | 'checkCanPost'> {
   sendDirect(
-    person: ChatUser,
+    user: ChatUser,
     reply: Reply,
     isRetry?: boolean,
     target?: ReplyTarget,
   ): Promise<PostedMessage | undefined>;
-  post(place: ChannelRef, reply: Reply, target?: ReplyTarget): Promise<PostedMessage>;
+  post(channelRef: ChannelRef, reply: Reply, target?: ReplyTarget): Promise<PostedMessage>;
   /** Uploads the images in the blocks. An image that fails to upload is shown as its alt text. */
   uploadImages(blocks: readonly MessageBlock[], isUrgent?: boolean): Promise<ImageIdLookup>;
   edit(posted: PostedMessage, reply: Reply, target?: EditTarget): Promise<void>;
@@ -51,7 +51,7 @@ export interface SlackOutbox extends Pick<Outbox, 'findByDedupeKey' | 'checkCanP
 /**
  * Identifies the event that a message answers, so that a reply repeated after a restart appears only once.
  */
-interface ReplyTarget extends Pick<ChatEvent, 'id' | 'ends'> {
+interface ReplyTarget extends Pick<ChatEvent, 'id' | 'crashCount'> {
   /** Awaited just before sending, once the images are ready. */
   beforeSend?(): Promise<void>;
 }
@@ -71,11 +71,11 @@ export function createSlackOutbox(services: {
   api: SlackApiClients;
   files: ImageUploader;
   encode: SlackBlockEncoder;
-  me: SlackBotIdentity;
+  botIdentity: SlackBotIdentity;
   log: AppLogger;
   now: () => number;
 }): SlackOutbox {
-  const { api, files: uploads, encode, me, log, now } = services;
+  const { api, files: uploads, encode, botIdentity, log, now } = services;
   const { client, singleAttemptClient } = api;
 
   const uploadImages = async (blocks: readonly MessageBlock[], isUrgent = false): Promise<ImageIdLookup> => {
@@ -94,24 +94,26 @@ export function createSlackOutbox(services: {
   };
 
   const { resolveConversation, findByMetadata, findFromEarlierProcess, findSharedFile } =
-    createSlackHistorySearch(client, me, now);
+    createSlackHistorySearch(client, botIdentity, now);
 
   const postMessage = async (
-    place: ChannelRef,
+    channelRef: ChannelRef,
     message: SlackMessage,
     dedupeKey?: string,
     target?: ReplyTarget,
   ) => {
     const nonce = target?.id ?? randomUUID();
     const since = now() - 60_000;
-    const existingTs = target?.ends ? await findFromEarlierProcess(place, 'nonce', nonce) : undefined;
+    const existingTs = target?.crashCount
+      ? await findFromEarlierProcess(channelRef, 'nonce', nonce)
+      : undefined;
     if (existingTs !== undefined)
-      return { channel: await resolveConversation(place.channel), ts: existingTs };
+      return { channel: await resolveConversation(channelRef.channel), ts: existingTs };
     const sent = await performAtMostOnce(
       () =>
         singleAttemptClient.chat.postMessage({
-          channel: place.channel,
-          ...(place.thread !== undefined && { thread_ts: place.thread }),
+          channel: channelRef.channel,
+          ...(channelRef.thread !== undefined && { thread_ts: channelRef.thread }),
           text: message.text,
           blocks: message.blocks,
           unfurl_links: false,
@@ -122,11 +124,11 @@ export function createSlackOutbox(services: {
           },
         }),
       async () => {
-        const ts = await findByMetadata(place, 'nonce', nonce, since);
-        return ts === undefined ? undefined : { ok: true, ts, channel: place.channel };
+        const ts = await findByMetadata(channelRef, 'nonce', nonce, since);
+        return ts === undefined ? undefined : { ok: true, ts, channel: channelRef.channel };
       },
     );
-    return { channel: sent.channel ?? place.channel, ts: sent.ts ?? '' };
+    return { channel: sent.channel ?? channelRef.channel, ts: sent.ts ?? '' };
   };
 
   /**
@@ -172,13 +174,14 @@ export function createSlackOutbox(services: {
     for (const block of blocks)
       if (block.kind === 'file' || (includeImages && block.kind === 'image'))
         try {
-          if (!(target?.ends && (await findSharedFile(to, block)))) await uploadSlackFile(api, block, to);
+          if (!(target?.crashCount && (await findSharedFile(to, block))))
+            await uploadSlackFile(api, block, to);
         } catch (error) {
           // The reply is already posted. If this error reached the caller, it would post the reply again.
           log.warn({ err: error, channel: to.channel }, 'failed to share a file');
           // Only channel members can share files, and the reply already includes an image's alt text.
           if (getSlackErrorCode(error) === 'not_in_channel') continue;
-          const notice = `I couldn’t attach \`${block.name}\`. ${describeSlackError(error, me.name)}`;
+          const notice = `I couldn’t attach \`${block.name}\`. ${describeSlackError(error, botIdentity.name)}`;
           for (const message of packBlocksIntoSlackMessages(
             encode([{ kind: 'text', markdown: notice }], () => undefined),
           ))
@@ -187,95 +190,112 @@ export function createSlackOutbox(services: {
   };
 
   const openThread = async (
-    place: ChannelRef,
+    channelRef: ChannelRef,
     thread: string,
-    { title, first, onOpened }: ReplyThread,
+    { title, firstMessage, onOpened }: ReplyThread,
     target?: ReplyTarget,
   ) => {
-    await onOpened?.({ ...place, thread });
+    await onOpened?.({ ...channelRef, thread });
     // In Slack, a thread exists as soon as it has a reply.
-    if (first.length === 0) return;
+    if (firstMessage.length === 0) return;
     const threadTarget = getPartTarget(target, 'thread');
-    await post({ ...place, thread }, { blocks: [{ kind: 'heading', text: title }, ...first] }, threadTarget);
+    await post(
+      { ...channelRef, thread },
+      { blocks: [{ kind: 'heading', text: title }, ...firstMessage] },
+      threadTarget,
+    );
   };
 
-  const post: SlackOutbox['post'] = async (place, reply, target) => {
+  const post: SlackOutbox['post'] = async (channelRef, reply, target) => {
     const { sent, hasInlineImages } = await sendAll(reply.blocks, async (message, i) => {
       await target?.beforeSend?.();
-      return postMessage(place, message, i === 0 ? reply.marker : undefined, getPartTarget(target, i));
+      return postMessage(
+        channelRef,
+        message,
+        i === 0 ? reply.dedupeKey : undefined,
+        getPartTarget(target, i),
+      );
     });
     const [firstSent] = sent;
     if (!firstSent) throw new Error('The reply produced no Slack message.');
     const { channel, ts } = firstSent;
-    const thread = place.thread ?? ts;
-    await shareFiles(reply.blocks, { ...place, channel, thread }, !hasInlineImages, target);
-    if (reply.thread) await openThread({ ...place, channel }, thread, reply.thread, target);
-    return { place: { ...place, channel }, message: ts };
+    const thread = channelRef.thread ?? ts;
+    await shareFiles(reply.blocks, { ...channelRef, channel, thread }, !hasInlineImages, target);
+    if (reply.thread) await openThread({ ...channelRef, channel }, thread, reply.thread, target);
+    return { channelRef: { ...channelRef, channel }, message: ts };
   };
 
   /** Edits a message and posts any overflow as new messages. */
-  const edit: SlackOutbox['edit'] = async ({ place, message: ts }, reply, target) => {
-    const metadataFields = reply.marker !== undefined && {
-      metadata: { event_type: SLACK_METADATA_EVENT_TYPE, event_payload: { marker: reply.marker } },
+  const edit: SlackOutbox['edit'] = async ({ channelRef, message: ts }, reply, target) => {
+    const metadataFields = reply.dedupeKey !== undefined && {
+      metadata: { event_type: SLACK_METADATA_EVENT_TYPE, event_payload: { marker: reply.dedupeKey } },
     };
     const { hasInlineImages } = await sendAll(reply.blocks, async (message, i) => {
-      if (i > 0) return postMessage(place, message, undefined, getPartTarget(target, i));
+      if (i > 0) return postMessage(channelRef, message, undefined, getPartTarget(target, i));
       await target?.beforeSend?.();
       // Rapid clicking can exhaust the chat.update rate limit, which does not apply to a response_url.
       if (target?.replace && api.getRemainingCalls('chat.update') <= 0 && (await target.replace(message)))
         return undefined;
       return client.chat.update({
-        channel: place.channel,
+        channel: channelRef.channel,
         ts,
         text: message.text,
         blocks: message.blocks,
         ...metadataFields,
       });
     });
-    const thread = place.thread ?? ts;
-    await shareFiles(reply.blocks, { ...place, thread }, !hasInlineImages, target);
-    if (reply.thread) await openThread(place, thread, reply.thread, target);
+    const thread = channelRef.thread ?? ts;
+    await shareFiles(reply.blocks, { ...channelRef, thread }, !hasInlineImages, target);
+    if (reply.thread) await openThread(channelRef, thread, reply.thread, target);
   };
 
-  const findByDedupeKey = async (place: ChannelRef, dedupeKey: string) => {
-    const ts = await findFromEarlierProcess(place, 'marker', dedupeKey);
-    return ts === undefined ? undefined : { place, message: ts };
+  const findByDedupeKey = async (channelRef: ChannelRef, dedupeKey: string) => {
+    const ts = await findFromEarlierProcess(channelRef, 'marker', dedupeKey);
+    return ts === undefined ? undefined : { channelRef, message: ts };
   };
 
   return {
     uploadImages,
     post,
     edit,
-    async remove({ place, message }) {
-      await client.chat.delete({ channel: place.channel, ts: message });
+    async remove({ channelRef, message }) {
+      await client.chat.delete({ channel: channelRef.channel, ts: message });
     },
-    async sendDirect(person, reply, isRetry, target) {
-      const place: ChannelRef = { platform: 'slack', space: person.space, channel: person.id, direct: true };
+    async sendDirect(user, reply, isRetry, target) {
+      const channelRef: ChannelRef = {
+        platform: 'slack',
+        workspaceId: user.workspaceId,
+        channel: user.id,
+        isDirect: true,
+      };
       try {
         const existing =
-          isRetry && reply.marker !== undefined ? await findByDedupeKey(place, reply.marker) : undefined;
+          isRetry && reply.dedupeKey !== undefined
+            ? await findByDedupeKey(channelRef, reply.dedupeKey)
+            : undefined;
         // Skip conversations.open, because Slack allows only 50 of those per minute but several hundred
         // messages.
-        return existing ?? (await post(place, reply, target));
+        return existing ?? (await post(channelRef, reply, target));
       } catch (error) {
         if (UNREACHABLE_USER_ERRORS.has(getSlackErrorCode(error) ?? '')) return undefined;
         throw error;
       }
     },
     findByDedupeKey,
-    async checkCanPost(place) {
-      if (me.missing.includes('chat:write')) return formatMissingScopeError('chat:write');
+    async checkCanPost(channelRef) {
+      if (botIdentity.missingScopes.includes('chat:write')) return formatMissingScopeError('chat:write');
       // Inspecting direct conversations would need another scope, and users cannot block the bot from them
       // anyway.
-      if (place.direct) return undefined;
+      if (channelRef.isDirect) return undefined;
       try {
-        const { channel } = await client.conversations.info({ channel: place.channel });
+        const { channel } = await client.conversations.info({ channel: channelRef.channel });
         if (channel?.is_archived) return "This channel is archived, so I can't post in it.";
-        const needsMembership = channel?.is_private || me.missing.includes('chat:write.public');
-        if (!channel?.is_member && needsMembership) return formatNotInChannelError(me.name);
+        const needsMembership =
+          channel?.is_private || botIdentity.missingScopes.includes('chat:write.public');
+        if (!channel?.is_member && needsMembership) return formatNotInChannelError(botIdentity.name);
         return undefined;
       } catch (error) {
-        return describeSlackError(error, me.name);
+        return describeSlackError(error, botIdentity.name);
       }
     },
   };

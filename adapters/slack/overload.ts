@@ -26,7 +26,7 @@ export async function rejectSlackPayloadAsBusy(
     });
   // Notify before acknowledging. The event is not stored, so no work may remain after the acknowledgment.
   const wasNotified = await overload.notifyUser(async (notice) =>
-    (await workspaces.get(event.place.space))?.responder.notifyUser(delivery, notice),
+    (await workspaces.get(event.channelRef.workspaceId))?.responder.notifyUser(delivery, notice),
   );
   if (!wasNotified) throw new Error('too overloaded to send the overload notice');
   await acknowledge();

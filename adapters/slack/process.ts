@@ -56,13 +56,16 @@ export function createSlackPayloadProcessor({
     const { event } = enriched;
     try {
       if (reply?.blocks.length && event.kind === 'home')
-        await responder.publishHome(event.person.id, reply.blocks);
+        await responder.publishHome(event.user.id, reply.blocks);
       else if (reply && reply.blocks.length > 0)
         await displayQueue(getConversationKey(event), '', () =>
           responder.show(ackMode, enriched, reply, status),
         );
     } catch (error) {
-      log.error({ err: error, kind: event.kind, channel: event.place.channel }, 'failed to send a reply');
+      log.error(
+        { err: error, kind: event.kind, channel: event.channelRef.channel },
+        'failed to send a reply',
+      );
       if (event.kind !== 'home')
         await responder.notifyUser(
           enriched,

@@ -23,7 +23,7 @@ export interface SlackProgressMessage {
  * @param linkFromChannel Posts a link to the progress message in the original channel.
  */
 export function createProgressMessage(
-  { id, ends, place, person }: ChatEvent,
+  { id, crashCount, channelRef, user }: ChatEvent,
   linkFromChannel: (posted: PostedMessage) => Promise<void>,
   {
     api,
@@ -33,15 +33,15 @@ export function createProgressMessage(
 ): SlackProgressMessage {
   const directChannel: ChannelRef = {
     platform: 'slack',
-    space: person.space,
-    channel: person.id,
-    direct: true,
+    workspaceId: user.workspaceId,
+    channel: user.id,
+    isDirect: true,
   };
   let posted: PostedMessage | undefined;
   const show = async (notice: Reply) => {
     if (!posted) {
-      posted = await outbox.post(directChannel, notice, { id: `${id}:progress`, ends });
-      if (posted.place.channel !== place.channel && !ends) await linkFromChannel(posted);
+      posted = await outbox.post(directChannel, notice, { id: `${id}:progress`, crashCount });
+      if (posted.channelRef.channel !== channelRef.channel && !crashCount) await linkFromChannel(posted);
     } else if (api.getRemainingCalls('chat.update') > SLACK_LIMITS.reservedUpdates)
       await outbox.edit(posted, notice);
   };
@@ -59,7 +59,9 @@ export function createProgressMessage(
       await notices.end();
       // A request that was canceled silently must not look as if it were still running.
       const shown = reply.blocks.length > 0 ? reply : { blocks: [text('Canceled.')] };
-      return posted !== undefined && outbox.edit(posted, shown, { id, ends }).then(() => true, logFailure);
+      return (
+        posted !== undefined && outbox.edit(posted, shown, { id, crashCount }).then(() => true, logFailure)
+      );
     },
   };
 }

@@ -35,7 +35,9 @@ class RateLimitedError extends Error {}
  * Returns a function that gets a workspace's rate limiter. All limiters for the same workspace share their
  * state.
  */
-export function createSlackRateLimiters(now: () => number = Date.now): (space: string) => SlackRateLimiter {
+export function createSlackRateLimiters(
+  now: () => number = Date.now,
+): (workspaceId: string) => SlackRateLimiter {
   const queue = createKeyedQueue();
   const blockedUntil = new Map<string, number>();
   const callTimes = new LRUCache<string, number[]>({ max: MAX_TRACKED_BUCKETS });
@@ -57,9 +59,9 @@ export function createSlackRateLimiters(now: () => number = Date.now): (space: s
   const getRecentCalls = (bucket: string) =>
     (callTimes.get(bucket) ?? []).filter((at) => now() - at < MINUTE_MS);
 
-  return (space) => ({
+  return (workspaceId) => ({
     async fetch(url, init) {
-      const bucket = `${space} ${getApiMethod(url)}`;
+      const bucket = `${workspaceId} ${getApiMethod(url)}`;
       if (!queue.isBusy(bucket)) {
         const response = await send(bucket, url, init);
         if (response.status !== 429) return response;
@@ -67,7 +69,7 @@ export function createSlackRateLimiters(now: () => number = Date.now): (space: s
       const sendWhenOpen = async (attempt: number) => {
         const waitMs = (blockedUntil.get(bucket) ?? 0) - now();
         if (waitMs > 0) {
-          recordMeasurement({ of: 'rate limit', platform: 'slack', ms: waitMs });
+          recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', ms: waitMs });
           await sleep(waitMs);
         }
         const response = await send(bucket, url, init);
@@ -83,7 +85,7 @@ export function createSlackRateLimiters(now: () => number = Date.now): (space: s
     },
     getRemainingCalls: (method) =>
       (SLACK_LIMITS.perMinute[method] ?? Number.POSITIVE_INFINITY) -
-      getRecentCalls(`${space} ${method}`).length,
+      getRecentCalls(`${workspaceId} ${method}`).length,
   });
 }
 

@@ -37,13 +37,13 @@ export const SUBSCRIBED_SLACK_EVENTS: readonly string[] = [
 /** The bot and workspace that a token belongs to. */
 export interface SlackBotIdentity {
   /** The workspace's id. */
-  readonly space: string;
-  readonly user: string;
-  readonly bot: string;
+  readonly workspaceId: string;
+  readonly userId: string;
+  readonly botId: string;
   /** The name used to mention the bot. */
   readonly name: string;
   /** The required scopes that the token was not granted. */
-  readonly missing: readonly string[];
+  readonly missingScopes: readonly string[];
 }
 
 /**
@@ -56,11 +56,11 @@ export async function authenticateSlackBot(client: SlackWebClient): Promise<Slac
     const auth = await client.auth.test();
     const granted = auth.response_metadata?.scopes;
     return {
-      space: auth.team_id ?? '',
-      user: auth.user_id ?? '',
-      bot: auth.bot_id ?? '',
+      workspaceId: auth.team_id ?? '',
+      userId: auth.user_id ?? '',
+      botId: auth.bot_id ?? '',
       name: auth.user ?? 'quorum',
-      missing: granted === undefined ? [] : findMissingScopes(granted),
+      missingScopes: granted === undefined ? [] : findMissingScopes(granted),
     };
   } catch (error) {
     const code = getSlackErrorCode(error);

@@ -56,7 +56,7 @@ export async function postToResponseUrl(
     if (response?.ok) return true;
     if (response?.status === 429 && waits++ < MAX_RATE_LIMIT_WAITS) {
       const ms = (Number(response.headers.get('retry-after')) || 1) * 1000;
-      recordMeasurement({ of: 'rate limit', platform: 'slack', ms });
+      recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', ms });
       throw new RetryAfterError(ms);
     }
     if (response && response.status < 500) {

@@ -51,7 +51,7 @@ export function createSlackBusyIndicator(
   };
   // After a crash, look for the previous process's indicator immediately, so that it is removed even if the
   // reply is fast.
-  if (delivery.event.ends !== undefined) appear();
+  if (delivery.event.crashCount !== undefined) appear();
   const timer = show && setTimeout(appear, STATUS_DELAY_MS);
   const end = async (shouldKeep: (status: VisibleStatus) => boolean) => {
     clearTimeout(timer);
@@ -85,16 +85,16 @@ function chooseDisplayMethod(
   outbox: SlackOutbox,
   log: AppLogger,
 ): (() => Promise<VisibleStatus>) | undefined {
-  const { id, ends, place } = event;
+  const { id, crashCount, channelRef } = event;
   if (surface.home || surface.ephemeral) return undefined;
   // The user did not address the bot, so they are not waiting for a reply.
-  if (event.kind === 'say' && event.overheard) return undefined;
-  if (ackMode.type === 'reply' && (place.direct || !ackMode.private))
+  if (event.kind === 'message' && event.overheard) return undefined;
+  if (ackMode.type === 'reply' && (channelRef.isDirect || !ackMode.private))
     return async () => {
       const posted = await outbox.post(
-        place,
+        channelRef,
         { blocks: [footnote(STATUS_TEXT)] },
-        { id: `${id}:status`, ends },
+        { id: `${id}:status`, crashCount },
       );
       return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.remove(posted) };
     };

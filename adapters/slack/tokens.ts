@@ -7,9 +7,9 @@ import { createKeyring, LOST_KEY } from '../../src/chat/keys.ts';
 export interface TokenKeyring {
   /** The id of the key used for encryption. */
   readonly keyId: string;
-  encrypt(space: string, token: string): Pick<SlackInstallation, 'token' | 'keyId'>;
+  encrypt(workspaceId: string, token: string): Pick<SlackInstallation, 'token' | 'keyId'>;
   /** Returns undefined if the key is unavailable or the row was tampered with. */
-  decrypt(installation: Pick<SlackInstallation, 'space' | 'token' | 'keyId'>): string | undefined;
+  decrypt(installation: Pick<SlackInstallation, 'workspaceId' | 'token' | 'keyId'>): string | undefined;
   /** Given the token count per key id, returns a one-line problem and fix if a needed key is missing. */
   describeKeyProblem(counts: ReadonlyMap<string, number>): string | undefined;
 }
@@ -25,11 +25,11 @@ export function createTokenKeyring(secretKey: string, fallback?: string): TokenK
   const keyring = createKeyring('slack tokens', secretKey, fallback);
   return {
     keyId: keyring.keyId,
-    encrypt(space, token) {
-      const { keyId, ciphertext } = keyring.encrypt(token, space);
+    encrypt(workspaceId, token) {
+      const { keyId, ciphertext } = keyring.encrypt(token, workspaceId);
       return { keyId, token: ciphertext };
     },
-    decrypt: ({ space, token, keyId }) => keyring.decrypt({ keyId, ciphertext: token }, space),
+    decrypt: ({ workspaceId, token, keyId }) => keyring.decrypt({ keyId, ciphertext: token }, workspaceId),
     describeKeyProblem(counts) {
       const unreadableCount = sumBy([...counts], ([id, count]) => (keyring.hasKey(id) ? 0 : count));
       if (unreadableCount === 0 || fallback === LOST_KEY) return undefined;
@@ -63,7 +63,7 @@ export async function reencryptTokens(
       const rows = await installations.list(keyId, unreadableCount, REENCRYPT_BATCH_SIZE);
       const changes = rows.flatMap((read) => {
         const token = keys.decrypt(read);
-        return token === undefined ? [] : [{ read, to: keys.encrypt(read.space, token) }];
+        return token === undefined ? [] : [{ read, to: keys.encrypt(read.workspaceId, token) }];
       });
       unreadableCount += rows.length - changes.length;
       await installations.reencrypt(changes);

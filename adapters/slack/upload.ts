@@ -133,14 +133,14 @@ const RESERVED_POLLS = 40;
  */
 export function createImageUploaderFactory(
   log: AppLogger,
-): (api: SlackApiClients, space: string) => ImageUploader {
+): (api: SlackApiClients, workspaceId: string) => ImageUploader {
   const cache = new LRUCache<string, CachedUpload>({ max: MAX_CACHED_IMAGES });
-  return (api, space) => createWorkspaceUploader(api, space, cache, log);
+  return (api, workspaceId) => createWorkspaceUploader(api, workspaceId, cache, log);
 }
 
 function createWorkspaceUploader(
   api: SlackApiClients,
-  space: string,
+  workspaceId: string,
   cache: LRUCache<string, CachedUpload>,
   log: AppLogger,
 ): ImageUploader {
@@ -174,7 +174,7 @@ function createWorkspaceUploader(
 
   return {
     getFileId(image, isUrgent) {
-      const key = createHash('sha256').update(`${space} `).update(image.bytes).digest('base64');
+      const key = createHash('sha256').update(`${workspaceId} `).update(image.bytes).digest('base64');
       const entry: CachedUpload = cache.get(key) ?? { id: uploadAndWait(image, isUrgent) };
       cache.set(key, entry);
       entry.id.then(

@@ -19,7 +19,7 @@ const MAX_CACHE_ENTRIES = 20_000;
 /** Lookups are per workspace, because two workspaces can see different data for the same user or channel. */
 interface LookupContext {
   readonly client: SlackWebClient;
-  readonly space: string;
+  readonly workspaceId: string;
 }
 
 interface Profile {
@@ -44,11 +44,12 @@ export interface SlackUserDirectory {
  * cannot delay it.
  */
 export function createSlackUserDirectory(log: AppLogger, now: () => number): SlackUserDirectory {
-  const fetchProfile = async (user: string, { client, space }: LookupContext): Promise<Profile> => {
+  const fetchProfile = async (user: string, { client, workspaceId }: LookupContext): Promise<Profile> => {
     const { user: found } = await client.users.info({ user, include_locale: true });
     const name = found?.profile?.display_name || found?.profile?.real_name || found?.real_name || found?.name;
     // In a shared channel, the user may be an admin of the other workspace.
-    const isInWorkspace = found?.team_id === space || found?.enterprise_user?.teams?.includes(space) === true;
+    const isInWorkspace =
+      found?.team_id === workspaceId || found?.enterprise_user?.teams?.includes(workspaceId) === true;
     return {
       ...(name && { name }),
       ...(found?.locale && { locale: found.locale }),
@@ -84,19 +85,23 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
     }
   };
 
-  const resolveUser = async ({ place, person }: ChatEvent, context: LookupContext, timeoutMs: number) => {
+  const resolveUser = async (
+    { channelRef, user: person }: ChatEvent,
+    context: LookupContext,
+    timeoutMs: number,
+  ) => {
     const [profile, creator] = await Promise.all([
       withFallback(getProfile(person.id, context), UNKNOWN_PROFILE, 'person', timeoutMs),
-      place.direct
+      channelRef.isDirect
         ? ''
-        : withFallback(getChannelCreator(place.channel, context), undefined, 'channel', timeoutMs),
+        : withFallback(getChannelCreator(channelRef.channel, context), undefined, 'channel', timeoutMs),
     ]);
     const user: ChatUser = {
       ...person,
       name: profile.name ?? person.name,
       // A user always manages their own direct conversation.
-      manages: profile.admin || place.direct === true || creator === person.id,
-      ...(!profile.admin && { channelOnly: true as const }),
+      isManager: profile.admin || channelRef.isDirect === true || creator === person.id,
+      ...(!profile.admin && { managesChannelOnly: true as const }),
     };
     return {
       profile,
@@ -107,12 +112,12 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
 
   return {
     async enrichEvent(event, context) {
-      const { place, person } = event;
+      const { channelRef, user: person } = event;
       const [{ profile, user, isConfirmed }, channel] = await Promise.all([
         resolveUser(event, context, LOOKUP_TIMEOUT_MS),
-        /^[UW]/.test(place.channel)
-          ? withFallback(getDirectChannel(person.id, context), place.channel, 'direct')
-          : place.channel,
+        /^[UW]/.test(channelRef.channel)
+          ? withFallback(getDirectChannel(person.id, context), channelRef.channel, 'direct')
+          : channelRef.channel,
       ]);
       const resolvePermissions = () =>
         resolveUser(event, context, PERMISSION_LOOKUP_TIMEOUT_MS).then((late) =>
@@ -122,12 +127,12 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
         const { name = id } = await withFallback(getProfile(id, context), UNKNOWN_PROFILE, 'person');
         return { id, name };
       };
-      const others = event.kind === 'submit' ? event.people : undefined;
+      const others = event.kind === 'submit' ? event.selectedUsers : undefined;
       return {
         ...event,
-        ...(others && { people: await Promise.all(others.map(({ id }) => lookUpName(id))) }),
-        place: { ...place, channel },
-        person: user,
+        ...(others && { selectedUsers: await Promise.all(others.map(({ id }) => lookUpName(id))) }),
+        channelRef: { ...channelRef, channel },
+        user,
         ...(!isConfirmed && { resolvePermissions }),
         ...(profile.locale && { locale: profile.locale }),
         ...(profile.timezone && { timezone: profile.timezone }),
@@ -146,7 +151,7 @@ function memoizeLookup<T>(
     max: MAX_CACHE_ENTRIES,
   });
   return (id, context) => {
-    const key = `${context.space} ${id}`;
+    const key = `${context.workspaceId} ${id}`;
     const cached = cache.get(key);
     if (cached && now() - cached.at < CACHE_TTL_MS) return cached.answer;
     const answer = load(id, context);

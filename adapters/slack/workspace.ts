@@ -23,7 +23,7 @@ import { createSlackUserDirectory } from './users.ts';
  * reply, because rate limiters and caches belong to the adapter, keyed by workspace and bounded as a whole.
  */
 export interface SlackWorkspace {
-  readonly me: SlackBotIdentity;
+  readonly botIdentity: SlackBotIdentity;
   readonly api: SlackApiClients;
   readonly outbox: SlackOutbox;
   readonly responder: SlackResponder;
@@ -37,7 +37,7 @@ export interface SlackWorkspace {
  */
 export interface SlackWorkspaceRegistry {
   /** Resolves to undefined if the bot is not installed there, and rejects if that cannot be determined. */
-  get(space: string): Promise<SlackWorkspace | undefined>;
+  get(workspaceId: string): Promise<SlackWorkspace | undefined>;
   /** The message for users of a workspace where the bot is not installed. */
   readonly notInstalledMessage: string;
   /** Set only for a single workspace. With many, one revoked token is an ordinary uninstall. */
@@ -49,7 +49,7 @@ export interface SlackWorkspaceRegistry {
    * @throws Error if the notice cannot be resolved yet. The event then stays unacknowledged and Slack resends
    *   it.
    */
-  onRevoked(space: string, revokedAt: number): Promise<void>;
+  onRevoked(workspaceId: string, revokedAt: number): Promise<void>;
   /** Serves the installation pages, and returns undefined for any other path. */
   handle?(request: Request): Promise<Response> | undefined;
   close?(): Promise<void>;
@@ -79,26 +79,34 @@ export function createWorkspaceConnector({
   const users = createSlackUserDirectory(log, now);
   const getUploader = createImageUploaderFactory(log);
   return {
-    identify: (token: string, space = '') =>
+    identify: (token: string, workspaceId = '') =>
       authenticateSlackBot(
-        createSlackApiClients(token, { apiUrl, logger, rateLimiter: getRateLimiter(space) }).client,
+        createSlackApiClients(token, { apiUrl, logger, rateLimiter: getRateLimiter(workspaceId) }).client,
       ),
     /** @param onRevoked Called whenever Slack reports that the token is permanently invalid. */
-    open(botToken: string, me: SlackBotIdentity, onRevoked?: () => void): SlackWorkspace {
+    open(botToken: string, botIdentity: SlackBotIdentity, onRevoked?: () => void): SlackWorkspace {
       const api = createSlackApiClients(botToken, {
         apiUrl,
         logger,
-        rateLimiter: getRateLimiter(me.space),
+        rateLimiter: getRateLimiter(botIdentity.workspaceId),
         onRevoked,
       });
-      const outbox = createSlackOutbox({ api, files: getUploader(api, me.space), encode, me, log, now });
+      const outbox = createSlackOutbox({
+        api,
+        files: getUploader(api, botIdentity.workspaceId),
+        encode,
+        botIdentity,
+        log,
+        now,
+      });
       return {
-        me,
+        botIdentity,
         api,
         outbox,
-        responder: createSlackResponder({ api, outbox, encode, me, log }),
+        responder: createSlackResponder({ api, outbox, encode, botIdentity, log }),
         openAttachments: createSlackAttachmentOpener(api, { botToken, apiUrl, fileTimeoutMs }),
-        enrichEvent: (event) => users.enrichEvent(event, { client: api.client, space: me.space }),
+        enrichEvent: (event) =>
+          users.enrichEvent(event, { client: api.client, workspaceId: botIdentity.workspaceId }),
       };
     },
   };
@@ -112,9 +120,9 @@ export async function connectSingleWorkspace(
   const { log } = options;
   const { identify, open } = createWorkspaceConnector(options);
   const me = await identify(botToken);
-  if (me.missing.length > 0)
+  if (me.missingScopes.length > 0)
     log.warn(
-      { missing: me.missing },
+      { missingScopes: me.missingScopes },
       'the Slack app is missing scopes listed in adapters/slack/manifest.yaml',
     );
   const workspace = open(botToken, me);
@@ -135,44 +143,44 @@ export async function connectSingleWorkspace(
 
 /** Creates an outbox that sends each call with the token of its target workspace. */
 export function createMultiWorkspaceOutbox(workspaces: SlackWorkspaceRegistry): Outbox {
-  const findOutbox = async ({ space }: { readonly space: string }) => (await workspaces.get(space))?.outbox;
-  const requireOutbox = async (where: { readonly space: string }) => {
+  const findOutbox = async ({ workspaceId }: { readonly workspaceId: string }) =>
+    (await workspaces.get(workspaceId))?.outbox;
+  const requireOutbox = async (where: { readonly workspaceId: string }) => {
     const outbox = await findOutbox(where);
     if (!outbox) throw new Error(workspaces.notInstalledMessage);
     return outbox;
   };
   return {
     platform: 'slack',
-    pace: SLACK_LIMITS.perSecond,
-    paceIn: 'space',
-    post: async (place, reply) => (await requireOutbox(place)).post(place, reply),
-    edit: async (posted, reply) => (await requireOutbox(posted.place)).edit(posted, reply),
-    findByDedupeKey: async (place, dedupeKey) =>
-      (await requireOutbox(place)).findByDedupeKey(place, dedupeKey),
-    sendDirect: async (person, reply, isRetry) =>
-      (await findOutbox(person))?.sendDirect(person, reply, isRetry),
-    async preloadImages(place, blocks, isUrgent) {
+    maxPostsPerSecond: SLACK_LIMITS.perSecond,
+    postLimitScope: 'workspace',
+    post: async (channelRef, reply) => (await requireOutbox(channelRef)).post(channelRef, reply),
+    edit: async (posted, reply) => (await requireOutbox(posted.channelRef)).edit(posted, reply),
+    findByDedupeKey: async (channelRef, dedupeKey) =>
+      (await requireOutbox(channelRef)).findByDedupeKey(channelRef, dedupeKey),
+    sendDirect: async (user, reply, isRetry) => (await findOutbox(user))?.sendDirect(user, reply, isRetry),
+    async preloadImages(channelRef, blocks, isUrgent) {
       // Ignore failures here, because posting the message will hit and report the same failure.
-      const outbox = await findOutbox(place).catch(() => undefined);
+      const outbox = await findOutbox(channelRef).catch(() => undefined);
       await outbox?.uploadImages(blocks, isUrgent);
     },
-    async checkCanPost(place) {
-      const outbox = await findOutbox(place);
-      return outbox ? outbox.checkCanPost(place) : workspaces.notInstalledMessage;
+    async checkCanPost(channelRef) {
+      const outbox = await findOutbox(channelRef);
+      return outbox ? outbox.checkCanPost(channelRef) : workspaces.notInstalledMessage;
     },
-    async checkCanListen(place) {
-      const workspace = await workspaces.get(place.space);
+    async checkCanListen(channelRef) {
+      const workspace = await workspaces.get(channelRef.workspaceId);
       return workspace
-        ? findListeningLimit(place, workspace.api.client, workspace.me)
+        ? findListeningLimit(channelRef, workspace.api.client, workspace.botIdentity)
         : { reason: workspaces.notInstalledMessage };
     },
-    async getChannelAccess(person, place) {
-      const workspace = await workspaces.get(place.space);
+    async getChannelAccess(user, channelRef) {
+      const workspace = await workspaces.get(channelRef.workspaceId);
       if (!workspace) throw new Error(workspaces.notInstalledMessage);
-      return fetchChannelAccess(person, place, workspace.api.client);
+      return fetchChannelAccess(user, channelRef, workspace.api.client);
     },
     // See https://docs.slack.dev/interactivity/deep-linking.
-    getChannelUrl: ({ space, channel }) =>
-      `https://slack.com/app_redirect?${new URLSearchParams({ team: space, channel })}`,
+    getChannelUrl: ({ workspaceId, channel }) =>
+      `https://slack.com/app_redirect?${new URLSearchParams({ team: workspaceId, channel })}`,
   };
 }

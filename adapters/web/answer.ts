@@ -23,9 +23,9 @@ import type { ClientEvent } from './wire.ts';
 export interface StoredWebEventPayload {
   readonly event: ClientEvent;
   /** The id of the message that contains the user's own text. */
-  readonly own?: string;
+  readonly userMessageId?: string;
   /** True if the message being answered is private. */
-  readonly unseen?: boolean;
+  readonly isPrivate?: boolean;
   readonly files?: SerializedAttachments;
 }
 
@@ -48,11 +48,11 @@ export interface WebReplyServices extends WebServices {
  */
 export async function answerWebEvent(services: WebReplyServices, request: PendingWebEvent): Promise<void> {
   const { chatEvent, ackMode } = request;
-  const { channel, thread } = chatEvent.place;
-  const person = chatEvent.person.id;
+  const { channel, thread } = chatEvent.channelRef;
+  const userId = chatEvent.user.id;
   const clearBusy = services.hub.showBusy(
-    { id: chatEvent.id, channel, thread, person, message: getEditedMessageId(request) },
-    { channel, ...((isPrivate(ackMode) || request.unseen) && { to: person }) },
+    { id: chatEvent.id, channel, thread, person: userId, message: getEditedMessageId(request) },
+    { channel, ...((isPrivate(ackMode) || request.isPrivate) && { to: userId }) },
   );
   const notice = createProgressNotice(services, request);
   // Display the reply before releasing the turn, because a reply with an image takes longer to store and
@@ -84,18 +84,19 @@ function createProgressNotice(
   { store, messages, log, closed }: WebReplyServices,
   { chatEvent, ackMode, event }: PendingWebEvent,
 ) {
-  const once = `notice ${chatEvent.id}`;
-  let mayExist = chatEvent.ends !== undefined;
-  const findNoticeId = async () => (mayExist ? (await store.findByIdempotencyKey(once))?.id : undefined);
+  const idempotencyKey = `notice ${chatEvent.id}`;
+  let mayExist = chatEvent.crashCount !== undefined;
+  const findNoticeId = async () =>
+    mayExist ? (await store.findByIdempotencyKey(idempotencyKey))?.id : undefined;
   const showNotice = async (interim: Reply) => {
     // A message that will be edited in place stays unchanged until the reply is ready.
     if (ackMode.type === 'update' || closed.aborted) return;
     const existingId = await findNoticeId();
     mayExist = true;
-    const to = isPrivate(ackMode) ? chatEvent.person.id : undefined;
+    const to = isPrivate(ackMode) ? chatEvent.user.id : undefined;
     await (existingId
       ? messages.edit(existingId, interim)
-      : messages.post(chatEvent.place, interim, { event: event.id, once, to }));
+      : messages.post(chatEvent.channelRef, interim, { event: event.id, idempotencyKey, to }));
   };
   const logFailure = (err: unknown) => log.info({ err }, 'failed to send a notice');
   return {
@@ -114,14 +115,15 @@ async function showReply(
   reply: Reply,
   noticeId: string | undefined,
 ): Promise<void> {
-  const { chatEvent, ackMode, event, own } = request;
-  const to = reply.private || isPrivate(ackMode) ? chatEvent.person.id : undefined;
+  const { chatEvent, ackMode, event, userMessageId } = request;
+  const to = reply.private || isPrivate(ackMode) ? chatEvent.user.id : undefined;
   // Make the user's message private too, so that a mistyped command does not clutter the channel.
-  if (to && !isPrivate(ackMode)) for (const id of [own, noticeId]) if (id) await messages.makePrivate(to, id);
-  const once = `answer ${chatEvent.id}`;
+  if (to && !isPrivate(ackMode))
+    for (const id of [userMessageId, noticeId]) if (id) await messages.makePrivate(to, id);
+  const idempotencyKey = `answer ${chatEvent.id}`;
   const existingId = noticeId ?? (to ? undefined : getEditedMessageId(request));
-  if (existingId && (await messages.edit(existingId, reply, once))) return;
-  await messages.post(chatEvent.place, reply, { event: event.id, once, to });
+  if (existingId && (await messages.edit(existingId, reply, idempotencyKey))) return;
+  await messages.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to });
 }
 
 async function reportDisplayFailure(
@@ -138,6 +140,6 @@ async function reportDisplayFailure(
   );
   const apology = `I couldn't display my reply${reason ? `: ${reason}` : ''}. Please try again in a few minutes.`;
   await messages
-    .post(chatEvent.place, privateReply(text(apology)), { to: chatEvent.person.id, event: event.id })
+    .post(chatEvent.channelRef, privateReply(text(apology)), { to: chatEvent.user.id, event: event.id })
     .catch(() => messages.sendTransient(chatEvent, event, apology));
 }

@@ -42,14 +42,14 @@ export const isReachableFromOtherMachines = ({
  * restore an abandoned name.
  */
 export async function loadOrRegisterChatUser(user: NamedUser, services: WebServices): Promise<ChatUser> {
-  const { id, name, manages } =
+  const { id, name, isAdministrator } =
     (await services.store.getMember(user.id)) ?? (await assignName(user, services));
   return {
     platform: 'page',
-    space: 'page',
+    workspaceId: 'page',
     id,
     name,
-    manages: manages || !isReachableFromOtherMachines(services),
+    isManager: isAdministrator || !isReachableFromOtherMachines(services),
   };
 }
 
@@ -60,7 +60,7 @@ export async function loadOrRegisterChatUser(user: NamedUser, services: WebServi
 const assignName = ({ id, name }: NamedUser, { store }: WebServices) =>
   store.assignName(id, name).catch(async (error) => {
     if (!getDatabaseUnwritableReason(error) || (await store.getMember(id))) throw error;
-    return { id, name, manages: false };
+    return { id, name, isAdministrator: false };
   });
 
 export const isWebUserId = (id: string) => /^[0-9a-f]{16}$/.test(id);
@@ -176,8 +176,8 @@ export function createAccessTokenChecker(token: string, { now, cluster }: WebSer
   };
   return {
     recordFailure,
-    check(candidate: string, source: string): 'right' | 'wrong' | 'later' {
-      if (limitNetwork(source, false) > 0 || limitGlobal('', false) > 0) return 'later';
+    check(candidate: string, source: string): 'right' | 'wrong' | 'rate-limited' {
+      if (limitNetwork(source, false) > 0 || limitGlobal('', false) > 0) return 'rate-limited';
       if (isCorrectToken(candidate, token)) return 'right';
       recordFailure(source);
       return 'wrong';
@@ -204,16 +204,16 @@ export const canUserSeeMessage = (
  * Otherwise, it returns the milliseconds to wait.
  */
 export function createSlidingWindowLimiter(
-  limit: { readonly count: number; readonly per: number },
+  limit: { readonly count: number; readonly windowMs: number },
   now: () => number,
 ) {
   const timestamps = new LRUCache<string, number[]>({ max: MAX_RATE_LIMIT_KEYS });
   return (key: string, shouldConsume = true): number => {
     const at = now();
-    const recent = (timestamps.get(key) ?? []).filter((t) => t > at - limit.per);
+    const recent = (timestamps.get(key) ?? []).filter((t) => t > at - limit.windowMs);
     timestamps.set(key, recent);
     const [oldest = at] = recent;
-    if (recent.length >= limit.count) return oldest + limit.per - at;
+    if (recent.length >= limit.count) return oldest + limit.windowMs - at;
     if (shouldConsume) recent.push(at);
     return 0;
   };

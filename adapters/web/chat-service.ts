@@ -18,6 +18,7 @@ import { decodeClientEvent, HttpRequestError, type WebEventContext } from './dec
 import { encodeUserText } from './encode.ts';
 import { deserializeAttachments, serializeAttachments } from './files.ts';
 import type { EventStreamHub } from './hub.ts';
+import { upgradeWebEventPayload } from './legacy-events.ts';
 import { OVERLOAD_RETRY_SECONDS } from './limits.ts';
 import { createWebChannelRef, WebMessageWriter } from './message-writer.ts';
 import type { WebServices } from './options.ts';
@@ -38,14 +39,14 @@ export interface WebChatService {
   /** Starts recovering events that a process acknowledged but never answered. */
   resume(): Promise<void>;
   readonly outbox: Outbox;
-  canAccessChannel(channel: string, person: string): Promise<boolean>;
+  canAccessChannel(channel: string, userId: string): Promise<boolean>;
   /** Resolves when no replies are in progress. */
   waitUntilIdle(): Promise<void>;
   /** Stops displaying replies. */
   close(): void;
 }
 
-type Sender = Pick<ChatEvent, 'person' | 'source' | 'locale' | 'timezone' | 'theme'>;
+type Sender = Pick<ChatEvent, 'user' | 'networkId' | 'locale' | 'timezone' | 'theme'>;
 
 export function createWebChatService(services: WebServices, hub: EventStreamHub): WebChatService {
   const { bot, log, inbox = createNonDurableInbox(log) } = services;
@@ -67,10 +68,13 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
   return {
     async accept(event, sender, files) {
       // The first copy may have removed its own button or message, so a resent event is not validated again.
-      const eventId = getWebEventIdPrefix(sender.person.id) + event.id;
-      if (event.kind !== 'write' && (await inbox.hasEvent({ id: eventId, place: createWebChannelRef('') })))
+      const eventId = getWebEventIdPrefix(sender.user.id) + event.id;
+      if (
+        event.kind !== 'write' &&
+        (await inbox.hasEvent({ id: eventId, channelRef: createWebChannelRef('') }))
+      )
         return {};
-      const context = { ...sender, files, ...(await loadEventContext(services, event, sender.person.id)) };
+      const context = { ...sender, files, ...(await loadEventContext(services, event, sender.user.id)) };
       const chatEvent = decodeClientEvent(event, context);
       const ackMode = chatEvent && bot.getAckMode(chatEvent);
       if (ackMode?.type === 'form' && event.kind !== 'write')
@@ -85,11 +89,11 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
       const own =
         event.kind === 'write' ? await storeUserMessage(replyServices, event, context, ackMode) : undefined;
       if (chatEvent && ackMode && ackMode.type !== 'nothing') {
-        const unseen = (own ?? context.message)?.to !== undefined;
+        const isPrivate = (own ?? context.message)?.to !== undefined;
         const replyContext: StoredWebEventPayload = {
           event,
-          own: own?.id,
-          unseen,
+          userMessageId: own?.id,
+          isPrivate,
           files: await serializeAttachments(files),
         };
         const { persisted, done } = inbox.accept(chatEvent, ackMode, replyContext, () =>
@@ -102,7 +106,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
     },
     resume: () =>
       inbox.resume('page', (pending) => {
-        const replyContext = pending.replyContext as StoredWebEventPayload;
+        const replyContext = upgradeWebEventPayload(pending.replyContext as StoredWebEventPayload);
         const chatEvent = {
           ...pending.event,
           ...(replyContext.files && { files: deserializeAttachments(replyContext.files) }),
@@ -110,7 +114,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
         return start({ ...replyContext, chatEvent, ackMode: bot.getAckMode(chatEvent) });
       }),
     outbox: createWebOutbox(services.store, messages),
-    canAccessChannel: (channel, person) => canAccessChannel(services, channel, person),
+    canAccessChannel: (channel, userId) => canAccessChannel(services, channel, userId),
     async waitUntilIdle() {
       while (inFlight.size > 0) await Promise.allSettled(inFlight);
     },
@@ -118,8 +122,8 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
   };
 }
 
-const canAccessChannel = async ({ store }: WebServices, channel: string, person: string) =>
-  isDirectChannel(channel) ? channel === getDirectMessageChannelName(person) : hasChannel(store, channel);
+const canAccessChannel = async ({ store }: WebServices, channel: string, userId: string) =>
+  isDirectChannel(channel) ? channel === getDirectMessageChannelName(userId) : hasChannel(store, channel);
 
 /**
  * Returns the location of a channel or thread, and the thread's first message.
@@ -129,16 +133,16 @@ const canAccessChannel = async ({ store }: WebServices, channel: string, person:
 export async function loadConversation(
   services: WebServices,
   { channel, thread }: ConversationRef,
-  person: string,
+  userId: string,
 ) {
-  if (!(await canAccessChannel(services, channel, person)))
+  if (!(await canAccessChannel(services, channel, userId)))
     throw new HttpRequestError(404, "That channel doesn't exist.");
-  const place = createWebChannelRef(channel, thread);
-  if (thread === undefined) return { place };
+  const channelRef = createWebChannelRef(channel, thread);
+  if (thread === undefined) return { channelRef };
   const root = await services.store.get(thread);
-  if (!root || root.thread !== undefined || root.channel !== channel || !canUserSeeMessage(person, root))
+  if (!root || root.thread !== undefined || root.channel !== channel || !canUserSeeMessage(userId, root))
     throw new HttpRequestError(404, 'That thread is no longer available.');
-  return { place, root };
+  return { channelRef, root };
 }
 
 /** `root` is the first message of the thread that the user is writing in. */
@@ -148,27 +152,27 @@ type ThreadContext = WebEventContext & { readonly root?: WebChatMessage };
 async function loadEventContext(
   services: WebServices,
   event: ClientEvent,
-  person: string,
-): Promise<Omit<ThreadContext, 'person' | 'files'>> {
+  userId: string,
+): Promise<Omit<ThreadContext, 'user' | 'files'>> {
   const { store, bot, secret } = services;
   if (event.kind === 'write') {
-    const { place, root } = await loadConversation(services, event, person);
+    const { channelRef, root } = await loadConversation(services, event, userId);
     const isAlone =
-      !event.text.startsWith('/') && (await store.listMembers()).every(({ id }) => id === person);
-    return { place, root, isAlone, isListening: root && (await bot.isListening(place)) };
+      !event.text.startsWith('/') && (await store.listMembers()).every(({ id }) => id === userId);
+    return { channelRef, root, isAlone, isListening: root && (await bot.isListening(channelRef)) };
   }
   const message = await store.get(event.message);
-  if (!message || !canUserSeeMessage(person, message))
+  if (!message || !canUserSeeMessage(userId, message))
     throw new HttpRequestError(404, 'That message is no longer available. Please run the command again.');
   return {
-    place: createWebChannelRef(message.channel, message.thread),
+    channelRef: createWebChannelRef(message.channel, message.thread),
     message,
     ...(event.kind === 'submit' && {
       hasValidSeal: isSignatureValid(
-        createFormSignature(secret, person, event.message, event.action),
+        createFormSignature(secret, userId, event.message, event.action),
         event.seal,
       ),
-      recentUsers: await listOtherRecentPosters(store, message.channel, person),
+      recentUsers: await listOtherRecentPosters(store, message.channel, userId),
     }),
   };
 }
@@ -176,7 +180,7 @@ async function loadEventContext(
 function storeUserMessage(
   { messages, now }: WebReplyServices,
   event: Extract<ClientEvent, { kind: 'write' }>,
-  { person: { id, name }, root }: ThreadContext,
+  { user: { id, name }, root }: ThreadContext,
   ackMode: AckMode | undefined,
 ): Promise<WebChatMessage> {
   const { channel, thread } = event;
@@ -190,7 +194,7 @@ function storeUserMessage(
     blocks: encodeUserText(typed),
     typed,
     event: event.id,
-    once: `${id}:${event.id}`,
+    idempotencyKey: `${id}:${event.id}`,
   });
 }
 
@@ -200,12 +204,12 @@ async function prepareForm(
   message: string,
   context: WebEventContext,
 ): Promise<SignedForm> {
-  const { id } = context.person;
+  const { id } = context.user;
   return {
     form: {
       ...form,
       fields: form.fields.flatMap(
-        createUserPickerConverter(await listOtherRecentPosters(store, context.place.channel, id)),
+        createUserPickerConverter(await listOtherRecentPosters(store, context.channelRef.channel, id)),
       ),
     },
     ...(form.about !== undefined && { about: parseMarkdownToRichText(form.about) }),

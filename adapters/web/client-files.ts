@@ -7,7 +7,7 @@ export interface WebClientFiles {
   /** The HTML of the app. Fill in its placeholders with `renderPage`. */
   readonly page: string;
   /** The HTML of the form that asks for the access token. */
-  readonly gate: string;
+  readonly accessTokenPage: string;
   readonly icon: string;
   /** Reads a script or style sheet, whose name includes a content hash. It resolves to undefined if there is none. */
   readAsset(name: string): Promise<{ readonly type: string; readonly body: string } | undefined>;
@@ -21,7 +21,7 @@ export function readWebClientFiles(folder = findBuiltClient()): WebClientFiles {
   try {
     return {
       page: read('index.html'),
-      gate: read('gate.html'),
+      accessTokenPage: read('gate.html'),
       icon: read('icon.svg'),
       // Assets are read on demand, because browsers cache them and together they take several megabytes.
       async readAsset(name) {

@@ -37,10 +37,10 @@ export const clientEventSchema: z.ZodType<ClientEvent> = z.discriminatedUnion('k
 
 export const autocompleteQuerySchema: z.ZodType<WebAutocompleteQuery> = z.object({
   name: z.string().max(40),
-  sub: z.string().max(40).optional(),
+  subcommand: z.string().max(40).optional(),
   option: z.string().max(40),
-  typed: z.string().max(200),
-  given: z.record(z.string().max(40), z.string().max(400)).optional(),
+  partialValue: z.string().max(200),
+  enteredOptions: z.record(z.string().max(40), z.string().max(400)).optional(),
   channel,
   thread,
 });
@@ -58,9 +58,9 @@ export class HttpRequestError extends Error {
 
 /** Describes who sent an event, where, and which message it refers to. */
 export interface WebEventContext {
-  readonly person: ChatUser;
-  readonly place: ChannelRef;
-  readonly source?: string;
+  readonly user: ChatUser;
+  readonly channelRef: ChannelRef;
+  readonly networkId?: string;
   readonly locale?: string;
   readonly timezone?: string;
   readonly theme?: ChatEvent['theme'];
@@ -84,13 +84,13 @@ const MENTION_PATTERN = /(^|[^\p{L}\p{N}_@.-])@quorum(?![\p{L}\p{N}_-])[,:]?/giu
  * @throws HttpRequestError if the event is invalid or refers to a control that no longer exists.
  */
 export function decodeClientEvent(event: ClientEvent, context: WebEventContext): ChatEvent | undefined {
-  const { person, place, source, locale, timezone, theme, message } = context;
+  const { user, channelRef, networkId, locale, timezone, theme, message } = context;
   // Clients choose their own event ids, so the ids are namespaced by user.
   const base = {
-    id: getWebEventIdPrefix(person.id) + event.id,
-    place,
-    person,
-    ...(source && { source }),
+    id: getWebEventIdPrefix(user.id) + event.id,
+    channelRef,
+    user,
+    ...(networkId && { networkId }),
     ...(locale && { locale }),
     ...(timezone && { timezone }),
     ...(theme && { theme }),
@@ -107,14 +107,18 @@ export function decodeClientEvent(event: ClientEvent, context: WebEventContext):
         );
       if (text.startsWith('/')) {
         // Also accept `/quorum simulate …`, which Slack users are used to typing.
-        const [, name = '', line = ''] = /^\/(?:quorum\s+\/?)?(\S*)\s*([\s\S]*)$/i.exec(text) ?? [];
+        const [, name = '', argumentText = ''] = /^\/(?:quorum\s+\/?)?(\S*)\s*([\s\S]*)$/i.exec(text) ?? [];
         if (name === '') throw new HttpRequestError(400, 'Type a command after the slash, such as /help.');
-        return { ...base, kind: 'command', name: name.toLowerCase(), line, files: context.files };
+        return { ...base, kind: 'command', name: name.toLowerCase(), argumentText, files: context.files };
       }
       const isMentioned = text.search(MENTION_PATTERN) >= 0;
       const hasFiles = Object.values(context.files).some((files) => files.length > 0);
-      const said = { ...base, kind: 'say' as const, ...(hasFiles && { unread: 'attachment' as const }) };
-      if (!place.direct && !isMentioned) {
+      const said = {
+        ...base,
+        kind: 'message' as const,
+        ...(hasFiles && { ignoredContent: 'attachment' as const }),
+      };
+      if (!channelRef.isDirect && !isMentioned) {
         if (context.isListening) return { ...said, text, overheard: true };
         if (!context.isAlone) return undefined;
       }
@@ -154,8 +158,15 @@ function decodeSubmission(
   { files, recentUsers = [] }: WebEventContext,
 ) {
   const chosen = new Set(Object.values(fields).flat());
-  const people = recentUsers.filter(({ id }) => chosen.has(id));
-  return { kind: 'submit' as const, action, fields, files, ...(people.length > 0 && { people }), message };
+  const selectedUsers = recentUsers.filter(({ id }) => chosen.has(id));
+  return {
+    kind: 'submit' as const,
+    action,
+    fields,
+    files,
+    ...(selectedUsers.length > 0 && { selectedUsers }),
+    message,
+  };
 }
 
 const createExpiredError = (element: string) =>

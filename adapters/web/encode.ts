@@ -11,7 +11,7 @@ interface EncodeContext {
   /** The key that makes file URLs unguessable. */
   readonly secret: string;
   /** If set, only the user with this id may see the files. */
-  readonly to?: string;
+  readonly onlyUserId?: string;
   readonly at: number;
 }
 
@@ -21,7 +21,7 @@ const BLOCK_ENCODERS: {
   [K in MessageBlock['kind']]: (block: BlockOfKind<K>, context: EncodeContext) => WebMessageBlock;
 } = {
   text: (b) => ({ kind: 'text', words: parseMarkdownToRichText(b.markdown) }),
-  aside: (b) => ({ kind: 'aside', words: parseMarkdownToRichText(b.markdown) }),
+  footnote: (b) => ({ kind: 'aside', words: parseMarkdownToRichText(b.markdown) }),
   heading: (b) => ({ kind: 'heading', text: b.text }),
   code: (b) => ({ kind: 'code', source: b.source, ...(b.language && { language: b.language }) }),
   image: ({ name, bytes, mime, alt, title }, context) => {
@@ -35,11 +35,11 @@ const BLOCK_ENCODERS: {
     size: bytes.length,
     ...(title && { title }),
   }),
-  buttons: (b) => ({ kind: 'buttons', buttons: b.buttons }),
+  buttons: (b) => ({ ...b }),
   select: (b) => ({ ...b }),
-  mention: ({ people }) => ({
+  mention: ({ users }) => ({
     kind: 'text',
-    words: people.flatMap(({ name }, i): RichTextNode[] => [
+    words: users.flatMap(({ name }, i): RichTextNode[] => [
       ...(i === 0 ? [] : [' ']),
       { tag: 'strong', has: [`@${name}`] },
     ]),
@@ -68,10 +68,10 @@ export const encodeUserText = (text: string): readonly WebMessageBlock[] => [
 function registerFile(name: string, bytes: Uint8Array, mime: string, context: EncodeContext): string {
   const contentHash = createHash('sha256').update(bytes).digest('hex');
   const key = createHmac('sha256', context.secret)
-    .update(`${context.to ?? '*'}\n${mime}\n${name}\n${contentHash}`)
+    .update(`${context.onlyUserId ?? '*'}\n${mime}\n${name}\n${contentHash}`)
     .digest('base64url')
     .slice(0, 32);
-  context.files.push({ key, name, mime, bytes, at: context.at, to: context.to });
+  context.files.push({ key, name, mime, bytes, at: context.at, onlyUserId: context.onlyUserId });
   return `/images/${key}`;
 }
 

@@ -31,19 +31,19 @@ const STATUS_BY_FAILURE = {
 export async function serveEndpointCall(
   c: Context<WebHonoEnv>,
   services: WebServices,
-  sender: Pick<EndpointRequest, 'person' | 'source' | 'timezone' | 'theme'>,
+  sender: Pick<EndpointRequest, 'user' | 'networkId' | 'timezone' | 'theme'>,
 ): Promise<Response> {
   const call = endpointCallSchema.safeParse(await readJsonBody(c));
   if (!call.success)
     throw new HttpRequestError(400, 'Invalid request: the body must have an `id` and an `input`.');
-  const userId = sender.person.id;
+  const userId = sender.user.id;
   const { id, input, conversation = { channel: getDirectMessageChannelName(userId) } } = call.data;
   const request: EndpointRequest = {
     ...sender,
     endpoint: `${c.req.param('command')}/${c.req.param('name')}`,
     id: getWebEventIdPrefix(userId) + id,
     input,
-    place: (await loadConversation(services, conversation, userId)).place,
+    channelRef: (await loadConversation(services, conversation, userId)).channelRef,
     signal: c.req.raw.signal,
   };
   if (call.data.stream) return streamCall(c, services, request);

@@ -19,7 +19,7 @@ import type { WebServices } from './options.ts';
 import { isPagePath, renderPage } from './pages.ts';
 import type { ApiErrorResponse } from './wire.ts';
 
-export type WebHonoEnv = { Bindings: HttpBindings; Variables: { who: NamedUser } };
+export type WebHonoEnv = { Bindings: HttpBindings; Variables: { member: NamedUser } };
 
 /** The web app loads nothing from other origins, and no other site may embed it in a frame. */
 export const securityHeadersMiddleware = secureHeaders({
@@ -83,7 +83,7 @@ export function requireAccessToken(
   const { check, recordFailure } = createAccessTokenChecker(token, services);
   const enter = async (c: Context<WebHonoEnv>, candidate: string) => {
     const result = check(candidate, getClientNetworkId(c, services));
-    if (result === 'later') return renderTokenPage(c, client, TOO_MANY_ATTEMPTS_MESSAGE, 429);
+    if (result === 'rate-limited') return renderTokenPage(c, client, TOO_MANY_ATTEMPTS_MESSAGE, 429);
     if (result === 'wrong') return renderTokenPage(c, client, 'That access token is incorrect.', 401);
     await setAccessCookie(c, services, token);
     // Only a page of this app is accepted, so that a link cannot redirect the user to another site.
@@ -102,7 +102,7 @@ export function requireAccessToken(
     if (c.req.path === '/metrics' && bearer) {
       const result = check(bearer, getClientNetworkId(c, services));
       if (result === 'right') return next();
-      if (result === 'later') throw new HttpRequestError(429, TOO_MANY_ATTEMPTS_MESSAGE, 60);
+      if (result === 'rate-limited') throw new HttpRequestError(429, TOO_MANY_ATTEMPTS_MESSAGE, 60);
     }
     const candidate = c.req.query('token');
     if (c.req.path === '/' && candidate !== undefined) return enter(c, candidate);
@@ -179,7 +179,7 @@ function isSameOrigin(c: Context, publicUrl: string | undefined): boolean {
 function renderTokenPage(c: Context, client: WebClientFiles, error: string, status: 401 | 429) {
   const { pathname, search } = new URL(c.req.url);
   const next = c.req.query('next') ?? (pathname === '/' ? '/' : pathname + search);
-  const html = renderPage(client.gate, pathname)
+  const html = renderPage(client.accessTokenPage, pathname)
     .replace('%NEXT%', encodeURIComponent(next))
     .replace('<!--error-->', error);
   return c.html(html, status, { 'cache-control': 'no-store' });

@@ -61,15 +61,15 @@ export class EventStreamHub {
    * Serves one connection until it ends. `lastEventId` is the last event that the client received from any
    * process.
    */
-  async serve(out: SSEStreamingApi, person: string, lastEventId: string | undefined): Promise<void> {
+  async serve(out: SSEStreamingApi, userId: string, lastEventId: string | undefined): Promise<void> {
     const opened = await this.#enqueue(async () => {
-      const initialEvents = await this.#getInitialEvents(person, lastEventId);
+      const initialEvents = await this.#getInitialEvents(userId, lastEventId);
       const all = [...this.#streams.keys()];
-      const userStreams = all.filter((one) => this.#streams.get(one) === person);
+      const userStreams = all.filter((one) => this.#streams.get(one) === userId);
       if (userStreams.length >= MAX_STREAMS_PER_USER) userStreams[0]?.end();
       if (all.length >= MAX_EVENT_STREAMS) all[0]?.end();
       const created = createSseStream(out, initialEvents);
-      this.#streams.set(created, person);
+      this.#streams.set(created, userId);
       return created;
     });
     await opened.closed.finally(() => this.#streams.delete(opened));
@@ -82,16 +82,16 @@ export class EventStreamHub {
   }
 
   /** Returns the events that bring a new stream up to date with the others. */
-  async #getInitialEvents(person: string, lastEventId: string | undefined): Promise<SSEMessage[]> {
+  async #getInitialEvents(userId: string, lastEventId: string | undefined): Promise<SSEMessage[]> {
     const { store } = this.#services;
     const position = await this.#catchUp();
-    const [, n, tag] = /^(\d{1,15})\.(\w{1,16})$/.exec(lastEventId ?? '') ?? [];
-    const missed = tag === undefined ? undefined : await store.readLogSince({ n: Number(n), tag });
+    const [, n, nonce] = /^(\d{1,15})\.(\w{1,16})$/.exec(lastEventId ?? '') ?? [];
+    const missed = nonce === undefined ? undefined : await store.readLogSince({ sequence: Number(n), nonce });
     const hello: ServerSentEventPayloads['hello'] = {
       channels: await listAllChannels(store),
       busy: this.#presence
         .listActive()
-        .flatMap(({ busy, audience }) => (canReceive(person, audience) ? [busy] : [])),
+        .flatMap(({ busy, audience }) => (canReceive(userId, audience) ? [busy] : [])),
       missed: missed === undefined,
     };
     return [
@@ -102,7 +102,7 @@ export class EventStreamHub {
         retry: 1000,
       },
       ...(missed ?? [])
-        .filter((e) => e.n <= position.n && isVisible(e) && canReceive(person, e.audience))
+        .filter((e) => e.sequence <= position.sequence && isVisible(e) && canReceive(userId, e.audience))
         .map(toSseMessage),
     ];
   }
@@ -115,8 +115,8 @@ export class EventStreamHub {
     if (!entries) this.#endAll();
     for (const entry of entries?.filter(isVisible) ?? []) this.#send(toSseMessage(entry), entry.audience);
     const latest = entries && (entries.at(-1) ?? this.#position);
-    const { n, tag } = latest ?? (await store.getLogHead());
-    this.#position = { n, tag };
+    const { sequence, nonce } = latest ?? (await store.getLogHead());
+    this.#position = { sequence, nonce };
     return this.#position;
   }
 
@@ -135,8 +135,8 @@ export class EventStreamHub {
   }
 
   #send(event: SSEMessage, audience: MessageAudience): void {
-    for (const [openStream, person] of this.#streams)
-      if (canReceive(person, audience)) openStream.push(event);
+    for (const [openStream, userId] of this.#streams)
+      if (canReceive(userId, audience)) openStream.push(event);
   }
 
   #endAll(): void {
@@ -145,10 +145,10 @@ export class EventStreamHub {
   }
 }
 
-const canReceive = (person: string, { channel = '', to, not }: MessageAudience) =>
-  canUserSeeMessage(person, { channel, to }) && person !== not;
+const canReceive = (userId: string, { channel = '', to, exceptUserId }: MessageAudience) =>
+  canUserSeeMessage(userId, { channel, to }) && userId !== exceptUserId;
 const isVisible = ({ event }: ChangeLogEntry) => event !== 'blank';
-const formatEventId = ({ n, tag }: ChangeLogPosition) => `${n}.${tag}`;
+const formatEventId = ({ sequence, nonce }: ChangeLogPosition) => `${sequence}.${nonce}`;
 const toSseMessage = (entry: ChangeLogEntry): SSEMessage => ({
   event: entry.event,
   data: entry.data,

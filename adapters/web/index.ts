@@ -33,7 +33,7 @@ export async function startWebAdapter(
     throw new Error(
       `WEB_TOKEN is required when HOST is not loopback (HOST=${host}). Set it to a long random string, then open the app once with ?token=…`,
     );
-  const client = readWebClientFiles(options.client);
+  const client = readWebClientFiles(options.clientDirectory);
   const services = await createServices(options);
   if (isReachableFromOtherMachines(services)) await logSharingAdvice(services);
   const streams = new EventStreamHub(services);
@@ -101,7 +101,7 @@ async function createServices({
 
 async function logSharingAdvice({ log, token, store }: WebServices): Promise<void> {
   if (!token) log.warn({}, MISSING_WEB_TOKEN_MESSAGE);
-  else if (!(await store.listMembers()).some(({ manages }) => manages))
+  else if (!(await store.listMembers()).some(({ isAdministrator }) => isAdministrator))
     log.info(
       {},
       'the web app is shared but has no administrator; join it, then run `npx quorum admin add NAME`',

@@ -20,26 +20,26 @@ export const MAX_FORM_FIELDS = 25;
 export const MAX_FORM_FIELD_LENGTH = PLATFORM_TRAITS.page.maxFieldLength;
 export const MAX_SELECT_VALUES = 25;
 
-/** Each user may send `count` events to one process every `per` milliseconds. */
-export const USER_EVENT_RATE_LIMIT = { count: 20, per: 5000 };
+/** Each user may send `count` events to one process every `windowMs` milliseconds. */
+export const USER_EVENT_RATE_LIMIT = { count: 20, windowMs: 5000 };
 /** The combined limit for all users at one network address, regardless of how many names they use. */
-export const NETWORK_EVENT_RATE_LIMIT = { count: 300, per: 5000 };
+export const NETWORK_EVENT_RATE_LIMIT = { count: 300, windowMs: 5000 };
 /** How long the browser waits before resending an event that was rejected because of overload. */
 export const OVERLOAD_RETRY_SECONDS = 5;
 /** Limits how many names one network address can register, because each is stored. */
-export const NAME_REGISTRATION_RATE_LIMIT = { count: 300, per: 3_600_000 };
+export const NAME_REGISTRATION_RATE_LIMIT = { count: 300, windowMs: 3_600_000 };
 /** A view makes a few calls when it opens, and an interview room polls and saves its draft several times a second. */
-export const ENDPOINT_RATE_LIMIT = { count: 100, per: 5000 };
+export const ENDPOINT_RATE_LIMIT = { count: 100, windowMs: 5000 };
 /** The combined limit for all users at one network address. It leaves room for a study group that shares one. */
-export const NETWORK_ENDPOINT_RATE_LIMIT = { count: 600, per: 5000 };
+export const NETWORK_ENDPOINT_RATE_LIMIT = { count: 600, windowMs: 5000 };
 /** This limit is higher because autocomplete requests follow keystrokes. */
-export const AUTOCOMPLETE_RATE_LIMIT = { count: 60, per: 5000 };
-export const NETWORK_AUTOCOMPLETE_RATE_LIMIT = { count: 600, per: 5000 };
+export const AUTOCOMPLETE_RATE_LIMIT = { count: 60, windowMs: 5000 };
+export const NETWORK_AUTOCOMPLETE_RATE_LIMIT = { count: 600, windowMs: 5000 };
 /**
  * Wrong tokens are limited per network and globally, so that an attacker locks out their own network first.
  */
-export const NETWORK_WRONG_TOKEN_LIMIT = { count: 10, per: 60_000 };
-export const GLOBAL_WRONG_TOKEN_LIMIT = { count: 100, per: 60_000 };
+export const NETWORK_WRONG_TOKEN_LIMIT = { count: 10, windowMs: 60_000 };
+export const GLOBAL_WRONG_TOKEN_LIMIT = { count: 100, windowMs: 60_000 };
 /** The number of users or networks that each rate limiter tracks. */
 export const MAX_RATE_LIMIT_KEYS = 10_000;
 

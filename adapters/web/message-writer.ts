@@ -11,13 +11,13 @@ import type { ClientEvent, WebChatMessage, WebMessageBlock } from './wire.ts';
 
 export const createWebChannelRef = (channel: string, thread?: string): ChannelRef => ({
   platform: 'page',
-  space: 'page',
+  workspaceId: 'page',
   channel,
   ...(thread !== undefined && { thread }),
-  ...(isDirectChannel(channel) && { direct: true }),
+  ...(isDirectChannel(channel) && { isDirect: true }),
 });
 
-type DraftOptions = Pick<WebMessageDraft, 'to' | 'event' | 'once'>;
+type DraftOptions = Pick<WebMessageDraft, 'to' | 'event' | 'idempotencyKey'>;
 
 export class WebMessageWriter {
   readonly #services: Pick<WebServices, 'store' | 'secret' | 'now'>;
@@ -57,16 +57,16 @@ export class WebMessageWriter {
   }
 
   /**
-   * Edits a message, or resolves to undefined if it was deleted. `once` is the idempotency key for its
+   * Edits a message, or resolves to undefined if it was deleted. `idempotencyKey` is the idempotency key for its
    * thread's first message.
    */
-  async edit(id: string, reply: Reply, once?: string): Promise<WebChatMessage | undefined> {
+  async edit(id: string, reply: Reply, idempotencyKey?: string): Promise<WebChatMessage | undefined> {
     const { store } = this.#services;
     const existing = await store.get(id);
     if (!existing) return undefined;
     const content = await this.#prepareContent(reply, existing);
     const message = await this.#writeAndNotify(() => store.update(id, content));
-    if (message && reply.thread) await this.#openThread(message, reply.thread, { once });
+    if (message && reply.thread) await this.#openThread(message, reply.thread, { idempotencyKey });
     return message;
   }
 
@@ -78,17 +78,21 @@ export class WebMessageWriter {
   }
 
   /** Shows a private message without storing it, for use when the database cannot be written to. */
-  async sendTransient({ place: { channel, thread }, person }: ChatEvent, event: ClientEvent, text: string) {
+  async sendTransient(
+    { channelRef: { channel, thread }, user }: ChatEvent,
+    event: ClientEvent,
+    text: string,
+  ) {
     const { store, now } = this.#services;
     this.#hub.broadcastTransient({
       id: randomBytes(9).toString('base64url'),
-      seq: (await store.getLogHead()).n + 0.5,
+      seq: (await store.getLogHead()).sequence + 0.5,
       rev: 1,
       channel,
       thread,
       from: BOT_SENDER,
       at: now(),
-      to: person.id,
+      to: user.id,
       event: event.id,
       blocks: encodeUserText(text),
     });
@@ -101,23 +105,27 @@ export class WebMessageWriter {
   ) {
     const { store, secret, now } = this.#services;
     const reader = isDirectChannel(channel) ? channel.slice(1) : to;
-    const { blocks, files } = encodeWebBlocks(reply.blocks, { secret, to: reader, at: now() });
+    const { blocks, files } = encodeWebBlocks(reply.blocks, { secret, onlyUserId: reader, at: now() });
     for (const file of files) await store.putFile(file);
-    return { blocks, marker: reply.marker, title: thread === undefined ? reply.thread?.title : undefined };
+    return {
+      blocks,
+      dedupeKey: reply.dedupeKey,
+      title: thread === undefined ? reply.thread?.title : undefined,
+    };
   }
 
   async #openThread(
     root: WebChatMessage,
-    { first, onOpened }: ReplyThread,
+    { firstMessage, onOpened }: ReplyThread,
     options: DraftOptions,
   ): Promise<void> {
     const threadRef = createWebChannelRef(root.channel, root.thread ?? root.id);
     await onOpened?.(threadRef);
-    if (first.length > 0)
+    if (firstMessage.length > 0)
       await this.post(
         threadRef,
-        { blocks: first },
-        { ...options, once: options.once && `${options.once} below` },
+        { blocks: firstMessage },
+        { ...options, idempotencyKey: options.idempotencyKey && `${options.idempotencyKey} below` },
       );
   }
 

@@ -28,11 +28,11 @@ export interface WebAdapterOptions {
   /**
    * Handles additional endpoints on the same port. Returning undefined passes the request on to the web app.
    */
-  readonly extra?: (request: Request) => Promise<Response> | undefined;
+  readonly handleExtraRoute?: (request: Request) => Promise<Response> | undefined;
   /** Stores acknowledged events until they are answered. Without it, a restart loses them. */
   readonly inbox?: Inbox;
   /** The directory of the built client. The default is dist/page. */
-  readonly client?: string;
+  readonly clientDirectory?: string;
 }
 
 /** The dependencies that the web app's modules share. */

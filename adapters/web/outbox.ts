@@ -10,7 +10,7 @@ import type { WebChatMessage } from './wire.ts';
 /** Creates the outbox for messages that the bot posts on its own initiative. */
 export function createWebOutbox(store: WebServices['store'], messages: WebMessageWriter): Outbox {
   const toPostedMessage = (message: WebChatMessage): PostedMessage => ({
-    place: createWebChannelRef(message.channel, message.thread),
+    channelRef: createWebChannelRef(message.channel, message.thread),
     message: message.id,
   });
 
@@ -40,11 +40,13 @@ export function createWebOutbox(store: WebServices['store'], messages: WebMessag
       if (!(await messages.edit(message, reply)))
         throw new Error('cannot edit: that message is no longer available');
     },
-    async sendDirect(person, reply, isRetry = false) {
-      if (person.platform !== 'page' || !isWebUserId(person.id)) return undefined;
-      const channelRef = createWebChannelRef(getDirectMessageChannelName(person.id));
+    async sendDirect(user, reply, isRetry = false) {
+      if (user.platform !== 'page' || !isWebUserId(user.id)) return undefined;
+      const channelRef = createWebChannelRef(getDirectMessageChannelName(user.id));
       const existing =
-        isRetry && reply.marker !== undefined ? await findByDedupeKey(channelRef, reply.marker) : undefined;
+        isRetry && reply.dedupeKey !== undefined
+          ? await findByDedupeKey(channelRef, reply.dedupeKey)
+          : undefined;
       return existing ?? toPostedMessage(await messages.post(channelRef, reply));
     },
     findByDedupeKey,

@@ -24,7 +24,7 @@ export const createUserPickerConverter =
   (people: readonly NamedUser[]) =>
   (field: FormField): WebFormField[] => {
     if (field.kind !== 'people') return [field];
-    const { most: _, value: __, ...rest } = field;
+    const { maxSelected: _, value: __, ...rest } = field;
     const options = people.map(({ id, name }) => ({ value: id, label: name }));
     return options.length === 0 ? [] : [{ ...rest, kind: 'several', options }];
   };

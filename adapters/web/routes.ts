@@ -88,7 +88,7 @@ export function createWebRoutes(
       : sendErrorResponse(c, 404, 'Page not found.'),
   );
 
-  app.use(async (c, next) => (await services.extra?.(c.req.raw)) ?? next());
+  app.use(async (c, next) => (await services.handleExtraRoute?.(c.req.raw)) ?? next());
   app.use(securityHeadersMiddleware);
   app.use(requireTrustedHostAndOrigin(services));
 
@@ -159,7 +159,7 @@ export function createWebRoutes(
   const requireSignIn = async (c: Context<WebHonoEnv>, next: () => Promise<void>) => {
     const me = await getSignedInUser(c, secret);
     if (!me) throw new HttpRequestError(403, 'Reload the page and choose a name first.');
-    c.set('who', me);
+    c.set('member', me);
     await next();
   };
   app.use('/api/*', requireSignIn);
@@ -171,7 +171,7 @@ export function createWebRoutes(
     return streamSSE(c, async (stream) => {
       // The browser reconnects automatically and does not need the error's details.
       await hub
-        .serve(stream, c.var.who.id, lastEventId)
+        .serve(stream, c.var.member.id, lastEventId)
         .catch((err) => log.debug({ err }, 'an event stream failed'));
       // Destroy the connection to free any buffered data that the client never read.
       if (stream.aborted) c.env.outgoing.destroy();
@@ -179,7 +179,7 @@ export function createWebRoutes(
   });
   app.get('/api/history', compress(), async (c) => {
     const { channel = '', thread, before } = c.req.query();
-    const { id } = c.var.who;
+    const { id } = c.var.member;
     if (!(await chat.canAccessChannel(channel, id)))
       throw new HttpRequestError(404, "That channel doesn't exist.");
     const root = thread === undefined ? undefined : await store.get(thread, id);
@@ -199,7 +199,7 @@ export function createWebRoutes(
   app.get('/images/:key', async (c) => {
     const image = await store.getFile(c.req.param('key'));
     // Respond identically to missing files and other users' files, so that their existence is not revealed.
-    if (!image || (image.to !== undefined && image.to !== c.var.who.id))
+    if (!image || (image.onlyUserId !== undefined && image.onlyUserId !== c.var.member.id))
       throw new HttpRequestError(404, 'That image is no longer available.');
     const isInline = image.mime.startsWith('image/');
     return c.body(Uint8Array.from(image.bytes), 200, {
@@ -245,12 +245,12 @@ export function createWebRoutes(
     if (
       !query.success ||
       limitAutocomplete(c) > 0 ||
-      !(await chat.canAccessChannel(query.data.channel, c.var.who.id))
+      !(await chat.canAccessChannel(query.data.channel, c.var.member.id))
     )
       return c.json([]);
     const { channel, thread, ...request } = query.data;
-    const person = await loadOrRegisterChatUser(c.var.who, services);
-    return c.json(await bot.complete({ ...request, person, place: createWebChannelRef(channel, thread) }));
+    const user = await loadOrRegisterChatUser(c.var.member, services);
+    return c.json(await bot.complete({ ...request, user, channelRef: createWebChannelRef(channel, thread) }));
   });
   app.post('/api/channels', rateLimitEvents, limitBodySize(limits.MAX_EVENT_BODY_BYTES), async (c) => {
     const { name: typed } = await readJsonBody<{ name?: unknown }>(c);
@@ -284,14 +284,14 @@ function createRequestLimiter(perUser: RateLimit, perNetwork: RateLimit, service
   const limitUser = createSlidingWindowLimiter(perUser, services.now);
   const limitNetwork = createSlidingWindowLimiter(perNetwork, services.now);
   return (c: Context<WebHonoEnv>): number =>
-    Math.ceil((limitUser(c.var.who.id) || limitNetwork(getClientNetworkId(c, services))) / 1000);
+    Math.ceil((limitUser(c.var.member.id) || limitNetwork(getClientNetworkId(c, services))) / 1000);
 }
 
 async function getSender(c: Context<WebHonoEnv>, services: WebServices) {
   const locale = /^[a-z]{2,3}(-[a-z0-9]{2,8})*/i.exec(c.req.header('accept-language') ?? '')?.[0];
   const timezone = c.req.header('x-timezone')?.slice(0, 60);
   return {
-    person: await loadOrRegisterChatUser(c.var.who, services),
+    user: await loadOrRegisterChatUser(c.var.member, services),
     source: getClientNetworkId(c, services),
     ...(locale && { locale }),
     ...(timezone && { timezone }),

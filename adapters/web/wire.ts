@@ -4,7 +4,7 @@
  */
 
 import type { CommandSpec } from '../../src/chat/adapter.ts';
-import type { Form, FormField, SelectOption } from '../../src/chat/index.ts';
+import type { ButtonRowRole, Form, FormField, SelectOption } from '../../src/chat/index.ts';
 import type { StoredWebMessage } from '../../src/chat/web-store.ts';
 
 /** Formatted text as a tree of known tags. The client builds elements from it and never parses markup. */
@@ -62,7 +62,7 @@ export type WebMessageBlock =
       readonly title?: string;
       readonly size: number;
     }
-  | { readonly kind: 'buttons'; readonly buttons: readonly WireButton[] }
+  | { readonly kind: 'buttons'; readonly buttons: readonly WireButton[]; readonly role?: ButtonRowRole }
   | {
       readonly kind: 'select';
       readonly action: string;
@@ -186,10 +186,10 @@ export type EndpointStreamLine =
 
 export interface WebAutocompleteQuery {
   readonly name: string;
-  readonly sub?: string;
+  readonly subcommand?: string;
   readonly option: string;
-  readonly typed: string;
-  readonly given?: Readonly<Record<string, string>>;
+  readonly partialValue: string;
+  readonly enteredOptions?: Readonly<Record<string, string>>;
   readonly channel: string;
   readonly thread?: string;
 }

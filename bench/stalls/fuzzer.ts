@@ -116,17 +116,17 @@ async function startBot() {
   const error = ({ err }: { err?: Error }) => void errors.push(String(err?.stack));
   const log = { debug() {}, info() {}, warn() {}, error };
   const posted: MessageBlock[] = [];
-  const post = async (place: ChannelRef, reply: Reply) => {
+  const post = async (channelRef: ChannelRef, reply: Reply) => {
     posted.push(...reply.blocks);
-    return { place, message: randomUUID() };
+    return { channelRef, message: randomUUID() };
   };
   const outbox: Outbox = {
     platform: 'page',
     post,
-    edit: async ({ place }, reply) => void post(place, reply),
+    edit: async ({ channelRef }, reply) => void post(channelRef, reply),
     findByDedupeKey: async () => undefined,
     checkCanPost: async () => undefined,
-    sendDirect: ({ space, id }, reply) => post({ platform: 'page', space, channel: id }, reply),
+    sendDirect: ({ workspaceId, id }, reply) => post({ platform: 'page', workspaceId, channel: id }, reply),
   };
   const { services, commands } = await createAppCore('file::memory:', log, {
     now: Date.now,
@@ -136,7 +136,13 @@ async function startBot() {
   const workers = await startWorkers({ slowBudgetMs: SLOW_BUDGET_MS });
   // With a constant in place of random numbers, the same steps always lead to the same question.
   const bot = createBot(commands, { ...services, workers, random: () => 0.3 }, log, async () => {});
-  const webApp = await startWebAdapter({ bot, log, host: '127.0.0.1', port: 0, store: services.store.page });
+  const webApp = await startWebAdapter({
+    bot,
+    log,
+    host: '127.0.0.1',
+    port: 0,
+    store: services.store.webChat,
+  });
   const close = async () => {
     for (const resource of [webApp, workers, services.workers, services.grading, services.store])
       await resource.close();

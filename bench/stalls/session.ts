@@ -53,7 +53,7 @@ export class FuzzSession {
   readonly args: Record<string, unknown> = {};
   /** The thread that the bot has opened, if any. */
   thread: ChannelRef | undefined;
-  readonly place: ChannelRef = { platform: 'page', space: randomUUID(), channel: randomUUID() };
+  readonly channelRef: ChannelRef = { platform: 'page', workspaceId: randomUUID(), channel: randomUUID() };
   readonly member = this.#createUser('Mallory');
   readonly #app: FuzzedBot;
 
@@ -64,15 +64,15 @@ export class FuzzSession {
   /** Takes a step. A button that opens a form submits it with ordinary values. */
   async take(step: Step): Promise<Outcome> {
     const [, name, input = ''] = /^(?:(\w+): )?(.*)$/.exec(step) ?? [];
-    const person = name ? this.#createUser(name) : this.member;
-    if (input.startsWith('/')) return this.send({ kind: 'say', text: input, person });
+    const user = name ? this.#createUser(name) : this.member;
+    if (input.startsWith('/')) return this.send({ kind: 'message', text: input, user });
     const action = this.findButton(input);
     if (action === undefined) return { refusal: `There is no button ${input}.`, buttons: [] };
     const form = this.openForm(action);
     return this.send(
       form
-        ? { kind: 'submit', action: form.action, fields: fillForm(form), person }
-        : { kind: 'press', action, person },
+        ? { kind: 'submit', action: form.action, fields: fillForm(form), user }
+        : { kind: 'press', action, user },
     );
   }
 
@@ -84,8 +84,8 @@ export class FuzzSession {
   /** Returns the form that a button opens, if it opens one. */
   openForm(action: string): Form | undefined {
     // The bot remembers a form's limits only for whoever opened it, and without them it accepts longer texts.
-    const person = this.#createUser('Olive');
-    const ackMode = this.#app.bot.getAckMode(this.#createEvent({ kind: 'press', action, person }));
+    const user = this.#createUser('Olive');
+    const ackMode = this.#app.bot.getAckMode(this.#createEvent({ kind: 'press', action, user }));
     return ackMode.type === 'form' ? ackMode.form : undefined;
   }
 
@@ -96,10 +96,10 @@ export class FuzzSession {
     bot.getAckMode(event);
     const reply = await bot.handle(event);
     if (reply?.thread) {
-      this.thread = { ...this.place, thread: randomUUID() };
+      this.thread = { ...this.channelRef, thread: randomUUID() };
       await reply.thread.onOpened?.(this.thread);
     }
-    const blocks = [...posted.splice(0), ...(reply?.blocks ?? []), ...(reply?.thread?.first ?? [])];
+    const blocks = [...posted.splice(0), ...(reply?.blocks ?? []), ...(reply?.thread?.firstMessage ?? [])];
     for (const encode of ENCODERS) {
       // A real reply is encoded for only one platform, so these times must not add up.
       await setImmediate();
@@ -109,11 +109,11 @@ export class FuzzSession {
       block.kind === 'buttons' ? block.buttons.map(({ action }) => action) : [],
     );
     for (const action of buttons) this.#remember(action);
-    return { buttons, ...(reply?.refused && { refusal: toPlainText(reply.blocks.slice(0, 1)) }) };
+    return { buttons, ...(reply?.isRejection && { refusal: toPlainText(reply.blocks.slice(0, 1)) }) };
   }
 
   async call(endpoint: string, input: unknown): Promise<Outcome> {
-    const request = { endpoint, input, id: randomUUID(), person: this.member, place: this.place };
+    const request = { endpoint, input, id: randomUUID(), user: this.member, channelRef: this.channelRef };
     const result = await this.#app.bot.callEndpoint(request);
     JSON.stringify(result);
     return { buttons: [], ...('failure' in result && { refusal: result.message }) };
@@ -127,15 +127,15 @@ export class FuzzSession {
   }
 
   #createUser(name: string): ChatUser {
-    const { space } = this.place;
-    return { platform: 'page', space, id: `${name}-${space}`, name, manages: true };
+    const { workspaceId } = this.channelRef;
+    return { platform: 'page', workspaceId, id: `${name}-${workspaceId}`, name, isManager: true };
   }
 
   #createEvent(fields: object): ChatEvent {
     return {
       id: randomUUID(),
-      place: this.place,
-      person: this.member,
+      channelRef: this.channelRef,
+      user: this.member,
       timezone: 'UTC',
       ...fields,
     } as ChatEvent;

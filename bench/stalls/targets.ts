@@ -60,29 +60,29 @@ export function listCommandTargets({ bot, commands }: FuzzedBot): FuzzTarget[] {
       name: 'a message',
       steps: [],
       maxLength: MAX_MESSAGE_LENGTH,
-      send: (session, text) => session.send({ kind: 'say', text: decodeSlackText(text) }),
+      send: (session, text) => session.send({ kind: 'message', text: decodeSlackText(text) }),
     },
     {
       name: 'the reported time zone',
       steps: [],
       maxLength: 60,
-      send: (session, timezone) => session.send({ kind: 'say', text: '/settings', timezone }),
+      send: (session, timezone) => session.send({ kind: 'message', text: '/settings', timezone }),
     },
   ];
-  for (const { name, options: ownOptions, verbs } of bot.commands)
-    for (const { name: sub, options } of verbs ?? [{ name: undefined, options: ownOptions }]) {
-      const line = `/${[name, sub].join(' ').trim()}`;
+  for (const { name, options: ownOptions, subcommands } of bot.commands)
+    for (const { name: subcommand, options } of subcommands ?? [{ name: undefined, options: ownOptions }]) {
+      const line = `/${[name, subcommand].join(' ').trim()}`;
       const examples = commands.find((command) => command.name === name)?.examples ?? [];
       const given = chooseRequiredOptions(options, line, examples);
-      const event = { kind: 'command', name, sub };
+      const event = { kind: 'command', name, subcommand };
       if (options.length > 0)
         targets.push({
           name: `${line} as a line`,
           steps: [],
           maxLength: MAX_MESSAGE_LENGTH,
-          send: (session, text) => session.send({ ...event, line: text }),
+          send: (session, text) => session.send({ ...event, argumentText: text }),
         });
-      for (const { name: option, type, choices, accepts, completes } of options) {
+      for (const { name: option, type, choices, accepts, hasAutocomplete } of options) {
         const target = { name: `${line} ${option}`, steps: [] };
         if (accepts)
           targets.push({
@@ -97,13 +97,21 @@ export function listCommandTargets({ bot, commands }: FuzzedBot): FuzzTarget[] {
             maxLength: MAX_MESSAGE_LENGTH,
             send: (session, text) => session.send({ ...event, options: { ...given, [option]: text } }),
           });
-        if (completes)
+        if (hasAutocomplete)
           targets.push({
             name: `${target.name}, autocompletion`,
             steps: [],
             maxLength: MAX_COMPLETION_LENGTH,
-            async send({ member: person, place }, typed) {
-              await bot.complete({ name, sub, option, typed, given, person, place });
+            async send({ member: user, channelRef }, typed) {
+              await bot.complete({
+                name,
+                subcommand,
+                option,
+                partialValue: typed,
+                enteredOptions: given,
+                user,
+                channelRef,
+              });
               return { buttons: [] };
             },
           });
@@ -145,9 +153,9 @@ export async function exploreTargets(app: FuzzedBot, take: StepRunner) {
   const add = (found: readonly FuzzTarget[]) => {
     for (const target of found) if (!targets.has(target.name)) targets.set(target.name, target);
   };
-  const lines = app.bot.commands.flatMap(({ name, verbs }) => [
+  const lines = app.bot.commands.flatMap(({ name, subcommands }) => [
     `/${name}`,
-    ...(verbs ?? []).map((verb) => `/${name} ${verb.name}`),
+    ...(subcommands ?? []).map((subcommand) => `/${name} ${subcommand.name}`),
     ...(app.commands.find((command) => command.name === name)?.examples ?? []),
   ]);
   const queue: { steps: readonly Step[]; state?: string }[] = [
@@ -185,7 +193,7 @@ const createThreadTarget = (steps: readonly Step[]): FuzzTarget => ({
   name: 'a thread message',
   steps,
   maxLength: MAX_MESSAGE_LENGTH,
-  send: (session, text) => session.send({ kind: 'say', text, place: session.thread }),
+  send: (session, text) => session.send({ kind: 'message', text, channelRef: session.thread }),
 });
 
 /** A client can put text into any field, even a menu, and can wrap it in a list. */

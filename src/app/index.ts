@@ -130,14 +130,14 @@ export async function startApp(config: AppConfig, isMcpMode: boolean): Promise<v
   else {
     preloadContent(services);
     await tryEnsureSigningKey(issuer, keyCheck, log);
-    if (cluster.shared)
+    if (cluster.isMultiProcess)
       void logSigningKeyMismatch(issuer, cluster, log).catch((err) =>
         log.warn({ err }, 'failed to compare certificate keys'),
       );
     const certificates = createCertificateHttpHandler(issuer, store.certificates, now);
     const webApp = await startWebApp(
       config,
-      { ...dependencies, store: store.page },
+      { ...dependencies, store: store.webChat },
       adapters,
       monitoring,
       certificates,

@@ -19,9 +19,9 @@ export async function startWebApp(
   certificates: ReturnType<typeof createCertificateHttpHandler>,
 ) {
   const legacyImport = await importAndDeleteLegacyWebFiles(config.DATABASE_URL, dependencies.store);
-  if (legacyImport === 'taken')
+  if (legacyImport === 'imported')
     dependencies.log.info({}, 'imported page.db and page-secret into the database');
-  if (legacyImport === 'foreign')
+  if (legacyImport === 'other-installation')
     dependencies.log.warn(
       {},
       'ignoring page.db and page-secret because they belong to a different installation; move them out of the data folder',
@@ -36,7 +36,7 @@ export async function startWebApp(
     publicUrl: config.PUBLIC_URL,
     metrics: monitoring.metrics,
     // Slack connects after the server starts. Until then its requests get a 404, and Slack retries them.
-    extra: (request) =>
+    handleExtraRoute: (request) =>
       monitoring.handle(request) ?? certificates(request) ?? adapters.get('slack')?.handle?.(request),
   });
 }

@@ -7,14 +7,14 @@ import type { ChannelRef, Platform } from '../chat/index.ts';
 import { getWorkspaceScope, type LearnerRepository, toPlatformIdentity } from '../infra/db/index.ts';
 import { type AuthorizationPolicy, PermissionError, type RequestContext, UserError } from './command.ts';
 
-type AccessContext = Pick<RequestContext, 'person' | 'place'>;
+type AccessContext = Pick<RequestContext, 'user' | 'channelRef'>;
 
 /**
  * Whether the request comes from this channel or one of its threads, which proves that the user has access to
  * it.
  */
-export const isRequestFromChannel = (channel: ChannelRef, { place }: AccessContext): boolean =>
-  getWorkspaceScope(channel) === getWorkspaceScope(place) && channel.channel === place.channel;
+export const isRequestFromChannel = (channel: ChannelRef, { channelRef }: AccessContext): boolean =>
+  getWorkspaceScope(channel) === getWorkspaceScope(channelRef) && channel.channel === channelRef.channel;
 
 interface ChannelAccessServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };
@@ -29,14 +29,14 @@ interface ChannelAccessServices {
  */
 export async function canReadChannel(
   channel: ChannelRef,
-  context: Pick<RequestContext, 'person' | 'place' | 'learner'> & ChannelAccessServices,
+  context: Pick<RequestContext, 'user' | 'channelRef' | 'learner'> & ChannelAccessServices,
 ): Promise<boolean> {
   if (isRequestFromChannel(channel, context)) return true;
-  if (channel.direct || channel.guest) return false;
-  const { platform, space } = channel;
-  const { realm } = toPlatformIdentity({ platform, space, id: '' });
+  if (channel.isDirect || channel.isBotAbsent) return false;
+  const { platform, workspaceId } = channel;
+  const { userIdScope } = toPlatformIdentity({ platform, workspaceId, id: '' });
   const accounts = (await context.store.learners.listIdentities(context.learner.id)).filter(
-    (identity) => identity.platform === platform && identity.realm === realm,
+    (identity) => identity.platform === platform && identity.userIdScope === userIdScope,
   );
   const outbox = context.outbox(platform);
   const throwUnverified = (): never => {
@@ -44,10 +44,10 @@ export async function canReadChannel(
       'I couldn’t check that you still have access to that channel. Try again in a minute, or do this in the channel itself.',
     );
   };
-  for (const { person: id } of accounts) {
+  for (const { userId: id } of accounts) {
     if (!outbox) return throwUnverified();
     const access = await outbox
-      .getChannelAccess?.({ platform, space, id, name: context.person.name }, channel)
+      .getChannelAccess?.({ platform, workspaceId, id, name: context.user.name }, channel)
       .catch(throwUnverified);
     if (access === undefined || access === 'granted') return true;
   }
@@ -63,18 +63,18 @@ export async function assertCanReadChannel(...args: Parameters<typeof canReadCha
  * Whether the user administers the workspace with this scope (see `getWorkspaceScope`) and is acting within
  * it.
  */
-export const isWorkspaceAdmin = (scope: string, { person, place }: AccessContext): boolean =>
-  person.manages === true && !person.channelOnly && scope === getWorkspaceScope(place);
+export const isWorkspaceAdmin = (scope: string, { user, channelRef }: AccessContext): boolean =>
+  user.isManager === true && !user.managesChannelOnly && scope === getWorkspaceScope(channelRef);
 
 export const canManageChannel = (channel: ChannelRef, context: AccessContext): boolean =>
   isRequestFromChannel(channel, context)
-    ? context.person.manages === true || context.place.direct === true
+    ? context.user.isManager === true || context.channelRef.isDirect === true
     : isWorkspaceAdmin(getWorkspaceScope(channel), context);
 
 export const adminsOnlyPolicy: AuthorizationPolicy<unknown, unknown> = {
   audience: 'administrators of this server or workspace',
   check(_input, context) {
-    if (!isWorkspaceAdmin(getWorkspaceScope(context.place), context))
+    if (!isWorkspaceAdmin(getWorkspaceScope(context.channelRef), context))
       throw new PermissionError(
         `This command is only for ${this.audience}. Use \`/help\` to see what you can do.`,
       );

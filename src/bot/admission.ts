@@ -38,10 +38,10 @@ const BUSY_MESSAGES: Record<OverloadScope, string> = {
 /** Counts in-flight events per platform, workspace and user. */
 export function createInFlightCounter(maxPerUser: number) {
   const counts = new Map<string, number>();
-  const getCounterKeys = ({ place, source = place.space, person }: ChatEvent) => [
-    place.platform,
-    `${place.platform} in ${source}`,
-    `${place.platform} by ${person.id}`,
+  const getCounterKeys = ({ channelRef, networkId = channelRef.workspaceId, user }: ChatEvent) => [
+    channelRef.platform,
+    `${channelRef.platform} in ${networkId}`,
+    `${channelRef.platform} by ${user.id}`,
   ];
   const adjustCounts = (event: ChatEvent, delta: number) => {
     for (const key of getCounterKeys(event)) {
@@ -95,8 +95,8 @@ export function withAdmissionControl(
 
   const rejectEvent = (event: ChatEvent, limit: OverloadScope): OverloadRejection => {
     const key = getChatEventKey(event);
-    const { platform } = event.place;
-    if (!notified.has(key)) recordMeasurement({ of: 'turned away', platform, limit });
+    const { platform } = event.channelRef;
+    if (!notified.has(key)) recordMeasurement({ type: 'overload-rejection', platform, limit });
     const notifyUnlessDuplicate = async (sendMessage: (message: string) => Promise<void>) => {
       const isDuplicate = inbox.hasEvent(event).catch(() => false);
       if (await Promise.race([isDuplicate, sleep(DUPLICATE_CHECK_TIMEOUT_MS, false, { ref: false })])) return;
@@ -107,13 +107,13 @@ export function withAdmissionControl(
       async notifyUser(sendMessage) {
         if (notified.has(key)) return true;
         if (busyReplies.findExceededLimit(event, limits.total)) {
-          recordMeasurement({ of: 'rejected without notice', platform });
+          recordMeasurement({ type: 'silent-overload-rejection', platform });
           return false;
         }
         notified.set(key, limit);
         await busyReplies.track(event, notifyUnlessDuplicate(sendMessage)).catch((error) => {
           notified.delete(key);
-          recordMeasurement({ of: 'rejected without notice', platform });
+          recordMeasurement({ type: 'silent-overload-rejection', platform });
           throw error;
         });
         return true;

@@ -10,10 +10,10 @@ import { type Command, type CommandInputSchema, UserError } from './command.ts';
  * Derives command specs, text parsing and error messages from a command's zod schema. An option's `.meta()`
  * may contain:
  * - `chat: 'file' | 'channel' | 'member'` for a platform type, and `accepts` for the allowed files.
- * - `completes: true` to ask the command for suggestions while the user types.
- * - `rest: true` to collect all remaining tokens, such as `nodes=5 loss=0.1`.
- * - `phrase: true` to also take the bare words after a named option, as in `days=mon wed fri`.
- * - `whole: true` to take the entire input verbatim, including line breaks.
+ * - `hasAutocomplete: true` to ask the command for suggestions while the user types.
+ * - `takesRemainingTokens: true` to collect all remaining tokens, such as `nodes=5 loss=0.1`.
+ * - `takesFollowingWords: true` to also take the bare words after a named option, as in `days=mon wed fri`.
+ * - `takesWholeInput: true` to take the entire input verbatim, including line breaks.
  */
 interface OptionJsonSchema {
   readonly type?: string;
@@ -24,18 +24,18 @@ interface OptionJsonSchema {
   readonly maxLength?: number;
   readonly chat?: 'file' | 'channel' | 'member';
   readonly accepts?: FileConstraints;
-  readonly completes?: boolean;
-  readonly rest?: boolean;
-  readonly phrase?: boolean;
-  readonly whole?: boolean;
+  readonly hasAutocomplete?: boolean;
+  readonly takesRemainingTokens?: boolean;
+  readonly takesFollowingWords?: boolean;
+  readonly takesWholeInput?: boolean;
   readonly default?: unknown;
 }
 
 type ParsableOption = CommandOptionSpec & {
   readonly maxLength: number;
-  readonly rest: boolean;
-  readonly phrase: boolean;
-  readonly whole: boolean;
+  readonly takesRemainingTokens: boolean;
+  readonly takesFollowingWords: boolean;
+  readonly takesWholeInput: boolean;
 };
 
 /** The limit of an option whose schema has none. It is the most that Discord allows. */
@@ -66,11 +66,11 @@ export function getCommandOptionSpecs(input: CommandInputSchema): readonly Parsa
         ...(isExplicitBound(property.maximum) && { max: property.maximum }),
         ...(choices && choices.length <= 25 && { choices }),
         ...(property.accepts && { accepts: property.accepts }),
-        completes: property.completes ?? (choices !== undefined && choices.length > 25),
+        hasAutocomplete: property.hasAutocomplete ?? (choices !== undefined && choices.length > 25),
         maxLength: property.maxLength ?? DEFAULT_MAX_OPTION_LENGTH,
-        rest: property.rest ?? false,
-        phrase: property.phrase ?? false,
-        whole: property.whole ?? false,
+        takesRemainingTokens: property.takesRemainingTokens ?? false,
+        takesFollowingWords: property.takesFollowingWords ?? false,
+        takesWholeInput: property.takesWholeInput ?? false,
       };
     });
     cache.set(input, options);
@@ -86,7 +86,13 @@ export function toCommandSpec(command: Command<never>): CommandSpec {
   const toPublicOptions = (input: CommandInputSchema | undefined): CommandOptionSpec[] =>
     input
       ? getCommandOptionSpecs(input).map(
-          ({ rest: _, phrase: __, whole: ___, maxLength: ____, ...option }) => option,
+          ({
+            takesRemainingTokens: _,
+            takesFollowingWords: __,
+            takesWholeInput: ___,
+            maxLength: ____,
+            ...option
+          }) => option,
         )
       : [];
   return {
@@ -96,7 +102,7 @@ export function toCommandSpec(command: Command<never>): CommandSpec {
     options: command.subcommands ? [] : toPublicOptions(command.input),
     assistantTool: command.assistantTool,
     ...(command.subcommands && {
-      verbs: Object.entries(command.subcommands).map(([name, subcommand]) => ({
+      subcommands: Object.entries(command.subcommands).map(([name, subcommand]) => ({
         name,
         summary: subcommand.summary,
         options: toPublicOptions(subcommand.input),
@@ -139,9 +145,9 @@ export function parseArgumentLine(
   input: CommandInputSchema,
 ): Record<string, string> {
   const options = getCommandOptionSpecs(input);
-  const rawOption = options.find((o) => o.whole);
+  const rawOption = options.find((o) => o.takesWholeInput);
   if (rawOption) return parseRawLine(line, rawOption.name);
-  const restOption = options.find((o) => o.rest);
+  const restOption = options.find((o) => o.takesRemainingTokens);
   const values: Record<string, string> = {};
   const extraPairs: string[] = [];
   const positional: string[] = [];
@@ -151,13 +157,14 @@ export function parseArgumentLine(
     const key = equalsIndex > 0 ? token.slice(0, equalsIndex).toLowerCase() : '';
     const option = options.find((o) => o.name === key);
     if (option) {
-      if (values[option.name] !== undefined && !option.rest)
+      if (values[option.name] !== undefined && !option.takesRemainingTokens)
         throw new UserError(
           `You specified \`${option.name}\` twice. Usage: \`${formatCommandUsage(name, input)}\``,
         );
       const value = token.slice(equalsIndex + 1);
-      values[option.name] = option.rest && values[option.name] ? `${values[option.name]} ${value}` : value;
-      openPhrase = option.phrase && value !== '' ? option.name : undefined;
+      values[option.name] =
+        option.takesRemainingTokens && values[option.name] ? `${values[option.name]} ${value}` : value;
+      openPhrase = option.takesFollowingWords && value !== '' ? option.name : undefined;
     } else if (equalsIndex > 0 && restOption) extraPairs.push(token);
     else if (equalsIndex > 0 && /^[a-z_]+$/i.test(key)) {
       const suggestion = findClosestMatch(
@@ -178,7 +185,7 @@ export function parseArgumentLine(
     const [token] = positional;
     if (token === undefined) break;
     if (
-      option.rest ||
+      option.takesRemainingTokens ||
       option.type === 'boolean' ||
       option.type === 'file' ||
       values[option.name] !== undefined

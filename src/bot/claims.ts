@@ -27,7 +27,7 @@ export interface ClaimedChatEvent {
   /**
    * The keys of earlier deliveries in the conversation, if they are known from having just claimed this one.
    */
-  readonly ahead?: readonly string[];
+  readonly predecessorKeys?: readonly string[];
   /** Called when later deliveries no longer need to wait for this one. */
   onUnblock?(): void;
 }
@@ -37,7 +37,7 @@ export type ErrorReporter = (error: unknown, message: string) => void;
 
 export function createChatEventClaims(
   deliveries: DeliveryRepository,
-  { shared }: ClusterCoordination,
+  { isMultiProcess }: ClusterCoordination,
   reportError: ErrorReporter,
 ) {
   const inFlight = new Map<string, Promise<unknown>>();
@@ -46,12 +46,12 @@ export function createChatEventClaims(
   /** Deliveries that were answered while the database rejected writes, mapped to their owners. */
   const pendingCompletions = new Map<string, string>();
 
-  const waitForTurn = async ({ key, conversation, ahead }: ClaimedChatEvent) => {
+  const waitForTurn = async ({ key, conversation, predecessorKeys }: ClaimedChatEvent) => {
     const fetchPredecessors = () =>
       retryOnDatabaseOutage(() => deliveries.listPredecessors(key, conversation));
     const findBlocker = (keys: readonly string[]) =>
       keys.find((other) => !started.has(other) && !pendingCompletions.has(other));
-    let blocker = findBlocker(ahead ?? (await fetchPredecessors()));
+    let blocker = findBlocker(predecessorKeys ?? (await fetchPredecessors()));
     for (let polls = 0; blocker !== undefined && polls < MAX_POLLS; polls++) {
       await sleep(Math.min(POLL_INTERVAL_MS.initial * 1.5 ** polls, POLL_INTERVAL_MS.max));
       const previousBlocker = blocker;
@@ -98,13 +98,13 @@ export function createChatEventClaims(
      * taken over by then.
      */
     async answer(claimed: ClaimedChatEvent, answer: () => Promise<void>): Promise<void> {
-      const { key, owner, ahead } = claimed;
+      const { key, owner, predecessorKeys } = claimed;
       let isUnblocked = false;
       const unblock = () => {
         if (isUnblocked) return;
         isUnblocked = true;
         claimed.onUnblock?.();
-        if (shared)
+        if (isMultiProcess)
           retryOnDatabaseOutage(() => deliveries.markNonBlocking(key)).catch((error) =>
             reportError(error, 'failed to mark a long request as non-blocking'),
           );
@@ -113,7 +113,12 @@ export function createChatEventClaims(
         retryOnDatabaseOutage(() => deliveries.isHandled(key)).catch(() => undefined);
       try {
         await runWithWorkClaim(
-          { lease: owner, releaseTurn: unblock, waitForStore, ...(ahead && { unhandledEventKey: key }) },
+          {
+            lease: owner,
+            releaseTurn: unblock,
+            waitForStore,
+            ...(predecessorKeys && { unhandledEventKey: key }),
+          },
           async () => {
             await waitForTurn(claimed);
             await assertLeaseHeld();
@@ -122,9 +127,9 @@ export function createChatEventClaims(
           },
         );
         // An adapter does not report that a call was fenced off, so the lease is checked here.
-        if (!owner.lost.aborted) await recordCompletion(key, owner.id);
+        if (!owner.lostSignal.aborted) await recordCompletion(key, owner.id);
       } catch (error) {
-        if (!owner.lost.aborted) throw error;
+        if (!owner.lostSignal.aborted) throw error;
       } finally {
         started.delete(key);
       }

@@ -96,7 +96,7 @@ interface ScheduleHooks<in Services> {
   reconcile(membership: WorkspaceMembership, services: Services): Promise<number>;
 }
 
-export type RemovedChannelPredicate = (place: WorkspaceRef) => boolean;
+export type RemovedChannelPredicate = (channelRef: WorkspaceRef) => boolean;
 
 /** All commands, keyed by name. */
 export type CommandRegistry = ReadonlyMap<string, Command>;
@@ -191,7 +191,7 @@ export interface Endpoint<in Services = unknown> {
   readonly run: (input: never, context: EndpointContext<object> & Services) => Promise<object> | object;
 }
 
-/** `place` is the user's private channel, unless the browser named a conversation that the user can access. */
+/** `channelRef` is the user's private channel, unless the browser named a conversation that the user can access. */
 export interface EndpointContext<Progress = never> extends RequestContext {
   /** Sends an update ahead of the result, if the browser asked for updates. */
   reportProgress(update: Progress): void;
@@ -215,7 +215,7 @@ export interface ThreadMessage {
   /** Whether the message was addressed to the bot, by a mention or as a direct message. */
   readonly isMention: boolean;
   /** What the user sent that the bot does not read. The text may then be empty. */
-  readonly unread?: ChatMessageEvent['unread'];
+  readonly ignoredContent?: ChatMessageEvent['ignoredContent'];
 }
 
 /** Returns the text or first choice of a submitted form field, or an empty string if it was left blank. */
@@ -226,8 +226,8 @@ export const getFormFieldValue = ({ fields }: ActionInteraction, name: string): 
 
 /** One request. A handler receives it merged with the services that its feature declares. */
 export interface RequestContext {
-  readonly place: ChannelRef;
-  readonly person: ChatUser;
+  readonly channelRef: ChannelRef;
+  readonly user: ChatUser;
   readonly learner: Learner;
   /** The unique key of this delivery. Use it as an idempotency key for writes. */
   readonly eventKey: string;

@@ -18,10 +18,10 @@ export interface ConfirmationServices {
   now(): number;
 }
 
-type ConfirmationContext = Pick<RequestContext, 'person' | 'eventKey'> & ConfirmationServices;
+type ConfirmationContext = Pick<RequestContext, 'user' | 'eventKey'> & ConfirmationServices;
 
-const toRecordKey = ({ person }: ConfirmationContext, ...parts: string[]): string =>
-  `confirmation:${hash('sha256', [getAccountKey(person), person.space, ...parts].join(' '), 'base64url')}`;
+const toRecordKey = ({ user }: ConfirmationContext, ...parts: string[]): string =>
+  `confirmation:${hash('sha256', [getAccountKey(user), user.workspaceId, ...parts].join(' '), 'base64url')}`;
 
 /** Returns the token at the end of a confirmation button's id. It starts with its expiration time in base 36. */
 export const getConfirmationToken = (actionId: string): string =>

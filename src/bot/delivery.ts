@@ -25,9 +25,10 @@ export function withExactlyOnceReply(
 
   /** A handler that is interrupted by a database outage starts over, as it would after a restart. */
   const handleSafely: ChatEventHandler = (event, onProgress) => {
-    const tryHandler = (isRetry: boolean) => handleOnce(isRetry ? { ends: 1, ...event } : event, onProgress);
+    const tryHandler = (isRetry: boolean) =>
+      handleOnce(isRetry ? { crashCount: 1, ...event } : event, onProgress);
     return (getCurrentWorkClaim() ? retryOnDatabaseOutage(tryHandler) : tryHandler(false)).catch((error) =>
-      getCurrentWorkClaim()?.lease.lost.aborted
+      getCurrentWorkClaim()?.lease.lostSignal.aborted
         ? undefined
         : reportUnexpectedError(error, event, dependencies.buildRecoveryBlocks(event), dependencies),
     );

@@ -61,7 +61,7 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
   const inFlight = createInFlightCounter(MAX_CONCURRENT_REQUESTS_PER_USER);
 
   return async (request: EndpointRequest): Promise<EndpointResult> => {
-    const { person, place, source, timezone, theme } = request;
+    const { user: person, channelRef, networkId, timezone, theme } = request;
     const command = commands.get(request.endpoint.split('/')[0] ?? '');
     // Every name contains a slash, so it cannot match an inherited property.
     const endpoint = request.endpoint.includes('/') ? command?.endpoints?.[request.endpoint] : undefined;
@@ -72,9 +72,9 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
       kind: 'command',
       name: command.name,
       id: deriveEventId(request, parsed.data),
-      person,
-      place,
-      source,
+      user: person,
+      channelRef,
+      networkId,
       timezone,
       theme,
       private: true,
@@ -100,7 +100,7 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
       erasures.track(getChatEventKey(event), async (erased): Promise<EndpointResult> => {
         const signal = request.signal ? AbortSignal.any([erased, request.signal]) : erased;
         try {
-          const requester = { fairnessKey: [source ?? user, user] as const, signal };
+          const requester = { fairnessKey: [networkId ?? user, user] as const, signal };
           return { output: await runAsRequester(requester, run) };
         } catch (error) {
           return signal.aborted
@@ -111,8 +111,8 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
     );
     const result = await inFlight.track(event, work);
     recordMeasurement({
-      of: 'request',
-      platform: place.platform,
+      type: 'request',
+      platform: channelRef.platform,
       command: command.name,
       outcome: 'output' in result ? 'answered' : result.failure === 'internal' ? 'failed' : 'refused',
       ms: performance.now() - startedAt,

@@ -33,7 +33,7 @@ export async function runWithLearnerRemovalRecovery(
       getDatabaseUnwritableReason(error)
     )
       throw error;
-    const learner = await context.store.learners.find(context.person).catch(() => context.learner);
+    const learner = await context.store.learners.find(context.user).catch(() => context.learner);
     if (learner?.id === context.learner.id) throw error;
     return learner && learner.id < context.learner.id
       ? run({ ...context, learner })
@@ -47,7 +47,7 @@ export async function runWithLearnerRemovalRecovery(
  */
 export const createErrorReply = (message: string, formRecovery: readonly MessageBlock[]): Reply => ({
   ...privateReply(text(message), ...formRecovery),
-  refused: true,
+  isRejection: true,
 });
 
 /** Replies that report an internal error, as opposed to a problem with the request. */
@@ -69,7 +69,7 @@ export function reportUnexpectedError(
   const logFields = { event: getChatEventKey(event), kind: event.kind };
   const reason = getDatabaseUnwritableReason(error);
   if (reason !== undefined) {
-    recordMeasurement({ of: 'write', refused: reason });
+    recordMeasurement({ type: 'database-write', failureReason: reason });
     log.error({ reason, ...logFields }, 'database write failed');
     return createInternalErrorReply(
       `I can’t save anything right now because ${reason}. Your earlier answers are safe. Please try again in a few minutes.`,

@@ -50,11 +50,11 @@ export function fitFormToPlatform(form: Form, platform: Platform): Form {
  * @throws UserError that states the limit and what to do instead.
  */
 export function assertFieldsAreComplete(
-  { fields, place }: Extract<ChatEvent, { readonly kind: 'submit' }>,
+  { fields, channelRef }: Extract<ChatEvent, { readonly kind: 'submit' }>,
   form: Form | undefined,
   fallbackLength = DEFAULT_MAX_LENGTH,
 ): void {
-  const { name: platformName, maxFieldLength, cutsOffFields } = PLATFORM_TRAITS[place.platform];
+  const { name: platformName, maxFieldLength, cutsOffFields } = PLATFORM_TRAITS[channelRef.platform];
   const advice = acceptsFile(form)
     ? 'Clear the box and upload the text as a file, or shorten it.'
     : `Please shorten it${form ? '' : ', or upload it as a file if the form allows that'}.`;

@@ -60,7 +60,7 @@ function createSharedFormCache(topic: string, cluster: ClusterCoordination) {
 export function createRejectedFormRecovery(cluster: ClusterCoordination): RejectedFormRecovery {
   const openForms = createSharedFormCache('form opened', cluster);
   const rejectedForms = createSharedFormCache('form refused', cluster);
-  const toCacheKey = ({ person }: ChatEvent, action: string) => `${getAccountKey(person)}:${action}`;
+  const toCacheKey = ({ user }: ChatEvent, action: string) => `${getAccountKey(user)}:${action}`;
   return {
     recordOpened(event, form) {
       openForms.set(toCacheKey(event, form.action), form);

@@ -67,25 +67,26 @@ export function createInbox(
     )
       .catch((error) => {
         reportError(error, 'failed to save an event; a restart now would lose it');
-        return 'unkept' as const;
+        return 'not-stored' as const;
       })
       .finally(() => pendingWrites.delete(key));
     const claimed = withWriteTimeout(
-      cluster.shared ? MAX_DATABASE_OUTAGE_WAIT_MS : SQLITE_WRITE_TIMEOUT_MS,
+      cluster.isMultiProcess ? MAX_DATABASE_OUTAGE_WAIT_MS : SQLITE_WRITE_TIMEOUT_MS,
       written,
     );
     pendingWrites.set(key, claimed);
     const done = claims.runSerialized(key, async () => {
-      const ahead = await claimed;
-      if (ahead === undefined) return;
+      const predecessorKeys = await claimed;
+      if (predecessorKeys === undefined) return;
       try {
-        if (ahead !== 'unkept') return await claims.answer({ key, conversation, owner, ahead }, answer);
+        if (predecessorKeys !== 'not-stored')
+          return await claims.answer({ key, conversation, owner, predecessorKeys }, answer);
         await Promise.all([answer(), written]);
         await claims.recordCompletion(key, owner.id);
       } catch (error) {
         reportError(error, 'failed to handle an event; retrying');
         await requeueByPlatform
-          .get(event.place.platform)?.(delivery)
+          .get(event.channelRef.platform)?.(delivery)
           .catch((requeueError) => reportError(requeueError, 'failed to requeue an event'));
       }
     });
@@ -130,9 +131,9 @@ export function createInbox(
   };
 }
 
-function withWriteTimeout<T>(timeoutMs: number, written: Promise<T>): Promise<T | 'unkept'> {
+function withWriteTimeout<T>(timeoutMs: number, written: Promise<T>): Promise<T | 'not-stored'> {
   return new Promise((resolve) => {
-    const timer = setTimeout(() => resolve('unkept'), timeoutMs).unref();
+    const timer = setTimeout(() => resolve('not-stored'), timeoutMs).unref();
     void written.then(resolve).finally(() => clearTimeout(timer));
   });
 }

@@ -83,7 +83,8 @@ export function createBot<Services extends BotServices>(
     if (isBuiltInButtonPress(event, 'cancel')) return { type: 'update', skipsQueue: true };
     // Finding the thread's owner needs a database query, so assume a public reply. A private reply marks
     // itself as such.
-    if (event.kind === 'say' && event.place.thread !== undefined) return { type: 'reply', private: false };
+    if (event.kind === 'message' && event.channelRef.thread !== undefined)
+      return { type: 'reply', private: false };
     try {
       const reopenedForm = isBuiltInButtonPress(event, 'form') && forms.findRejectedForm(event);
       const ackMode: AckMode = reopenedForm
@@ -107,8 +108,8 @@ export function createBot<Services extends BotServices>(
     erasures.setLearner(eventKey, learner.id);
     return {
       ...services,
-      place: event.place,
-      person: event.person,
+      channelRef: event.channelRef,
+      user: event.user,
       learner,
       eventKey,
       files: ('files' in event && event.files) || {},
@@ -126,7 +127,7 @@ export function createBot<Services extends BotServices>(
   };
 
   const dispatch = async (event: ChatEvent, onProgress: InterimReplyListener): Promise<Reply | undefined> => {
-    if (event.kind === 'say') {
+    if (event.kind === 'message') {
       const threadReply = await threads.dispatch(event, (command) =>
         createContext(event, command, onProgress),
       );
@@ -135,7 +136,7 @@ export function createBot<Services extends BotServices>(
     const { type } = chooseAckMode(event);
     if (type === 'form' || type === 'nothing') return undefined;
     const match = routeEvent(event, commandsByName);
-    if ('errorBlocks' in match) return { blocks: match.errorBlocks, private: true, refused: true };
+    if ('errorBlocks' in match) return { blocks: match.errorBlocks, private: true, isRejection: true };
     if ('isIgnored' in match) return undefined;
     if (event.kind === 'submit' && 'action' in match)
       assertFieldsAreComplete(event, forms.findOpenedForm(event), match.action.maxFieldLength);
@@ -148,7 +149,7 @@ export function createBot<Services extends BotServices>(
     );
     if (type === 'reply') return isReplyPrivate(match, event) ? { ...reply, private: true } : reply;
     // An edit cannot change a message's visibility, so a private message stays private.
-    return event.private || event.place.direct ? { ...reply, private: false } : reply;
+    return event.private || event.channelRef.isDirect ? { ...reply, private: false } : reply;
   };
 
   const dispatchUnlessErased: ChatEventHandler = (event, onProgress) =>
@@ -193,7 +194,7 @@ export function createBot<Services extends BotServices>(
       }),
     async handle(event, onProgress = () => {}) {
       const reply = await handle(event, onProgress);
-      return reply && appendCommandButtons(reply, commands, event.place.platform);
+      return reply && appendCommandButtons(reply, commands, event.channelRef.platform);
     },
     callEndpoint: createEndpointCaller({
       commands: commandsByName,
@@ -216,9 +217,9 @@ function getAckModeForRoute(match: RouteMatch, event: ChatEvent, services: BotSe
   if ('action' in match) {
     const { action, interaction, isSubmission } = match;
     if (action.ackMode === 'form' && !isSubmission) {
-      const form = action.form?.(interaction, services, event.person);
+      const form = action.form?.(interaction, services, event.user);
       return form
-        ? { type: 'form', form: fitFormToPlatform(form, event.place.platform) }
+        ? { type: 'form', form: fitFormToPlatform(form, event.channelRef.platform) }
         : { type: 'reply', private: true };
     }
     if (action.ackMode === 'update') return { type: 'update' };
@@ -250,11 +251,19 @@ async function getCompletions(
   const command = commands.get(request.name);
   if (command === undefined) return [];
   const spec = toCommandSpec(command);
-  const options = spec.verbs?.find((v) => v.name === request.sub)?.options ?? spec.options;
+  const options = spec.subcommands?.find((v) => v.name === request.subcommand)?.options ?? spec.options;
   const choices = options.find((o) => o.name === request.option)?.choices;
   const suggestions = choices
-    ? choices.filter((c) => c.startsWith(request.typed.toLowerCase())).map((c) => ({ value: c, label: c }))
-    : await command.complete?.(request.option, request.typed, services, request.given ?? {}, request.sub);
+    ? choices
+        .filter((c) => c.startsWith(request.partialValue.toLowerCase()))
+        .map((c) => ({ value: c, label: c }))
+    : await command.complete?.(
+        request.option,
+        request.partialValue,
+        services,
+        request.enteredOptions ?? {},
+        request.subcommand,
+      );
   return (suggestions ?? []).slice(0, MAX_SUGGESTIONS);
 }
 
@@ -262,12 +271,9 @@ async function getCompletions(
  * Finds or creates the event's learner. A learner without a time zone adopts the one that the platform
  * reports.
  */
-async function resolveLearner(
-  { person, timezone }: ChatEvent,
-  { store, now }: BotServices,
-): Promise<Learner> {
+async function resolveLearner({ user, timezone }: ChatEvent, { store, now }: BotServices): Promise<Learner> {
   const getReportedZone = () => (timezone === undefined ? undefined : resolveTimeZone(timezone));
-  const learner = await store.learners.getOrCreate(person, now(), getReportedZone);
+  const learner = await store.learners.getOrCreate(user, now(), getReportedZone);
   const zone = learner.timezone === undefined ? getReportedZone() : undefined;
   if (zone === undefined) return learner;
   await setLearnerTimezone(learner, zone, store);

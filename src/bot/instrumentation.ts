@@ -16,10 +16,10 @@ export function instrumentRequest(
   return runWithCurrentChatEvent(event, async () => {
     const startedAt = performance.now();
     const reply = await work();
-    const { platform } = event.place;
+    const { platform } = event.channelRef;
     const labels = { platform, command: getCommandLabel(event, commands), outcome: classifyOutcome(reply) };
     const ms = performance.now() - startedAt;
-    recordMeasurement({ of: 'request', ...labels, ms });
+    recordMeasurement({ type: 'request', ...labels, ms });
     log.info({ ...labels, kind: event.kind, ms: Math.round(ms) }, 'handled');
     return reply;
   });
@@ -47,7 +47,9 @@ export const instrumentInbox = (inbox: Inbox): Inbox => ({
 
 /** Returns a label from a fixed set, so that user input never ends up in metrics. */
 function getCommandLabel(event: ChatEvent, commands: CommandRegistry): string {
-  if (event.kind === 'say' || event.kind === 'home') return event.kind;
+  // Dashboards know chat messages by the label `say`.
+  if (event.kind === 'message') return 'say';
+  if (event.kind === 'home') return 'home';
   const name = event.kind === 'command' ? event.name : splitActionId(event.action).command;
   return commands.has(name) ? name : 'other';
 }
@@ -55,5 +57,5 @@ function getCommandLabel(event: ChatEvent, commands: CommandRegistry): string {
 function classifyOutcome(reply: Reply | undefined): RequestOutcome {
   if (!reply || reply.blocks.length === 0) return 'silent';
   if (internalErrorReplies.has(reply)) return 'failed';
-  return reply.refused ? 'refused' : 'answered';
+  return reply.isRejection ? 'refused' : 'answered';
 }

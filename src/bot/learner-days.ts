@@ -14,13 +14,13 @@ export const getLocalDate = (timezone: string | undefined, at: number): string =
 
 /** Returns the learner's date, which rolls over at their chosen time or else at midnight. */
 export const getLearnerStudyDate = (
-  { timezone, rhythm }: Pick<Learner, 'timezone' | 'rhythm'>,
+  { timezone, preferences }: Pick<Learner, 'timezone' | 'preferences'>,
   at: number,
-): string => formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at) - (rhythm?.dayEnds ?? 0) * 60_000);
+): string => formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at) - (preferences?.dayEndMinute ?? 0) * 60_000);
 
 /** Whether a date is a rest day or holiday under the settings that were in effect on that date. */
 export function isRestDay(rests: readonly StudyDaysOffSchedule[] | undefined, day: string): boolean {
-  const rest = rests?.findLast(({ from }) => from <= day);
+  const rest = rests?.findLast(({ effectiveFrom }) => effectiveFrom <= day);
   return (
     rest !== undefined &&
     (rest.weekdays.includes(getIsoWeekday(day)) || rest.holidays.some((holiday) => day.endsWith(holiday)))
@@ -37,7 +37,7 @@ const DEFAULT_ROLLOVER_MINUTE = 4 * 60;
 
 /** Day arithmetic for spaced repetition. Times are in epoch milliseconds. */
 export interface StudyCalendar {
-  /** The result is negative if `to` is earlier than `from`. */
+  /** The result is negative if `to` is earlier than `effectiveFrom`. */
   countDaysBetween(from: number, to: number): number;
   /** Returns the start of the day that comes `days` days after `at`. */
   getDayStartAfter(at: number, days: number): number;

@@ -62,5 +62,5 @@ export const SET_UP_PLAN_BUTTON: Button = {
 export const createStartInterviewButton = (
   action: string,
   label: string,
-  { direct }: Pick<ChannelRef, 'direct'>,
-): Button => ({ action, label: direct ? label : `${label} in a public thread`, style: 'primary' });
+  { isDirect }: Pick<ChannelRef, 'isDirect'>,
+): Button => ({ action, label: isDirect ? label : `${label} in a public thread`, style: 'primary' });

@@ -63,17 +63,17 @@ export function createLongRequestTracker(
     async run(event, onProgress, erased, work) {
       const cancelActionId = getCancelActionId(event);
       // If the bot restarted after the user clicked Cancel, the request must not start over.
-      if (event.ends && (await deliveries.isHandled(cancelActionId))) return CANCELED_REPLY;
+      if (event.crashCount && (await deliveries.isHandled(cancelActionId))) return CANCELED_REPLY;
       const controller = new AbortController();
-      const owner = getAccountKey(event.person);
+      const owner = getAccountKey(event.user);
       let announcement: Promise<NamedLease | undefined> | undefined;
       const announce = () => (announcement ??= cluster.tryAcquireLease(`${cancelActionId} ${owner}`));
       const onLeaseLost = () => controller.abort();
-      const lost = getCurrentWorkClaim()?.lease.lost;
+      const lost = getCurrentWorkClaim()?.lease.lostSignal;
       lost?.addEventListener('abort', onLeaseLost);
       erased.addEventListener('abort', () => controller.abort());
       const requester: Requester = {
-        fairnessKey: [event.source ?? owner, owner],
+        fairnessKey: [event.networkId ?? owner, owner],
         signal: controller.signal,
         onLongWait(wait) {
           // The user is notified only once, even if the request involves several long runs.
@@ -103,7 +103,7 @@ export function createLongRequestTracker(
       const owner = active.get(action)?.owner ?? (await findRemoteOwner(action));
       // The result may have replaced the button by now, and a private reply does not overwrite it.
       if (owner === undefined) return privateReply(text('This run has already finished.'));
-      if (owner !== getAccountKey(event.person))
+      if (owner !== getAccountKey(event.user))
         return privateReply(text('Only the person who started this run can cancel it.'));
       await deliveries
         .markHandled(action, now())

@@ -125,10 +125,10 @@ export async function startOrphanedEventRecovery(
     return scanQueue;
   };
   const scheduleNextScan = () => {
-    if (!cluster.getSelf().lost.aborted)
+    if (!cluster.getSelf().lostSignal.aborted)
       setTimeout(
         () => requestScan().then(scheduleNextScan),
-        cluster.shared ? SCAN_INTERVAL_MS : SINGLE_PROCESS_SCAN_INTERVAL_MS,
+        cluster.isMultiProcess ? SCAN_INTERVAL_MS : SINGLE_PROCESS_SCAN_INTERVAL_MS,
       ).unref();
   };
   cluster.watch((hasProcessLeft) => hasProcessLeft && void requestScan());

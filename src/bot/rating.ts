@@ -19,12 +19,12 @@ export const buildRatingPrompt = (
 ];
 
 export async function recordFeedbackRating(
-  subject: Pick<FeedbackRating, 'kind' | 'occasion' | 'what'>,
+  subject: Pick<FeedbackRating, 'kind' | 'activityId' | 'description'>,
   stars: number,
   {
     store,
     learner,
-    place,
+    channelRef,
     now,
   }: RequestContext & { readonly store: { readonly ratings: RatingRepository }; now(): number },
 ): Promise<Reply> {
@@ -32,7 +32,7 @@ export async function recordFeedbackRating(
     ...subject,
     stars,
     learner: learner.id,
-    scope: getWorkspaceScope(place),
+    scope: getWorkspaceScope(channelRef),
     at: now(),
   });
   return privateReply(

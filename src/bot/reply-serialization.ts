@@ -1,5 +1,6 @@
 import { sumBy } from 'es-toolkit/math';
 import type { AckMode, ChatEvent, MessageBlock, Reply } from '../chat/index.ts';
+import { upgradeReply } from '../chat/legacy-events.ts';
 
 /**
  * A reply that is stored with its delivery from the time it is ready until it is known to have been shown.
@@ -25,7 +26,7 @@ export function serializeReply(
   // Others may have changed a shared message in the meantime, and replaying an old edit would undo their
   // change.
   const updatesSharedMessage =
-    ackMode.type === 'update' && !(reply.private || event.private || event.place.direct);
+    ackMode.type === 'update' && !(reply.private || event.private || event.channelRef.isDirect);
   const size = sumBy(reply.blocks, (block) => ('bytes' in block ? block.bytes.length : 0));
   // A reply that opens a thread carries a callback, which cannot be serialized.
   if ((updatesSharedMessage && reply.blocks.length > 0) || reply.thread || size > MAX_STORED_BYTES)
@@ -36,5 +37,9 @@ export function serializeReply(
 const encodeBytes = (block: MessageBlock) =>
   'bytes' in block ? { ...block, bytes: Buffer.from(block.bytes).toString('base64') } : block;
 
-export const deserializeReply = (json: string): StoredReply =>
-  JSON.parse(json, (name, value) => (name === 'bytes' ? Buffer.from(value, 'base64') : value));
+export function deserializeReply(json: string): StoredReply {
+  const stored: StoredReply = JSON.parse(json, (name, value) =>
+    name === 'bytes' ? Buffer.from(value, 'base64') : value,
+  );
+  return { ...stored, reply: upgradeReply(stored.reply) };
+}

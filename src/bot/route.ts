@@ -59,8 +59,8 @@ export type ButtonPressEvent = Extract<ChatEvent, { readonly kind: 'press' }> & 
 export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMatch {
   switch (event.kind) {
     case 'command':
-      return routeCommand(commands, event.name, event.sub, event.line, event.options);
-    case 'say':
+      return routeCommand(commands, event.name, event.subcommand, event.argumentText, event.options);
+    case 'message':
       return routeMessage(event.text.trim(), commands);
     case 'press': {
       const line = event.action.slice(COMMAND_BUTTON_PREFIX.length);
@@ -109,9 +109,9 @@ export const runWithPermissionLookupRetry = (
   handler(event, onProgress).catch(async (error) => {
     if (!(error instanceof PermissionError && event.resolvePermissions)) throw error;
     onProgress(EMPTY_REPLY);
-    const person = await event.resolvePermissions();
-    if (!person) throw new UserError(`${error.message}\n\n${PERMISSION_LOOKUP_FAILED}`);
-    return handler({ ...event, person }, onProgress);
+    const user = await event.resolvePermissions();
+    if (!user) throw new UserError(`${error.message}\n\n${PERMISSION_LOOKUP_FAILED}`);
+    return handler({ ...event, user }, onProgress);
   });
 
 /** Matches a sentence that merely starts with the name of a command, such as "quiz me on caching". */
@@ -275,7 +275,7 @@ export function appendCommandButtons(
 ): Reply {
   const { blocks } = reply;
   if (blocks.some(({ kind }) => kind === 'buttons' || kind === 'select')) return reply;
-  const replyText = toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'aside'));
+  const replyText = toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'footnote'));
   const row = buildCommandButtons(replyText, commands, platform);
   return row.length === 0 ? reply : { ...reply, blocks: [...blocks, ...row] };
 }

@@ -36,29 +36,29 @@ export function createThreadRouter(
     const threadOwner: ThreadCommandBinding | undefined = await store.threads.getOwner(thread);
     if (!threadOwner) return undefined;
     const command = commands.get(threadOwner.command);
-    return command?.onThreadMessage && { command, about: threadOwner.about };
+    return command?.onThreadMessage && { command, subject: threadOwner.subject };
   };
   return {
     open: (creator, title, firstMessage, subject = '') => ({
       title,
-      first: firstMessage,
+      firstMessage,
       onOpened: (thread) =>
-        retryOnDatabaseOutage(() => store.threads.assign(thread, { ...creator, about: subject, at: now() })),
+        retryOnDatabaseOutage(() => store.threads.assign(thread, { ...creator, subject, at: now() })),
     }),
     async hasListener(thread) {
       const startedAt = performance.now();
       const lookUp = () => retryOnDatabaseOutage(() => findListener(thread), startedAt);
       return (await lookupQueue(`${thread.channel}:${thread.thread}`, '', lookUp)) !== undefined;
     },
-    async dispatch({ place, text, overheard, unread }, createContext) {
-      if (place.thread === undefined && !place.direct) return undefined;
+    async dispatch({ channelRef, text, overheard, ignoredContent }, createContext) {
+      if (channelRef.thread === undefined && !channelRef.isDirect) return undefined;
       // Mentioning the bot with a command such as `/quiz` runs that command, in any thread.
       if (!overheard && text.startsWith('/')) return undefined;
-      const listener = await findListener(place);
+      const listener = await findListener(channelRef);
       if (listener === undefined) return undefined;
-      const { command, about: subject } = listener;
+      const { command, subject } = listener;
       return command.onThreadMessage?.(
-        { text, subject, isMention: !overheard, unread },
+        { text, subject, isMention: !overheard, ignoredContent },
         await createContext(command),
       );
     },

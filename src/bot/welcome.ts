@@ -21,17 +21,17 @@ export function withWelcomeMessage(bot: Bot, { learners }: BotStore): Bot {
   return {
     ...bot,
     async handle(event, onProgress) {
-      const { person, place, kind } = event;
-      if (!PLATFORM_TRAITS[place.platform].welcomesOnFirstReply) return bot.handle(event, onProgress);
-      const key = `${person.platform} ${person.space} ${person.id}`;
+      const { user, channelRef, kind } = event;
+      if (!PLATFORM_TRAITS[channelRef.platform].welcomesOnFirstReply) return bot.handle(event, onProgress);
+      const key = `${user.platform} ${user.workspaceId} ${user.id}`;
       // If the lookup fails, skip the welcome. The reply itself will report the database error.
-      const isKnownUser = needsWelcome.has(key) || (await learners.find(person).catch(() => true));
+      const isKnownUser = needsWelcome.has(key) || (await learners.find(user).catch(() => true));
       if (!needsWelcome.has(key)) needsWelcome.set(key, !isKnownUser);
       const reply = await bot.handle(event, onProgress);
-      if (!reply || !needsWelcome.get(key) || kind === 'home' || place.thread) return reply;
+      if (!reply || !needsWelcome.get(key) || kind === 'home' || channelRef.thread) return reply;
       if (!hasRoomForWelcome(reply) || bot.getAckMode(event).type !== 'reply') return reply;
       needsWelcome.set(key, false);
-      return { ...reply, blocks: [...reply.blocks, ...buildWelcomeBlocks(place.platform, reply)] };
+      return { ...reply, blocks: [...reply.blocks, ...buildWelcomeBlocks(channelRef.platform, reply)] };
     },
   };
 }

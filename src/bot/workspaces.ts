@@ -38,28 +38,35 @@ export function createWorkspaceHooks(
   const hooks = commands.flatMap((command) => command.schedules ?? []);
   const { store, now } = services;
   return {
-    onAdded: (space) =>
+    onAdded: (workspace) =>
       enqueue(async () => {
-        await store.workspaces.markAdded([space]);
-        for (const hook of hooks) await hook.resume(space, services);
+        await store.workspaces.markAdded([workspace]);
+        for (const hook of hooks) await hook.resume(workspace, services);
       }),
-    onRemoved: ({ platform, space }) =>
+    onRemoved: ({ platform, workspaceId }) =>
       enqueue(async () => {
-        await store.workspaces.markRemoved({ platform, space }, now());
+        await store.workspaces.markRemoved({ platform, workspaceId }, now());
         let schedules = 0;
-        for (const hook of hooks) schedules += await hook.suspend({ platform, space }, services);
-        await notifyCommands((place) => place.platform === platform && place.space === space && !place.guest);
-        log.info({ platform, space, schedules }, 'the bot was removed');
+        for (const hook of hooks) schedules += await hook.suspend({ platform, workspaceId }, services);
+        await notifyCommands(
+          (channelRef) =>
+            channelRef.platform === platform &&
+            channelRef.workspaceId === workspaceId &&
+            !channelRef.isBotAbsent,
+        );
+        log.info({ platform, workspaceId, schedules }, 'the bot was removed');
       }),
     reconcile: (platform, isMember, joinedSpaces) =>
       enqueue(async () => {
         // This comes first, because the data of a workspace that has added the bot again may be about to expire.
-        await store.workspaces.markAdded(joinedSpaces.map((space) => ({ platform, space })));
+        await store.workspaces.markAdded(joinedSpaces.map((workspaceId) => ({ platform, workspaceId })));
         for (const workspace of await store.workspaces.listJoined(platform))
           if (isMember(workspace) === false) await store.workspaces.markRemoved(workspace, now());
         let schedules = 0;
         for (const hook of hooks) schedules += await hook.reconcile([platform, isMember], services);
-        await notifyCommands((place) => place.platform === platform && isMember(place) === false);
+        await notifyCommands(
+          (channelRef) => channelRef.platform === platform && isMember(channelRef) === false,
+        );
         if (schedules > 0) log.info({ platform, schedules }, 'the bot was removed while it was offline');
       }),
   };

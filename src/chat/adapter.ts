@@ -27,7 +27,7 @@ export interface CommandSpec {
   readonly options: readonly CommandOptionSpec[];
   readonly assistantTool?: AssistantToolSpec | undefined;
   /** The subcommands. If there are any, `options` is empty. */
-  readonly verbs?: readonly {
+  readonly subcommands?: readonly {
     readonly name: string;
     readonly summary: string;
     readonly options: readonly CommandOptionSpec[];
@@ -58,7 +58,7 @@ export interface CommandOptionSpec {
   /** The constraints on a file option. */
   readonly accepts?: FileConstraints;
   /** True if the adapter should call `Bot.complete` while the user types. */
-  readonly completes: boolean;
+  readonly hasAutocomplete: boolean;
 }
 
 /** A placeholder message that is displayed until the final reply is ready. */
@@ -106,7 +106,7 @@ export interface Bot {
 }
 
 /** Identifies a Discord server or Slack workspace. Any channel reference within it also fits this type. */
-export type WorkspaceRef = Pick<ChannelRef, 'platform' | 'space' | 'direct' | 'guest'>;
+export type WorkspaceRef = Pick<ChannelRef, 'platform' | 'workspaceId' | 'isDirect' | 'isBotAbsent'>;
 
 /**
  * Handlers for when the bot is removed from or added to a workspace. They are idempotent and never reject.
@@ -116,37 +116,37 @@ export interface WorkspaceLifecycle {
    * Pauses the workspace's schedules and ends its rounds, interviews and meetings. Its data expires
    * unless it adds the bot again.
    */
-  onRemoved(space: WorkspaceRef): Promise<void>;
+  onRemoved(workspace: WorkspaceRef): Promise<void>;
   /** Resumes the schedules that a removal paused. */
-  onAdded(space: WorkspaceRef): Promise<void>;
+  onAdded(workspace: WorkspaceRef): Promise<void>;
   /**
    * Catches up on removals and additions that were missed while disconnected. `isMember` returns undefined if
    * it cannot tell.
    *
    * @param joinedSpaces The ids of the workspaces that this connection knows the bot to be in.
    */
-  reconcile(...args: [...WorkspaceMembership, joinedSpaces: readonly string[]]): Promise<void>;
+  reconcile(...args: [...WorkspaceMembership, joinedWorkspaceIds: readonly string[]]): Promise<void>;
 }
 
 export type WorkspaceMembership = [
   platform: Platform,
-  isMember: (place: WorkspaceRef) => boolean | undefined,
+  isMember: (channelRef: WorkspaceRef) => boolean | undefined,
 ];
 
 export type { Inbox, UnansweredChatEvent } from './inbox.ts';
 
 export interface AutocompleteRequest {
   readonly name: string;
-  readonly sub?: string;
+  readonly subcommand?: string;
   readonly option: string;
-  readonly typed: string;
+  readonly partialValue: string;
   /**
    * The options entered so far, if the platform provides them. For example, the available presets depend on
    * the scenario.
    */
-  readonly given?: Readonly<Record<string, string>>;
-  readonly person: ChatUser;
-  readonly place: ChannelRef;
+  readonly enteredOptions?: Readonly<Record<string, string>>;
+  readonly user: ChatUser;
+  readonly channelRef: ChannelRef;
 }
 
 /** A running connection to one chat platform. */
@@ -177,7 +177,7 @@ export interface AppLogger {
 
 /** Identifies a message that the bot posted, so that it can be edited later. */
 export interface PostedMessage {
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   readonly message: string;
 }
 
@@ -186,7 +186,7 @@ export interface Outbox {
   readonly platform: Platform;
   /** Returns false while users cannot reach the bot on this platform, even if posting still works. */
   isReady?(): boolean;
-  post(place: ChannelRef, reply: Reply): Promise<PostedMessage>;
+  post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage>;
   /**
    * Edits a message. If the reply has a thread, it is opened under the message, or reused if it already
    * exists.
@@ -196,37 +196,37 @@ export interface Outbox {
    * Sends a direct message, or resolves to undefined if the user does not accept them. If `isRetry` is true,
    * the message is first looked up by its deduplication key so that it is not sent twice.
    */
-  sendDirect(person: ChatUser, reply: Reply, isRetry?: boolean): Promise<PostedMessage | undefined>;
+  sendDirect(user: ChatUser, reply: Reply, isRetry?: boolean): Promise<PostedMessage | undefined>;
   /**
    * Uploads images ahead of their message, on platforms that process them slowly. Nothing is displayed, and
    * it never rejects.
    *
    * @param isUrgent True if a group is waiting right now, which justifies using more of the rate limit.
    */
-  preloadImages?(place: ChannelRef, blocks: readonly MessageBlock[], isUrgent?: boolean): Promise<void>;
+  preloadImages?(channelRef: ChannelRef, blocks: readonly MessageBlock[], isUrgent?: boolean): Promise<void>;
   /** Finds the message with this deduplication key in the channel's recent history. */
-  findByDedupeKey(place: ChannelRef, dedupeKey: string): Promise<PostedMessage | undefined>;
+  findByDedupeKey(channelRef: ChannelRef, dedupeKey: string): Promise<PostedMessage | undefined>;
   /** The platform's limit on posts per second for the whole bot, or undefined if there is none. */
-  readonly pace?: number;
+  readonly maxPostsPerSecond?: number;
   /** Set if the posting limit applies to each workspace separately. */
-  readonly paceIn?: 'space';
+  readonly postLimitScope?: 'workspace';
   /**
    * Resolves to undefined if the bot can post in the channel. Otherwise, it explains which permission or
    * membership is missing.
    */
-  checkCanPost(place: ChannelRef): Promise<string | undefined>;
+  checkCanPost(channelRef: ChannelRef): Promise<string | undefined>;
   /**
    * Resolves to undefined if the bot would receive every message in this thread, or in a thread opened in this
    * channel. It is absent on platforms where the bot always does.
    */
-  checkCanListen?(place: ChannelRef): Promise<ListeningLimit | undefined>;
+  checkCanListen?(channelRef: ChannelRef): Promise<ListeningLimit | undefined>;
   /**
    * Asks the platform whether a user can read the channel right now. It is absent on platforms where every user
    * can read every channel, and it rejects if the platform gives no answer.
    */
-  getChannelAccess?(person: ChatUser, place: ChannelRef): Promise<ChannelAccess>;
+  getChannelAccess?(user: ChatUser, channelRef: ChannelRef): Promise<ChannelAccess>;
   /** Returns an address that opens the channel from outside the platform, if it has one. */
-  getChannelUrl?(place: ChannelRef): string;
+  getChannelUrl?(channelRef: ChannelRef): string;
 }
 
 /** Describes why the bot does not receive the ordinary messages in a conversation. */
@@ -234,7 +234,7 @@ export interface ListeningLimit {
   /** One or two sentences for the user that give the cause and, if there is one, the remedy. */
   readonly reason: string;
   /** True if messages that mention the bot still arrive. */
-  readonly hearsMentions?: true;
+  readonly receivesMentions?: true;
 }
 
 /** `denied` is for a member who cannot see the channel, and `departed` for a user who left or was deactivated. */

@@ -4,7 +4,7 @@
  */
 export interface ClusterCoordination {
   /** True if other processes may exist. It is always false with SQLite. */
-  readonly shared: boolean;
+  readonly isMultiProcess: boolean;
   /** Returns this process's identity. If the others declare it dead, it continues under a new id. */
   getSelf(): LivenessLease & { readonly id: string };
   /**
@@ -46,7 +46,7 @@ export interface ClusterCoordination {
 /** The lease that a process holds for as long as the other processes consider it alive. */
 export interface LivenessLease {
   /** Aborts when the lease is known to have ended. A paused or disconnected process learns this late. */
-  readonly lost: AbortSignal;
+  readonly lostSignal: AbortSignal;
   /**
    * Checks that the lease is safe for the next few seconds. Call it before any action that must not happen
    * twice. It is normally free, but a process that was paused or disconnected waits for the database to
@@ -66,17 +66,21 @@ export interface NamedLease extends LivenessLease {
    * unavailable, and never rejects.
    */
   saveNote(note: unknown): Promise<boolean>;
-  /** Releases the lease and aborts `lost`. It never rejects. */
+  /** Releases the lease and aborts `lostSignal`. It never rejects. */
   release(): Promise<void>;
 }
 
 /** Creates an in-memory cluster that consists of this process only. */
 export function createSingleProcessCluster(): ClusterCoordination {
-  const self = { id: crypto.randomUUID(), lost: new AbortController().signal, isHeld: async () => true };
+  const self = {
+    id: crypto.randomUUID(),
+    lostSignal: new AbortController().signal,
+    isHeld: async () => true,
+  };
   const leasedNames = new Set<string>();
   const noopSubscribe = () => () => {};
   return {
-    shared: false,
+    isMultiProcess: false,
     getSelf: () => self,
     listLiveProcesses: async () => [self.id],
     async tryAcquireLease(name) {
@@ -99,13 +103,13 @@ export function createSingleProcessCluster(): ClusterCoordination {
  */
 export function createNamedLease(holder: LivenessLease, onRelease: () => Promise<void>): NamedLease {
   const released = new AbortController();
-  const lost = AbortSignal.any([holder.lost, released.signal]);
+  const lostSignal = AbortSignal.any([holder.lostSignal, released.signal]);
   return {
-    lost,
-    saveNote: async () => !lost.aborted,
-    isHeld: async () => (await holder.isHeld()) && !lost.aborted,
+    lostSignal,
+    saveNote: async () => !lostSignal.aborted,
+    isHeld: async () => (await holder.isHeld()) && !lostSignal.aborted,
     async release() {
-      if (lost.aborted) return;
+      if (lostSignal.aborted) return;
       released.abort();
       await onRelease();
     },

@@ -35,11 +35,11 @@ export async function* checkCanPostInDailyChannels(
 ): HealthCheck {
   const sample = places.slice(-MAX_CHAT_PLACES_TO_CHECK);
   let writableCount = 0;
-  for (const place of sample) {
-    const reason = await checkCanPost(place);
+  for (const channelRef of sample) {
+    const reason = await checkCanPost(channelRef);
     if (reason)
       yield createHealthWarningResult(
-        `Cannot post the question of the day in channel ${place.channel} of ${place.space}. ${reason}`,
+        `Cannot post the question of the day in channel ${channelRef.channel} of ${channelRef.workspaceId}. ${reason}`,
       );
     else writableCount++;
   }

@@ -28,10 +28,10 @@ export interface EndpointRequest {
   readonly id: string;
   /** The unvalidated input. */
   readonly input: unknown;
-  readonly person: ChatUser;
-  readonly place: ChannelRef;
-  /** See `ChatEvent.source`. */
-  readonly source?: string;
+  readonly user: ChatUser;
+  readonly channelRef: ChannelRef;
+  /** See `ChatEvent.networkId`. */
+  readonly networkId?: string;
   readonly timezone?: string;
   readonly theme?: 'light' | 'dark';
   /** Aborts when the caller stops waiting, which cancels the request's jobs. */

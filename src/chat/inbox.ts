@@ -36,7 +36,7 @@ export interface Inbox {
    */
   listFollowedThreads(platform: Platform): Promise<readonly ChannelRef[]>;
   /** Checks whether an event has been answered or is being answered. */
-  hasEvent(event: Pick<ChatEvent, 'id' | 'place'>): Promise<boolean>;
+  hasEvent(event: Pick<ChatEvent, 'id' | 'channelRef'>): Promise<boolean>;
 }
 
 export interface OverloadRejection {

@@ -3,42 +3,44 @@
  *
  * An adapter decodes a platform payload into a `ChatEvent`, asks the bot for an `AckMode`, acknowledges the
  * event, then asks for the `Reply` and displays it. Adapters contain no business logic. Events, replies and
- * blocks are stored as JSON and sent over the web API, so their field names must remain stable.
+ * blocks are stored as JSON, so renaming a field needs a conversion in `legacy-events.ts`. Forms, buttons and
+ * select options are also part of the web API, whose shapes must not change.
  *
  * Read next: `adapter.ts` (the bot and adapter interfaces), `ordering.ts` (reply order), `attachments.ts`
  * (uploaded files), `platforms.ts` (differences that users see) and `request-context.ts` (per-request state).
  */
 import type { Attachment, FileConstraints } from './attachments.ts';
 
+/** `page` is the web app. The value is part of stored keys, `/healthz` and `/metrics`. */
 export type Platform = 'page' | 'discord' | 'slack' | 'mcp';
 
 /**
- * Identifies a channel or thread. `space` is the workspace: a Discord server, a Slack workspace or the web
- * app. A conversation outside any workspace counts as its own workspace. `direct` is set for direct messages.
+ * Identifies a channel or thread. `workspaceId` is the workspace: a Discord server, a Slack workspace or the web
+ * app. A conversation outside any workspace counts as its own workspace. `isDirect` is set for direct messages.
  */
 export interface ChannelRef {
   readonly platform: Platform;
-  readonly space: string;
+  readonly workspaceId: string;
   readonly channel: string;
   /** The thread's id, if this refers to a thread within the channel. */
   readonly thread?: string;
-  readonly direct?: boolean;
+  readonly isDirect?: boolean;
   /** True if the bot is not a member here, so it can answer commands but cannot post on its own. */
-  readonly guest?: boolean;
+  readonly isBotAbsent?: boolean;
 }
 
-/** A user's account on a chat platform. `space` is the id of the workspace. */
+/** A user's account on a chat platform. `workspaceId` is the id of the workspace. */
 export interface ChatUser {
   readonly platform: Platform;
-  readonly space: string;
+  readonly workspaceId: string;
   readonly id: string;
   readonly name: string;
   /**
    * True if the platform considers the user a manager, which allows them to set up the channel's schedules.
    */
-  readonly manages?: boolean;
+  readonly isManager?: boolean;
   /** True if the user manages only this channel, like anyone who creates a channel in Slack. */
-  readonly channelOnly?: true;
+  readonly managesChannelOnly?: true;
 }
 
 export type NamedUser = Pick<ChatUser, 'id' | 'name'>;
@@ -46,15 +48,15 @@ export type NamedUser = Pick<ChatUser, 'id' | 'name'>;
 interface ChatEventBase {
   /** The platform's id for this event. A redelivered event has the same id. */
   readonly id: string;
-  readonly place: ChannelRef;
-  readonly person: ChatUser;
+  readonly channelRef: ChannelRef;
+  readonly user: ChatUser;
   /** The user's language as a BCP 47 tag, if the platform provides it. */
   readonly locale?: string;
   /**
    * An opaque id for the sender's network, set where anyone can create a new identity. Users with the same
    * source share one slot in fair queues. It is omitted on platforms that have real accounts.
    */
-  readonly source?: string;
+  readonly networkId?: string;
   /** The IANA time zone of the user's device or profile, if known. It becomes a new learner's default. */
   readonly timezone?: string;
   /** The color theme of the user's screen, if known. Diagrams in the reply match it, and are dark without it. */
@@ -65,7 +67,7 @@ interface ChatEventBase {
   readonly private?: boolean;
   /**
    * Waits up to about a minute for the user's permissions, and resolves to undefined if they do not arrive.
-   * It is present only if the platform was too slow to report them, in which case `person` may understate
+   * It is present only if the platform was too slow to report them, in which case `user` may understate
    * them.
    */
   resolvePermissions?(): Promise<ChatUser | undefined>;
@@ -73,7 +75,7 @@ interface ChatEventBase {
    * The crash count: how many processes died while handling this event (at least 1). It is omitted on the
    * first attempt.
    */
-  readonly ends?: number;
+  readonly crashCount?: number;
 }
 
 /** Uploaded files, keyed by the name of the command option or form field. */
@@ -89,16 +91,16 @@ export type ChatEvent = ChatEventBase &
         readonly kind: 'command';
         readonly name: string;
         /**
-         * The parsed options, on platforms that provide them (Discord). `sub` is the subcommand, if there is
+         * The parsed options, on platforms that provide them (Discord). `subcommand` is the subcommand, if there is
          * one.
          */
         readonly options?: Readonly<Record<string, string | number | boolean>>;
-        readonly sub?: string;
+        readonly subcommand?: string;
         /**
          * The raw text after the command name, on platforms that do not parse options (Slack and the web
          * app).
          */
-        readonly line?: string;
+        readonly argumentText?: string;
         readonly files?: AttachmentsByField;
       }
     /** A button click. `message` is the id of the message that contains the button. */
@@ -116,7 +118,7 @@ export type ChatEvent = ChatEventBase &
         readonly fields: Readonly<Record<string, string | readonly string[]>>;
         readonly files?: AttachmentsByField;
         /** The users who were selected in the form. */
-        readonly people?: readonly NamedUser[];
+        readonly selectedUsers?: readonly NamedUser[];
         readonly message?: string;
       }
     /**
@@ -124,24 +126,24 @@ export type ChatEvent = ChatEventBase &
      * a thread that the bot follows (see `Bot.isListening`), which needs no reply.
      */
     | {
-        readonly kind: 'say';
+        readonly kind: 'message';
         readonly text: string;
         readonly overheard?: true;
         /**
          * What the user sent that the bot does not read. `attachment` covers files, voice clips, stickers and
          * forwarded messages. `edit` reports that an earlier message changed, so it is overheard and has no text.
          */
-        readonly unread?: 'attachment' | 'edit';
+        readonly ignoredContent?: 'attachment' | 'edit';
       }
     /** The user opened the bot's home screen, which is App Home in Slack. */
     | { readonly kind: 'home' }
   );
 
-export type ChatMessageEvent = Extract<ChatEvent, { readonly kind: 'say' }>;
+export type ChatMessageEvent = Extract<ChatEvent, { readonly kind: 'message' }>;
 
 /** Returns a key for the event that is unique across platforms. */
-export const getChatEventKey = ({ place, id }: Pick<ChatEventBase, 'place' | 'id'>): string =>
-  `${place.platform}:${id}`;
+export const getChatEventKey = ({ channelRef, id }: Pick<ChatEventBase, 'channelRef' | 'id'>): string =>
+  `${channelRef.platform}:${id}`;
 export const getAccountKey = ({ platform, id }: ChatUser): string => `${platform}:${id}`;
 
 /** Tells the adapter how to acknowledge an event before any work is done. */
@@ -167,13 +169,13 @@ export interface Reply {
    */
   readonly private?: boolean;
   /** True if the reply explains why the request was rejected. */
-  readonly refused?: true;
+  readonly isRejection?: true;
   readonly thread?: ReplyThread;
   /**
    * A deduplication key of at most 25 characters. It is stored with the message (as a Discord nonce or Slack
    * metadata) so that a repeated post can be detected.
    */
-  readonly marker?: string;
+  readonly dedupeKey?: string;
 }
 
 /**
@@ -182,15 +184,15 @@ export interface Reply {
  */
 export interface ReplyThread {
   readonly title: string;
-  readonly first: readonly MessageBlock[];
-  /** Replaces `first` where no thread can be opened, because the bot will not hear replies there. */
-  readonly firstWithoutThread?: readonly MessageBlock[];
+  readonly firstMessage: readonly MessageBlock[];
+  /** Replaces `firstMessage` where no thread can be opened, because the bot will not hear replies there. */
+  readonly firstMessageWithoutThread?: readonly MessageBlock[];
   /**
    * Called with the thread's location before anything is posted there, so that the bot can start following
    * it. In a direct conversation without threads, it receives that conversation. It is not called if a
    * channel's thread cannot be created.
    */
-  onOpened?(place: ChannelRef): Promise<void>;
+  onOpened?(channelRef: ChannelRef): Promise<void>;
 }
 
 export type MessageBlock =
@@ -213,7 +215,8 @@ export type MessageBlock =
       readonly title?: string;
     }
   | { readonly kind: 'file'; readonly name: string; readonly bytes: Uint8Array; readonly title?: string }
-  | { readonly kind: 'buttons'; readonly buttons: readonly Button[] }
+  /** `role` lets a client treat the row specially. The interview room shows only the latest row of controls. */
+  | { readonly kind: 'buttons'; readonly buttons: readonly Button[]; readonly role?: ButtonRowRole }
   | {
       readonly kind: 'select';
       readonly action: string;
@@ -223,11 +226,13 @@ export type MessageBlock =
       readonly max?: number;
     }
   /** A footnote, displayed as small gray text below the other blocks. */
-  | { readonly kind: 'aside'; readonly markdown: string }
+  | { readonly kind: 'footnote'; readonly markdown: string }
   /**
    * Notifies the given users, or a role or user group by its id. Names in ordinary text never notify anyone.
    */
-  | { readonly kind: 'mention'; readonly people: readonly NamedUser[]; readonly group?: string };
+  | { readonly kind: 'mention'; readonly users: readonly NamedUser[]; readonly group?: string };
+
+export type ButtonRowRole = 'interview-controls';
 
 type ImageMimeType = 'image/png' | 'image/gif';
 
@@ -283,10 +288,10 @@ export type FormField = {
    */
   | { readonly kind: 'file'; readonly accepts: FileConstraints; readonly value?: undefined }
   /**
-   * A picker for up to `most` workspace members. It returns a list of ids, and the names arrive in the
+   * A picker for up to `maxSelected` workspace members. It returns a list of ids, and the names arrive in the
    * event's `people`.
    */
-  | { readonly kind: 'people'; readonly most: number; readonly value?: undefined }
+  | { readonly kind: 'people'; readonly maxSelected: number; readonly value?: undefined }
 );
 
 export const text = (markdown: string): MessageBlock => ({ kind: 'text', markdown });
@@ -310,9 +315,9 @@ export const splitCodeBlocks = (markdown: string): MessageBlock[] =>
     .flatMap((part, i) =>
       part.trim() === '' ? [] : (i % 2 === 0 ? text : code)(part.replace(/^\n+|\s+$/g, '')),
     );
-export const footnote = (markdown: string): MessageBlock => ({ kind: 'aside', markdown });
+export const footnote = (markdown: string): MessageBlock => ({ kind: 'footnote', markdown });
 export const buttons = (...list: readonly Button[]): MessageBlock => ({ kind: 'buttons', buttons: list });
-export const mention = (...people: readonly NamedUser[]): MessageBlock => ({ kind: 'mention', people });
+export const mention = (...users: readonly NamedUser[]): MessageBlock => ({ kind: 'mention', users });
 export const reply = (...blocks: readonly MessageBlock[]): Reply => ({ blocks });
 /** The reply for an event that was handled but has nothing to display. */
 export const EMPTY_REPLY: Reply = { blocks: [] };
@@ -331,7 +336,7 @@ export const toPlainText = (blocks: readonly MessageBlock[]): string =>
 function blockToPlainText(block: MessageBlock): string {
   switch (block.kind) {
     case 'text':
-    case 'aside':
+    case 'footnote':
       return expandTags(block.markdown);
     case 'heading':
       return block.text;
@@ -346,7 +351,7 @@ function blockToPlainText(block: MessageBlock): string {
     case 'select':
       return `(${block.placeholder}: ${block.options.map((o) => o.label).join(' | ')})`;
     case 'mention':
-      return block.people.map(({ name }) => `@${name}`).join(' ');
+      return block.users.map(({ name }) => `@${name}`).join(' ');
   }
 }
 

@@ -1,6 +1,6 @@
 /** A Slack workspace that has installed the bot. Nothing is stored about the user who installed it. */
 export interface SlackInstallation {
-  readonly space: string;
+  readonly workspaceId: string;
   /**
    * The bot token, encrypted by the adapter. The ciphertext differs on every write, so it also serves as the
    * row's version.
@@ -8,9 +8,9 @@ export interface SlackInstallation {
   readonly token: string;
   /** Identifies the encryption key without revealing anything about it. */
   readonly keyId: string;
-  /** The bot's user id in this workspace. `bot` is its id as the sender of messages. */
-  readonly botUser: string;
-  readonly bot: string;
+  /** The bot's user id in this workspace. `botId` is its id as the sender of messages. */
+  readonly botUserId: string;
+  readonly botId: string;
   /** The name used to mention the bot. */
   readonly botName: string;
   /** The granted OAuth scopes, separated by commas. */
@@ -21,7 +21,7 @@ export interface SlackInstallation {
 
 /** The storage that the Slack adapter needs for installations. */
 export interface SlackInstallationStore {
-  get(space: string): Promise<SlackInstallation | undefined>;
+  get(workspaceId: string): Promise<SlackInstallation | undefined>;
   /** Saves an installation, replacing the workspace's previous one. */
   put(installation: SlackInstallation): Promise<void>;
   /** Deletes an installation only if it is unchanged since it was read, so that a reinstallation survives. */

@@ -1,6 +1,7 @@
 import { channel } from 'node:diagnostics_channel';
 import type { Platform } from './index.ts';
 
+// The values in these lists are published as labels in `/metrics`, so dashboards and alerts depend on them.
 export const MONITORED_QUEUES = ['requests', 'pictures', 'long_runs', 'grading'] as const;
 export const PLATFORM_CALL_ERROR_KINDS = ['refused', 'rate_limited', 'server_error', 'unreachable'] as const;
 type CallError = (typeof PLATFORM_CALL_ERROR_KINDS)[number];
@@ -14,28 +15,32 @@ export type RequestOutcome = 'answered' | 'refused' | 'silent' | 'failed';
  */
 export type OperationalMeasurement =
   /** The time from an event's arrival in this process to its acknowledgment. */
-  | { readonly of: 'acknowledgement'; readonly platform: Platform; readonly ms: number }
+  | { readonly type: 'acknowledgment'; readonly platform: Platform; readonly ms: number }
   | {
-      readonly of: 'request';
+      readonly type: 'request';
       readonly platform: Platform;
       readonly command: string;
       readonly outcome: RequestOutcome;
       readonly ms: number;
     }
-  | { readonly of: 'queue'; readonly queue: (typeof MONITORED_QUEUES)[number]; readonly change: 1 | -1 }
-  | { readonly of: 'turned away'; readonly platform: Platform; readonly limit: OverloadScope }
+  | {
+      readonly type: 'queue-depth';
+      readonly queue: (typeof MONITORED_QUEUES)[number];
+      readonly change: 1 | -1;
+    }
+  | { readonly type: 'overload-rejection'; readonly platform: Platform; readonly limit: OverloadScope }
   /** An event was rejected because of overload, and the user could not be notified. */
-  | { readonly of: 'rejected without notice'; readonly platform: Platform }
-  | { readonly of: 'run'; readonly kind: string; readonly outcome: 'done' | 'too_long' | 'not_done' }
-  | { readonly of: 'picture'; readonly source: 'drawn' | 'cache' }
-  | { readonly of: 'call'; readonly platform: Platform; readonly error?: CallError }
+  | { readonly type: 'silent-overload-rejection'; readonly platform: Platform }
+  | { readonly type: 'simulation'; readonly kind: string; readonly outcome: 'done' | 'too_long' | 'not_done' }
+  | { readonly type: 'image'; readonly source: 'drawn' | 'cache' }
+  | { readonly type: 'platform-call'; readonly platform: Platform; readonly error?: CallError }
   /** An error reported with HTTP status 200, as Slack does. The call itself has already been counted. */
-  | { readonly of: 'refusal'; readonly platform: Platform }
-  | { readonly of: 'rate limit'; readonly platform: Platform; readonly ms: number }
+  | { readonly type: 'platform-refusal'; readonly platform: Platform }
+  | { readonly type: 'rate-limit-wait'; readonly platform: Platform; readonly ms: number }
   /** A learner answered a question. `score` ranges from 0 to 1. */
-  | { readonly of: 'answer'; readonly mode: string; readonly score: number }
-  /** A database write. `refused` holds the reason if it failed. */
-  | { readonly of: 'write'; readonly refused?: string };
+  | { readonly type: 'answer'; readonly mode: string; readonly score: number }
+  /** A database write. `failureReason` holds the reason if it failed. */
+  | { readonly type: 'database-write'; readonly failureReason?: string };
 
 const measurements = channel('quorum.measurement');
 
@@ -51,8 +56,8 @@ export function subscribeToMeasurements(listener: (measurement: OperationalMeasu
 
 /** Counts the work toward the queue's depth until it settles. */
 export function trackQueueDepth<T>(queue: (typeof MONITORED_QUEUES)[number], work: Promise<T>): Promise<T> {
-  const leave = () => recordMeasurement({ of: 'queue', queue, change: -1 });
-  recordMeasurement({ of: 'queue', queue, change: 1 });
+  const leave = () => recordMeasurement({ type: 'queue-depth', queue, change: -1 });
+  recordMeasurement({ type: 'queue-depth', queue, change: 1 });
   work.then(leave, leave);
   return work;
 }
@@ -60,7 +65,7 @@ export function trackQueueDepth<T>(queue: (typeof MONITORED_QUEUES)[number], wor
 /** Call this when an event arrives, and call the returned function once the event is acknowledged. */
 export function startAckTimer(platform: Platform): () => void {
   const startedAt = performance.now();
-  return () => recordMeasurement({ of: 'acknowledgement', platform, ms: performance.now() - startedAt });
+  return () => recordMeasurement({ type: 'acknowledgment', platform, ms: performance.now() - startedAt });
 }
 
 /** Records the outcome of one HTTP attempt to call a platform. */
@@ -73,6 +78,6 @@ export async function trackPlatformCall(platform: Platform, call: Promise<Respon
     else error = response.ok ? undefined : 'refused';
     return response;
   } finally {
-    recordMeasurement({ of: 'call', platform, error });
+    recordMeasurement({ type: 'platform-call', platform, error });
   }
 }

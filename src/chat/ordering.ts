@@ -11,7 +11,7 @@ import { getCurrentWorkClaim } from './request-context.ts';
  * that cancels such a task skips the queue.
  */
 export type ConversationQueue = <T>(
-  event: Pick<ChatEvent, 'place' | 'person'>,
+  event: Pick<ChatEvent, 'channelRef' | 'user'>,
   ackMode: AckMode,
   task: (releaseTurn: () => void) => Promise<T>,
 ) => Promise<T>;
@@ -22,10 +22,10 @@ export const shouldSkipConversationQueue = (ackMode: AckMode): boolean =>
 /** Creates a queue that orders events within this process. The inbox orders them across processes. */
 export function createConversationQueue(): ConversationQueue {
   const enqueue = createKeyedQueue();
-  return ({ place, person }, ackMode, task) => {
+  return ({ channelRef, user }, ackMode, task) => {
     if (shouldSkipConversationQueue(ackMode)) return task(() => undefined);
     const claim = getCurrentWorkClaim();
-    return enqueue(getConversationKey({ place, person }), person.id, (releaseTurn) =>
+    return enqueue(getConversationKey({ channelRef, user }), user.id, (releaseTurn) =>
       task(() => {
         releaseTurn();
         claim?.releaseTurn?.();
@@ -35,8 +35,8 @@ export function createConversationQueue(): ConversationQueue {
 }
 
 /** Returns the key of the conversation that an event belongs to. */
-export const getConversationKey = ({ place, person }: Pick<ChatEvent, 'place' | 'person'>): string =>
-  [place.space, place.channel, place.thread ?? person.id].join(':');
+export const getConversationKey = ({ channelRef, user }: Pick<ChatEvent, 'channelRef' | 'user'>): string =>
+  [channelRef.workspaceId, channelRef.channel, channelRef.thread ?? user.id].join(':');
 
 /**
  * Runs tasks with the same key one at a time, round-robin by user. Tasks with different keys run

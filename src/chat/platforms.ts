@@ -25,7 +25,7 @@ interface PlatformTraits {
    * The platform's term for a mentionable group, and a pattern for such a mention that captures the group's
    * id.
    */
-  readonly group?: { readonly name: string; readonly mentionPattern: RegExp };
+  readonly mentionableGroup?: { readonly name: string; readonly mentionPattern: RegExp };
 }
 
 export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
@@ -44,7 +44,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     formatCommand: (command) => command,
     managerDescription: 'a member with the Manage Channels or Manage Server permission',
     welcomesOnFirstReply: true,
-    group: { name: 'role', mentionPattern: /^<@&(\d{1,20})>$/ },
+    mentionableGroup: { name: 'role', mentionPattern: /^<@&(\d{1,20})>$/ },
     isManagerWorkspaceWide: true,
   },
   slack: {
@@ -54,7 +54,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     formatCommand: (command) => command.replace(/^\//, '/quorum '),
     managerDescription: 'the channel’s creator or a workspace admin',
     welcomesOnFirstReply: true,
-    group: { name: 'user group', mentionPattern: /^<!subteam\^(\w+)(?:\|[^>]*)?>$/ },
+    mentionableGroup: { name: 'user group', mentionPattern: /^<!subteam\^(\w+)(?:\|[^>]*)?>$/ },
     isManagerWorkspaceWide: false,
     sendsPrivateImagesByDm: true,
   },

@@ -4,7 +4,7 @@
  */
 export interface WebChatStore<Block = unknown> {
   /**
-   * Appends a message. If its idempotency key (`once`) was used before, this returns the existing message
+   * Appends a message. If its idempotency key (`idempotencyKey`) was used before, this returns the existing message
    * instead.
    */
   append(draft: WebMessageDraft<Block>): Promise<StoredWebMessage<Block>>;
@@ -53,17 +53,17 @@ export interface WebChatStore<Block = unknown> {
   replaceSecret(expected: string, replacement: string): Promise<void>;
 
   /** Returns every message that the user wrote or received privately. */
-  exportUserMessages(person: string): Promise<readonly StoredWebMessage<Block>[]>;
+  exportUserMessages(userId: string): Promise<readonly StoredWebMessage<Block>[]>;
   /**
    * Deletes those messages along with their log entries, the user's name, their event records and their
    * private files.
    */
-  deleteUserData(person: string): Promise<void>;
+  deleteUserData(userId: string): Promise<void>;
   /**
    * Imports messages from another history, oldest first, preserving their ids. Existing messages are skipped.
    */
   importMessages(
-    messages: readonly (StoredWebMessage<Block> & Pick<WebMessageDraft, 'once' | 'marker'>)[],
+    messages: readonly (StoredWebMessage<Block> & Pick<WebMessageDraft, 'idempotencyKey' | 'dedupeKey'>)[],
   ): Promise<void>;
 }
 
@@ -74,16 +74,16 @@ export interface WebChatStore<Block = unknown> {
 export const WEB_RETENTION_LIMITS = { messages: 2000, bytes: 256 * 1024 * 1024, entries: 500 };
 
 /**
- * A position in the change log. Each change writes an entry in its own transaction, and `n` numbers the
- * entries in commit order without gaps. `tag` is random, because a restored database reuses numbers for
+ * A position in the change log. Each change writes an entry in its own transaction, and `sequence` numbers the
+ * entries in commit order without gaps. `nonce` is random, because a restored database reuses numbers for
  * different entries.
  */
 export interface ChangeLogPosition {
-  readonly n: number;
-  readonly tag: string;
+  readonly sequence: number;
+  readonly nonce: string;
 }
 
-export const CHANGE_LOG_START: ChangeLogPosition = { n: 0, tag: '0' };
+export const CHANGE_LOG_START: ChangeLogPosition = { sequence: 0, nonce: '0' };
 
 export interface ChangeLogEntry extends ChangeLogPosition {
   /** The type of change. A `blank` entry only fills its place in the sequence. */
@@ -98,18 +98,18 @@ export interface MessageAudience {
   readonly channel?: string;
   readonly to?: string;
   /** The id of a user to exclude. */
-  readonly not?: string;
+  readonly exceptUserId?: string;
 }
 
 /** Returns the name of a user's direct channel with the bot. Ordinary channel names cannot contain `@`. */
-export const getDirectMessageChannelName = (person: string) => `@${person}`;
+export const getDirectMessageChannelName = (userId: string) => `@${userId}`;
 export const isDirectChannel = (channel: string) => channel.startsWith('@');
 
 export interface WebChatMember {
   readonly id: string;
   readonly name: string;
   /** True if the member is an administrator. */
-  readonly manages: boolean;
+  readonly isAdministrator: boolean;
 }
 
 export interface StoredWebFile {
@@ -118,7 +118,7 @@ export interface StoredWebFile {
   readonly mime: string;
   readonly bytes: Uint8Array;
   /** If set, only the user with this id may fetch the file. */
-  readonly to?: string;
+  readonly onlyUserId?: string;
   /** When the file was stored, in epoch milliseconds. */
   readonly at: number;
 }
@@ -141,14 +141,14 @@ interface WebMessageBase<Block> {
 
 export interface WebMessageDraft<Block = unknown> extends WebMessageBase<Block> {
   /** An idempotency key. At most one message is stored for each key. */
-  readonly once?: string;
+  readonly idempotencyKey?: string;
   /** If set, a thread with this title opens under the message. */
   readonly title?: string;
-  readonly marker?: string;
+  readonly dedupeKey?: string;
 }
 
 type WebMessageUpdate<Block = unknown> = Partial<
-  Pick<WebMessageDraft<Block>, 'blocks' | 'title' | 'to' | 'marker'>
+  Pick<WebMessageDraft<Block>, 'blocks' | 'title' | 'to' | 'dedupeKey'>
 >;
 
 export interface StoredWebMessage<Block = unknown> extends WebMessageBase<Block> {
@@ -178,4 +178,4 @@ interface WebHistoryQuery {
 }
 
 /** Returns the prefix shared by the ids of all of this user's events. */
-export const getWebEventIdPrefix = (person: string): string => `page:${person}:`;
+export const getWebEventIdPrefix = (userId: string): string => `page:${userId}:`;

@@ -15,7 +15,7 @@ export function configureCliCommand(command: Command): void {
     .command('list', { isDefault: true })
     .description('List the members of the web app (the default)')
     .action(async () => {
-      const members = await withConfiguredStore((store) => store.page.listMembers());
+      const members = await withConfiguredStore((store) => store.webChat.listMembers());
       writeOutput(members.map(formatMember).join('\n') || 'No one has joined the web app yet.');
     });
   command
@@ -33,18 +33,18 @@ export function configureCliCommand(command: Command): void {
 function setAdministrator(nameOrId: string, isAdministrator: boolean): Promise<void> {
   const wanted = nameOrId.normalize('NFC');
   return withConfiguredStore(async (store) => {
-    const members = await store.page.listMembers();
+    const members = await store.webChat.listMembers();
     // IDs take precedence, because anyone can choose another member's ID as a display name.
     const member = members.find(({ id }) => id === wanted) ?? members.find(({ name }) => name === wanted);
     if (!member)
       throw new UsageError(
         `No member is named “${wanted}”. They need to join the web app first. Run \`quorum admin list\` to see the members.`,
       );
-    await store.page.setAdministrator(member.id, isAdministrator);
-    writeOutput(formatMember({ ...member, manages: isAdministrator }));
+    await store.webChat.setAdministrator(member.id, isAdministrator);
+    writeOutput(formatMember({ ...member, isAdministrator }));
   });
 }
 
 function formatMember(member: WebChatMember): string {
-  return `${member.id}  ${member.manages ? 'administrator' : 'member       '}  ${member.name}`;
+  return `${member.id}  ${member.isAdministrator ? 'administrator' : 'member       '}  ${member.name}`;
 }

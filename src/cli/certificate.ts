@@ -62,7 +62,7 @@ export function configureCliCommand(command: Command): void {
       if (!certificate)
         throw new UsageError('No certificate has that code. Codes look like 3f9a-07c2-b41e-88d0.');
       writeOutput(
-        `${certificate.code} was revoked at ${formatIsoTimestampToSecond(certificate.revoked ?? now)}.`,
+        `${certificate.code} was revoked at ${formatIsoTimestampToSecond(certificate.revokedAt ?? now)}.`,
       );
     });
 }

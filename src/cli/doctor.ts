@@ -48,9 +48,13 @@ export function configureCliCommand(command: Command): void {
 /** Lists the channels that have a daily question, where the bot needs permission to post unprompted. */
 async function listScheduledChannels(store: Store | undefined, platform: Platform) {
   const schedules = ((await store?.schedules.listActive()) ?? []).filter(
-    ({ kind, place }) => kind === 'channel' && place.platform === platform,
+    ({ kind, channelRef }) => kind === 'channel' && channelRef.platform === platform,
   );
-  return [...new Map(schedules.map(({ place }) => [`${place.space} ${place.channel}`, place])).values()];
+  return [
+    ...new Map(
+      schedules.map(({ channelRef }) => [`${channelRef.workspaceId} ${channelRef.channel}`, channelRef]),
+    ).values(),
+  ];
 }
 
 /** @throws Error with the message that would stop the next start, if the secret's key is missing. */
@@ -68,7 +72,7 @@ function* listConfiguredPlatforms(config: AppConfig): Generator<PlatformDiagnost
   const { DISCORD_TOKEN: token, SLACK_BOT_TOKEN: botToken } = config;
   yield {
     name: 'web app',
-    examine: async (store) => checkCookieSecret(await store?.page.getSecret(), config),
+    examine: async (store) => checkCookieSecret(await store?.webChat.getSecret(), config),
   };
   if (token)
     yield {
@@ -100,7 +104,7 @@ function* listConfiguredPlatforms(config: AppConfig): Generator<PlatformDiagnost
           ? undefined
           : { secretKey, fallback, installations: store?.installations };
         return checkSlackHealth(
-          { log, apiUrl, botToken, appToken, many: multiWorkspace },
+          { log, apiUrl, botToken, appToken, multiWorkspace },
           await listScheduledChannels(store, 'slack'),
         );
       },

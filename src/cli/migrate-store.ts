@@ -57,8 +57,11 @@ async function migrateStore(from: string, to: string): Promise<void> {
   });
   // The source still holds personal data, and no bot will start on it again to tighten its permissions.
   restrictDataFilesToOwner(from);
-  const lines = tables.map(({ table, rows, checksum, adjusted }) => {
-    const note = adjusted > 0 ? `  (values adjusted: ${adjusted}; see docs/operations/postgres.md)` : '';
+  const lines = tables.map(({ table, rows, checksum, adjustedValueCount }) => {
+    const note =
+      adjustedValueCount > 0
+        ? `  (values adjusted: ${adjustedValueCount}; see docs/operations/postgres.md)`
+        : '';
     return `${table.padEnd(20)}${String(rows).padStart(12)}  ${checksum.slice(0, 16)}${note}`;
   });
   lines.push(

@@ -87,7 +87,7 @@ function getDeliveryKey(failed: DeadLetterJob): string {
 }
 
 function formatFailedJob(job: DeadLetterJob): string {
-  return `${job.id}  ${formatUtcDateTime(job.at.getTime())}  ${getDeliveryKey(job)}  ${job.why}`.replace(
+  return `${job.id}  ${formatUtcDateTime(job.at.getTime())}  ${getDeliveryKey(job)}  ${job.failureReason}`.replace(
     /\p{Cc}+/gu,
     ' ',
   );

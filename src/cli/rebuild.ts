@@ -11,7 +11,7 @@ export function configureCliCommand(command: Command): void {
   command.addHelpText('after', DETAILS).action(() =>
     withConfiguredStore(async (store) => {
       const startedAt = Date.now();
-      const { answers, standings } = await store.ranking.rebuild();
+      const { answers, standings } = await store.leaderboards.rebuild();
       const seconds = ((Date.now() - startedAt) / 1000).toFixed(1);
       writeOutput(
         `${redactDatabaseUrl(readDatabaseUrl())}: ${answers} answers, ${standings} standings, ${seconds} s`,

@@ -11,7 +11,7 @@ export function configureCliCommand(command: Command): void {
       "\nReads DATABASE_URL. The most reported question comes first, and learners' names are omitted.",
     )
     .action(async () => {
-      const reports = await withConfiguredStore((store) => store.reports.listAll());
+      const reports = await withConfiguredStore((store) => store.questionReports.listAll());
       const sections = [...Map.groupBy(reports, (report) => report.question)]
         .map(([questionId, group]) => [questionId, ...group.map(formatReport)])
         .sort((a, b) => b.length - a.length);
@@ -20,8 +20,8 @@ export function configureCliCommand(command: Command): void {
 }
 
 function formatReport(report: QuestionReport): string {
-  const variant = report.put === report.question ? '' : ` (${report.put})`;
-  const line = `  ${formatUtcDateTime(report.at)}  ${report.reason}${report.aside ? ', set aside' : ''}${variant}  ${report.note}`;
+  const variant = report.instanceId === report.question ? '' : ` (${report.instanceId})`;
+  const line = `  ${formatUtcDateTime(report.at)}  ${report.reason}${report.isSetAside ? ', set aside' : ''}${variant}  ${report.note}`;
   // Notes are untrusted, and a terminal would interpret their control characters.
   return line.replace(/[\p{Cc}\p{Cf}]+/gu, ' ').trimEnd();
 }

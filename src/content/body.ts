@@ -14,7 +14,7 @@ export class ContentFileError extends Error {
 
 export interface ContentListItem {
   /** The item's marker in lowercase, such as `x` or `must`. */
-  readonly mark: string;
+  readonly marker: string;
   readonly text: string;
   readonly line: number;
 }
@@ -56,7 +56,7 @@ export class ContentFileBody {
         }
         isInList = true;
         items.push({
-          mark: (match[1] ?? '').toLowerCase(),
+          marker: (match[1] ?? '').toLowerCase(),
           text: line.slice(match[0].length).trim(),
           line: i + 1,
         });

@@ -15,3 +15,13 @@ export function renameLegacyFields<Value extends object>(
   ]);
   return Object.fromEntries(entries);
 }
+
+/**
+ * Returns the current spelling of a stored union tag or enum value.
+ *
+ * @param currentTags Maps each former value to the current one.
+ */
+export const renameLegacyTag = <Tag extends string>(
+  stored: Tag,
+  currentTags: Readonly<Record<string, NoInfer<Tag>>>,
+): Tag => currentTags[stored] ?? stored;

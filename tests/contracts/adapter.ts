@@ -237,11 +237,15 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
 
     defineCase('posts, finds by marker and edits without being asked', async () => {
       const { adapter } = chat;
-      const channelRef = bot.received.find((h) => h.kind === 'command')!.place;
-      const channel = { platform: channelRef.platform, space: channelRef.space, channel: channelRef.channel };
+      const channelRef = bot.received.find((h) => h.kind === 'command')!.channelRef;
+      const channel = {
+        platform: channelRef.platform,
+        workspaceId: channelRef.workspaceId,
+        channel: channelRef.channel,
+      };
       const posted = await adapter.post(channel, {
         blocks: [text('good morning')],
-        marker: 'daily-2026-11-22',
+        dedupeKey: 'daily-2026-11-22',
       });
       expect((await adapter.findByDedupeKey(channel, 'daily-2026-11-22'))?.message).toBe(posted.message);
       expect(await adapter.findByDedupeKey(channel, 'daily-1999-01-01')).toBeUndefined();

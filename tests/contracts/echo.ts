@@ -43,7 +43,7 @@ const ALL_BLOCKS_REPLY: Reply = {
       ],
     },
   ],
-  thread: { title: 'The thread', first: [text('in the thread')] },
+  thread: { title: 'The thread', firstMessage: [text('in the thread')] },
 };
 
 /** Creates a bot that echoes its input and exercises every kind of block, acknowledgment and event. */
@@ -79,15 +79,15 @@ export function createEchoBot(): Bot & { readonly received: ChatEvent[] } {
         summary: 'Says it back.',
         assistantTool: { rank: 1, guide: 'Pass the words.' },
         options: [
-          { name: 'words', summary: 'What to say', type: 'string', required: true, completes: true },
-          { name: 'loud', summary: 'In capitals', type: 'boolean', required: false, completes: false },
+          { name: 'words', summary: 'What to say', type: 'string', required: true, hasAutocomplete: true },
+          { name: 'loud', summary: 'In capitals', type: 'boolean', required: false, hasAutocomplete: false },
         ],
       },
       {
         name: 'whisper',
         summary: 'Says it back to you alone.',
         options: [
-          { name: 'words', summary: 'What to say', type: 'string', required: true, completes: false },
+          { name: 'words', summary: 'What to say', type: 'string', required: true, hasAutocomplete: false },
         ],
       },
       { name: 'show', summary: 'Everything a reply can hold.', options: [] },
@@ -95,8 +95,8 @@ export function createEchoBot(): Bot & { readonly received: ChatEvent[] } {
     getAckMode,
     callEndpoint: async () => ({ failure: 'unknown', message: 'This bot has no endpoints.' }),
     isListening: async () => false,
-    async complete({ typed }) {
-      return [{ value: `${typed}-completed`, label: `${typed} completed` }];
+    async complete({ partialValue }) {
+      return [{ value: `${partialValue}-completed`, label: `${partialValue} completed` }];
     },
     async handle(event, onProgress): Promise<Reply | undefined> {
       if (handledIds.has(event.id)) return undefined;
@@ -106,7 +106,7 @@ export function createEchoBot(): Bot & { readonly received: ChatEvent[] } {
       switch (event.kind) {
         case 'command': {
           if (event.name === 'show') return ALL_BLOCKS_REPLY;
-          const content = event.options?.words ?? event.line ?? '';
+          const content = event.options?.words ?? event.argumentText ?? '';
           if (content === 'for-long') {
             onProgress?.(reply(text('this takes long'), buttons({ action: 'echo:stop', label: 'Stop' })));
             await new Promise<void>((resolve) => {
@@ -147,7 +147,7 @@ export function createEchoBot(): Bot & { readonly received: ChatEvent[] } {
           );
           return privateReply(text(`wrote ${event.fields.words}${notes ? `, noted ${notes.text}` : ''}`));
         }
-        case 'say':
+        case 'message':
           return reply(text(`heard ${event.text}`));
         case 'home':
           return undefined;

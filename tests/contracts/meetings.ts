@@ -58,8 +58,8 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
       expect(notice.text).toContain('Calendar invitation');
 
       const [meeting] = await site.store.meetings.listActive();
-      expect(chat.adapter.getChannelUrl?.(meeting!.place)).toMatch(
-        new RegExp(`^https?://.*${meeting!.place.channel}$`),
+      expect(chat.adapter.getChannelUrl?.(meeting!.channelRef)).toMatch(
+        new RegExp(`^https?://.*${meeting!.channelRef.channel}$`),
       );
       clockOffsetMs = meeting!.at - Date.now();
       const services = { store: site.store, now, outbox, random: Math.random } as unknown as AppServices;

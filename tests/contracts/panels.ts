@@ -65,7 +65,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
         ana,
         `It is worse to charge twice than to be slow. ${getRequirement('payments').question}`,
       );
-      await expect.poll(async () => (await site.store.interviews.get(1))?.state.messages).toBe(1);
+      await expect.poll(async () => (await site.store.interviews.get(1))?.state.messageCount).toBe(1);
       await ben.press(await waitForMatch(ben, /is the bar raiser/), 'Interviewer guide');
       const covered = await waitForMatch(ben, /✓ (?!marks)/);
       expect([covered.private, covered.text]).toEqual([

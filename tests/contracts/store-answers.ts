@@ -30,15 +30,15 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
     describe('sessions', () => {
       it('presents a question once and remembers its hint and draft after a restart', async () => {
         const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
-        const opened = await store.sessions.open({
+        const opened = await store.practiceSessions.open({
           learner: ana.id,
           mode: 'quiz',
           questions: ['q1', 'q2'],
           filter: { topic: 'consensus', count: 2 },
           at: TEST_NOON_MS,
         });
-        expect(await store.sessions.getItem(opened.id, 0)).toBeUndefined();
-        const first = await store.sessions.presentItem(opened.id, 0, TEST_NOON_MS + 10);
+        expect(await store.practiceSessions.getItem(opened.id, 0)).toBeUndefined();
+        const first = await store.practiceSessions.presentItem(opened.id, 0, TEST_NOON_MS + 10);
         expect(first).toEqual({
           session: opened,
           position: 0,
@@ -46,17 +46,17 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           at: TEST_NOON_MS + 10,
           hinted: false,
         });
-        expect(await store.sessions.presentItem(opened.id, 0, TEST_NOON_MS + 99)).toEqual(first);
-        await store.sessions.markHinted(opened.id, 0);
-        await store.sessions.saveDraft(opened.id, 0, 'my words');
+        expect(await store.practiceSessions.presentItem(opened.id, 0, TEST_NOON_MS + 99)).toEqual(first);
+        await store.practiceSessions.markHinted(opened.id, 0);
+        await store.practiceSessions.saveDraft(opened.id, 0, 'my words');
         const reopened = await fixture.reopen();
-        expect(await reopened.sessions.getItem(opened.id, 0)).toEqual({
+        expect(await reopened.practiceSessions.getItem(opened.id, 0)).toEqual({
           ...first,
           hinted: true,
           draft: 'my words',
         });
-        expect(await reopened.sessions.presentItem(opened.id, 2, TEST_NOON_MS)).toBeUndefined();
-        expect(await reopened.sessions.presentItem(999, 0, TEST_NOON_MS)).toBeUndefined();
+        expect(await reopened.practiceSessions.presentItem(opened.id, 2, TEST_NOON_MS)).toBeUndefined();
+        expect(await reopened.practiceSessions.presentItem(999, 0, TEST_NOON_MS)).toBeUndefined();
       });
     });
 
@@ -65,23 +65,23 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
         const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
         const seen: PriorAnswerState[] = [];
         const newAnswer = createAnswer(ana.id, 'e1', {
-          given: { order: [2, 1] },
+          response: { order: [2, 1] },
           score: 0.5,
           hinted: true,
-          took: 900,
+          responseTimeMs: 900,
         });
-        const { review, fresh } = await store.answers.record(newAnswer, (before) => {
+        const { review, isNew } = await store.answers.record(newAnswer, (before) => {
           seen.push(before);
-          return { grade: 2, card: createCardState(), points: 20, predicted: 0.875 };
+          return { grade: 2, card: createCardState(), points: 20, predictedRecall: 0.875 };
         });
-        expect(fresh).toBe(true);
+        expect(isNew).toBe(true);
         expect(review).toEqual({
           ...newAnswer,
           id: review.id,
           grade: 2,
-          derived: 2,
+          derivedGrade: 2,
           points: 20,
-          predicted: 0.875,
+          predictedRecall: 0.875,
         });
         expect(seen).toEqual([{ card: undefined, isFirstAttempt: true, wasUndone: false, followCount: 0 }]);
         const reopened = await fixture.reopen();
@@ -92,12 +92,19 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           topic: 'consensus',
         });
         expect(await reopened.answers.listActivity(ana.id, 9)).toEqual([
-          { day: '2026-11-22', answers: 1, right: 0, points: 20, first: TEST_NOON_MS, last: TEST_NOON_MS },
+          {
+            day: '2026-11-22',
+            answers: 1,
+            right: 0,
+            points: 20,
+            firstAnswerAt: TEST_NOON_MS,
+            lastAnswerAt: TEST_NOON_MS,
+          },
         ]);
         for (const period of LEADERBOARD_PERIODS)
           for (const topic of [undefined, 'consensus'])
             expect(
-              await reopened.ranking.findRow(
+              await reopened.leaderboards.findRow(
                 { scope: 'page:page', period: getLeaderboardPeriodKey(period, TEST_NOON_MS), topic },
                 ana.id,
               ),
@@ -125,11 +132,13 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           submit('e2'),
           submit('e3'),
         ]);
-        expect(first!.fresh).toBe(true);
-        for (const other of others) expect(other).toEqual({ review: first!.review, fresh: false });
+        expect(first!.isNew).toBe(true);
+        for (const other of others) expect(other).toEqual({ review: first!.review, isNew: false });
         expect(await store.answers.listByLearner(ana.id)).toEqual([first!.review]);
         expect(await store.answers.findByItem(5, 0)).toEqual(first!.review);
-        expect((await store.ranking.findRow({ scope: 'page:page', period: 'all' }, ana.id))?.points).toBe(20);
+        expect(
+          (await store.leaderboards.findRow({ scope: 'page:page', period: 'all' }, ana.id))?.points,
+        ).toBe(20);
       });
 
       it('rolls back an answer that fails halfway', async () => {
@@ -148,7 +157,9 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
         expect(await store.answers.listActivity(ana.id, 9)).toEqual([]);
         expect(await store.answers.listByLearner(ben.id)).toHaveLength(1);
         await store.answers.record(createAnswer(ana.id, 'e1'), createFixedDecider(20));
-        expect((await store.ranking.listTop({ scope: 'page:page', period: 'all' }, 9))[0]?.points).toBe(20);
+        expect((await store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9))[0]?.points).toBe(
+          20,
+        );
       });
 
       it('undoes an answer by restoring the card and points but keeps the log entry', async () => {
@@ -160,7 +171,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
         );
         expect(await store.answers.undo(firstAnswer.review.id, TEST_NOON_MS)).toBe('stale');
         expect(await store.answers.undo(secondAnswer.review.id, TEST_NOON_MS + DAY_MS + 5)).toMatchObject({
-          undone: TEST_NOON_MS + DAY_MS + 5,
+          undoneAt: TEST_NOON_MS + DAY_MS + 5,
         });
         expect(await store.cards.get(ana.id, 'q1')).toMatchObject(createCardState());
         expect(await store.answers.undo(secondAnswer.review.id, TEST_NOON_MS)).toBe('stale');
@@ -169,7 +180,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
         });
         expect(await store.cards.listByLearner(ana.id)).toEqual([]);
         expect(await store.answers.listActivity(ana.id, 9)).toEqual([]);
-        expect(await store.ranking.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual([]);
+        expect(await store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual([]);
         expect(await store.answers.listByLearner(ana.id)).toHaveLength(2);
         await store.answers.record(createAnswer(ana.id, 'e3'), (before) => {
           expect(before).toEqual({ card: undefined, isFirstAttempt: false, wasUndone: true, followCount: 0 });

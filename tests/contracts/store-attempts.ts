@@ -16,13 +16,13 @@ const createAttempt = (
   event: `e${n}`,
   at: TEST_NOON_MS + n,
   language: 'typescript',
-  selfRun: false,
+  isGradedLocally: false,
   verdict: 'fail',
-  done: ['election'],
-  property: 'linearizable',
-  passed: 390,
-  seeds: 400,
-  questions: [],
+  passedStageIds: ['election'],
+  violatedProperty: 'linearizable',
+  passedRunCount: 390,
+  runCount: 400,
+  reviewQuestionIds: [],
   ...overrides,
 });
 const failed = {
@@ -35,25 +35,28 @@ export function describeAttemptsContract(getFixture: () => StoreFixture): void {
     (await getFixture().store.learners.getOrCreate(createChatUser(name), TEST_NOON_MS)).id;
   describe('exercise attempts', () => {
     it('counts an event once and counts only attempts graded by the bot as passed', async () => {
-      const { attempts } = getFixture().store;
+      const { exerciseAttempts } = getFixture().store;
       const ana = await createLearner('Ana');
-      const first = await attempts.save(createAttempt(ana, 1));
-      expect(await attempts.save(createAttempt(ana, 1, { verdict: 'pass' }))).toEqual(first);
-      await attempts.save(createAttempt(ana, 2, { verdict: 'pass', selfRun: true }));
-      expect(await attempts.listPassed(ana)).toEqual([]);
-      for (const n of [3, 4]) await attempts.save(createAttempt(ana, n, { verdict: 'pass' }));
-      const reopened = (await getFixture().reopen()).attempts;
+      const first = await exerciseAttempts.save(createAttempt(ana, 1));
+      expect(await exerciseAttempts.save(createAttempt(ana, 1, { verdict: 'pass' }))).toEqual(first);
+      await exerciseAttempts.save(createAttempt(ana, 2, { verdict: 'pass', isGradedLocally: true }));
+      expect(await exerciseAttempts.listPassed(ana)).toEqual([]);
+      for (const n of [3, 4]) await exerciseAttempts.save(createAttempt(ana, n, { verdict: 'pass' }));
+      const reopened = (await getFixture().reopen()).exerciseAttempts;
       expect(await reopened.listPassed(ana)).toEqual([{ exercise: 'raft', at: TEST_NOON_MS + 3 }]);
       expect((await reopened.listByLearner(ana)).map(({ event }) => event)).toEqual(['e1', 'e2', 'e3', 'e4']);
     });
 
     it('stores source code only for the most recent failures', async () => {
-      const { attempts } = getFixture().store;
+      const { exerciseAttempts } = getFixture().store;
       const ana = await createLearner('Ana');
-      await attempts.save(createAttempt(ana, -1, { exercise: 'paxos' }), failed);
-      for (let n = 0; n <= MAX_SAVED_FAILED_RUNS; n++) await attempts.save(createAttempt(ana, n), failed);
-      const stored = await Promise.all((await attempts.listByLearner(ana)).map(({ id }) => attempts.get(id)));
-      expect(stored.map((item) => item?.failed)).toEqual([
+      await exerciseAttempts.save(createAttempt(ana, -1, { exercise: 'paxos' }), failed);
+      for (let n = 0; n <= MAX_SAVED_FAILED_RUNS; n++)
+        await exerciseAttempts.save(createAttempt(ana, n), failed);
+      const stored = await Promise.all(
+        (await exerciseAttempts.listByLearner(ana)).map(({ id }) => exerciseAttempts.get(id)),
+      );
+      expect(stored.map((item) => item?.reproCase)).toEqual([
         failed,
         undefined,
         ...Array(MAX_SAVED_FAILED_RUNS).fill(failed),
@@ -61,14 +64,14 @@ export function describeAttemptsContract(getFixture: () => StoreFixture): void {
     });
 
     it('follows the learner through account linking, export and erasure', async () => {
-      const { attempts, links, learners } = getFixture().store;
+      const { exerciseAttempts, accountLinks, learners } = getFixture().store;
       const [ana, ben] = [await createLearner('Ana'), await createLearner('Ben')];
-      const { id } = await attempts.save(createAttempt(ben, 1), failed);
-      await links.issueCode(ana, 'CODE', TEST_NOON_MS + 10, TEST_NOON_MS);
-      await links.redeemCode(ben, 'CODE', TEST_NOON_MS, () => ({ reviews: [] }), getLocalDate);
-      expect((await learners.exportData(ana)).attempts).toMatchObject([{ id, failed }]);
+      const { id } = await exerciseAttempts.save(createAttempt(ben, 1), failed);
+      await accountLinks.issueCode(ana, 'CODE', TEST_NOON_MS + 10, TEST_NOON_MS);
+      await accountLinks.redeemCode(ben, 'CODE', TEST_NOON_MS, () => ({ reviews: [] }), getLocalDate);
+      expect((await learners.exportData(ana)).exerciseAttempts).toMatchObject([{ id, reproCase: failed }]);
       await learners.erase(ana);
-      expect(await attempts.get(id)).toBeUndefined();
+      expect(await exerciseAttempts.get(id)).toBeUndefined();
     });
   });
 }

@@ -22,123 +22,129 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
     it('stores one schedule per channel and one of each kind per learner', async () => {
       const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
       const first = await store.schedules.save(
-        createScheduleSettings({ maker: ana.id, topic: 'aws' }),
+        createScheduleSettings({ creator: ana.id, topic: 'aws' }),
         TEST_NOON_MS,
       );
       await store.schedules.setLastError(first.id, 'not allowed');
       const replaced = await store.schedules.save(
-        createScheduleSettings({ maker: ana.id, minute: 600 }),
+        createScheduleSettings({ creator: ana.id, minuteOfDay: 600 }),
         TEST_NOON_MS + 1,
       );
       expect(replaced).toEqual({
-        ...createScheduleSettings({ maker: ana.id, minute: 600 }),
+        ...createScheduleSettings({ creator: ana.id, minuteOfDay: 600 }),
         id: first.id,
-        next: TEST_NOON_MS + 1,
+        nextDueAt: TEST_NOON_MS + 1,
       });
       const reminderSettings = createScheduleSettings({
         kind: 'reminder',
         owner: ana.id,
-        person: createChatUser('Ana'),
+        user: createChatUser('Ana'),
       });
       const reminder = await store.schedules.save(reminderSettings, TEST_NOON_MS + 2);
       const reopened = await fixture.reopen();
-      expect(await reopened.schedules.findByChannel(createScheduleSettings().place)).toEqual(replaced);
+      expect(await reopened.schedules.findByChannel(createScheduleSettings().channelRef)).toEqual(replaced);
       expect(await reopened.schedules.findByOwner(ana.id, 'reminder')).toEqual(reminder);
       expect(await reopened.schedules.listByWorkspace('page', 'page')).toEqual([replaced]);
       expect(await reopened.schedules.listDue('page', TEST_NOON_MS + 2, 9)).toEqual([replaced, reminder]);
       expect(await reopened.schedules.findCreator(replaced)).toEqual(createChatUser('Ana', { id: 'ana' }));
       expect(await reopened.schedules.setLastError(replaced.id, 'why')).toBe(true);
       expect(await reopened.schedules.setLastError(replaced.id, 'why')).toBe(false);
-      await reopened.schedules.updateDueTimes([{ id: replaced.id, next: undefined }]);
+      await reopened.schedules.updateDueTimes([{ id: replaced.id, nextDueAt: undefined }]);
       expect(await reopened.schedules.listActive()).toEqual([reminder]);
       expect(await reopened.schedules.listByWorkspace('page', 'page')).toEqual([]);
     });
 
     it("suspends and revives only a workspace's running schedules, and a late claim does not restart a stopped one", async () => {
-      const { schedules, slots } = store;
-      const { place } = createScheduleSettings();
+      const { schedules, dailyPosts } = store;
+      const { channelRef } = createScheduleSettings();
       const put = (overrides: object) =>
-        schedules.save(createScheduleSettings({ place: { ...place, ...overrides } }), TEST_NOON_MS);
+        schedules.save(createScheduleSettings({ channelRef: { ...channelRef, ...overrides } }), TEST_NOON_MS);
       const [active, stopped, otherWorkspace] = [
         await put({}),
         await put({ channel: 'b' }),
-        await put({ space: 'x' }),
+        await put({ workspaceId: 'x' }),
       ];
-      expect(await schedules.suspend(place, TEST_NOON_MS)).toBe(2);
-      await schedules.updateDueTimes([{ id: stopped.id, next: undefined }]);
-      await slots.claim([active, stopped].map(({ id }) => createDailyPostClaim(id, '2026-11-22')));
+      expect(await schedules.suspend(channelRef, TEST_NOON_MS)).toBe(2);
+      await schedules.updateDueTimes([{ id: stopped.id, nextDueAt: undefined }]);
+      await dailyPosts.claim([active, stopped].map(({ id }) => createDailyPostClaim(id, '2026-11-22')));
       expect(await schedules.listActive()).toEqual([otherWorkspace]);
       expect(await schedules.listChannelSchedules('page')).toEqual([
-        { place, suspended: TEST_NOON_MS },
-        { place: otherWorkspace.place },
+        { channelRef, suspendedAt: TEST_NOON_MS },
+        { channelRef: otherWorkspace.channelRef },
       ]);
-      expect(await schedules.resume(place, TEST_NOON_MS + 1)).toEqual([
-        { ...active, since: TEST_NOON_MS + 1, next: TEST_NOON_MS + 1 },
+      expect(await schedules.resume(channelRef, TEST_NOON_MS + 1)).toEqual([
+        { ...active, updatedAt: TEST_NOON_MS + 1, nextDueAt: TEST_NOON_MS + 1 },
       ]);
     });
 
     it('lets only the first claim for a schedule and date succeed', async () => {
       const { id } = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);
-      const [slot, ...duplicates] = await store.slots.claim([
+      const [slot, ...duplicates] = await store.dailyPosts.claim([
         createDailyPostClaim(id, '2026-11-22'),
         createDailyPostClaim(id, '2026-11-22'),
       ]);
       expect(duplicates).toEqual([]);
-      expect(slot).toMatchObject({ day: '2026-11-22', question: 'q1', tries: 0 });
-      expect(await store.slots.claim([createDailyPostClaim(id, '2026-11-22')])).toEqual([]);
-      expect((await store.schedules.get(id))?.next).toBe(TEST_NOON_MS + DAY_MS);
+      expect(slot).toMatchObject({ day: '2026-11-22', question: 'q1', attemptCount: 0 });
+      expect(await store.dailyPosts.claim([createDailyPostClaim(id, '2026-11-22')])).toEqual([]);
+      expect((await store.schedules.get(id))?.nextDueAt).toBe(TEST_NOON_MS + DAY_MS);
       expect(await store.schedules.listQuestionUsage(id)).toEqual([
-        { question: 'q1', count: 1, last: '2026-11-22' },
+        { question: 'q1', count: 1, lastUsedOn: '2026-11-22' },
       ]);
-      expect(await store.slots.listExpiredClaims('page', TEST_NOON_MS + 4, 9)).toEqual([]);
-      expect(await store.slots.listExpiredClaims('page', TEST_NOON_MS + 5, 9)).toEqual([slot]);
-      expect(await store.slots.renewLease(slot!, TEST_NOON_MS + 9)).toBe(true);
-      expect(await store.slots.renewLease(slot!, TEST_NOON_MS + 9)).toBe(false);
-      await store.slots.markPosted([{ id: slot!.id, message: 'm1' }]);
+      expect(await store.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + 4, 9)).toEqual([]);
+      expect(await store.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + 5, 9)).toEqual([slot]);
+      expect(await store.dailyPosts.renewLease(slot!, TEST_NOON_MS + 9)).toBe(true);
+      expect(await store.dailyPosts.renewLease(slot!, TEST_NOON_MS + 9)).toBe(false);
+      await store.dailyPosts.markPosted([{ id: slot!.id, messageId: 'm1' }]);
       const reopened = await fixture.reopen();
-      expect(await reopened.slots.listExpiredClaims('page', TEST_NOON_MS + DAY_MS, 9)).toEqual([]);
-      expect(await reopened.slots.findByDay(id, '2026-11-22')).toMatchObject({ message: 'm1', tries: 0 });
-      expect(await reopened.slots.findPrevious(id, '2026-11-23')).toMatchObject({ message: 'm1' });
-      expect(await reopened.slots.listClaimedDays(id, '2026-11-01')).toEqual(new Set(['2026-11-22']));
-      const [dropped] = await reopened.slots.claim([createDailyPostClaim(id, '2026-11-23')]);
-      await reopened.slots.drop(dropped!.id, 'stopped');
-      expect(await reopened.slots.listExpiredClaims('page', TEST_NOON_MS + DAY_MS, 9)).toEqual([]);
-      expect((await reopened.slots.findPrevious(id, '2026-11-24'))?.day).toBe('2026-11-22');
+      expect(await reopened.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + DAY_MS, 9)).toEqual([]);
+      expect(await reopened.dailyPosts.findByDay(id, '2026-11-22')).toMatchObject({
+        messageId: 'm1',
+        attemptCount: 0,
+      });
+      expect(await reopened.dailyPosts.findPrevious(id, '2026-11-23')).toMatchObject({ messageId: 'm1' });
+      expect(await reopened.dailyPosts.listClaimedDays(id, '2026-11-01')).toEqual(new Set(['2026-11-22']));
+      const [dropped] = await reopened.dailyPosts.claim([createDailyPostClaim(id, '2026-11-23')]);
+      await reopened.dailyPosts.drop(dropped!.id, 'stopped');
+      expect(await reopened.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + DAY_MS, 9)).toEqual([]);
+      expect((await reopened.dailyPosts.findPrevious(id, '2026-11-24'))?.day).toBe('2026-11-22');
     });
 
     it('accepts changed answers until closing and refreshes a closed post when a learner hides', async () => {
       const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
       const { id } = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);
-      const [slot] = await store.slots.claim([createDailyPostClaim(id, '2026-11-22')]);
-      await store.slots.markPosted([{ id: slot!.id, message: 'm1' }]);
-      const submitAnswer = (given: unknown, at: number) =>
-        store.slots.saveAnswer({ slot: slot!.id, learner: ana.id, given, at, day: '2026-11-22' }, at);
-      expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 1)).toMatchObject({ changes: 0 });
+      const [slot] = await store.dailyPosts.claim([createDailyPostClaim(id, '2026-11-22')]);
+      await store.dailyPosts.markPosted([{ id: slot!.id, messageId: 'm1' }]);
+      const submitAnswer = (response: unknown, at: number) =>
+        store.dailyPosts.saveAnswer(
+          { postId: slot!.id, learner: ana.id, response, at, day: '2026-11-22' },
+          at,
+        );
+      expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 1)).toMatchObject({ changeCount: 0 });
       expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 2)).toMatchObject({
-        changes: 1,
+        changeCount: 1,
         at: TEST_NOON_MS + 2,
       });
       expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 3)).toMatchObject({
-        changes: 1,
+        changeCount: 1,
         at: TEST_NOON_MS + 2,
       });
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + DAY_MS)).toBeUndefined();
       expect(await store.answers.listUngraded(ana.id)).toMatchObject([{ day: '2026-11-22' }]);
-      expect(await store.slots.listAnswers(slot!.id)).toMatchObject([
-        { given: { option: 2 }, name: 'Ana', hidden: false },
+      expect(await store.dailyPosts.listAnswers(slot!.id)).toMatchObject([
+        { response: { option: 2 }, name: 'Ana', hidden: false },
       ]);
-      expect(await store.slots.closing('page', TEST_NOON_MS + DAY_MS - 1, 9)).toEqual([]);
-      expect(await store.slots.closing('page', TEST_NOON_MS + DAY_MS, 9)).toHaveLength(1);
-      await store.slots.markGraded(slot!.id, TEST_NOON_MS + DAY_MS);
-      await store.slots.setGradingSession(slot!.id, ana.id, 7);
-      await store.slots.markRevealed(slot!.id, TEST_NOON_MS + DAY_MS);
+      expect(await store.dailyPosts.listDueToClose('page', TEST_NOON_MS + DAY_MS - 1, 9)).toEqual([]);
+      expect(await store.dailyPosts.listDueToClose('page', TEST_NOON_MS + DAY_MS, 9)).toHaveLength(1);
+      await store.dailyPosts.markGraded(slot!.id, TEST_NOON_MS + DAY_MS);
+      await store.dailyPosts.setGradingSession(slot!.id, ana.id, 7);
+      await store.dailyPosts.markRevealed(slot!.id, TEST_NOON_MS + DAY_MS);
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 4)).toBeUndefined();
       const reopened = await fixture.reopen();
       expect(await reopened.answers.listUngraded(ana.id)).toEqual([]);
-      expect(await reopened.slots.closing('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toEqual([]);
+      expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toEqual([]);
       await reopened.learners.setHidden(ana.id, true);
-      expect(await reopened.slots.closing('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toMatchObject([
-        { id: slot!.id, graded: TEST_NOON_MS + DAY_MS },
+      expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toMatchObject([
+        { id: slot!.id, gradedAt: TEST_NOON_MS + DAY_MS },
       ]);
     });
   });

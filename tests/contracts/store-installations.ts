@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
 
-const createInstallation = (space: string, token: string, keyId = 'old') => ({
-  space,
+const createInstallation = (workspaceId: string, token: string, keyId = 'old') => ({
+  workspaceId,
   token,
   keyId,
-  botUser: 'U1',
-  bot: 'B1',
+  botUserId: 'U1',
+  botId: 'B1',
   botName: 'quorum',
   scopes: 'commands',
   at: TEST_NOON_MS,

@@ -32,7 +32,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
      * Replays a log so that only the first answer to a question earns points and the card counts the answers.
      */
     const replay = (log: readonly Review[]): ReplayedCardHistory => {
-      const counted = log.filter((r) => r.undone === undefined);
+      const counted = log.filter((r) => r.undoneAt === undefined);
       return {
         card: createCardState({ reps: counted.length }),
         reviews: counted.map((r, i) => ({ id: r.id, points: i === 0 ? r.points : 0, predicted: i / 10 })),
@@ -41,53 +41,76 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
 
     it('stores a study plan, leaves omitted fields unchanged, and clears fields set to null', async () => {
       const { id } = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
-      await store.learners.setStudyPlan(id, { interview: '2027-03-14', easyDays: [6, 7] });
+      await store.learners.setStudyPlan(id, { interviewDate: '2027-03-14', easyDays: [6, 7] });
       await store.learners.setStudyPlan(id, { easyDays: [7] });
       await store.learners.setStudyPlan(id, {});
       const reopened = await fixture.reopen();
       expect(await reopened.learners.get(id)).toMatchObject({
-        interview: '2027-03-14',
+        interviewDate: '2027-03-14',
         easyDays: [7],
       });
-      await reopened.learners.setStudyPlan(id, { interview: null, easyDays: [] });
+      await reopened.learners.setStudyPlan(id, { interviewDate: null, easyDays: [] });
       const cleared = await reopened.learners.get(id);
-      expect([cleared?.interview, cleared?.easyDays]).toEqual([undefined, undefined]);
+      expect([cleared?.interviewDate, cleared?.easyDays]).toEqual([undefined, undefined]);
     });
 
     it('stores trained parameters with their training report', async () => {
       const { id } = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
-      expect(await store.memories.get(id)).toBeUndefined();
-      const report = { at: TEST_NOON_MS, reviews: 9, held: 3, published: 0.4, naive: 0.5, kept: true };
-      await store.memories.save(id, { parameters: [0.1, 0.25], report });
-      expect(await (await fixture.reopen()).memories.get(id)).toEqual({ parameters: [0.1, 0.25], report });
+      expect(await store.fsrsParameters.get(id)).toBeUndefined();
+      const report = {
+        at: TEST_NOON_MS,
+        reviews: 9,
+        heldOutCount: 3,
+        defaultLogLoss: 0.4,
+        baselineLogLoss: 0.5,
+        isAdopted: true,
+      };
+      await store.fsrsParameters.save(id, { parameters: [0.1, 0.25], report });
+      expect(await (await fixture.reopen()).fsrsParameters.get(id)).toEqual({
+        parameters: [0.1, 0.25],
+        report,
+      });
     });
 
     it('drops stored parameters when training finds no better ones', async () => {
       const { id } = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
-      const report = { at: TEST_NOON_MS, reviews: 9, held: 3, published: 0.4, naive: 0.5, kept: true };
-      await store.memories.save(id, { parameters: [0.1], report });
-      await store.memories.save(id, { report: { ...report, kept: false } });
-      expect(await store.memories.get(id)).toEqual({ report: { ...report, kept: false } });
+      const report = {
+        at: TEST_NOON_MS,
+        reviews: 9,
+        heldOutCount: 3,
+        defaultLogLoss: 0.4,
+        baselineLogLoss: 0.5,
+        isAdopted: true,
+      };
+      await store.fsrsParameters.save(id, { parameters: [0.1], report });
+      await store.fsrsParameters.save(id, { report: { ...report, isAdopted: false } });
+      expect(await store.fsrsParameters.get(id)).toEqual({ report: { ...report, isAdopted: false } });
     });
 
     it('assigns a link code to one learner at a time until it expires', async () => {
       const ana = (await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS)).id;
       const ben = (await store.learners.getOrCreate(createChatUser('Ben'), TEST_NOON_MS)).id;
-      expect(await store.links.issueCode(ana, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS)).toBe(true);
-      expect(await store.links.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS)).toBe(false);
-      expect(await store.links.redeemCode(ana, 'AAAA', TEST_NOON_MS + 1, replay, getLocalDate)).toBe('own');
-      expect(await store.links.redeemCode(ben, 'AAAA', TEST_NOON_MS + 10, replay, getLocalDate)).toBe(
+      expect(await store.accountLinks.issueCode(ana, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS)).toBe(true);
+      expect(await store.accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS)).toBe(false);
+      expect(await store.accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS + 1, replay, getLocalDate)).toBe(
+        'own-code',
+      );
+      expect(await store.accountLinks.redeemCode(ben, 'AAAA', TEST_NOON_MS + 10, replay, getLocalDate)).toBe(
         'unknown',
       );
-      expect(await store.links.issueCode(ben, 'AAAA', TEST_NOON_MS + 30, TEST_NOON_MS + 11)).toBe(true);
+      expect(await store.accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 30, TEST_NOON_MS + 11)).toBe(
+        true,
+      );
       for (let i = 0; i < 4; i++)
-        expect(await store.links.redeemCode(ana, 'B', TEST_NOON_MS + 12, replay, getLocalDate)).toBe(
+        expect(await store.accountLinks.redeemCode(ana, 'B', TEST_NOON_MS + 12, replay, getLocalDate)).toBe(
           'unknown',
         );
       for (let i = 0; i < 2; i++)
-        await store.links.redeemCode(ben, 'B', TEST_NOON_MS + 12, replay, getLocalDate);
-      expect(await store.links.redeemCode(ana, 'AAAA', TEST_NOON_MS + 13, replay, getLocalDate)).toBe(ana);
-      expect(await store.links.redeemCode(ana, 'AAAA', TEST_NOON_MS + 14, replay, getLocalDate)).toBe(
+        await store.accountLinks.redeemCode(ben, 'B', TEST_NOON_MS + 12, replay, getLocalDate);
+      expect(await store.accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS + 13, replay, getLocalDate)).toBe(
+        ana,
+      );
+      expect(await store.accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS + 14, replay, getLocalDate)).toBe(
         'unknown',
       );
     });
@@ -96,8 +119,8 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       const ana = (await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS)).id;
       const ben = (await store.learners.getOrCreate(createChatUser('Ben'), TEST_NOON_MS)).id;
       const id = await store.designs.save({ text: 'shop: service', seed: 1, faults: [] }, ben, TEST_NOON_MS);
-      await store.links.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
-      await store.links.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
+      await store.accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
+      await store.accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
       expect((await store.designs.findLatest(ana))?.id).toBe(id);
     });
 
@@ -144,29 +167,35 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
               const logs = await Promise.all(learnerIds.map((id) => freshStore.answers.listByLearner(id)));
               const [ana, ben, cleo] = learnerIds as [number, number, number];
               const [offerer, redeemer] = isReversed ? [ana, ben] : [ben, ana];
-              await freshStore.links.issueCode(offerer, 'CODE', TEST_NOON_MS + 10, TEST_NOON_MS);
+              await freshStore.accountLinks.issueCode(offerer, 'CODE', TEST_NOON_MS + 10, TEST_NOON_MS);
               expect(
-                await freshStore.links.redeemCode(redeemer, 'CODE', TEST_NOON_MS, replay, getLocalDate),
+                await freshStore.accountLinks.redeemCode(
+                  redeemer,
+                  'CODE',
+                  TEST_NOON_MS,
+                  replay,
+                  getLocalDate,
+                ),
               ).toBe(ana);
               expect(await freshStore.learners.get(ben)).toBeUndefined();
               expect((await freshStore.learners.find(createChatUser('Ben')))?.id).toBe(ana);
               const log = await freshStore.answers.listByLearner(ana);
-              const events = (list: readonly Review[]) => list.map((r) => r.event).sort();
+              const events = (list: readonly Review[]) => list.map((r) => r.eventKey).sort();
               expect(events(log)).toEqual(events([...logs[0]!, ...logs[1]!]));
               expect(await freshStore.answers.listByLearner(cleo)).toEqual(logs[2]);
               for (const question of ['q1', 'q2', 'q3']) {
                 const hasAnswered = (list: readonly Review[]) => list.some((r) => r.question === question);
                 const isAnsweredByBoth = hasAnswered(logs[0]!) && hasAnswered(logs[1]!);
-                const counted = log.filter((r) => r.question === question && r.undone === undefined);
+                const counted = log.filter((r) => r.question === question && r.undoneAt === undefined);
                 const storedCard = await freshStore.cards.get(ana, question);
                 expect(storedCard !== undefined).toBe(counted.length > 0 || isAnsweredByBoth);
                 if (isAnsweredByBoth) expect(storedCard?.reps).toBe(counted.length);
               }
               const before = await readLeaderboardsAndActivity(freshStore, [ana, cleo]);
-              await freshStore.ranking.rebuild();
+              await freshStore.leaderboards.rebuild();
               expect(await readLeaderboardsAndActivity(freshStore, [ana, cleo])).toEqual(before);
               const isHidden = hidden.includes(0) || hidden.includes(1);
-              if (isHidden) expect(await freshStore.ranking.findRow(board, ana)).toBeUndefined();
+              if (isHidden) expect(await freshStore.leaderboards.findRow(board, ana)).toBeUndefined();
             } finally {
               await freshFixture.close();
             }
@@ -181,23 +210,23 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       const ben = (await store.learners.getOrCreate(createChatUser('Ben'), TEST_NOON_MS)).id;
       for (const id of [ana, ben]) {
         const mode = 'quiz' as const;
-        const session = await store.sessions.open({
+        const session = await store.practiceSessions.open({
           learner: id,
           mode,
           questions: ['q1'],
           filter: {},
           at: TEST_NOON_MS,
         });
-        await store.sessions.presentItem(session.id, 0, TEST_NOON_MS);
+        await store.practiceSessions.presentItem(session.id, 0, TEST_NOON_MS);
         await store.answers.record(
           createAnswer(id, `e${id}`, { session: session.id, position: 0 }),
           createFixedDecider(20),
         );
-        await store.links.issueCode(id, `CODE${id}`, TEST_NOON_MS + 9, TEST_NOON_MS);
+        await store.accountLinks.issueCode(id, `CODE${id}`, TEST_NOON_MS + 9, TEST_NOON_MS);
       }
       for (const user of [createChatUser('Ana'), createChatUser('Ben')]) {
-        const place = { platform: 'page' as const, space: 'page', channel: 'general' };
-        const incoming = { kind: 'say' as const, id: `e${user.id}`, place, person: user, text: 'help' };
+        const channelRef = { platform: 'page' as const, workspaceId: 'page', channel: 'general' };
+        const incoming = { kind: 'message' as const, id: `e${user.id}`, channelRef, user, text: 'help' };
         await store.deliveries.saveAndClaim({
           key: `page:e${user.id}`,
           conversation: 'c',
@@ -210,14 +239,14 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       const exported = await store.learners.exportData(ben);
       expect(Object.keys(exported).sort()).toEqual([
         'activity',
-        'asks',
         'cards',
         'identities',
         'inbox',
         'learners',
-        'links',
+        'linkCodes',
+        'practiceSessions',
         'reviews',
-        'sessions',
+        'sessionItems',
         'standings',
       ]);
       expect(JSON.stringify(exported)).not.toContain('secret');
@@ -227,8 +256,8 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       expect(await reopened.learners.find(createChatUser('Ana'))).toBeUndefined();
       expect(await reopened.learners.exportData(ben)).toEqual(exported);
       expect((await reopened.deliveries.listPending('page', TEST_NOON_MS)).rows).toHaveLength(1);
-      expect(await reopened.ranking.countLearners(board)).toBe(1);
-      expect(await reopened.ranking.findRow(board, ben)).toMatchObject({ rank: 1 });
+      expect(await reopened.leaderboards.countLearners(board)).toBe(1);
+      expect(await reopened.leaderboards.findRow(board, ben)).toMatchObject({ rank: 1 });
     });
   });
 }

@@ -5,7 +5,7 @@ import type { MeetingAttendee, NewMeeting } from '../../src/features/interview/s
 import type { PracticePartner } from '../../src/features/interview/store/partners.ts';
 import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
 
-const CHANNEL = { platform: 'page', space: 'page', channel: 'general' } as const;
+const CHANNEL = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
 
 /** Defines the store tests for the partner pool, meetings and meeting notices. */
 export function describeMeetingStoreContract(getFixture: () => StoreFixture): void {
@@ -28,32 +28,32 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
       );
       const partner = {
         learner: id,
-        person: createChatUser(name),
-        place: CHANNEL,
+        user: createChatUser(name),
+        channelRef: CHANNEL,
         level: 4,
-        free: [18, 42],
-        first: false,
+        availableHours: [18, 42],
+        hasPriority: false,
       };
-      await store.partners.save({ ...partner, since: TEST_NOON_MS + id, ...overrides });
+      await store.partners.save({ ...partner, waitingSince: TEST_NOON_MS + id, ...overrides });
       return id;
     };
     const createGuest = (
-      { learner, person: user }: Pick<PracticePartner, 'learner' | 'person'>,
-      host = false,
+      { learner, user }: Pick<PracticePartner, 'learner' | 'user'>,
+      isHost = false,
     ): MeetingAttendee => ({
       learner,
-      person: user,
-      host,
-      comes: true,
+      user,
+      isHost,
+      isAttending: true,
     });
     const createMeeting = (...guests: MeetingAttendee[]): NewMeeting => ({
       kind: guests.length === 2 ? 'pair' : 'team',
-      place: CHANNEL,
+      channelRef: CHANNEL,
       day: '2026-11-23',
-      minute: 18 * 60,
+      minuteOfDay: 18 * 60,
       timezone: 'Europe/Lisbon',
       at: TEST_NOON_MS + 100,
-      made: TEST_NOON_MS,
+      createdAt: TEST_NOON_MS,
       guests,
     });
     const pairFirstTwo = (waiting: readonly PracticePartner[]) => {
@@ -65,13 +65,15 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
       const [ana, ben, eva] = [
         await joinPartnerPool('Ana'),
         await joinPartnerPool('Ben'),
-        await joinPartnerPool('Eva', { first: true }),
+        await joinPartnerPool('Eva', { hasPriority: true }),
       ];
       const getQueueOrder = async () =>
         (await store.partners.listWaiting(CHANNEL)).map(({ learner }) => learner);
       expect(await getQueueOrder()).toEqual([eva, ana, ben]);
-      expect(await store.partners.listMatchableWorkspaces()).toEqual([{ platform: 'page', space: 'page' }]);
-      const { since: _, ...rest } = (await store.partners.get(ana, CHANNEL))!;
+      expect(await store.partners.listMatchableWorkspaces()).toEqual([
+        { platform: 'page', workspaceId: 'page' },
+      ]);
+      const { waitingSince: _, ...rest } = (await store.partners.get(ana, CHANNEL))!;
       await store.partners.save(rest);
       expect(await getQueueOrder()).toEqual([eva, ben]);
       expect(await (await fixture.reopen()).partners.get(ana, CHANNEL)).toEqual({
@@ -91,15 +93,17 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
       expect(await store.partners.listWaiting(CHANNEL)).toEqual([]);
       const reopened = await fixture.reopen();
       const notices = await reopened.meetings.listDueNotices(TEST_NOON_MS);
-      expect(notices.map(({ about, to }) => [about, to])).toEqual(ids.map((id) => ['agreed', id]));
+      expect(notices.map(({ kind, recipient }) => [kind, recipient])).toEqual(
+        ids.map((id) => ['agreed', id]),
+      );
       const leaseResults = await Promise.all(
         [1, 2].map(() => reopened.meetings.leaseNotice(notices[0]!, TEST_NOON_MS + 9)),
       );
       expect(leaseResults.sort()).toEqual([false, true]);
       expect(await reopened.meetings.listDueNotices(TEST_NOON_MS + 8, matched[0]!.id)).toEqual([notices[1]]);
       expect(await reopened.meetings.listDueNotices(TEST_NOON_MS + 9)).toMatchObject([
-        { tries: 1 },
-        { tries: 0 },
+        { attemptCount: 1 },
+        { attemptCount: 0 },
       ]);
       for (const notice of notices) await reopened.meetings.deleteNotice(notice);
       expect(await reopened.meetings.listDueNotices(TEST_NOON_MS + 9)).toEqual([]);
@@ -115,15 +119,15 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
 
     it('plans one meeting per event and changes a meeting atomically', async () => {
       const ana = await joinPartnerPool('Ana');
-      const host = createGuest({ learner: ana, person: createChatUser('Ana') }, true);
-      const plan = () => store.meetings.create(createMeeting(host), 'e1', [{ about: 'announced' }]);
+      const host = createGuest({ learner: ana, user: createChatUser('Ana') }, true);
+      const plan = () => store.meetings.create(createMeeting(host), 'e1', [{ kind: 'announced' }]);
       const { id } = await plan();
       expect((await plan()).id).toBe(id);
       expect(await store.meetings.listDueNotices(TEST_NOON_MS)).toHaveLength(1);
       const ben = await store.learners.getOrCreate(createChatUser('Ben'), TEST_NOON_MS);
       await store.meetings.update(id, TEST_NOON_MS, () => ({
-        guests: [createGuest({ learner: ben.id, person: createChatUser('Ben') })],
-        notices: [{ about: 'agreed', to: ben.id }],
+        guests: [createGuest({ learner: ben.id, user: createChatUser('Ben') })],
+        notices: [{ kind: 'agreed', recipient: ben.id }],
       }));
       await expect(
         store.meetings.update(id, TEST_NOON_MS, () => {
@@ -131,21 +135,23 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
         }),
       ).rejects.toThrow('no');
       expect(
-        (await store.meetings.listActiveByLearner(ben.id)).map((item) => item.guests.map(({ host: h }) => h)),
+        (await store.meetings.listActiveByLearner(ben.id)).map((item) =>
+          item.guests.map(({ isHost: h }) => h),
+        ),
       ).toEqual([[true, false]]);
       const ended = await store.meetings.update(id, TEST_NOON_MS, () => ({
         stage: 'over',
-        ended: 'cancelled',
+        endReason: 'cancelled',
         revision: 1,
-        first: [ana],
-        notices: [{ about: 'cancelled', to: ben.id }],
+        prioritizedLearners: [ana],
+        notices: [{ kind: 'cancelled', recipient: ben.id }],
       }));
-      expect(ended).toMatchObject({ ended: 'cancelled', revision: 1, rounds: [] });
+      expect(ended).toMatchObject({ endReason: 'cancelled', revision: 1, interviewIds: [] });
       // Cancellation discards the notices that have not been sent yet.
-      expect((await store.meetings.listDueNotices(TEST_NOON_MS)).map(({ about }) => about)).toEqual([
+      expect((await store.meetings.listDueNotices(TEST_NOON_MS)).map(({ kind }) => kind)).toEqual([
         'cancelled',
       ]);
-      expect((await store.partners.get(ana, CHANNEL))?.first).toBe(true);
+      expect((await store.partners.get(ana, CHANNEL))?.hasPriority).toBe(true);
       expect(await store.meetings.listActive()).toEqual([]);
       await store.meetings.deleteEndedBefore(TEST_NOON_MS + 101);
       expect([await store.meetings.get(id), await store.meetings.listDueNotices(TEST_NOON_MS)]).toEqual([
@@ -159,9 +165,9 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
       const [matched] = await store.meetings.createMatches(CHANNEL, TEST_NOON_MS, pairFirstTwo);
       const exported = await store.learners.exportData(ana);
       expect(exported).toMatchObject({
-        partners: [{ free: [18, 42] }],
+        partners: [{ availableHours: [18, 42] }],
         guests: [{ meeting: matched!.id }],
-        notices: [{ about: 'agreed' }],
+        notices: [{ kind: 'agreed' }],
         meetings: [{ day: '2026-11-23' }],
       });
       expect(JSON.stringify(exported)).not.toContain('Ben');
@@ -173,14 +179,16 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
     it('keeps meetings and availability when two accounts are linked', async () => {
       const [ana, ben] = [await joinPartnerPool('Ana'), await joinPartnerPool('Ben')];
       const eva = (await store.learners.getOrCreate(createChatUser('Eva'), TEST_NOON_MS)).id;
-      const host = createGuest({ learner: eva, person: createChatUser('Eva') });
-      const { id } = await store.meetings.create(createMeeting(host), 'e1', [{ about: 'agreed', to: eva }]);
-      await store.links.issueCode(eva, 'CODE', TEST_NOON_MS + 9, TEST_NOON_MS);
+      const host = createGuest({ learner: eva, user: createChatUser('Eva') });
+      const { id } = await store.meetings.create(createMeeting(host), 'e1', [
+        { kind: 'agreed', recipient: eva },
+      ]);
+      await store.accountLinks.issueCode(eva, 'CODE', TEST_NOON_MS + 9, TEST_NOON_MS);
       expect(
-        await store.links.redeemCode(ana, 'CODE', TEST_NOON_MS, () => ({ reviews: [] }), getLocalDate),
+        await store.accountLinks.redeemCode(ana, 'CODE', TEST_NOON_MS, () => ({ reviews: [] }), getLocalDate),
       ).toBe(ana);
       expect((await store.meetings.listActiveByLearner(ana)).map((item) => item.id)).toEqual([id]);
-      expect(await store.meetings.listDueNotices(TEST_NOON_MS)).toMatchObject([{ to: ana }]);
+      expect(await store.meetings.listDueNotices(TEST_NOON_MS)).toMatchObject([{ recipient: ana }]);
       expect((await store.partners.listWaiting(CHANNEL)).map(({ learner }) => learner)).toEqual([ana, ben]);
     });
   });

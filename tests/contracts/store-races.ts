@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import type { InterviewState } from '../../src/features/interview/interview.ts';
+import { createInterviewState } from '../../src/features/interview/interview.ts';
 import { COLLUSION_WINDOW, type PriorAnswerState } from '../../src/features/practice/store/recording.ts';
 import { createRandomStream } from '../../src/sim/random.ts';
 import {
@@ -18,7 +18,7 @@ import {
   TEST_NOON_MS,
 } from '../support/store.ts';
 
-const { place } = createScheduleSettings();
+const { channelRef: place } = createScheduleSettings();
 const scope = 'page:page';
 const range = (n: number) => [...Array(n).keys()];
 const countDistinct = (values: readonly unknown[]) =>
@@ -56,28 +56,28 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       const ask = { session: 1, position: 0 };
       expect(
         await countWinners(
-          async (s) => (await s.answers.record(createAnswer(ana, 'same'), decideNextRepetition)).fresh,
+          async (s) => (await s.answers.record(createAnswer(ana, 'same'), decideNextRepetition)).isNew,
         ),
       ).toBe(1);
       expect(
         await countWinners(
           async (s, i) =>
-            (await s.answers.record(createAnswer(ana, `t${i}`, ask), decideNextRepetition)).fresh,
+            (await s.answers.record(createAnswer(ana, `t${i}`, ask), decideNextRepetition)).isNew,
         ),
       ).toBe(1);
       const { id } = (await store.answers.findByItem(1, 0))!;
       expect(await countWinners(async (s) => (await s.answers.undo(id, TEST_NOON_MS)) !== 'stale')).toBe(1);
-      expect(await store.ranking.listTop({ scope, period: 'all' }, 9)).toMatchObject([{ points: 220 }]);
+      expect(await store.leaderboards.listTop({ scope, period: 'all' }, 9)).toMatchObject([{ points: 220 }]);
     });
 
     it('keeps leaderboards consistent during concurrent answers, hiding, linking, erasure and rebuilds', async () => {
       const [, ben, cleo, dan] = learnerIds as [number, number, number, number];
-      await store.links.issueCode(cleo, 'CODE', TEST_NOON_MS + 1, TEST_NOON_MS);
+      await store.accountLinks.issueCode(cleo, 'CODE', TEST_NOON_MS + 1, TEST_NOON_MS);
       const recordedEvents: string[] = [];
       const concurrentOperations = [
-        (s: Store) => s.ranking.rebuild(),
+        (s: Store) => s.leaderboards.rebuild(),
         (s: Store) => s.learners.setHidden(ana, true),
-        (s: Store) => s.links.redeemCode(ben, 'CODE', TEST_NOON_MS, replayUnchanged, getLocalDate),
+        (s: Store) => s.accountLinks.redeemCode(ben, 'CODE', TEST_NOON_MS, replayUnchanged, getLocalDate),
         (s: Store) => s.learners.setHidden(ana, false),
         (s: Store) => s.learners.erase(dan),
       ];
@@ -96,11 +96,11 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       expect(
         logs
           .flat()
-          .map(({ event }) => event)
+          .map(({ eventKey }) => eventKey)
           .sort(),
       ).toEqual(recordedEvents.sort());
       const counted = await readLeaderboardsAndActivity(store, learnerIds);
-      await store.ranking.rebuild();
+      await store.leaderboards.rebuild();
       expect(await readLeaderboardsAndActivity(store, learnerIds)).toEqual(counted);
     });
 
@@ -110,13 +110,19 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
           await runConcurrently((s) => s.learners.getOrCreate(createChatUser('New'), TEST_NOON_MS)),
         ),
       ).toBe(1);
-      const choices = [{ limit: 9 }, { dayEnds: 60 }, { offered: 3 }, { messages: true }];
+      const choices = [
+        { maxDailyReviews: 9 },
+        { dayEndMinute: 60 },
+        { planOfferedSessionId: 3 },
+        { wantsDailyMessages: true },
+      ];
       await runConcurrently((s, i) => s.learners.updatePreferences(ana, choices[i]!), 4);
-      expect((await store.learners.get(ana))?.rhythm).toEqual(Object.assign({}, ...choices));
+      expect((await store.learners.get(ana))?.preferences).toEqual(Object.assign({}, ...choices));
       expect(
         await countWinners(
           async (s) =>
-            (await s.links.redeemCode(ana, 'X', TEST_NOON_MS, replayUnchanged, getLocalDate)) === 'unknown',
+            (await s.accountLinks.redeemCode(ana, 'X', TEST_NOON_MS, replayUnchanged, getLocalDate)) ===
+            'unknown',
         ),
       ).toBe(5);
       const examAttempts = await runConcurrently((s) =>
@@ -125,7 +131,9 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       expect(countDistinct(examAttempts)).toBe(1);
       expect(
         countDistinct(
-          await runConcurrently((s, ended) => s.exams.updateAttempt(examAttempts[0]!.id, () => ({ ended }))),
+          await runConcurrently((s, endedAt) =>
+            s.exams.updateAttempt(examAttempts[0]!.id, () => ({ endedAt })),
+          ),
         ),
       ).toBe(1);
       expect(
@@ -153,11 +161,11 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
     });
 
     it('starts an interview, a round and a meeting once and loses no update', async () => {
-      const state = { clock: { is: 'running' }, problem: '' } as unknown as InterviewState;
-      const lines = [{ by: 'candidate', words: 'so', at: TEST_NOON_MS }] as const;
+      const state = createInterviewState({ problem: '', level: 3, seed: 0 }, TEST_NOON_MS);
+      const lines = [{ speaker: 'candidate', text: 'so', at: TEST_NOON_MS }] as const;
       expect(
         await countWinners((s, i) =>
-          s.interviews.create({ learner: ana, place, state, at: TEST_NOON_MS }, `b${i}`, lines),
+          s.interviews.create({ learner: ana, channelRef: place, state, at: TEST_NOON_MS }, `b${i}`, lines),
         ),
       ).toBe(1);
       const { id } = (await store.interviews.findActive(ana))!;
@@ -172,24 +180,32 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
         await countWinners(
           async (s, i) =>
             (await s.interviews.addParticipant(id, learnerIds[i]!, 'interviewer', 2, TEST_NOON_MS)) ===
-            'seated',
+            'joined',
         ),
       ).toBe(2);
 
-      const round = { place, puzzle: {} as never, event: 'r', at: TEST_NOON_MS, closes: TEST_NOON_MS };
+      const round = {
+        channelRef: place,
+        puzzle: { scene: { incident: 'checkout', seed: 1 }, options: [] } as never,
+        event: 'r',
+        at: TEST_NOON_MS,
+        closesAt: TEST_NOON_MS,
+      };
       expect(await countWinners((s) => s.rounds.create(round, ana))).toBe(1);
       const [open] = await store.rounds.listRecent(place, 1);
-      await runConcurrently((s) => s.rounds.update(open!.id, ({ tries }) => ({ tries: tries + 1 })));
-      expect((await store.rounds.get(open!.id))?.tries).toBe(6);
+      await runConcurrently((s) =>
+        s.rounds.update(open!.id, ({ attemptCount }) => ({ attemptCount: attemptCount + 1 })),
+      );
+      expect((await store.rounds.get(open!.id))?.attemptCount).toBe(6);
 
       const meeting = {
         kind: 'team',
-        place,
+        channelRef: place,
         day: '',
-        minute: 0,
+        minuteOfDay: 0,
         timezone: 'UTC',
         at: TEST_NOON_MS,
-        made: TEST_NOON_MS,
+        createdAt: TEST_NOON_MS,
         guests: [],
       } as const;
       const planned = await runConcurrently((s) => s.meetings.create(meeting, 'p', []));
@@ -199,8 +215,15 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       );
       expect(await store.meetings.listActive()).toMatchObject([{ revision: 6 }]);
 
-      const guest = { learner: ana, person: createChatUser('P0'), host: false, comes: true };
-      await store.partners.save({ ...guest, place, level: 4, free: [], first: false, since: TEST_NOON_MS });
+      const guest = { learner: ana, user: createChatUser('P0'), isHost: false, isAttending: true };
+      await store.partners.save({
+        ...guest,
+        channelRef: place,
+        level: 4,
+        availableHours: [],
+        hasPriority: false,
+        waitingSince: TEST_NOON_MS,
+      });
       const matched = await runConcurrently((s) =>
         s.meetings.createMatches(place, TEST_NOON_MS, (waiting) =>
           waiting.map(() => ({ ...meeting, guests: [guest] })),
@@ -212,21 +235,24 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
     it('claims a day once and includes every accepted answer in its grading', async () => {
       const schedule = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);
       const claimed = (
-        await runConcurrently((s) => s.slots.claim([createDailyPostClaim(schedule.id, '2026-11-22')]))
+        await runConcurrently((s) => s.dailyPosts.claim([createDailyPostClaim(schedule.id, '2026-11-22')]))
       ).flat();
       expect(claimed).toHaveLength(1);
       const slot = claimed[0]!;
-      expect(await countWinners((s) => s.slots.renewLease(slot, TEST_NOON_MS + DAY_MS))).toBe(1);
-      const reply = (s: Store, learner: number, given: number) =>
-        s.slots.saveAnswer({ slot: slot.id, learner, given, at: TEST_NOON_MS, day: slot.day }, TEST_NOON_MS);
+      expect(await countWinners((s) => s.dailyPosts.renewLease(slot, TEST_NOON_MS + DAY_MS))).toBe(1);
+      const reply = (s: Store, learner: number, response: number) =>
+        s.dailyPosts.saveAnswer(
+          { postId: slot.id, learner, response, at: TEST_NOON_MS, day: slot.day },
+          TEST_NOON_MS,
+        );
       await runConcurrently((s, i) => reply(s, ana, i));
-      expect((await store.slots.findAnswer(slot.id, ana))?.changes).toBe(5);
+      expect((await store.dailyPosts.findAnswer(slot.id, ana))?.changeCount).toBe(5);
       const [, sealed] = await Promise.all([
         runConcurrently((s, i) => reply(s, learnerIds[i]!, 7)),
-        store.slots.sealAnswers(slot.id),
+        store.dailyPosts.sealAnswers(slot.id),
       ]);
       expect(await reply(store, ana, 8)).toBeUndefined();
-      expect(await store.slots.listAnswers(slot.id)).toEqual(sealed);
+      expect(await store.dailyPosts.listAnswers(slot.id)).toEqual(sealed);
     });
   });
 
@@ -266,32 +292,32 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
   });
 
   it('sorts text by code point, replaces invalid characters, and finds nothing for an invalid id', async () => {
-    const { learners, answers, cards, sessions, rounds } = getFixture().store;
+    const { learners, answers, cards, practiceSessions, rounds } = getFixture().store;
     const { id } = await learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
     const questions = ['1', 'A', 'NULL', 'Z', '_x', 'a', 'a "b", \\{$1}', 'é', 'ｚ', '😀'];
-    const given = ['42', null, 'a\0b', 0.1 + 0.2];
+    const response = ['42', null, 'a\0b', 0.1 + 0.2];
     await Promise.all(
       questions
         .toReversed()
         .map((question) =>
           answers.record(
-            createAnswer(id, question, { question, given, score: 1 / 3, took: 1.5 }),
+            createAnswer(id, question, { question, response, score: 1 / 3, responseTimeMs: 1.5 }),
             decideNextRepetition,
           ),
         ),
     );
     expect((await cards.listByLearner(id)).map(({ question }) => question)).toEqual(questions);
-    expect(await answers.listByLearner(id, 1)).toMatchObject([{ given, score: 1 / 3, took: 2 }]);
-    const session = await sessions.open({
+    expect(await answers.listByLearner(id, 1)).toMatchObject([{ response, score: 1 / 3, responseTimeMs: 2 }]);
+    const session = await practiceSessions.open({
       learner: id,
       mode: 'quiz',
       questions,
       filter: {},
       at: TEST_NOON_MS,
     });
-    await sessions.presentItem(session.id, 0, TEST_NOON_MS);
-    await sessions.saveDraft(session.id, 0, 'a\0b\ud83dc');
-    expect((await sessions.getItem(session.id, 0))?.draft).toBe('a\ufffdb\ufffdc');
+    await practiceSessions.presentItem(session.id, 0, TEST_NOON_MS);
+    await practiceSessions.saveDraft(session.id, 0, 'a\0b\ud83dc');
+    expect((await practiceSessions.getItem(session.id, 0))?.draft).toBe('a\ufffdb\ufffdc');
     for (const invalidId of [1.5, Number.NaN, 1e30, Number.POSITIVE_INFINITY])
       expect([await answers.get(invalidId), await rounds.update(invalidId, () => ({}))]).toEqual([
         undefined,

@@ -28,16 +28,16 @@ export function describeRankingContract(subject: StoreUnderTest, getFixture: () 
         const { id } = await store.learners.getOrCreate(createChatUser(name), TEST_NOON_MS);
         await store.answers.record(createAnswer(id, name), createFixedDecider(points[i]!));
       }
-      const rows = await store.ranking.listTop(board, 3);
+      const rows = await store.leaderboards.listTop(board, 3);
       expect(rows.map((r) => [r.rank, r.name, r.points])).toEqual([
         [1, 'Ben', 50],
         [1, 'Cleo', 50],
         [3, 'Ana', 20],
       ]);
       const dev = await store.learners.getOrCreate(createChatUser('Dev'), TEST_NOON_MS);
-      expect(await store.ranking.findRow(board, dev.id)).toMatchObject({ rank: 4, points: 10 });
-      expect(await store.ranking.countLearners(board)).toBe(4);
-      expect(await store.ranking.listTop({ scope: 'slack:T1', period: 'all' }, 9)).toEqual([]);
+      expect(await store.leaderboards.findRow(board, dev.id)).toMatchObject({ rank: 4, points: 10 });
+      expect(await store.leaderboards.countLearners(board)).toBe(4);
+      expect(await store.leaderboards.listTop({ scope: 'slack:T1', period: 'all' }, 9)).toEqual([]);
     });
 
     it('hides a learner immediately and restores their points from the log', async () => {
@@ -45,12 +45,12 @@ export function describeRankingContract(subject: StoreUnderTest, getFixture: () 
       await store.answers.record(createAnswer(ana.id, 'e1'), createFixedDecider(20));
       await store.learners.setHidden(ana.id, true);
       await store.answers.record(createAnswer(ana.id, 'e2', { question: 'q2' }), createFixedDecider(30));
-      expect(await store.ranking.listTop(board, 9)).toEqual([]);
-      expect(await store.ranking.countLearners(board)).toBe(0);
-      expect(await store.ranking.findRow(board, ana.id)).toBeUndefined();
+      expect(await store.leaderboards.listTop(board, 9)).toEqual([]);
+      expect(await store.leaderboards.countLearners(board)).toBe(0);
+      expect(await store.leaderboards.findRow(board, ana.id)).toBeUndefined();
       await store.learners.setHidden(ana.id, false);
       await store.learners.setHidden(ana.id, false);
-      expect(await store.ranking.findRow(board, ana.id)).toMatchObject({ points: 50, rank: 1 });
+      expect(await store.leaderboards.findRow(board, ana.id)).toMatchObject({ points: 50, rank: 1 });
     });
 
     it('agrees with the log after any sequence of answers, undos and hiding', async () => {
@@ -98,7 +98,7 @@ export function describeRankingContract(subject: StoreUnderTest, getFixture: () 
               } else await freshStore.learners.setHidden(learnerIds[action.who]!, action.hidden);
             }
             const before = await readLeaderboardsAndActivity(freshStore, learnerIds);
-            await freshStore.ranking.rebuild();
+            await freshStore.leaderboards.rebuild();
             expect(await readLeaderboardsAndActivity(freshStore, learnerIds)).toEqual(before);
             // Ranks come from separately stored counts, so they must be checked against the row order.
             for (const { rows, places, size } of before.boards) {

@@ -22,8 +22,8 @@ import { describeWebStoreContract } from './store-web.ts';
 
 const createEventBase = (id: string) => ({
   id,
-  place: { platform: 'page' as const, space: 'page', channel: 'general' },
-  person: createChatUser('Ana'),
+  channelRef: { platform: 'page' as const, workspaceId: 'page', channel: 'general' },
+  user: createChatUser('Ana'),
 });
 
 const createRunConfig = (overrides: Partial<RunConfig> = {}): RunConfig => ({
@@ -60,8 +60,9 @@ export function describeStoreContract(subject: StoreUnderTest): void {
       });
 
       it('treats a user as one learner across Discord servers but as one per Slack workspace', async () => {
-        const id = async (platform: ChatUser['platform'], space: string) =>
-          (await store.learners.getOrCreate(createChatUser('Ana', { platform, space }), TEST_NOON_MS)).id;
+        const id = async (platform: ChatUser['platform'], workspaceId: string) =>
+          (await store.learners.getOrCreate(createChatUser('Ana', { platform, workspaceId }), TEST_NOON_MS))
+            .id;
         expect(await id('discord', 'g1')).toBe(await id('discord', 'g2'));
         expect(await id('slack', 'T1')).not.toBe(await id('slack', 'T2'));
         expect(await id('slack', 'T1')).not.toBe(await id('discord', 'g1'));
@@ -159,7 +160,7 @@ export function describeStoreContract(subject: StoreUnderTest): void {
       it('lists unanswered events for a day after a restart, with their replies and crash counts', async () => {
         const createDelivery = (id: string, at: number) => ({
           key: `page:${id}`,
-          event: { ...createEventBase(id), kind: 'say' as const, text: 'help' },
+          event: { ...createEventBase(id), kind: 'message' as const, text: 'help' },
           replyContext: { token: 'secret' },
           conversation: 'c',
           owner: 'process 0',
@@ -179,13 +180,13 @@ export function describeStoreContract(subject: StoreUnderTest): void {
         await store.deliveries.markHandled('page:answered', TEST_NOON_MS, 'shown');
         await store.deliveries.removeAnswered('page:answered', 'process 0');
         await store.deliveries.removeAnswered('page:second', 'another');
-        for (const [start, ends] of [1, 2, 2].entries()) {
+        for (const [start, crashCount] of [1, 2, 2].entries()) {
           const { deliveries } = await fixture.reopen();
           if (start === 2) await deliveries.recordCleanShutdown('process 2');
           expect(await deliveries.getStoredReply('page:first')).toBe('ready');
           expect(await deliveries.getStoredReply('page:answered')).toBeUndefined();
           const { rows, dropped } = await deliveries.listPending('page', TEST_NOON_MS);
-          expect(dropped).toBe(ends === 1 ? 1 : 0);
+          expect(dropped).toBe(crashCount === 1 ? 1 : 0);
           expect(await deliveries.listPending('discord', TEST_NOON_MS)).toEqual({ rows: [], dropped: 0 });
           const owner = `process ${start + 1}`;
           const transfers = rows.map((row) =>
@@ -196,7 +197,7 @@ export function describeStoreContract(subject: StoreUnderTest): void {
               (row) => ({
                 ...row,
                 owner,
-                event: { ...row.event, ends },
+                event: { ...row.event, crashCount },
               }),
             ),
           );

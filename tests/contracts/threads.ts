@@ -21,12 +21,12 @@ const talkCommand: Command<BotServices> = defineCommand({
     blocks: [text(`let us talk about ${about}`)],
     thread: createThread(`On ${about}`, [text('what do you think?')], about),
   }),
-  async onThreadMessage({ text: content, subject }, { person, place, store }) {
+  async onThreadMessage({ text: content, subject }, { user, channelRef, store }) {
     if (content === 'goodbye') {
-      await store.threads.release(place);
+      await store.threads.release(channelRef);
       return reply(text('it was a pleasure'));
     }
-    return content.endsWith('?') ? undefined : reply(text(`${person.name} on ${subject}: ${content}`));
+    return content.endsWith('?') ? undefined : reply(text(`${user.name} on ${subject}: ${content}`));
   },
 });
 
@@ -51,8 +51,8 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
       const bot: Bot = {
         ...site.bot,
         async handle(event, onProgress) {
-          eventChannels.push(event.place);
-          people.set(event.person.name, event.person);
+          eventChannels.push(event.channelRef);
+          people.set(event.user.name, event.user);
           return site.bot.handle(event, onProgress);
         },
       };
@@ -101,14 +101,14 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
     it('mentions users, does not repeat a retried direct message, and adds a thread later', async () => {
       const { adapter } = chat;
       const ana = people.get('Ana')!;
-      const whisper: Reply = { blocks: [text('between us')], marker: 'whisper 1' };
+      const whisper: Reply = { blocks: [text('between us')], dedupeKey: 'whisper 1' };
       const first = await adapter.sendDirect(ana, whisper);
       expect((await adapter.sendDirect(ana, whisper, true))?.message).toBe(first?.message);
 
-      const { platform, space, channel } = eventChannels[0]!;
+      const { platform, workspaceId, channel } = eventChannels[0]!;
       const mentionReply = reply(mention(ana), text('it is time'));
-      const posted = await adapter.post({ platform, space, channel }, mentionReply);
-      const late = { title: 'Late', first: [text('a thread that came later')] };
+      const posted = await adapter.post({ platform, workspaceId, channel }, mentionReply);
+      const late = { title: 'Late', firstMessage: [text('a thread that came later')] };
       await adapter.edit(posted, { ...mentionReply, thread: late });
       const seen = await chat.person('Ana').waitForMessages(containsText('a thread that came later'));
       const findByText = (content: string) => seen.find((m) => m.text.includes(content))!;

@@ -118,14 +118,17 @@ async function scheduleDailyPosts(
   try {
     const ids: number[] = [];
     for (const { id, guild } of channels) {
-      const place = { platform: 'discord', space: guild!, channel: id } as const;
-      const settings = createDailySchedule(id, minute % 1440, 'UTC', minute * MINUTE_MS, { place, runs: 25 });
+      const channelRef = { platform: 'discord', workspaceId: guild!, channel: id } as const;
+      const settings = createDailySchedule(id, minute % 1440, 'UTC', minute * MINUTE_MS, {
+        channelRef,
+        generatedPercent: 25,
+      });
       // Postpone each schedule until all of them are stored.
       ids.push((await store.schedules.save(settings, (minute + 60) * MINUTE_MS)).id);
     }
-    const next = Math.ceil((Date.now() + 5000) / MINUTE_MS) * MINUTE_MS;
-    await store.schedules.updateDueTimes(ids.map((id) => ({ id, next })));
-    return next;
+    const nextDueAt = Math.ceil((Date.now() + 5000) / MINUTE_MS) * MINUTE_MS;
+    await store.schedules.updateDueTimes(ids.map((id) => ({ id, nextDueAt })));
+    return nextDueAt;
   } finally {
     await store.close();
   }

@@ -102,7 +102,7 @@ export function wrapFakeDiscord({ world, gateway }: FakeDiscordServer): LoadTest
     transmit: (send) => send(),
     person: (name, workspace = 0) => ({
       platform: 'discord',
-      space: guild(workspace).id,
+      workspaceId: guild(workspace).id,
       id: world.user(name).id,
       name,
     }),
@@ -160,7 +160,12 @@ export function wrapFakeSlack(server: FakeSlackServer): LoadTestPlatform {
   const platform: LoadTestPlatform = {
     name: 'Slack',
     transmit: (send) => send(),
-    person: (name) => ({ platform: 'slack', space: DEFAULT_SLACK_TEAM.id, id: world.user(name).id, name }),
+    person: (name) => ({
+      platform: 'slack',
+      workspaceId: DEFAULT_SLACK_TEAM.id,
+      id: world.user(name).id,
+      name,
+    }),
     listJsonFiles: () =>
       world.messages
         .flatMap(({ files }) => files.map((file) => world.files.get(file)!))

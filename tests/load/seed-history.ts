@@ -35,9 +35,9 @@ export async function seedAnswerHistory(
         { kind: 'choice', option: options.findIndex(({ right }) => right) },
         {
           learner,
-          scope: `${person.platform}:${person.space}`,
-          channel: person.space,
-          event: `past:${person.id}:${i}`,
+          scope: `${person.platform}:${person.workspaceId}`,
+          channel: person.workspaceId,
+          eventKey: `past:${person.id}:${i}`,
           now: now + 30_000,
         },
       );

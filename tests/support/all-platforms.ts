@@ -27,7 +27,7 @@ export async function startOnAllPlatforms(
   const { apiUrl, token, guildId } = discord;
   const gateway = await startDiscordAdapter({ bot, inbox, log: silentLog, token, apiUrl, guildId });
   const slack = await startSlackOverSocket(bot, silentLog, manifestScopes, inbox);
-  const page = await serve(bot, { inbox, store: services.store.page });
+  const page = await serve(bot, { inbox, store: services.store.webChat });
   adapters.push(gateway, slack.adapter, page);
   const close = async () => {
     for (const resource of [gateway, discord, slack, page, services.workers, services.store])

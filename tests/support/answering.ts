@@ -13,21 +13,21 @@ const [url = '', run = ''] = process.argv.slice(2);
 const store = await openStore(url);
 const bank = createQuestionBank([parseQuestion(SAMPLE_QUESTION_SOURCES.choice, 'q.md')]);
 const learning = createLearningService({ store, bank });
-const person = { platform: 'page', space: 'page', id: 'ana', name: 'Ana' } as const;
+const person = { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' } as const;
 const learner = await store.learners.getOrCreate(person, 0);
 
 for (let i = 0; ; i++) {
   const now = Number(run) * 86_400_000 + i * 1000;
   const item = await learning.startDrill(learner, ['one-vote'], now);
   if (!item) throw new Error('nothing to answer');
-  const event = `${run}-${i}`;
+  const eventKey = `${run}-${i}`;
   // Each answer is delivered twice, as a platform does when it misses an acknowledgment.
   for (let delivery = 0; delivery < 2; delivery++) {
     await learning.submitAnswer(
       item,
       { kind: 'choice', option: i % 3 },
-      { learner, scope: 'page:page', event, now },
+      { learner, scope: 'page:page', eventKey, now },
     );
-    process.stdout.write(`${event}\n`);
+    process.stdout.write(`${eventKey}\n`);
   }
 }

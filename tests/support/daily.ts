@@ -15,7 +15,7 @@ import { createFakeWorkers } from './workers.ts';
 /** A fake outbox that records every post and outlives restarts of the bot. */
 export class FakePlatform implements Outbox {
   readonly platform: Platform;
-  readonly posts: { place: ChannelRef; reply: Reply; at: number; id: string; edits: Reply[] }[] = [];
+  readonly posts: { channelRef: ChannelRef; reply: Reply; at: number; id: string; edits: Reply[] }[] = [];
   readonly #byId = new Map<string, FakePlatform['posts'][number]>();
   readonly directMessages: { person: ChatUser; reply: Reply }[] = [];
   /** The reason that posting is impossible, by channel id. */
@@ -23,7 +23,7 @@ export class FakePlatform implements Outbox {
   /** The ids of users who do not accept direct messages. */
   readonly usersBlockingDms = new Set<string>();
   now: () => number;
-  pace?: number;
+  maxPostsPerSecond?: number;
   getChannelAccess?: Outbox['getChannelAccess'];
 
   constructor(now: () => number, platform: Platform = 'page') {
@@ -31,51 +31,54 @@ export class FakePlatform implements Outbox {
     this.platform = platform;
   }
 
-  async post(place: ChannelRef, reply: Reply): Promise<PostedMessage> {
-    if (this.blockedChannels.has(place.channel)) throw new Error('Missing Permissions');
+  async post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage> {
+    if (this.blockedChannels.has(channelRef.channel)) throw new Error('Missing Permissions');
     const id = `m${this.posts.length + 1}`;
-    const post = { place, reply, at: this.now(), id, edits: [] };
+    const post = { channelRef, reply, at: this.now(), id, edits: [] };
     this.posts.push(post);
     this.#byId.set(id, post);
-    await this.#openThread(place, id, reply);
-    return { place, message: id };
+    await this.#openThread(channelRef, id, reply);
+    return { channelRef, message: id };
   }
 
-  async edit({ place, message }: PostedMessage, reply: Reply): Promise<void> {
+  async edit({ channelRef, message }: PostedMessage, reply: Reply): Promise<void> {
     const post = this.#byId.get(message);
     if (!post) throw new Error('Unknown Message');
     post.edits.push(reply);
-    await this.#openThread(place, message, reply);
+    await this.#openThread(channelRef, message, reply);
   }
 
-  async #openThread(place: ChannelRef, message: string, { thread }: Reply): Promise<void> {
+  async #openThread(channelRef: ChannelRef, message: string, { thread }: Reply): Promise<void> {
     if (!thread) return;
-    const threadRef = { ...place, thread: `under ${message}` };
+    const threadRef = { ...channelRef, thread: `under ${message}` };
     await thread.onOpened?.(threadRef);
-    if (thread.first.length > 0) await this.post(threadRef, { blocks: thread.first });
+    if (thread.firstMessage.length > 0) await this.post(threadRef, { blocks: thread.firstMessage });
   }
 
   async sendDirect(person: ChatUser, reply: Reply, isRetry = false): Promise<PostedMessage | undefined> {
     if (this.usersBlockingDms.has(person.id)) return undefined;
-    const place = {
+    const channelRef = {
       platform: this.platform,
-      space: person.space,
+      workspaceId: person.workspaceId,
       channel: `@${person.id}`,
-      direct: true,
+      isDirect: true,
     } as const;
     const existing =
-      isRetry && reply.marker !== undefined ? await this.findByDedupeKey(place, reply.marker) : undefined;
+      isRetry && reply.dedupeKey !== undefined
+        ? await this.findByDedupeKey(channelRef, reply.dedupeKey)
+        : undefined;
     if (existing) return existing;
     this.directMessages.push({ person, reply });
-    return this.post(place, reply);
+    return this.post(channelRef, reply);
   }
 
   async findByDedupeKey({ channel, thread }: ChannelRef, marker: string): Promise<PostedMessage | undefined> {
     if (this.blockedChannels.has(channel)) throw new Error('Missing Access');
     const post = this.posts.find(
-      (p) => p.place.channel === channel && p.place.thread === thread && p.reply.marker === marker,
+      (p) =>
+        p.channelRef.channel === channel && p.channelRef.thread === thread && p.reply.dedupeKey === marker,
     );
-    return post && { place: post.place, message: post.id };
+    return post && { channelRef: post.channelRef, message: post.id };
   }
 
   async checkCanPost({ channel }: ChannelRef): Promise<string | undefined> {
@@ -134,27 +137,27 @@ export function createTestScheduler(dependencies: {
 
 export const createWebChannelRef = (channel: string): ChannelRef => ({
   platform: 'page',
-  space: 'page',
+  workspaceId: 'page',
   channel,
 });
 
 export const createDailySchedule = (
   channel: string,
-  minute: number,
+  minuteOfDay: number,
   timezone: string,
-  since: number,
+  updatedAt: number,
   overrides: Partial<ScheduleSettings> = {},
 ): ScheduleSettings => ({
   kind: 'channel',
-  place: createWebChannelRef(channel),
-  minute,
+  channelRef: createWebChannelRef(channel),
+  minuteOfDay,
   timezone,
   weekdays: ALL_DAYS_OF_WEEK,
   holidays: [],
-  lowest: 1,
-  highest: 5,
-  rising: false,
-  runs: 0,
-  since,
+  minLevel: 1,
+  maxLevel: 5,
+  isDifficultyRising: false,
+  generatedPercent: 0,
+  updatedAt,
   ...overrides,
 });

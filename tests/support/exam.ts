@@ -1,22 +1,22 @@
 import type { Store } from '../../src/app/store/index.ts';
 import { EXAM_RULES } from '../../src/features/exam/item-selection.ts';
 
-export async function passExercise(store: Store, learner: number, exercise: string, selfRun = false) {
+export async function passExercise(store: Store, learner: number, exercise: string, isGradedLocally = false) {
   const defaults = {
     at: 1,
     language: 'typescript',
-    done: [],
-    property: null,
-    passed: 1,
-    seeds: 1,
-    questions: [],
+    passedStageIds: [],
+    violatedProperty: null,
+    passedRunCount: 1,
+    runCount: 1,
+    reviewQuestionIds: [],
   };
-  await store.attempts.save({
+  await store.exerciseAttempts.save({
     ...defaults,
     learner,
     exercise,
-    selfRun,
-    event: `${learner} ${exercise} ${selfRun}`,
+    isGradedLocally,
+    event: `${learner} ${exercise} ${isGradedLocally}`,
     verdict: 'pass',
   });
 }
@@ -25,7 +25,15 @@ export async function passExercise(store: Store, learner: number, exercise: stri
 export async function qualifyForCertificate(store: Store, learner: number, scope: string): Promise<void> {
   for (const id of ['leader-election', 'bulkhead', 'vector-clock']) await passExercise(store, learner, id);
   for (const task of ['late-write', 'two-leaders'])
-    await store.breaks.saveIfBetter({ learner, scope, task, answer: '', at: 1, moves: 1, failsAtUs: 1 });
+    await store.bugHuntSolutions.saveIfBetter({
+      learner,
+      scope,
+      task,
+      encodedMoves: '',
+      at: 1,
+      moveCount: 1,
+      failsAtUs: 1,
+    });
   const noLimit = Number.POSITIVE_INFINITY;
   await store.exams.recordDesignResult(
     await store.exams.submitDesign({ learner, at: 1, text: '', seed: 1 }, noLimit),
@@ -44,5 +52,5 @@ export async function qualifyForCertificate(store: Store, learner: number, scope
     guessing: 0,
   };
   const items = Array(EXAM_RULES.minAnswers).fill({ ...item, answer: { given: {}, right: true, at: 9000 } });
-  await store.exams.updateAttempt(id, () => ({ items, ended: 9000 }));
+  await store.exams.updateAttempt(id, () => ({ items, endedAt: 9000 }));
 }

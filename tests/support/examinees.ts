@@ -108,7 +108,10 @@ class Examinee extends TestUser {
 
   override sendEvent(fields: object): Promise<string> {
     const { platform, space, name } = this;
-    return super.sendEvent({ person: { platform, space, id: name, name, ...this.#rights }, ...fields });
+    return super.sendEvent({
+      user: { platform, workspaceId: space, id: name, name, ...this.#rights },
+      ...fields,
+    });
   }
 
   async getAttempt() {
@@ -126,7 +129,8 @@ class Examinee extends TestUser {
     const item = (await this.getAttempt()).items.at(-1)!;
     if (item.level > level) return this.press('I don’t know');
     const question =
-      bank.get(item.put) ?? (await this.site().services.learning.generators.getQuestion(item.put))!;
+      bank.get(item.instanceId) ??
+      (await this.site().services.learning.generators.getQuestion(item.instanceId))!;
     if (question.kind === 'number') return this.fill('Answer', { number: String(question.answer.value) });
     const options = getOptionKeys(question).filter(
       (_, i) => 'options' in question && question.options[i]!.right,

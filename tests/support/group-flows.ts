@@ -7,7 +7,7 @@ import { VAGUE_ANSWER } from './interviews.ts';
 import { sampleBank } from './test-app.ts';
 
 /** The administrator in the flows below, which make the bot show its real buttons, selects and forms. */
-export const ana = createGroupMember('Ana', { manages: true });
+export const ana = createGroupMember('Ana', { isManager: true });
 export const ben = createGroupMember('Ben');
 const cem = createGroupMember('Cem');
 
@@ -129,7 +129,7 @@ export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) =>
     await group.advanceMinutes(1);
     await performSteps(group, ana, 'assess:none');
     // Without a heartbeat, the skipped hour is not taken for an outage.
-    await store.exams.updateAttempt(1, () => ({ heartbeat: null }));
+    await store.exams.updateAttempt(1, () => ({ lastReachableAt: null }));
     await group.advanceMinutes(61);
     await qualifyForCertificate(store, await group.getLearnerId(ana), 'slack:T1');
     await performSteps(group, ana, '/assess start', '/assess certificate');

@@ -29,17 +29,26 @@ export const CORRECT_CHOICE_KEY = getOptionKeys(choice).find(
   (_, i) => 'options' in choice && choice.options[i]!.right,
 );
 
-const GENERAL: ChannelRef = { platform: 'slack', space: 'T1', channel: 'general' };
+const GENERAL: ChannelRef = { platform: 'slack', workspaceId: 'T1', channel: 'general' };
 
-export type GroupMember = Pick<ChatEvent, 'person' | 'place'>;
+export type GroupMember = Pick<ChatEvent, 'user' | 'channelRef'>;
 
 export function createGroupMember(
   id: string,
   userOverrides: Partial<ChatUser> = {},
   channelOverrides: Partial<ChannelRef> = {},
 ): GroupMember {
-  const place = { ...GENERAL, ...channelOverrides };
-  return { place, person: { platform: place.platform, space: place.space, id, name: id, ...userOverrides } };
+  const channelRef = { ...GENERAL, ...channelOverrides };
+  return {
+    channelRef,
+    user: {
+      platform: channelRef.platform,
+      workspaceId: channelRef.workspaceId,
+      id,
+      name: id,
+      ...userOverrides,
+    },
+  };
 }
 
 /** A button, a select with its first option chosen, or a form. */
@@ -95,7 +104,7 @@ export class TestStudyGroup {
   /** Sends an event and returns the reply without checking it or recording its controls. */
   attempt(actor: GroupMember, input: string | object): Promise<Reply | undefined> {
     return this.site.bot.handle(
-      this.createEvent(actor, typeof input === 'string' ? { kind: 'say', text: input } : input),
+      this.createEvent(actor, typeof input === 'string' ? { kind: 'message', text: input } : input),
     );
   }
 
@@ -105,9 +114,12 @@ export class TestStudyGroup {
   async perform(actor: GroupMember, input: string, overrides: object = {}): Promise<string> {
     const control = this.controls.findLast(({ action }) => new RegExp(`^${input}(:|$)`).test(action));
     if (!input.startsWith('/')) expect(control, input).toBeDefined();
-    const reply = await this.attempt(actor, { ...(control ?? { kind: 'say', text: input }), ...overrides });
-    const blocks = [...(reply?.blocks ?? []), ...(reply?.thread?.first ?? [])];
-    expect(reply?.refused, `${input}: ${toPlainText(blocks)} ${this.site.errors}`).toBeUndefined();
+    const reply = await this.attempt(actor, {
+      ...(control ?? { kind: 'message', text: input }),
+      ...overrides,
+    });
+    const blocks = [...(reply?.blocks ?? []), ...(reply?.thread?.firstMessage ?? [])];
+    expect(reply?.isRejection, `${input}: ${toPlainText(blocks)} ${this.site.errors}`).toBeUndefined();
     await this.#collectControls(actor, { blocks });
     return toPlainText(blocks);
   }
@@ -132,8 +144,8 @@ export class TestStudyGroup {
     await this.#collectControls(createGroupMember('nobody'), { blocks: [] });
   }
 
-  async getLearnerId({ person }: GroupMember): Promise<number> {
-    return (await this.site.store.learners.getOrCreate(person, this.now)).id;
+  async getLearnerId({ user }: GroupMember): Promise<number> {
+    return (await this.site.store.learners.getOrCreate(user, this.now)).id;
   }
 
   async #collectControls(actor: GroupMember, reply: Reply): Promise<void> {

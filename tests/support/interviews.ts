@@ -43,12 +43,18 @@ export async function startMockInterview(user: TestUser, args: string): Promise<
   if (!thread) throw new Error(`No thread was opened: ${user.replyText}`);
   const { platform, space, channel, direct, name } = user;
   user.thread = `of ${name}`;
-  await thread.onOpened?.({ platform, space, channel, ...(direct && { direct }), thread: user.thread });
-  user.reply = { blocks: thread.first };
+  await thread.onOpened?.({
+    platform,
+    workspaceId: space,
+    channel,
+    ...(direct && { isDirect: direct }),
+    thread: user.thread,
+  });
+  user.reply = { blocks: thread.firstMessage };
 }
 
 export const writeInThread = (user: TestUser, text: string): Promise<string> =>
-  user.sendEvent({ kind: 'say', text, overheard: true });
+  user.sendEvent({ kind: 'message', text, overheard: true });
 
 /** Loads the user's latest interview. */
 export const loadOwnInterview = async (user: TestUser) =>

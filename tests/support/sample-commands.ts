@@ -32,7 +32,7 @@ export const sayCommand = defineCommand({
     times: z.coerce.number().int().min(1).max(9).default(1).describe('How often'),
     mood: z.enum(['plain', 'cheerful']).optional().describe('How'),
     loud: z.boolean().optional().describe('In capitals'),
-    set: z.string().optional().describe('More').meta({ rest: true }),
+    set: z.string().optional().describe('More').meta({ takesRemainingTokens: true }),
   }),
   examples: ['/say hello times=2'],
   async run(input) {

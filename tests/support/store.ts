@@ -55,7 +55,7 @@ export const DAY_MS = 86_400_000;
 
 export const createChatUser = (name: string, overrides: Partial<ChatUser> = {}): ChatUser => ({
   platform: 'page',
-  space: 'page',
+  workspaceId: 'page',
   id: name.toLowerCase(),
   name,
   ...overrides,
@@ -77,11 +77,11 @@ export const createCardState = (overrides: Partial<FsrsCardState> = {}): FsrsCar
 
 export const createAnswer = (
   learner: number,
-  event: string,
+  eventKey: string,
   overrides: Partial<NewAnswer> = {},
 ): NewAnswer => ({
   learner,
-  event,
+  eventKey,
   question: 'q1',
   topic: 'consensus',
   level: 2,
@@ -90,7 +90,7 @@ export const createAnswer = (
   day: '2026-11-22',
   at: TEST_NOON_MS,
   hinted: false,
-  given: ['a'],
+  response: ['a'],
   score: 1,
   ...overrides,
 });
@@ -101,16 +101,16 @@ export const createFixedDecider =
 
 export const createScheduleSettings = (overrides: Partial<ScheduleSettings> = {}): ScheduleSettings => ({
   kind: 'channel',
-  place: { platform: 'page', space: 'page', channel: 'general' },
-  minute: 540,
+  channelRef: { platform: 'page', workspaceId: 'page', channel: 'general' },
+  minuteOfDay: 540,
   timezone: 'Europe/Lisbon',
   weekdays: [1, 2, 3],
   holidays: ['12-25'],
-  lowest: 1,
-  highest: 5,
-  rising: false,
-  runs: 25,
-  since: TEST_NOON_MS,
+  minLevel: 1,
+  maxLevel: 5,
+  isDifficultyRising: false,
+  generatedPercent: 25,
+  updatedAt: TEST_NOON_MS,
   ...overrides,
 });
 
@@ -119,17 +119,17 @@ export const createDailyPostClaim = (
   day: string,
   overrides: Partial<NewDailyPost> = {},
 ) => ({
-  slot: {
+  post: {
     schedule,
     day,
     at: TEST_NOON_MS,
-    closes: TEST_NOON_MS + DAY_MS,
+    closesAt: TEST_NOON_MS + DAY_MS,
     question: 'q1',
-    use: 'q1',
-    lease: TEST_NOON_MS + 5,
+    usageId: 'q1',
+    leaseExpiresAt: TEST_NOON_MS + 5,
     ...overrides,
   },
-  next: TEST_NOON_MS + DAY_MS,
+  nextDueAt: TEST_NOON_MS + DAY_MS,
 });
 
 /** Reads the learners' daily activity and every leaderboard for the periods in which they answered. */
@@ -143,14 +143,14 @@ export async function readLeaderboardsAndActivity(store: Store, learners: readon
     for (const topic of [undefined, 'aws', 'clocks'])
       for (const period of keys) {
         const board = { scope, topic, period };
-        const rows = await store.ranking.listTop(board, 10);
-        const size = await store.ranking.countLearners(board);
+        const rows = await store.leaderboards.listTop(board, 10);
+        const size = await store.leaderboards.countLearners(board);
         if (rows.length + size === 0) continue;
         boards.push({
           board,
           rows,
           size,
-          places: await Promise.all(learners.map((l) => store.ranking.findRow(board, l))),
+          places: await Promise.all(learners.map((l) => store.leaderboards.findRow(board, l))),
         });
       }
   const activity = await Promise.all(learners.map((l) => store.answers.listActivity(l, 999)));

@@ -110,9 +110,15 @@ export class TestUser {
 
   async sendEvent(fields: object): Promise<string> {
     const { platform, space, name, channel, direct, thread } = this;
-    const place = { platform, space, channel, ...(direct && { direct }), ...(thread && { thread }) };
-    const person = { platform, space, id: name, name };
-    this.lastEvent = { id: `p${++eventCount}`, place, person, ...fields } as ChatEvent;
+    const channelRef = {
+      platform,
+      workspaceId: space,
+      channel,
+      ...(direct && { isDirect: true }),
+      ...(thread && { thread }),
+    };
+    const user = { platform, workspaceId: space, id: name, name };
+    this.lastEvent = { id: `p${++eventCount}`, channelRef, user, ...fields } as ChatEvent;
     this.reply = await this.site().bot.handle(this.lastEvent);
     return this.replyText;
   }
@@ -181,7 +187,7 @@ export class TestUser {
 
   async learner() {
     const { platform, space, name } = this;
-    const found = await this.site().store.learners.find({ platform, space, id: name });
+    const found = await this.site().store.learners.find({ platform, workspaceId: space, id: name });
     expect(found).toBeDefined();
     return found!;
   }

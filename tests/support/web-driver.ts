@@ -16,7 +16,7 @@ export async function createBrowserFixture(): Promise<BrowserFixture> {
   const browser = await launchBrowser();
   return {
     browser,
-    serve: (bot, options) => startTestWebApp({ bot, client: WEB_CLIENT_FOLDER, ...options }),
+    serve: (bot, options) => startTestWebApp({ bot, clientDirectory: WEB_CLIENT_FOLDER, ...options }),
     close: () => browser.close(),
   };
 }

@@ -13,7 +13,7 @@ export async function startTestWebApp({
   ...options
 }: TestWebAppOptions & Pick<WebAdapterOptions, 'bot'>) {
   const ownedStore = options.store ? undefined : await openStore(database);
-  const store = options.store ?? ownedStore!.page;
+  const store = options.store ?? ownedStore!.webChat;
   const page = await startWebAdapter({ log: silentLog, host: '127.0.0.1', port: 0, ...options, store });
   return { ...page, store, close: () => page.close().then(ownedStore?.close) };
 }

@@ -192,7 +192,7 @@ describe('features', () => {
         in: /^src\/(content\/questions|features\/(practice|daily|interview|rounds|[\w-]+\/commands))\//,
         except: /^src\/content\/questions\/kinds\//,
         forbidden:
-          /\bcase '(?:choice|multi|order)'|(?:question|given|answer)\??\.kind [!=]== '(?!gone|none|recalled)/,
+          /\bcase '(?:choice|multi|order)'|(?:question|given|answer)\??\.kind [!=]== '(?!removed-option|none|recalled)/,
       }),
     ).toEqual([]);
   });

@@ -39,12 +39,12 @@ export const formatBlindReviewSheet = (questions: readonly Question[]): string =
 /** Returns the parsed answer, or a message that describes the accepted format. */
 function parseReviewerAnswer(question: Question, input: string): QuestionAnswer | string {
   const [kind, optionOrder] = [getQuestionKindHandler(question), getBlindOptionOrder(question)];
-  if (kind.tap === undefined) return kind.parseInput(question, input);
+  if (kind.selectionMode === undefined) return kind.parseInput(question, input);
   const letters = [...input.toUpperCase().replace(/[\s,]/g, '')];
   const parts = letters.flatMap((letter) => optionOrder[OPTION_LETTERS.indexOf(letter)] ?? []);
-  return parts.length === letters.length && (kind.tap !== 'one' || parts.length === 1)
+  return parts.length === letters.length && (kind.selectionMode !== 'one' || parts.length === 1)
     ? kind.createAnswer(parts)
-    : `Write ${kind.tap === 'one' ? 'one letter' : 'letters'} from A to ${OPTION_LETTERS[optionOrder.length - 1]}.`;
+    : `Write ${kind.selectionMode === 'one' ? 'one letter' : 'letters'} from A to ${OPTION_LETTERS[optionOrder.length - 1]}.`;
 }
 
 function describeDisagreement(question: Question, input: string): string | undefined {
@@ -81,9 +81,11 @@ export function compareBlindAnswers(
       continue;
     }
     if (remark !== undefined) lines.push(`${question.file}: reviewer comment: ${remark}`);
-    const { marks } = getQuestionKindHandler(question);
-    if (marks) {
-      lines.push([`${question.file}: ${input}`, ...marks.matchPoints(question, input).parts].join('\n'));
+    const { manualGrading } = getQuestionKindHandler(question);
+    if (manualGrading) {
+      lines.push(
+        [`${question.file}: ${input}`, ...manualGrading.matchPoints(question, input).parts].join('\n'),
+      );
       continue;
     }
     const problem = describeDisagreement(question, input);

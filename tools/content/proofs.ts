@@ -37,15 +37,15 @@ export const runQuestionProof = ({ run, design }: Question, scenarios: ScenarioR
  */
 export function findQuestionProofProblems(question: Question, scenarios: ScenarioRegistry): string[] {
   if (!hasSimulationProof(question)) return [];
-  const { file, shows, run } = question;
-  if (shows.length === 0)
+  const { file, expectations, run } = question;
+  if (expectations.length === 0)
     return [`${file}: the run needs a \`shows:\` field that lists the expected results`];
   try {
-    const problems = findUnmetExpectations(shows, runQuestionProof(question, scenarios));
+    const problems = findUnmetExpectations(expectations, runQuestionProof(question, scenarios));
     if (
       run?.mutant &&
       findUnmetExpectations(
-        shows,
+        expectations,
         runQuestionProof({ ...question, run: { ...run, mutant: undefined } }, scenarios),
       ).length === 0
     )

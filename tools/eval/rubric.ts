@@ -59,7 +59,7 @@ interface Verdict {
 }
 
 async function match({ text, problem, stage }: RubricCase, embeddings?: EmbeddingModel) {
-  const { mentions, touched } = matchRubricPoints(
+  const { mentions, possiblyCoveredPoints } = matchRubricPoints(
     text,
     problem,
     { stage },
@@ -74,7 +74,7 @@ async function match({ text, problem, stage }: RubricCase, embeddings?: Embeddin
   return {
     points: mentions.map(({ point }) => point),
     facts: questions.flatMap(({ facts }) => facts),
-    touched,
+    touched: possiblyCoveredPoints,
   };
 }
 

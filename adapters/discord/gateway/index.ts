@@ -90,7 +90,9 @@ export class DiscordGateway {
 
   /** Returns true if all local shards are connected, including on a standby process that holds none. */
   isReady(): boolean {
-    return this.#offer?.lease.lost.aborted === false && [...this.#shards.values()].every((s) => s.isReady);
+    return (
+      this.#offer?.lease.lostSignal.aborted === false && [...this.#shards.values()].every((s) => s.isReady)
+    );
   }
 
   /** Returns true if this process holds the shard for that server. */
@@ -124,7 +126,7 @@ export class DiscordGateway {
     const { cluster, intervalMs } = this.#options;
     if (!this.#offer) throw new Error('Shards cannot be rebalanced before the gateway has started.');
     const { range, lease } = this.#offer;
-    if (lease.lost.aborted)
+    if (lease.lostSignal.aborted)
       this.#offer = await advertiseShardRange(cluster, {
         getRange: () => range,
         mismatchTimeoutMs: 2 * intervalMs,
@@ -157,12 +159,16 @@ export class DiscordGateway {
   async #acquireShard(id: number, options: DiscordShardOptions): Promise<void> {
     const lease =
       !this.#shards.has(id) && (await this.#options.cluster.tryAcquireLease(`${SHARD_LEASE_PREFIX}${id}`));
-    if (!lease || lease.lost.aborted) return;
+    if (!lease || lease.lostSignal.aborted) return;
     const shard = new DiscordShard(id, lease, options);
     this.#shards.set(id, shard);
-    lease.lost.addEventListener('abort', () => this.#shards.get(id) === shard && this.#releaseShard(id), {
-      once: true,
-    });
+    lease.lostSignal.addEventListener(
+      'abort',
+      () => this.#shards.get(id) === shard && this.#releaseShard(id),
+      {
+        once: true,
+      },
+    );
   }
 
   async #releaseShard(id: number): Promise<void> {
@@ -171,7 +177,7 @@ export class DiscordGateway {
     if (!shard) return;
     this.#shards.delete(id);
     onShardReleased();
-    await shard.stop(cluster.shared);
+    await shard.stop(cluster.isMultiProcess);
     log.info({ shard: id }, 'Discord shard released');
   }
 }

@@ -22,6 +22,7 @@ import type { NamedLease } from '../../../src/chat/cluster.ts';
 import { toRedactedErrorLogFields } from '../api.ts';
 import { getFatalGatewayCloseError } from '../application.ts';
 import type { ShardIdentifyThrottle } from './identify.ts';
+import { upgradeCheckpoint } from './legacy-checkpoint.ts';
 
 export interface DiscordShardOptions {
   readonly token: string;
@@ -38,7 +39,7 @@ export interface DiscordShardOptions {
 }
 
 interface SessionCheckpoint extends SessionInfo {
-  readonly reads: boolean;
+  readonly canReadMessages: boolean;
 }
 
 const INTENTS = GatewayIntentBits.Guilds | GatewayIntentBits.GuildMessages | GatewayIntentBits.DirectMessages;
@@ -69,8 +70,8 @@ export class DiscordShard {
     this.#lease = lease;
     this.#options = options;
     this.#canReadMessages = options.intent.canReadMessages;
-    const previous = lease.note as SessionCheckpoint | undefined;
-    if (previous?.shardCount === options.total && previous.reads === this.#canReadMessages) {
+    const previous = lease.note ? upgradeCheckpoint(lease.note as SessionCheckpoint) : undefined;
+    if (previous?.shardCount === options.total && previous.canReadMessages === this.#canReadMessages) {
       this.#session = previous;
       this.#lastSequence = previous.sequence;
     }
@@ -196,7 +197,7 @@ export class DiscordShard {
     const checkpoint: SessionCheckpoint | null = this.#session && {
       ...this.#session,
       sequence,
-      reads: this.#canReadMessages,
+      canReadMessages: this.#canReadMessages,
     };
     const serialized = JSON.stringify(checkpoint);
     if (serialized !== this.#lastCheckpoint && (await this.#lease.saveNote(checkpoint)))

@@ -26,7 +26,7 @@ export interface LessonPage {
   /** The page's prose as chat shows it, without its diagram and self-check. */
   readonly markdown: string;
   /** The same prose as the author wrote it, with its tables, split where the diagram belongs. */
-  readonly source: { readonly above: string; readonly below: string };
+  readonly source: { readonly beforeDiagram: string; readonly afterDiagram: string };
   /** A page has at most one of `diagram` and `design`. */
   readonly diagram?: LessonDiagram;
   readonly design?: LessonDesign;
@@ -80,7 +80,7 @@ function parsePage(section: string, file: string): LessonPage {
     id: (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, 32),
     title,
     markdown,
-    source: { above: textAbove, below: rest[0] ?? '' },
+    source: { beforeDiagram: textAbove, afterDiagram: rest[0] ?? '' },
     diagram,
     design,
     selfCheck:

@@ -13,7 +13,7 @@ export const problemHeaderSchema = z.strictObject({
   /** The requests per second that all clients send together at the peak. Every design runs at this load. */
   peakRate: z.number('the peak load in requests per second, such as 20000').positive(),
   /** The places where candidates report having been asked this problem. */
-  asked: z.array(z.string(), 'a list of places where this question was reported').default([]),
+  reportedIn: z.array(z.string(), 'a list of places where this question was reported').default([]),
   sources: z.array(z.string(), 'a list of references').min(1, 'a list of at least one reference'),
   /** Protocol simulations in which a failure can be predicted, each as `<scenario>/<generator>`. */
   protocols: z

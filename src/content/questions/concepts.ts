@@ -1,14 +1,14 @@
 /** A point that an answer should make, with related terms. */
 interface PointText {
   readonly text: string;
-  readonly also: readonly string[];
+  readonly relatedTerms: readonly string[];
 }
 
 /** Returns the key words of a point that are not already in the prompt, keyed by stem. */
 export function extractKeywordsNotInPrompt(point: PointText, prompt: string): Map<string, string> {
   const promptStems = new Set(tokenize(prompt).map(stemWord));
   const concepts = new Map<string, string>();
-  for (const word of tokenize([point.text, ...point.also].join(' '))) {
+  for (const word of tokenize([point.text, ...point.relatedTerms].join(' '))) {
     const stem = stemWord(word);
     if (!STOP_WORDS.has(word) && !promptStems.has(stem) && !concepts.has(stem)) concepts.set(stem, word);
   }

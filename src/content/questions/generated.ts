@@ -162,7 +162,7 @@ function toQuestion({ id, scenario }: QuestionGeneratorInfo, generated: Generate
     prompt,
     explanation,
     sources: sources.slice(0, 2),
-    shows: [],
+    expectations: [],
     ...(moment && { moment }),
     file: PSEUDO_SCENARIO_FILES[scenario] ?? `scenarios/${scenario}`,
   };

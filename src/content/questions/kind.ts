@@ -19,7 +19,7 @@ export interface QuestionBase {
   readonly run?: QuestionRunSpec;
   /** A design simulation that supports the question, as an alternative to `run`. */
   readonly design?: QuestionDesignSpec;
-  readonly shows: readonly RunExpectation[];
+  readonly expectations: readonly RunExpectation[];
   /**
    * The run that the question was generated from. While the question is open, it is shown up to `until` (in
    * microseconds) or not at all. Afterward it is shown in full.
@@ -139,8 +139,8 @@ interface QuestionKindBase<Q extends QuestionBase, A> {
  * order.
  */
 export interface SelectableQuestionHandler<Q extends QuestionBase, A> extends QuestionKindBase<Q, A> {
-  readonly tap: 'one' | 'several' | 'each';
-  readonly marks?: never;
+  readonly selectionMode: 'one' | 'several' | 'each';
+  readonly manualGrading?: never;
   createAnswer(parts: readonly number[]): A;
   /** Returns every part, in the order in which the solution lists them. `answer` is `undefined` for "I don't know". */
   getPartFeedback(question: Q, answer: A | undefined, displayOrder: readonly number[]): PartFeedback[];
@@ -159,24 +159,24 @@ interface AnswerField {
 
 /** A kind that is answered by typing into a form with one field. */
 export interface WrittenQuestionHandler<Q extends QuestionBase, A> extends QuestionKindBase<Q, A> {
-  readonly tap?: never;
+  readonly selectionMode?: never;
   getFormField(question: Q): AnswerField;
   /** Returns the answer, or an error message if the input is invalid. */
   parseInput(question: Q, input: string): A | string;
   /** Present if a person must grade the answer by marking the points that it covers. */
-  readonly marks?: ManualMarking<Q, A>;
+  readonly manualGrading?: ManualMarking<Q, A>;
 }
 
 interface ManualMarking<Q, A> {
   /**
-   * Lists each point with the sentence that seems to make it. `next` is the first missing point that has a
+   * Lists each point with the sentence that seems to make it. `nextFollowUpIndex` is the first missing point that has a
    * follow-up question.
    */
   matchPoints(
     question: Q,
     answerText: string,
     pronoun?: 'you' | 'they',
-  ): { readonly parts: readonly string[]; readonly next?: number };
+  ): { readonly parts: readonly string[]; readonly nextFollowUpIndex?: number };
   getFollowUp(question: Q, part: number): string | undefined;
   /** Formats a point for the marking form. */
   formatLabel(question: Q, part: number): string;

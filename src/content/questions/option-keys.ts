@@ -82,10 +82,10 @@ export function createAnswerFromOptionHashes(
   const kind = getQuestionKindHandler(question);
   const indexes = findOptionIndexes(question, keys);
   if (
-    kind.tap === undefined ||
-    kind.tap === 'each' ||
+    kind.selectionMode === undefined ||
+    kind.selectionMode === 'each' ||
     indexes === undefined ||
-    (kind.tap === 'one' && indexes.length !== 1)
+    (kind.selectionMode === 'one' && indexes.length !== 1)
   )
     return undefined;
   return kind.createAnswer(indexes);
@@ -101,18 +101,19 @@ export function toStoredResponse(question: Question, response: LearnerResponse):
 }
 
 /**
- * Converts a stored response back to current indexes. Its kind is `gone` if a chosen option no longer exists.
+ * Converts a stored response back to current indexes. Its kind is `removed-option` if a chosen option no longer exists.
  */
 export function fromStoredResponse(question: Question, stored: unknown): LearnerResponse {
   const response = stored as LearnerResponse;
   const answer = toQuestionAnswer(question, response);
   // The question may have been of a different kind when it was answered.
-  if (answer === undefined) return response.kind in QUESTION_KIND_HANDLERS ? { kind: 'gone' } : response;
+  if (answer === undefined)
+    return response.kind in QUESTION_KIND_HANDLERS ? { kind: 'removed-option' } : response;
   return (
     getQuestionKindHandler(question).remapParts(question, answer, (key) =>
       findStoredOptionIndex(question, key),
     ) ?? {
-      kind: 'gone',
+      kind: 'removed-option',
     }
   );
 }

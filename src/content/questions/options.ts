@@ -29,7 +29,7 @@ export function parseChoiceOptions(
   rule: string,
   hasValidCounts: (total: number, correctCount: number) => boolean,
 ): ChoiceOptionList {
-  const options = items.map(({ text: source, mark, line: lineNumber }) => {
+  const options = items.map(({ text: source, marker, line: lineNumber }) => {
     const separatorIndex = source.indexOf(' :: ');
     const text = (separatorIndex < 0 ? source : source.slice(0, separatorIndex)).trim();
     const why = separatorIndex < 0 ? '' : source.slice(separatorIndex + 4).trim();
@@ -39,7 +39,7 @@ export function parseChoiceOptions(
         lineNumber,
         'each option needs an explanation after ` :: ` that says why it is correct or incorrect',
       );
-    return { text, right: mark === 'x', why };
+    return { text, right: marker === 'x', why };
   });
   const correctCount = options.filter((o) => o.right).length;
   if (!hasValidCounts(options.length, correctCount))

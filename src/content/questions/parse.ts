@@ -70,7 +70,9 @@ export function parseQuestion(source: string, file: string): Question {
     level: data.level as QuestionLevel,
     explanation,
     sources: data.sources,
-    shows: data.shows.map((expectation) => parseField('shows', () => parseRunExpectation(expectation))),
+    expectations: data.shows.map((expectation) =>
+      parseField('shows', () => parseRunExpectation(expectation)),
+    ),
     file,
     ...(data.run !== undefined && {
       run: parseField('run', () => parseQuestionRunSpec(requireDefined(data.run, 'the run field'))),
@@ -86,7 +88,7 @@ export function parseQuestion(source: string, file: string): Question {
     );
   if (data.fault !== undefined && data.design === undefined)
     throw new ContentFileError(file, getFieldLine('fault'), '`fault:` requires a `design:` field');
-  if (common.shows.length > 0 && (data.run ?? data.design) === undefined)
+  if (common.expectations.length > 0 && (data.run ?? data.design) === undefined)
     throw new ContentFileError(file, getFieldLine('shows'), '`shows:` requires a `run:` or `design:` field');
 
   const { prompt, parseList } = body.parseList(kind.linePattern, kind.exampleLine);

@@ -43,7 +43,7 @@ export type LearnerResponse =
   /** The learner recalled the answer mentally and graded themselves. */
   | { readonly kind: 'recalled' }
   /** The learner chose something that the question no longer offers. */
-  | { readonly kind: 'gone' };
+  | { readonly kind: 'removed-option' };
 
 export const getQuestionKindHandler = (question: Question): QuestionKindHandler<Question, QuestionAnswer> =>
   QUESTION_KIND_HANDLERS[question.kind];

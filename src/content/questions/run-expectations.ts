@@ -23,14 +23,14 @@ export interface QuestionDesignSpec {
  * Something that a question's run must show, which keeps the question accurate when the simulator changes.
  */
 export type RunExpectation =
-  | { readonly what: 'verdict'; readonly property: string; readonly holds: boolean }
+  | { readonly kind: 'verdict'; readonly property: string; readonly holds: boolean }
   | {
-      readonly what: 'metric';
+      readonly kind: 'metric';
       readonly name: string;
       readonly op: ComparisonOperator;
       readonly value: number;
     }
-  | { readonly what: 'event'; readonly text: string };
+  | { readonly kind: 'event'; readonly text: string };
 
 const COMPARISON_OPERATORS = ['<=', '>=', '<', '>', '='] as const;
 type ComparisonOperator = (typeof COMPARISON_OPERATORS)[number];
@@ -100,17 +100,17 @@ export function parseRunExpectation(source: string): RunExpectation {
   const line = source.trim();
   const verdict = /^verdict\s+(.+?)\s+(holds|violated)$/.exec(line);
   if (verdict)
-    return { what: 'verdict', property: getElementOrThrow(verdict, 1), holds: verdict[2] === 'holds' };
+    return { kind: 'verdict', property: getElementOrThrow(verdict, 1), holds: verdict[2] === 'holds' };
   const metric = /^metric\s+(\S+)\s*(<=|>=|<|>|=)\s*(-?[\d.]+(?:e-?\d+)?)$/.exec(line);
   if (metric && Number.isFinite(Number(metric[3])))
     return {
-      what: 'metric',
+      kind: 'metric',
       name: getElementOrThrow(metric, 1),
       op: metric[2] as ComparisonOperator,
       value: Number(metric[3]),
     };
   const event = /^event\s+(.+)$/.exec(line);
-  if (event) return { what: 'event', text: getElementOrThrow(event, 1) };
+  if (event) return { kind: 'event', text: getElementOrThrow(event, 1) };
   throw new Error(`shows: must be ${EXPECTATION_SYNTAX}; got \`${line.slice(0, 80)}\``);
 }
 
@@ -143,7 +143,7 @@ export function findUnmetExpectations(
 ): string[] {
   const failures: string[] = [];
   for (const expectation of expectations) {
-    switch (expectation.what) {
+    switch (expectation.kind) {
       case 'verdict': {
         const verdict = run.verdicts.find((v) => v.property === expectation.property);
         if (verdict === undefined)

@@ -24,13 +24,13 @@ interface AccountStore {
   readonly deliveries: DeliveryRepository;
   readonly learners: LearnerRepository & PrivacyRepository;
   readonly workspaces: WorkspaceMembershipRepository & WorkspaceExpiryRepository;
-  readonly links: AccountLinkRepository;
-  readonly page: WebChatStore;
+  readonly accountLinks: AccountLinkRepository;
+  readonly webChat: WebChatStore;
   readonly answers: AnswerRepository;
   readonly cards: CardRepository;
-  readonly reports: QuestionReportRepository;
+  readonly questionReports: QuestionReportRepository;
   readonly schedules: ScheduleRepository;
-  readonly slots: DailyPostRepository & DailyAnswerRepository;
+  readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

@@ -31,10 +31,10 @@ export interface CourseOutline {
 
 /** One of chat's pages. All text is Markdown. */
 export interface ArticleSection extends TitledItem {
-  readonly above: string;
-  /** The id of the figure that belongs between `above` and `below`. */
+  readonly beforeDiagram: string;
+  /** The id of the figure that belongs between `beforeDiagram` and `afterDiagram`. */
   readonly figureId?: string;
-  readonly below: string;
+  readonly afterDiagram: string;
   readonly selfCheck?: { readonly question: string; readonly answer: string };
   readonly isAppendix: boolean;
 }

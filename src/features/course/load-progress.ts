@@ -5,17 +5,24 @@ import type { CourseProgress } from './progress.ts';
 import type { CourseContext } from './services.ts';
 
 export async function listUnsolvedExercises({ store, learner }: CourseContext) {
-  const passed = await store.attempts.listPassed(learner.id);
+  const passed = await store.exerciseAttempts.listPassed(learner.id);
   return listExerciseMetadata().filter(({ id }) => !passed.some(({ exercise }) => exercise === id));
 }
 
 export async function loadCourseProgress(context: CourseContext): Promise<CourseProgress> {
   const { store, learning, learner, now } = context;
-  const [readings, cards, due, unsolved] = await Promise.all([
-    store.readings.listByLearner(learner.id),
+  const [pageViews, cards, dueCount, unsolvedExercises] = await Promise.all([
+    store.pageViews.listByLearner(learner.id),
     store.cards.listByLearner(learner.id),
     learning.countDueReviews(learner, now()),
     listUnsolvedExercises(context),
   ]);
-  return { course: getCurriculum(context), bank: learning.bank, readings, cards, due, unsolved };
+  return {
+    course: getCurriculum(context),
+    bank: learning.bank,
+    pageViews,
+    cards,
+    dueCount,
+    unsolvedExercises,
+  };
 }

@@ -19,11 +19,15 @@ export interface CourseProgress {
   readonly course: Curriculum;
   readonly bank: QuestionBank;
   /** The pages that the learner has opened, most recent first. */
-  readonly readings: readonly LessonPageView[];
+  readonly pageViews: readonly LessonPageView[];
   readonly cards: readonly ReviewCard[];
   /** The number of questions that are due for review now. */
-  readonly due: number;
-  readonly unsolved: readonly { readonly id: string; readonly title: string; readonly lesson: string }[];
+  readonly dueCount: number;
+  readonly unsolvedExercises: readonly {
+    readonly id: string;
+    readonly title: string;
+    readonly lesson: string;
+  }[];
 }
 
 export const getUnreadPages = (lesson: Lesson, readings: readonly LessonPageView[]): LessonPage[] =>
@@ -37,16 +41,16 @@ export function getLastOpenedPage(lesson: Lesson, readings: readonly LessonPageV
   return lesson.pages.find((page) => page.id === last?.page) ?? getElementOrThrow(lesson.pages, 0);
 }
 
-export const getLastOpenedLesson = ({ course, readings }: CourseProgress): Lesson | undefined =>
-  course.get(readings[0]?.lesson ?? '');
+export const getLastOpenedLesson = ({ course, pageViews }: CourseProgress): Lesson | undefined =>
+  course.get(pageViews[0]?.lesson ?? '');
 
 /** A question counts as learned if it was recalled the last time it was asked, as in `/progress`. */
-export function getTopicProgress(topic: QuestionTopic, { course, bank, readings, cards }: CourseProgress) {
+export function getTopicProgress(topic: QuestionTopic, { course, bank, pageViews, cards }: CourseProgress) {
   const lessons = course.lessons.filter((lesson) => lesson.topic === topic);
   const seenCards = cards.filter((card) => bank.get(card.question)?.topic === topic.id);
   return {
     lessons,
-    read: lessons.filter((lesson) => getUnreadPages(lesson, readings).length === 0).length,
+    read: lessons.filter((lesson) => getUnreadPages(lesson, pageViews).length === 0).length,
     questions: bank.filter({ topic: topic.id }).length,
     seen: seenCards.length,
     learned: seenCards.filter((card) => !isCardLearningOrRelearning(card)).length,
@@ -65,7 +69,7 @@ export function selectPlacementQuestions(progress: CourseProgress, random: () =>
       topic,
       candidates: progress.bank
         .filter({ topic: topic.id, level: 3 })
-        .filter((q) => getQuestionKindHandler(q).tap === 'one'),
+        .filter((q) => getQuestionKindHandler(q).selectionMode === 'one'),
     }))
     .filter(({ candidates }) => candidates.length > 0)
     .slice(0, PLACEMENT_TOPIC_COUNT)
@@ -120,7 +124,7 @@ export function recommendNextReading(progress: CourseProgress) {
 /** Returns `undefined` once the learner has taken the quiz or started reading. */
 export function recommendPlacement(progress: CourseProgress): CourseRecommendation | undefined {
   const { length } = selectPlacementQuestions(progress, () => 0);
-  if (length === 0 || progress.readings.length > 0 || progress.cards.length >= PLACEMENT_TOPIC_COUNT)
+  if (length === 0 || progress.pageViews.length > 0 || progress.cards.length >= PLACEMENT_TOPIC_COUNT)
     return undefined;
   return {
     label: 'Take the placement quiz',
@@ -129,12 +133,12 @@ export function recommendPlacement(progress: CourseProgress): CourseRecommendati
   };
 }
 
-function recommendReview({ due }: CourseProgress, minDue: number): CourseRecommendation | undefined {
+function recommendReview({ dueCount }: CourseProgress, minDue: number): CourseRecommendation | undefined {
   const reason = 'Reviewing a question just before you would forget it helps you remember it longer.';
-  return due < minDue
+  return dueCount < minDue
     ? undefined
     : {
-        label: `Review ${formatCountWithNoun(due, 'question')}`,
+        label: `Review ${formatCountWithNoun(dueCount, 'question')}`,
         reason,
         action: crossFeatureActions.review.start.id(),
       };
@@ -142,11 +146,11 @@ function recommendReview({ due }: CourseProgress, minDue: number): CourseRecomme
 
 /** Recommends reading the current lesson to its end and then taking its quiz. */
 function recommendFinishingLesson(progress: CourseProgress): CourseRecommendation | undefined {
-  const { readings, cards } = progress;
+  const { pageViews, cards } = progress;
   const lesson = getLastOpenedLesson(progress);
   if (!lesson) return undefined;
-  const unreadPages = getUnreadPages(lesson, readings);
-  const currentPage = getLastOpenedPage(lesson, readings);
+  const unreadPages = getUnreadPages(lesson, pageViews);
+  const currentPage = getLastOpenedPage(lesson, pageViews);
   const hasUnreadAhead = unreadPages.some(
     (page) => lesson.pages.indexOf(page) > lesson.pages.indexOf(currentPage),
   );
@@ -156,7 +160,7 @@ function recommendFinishingLesson(progress: CourseProgress): CourseRecommendatio
       reason: `You left off at “${currentPage.title}” and ${hasUnreadAhead ? 'have' : 'skipped'} ${formatCountWithNoun(unreadPages.length, 'page')}${hasUnreadAhead ? ' left' : ''}.`,
       action: buildReadLessonActionId(lesson, hasUnreadAhead ? currentPage : unreadPages[0]),
     };
-  const startedAt = Math.min(...readings.filter((r) => r.lesson === lesson.id).map((r) => r.at));
+  const startedAt = Math.min(...pageViews.filter((r) => r.lesson === lesson.id).map((r) => r.at));
   if (cards.some((card) => (card.lastReview ?? 0) >= startedAt)) return undefined;
   return {
     label: `Quiz on ${lesson.title}`,
@@ -170,7 +174,7 @@ function recommendRemedialLesson({
   course,
   bank,
   cards,
-  readings,
+  pageViews,
 }: CourseProgress): CourseRecommendation | undefined {
   const lessonsOfMisses = cards
     .filter(isCardLearningOrRelearning)
@@ -178,7 +182,7 @@ function recommendRemedialLesson({
     .map(course.findLessonForQuestion);
   const countMisses = (lesson: Lesson) => lessonsOfMisses.filter((one) => one === lesson).length;
   const [lesson] = course.lessons
-    .filter((one) => countMisses(one) > 0 && getUnreadPages(one, readings).length > 0)
+    .filter((one) => countMisses(one) > 0 && getUnreadPages(one, pageViews).length > 0)
     .sort((a, b) => countMisses(b) - countMisses(a));
   return (
     lesson &&
@@ -191,7 +195,7 @@ function recommendRemedialLesson({
 
 function recommendNextLesson(progress: CourseProgress): CourseRecommendation | undefined {
   const unfinished = progress.course.lessons.filter(
-    (lesson) => getUnreadPages(lesson, progress.readings).length > 0,
+    (lesson) => getUnreadPages(lesson, progress.pageViews).length > 0,
   );
   const inSameTopic = unfinished.find((lesson) => lesson.topic === getLastOpenedLesson(progress)?.topic);
   if (inSameTopic)
@@ -208,7 +212,9 @@ const recommendReading = (lesson: Lesson, reason: string): CourseRecommendation 
   action: buildReadLessonActionId(lesson),
 });
 
-const recommendExercise = ({ unsolved: [first] }: CourseProgress): CourseRecommendation | undefined =>
+const recommendExercise = ({
+  unsolvedExercises: [first],
+}: CourseProgress): CourseRecommendation | undefined =>
   first && {
     label: `Exercise: ${first.title}`,
     reason:

@@ -35,7 +35,7 @@ interface LessonSearchResult {
   /** At most one answer per lesson, best first. There are none if no passage is close enough to the question. */
   readonly answers: readonly LessonSearchAnswer[];
   /** The words of the question that no lesson uses. */
-  readonly unknown: readonly string[];
+  readonly unknownWords: readonly string[];
   /** It is `keywords` if there is no model, or if the model or the passages' vectors weren't ready. */
   readonly method: 'keywords' | 'meaning and keywords';
   /** Whether even the best answer may be about something else. Only a search by meaning can tell. */
@@ -162,7 +162,7 @@ export async function createLessonSearch(
         ? relevance !== 'none'
         : coverage >= MIN_COVERAGE[hasEvidence ? 'partial' : 'full'] ||
           Boolean(rankedLessons[0]?.name.length);
-      if (!isAnswerable) return { answers: [], unknown, method };
+      if (!isAnswerable) return { answers: [], unknownWords: unknown, method };
       const answers = await mapYielding(
         rankedLessons.slice(0, MAX_ANSWERS),
         ({ lesson, name, isWholeQuery }) => {
@@ -181,7 +181,7 @@ export async function createLessonSearch(
           );
         },
       );
-      return { answers, unknown, method, isLooseMatch: relevance === 'loose' };
+      return { answers, unknownWords: unknown, method, isLooseMatch: relevance === 'loose' };
     },
   };
 }

@@ -19,11 +19,11 @@ import type { PageViewRepository } from './store/page-views.ts';
 /** The repositories that this feature uses. */
 interface CourseStore extends RunViewStore, SessionSummaryStore {
   readonly designs: DesignRepository;
-  readonly readings: PageViewRepository;
-  readonly attempts: ExerciseAttemptRepository;
+  readonly pageViews: PageViewRepository;
+  readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly cards: CardRepository;
-  readonly reports: QuestionReportRepository;
-  readonly sessions: PracticeSessionRepository;
+  readonly questionReports: QuestionReportRepository;
+  readonly practiceSessions: PracticeSessionRepository;
 }
 
 /** The plan feature builds on this one, so what the home screen needs from it is described here. */

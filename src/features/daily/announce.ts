@@ -42,28 +42,31 @@ export async function announceDailyResult(
 ): Promise<void> {
   const { post, schedule, outbox } = attempt;
   const { store, now } = services;
-  const { place } = schedule;
-  const answers = scoreDailyAnswers(question, await store.slots.listAnswers(post.id));
-  const shouldAnnounce = answers.length > 0 && now() < (post.closes ?? 0) + MAX_RESULT_AGE_MS;
+  const { channelRef } = schedule;
+  const answers = scoreDailyAnswers(question, await store.dailyPosts.listAnswers(post.id));
+  const shouldAnnounce = answers.length > 0 && now() < (post.closesAt ?? 0) + MAX_RESULT_AGE_MS;
   const dedupeKey = `r${post.day}-${post.id}`;
-  let result =
-    post.result ?? (post.tries > 0 ? (await outbox.findByDedupeKey(place, dedupeKey))?.message : undefined);
-  if (result === undefined && !shouldAnnounce) return;
+  let resultMessageId =
+    post.resultMessageId ??
+    (post.attemptCount > 0 ? (await outbox.findByDedupeKey(channelRef, dedupeKey))?.message : undefined);
+  if (resultMessageId === undefined && !shouldAnnounce) return;
   const blocks = [
     ...buildGroupMention(schedule),
     ...(await buildDailyResultAnnouncement(post, question, answers, services)),
   ];
-  if (result === undefined)
-    result = (await outbox.post(place, { blocks, marker: dedupeKey, thread: buildDiscussionThread(post) }))
-      .message;
+  if (resultMessageId === undefined)
+    resultMessageId = (
+      await outbox.post(channelRef, { blocks, dedupeKey, thread: buildDiscussionThread(post) })
+    ).message;
   else {
     // An interrupted attempt may already have posted in the thread, so open the thread without repeating its
     // first message.
-    const thread = post.result === undefined ? { ...buildDiscussionThread(post), first: [] } : undefined;
-    await outbox.edit({ place, message: result }, { blocks, marker: dedupeKey, thread });
+    const thread =
+      post.resultMessageId === undefined ? { ...buildDiscussionThread(post), first: [] } : undefined;
+    await outbox.edit({ channelRef, message: resultMessageId }, { blocks, dedupeKey, thread });
   }
-  if (post.result === undefined) await store.slots.markAnnounced(post.id, { result });
-  if (post.told !== undefined || !shouldAnnounce) return;
+  if (post.resultMessageId === undefined) await store.dailyPosts.markAnnounced(post.id, { resultMessageId });
+  if (post.resultsSentAt !== undefined || !shouldAnnounce) return;
   await runAllDespiteErrors(
     answers.map(
       (answer) => () =>
@@ -76,7 +79,7 @@ export async function announceDailyResult(
         ),
     ),
   );
-  await store.slots.markAnnounced(post.id, { told: now() });
+  await store.dailyPosts.markAnnounced(post.id, { resultsSentAt: now() });
 }
 
 /**
@@ -86,14 +89,14 @@ export async function announceDailyResult(
 export async function sendClosingReminder(post: DailyPost, services: DailyPostingServices): Promise<void> {
   const { store, now } = services;
   const schedule = await store.schedules.get(post.schedule);
-  const outbox = schedule && services.outbox(schedule.place.platform);
-  if (!schedule || !outbox || !(await store.slots.claimReminder(post.id))) return;
-  if (schedule.next === undefined || isQuietHoursInTimezone(schedule.timezone, now())) return;
+  const outbox = schedule && services.outbox(schedule.channelRef.platform);
+  if (!schedule || !outbox || !(await store.dailyPosts.claimReminder(post.id))) return;
+  if (schedule.nextDueAt === undefined || isQuietHoursInTimezone(schedule.timezone, now())) return;
   const absentLearners = await listRegularsYetToAnswer(post, services);
   if (absentLearners.length === 0 || !(await getPostedQuestion(post, services.learning))) return;
-  const count = await store.slots.countAnswers(post.id);
+  const count = await store.dailyPosts.countAnswers(post.id);
   const reminderText = text(
-    `**Reminder:** The question of the day closes ${formatTimeTag(requireDefined(post.closes, 'the closing time'))}. ${count === 0 ? 'No one has' : count === 1 ? '1 person has' : `${count} people have`} answered so far.`,
+    `**Reminder:** The question of the day closes ${formatTimeTag(requireDefined(post.closesAt, 'the closing time'))}. ${count === 0 ? 'No one has' : count === 1 ? '1 person has' : `${count} people have`} answered so far.`,
   );
   const showButton: Button = {
     action: dailyActions.show.id({ slotRef: post.id }),
@@ -106,7 +109,7 @@ export async function sendClosingReminder(post: DailyPost, services: DailyPostin
       ? undefined
       : [reminderText, buttons(showButton, buildResultDmToggleButton(false))];
   await runAllDespiteErrors([
-    () => outbox.post(schedule.place, { blocks: [reminderText, buttons(showButton)], marker: dedupeKey }),
+    () => outbox.post(schedule.channelRef, { blocks: [reminderText, buttons(showButton)], dedupeKey }),
     ...absentLearners.map(
       (learner) => () =>
         notifyLearner({ post, schedule, outbox }, learner, dedupeKey, buildPersonalReminder, services),
@@ -116,7 +119,7 @@ export async function sendClosingReminder(post: DailyPost, services: DailyPostin
 
 /** Returns the learners who usually answer in this channel but have not answered this question. */
 const listRegularsYetToAnswer = (post: DailyPost, { store }: Pick<DailyPostingServices, 'store'>) =>
-  store.slots.listAbsentLearners(post, addDays(post.day, -REGULAR_WINDOW_DAYS));
+  store.dailyPosts.listAbsentLearners(post, addDays(post.day, -REGULAR_WINDOW_DAYS));
 
 /** Sends a direct message to a learner on the channel's platform if they opted in. */
 async function notifyLearner(
@@ -126,20 +129,22 @@ async function notifyLearner(
   buildBlocks: (learner: Learner) => MessageBlock[] | undefined,
   { store }: DailyPostingServices,
 ): Promise<void> {
-  const { platform, space } = schedule.place;
+  const { platform, workspaceId } = schedule.channelRef;
   const learner = await store.learners.get(id);
-  const blocks = learner?.rhythm?.messages && buildBlocks(learner);
+  const blocks = learner?.preferences?.wantsDailyMessages && buildBlocks(learner);
   if (!learner || !blocks) return;
   const identities = await store.learners.listIdentities(id);
-  const identity = identities.find((one) => one.platform === platform && ['', space].includes(one.realm));
+  const identity = identities.find(
+    (one) => one.platform === platform && ['', workspaceId].includes(one.userIdScope),
+  );
   if (!identity) return;
   // Each recipient needs a separate key because Discord uses it as a nonce, which identifies one message from
   // the bot.
   const personalKey = `${dedupeKey[0]}${post.id}-${id}`;
   await outbox.sendDirect(
-    { platform, space, id: identity.person, name: learner.name },
-    { blocks, marker: personalKey },
-    post.tries > 0,
+    { platform, workspaceId, id: identity.userId, name: learner.name },
+    { blocks, dedupeKey: personalKey },
+    post.attemptCount > 0,
   );
 }
 

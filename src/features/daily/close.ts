@@ -39,19 +39,19 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
   const { store, learning, now, outbox, log } = services;
   const schedule = await store.schedules.get(post.schedule);
   const question = await getPostedQuestion(post, learning);
-  if (schedule === undefined || post.message === undefined) return;
-  if (post.graded === undefined) {
+  if (schedule === undefined || post.messageId === undefined) return;
+  if (post.gradedAt === undefined) {
     if (question !== undefined) await gradeAnswers(post, question, schedule, services);
-    await store.slots.markGraded(post.id, now());
+    await store.dailyPosts.markGraded(post.id, now());
   }
-  if (schedule.suspended !== undefined) return store.slots.markRevealed(post.id, now());
-  const platformOutbox = outbox(schedule.place.platform);
+  if (schedule.suspendedAt !== undefined) return store.dailyPosts.markRevealed(post.id, now());
+  const platformOutbox = outbox(schedule.channelRef.platform);
   if (platformOutbox === undefined) return;
-  const answers = await store.slots.listAnswers(post.id);
+  const answers = await store.dailyPosts.listAnswers(post.id);
   // Without answers nothing new is posted, so the attempt does not need to be recorded.
-  const lease = answers.length > 0 ? now() + DAILY_POST_LEASE_MS : post.lease;
-  if (answers.length > 0 && !(await store.slots.renewLease(post, lease))) return;
-  const posted = { place: schedule.place, message: post.message };
+  const leaseExpiresAt = answers.length > 0 ? now() + DAILY_POST_LEASE_MS : post.leaseExpiresAt;
+  if (answers.length > 0 && !(await store.dailyPosts.renewLease(post, leaseExpiresAt))) return;
+  const posted = { channelRef: schedule.channelRef, message: post.messageId };
   const revealSolution = async () => {
     const blocks =
       question === undefined
@@ -63,7 +63,7 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
             await getQuestionRunActionId(question, services),
             services,
           );
-    await platformOutbox.edit(posted, { blocks, marker: getPostDedupeKey(post) });
+    await platformOutbox.edit(posted, { blocks, dedupeKey: getPostDedupeKey(post) });
   };
   try {
     await runAllDespiteErrors([
@@ -71,11 +71,15 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
       async () =>
         question && announceDailyResult({ post, schedule, outbox: platformOutbox }, question, services),
     ]);
-    await store.slots.markRevealed(post.id, now());
+    await store.dailyPosts.markRevealed(post.id, now());
   } catch (error) {
-    log?.warn({ err: error, slot: post.id }, 'failed to update a closed daily question');
-    if (post.tries >= MAX_CLOSE_ATTEMPTS) await store.slots.markRevealed(post.id, now());
-    else await store.slots.renewLease({ id: post.id, lease }, now() + MINUTE_MS * 2 ** post.tries);
+    log?.warn({ err: error, postId: post.id }, 'failed to update a closed daily question');
+    if (post.attemptCount >= MAX_CLOSE_ATTEMPTS) await store.dailyPosts.markRevealed(post.id, now());
+    else
+      await store.dailyPosts.renewLease(
+        { id: post.id, leaseExpiresAt },
+        now() + MINUTE_MS * 2 ** post.attemptCount,
+      );
   }
 }
 
@@ -87,13 +91,15 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
 async function gradeAnswers(
   post: DailyPost,
   question: Question,
-  { place }: Schedule,
+  { channelRef }: Schedule,
   { store, learning }: DailyPostingServices,
 ): Promise<void> {
-  const ungraded = (await store.slots.sealAnswers(post.id)).filter((answer) => answer.session === undefined);
+  const ungraded = (await store.dailyPosts.sealAnswers(post.id)).filter(
+    (answer) => answer.session === undefined,
+  );
   // The answers are recorded concurrently so that they share disk syncs.
   await Promise.all(
-    ungraded.map(async ({ learner, name, given, at, day, changes }) => {
+    ungraded.map(async ({ learner, name, response: given, at, day, changeCount }) => {
       const item = await learning.startPostedSession(
         learner,
         post.question ?? question.id,
@@ -102,28 +108,32 @@ async function gradeAnswers(
         at,
       );
       const response = fromStoredResponse(question, given);
-      const { marks } = getQuestionKindHandler(question);
+      const { manualGrading } = getQuestionKindHandler(question);
       const writtenAnswer = toQuestionAnswer(question, response);
-      if (marks && writtenAnswer) {
-        const { sessionItem } = await learning.saveDraft(item, marks.getText(writtenAnswer));
-        await store.slots.setGradingSession(post.id, learner, sessionItem.session.id);
+      if (manualGrading && writtenAnswer) {
+        const { sessionItem } = await learning.saveDraft(item, manualGrading.getText(writtenAnswer));
+        await store.dailyPosts.setGradingSession(post.id, learner, sessionItem.session.id);
         return;
       }
-      if (response.kind === 'gone') {
+      if (response.kind === 'removed-option') {
         // The chosen option no longer exists, so there is nothing to grade. The "My answer" button asks the
         // question again.
-        await store.slots.setGradingSession(post.id, learner, item.sessionItem.session.id);
+        await store.dailyPosts.setGradingSession(post.id, learner, item.sessionItem.session.id);
         return;
       }
       const { review } = await learning.submitAnswer(item, response, {
         learner: { id: learner, name },
-        scope: getWorkspaceScope(place),
-        channel: place.channel,
-        event: `daily ${post.id} ${learner}`,
+        scope: getWorkspaceScope(channelRef),
+        channel: channelRef.channel,
+        eventKey: `daily ${post.id} ${learner}`,
         now: at,
-        deferred: { day, wasChanged: changes > 0 },
+        deferred: { day, wasChanged: changeCount > 0 },
       });
-      await store.slots.setGradingSession(post.id, learner, review.session ?? item.sessionItem.session.id);
+      await store.dailyPosts.setGradingSession(
+        post.id,
+        learner,
+        review.session ?? item.sessionItem.session.id,
+      );
     }),
   );
 }

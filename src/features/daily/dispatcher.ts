@@ -28,7 +28,10 @@ const BATCH_SIZE = 20;
 const MAX_CONCURRENT_POSTS = 64;
 /** Closing a question may render images, which competes with interactive requests. */
 const MAX_CONCURRENT_CLOSINGS = 2;
-const FOLLOW_UP_HANDLERS = { closing: gradeAndCloseDailyPost, calling: sendClosingReminder };
+const FOLLOW_UPS = {
+  close: { listDue: 'listDueToClose', run: gradeAndCloseDailyPost },
+  remind: { listDue: 'listDueForReminder', run: sendClosingReminder },
+} as const;
 
 /** No work is still in progress when this settles. It rejects on database errors. */
 export async function dispatchDuePosts(baseServices: DailyDispatcherServices): Promise<void> {
@@ -37,8 +40,8 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
   const limitedOutbox = platformOutbox && createRateLimitedOutbox(platformOutbox);
   const services = { ...baseServices, outbox: () => limitedOutbox };
   const getWorkspace =
-    platformOutbox?.paceIn &&
-    (async (post: DailyPost) => (await store.schedules.get(post.schedule))?.place.space);
+    platformOutbox?.postLimitScope &&
+    (async (post: DailyPost) => (await store.schedules.get(post.schedule))?.channelRef.workspaceId);
   const [postQueues, followUpQueues] = [
     createPostWorkQueues(MAX_CONCURRENT_POSTS, isStopped, getWorkspace),
     createPostWorkQueues(MAX_CONCURRENT_CLOSINGS, isStopped, getWorkspace),
@@ -48,18 +51,18 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     postQueues.add(post, () =>
       deliverDailyPost(post, services, batcher.add).catch((err) =>
         log.error(
-          { err, slot: post.id },
+          { err, postId: post.id },
           'failed to post a daily question; it will be retried when its claim expires',
         ),
       ),
     );
   /** Returns whether more expired claims may remain. */
   const retryExpiredClaims = async () => {
-    const expired = await store.slots.listExpiredClaims(platform, now(), EXPIRED_CLAIM_BATCH_SIZE);
+    const expired = await store.dailyPosts.listExpiredClaims(platform, now(), EXPIRED_CLAIM_BATCH_SIZE);
     for (const post of expired) {
-      const lease = now() + DAILY_POST_LEASE_MS;
-      if (!isStopped() && (await store.slots.renewLease(post, lease)))
-        await enqueuePost({ ...post, lease, tries: post.tries + 1 });
+      const leaseExpiresAt = now() + DAILY_POST_LEASE_MS;
+      if (!isStopped() && (await store.dailyPosts.renewLease(post, leaseExpiresAt)))
+        await enqueuePost({ ...post, leaseExpiresAt, attemptCount: post.attemptCount + 1 });
     }
     return expired.length === EXPIRED_CLAIM_BATCH_SIZE;
   };
@@ -67,7 +70,7 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     let hasBacklog = await retryExpiredClaims();
     // Yesterday's result should appear above today's question, but only one batch goes first so that a large
     // backlog cannot delay the questions.
-    await runFollowUps('closing', followUpQueues, { ...services, hasNewTick: () => true });
+    await runFollowUps('close', followUpQueues, { ...services, hasNewTick: () => true });
     for await (const post of claimDuePosts(services)) await enqueuePost(post);
     batcher.end();
     for (
@@ -76,8 +79,8 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
       await postQueues.waitUntilIdle()
     )
       hasBacklog = await retryExpiredClaims();
-    await runFollowUps('closing', followUpQueues, services);
-    await runFollowUps('calling', followUpQueues, services);
+    await runFollowUps('close', followUpQueues, services);
+    await runFollowUps('remind', followUpQueues, services);
   } finally {
     await Promise.all([postQueues.waitUntilIdle(), followUpQueues.waitUntilIdle()]);
   }
@@ -90,40 +93,44 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
     const due = (await store.schedules.listDue(platform, now(), BATCH_SIZE + failed.size)).filter(
       (s) => !failed.has(s.id),
     );
-    const claims: Parameters<typeof store.slots.claim>[0][number][] = [];
-    const updates: { id: number; next: number | undefined }[] = [];
+    const claims: Parameters<typeof store.dailyPosts.claim>[0][number][] = [];
+    const updates: { id: number; nextDueAt: number | undefined }[] = [];
     for (const schedule of due) {
       try {
-        const { post, next } = await prepareDailyPost(schedule, services);
-        if (post !== undefined) claims.push({ slot: post, next });
-        else updates.push({ id: schedule.id, next });
+        const { post, nextDueAt } = await prepareDailyPost(schedule, services);
+        if (post !== undefined) claims.push({ post, nextDueAt });
+        else updates.push({ id: schedule.id, nextDueAt });
       } catch (error) {
         failed.add(schedule.id);
         log.error({ err: error, schedule: schedule.id }, 'failed to prepare a scheduled post');
       }
     }
     if (updates.length > 0) await store.schedules.updateDueTimes(updates);
-    if (claims.length > 0) yield* await store.slots.claim(claims);
+    if (claims.length > 0) yield* await store.dailyPosts.claim(claims);
     if (due.length < BATCH_SIZE) break;
   }
 }
 
 /** Closes questions or sends their reminders. It always processes at least one batch. */
 async function runFollowUps(
-  stage: keyof typeof FOLLOW_UP_HANDLERS,
+  stage: keyof typeof FOLLOW_UPS,
   queues: PostWorkQueues,
   services: DailyDispatcherServices,
 ): Promise<void> {
   const { store, now, log, platform, isStopped, hasNewTick } = services;
   const tried = new Set<number>();
   while (!isStopped()) {
-    const due = (await store.slots[stage](platform, now(), BATCH_SIZE)).filter((s) => !tried.has(s.id));
+    const due = (await store.dailyPosts[FOLLOW_UPS[stage].listDue](platform, now(), BATCH_SIZE)).filter(
+      (s) => !tried.has(s.id),
+    );
     for (const post of due) {
       tried.add(post.id);
       await queues.add(post, () =>
-        FOLLOW_UP_HANDLERS[stage](post, services).catch((err) =>
-          log.error({ err, slot: post.id }, `${stage} a daily question failed`),
-        ),
+        FOLLOW_UPS[stage]
+          .run(post, services)
+          .catch((err) =>
+            log.error({ err, postId: post.id, stage }, 'failed to follow up on a daily question'),
+          ),
       );
     }
     await queues.waitUntilIdle();
@@ -138,7 +145,7 @@ const COMPLETION_BATCH_WINDOW_MS = 40;
  * many rows.
  */
 function createCompletionBatcher(store: DailyStore) {
-  const waiting: { id: number; message: string; settle: (done: Promise<void>) => void }[] = [];
+  const waiting: { id: number; messageId: string; settle: (done: Promise<void>) => void }[] = [];
   let isEnding = false;
   let timer: NodeJS.Timeout | undefined;
   const flush = () => {
@@ -146,13 +153,13 @@ function createCompletionBatcher(store: DailyStore) {
     timer = undefined;
     const batch = waiting.splice(0);
     if (batch.length === 0) return;
-    const done = store.slots.markPosted(batch.map(({ id, message }) => ({ id, message })));
+    const done = store.dailyPosts.markPosted(batch.map(({ id, messageId }) => ({ id, messageId })));
     for (const { settle } of batch) settle(done);
   };
   return {
-    add: (id: number, message: string) =>
+    add: (id: number, messageId: string) =>
       new Promise<void>((resolve) => {
-        waiting.push({ id, message, settle: resolve });
+        waiting.push({ id, messageId, settle: resolve });
         if (waiting.length >= BATCH_SIZE) flush();
         else if (isEnding) setImmediate(flush);
         else timer ??= setTimeout(flush, COMPLETION_BATCH_WINDOW_MS);

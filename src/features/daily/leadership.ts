@@ -12,7 +12,7 @@ import type { DailyPost } from './store/daily-posts.ts';
 
 export function createSchedulerLeadership(cluster: ClusterCoordination) {
   const leases = new Map<Platform, NamedLease>();
-  const isLeader = (platform: Platform) => leases.get(platform)?.lost.aborted === false;
+  const isLeader = (platform: Platform) => leases.get(platform)?.lostSignal.aborted === false;
   return {
     isLeader,
     /** Acquires leadership of the platforms that have no leader. Returns whether it acquired any. */
@@ -58,11 +58,13 @@ export async function expireAbandonedPostClaims(
   { store, now }: DailyPostingServices,
 ): Promise<void> {
   const horizon = now() + DAILY_POST_LEASE_MS;
-  const unposted = await store.slots.listExpiredClaims(platform, horizon, EXPIRED_CLAIM_BATCH_SIZE);
-  const closing = await store.slots.closing(platform, horizon, EXPIRED_CLAIM_BATCH_SIZE);
+  const unposted = await store.dailyPosts.listExpiredClaims(platform, horizon, EXPIRED_CLAIM_BATCH_SIZE);
+  const closing = await store.dailyPosts.listDueToClose(platform, horizon, EXPIRED_CLAIM_BATCH_SIZE);
   const manualLeases = [...(await cluster.listLeaseHolders(MANUAL_POST_LEASE_PREFIX)).keys()];
-  const isAbandoned = ({ lease, schedule }: DailyPost) =>
-    lease > now() && !manualLeases.some((name) => name.startsWith(`${MANUAL_POST_LEASE_PREFIX}${schedule} `));
+  const isAbandoned = ({ leaseExpiresAt, schedule }: DailyPost) =>
+    leaseExpiresAt > now() &&
+    !manualLeases.some((name) => name.startsWith(`${MANUAL_POST_LEASE_PREFIX}${schedule} `));
   if ((await getCurrentWorkClaim()?.lease.isHeld()) === false) return;
-  for (const post of [...unposted, ...closing].filter(isAbandoned)) await store.slots.renewLease(post, now());
+  for (const post of [...unposted, ...closing].filter(isAbandoned))
+    await store.dailyPosts.renewLease(post, now());
 }

@@ -12,30 +12,31 @@ const RATE_LIMIT_FRACTION = 0.95;
  * If it were taken before an image is rendered, posts would bunch up afterward.
  */
 export function createRateLimitedOutbox(outbox: Outbox): Outbox {
-  const { platform, pace, paceIn, checkCanListen, getChannelAccess, getChannelUrl } = outbox;
-  if (pace === undefined) return outbox;
+  const { platform, maxPostsPerSecond, postLimitScope, checkCanListen, getChannelAccess, getChannelUrl } =
+    outbox;
+  if (maxPostsPerSecond === undefined) return outbox;
   const limiters = new Map<string, ReturnType<typeof createRateLimiter>>();
-  const waitForCapacity = ({ space }: { readonly space: string }, calls: number) => {
-    const key = paceIn ? space : '';
-    if (!limiters.has(key)) limiters.set(key, createRateLimiter(pace * RATE_LIMIT_FRACTION));
+  const waitForCapacity = ({ workspaceId }: { readonly workspaceId: string }, calls: number) => {
+    const key = postLimitScope ? workspaceId : '';
+    if (!limiters.has(key)) limiters.set(key, createRateLimiter(maxPostsPerSecond * RATE_LIMIT_FRACTION));
     // A per-workspace limit counts messages, whereas a bot-wide limit counts every API call.
-    return getOrThrow(limiters, key)(paceIn ? 1 : calls);
+    return getOrThrow(limiters, key)(postLimitScope ? 1 : calls);
   };
   return {
     platform,
-    post: (place, reply) =>
-      waitForCapacity(place, reply.thread ? 3 : 1).then(() => outbox.post(place, reply)),
-    edit: (posted, reply) => waitForCapacity(posted.place, 2).then(() => outbox.edit(posted, reply)),
-    sendDirect: (person, ...rest) =>
-      waitForCapacity(person, 2).then(() => outbox.sendDirect(person, ...rest)),
-    findByDedupeKey: (place, dedupeKey) =>
-      waitForCapacity(place, 1).then(() => outbox.findByDedupeKey(place, dedupeKey)),
-    checkCanPost: (place) => waitForCapacity(place, 3).then(() => outbox.checkCanPost(place)),
+    post: (channelRef, reply) =>
+      waitForCapacity(channelRef, reply.thread ? 3 : 1).then(() => outbox.post(channelRef, reply)),
+    edit: (posted, reply) => waitForCapacity(posted.channelRef, 2).then(() => outbox.edit(posted, reply)),
+    sendDirect: (user, ...rest) => waitForCapacity(user, 2).then(() => outbox.sendDirect(user, ...rest)),
+    findByDedupeKey: (channelRef, dedupeKey) =>
+      waitForCapacity(channelRef, 1).then(() => outbox.findByDedupeKey(channelRef, dedupeKey)),
+    checkCanPost: (channelRef) => waitForCapacity(channelRef, 3).then(() => outbox.checkCanPost(channelRef)),
     checkCanListen:
-      checkCanListen && ((place) => waitForCapacity(place, 3).then(() => checkCanListen(place))),
+      checkCanListen &&
+      ((channelRef) => waitForCapacity(channelRef, 3).then(() => checkCanListen(channelRef))),
     getChannelAccess:
       getChannelAccess &&
-      ((person, place) => waitForCapacity(place, 3).then(() => getChannelAccess(person, place))),
+      ((user, channelRef) => waitForCapacity(channelRef, 3).then(() => getChannelAccess(user, channelRef))),
     getChannelUrl,
   };
 }

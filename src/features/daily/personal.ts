@@ -12,7 +12,7 @@ import type { Schedule, ScheduleSettings } from './store/schedules.ts';
 import { findNextUnclaimedOccurrence } from './timing.ts';
 
 interface PersonalScheduleServices {
-  readonly store: Pick<DailyStore, 'schedules' | 'slots'>;
+  readonly store: Pick<DailyStore, 'schedules' | 'dailyPosts'>;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
   outbox(platform: Platform): Outbox | undefined;
@@ -30,14 +30,14 @@ export interface PersonalScheduleOptions
       | 'holidays'
       | 'pausedUntil'
       | 'topic'
-      | 'lowest'
-      | 'highest'
-      | 'rising'
-      | 'runs'
+      | 'minLevel'
+      | 'maxLevel'
+      | 'isDifficultyRising'
+      | 'generatedPercent'
     >
   > {
   /** The time of day, in minutes after local midnight. */
-  readonly minute: number;
+  readonly minuteOfDay: number;
 }
 
 const KIND_LABELS = { personal: 'question of the day', reminder: 'reminder' } as const;
@@ -50,70 +50,72 @@ const KIND_LABELS = { personal: 'question of the day', reminder: 'reminder' } as
  */
 export async function startPersonalSchedule(
   kind: PersonalScheduleKind,
-  { minute, ...options }: PersonalScheduleOptions,
-  recipient: { readonly learner: Learner; readonly person: ChatUser; readonly place: ChannelRef },
+  { minuteOfDay, ...options }: PersonalScheduleOptions,
+  recipient: { readonly learner: Learner; readonly user: ChatUser; readonly channelRef: ChannelRef },
   { store, now, outbox }: PersonalScheduleServices,
 ): Promise<Schedule | string> {
-  if (kind === 'reminder' && isMinuteInQuietHours(minute))
-    return `Reminders can’t be sent at ${formatTimeOfDay(minute)}. Choose a time between 07:00 and 22:00.`;
-  const { learner, person } = recipient;
+  if (kind === 'reminder' && isMinuteInQuietHours(minuteOfDay))
+    return `Reminders can’t be sent at ${formatTimeOfDay(minuteOfDay)}. Choose a time between 07:00 and 22:00.`;
+  const { learner, user } = recipient;
   const existing = await store.schedules.findByOwner(learner.id, kind);
   const timezone = options.timezone ?? learner.timezone ?? 'UTC';
-  const place =
-    recipient.place.direct === true
-      ? recipient.place
-      : existing?.person?.id === person.id && existing.place.platform === person.platform
-        ? existing.place
+  const channelRef =
+    recipient.channelRef.isDirect === true
+      ? recipient.channelRef
+      : existing?.user?.id === user.id && existing.channelRef.platform === user.platform
+        ? existing.channelRef
         : (
-            await outbox(person.platform)?.sendDirect(person, {
+            await outbox(user.platform)?.sendDirect(user, {
               blocks: [
-                text(`I’ll send your ${KIND_LABELS[kind]} here at ${formatTimeOfDay(minute)} (${timezone}).`),
+                text(
+                  `I’ll send your ${KIND_LABELS[kind]} here at ${formatTimeOfDay(minuteOfDay)} (${timezone}).`,
+                ),
               ],
             })
-          )?.place;
-  if (place === undefined)
+          )?.channelRef;
+  if (channelRef === undefined)
     return 'I can’t send you direct messages. Allow direct messages from me in your settings, then try again.';
   const settings: ScheduleSettings = {
     kind,
-    place,
+    channelRef,
     owner: learner.id,
-    person,
-    minute,
+    user,
+    minuteOfDay,
     weekdays: ALL_DAYS_OF_WEEK,
     holidays: [],
-    lowest: 1,
-    highest: 5,
-    rising: false,
-    runs: 25,
+    minLevel: 1,
+    maxLevel: 5,
+    isDifficultyRising: false,
+    generatedPercent: 25,
     ...options,
     timezone,
-    since: now(),
+    updatedAt: now(),
   };
   const today = formatIsoDate(toLocalTimeMs(timezone, now()));
   const claimedDays = existing
-    ? await store.slots.listClaimedDays(existing.id, addDays(today, -1))
+    ? await store.dailyPosts.listClaimedDays(existing.id, addDays(today, -1))
     : new Set<string>();
   return store.schedules.save(settings, findNextUnclaimedOccurrence(settings, now(), claimedDays)?.at);
 }
 
 /** Returns the options that would create a schedule again, apart from its time zone. */
 export const getPersonalScheduleOptions = ({
-  minute,
+  minuteOfDay,
   weekdays,
   holidays,
   topic,
-  lowest,
-  highest,
-  rising,
-  runs,
+  minLevel,
+  maxLevel,
+  isDifficultyRising,
+  generatedPercent,
 }: Schedule): PersonalScheduleOptions => ({
-  minute,
+  minuteOfDay,
   weekdays,
   holidays,
-  lowest,
-  highest,
-  rising,
-  runs,
+  minLevel,
+  maxLevel,
+  isDifficultyRising,
+  generatedPercent,
   ...(topic !== undefined && { topic }),
 });
 
@@ -124,12 +126,12 @@ export const getPersonalScheduleOptions = ({
 export async function movePersonalScheduleToZone(
   kind: PersonalScheduleKind,
   timezone: string,
-  context: PersonalScheduleServices & { readonly learner: Learner; readonly person: ChatUser },
+  context: PersonalScheduleServices & { readonly learner: Learner; readonly user: ChatUser },
 ): Promise<string | undefined> {
-  const { store, learner, person } = context;
+  const { store, learner, user } = context;
   const existing = await store.schedules.findByOwner(learner.id, kind);
-  if (existing?.next === undefined) return undefined;
-  const recipient = { learner, person: existing.person ?? person, place: existing.place };
+  if (existing?.nextDueAt === undefined) return undefined;
+  const recipient = { learner, user: existing.user ?? user, channelRef: existing.channelRef };
   const result = await startPersonalSchedule(
     kind,
     { ...getPersonalScheduleOptions(existing), timezone },
@@ -145,7 +147,8 @@ export async function stopPersonalSchedule(
   { store }: PersonalScheduleServices,
 ): Promise<void> {
   const existing = await store.schedules.findByOwner(learner.id, kind);
-  if (existing !== undefined) await store.schedules.updateDueTimes([{ id: existing.id, next: undefined }]);
+  if (existing !== undefined)
+    await store.schedules.updateDueTimes([{ id: existing.id, nextDueAt: undefined }]);
 }
 
 /** Pauses both the personal question and the reminder for the rest of the learner's day. */
@@ -155,18 +158,18 @@ export async function snoozeUntilTomorrow(
 ): Promise<void> {
   for (const kind of ['personal', 'reminder'] as const) {
     const existing = await store.schedules.findByOwner(learner.id, kind);
-    if (existing?.next === undefined) continue;
+    if (existing?.nextDueAt === undefined) continue;
     const tomorrow = addDays(formatIsoDate(toLocalTimeMs(existing.timezone, now())));
     const until =
       existing.pausedUntil !== undefined && existing.pausedUntil > tomorrow ? existing.pausedUntil : tomorrow;
-    const claimedDays = await store.slots.listClaimedDays(existing.id, addDays(tomorrow, -2));
-    const since = now();
-    const next = findNextUnclaimedOccurrence(
-      { ...existing, pausedUntil: until, since },
-      since,
+    const claimedDays = await store.dailyPosts.listClaimedDays(existing.id, addDays(tomorrow, -2));
+    const updatedAt = now();
+    const nextDueAt = findNextUnclaimedOccurrence(
+      { ...existing, pausedUntil: until, updatedAt },
+      updatedAt,
       claimedDays,
     )?.at;
-    await store.schedules.pause(existing.id, { until, since, next });
+    await store.schedules.pause(existing.id, { until, updatedAt, nextDueAt });
   }
 }
 

@@ -28,7 +28,7 @@ export function rankQuestionsLeastUsedFirst<C extends QuestionCandidate>(
         candidate,
         count: usage?.count ?? 0,
         levelDistance,
-        last: usage?.last ?? '',
+        lastUsedOn: usage?.lastUsedOn ?? '',
         tieBreaker: random(),
       };
     })
@@ -36,7 +36,7 @@ export function rankQuestionsLeastUsedFirst<C extends QuestionCandidate>(
       (a, b) =>
         a.count - b.count ||
         a.levelDistance - b.levelDistance ||
-        (a.last < b.last ? -1 : a.last > b.last ? 1 : a.tieBreaker - b.tieBreaker),
+        (a.lastUsedOn < b.lastUsedOn ? -1 : a.lastUsedOn > b.lastUsedOn ? 1 : a.tieBreaker - b.tieBreaker),
     )
     .map(({ candidate }) => candidate);
 }

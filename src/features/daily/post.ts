@@ -59,12 +59,12 @@ const MAX_POST_AGE_MS = 3 * 24 * 60 * MINUTE_MS;
 export interface PreparedDailyPost {
   /** This is absent if nothing is due yet. */
   readonly post?: NewDailyPost;
-  readonly next: number | undefined;
+  readonly nextDueAt: number | undefined;
 }
 
 /** Returns the dates from yesterday on that have already been claimed. */
 const getClaimedDays = (schedule: Schedule, { store, now }: DailyPostingServices) =>
-  store.slots.listClaimedDays(
+  store.dailyPosts.listClaimedDays(
     schedule.id,
     addDays(formatIsoDate(toLocalTimeMs(schedule.timezone, now())), -1),
   );
@@ -95,28 +95,28 @@ export async function prepareDailyPost(
       ? undefined
       : { day: today, at: now }
     : findNextUnclaimedOccurrence(schedule, now, claimedDays);
-  if (due === undefined || due.at > now) return { next: due?.at };
-  const next = findNextUnclaimedOccurrence(schedule, now, new Set([...claimedDays, due.day]))?.at;
-  const common = { schedule: schedule.id, ...due, lease: now + DAILY_POST_LEASE_MS };
-  if (schedule.kind === 'reminder') return { post: common, next };
+  if (due === undefined || due.at > now) return { nextDueAt: due?.at };
+  const nextDueAt = findNextUnclaimedOccurrence(schedule, now, new Set([...claimedDays, due.day]))?.at;
+  const common = { schedule: schedule.id, ...due, leaseExpiresAt: now + DAILY_POST_LEASE_MS };
+  if (schedule.kind === 'reminder') return { post: common, nextDueAt };
   const picked = await pickQuestion(schedule, due.day, services);
-  if (picked === undefined) return { post: common, next };
+  if (picked === undefined) return { post: common, nextDueAt };
   const { instanceId, question } = picked;
-  const closes = Math.round(computePostClosingTime(now, schedule.closeAfter, next));
+  const closesAt = Math.round(computePostClosingTime(now, schedule.closeAfterMinutes, nextDueAt));
   const post: NewDailyPost = {
     ...common,
     question: instanceId,
-    use: toReviewCardId(instanceId),
-    ...(isGeneratedQuestionId(instanceId) && { made: question }),
+    usageId: toReviewCardId(instanceId),
+    ...(isGeneratedQuestionId(instanceId) && { generatedQuestion: question }),
     ...(schedule.kind === 'channel' && {
-      closes,
-      calls: computeClosingReminderTime(now, closes, schedule.timezone),
+      closesAt,
+      reminderAt: computeClosingReminderTime(now, closesAt, schedule.timezone),
     }),
   };
-  if (schedule.kind === 'channel' || schedule.owner === undefined) return { post, next };
+  if (schedule.kind === 'channel' || schedule.owner === undefined) return { post, nextDueAt };
   const owner = await services.store.learners.get(schedule.owner);
   const item = owner && (await services.learning.startDrill(owner, [instanceId], now));
-  return { post: item ? { ...post, session: item.sessionItem.session.id } : common, next };
+  return { post: item ? { ...post, session: item.sessionItem.session.id } : common, nextDueAt };
 }
 
 /**
@@ -128,18 +128,18 @@ async function pickQuestion(
   day: string,
   { store, learning }: DailyPostingServices,
 ): Promise<{ instanceId: string; question: Question } | undefined> {
-  const { id, topic, lowest, highest, rising, runs, owner } = schedule;
-  const suspendedIds = owner === undefined ? undefined : await store.reports.listSetAside(owner);
+  const { id, topic, minLevel, maxLevel, isDifficultyRising, generatedPercent, owner } = schedule;
+  const suspendedIds = owner === undefined ? undefined : await store.questionReports.listSetAside(owner);
   const isEligible = ({ id, level }: QuestionCandidate) =>
-    level >= lowest && level <= highest && !suspendedIds?.has(id);
+    level >= minLevel && level <= maxLevel && !suspendedIds?.has(id);
   const seed = `${id} ${day}`;
-  const targetLevel = rising ? getQuestionLevelForDay(day, schedule) : undefined;
+  const targetLevel = isDifficultyRising ? getQuestionLevelForDay(day, schedule) : undefined;
   const uses = new Map((await store.schedules.listQuestionUsage(id)).map((use) => [use.question, use]));
   // Questions that the learner has seen elsewhere count as used.
   if (owner !== undefined)
     for (const { question } of await store.cards.listByLearner(owner)) {
-      const { count = 0, last = '' } = uses.get(question) ?? {};
-      uses.set(question, { question, count: count + 1, last });
+      const { count = 0, lastUsedOn = '' } = uses.get(question) ?? {};
+      uses.set(question, { question, count: count + 1, lastUsedOn });
     }
   const rankCandidates = <C extends QuestionCandidate>(candidates: readonly C[], orderSeed: string) =>
     rankQuestionsLeastUsedFirst(candidates.filter(isEligible), [...uses.values()], targetLevel, orderSeed);
@@ -159,10 +159,14 @@ async function pickQuestion(
     }
     return undefined;
   };
-  const generated = shouldUseGeneratedQuestion(runs, seed) ? await generateQuestion() : undefined;
+  const generated = shouldUseGeneratedQuestion(generatedPercent, seed) ? await generateQuestion() : undefined;
   if (generated) return generated;
   const question = questions[0];
-  return question ? { instanceId: question.id, question } : runs > 0 ? generateQuestion() : undefined;
+  return question
+    ? { instanceId: question.id, question }
+    : generatedPercent > 0
+      ? generateQuestion()
+      : undefined;
 }
 
 /** Returns the question as it was posted. */
@@ -170,11 +174,11 @@ export async function getPostedQuestion(
   post: DailyPost,
   learning: LearningService,
 ): Promise<Question | undefined> {
-  if (post.made !== undefined) return post.made as Question;
+  if (post.generatedQuestion !== undefined) return post.generatedQuestion as Question;
   return post.question === undefined ? undefined : learning.getQuestion(post.question);
 }
 
-type DeliveryOutcome = 'posted' | 'dropped' | 'later';
+type DeliveryOutcome = 'posted' | 'dropped' | 'retry-later';
 
 /**
  * Sends a claimed post once. Platform errors schedule a retry, and only database errors reject.
@@ -183,36 +187,38 @@ type DeliveryOutcome = 'posted' | 'dropped' | 'later';
 export async function deliverDailyPost(
   post: DailyPost,
   services: DailyPostingServices,
-  complete = (id: number, message: string) => services.store.slots.markPosted([{ id, message }]),
+  complete = (id: number, messageId: string) => services.store.dailyPosts.markPosted([{ id, messageId }]),
 ): Promise<DeliveryOutcome> {
   const { store, now, outbox, log } = services;
   const schedule = await store.schedules.get(post.schedule);
-  const platformOutbox = schedule && outbox(schedule.place.platform);
-  if (schedule === undefined || platformOutbox === undefined) return 'later';
-  const { place } = schedule;
+  const platformOutbox = schedule && outbox(schedule.channelRef.platform);
+  if (schedule === undefined || platformOutbox === undefined) return 'retry-later';
+  const { channelRef } = schedule;
   const drop = async (reason: string): Promise<DeliveryOutcome> => {
-    await store.slots.drop(post.id, reason);
+    await store.dailyPosts.drop(post.id, reason);
     return 'dropped';
   };
-  if (schedule.suspended !== undefined) return drop('the bot was removed');
+  if (schedule.suspendedAt !== undefined) return drop('the bot was removed');
   if (now() > post.at + MAX_POST_AGE_MS) return drop('the post could not be confirmed in time');
   try {
     // An interrupted attempt may have succeeded.
     const earlierPost =
-      post.tries > 0 ? await platformOutbox.findByDedupeKey(place, getPostDedupeKey(post)) : undefined;
+      post.attemptCount > 0
+        ? await platformOutbox.findByDedupeKey(channelRef, getPostDedupeKey(post))
+        : undefined;
     if (earlierPost !== undefined) {
       await complete(post.id, earlierPost.message);
       return 'posted';
     }
-    if (schedule.next === undefined) return await drop('the schedule was stopped');
+    if (schedule.nextDueAt === undefined) return await drop('the schedule was stopped');
     if (isTooLateToPostOccurrence(schedule, post, now())) return await drop('it was too late to post');
     if (post.question !== undefined && (await getPostedQuestion(post, services.learning)) === undefined) {
       // The question was withdrawn after it was claimed, so release the date to get another one.
-      await store.slots.release(post.id);
+      await store.dailyPosts.release(post.id);
       await store.schedules.updateDueTimes([
-        { id: schedule.id, next: await computeNextDueTime(schedule, services) },
+        { id: schedule.id, nextDueAt: await computeNextDueTime(schedule, services) },
       ]);
-      return 'later';
+      return 'retry-later';
     }
     const content = await buildPostContent(post, schedule, services);
     if (typeof content === 'string') {
@@ -220,25 +226,28 @@ export async function deliverDailyPost(
         await store.schedules.setLastError(schedule.id, content);
       return await drop(content);
     }
-    const { message } = await platformOutbox.post(place, { blocks: content, marker: getPostDedupeKey(post) });
+    const { message } = await platformOutbox.post(channelRef, {
+      blocks: content,
+      dedupeKey: getPostDedupeKey(post),
+    });
     await complete(post.id, message);
-    if (schedule.flagged !== undefined) await store.schedules.setLastError(schedule.id, undefined);
+    if (schedule.lastError !== undefined) await store.schedules.setLastError(schedule.id, undefined);
     return 'posted';
   } catch (error) {
-    const reason = await platformOutbox.checkCanPost(place).catch(() => undefined);
+    const reason = await platformOutbox.checkCanPost(channelRef).catch(() => undefined);
     if (reason !== undefined && isTooLateToPostOccurrence(schedule, post, now())) return drop(reason);
     const retryDelayMs =
       reason === undefined
-        ? Math.min(MAX_RETRY_DELAY_MS, MINUTE_MS * 2 ** post.tries)
+        ? Math.min(MAX_RETRY_DELAY_MS, MINUTE_MS * 2 ** post.attemptCount)
         : BLOCKED_RETRY_DELAY_MS;
-    await store.slots.renewLease(post, now() + retryDelayMs);
+    await store.dailyPosts.renewLease(post, now() + retryDelayMs);
     log?.warn(
       { err: error, schedule: schedule.id, day: post.day, why: reason },
       'failed to post a daily question; will retry',
     );
     if (reason !== undefined && (await store.schedules.setLastError(schedule.id, reason)))
       await notifyScheduleCreator(schedule, reason, platformOutbox, services);
-    return 'later';
+    return 'retry-later';
   }
 }
 
@@ -280,7 +289,7 @@ async function buildPostContent(
   if (kind === 'channel') {
     const question = await getPostedQuestion(post, learning);
     if (question === undefined)
-      return `no${schedule.topic ? ` ${schedule.topic}` : ''} questions exist at levels ${schedule.lowest} to ${schedule.highest}`;
+      return `no${schedule.topic ? ` ${schedule.topic}` : ''} questions exist at levels ${schedule.minLevel} to ${schedule.maxLevel}`;
     return [
       ...buildGroupMention(schedule),
       ...(await buildDailyPostBlocks(post, question, await getPreviousResult(post, services), services)),
@@ -290,7 +299,7 @@ async function buildPostContent(
   if (learner === undefined) return 'the recipient no longer exists';
   if (isQuietHoursInTimezone(schedule.timezone, now()) && now() > post.at + DAILY_POST_LEASE_MS)
     return 'it was delayed into quiet hours';
-  if (isRestDay(learner.rhythm?.rests, post.day)) return 'it is a rest day';
+  if (isRestDay(learner.preferences?.daysOffSchedules, post.day)) return 'it is a rest day';
   if (kind === 'personal') {
     const item = post.session === undefined ? undefined : await learning.findItem(post.session, 0, now());
     if (item === undefined) return 'no questions are left';
@@ -328,13 +337,13 @@ export const isMinuteInQuietHours = (minute: number): boolean => minute >= 22 * 
 
 /** Returns the result of the previous question if anyone answered it. */
 async function getPreviousResult(post: DailyPost, { store, learning, now }: DailyPostingServices) {
-  const previous = await store.slots.findPrevious(post.schedule, post.day);
-  if (previous?.closes === undefined || previous.closes > now()) return undefined;
+  const previous = await store.dailyPosts.findPrevious(post.schedule, post.day);
+  if (previous?.closesAt === undefined || previous.closesAt > now()) return undefined;
   const [question, answers] = await Promise.all([
     getPostedQuestion(previous, learning),
-    store.slots.listAnswers(previous.id),
+    store.dailyPosts.listAnswers(previous.id),
   ]);
-  if (question === undefined || getQuestionKindHandler(question).marks || answers.length === 0)
+  if (question === undefined || getQuestionKindHandler(question).manualGrading || answers.length === 0)
     return undefined;
-  return { slot: previous.id, tally: tallyDailyAnswers(question, answers) };
+  return { postId: previous.id, tally: tallyDailyAnswers(question, answers) };
 }

@@ -55,7 +55,7 @@ export const buildDailyHeadline = ({ topic, level }: Question, suffix: string): 
   footnote(`Question of the day · ${topic} · level ${level} · ${suffix}`);
 
 export const buildGroupMention = ({ mention }: Schedule): MessageBlock[] =>
-  mention === undefined ? [] : [{ kind: 'mention', people: [], group: mention }];
+  mention === undefined ? [] : [{ kind: 'mention', users: [], group: mention }];
 
 export const buildResultDmToggleButton = (shouldEnable: boolean): Button =>
   shouldEnable
@@ -71,18 +71,18 @@ export interface AnswerTally {
 export async function buildDailyPostBlocks(
   post: DailyPost,
   question: Question,
-  previous: { readonly slot: number; readonly tally: AnswerTally } | undefined,
+  previous: { readonly postId: number; readonly tally: AnswerTally } | undefined,
   services: { readonly workers: JobRunner },
 ): Promise<MessageBlock[]> {
   const blocks: MessageBlock[] = [
     ...(await renderRunUpToQuestionMoment(question, services)),
-    buildDailyHeadline(question, `closes ${formatTimeTag(post.closes ?? post.at)}`),
+    buildDailyHeadline(question, `closes ${formatTimeTag(post.closesAt ?? post.at)}`),
     ...splitMarkdownIntoBlocks(question.prompt),
   ];
   const previousButtons: Button[] =
     previous === undefined
       ? []
-      : [{ action: dailyActions.mine.id({ slotRef: previous.slot }), label: 'Previous answer' }];
+      : [{ action: dailyActions.mine.id({ slotRef: previous.postId }), label: 'Previous answer' }];
   blocks.push(
     ...buildOptionsAndControls(post, question, [...previousButtons, buildReportButton(post, question)]),
   );
@@ -124,8 +124,8 @@ function buildAnswerControls(
   displayOrder: readonly number[],
   extraButtons: readonly Button[],
 ): MessageBlock[] {
-  const { tap } = getQuestionKindHandler(question);
-  if (tap === undefined || tap === 'each')
+  const { selectionMode } = getQuestionKindHandler(question);
+  if (selectionMode === undefined || selectionMode === 'each')
     return [
       buttons(
         {
@@ -137,7 +137,7 @@ function buildAnswerControls(
       ),
     ];
   const controls: MessageBlock =
-    tap === 'one'
+    selectionMode === 'one'
       ? buttons(
           ...displayOrder.map((optionIndex, i) => ({
             action: dailyActions.answer.id({
@@ -190,13 +190,13 @@ export function buildAnswerSavedBlocks(
       `${wasChanged ? 'Your new answer' : 'Your answer'}: ${formatLearnerDailyAnswer(question, response, post.id)}`,
     ),
     footnote(
-      `You can change it until ${formatTimeTag(post.closes ?? post.at)}. After that, you’ll see the explanation and your answer will count as a review. ${participationText}`,
+      `You can change it until ${formatTimeTag(post.closesAt ?? post.at)}. After that, you’ll see the explanation and your answer will count as a review. ${participationText}`,
     ),
   ];
 }
 
 export type ScoredDailyAnswer = DailyAnswerWithLearnerName & {
-  readonly given: LearnerResponse;
+  readonly response: LearnerResponse;
   readonly right: boolean;
 };
 
@@ -206,10 +206,10 @@ export const scoreDailyAnswers = (
   answers: readonly DailyAnswerWithLearnerName[],
 ): readonly ScoredDailyAnswer[] =>
   answers.flatMap((answer) => {
-    const response = fromStoredResponse(question, answer.given);
-    return response.kind === 'gone'
+    const response = fromStoredResponse(question, answer.response);
+    return response.kind === 'removed-option'
       ? []
-      : [{ ...answer, given: response, right: scoreResponse(question, response).outcome === 'right' }];
+      : [{ ...answer, response, right: scoreResponse(question, response).outcome === 'right' }];
   });
 
 export function tallyDailyAnswers(
@@ -286,7 +286,7 @@ export const buildWithdrawnPostBlocks = (): MessageBlock[] => [
 
 export function formatDailyResult(question: Question, answers: readonly ScoredDailyAnswer[]): string {
   if (answers.length === 0) return 'No one answered this question.';
-  if (getQuestionKindHandler(question).marks)
+  if (getQuestionKindHandler(question).manualGrading)
     return `**${answers.length} ${answers.length === 1 ? 'person' : 'people'} answered.** Select *My answer* to compare your answer with the rubric.`;
   const right = answers.filter((a) => a.right);
   const tally = `**${capitalize(formatAnswerTally({ answered: answers.length, right: right.length }))}**`;

@@ -82,7 +82,7 @@ export async function buildDailyResultAnnouncement(
 
 export const buildDiscussionThread = ({ day }: DailyPost): ReplyThread => ({
   title: `Discussion: question for ${day}`,
-  first: [
+  firstMessage: [
     text(
       'How would you explain this to an interviewer in two sentences? Which wrong answer was the most tempting, and why?',
     ),
@@ -92,11 +92,11 @@ export const buildDiscussionThread = ({ day }: DailyPost): ReplyThread => ({
 export function buildPersonalDailyResult(
   post: DailyPost,
   question: Question,
-  { given, right }: ScoredDailyAnswer,
+  { response, right }: ScoredDailyAnswer,
 ): MessageBlock[] {
-  const verdict = getQuestionKindHandler(question).marks
+  const verdict = getQuestionKindHandler(question).manualGrading
     ? '**The rubric is ready.** Select *My answer* to compare your answer with it.'
-    : `**${right ? '✓ Correct' : '✗ Incorrect'}.** Your answer: ${formatLearnerDailyAnswer(question, given, post.id)}`;
+    : `**${right ? '✓ Correct' : '✗ Incorrect'}.** Your answer: ${formatLearnerDailyAnswer(question, response, post.id)}`;
   return [
     buildDailyHeadline(question, `your result for ${post.day}`),
     text(verdict),
@@ -114,7 +114,7 @@ function buildDistributionChart(
   post: Pick<DailyPost, 'id' | 'day'>,
   answers: readonly ScoredDailyAnswer[],
 ): ChartViews['spread'] | undefined {
-  const responses = answers.flatMap((answer) => toQuestionAnswer(question, answer.given) ?? []);
+  const responses = answers.flatMap((answer) => toQuestionAnswer(question, answer.response) ?? []);
   const rows = getQuestionKindHandler(question).getDistribution(
     question,
     responses,

@@ -60,12 +60,13 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
     // Allow a margin for rows that other processes are writing right now, and repair nothing if our own clock
     // is skewed.
     if (!cluster.hasClockSkew())
-      await store.repairFutureTimestamps(now() + (cluster.shared ? MAX_CLOCK_REGRESSION_MS : 0));
-    const updates: { id: number; next: number | undefined }[] = [];
+      await store.repairFutureTimestamps(now() + (cluster.isMultiProcess ? MAX_CLOCK_REGRESSION_MS : 0));
+    const updates: { id: number; nextDueAt: number | undefined }[] = [];
     for (const schedule of await store.schedules.listActive()) {
-      if (cluster.shared && !leadership.isLeader(schedule.place.platform)) continue;
-      const next = await computeNextDueTime(schedule, services);
-      if (next !== undefined && next !== schedule.next) updates.push({ id: schedule.id, next });
+      if (cluster.isMultiProcess && !leadership.isLeader(schedule.channelRef.platform)) continue;
+      const nextDueAt = await computeNextDueTime(schedule, services);
+      if (nextDueAt !== undefined && nextDueAt !== schedule.nextDueAt)
+        updates.push({ id: schedule.id, nextDueAt });
     }
     if (updates.length > 0) await store.schedules.updateDueTimes(updates);
   };
@@ -75,12 +76,12 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
       reclaimed.add(platform);
       await expireAbandonedPostClaims(platform, cluster, services);
     }
-    const { lost } = cluster.getSelf();
+    const { lostSignal } = cluster.getSelf();
     await dispatchDuePosts({
       ...services,
       platform,
       hasNewTick,
-      isStopped: () => isStopping || lost.aborted,
+      isStopped: () => isStopping || lostSignal.aborted,
     });
   };
 

@@ -15,10 +15,10 @@ import type { ScheduleRepository } from './store/schedules.ts';
 export interface DailyStore {
   readonly deliveries: DeliveryRepository;
   readonly schedules: ScheduleRepository;
-  readonly slots: DailyPostRepository & DailyAnswerRepository;
+  readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
   readonly learners: LearnerRepository;
   readonly cards: CardRepository;
-  readonly reports: QuestionReportRepository;
+  readonly questionReports: QuestionReportRepository;
   readonly runs: RunConfigRepository;
   /** Moves rows that a clock running ahead dated in the future back to `now`. */
   repairFutureTimestamps(now: number): Promise<void>;

@@ -10,7 +10,7 @@ export async function resumeWorkspaceSchedules(
   const { store, now } = services;
   for (const schedule of await store.schedules.resume(workspace, now()))
     await store.schedules.updateDueTimes([
-      { id: schedule.id, next: await computeNextDueTime(schedule, services) },
+      { id: schedule.id, nextDueAt: await computeNextDueTime(schedule, services) },
     ]);
 }
 
@@ -24,11 +24,11 @@ export async function syncSchedulesWithWorkspaces(
 ): Promise<number> {
   const { store, now } = services;
   let suspendedCount = 0;
-  for (const { place, suspended } of await store.schedules.listChannelSchedules(platform)) {
-    const isMember = isMemberOf(place);
-    if (isMember && suspended !== undefined) await resumeWorkspaceSchedules(place, services);
-    if (isMember === false && suspended === undefined)
-      suspendedCount += await store.schedules.suspend(place, now());
+  for (const { channelRef, suspendedAt } of await store.schedules.listChannelSchedules(platform)) {
+    const isMember = isMemberOf(channelRef);
+    if (isMember && suspendedAt !== undefined) await resumeWorkspaceSchedules(channelRef, services);
+    if (isMember === false && suspendedAt === undefined)
+      suspendedCount += await store.schedules.suspend(channelRef, now());
   }
   return suspendedCount;
 }

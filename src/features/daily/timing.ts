@@ -13,7 +13,7 @@ import type { ScheduleSettings } from './store/schedules.ts';
 
 export type ScheduleTiming = Pick<
   ScheduleSettings,
-  'minute' | 'timezone' | 'weekdays' | 'holidays' | 'pausedUntil' | 'since'
+  'minuteOfDay' | 'timezone' | 'weekdays' | 'holidays' | 'pausedUntil' | 'updatedAt'
 >;
 
 export interface ScheduleOccurrence {
@@ -54,8 +54,8 @@ export function findNextUnclaimedOccurrence(
   if (paused !== undefined && paused > today) day = paused;
   for (let i = 0; i < MAX_LOOKAHEAD_DAYS; i++, day = addDays(day)) {
     if (claimedDays.has(day) || !isScheduledOn(timing, day)) continue;
-    const at = localTimeToEpochMs(timing.timezone, day, timing.minute);
-    if (at === undefined || at < timing.since) continue;
+    const at = localTimeToEpochMs(timing.timezone, day, timing.minuteOfDay);
+    if (at === undefined || at < timing.updatedAt) continue;
     if (day < today && at < now - MIDNIGHT_GRACE_MS) continue;
     return { day, at };
   }
@@ -113,11 +113,13 @@ export function computeClosingReminderTime(
  */
 export function getQuestionLevelForDay(
   day: string,
-  { weekdays, lowest, highest }: Pick<ScheduleSettings, 'weekdays' | 'lowest' | 'highest'>,
+  { weekdays, minLevel, maxLevel }: Pick<ScheduleSettings, 'weekdays' | 'minLevel' | 'maxLevel'>,
 ): number {
   const days = [...weekdays].sort((a, b) => a - b);
   const dayIndex = Math.max(0, days.indexOf(getIsoWeekday(day)));
-  return days.length < 2 ? lowest : lowest + Math.round((dayIndex / (days.length - 1)) * (highest - lowest));
+  return days.length < 2
+    ? minLevel
+    : minLevel + Math.round((dayIndex / (days.length - 1)) * (maxLevel - minLevel));
 }
 
 /** Parses a range of levels such as `2-4` or `3`. Returns an error message if it is invalid. */

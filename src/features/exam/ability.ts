@@ -16,18 +16,18 @@ export interface ScoredIrtResponse extends IrtQuestionParameters {
 
 export interface AbilityEstimate {
   readonly mean: number;
-  readonly error: number;
+  readonly standardError: number;
 }
 
 export const ABILITY_GRID: readonly number[] = Array.from({ length: 121 }, (_, i) => (i - 60) / 10);
-export const POPULATION_ABILITY_PRIOR: AbilityEstimate = { mean: 0, error: 1 };
+export const POPULATION_ABILITY_PRIOR: AbilityEstimate = { mean: 0, standardError: 1 };
 
 /**
  * Uncertainty about an item's difficulty flattens its response curve, by (16√3 / 15π)² times the variance
  * (Zeger, Liang & Albert 1988). Without this correction, the reported standard error would be too small.
  */
-const getEffectiveSlope = ({ discrimination: a = 1, doubt }: IrtQuestionParameters): number =>
-  a / Math.sqrt(1 + 0.346 * (a * doubt) ** 2);
+const getEffectiveSlope = ({ discrimination: a = 1, difficultyStdDev }: IrtQuestionParameters): number =>
+  a / Math.sqrt(1 + 0.346 * (a * difficultyStdDev) ** 2);
 
 export const computeCorrectProbability = (item: IrtQuestionParameters, ability: number): number =>
   item.guessing +
@@ -45,8 +45,8 @@ export function computeFisherInformation(item: IrtQuestionParameters, ability: n
 }
 
 /** Returns an unnormalized normal distribution, with one weight per point of `ABILITY_GRID`. */
-export const createGaussianAbilityWeights = ({ mean, error }: AbilityEstimate): number[] =>
-  ABILITY_GRID.map((x) => Math.exp(-(((x - mean) / error) ** 2) / 2));
+export const createGaussianAbilityWeights = ({ mean, standardError }: AbilityEstimate): number[] =>
+  ABILITY_GRID.map((x) => Math.exp(-(((x - mean) / standardError) ** 2) / 2));
 
 /**
  * Applies Bayes' rule to weights over `ABILITY_GRID`. It rescales at every step, because a long history would
@@ -74,7 +74,7 @@ export function computeAbilityMeanAndError(weights: readonly number[]): AbilityE
     secondMoment += weight * ABILITY_GRID[i]! ** 2;
   });
   const mean = firstMoment / sum;
-  return { mean, error: Math.sqrt(Math.max(0, secondMoment / sum - mean ** 2)) };
+  return { mean, standardError: Math.sqrt(Math.max(0, secondMoment / sum - mean ** 2)) };
 }
 
 export const estimateAbility = (responses: readonly ScoredIrtResponse[]): AbilityEstimate =>
@@ -87,8 +87,8 @@ export const estimateAbility = (responses: readonly ScoredIrtResponse[]): Abilit
 export const toScaledScore = (logits: number): number => Math.floor(500 + 100 * logits);
 
 /** Converts an estimate to a scaled score with its 95% interval. */
-export const toScoreInterval = ({ mean, error }: AbilityEstimate) => ({
+export const toScoreInterval = ({ mean, standardError }: AbilityEstimate) => ({
   score: toScaledScore(mean),
-  low: toScaledScore(mean - 1.96 * error),
-  high: toScaledScore(mean + 1.96 * error),
+  low: toScaledScore(mean - 1.96 * standardError),
+  high: toScaledScore(mean + 1.96 * standardError),
 });

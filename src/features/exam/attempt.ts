@@ -32,7 +32,7 @@ import type { ExamStore } from './services.ts';
 interface ClockServices {
   readonly store: ExamStore;
   /** The account that the request came from. */
-  readonly person?: ExamAccount;
+  readonly user?: ExamAccount;
   now(): number;
 }
 
@@ -55,18 +55,18 @@ export async function getOrAdvanceExamProgress(
   attempt: ExamAttempt,
   services: AttemptServices,
 ): Promise<ExamAttemptWithOpenQuestion> {
-  if (attempt.ended !== null) return { attempt };
+  if (attempt.endedAt !== null) return { attempt };
   const last = attempt.items.at(-1);
-  const question = last && !last.answer ? await loadQuestion(last.put, services.learning) : undefined;
+  const question = last && !last.answer ? await loadQuestion(last.instanceId, services.learning) : undefined;
   if (question) return { attempt, question };
   // An open question that has been removed from the bank or cannot be regenerated is replaced without
   // penalty.
   const answered = attempt.items.filter(({ answer }) => answer);
   const next = await drawNextItem({ ...attempt, items: answered }, services);
-  const change = next ? { items: [...answered, next] } : { items: answered, ended: services.now() };
+  const change = next ? { items: [...answered, next] } : { items: answered, endedAt: services.now() };
   // If two devices draw a question at the same time, the first one wins.
   const updated = await services.store.exams.updateAttempt(attempt.id, ({ items }) =>
-    items.at(-1)?.put === last?.put ? change : undefined,
+    items.at(-1)?.instanceId === last?.instanceId ? change : undefined,
   );
   return getOrAdvanceExamProgress(updated, services);
 }
@@ -82,7 +82,7 @@ export async function syncAndFindLatestAttempt(
   const attempts = await Promise.all(
     (await services.store.exams.listByLearner(learner)).map((one) => syncExamClock(one, services)),
   );
-  return attempts.find(({ ended }) => ended === null) ?? attempts[0];
+  return attempts.find(({ endedAt }) => endedAt === null) ?? attempts[0];
 }
 
 /**
@@ -91,17 +91,21 @@ export async function syncAndFindLatestAttempt(
  */
 export async function syncExamClock(
   attempt: ExamAttempt,
-  { store, now, person }: ClockServices,
+  { store, now, user }: ClockServices,
 ): Promise<ExamAttempt> {
-  if (attempt.ended !== null) return attempt;
+  if (attempt.endedAt !== null) return attempt;
   return store.exams.updateAttempt(attempt.id, (current) => ({
     ...advanceExamClock(current, now()),
-    ...(person && { account: toExamAccount(person) }),
+    ...(user && { account: toExamAccount(user) }),
     notice: undefined,
   }));
 }
 
-export const toExamAccount = ({ platform, space, id }: ExamAccount): ExamAccount => ({ platform, space, id });
+export const toExamAccount = ({ platform, workspaceId, id }: ExamAccount): ExamAccount => ({
+  platform,
+  workspaceId,
+  id,
+});
 
 /** Records an answer. Only the first answer to a question counts. */
 export function recordExamAnswer(
@@ -111,7 +115,7 @@ export function recordExamAnswer(
   store: ExamStore,
 ): Promise<ExamAttempt> {
   const answer = {
-    given: toStoredResponse(question, response),
+    response: toStoredResponse(question, response),
     right: scoreResponse(question, response).outcome === 'right',
     at,
   };
@@ -161,8 +165,8 @@ async function drawNextItem(
       return {
         ...item,
         guessing: getGuessProbability(question),
-        put: questionId,
-        words: wordCount,
+        instanceId: questionId,
+        wordCount,
         at: now(),
       };
     }
@@ -181,7 +185,7 @@ function ignoreTimeout(error: unknown): undefined {
 async function findUsedItems({ learner, scope, at }: ExamAttempt, { exams }: ExamStore) {
   const since = at - EXAM_RULES.repeatWindowMs;
   const getQuestionIds = (attempts: readonly ExamAttempt[]) =>
-    attempts.flatMap(({ items }) => items.map(({ put: questionId }) => questionId));
+    attempts.flatMap(({ items }) => items.map(({ instanceId: questionId }) => questionId));
   const latest = await exams.listRecent(EXAM_RULES.exposureWindow);
   const ownAttempts = (await exams.listByLearner(learner)).filter((one) => getExamDeadline(one) >= since);
   const seen = [...(await exams.listSeenQuestions(learner, scope, since)), ...getQuestionIds(ownAttempts)];

@@ -55,14 +55,18 @@ export async function calibrateExamItemDifficulties(
   for (const { responses, evidence } of candidates) {
     const abilityWeights = multiplyWeights(evidence, group);
     for (const response of responses) {
-      const { id, difficulty: initialDifficulty, doubt, guessing, right } = response;
+      const { id, difficulty: initialDifficulty, difficultyStdDev, guessing, right } = response;
       const ability = computeAbilityMeanAndError(
         applyBayesUpdate(abilityWeights, (x) => 1 / computeResponseLikelihood(response, x)),
       );
       const prior =
-        items.get(id)?.weights ?? createGaussianAbilityWeights({ mean: initialDifficulty, error: doubt });
+        items.get(id)?.weights ??
+        createGaussianAbilityWeights({ mean: initialDifficulty, standardError: difficultyStdDev });
       const weights = applyBayesUpdate(prior, (difficulty) =>
-        computeResponseLikelihood({ difficulty, doubt: ability.error, guessing, right }, ability.mean),
+        computeResponseLikelihood(
+          { difficulty, difficultyStdDev: ability.standardError, guessing, right },
+          ability.mean,
+        ),
       );
       items.set(id, { initialDifficulty, weights });
     }
@@ -74,7 +78,9 @@ export async function calibrateExamItemDifficulties(
     ...computeAbilityMeanAndError(weights),
   }));
   const drift = meanBy(estimates, (one) => one.mean - one.from);
-  return new Map(estimates.map((one) => [one.id, { difficulty: one.mean - drift, doubt: one.error }]));
+  return new Map(
+    estimates.map((one) => [one.id, { difficulty: one.mean - drift, difficultyStdDev: one.standardError }]),
+  );
 }
 
 async function estimatePopulation(evidence: readonly (readonly number[])[]): Promise<AbilityEstimate> {
@@ -85,7 +91,7 @@ async function estimatePopulation(evidence: readonly (readonly number[])[]): Pro
     const center = meanBy(estimates, (one) => one.mean);
     group = {
       mean: center,
-      error: Math.sqrt(meanBy(estimates, (one) => one.error ** 2 + (one.mean - center) ** 2)),
+      standardError: Math.sqrt(meanBy(estimates, (one) => one.standardError ** 2 + (one.mean - center) ** 2)),
     };
     await setImmediate();
   }

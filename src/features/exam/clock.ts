@@ -25,15 +25,15 @@ export const EXAM_CLOCK_RULES = {
  * @returns The change to store, with a `notice` if the candidate needs to hear about it.
  */
 export function advanceExamClock(attempt: ExamAttempt, now: number): ExamAttemptChange {
-  const gapMs = now - (attempt.heartbeat ?? now);
+  const gapMs = now - (attempt.lastReachableAt ?? now);
   if (gapMs > EXAM_CLOCK_RULES.maxPauseMs) return endAfterLongOutage(attempt, now);
   // The clocks of two processes may differ, and a heartbeat that moved backward would look like an outage.
-  const heartbeat = Math.max(now, attempt.heartbeat ?? now);
+  const lastReachableAt = Math.max(now, attempt.lastReachableAt ?? now);
   if (gapMs > EXAM_CLOCK_RULES.minOutageMs)
-    return { heartbeat, outageMs: attempt.outageMs + gapMs, notice: 'paused' };
+    return { lastReachableAt, outageMs: attempt.outageMs + gapMs, notice: 'paused' };
   const deadline = getExamDeadline(attempt);
-  if (now >= deadline) return { ended: deadline, notice: 'result' };
-  return { heartbeat };
+  if (now >= deadline) return { endedAt: deadline, notice: 'result' };
+  return { lastReachableAt };
 }
 
 /** Like `advanceExamClock`, but it also warns of the deadline, once. */
@@ -61,7 +61,7 @@ const isDeadlineNear = (attempt: ExamAttempt, now: number): boolean =>
 /** Voids the attempt, unless the answers so far are enough to pass. An outage must not cost anyone a pass. */
 function endAfterLongOutage(attempt: ExamAttempt, now: number): ExamAttemptChange {
   const items = attempt.items.filter(({ answer }) => answer);
-  return computeExamResult({ ...attempt, items, ended: now }).passed
-    ? { items, ended: now, waived: 'outage', notice: 'result' }
-    : { ended: now, voided: true, waived: 'outage', notice: 'result' };
+  return computeExamResult({ ...attempt, items, endedAt: now }).passed
+    ? { items, endedAt: now, cooldownWaiver: 'outage', notice: 'result' }
+    : { endedAt: now, voided: true, cooldownWaiver: 'outage', notice: 'result' };
 }

@@ -66,13 +66,14 @@ export async function computeCompetencies(
   const { store, learning } = services;
   const course = getCurriculum(services);
   const log = await store.answers.listByLearner(learner);
-  const attempts = (await store.exams.listByLearner(learner)).filter(({ ended }) => ended !== null);
+  const attempts = (await store.exams.listByLearner(learner)).filter(({ endedAt }) => endedAt !== null);
   const correctById = selectInformativeAnswers([
-    ...log.map(({ question, at, score, hinted, undone, given }) => ({
+    ...log.map(({ question, at, score, hinted, undoneAt, response }) => ({
       id: toReviewCardId(question),
       at,
       right: score >= 1,
-      wasAssisted: hinted || undone !== undefined || (given as { kind?: string } | null)?.kind === 'recalled',
+      wasAssisted:
+        hinted || undoneAt !== undefined || (response as { kind?: string } | null)?.kind === 'recalled',
     })),
     ...attempts.flatMap(getScoredResponses),
   ]);

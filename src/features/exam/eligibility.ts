@@ -8,20 +8,23 @@ import { computeExamResult } from './result.ts';
 
 /** Returns when the waiting period after these attempts ends, in epoch milliseconds, or 0 if there is none. */
 export const getWaitingPeriodEnd = (attempts: readonly ExamAttempt[]): number =>
-  Math.max(0, ...attempts.filter(({ waived }) => !waived).map(({ at }) => at + EXAM_RULES.cooldownMs));
+  Math.max(
+    0,
+    ...attempts.filter(({ cooldownWaiver }) => !cooldownWaiver).map(({ at }) => at + EXAM_RULES.cooldownMs),
+  );
 
 /**
  * Returns the attempts or design submissions that did not begin during the waiting period of an earlier one,
  * newest first. Only a second account can produce the others.
  */
-export function dropEarlyRetakes<T extends { readonly at: number; readonly waived?: unknown }>(
+export function dropEarlyRetakes<T extends { readonly at: number; readonly cooldownWaiver?: unknown }>(
   attempts: readonly T[],
   cooldownMs: number,
 ): T[] {
   const kept: T[] = [];
   for (const attempt of [...attempts].sort((a, b) => a.at - b.at)) {
     const [previous] = kept;
-    if (!previous || previous.waived || attempt.at >= previous.at + cooldownMs) kept.unshift(attempt);
+    if (!previous || previous.cooldownWaiver || attempt.at >= previous.at + cooldownMs) kept.unshift(attempt);
   }
   return kept;
 }
@@ -30,11 +33,14 @@ export function dropEarlyRetakes<T extends { readonly at: number; readonly waive
 export const isEarlyRetake = (attempt: ExamAttempt, attempts: readonly ExamAttempt[]): boolean =>
   !dropEarlyRetakes(attempts, EXAM_RULES.cooldownMs).some(({ id }) => id === attempt.id);
 
-type Revocation = Pick<HeldCertificate, 'revoked' | 'returned'>;
+type Revocation = Pick<HeldCertificate, 'revokedAt' | 'isRevokedByHolder'>;
 
 /** Returns when an administrator last revoked one of these certificates, or 0 if that never happened. */
 export const getLastRevocationTime = (certificates: readonly Revocation[]): number =>
-  Math.max(0, ...certificates.map(({ revoked, returned }) => (returned ? 0 : (revoked ?? 0))));
+  Math.max(
+    0,
+    ...certificates.map(({ revokedAt, isRevokedByHolder }) => (isRevokedByHolder ? 0 : (revokedAt ?? 0))),
+  );
 
 /** Returns the newest pass that counts toward a certificate. A revocation cancels every pass before it. */
 export const findQualifyingAttempt = (

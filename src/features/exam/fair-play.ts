@@ -35,7 +35,7 @@ export interface SuspectedCheatingFlag {
 /** Fast answers that are mostly wrong mean that the candidate gave up, so they are not flagged. */
 function flagFastAnswers({ learner, at, items }: ExamAttempt): SuspectedCheatingFlag[] {
   const fast = items.filter(
-    (item) => item.answer && item.answer.at - item.at < (1000 * item.words) / MAX_WORDS_PER_SECOND,
+    (item) => item.answer && item.answer.at - item.at < (1000 * item.wordCount) / MAX_WORDS_PER_SECOND,
   );
   const correctCount = fast.filter(({ answer }) => answer?.right).length;
   if (correctCount < MIN_FAST_ANSWERS || correctCount < 0.6 * fast.length) return [];
@@ -58,9 +58,9 @@ function flagEarlyRetake(
   if (isEarlyRetake(attempt, history))
     return [{ learner, at, reason: 'the exam was retaken on a linked account during the waiting period' }];
   const previous = history.find((one) => one.at < at);
-  return previous?.waived === 'reset' &&
+  return previous?.cooldownWaiver === 'reset' &&
     previous.scope !== scope &&
-    !previous.unmanaged &&
+    !previous.isUnmanaged &&
     at < previous.at + EXAM_RULES.cooldownMs
     ? [{ learner, at, reason: 'the exam was retaken early after a reset in another server or workspace' }]
     : [];
@@ -87,17 +87,17 @@ export async function findSuspectedCheating(
   store: ExamStore,
 ): Promise<SuspectedCheatingFlag[]> {
   const attempts = await store.exams.listRecent(CHEATING_SCAN_LIMITS.attempts, { scope });
-  const flags = attempts.filter(({ ended }) => ended !== null).flatMap(flagFastAnswers);
+  const flags = attempts.filter(({ endedAt }) => endedAt !== null).flatMap(flagFastAnswers);
   const texts = [];
   for (const learner of new Set(attempts.map((one) => one.learner))) {
     const history = await store.exams.listByLearner(learner);
     for (const attempt of attempts)
       if (attempt.learner === learner) flags.push(...flagEarlyRetake(attempt, history, scope));
-    for (const { given, question, at } of await store.answers.listByLearner(
+    for (const { response, question, at } of await store.answers.listByLearner(
       learner,
       CHEATING_SCAN_LIMITS.answers,
     )) {
-      const text = (given as { words?: string } | null)?.words;
+      const text = (response as { words?: string } | null)?.words;
       if (text) texts.push({ learner, question, at, text });
     }
     await setImmediate();

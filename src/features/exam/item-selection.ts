@@ -57,9 +57,9 @@ const SHORTLIST_SIZE = 2;
 /** The factor that favors a question whose answer depends on its simulation run. */
 const VARYING_ITEM_BOOST = 1.5;
 
-export const shouldEndExam = (answerCount: number, { error }: AbilityEstimate): boolean =>
+export const shouldEndExam = (answerCount: number, { standardError }: AbilityEstimate): boolean =>
   answerCount >= EXAM_RULES.maxAnswers ||
-  (answerCount >= EXAM_RULES.minAnswers && error <= EXAM_RULES.targetStandardError);
+  (answerCount >= EXAM_RULES.minAnswers && standardError <= EXAM_RULES.targetStandardError);
 
 /**
  * Returns the ids that one more attempt would push over the exposure limit. With fewer than eight attempts,
@@ -84,7 +84,9 @@ export const filterEligibleExamItems = (
   pool: readonly ExamItem[],
   excludedIds: ReadonlySet<string>,
 ): ExamItem[] =>
-  pool.flatMap((item) => (!excludedIds.has(item.id) ? [item] : item.varies ? [{ ...item, worn: true }] : []));
+  pool.flatMap((item) =>
+    !excludedIds.has(item.id) ? [item] : item.variesByRun ? [{ ...item, isOverexposed: true }] : [],
+  );
 
 type ItemCategories = Pick<PresentedExamItem, 'id' | 'topic' | 'level' | 'kind'>;
 
@@ -129,7 +131,8 @@ export function selectNextExamItem(
   const ranked = sortByValue(
     topicItems,
     (item) =>
-      getInformation(item) * (needsGeneratedItem && item.varies && !item.worn ? VARYING_ITEM_BOOST : 1),
+      getInformation(item) *
+      (needsGeneratedItem && item.variesByRun && !item.isOverexposed ? VARYING_ITEM_BOOST : 1),
     random,
   );
   return pickRandom(ranked.slice(0, SHORTLIST_SIZE), random);

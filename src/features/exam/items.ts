@@ -15,21 +15,24 @@ export interface ExamItem extends IrtQuestionParameters {
    * True if the answer depends on the run, so that having seen the question reveals nothing.
    * `tools/survey.ts` determines this.
    */
-  readonly varies?: boolean;
+  readonly variesByRun?: boolean;
   /** True if the candidate saw the item recently or it is over the exposure limit. */
-  readonly worn?: boolean;
+  readonly isOverexposed?: boolean;
 }
 
-export type ItemDifficulty = Pick<IrtQuestionParameters, 'difficulty' | 'doubt'>;
+export type ItemDifficulty = Pick<IrtQuestionParameters, 'difficulty' | 'difficultyStdDev'>;
 /** Difficulties by item id. */
 export type ItemDifficulties = ReadonlyMap<string, ItemDifficulty>;
 
-export const getPriorDifficulty = (level: number): ItemDifficulty => ({ difficulty: level - 3, doubt: 0.7 });
+export const getPriorDifficulty = (level: number): ItemDifficulty => ({
+  difficulty: level - 3,
+  difficultyStdDev: 0.7,
+});
 
 export function getGuessProbability(question: Question): number {
-  const { tap, getParts } = getQuestionKindHandler(question);
+  const { selectionMode, getParts } = getQuestionKindHandler(question);
   const { length } = getParts(question);
-  return tap === 'one' ? 1 / length : tap === 'several' ? 1 / (2 ** length - 2) : 0;
+  return selectionMode === 'one' ? 1 / length : selectionMode === 'several' ? 1 / (2 ** length - 2) : 0;
 }
 
 /**
@@ -42,7 +45,7 @@ export const isQuestionUsableInExam = (
   question.kind === 'choice' || question.kind === 'multi' || question.kind === 'number';
 
 /** A generator with zero choices asks for a number. */
-const GENERATOR_SURVEY: Readonly<Record<string, { choices: number; varies: boolean }>> = generatorSurvey;
+const GENERATOR_SURVEY: Readonly<Record<string, { choices: number; variesByRun: boolean }>> = generatorSurvey;
 
 export function buildExamItemPool(
   { bank, generators }: Pick<LearningService, 'bank' | 'generators'>,
@@ -51,14 +54,14 @@ export function buildExamItemPool(
   const toItem = (
     { id, topic, level, kind }: Pick<ExamItem, 'id' | 'topic' | 'level' | 'kind'>,
     guessing: number,
-    varies = false,
+    variesByRun = false,
   ) => ({
     id,
     topic,
     level,
     kind,
     guessing,
-    varies,
+    variesByRun,
     ...(calibrated.get(id) ?? getPriorDifficulty(level)),
   });
   return [
@@ -66,10 +69,10 @@ export function buildExamItemPool(
       .filter(isQuestionUsableInExam)
       .map((question) => toItem(question, getGuessProbability(question))),
     ...generators.all.map((generator) => {
-      const { choices = 4, varies } = GENERATOR_SURVEY[generator.id] ?? {};
+      const { choices = 4, variesByRun } = GENERATOR_SURVEY[generator.id] ?? {};
       return choices === 0
-        ? toItem({ ...generator, kind: 'number' }, 0, varies)
-        : toItem({ ...generator, kind: 'choice' }, 1 / choices, varies);
+        ? toItem({ ...generator, kind: 'number' }, 0, variesByRun)
+        : toItem({ ...generator, kind: 'choice' }, 1 / choices, variesByRun);
     }),
   ];
 }

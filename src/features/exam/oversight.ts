@@ -10,15 +10,15 @@ import type { CertificateRecord, ExamAttempt } from './records.ts';
 import type { ExamContext } from './services.ts';
 
 /** Direct messages in Slack and the web app belong to a workspace, whereas Discord's belong to no server. */
-export const isUnmanagedPlace = ({ platform, direct, guest }: ChannelRef): boolean =>
-  platform === 'mcp' || guest === true || (platform === 'discord' && direct === true);
+export const isUnmanagedPlace = ({ platform, isDirect, isBotAbsent }: ChannelRef): boolean =>
+  platform === 'mcp' || isBotAbsent === true || (platform === 'discord' && isDirect === true);
 
 export async function canManageAttempt(attempt: ExamAttempt, context: ExamContext): Promise<boolean> {
-  const scope = getWorkspaceScope(context.place);
+  const scope = getWorkspaceScope(context.channelRef);
   if (!isWorkspaceAdmin(scope, context)) return false;
   if (attempt.scope === scope) return true;
   return (
-    attempt.unmanaged && (await context.store.exams.findMembers(scope, { id: attempt.learner })).length > 0
+    attempt.isUnmanaged && (await context.store.exams.findMembers(scope, { id: attempt.learner })).length > 0
   );
 }
 
@@ -28,6 +28,6 @@ export async function canManageCertificate(
 ): Promise<boolean> {
   if (isWorkspaceAdmin(scope, context)) return true;
   const attempts = learner === null ? [] : await context.store.exams.listByLearner(learner);
-  const attempt = attempts.find((one) => one.scope === scope && one.unmanaged);
+  const attempt = attempts.find((one) => one.scope === scope && one.isUnmanaged);
   return attempt !== undefined && canManageAttempt(attempt, context);
 }

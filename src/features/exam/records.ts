@@ -5,14 +5,14 @@
 import type { ChatUser } from '../../chat/index.ts';
 
 /** A platform account that can be sent a direct message. */
-export type ExamAccount = Pick<ChatUser, 'platform' | 'space' | 'id'>;
+export type ExamAccount = Pick<ChatUser, 'platform' | 'workspaceId' | 'id'>;
 
 /** A question's parameters in the item response model. */
 export interface IrtQuestionParameters {
   /** The difficulty in logits. */
   readonly difficulty: number;
   /** The standard deviation of the difficulty, in logits. */
-  readonly doubt: number;
+  readonly difficultyStdDev: number;
   /** The probability of answering correctly by guessing. */
   readonly guessing: number;
   /** Defaults to 1. */
@@ -30,15 +30,15 @@ export interface PresentedExamItem extends IrtQuestionParameters {
   /** The id of the question or of its generator. */
   readonly id: string;
   /** The id of the exact question shown. For a generated question it includes the run's seed. */
-  readonly put: string;
+  readonly instanceId: string;
   readonly topic: string;
   readonly level: number;
   /** Absent in attempts from before kinds were balanced. */
   readonly kind?: ExamItemKind;
   /** The number of words in the prompt and choices. */
-  readonly words: number;
+  readonly wordCount: number;
   readonly at: number;
-  readonly answer?: { readonly given: unknown; readonly right: boolean; readonly at: number };
+  readonly answer?: { readonly response: unknown; readonly right: boolean; readonly at: number };
 }
 
 export interface ExamAttempt {
@@ -46,15 +46,15 @@ export interface ExamAttempt {
   readonly learner: number;
   readonly scope: string;
   readonly at: number;
-  readonly ended: number | null;
+  readonly endedAt: number | null;
   /** Only the last item can be unanswered. */
   readonly items: readonly PresentedExamItem[];
   /** The account that the candidate used last. It is null in attempts from before this was recorded. */
   readonly account: ExamAccount | null;
   /** Whether the attempt was started in a place without administrators, such as a Discord direct message. */
-  readonly unmanaged: boolean;
+  readonly isUnmanaged: boolean;
   /** The last time at which the bot is known to have been reachable for the candidate, or null if unknown. */
-  readonly heartbeat: number | null;
+  readonly lastReachableAt: number | null;
   /** The time that was added to make up for outages. */
   readonly outageMs: number;
   /** The time that an administrator added. */
@@ -64,7 +64,7 @@ export interface ExamAttempt {
   /** Whether the attempt was cut short by an outage or a reset, and so has no result. */
   readonly voided: boolean;
   /** Why no waiting period follows this attempt, or null if one does. */
-  readonly waived: 'outage' | 'reset' | null;
+  readonly cooldownWaiver: 'outage' | 'reset' | null;
 }
 
 export interface CertificateRecord {
@@ -73,7 +73,7 @@ export interface CertificateRecord {
   readonly code: string;
   readonly scope: string;
   readonly at: number;
-  readonly revoked: number | null;
+  readonly revokedAt: number | null;
   /**
    * This and `credential` become null when the holder is erased. The other fields remain, because erasure
    * would otherwise undo a revocation.
@@ -85,5 +85,5 @@ export interface CertificateRecord {
 
 export interface HeldCertificate extends CertificateRecord {
   /** True if the holder revoked it themselves. */
-  readonly returned: boolean | null;
+  readonly isRevokedByHolder: boolean | null;
 }

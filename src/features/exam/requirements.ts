@@ -16,9 +16,9 @@ export interface CertificateRequirementStatus {
 
 export async function evaluateCertificateRequirements(
   learner: number,
-  { exams, certificates, attempts, breaks }: ExamStore,
+  { exams, certificates, exerciseAttempts, bugHuntSolutions }: ExamStore,
 ): Promise<CertificateRequirementStatus[]> {
-  const passed = (await attempts.listPassed(learner)).map((one) => one.exercise);
+  const passed = (await exerciseAttempts.listPassed(learner)).map((one) => one.exercise);
   const ids = listExerciseIds();
   const solved = await Promise.all(passed.filter((id) => ids.includes(id)).map(loadExercise));
   const [consensus, pattern] = ['consensus', 'patterns'].map((topic) =>
@@ -31,7 +31,7 @@ export async function evaluateCertificateRequirements(
     evidence: solvedExercise ? [solvedExercise.title] : [],
     command,
   });
-  const exposedFlaws = (await breaks.listSolved(learner)).slice(0, 2).map(({ task }) => task);
+  const exposedFlaws = (await bugHuntSolutions.listSolved(learner)).slice(0, 2).map(({ task }) => task);
   const hasPassedKnowledge =
     findQualifyingAttempt(await exams.listByLearner(learner), await certificates.listByLearner(learner)) !==
     undefined;

@@ -19,18 +19,18 @@ export const getScoredResponses = ({ items }: ExamAttempt): (PresentedExamItem &
 
 /** An unanswered question counts as wrong, so that waiting is never better than choosing "I don't know". */
 export function computeExamResult(attempt: ExamAttempt): ExamResult {
-  const { mean, error } = estimateAbility(
+  const { mean, standardError } = estimateAbility(
     attempt.items.map((item) => ({ ...item, right: item.answer?.right ?? false })),
   );
   const answerCount = getScoredResponses(attempt).length;
-  const isComplete = attempt.ended !== null && !attempt.voided && answerCount >= EXAM_RULES.minAnswers;
+  const isComplete = attempt.endedAt !== null && !attempt.voided && answerCount >= EXAM_RULES.minAnswers;
   return {
     mean,
-    error,
+    standardError,
     answerCount,
     isComplete,
     passed: isComplete && mean >= EXAM_RULES.passMark,
-    isBorderline: Math.abs(mean - EXAM_RULES.passMark) < error,
+    isBorderline: Math.abs(mean - EXAM_RULES.passMark) < standardError,
   };
 }
 

@@ -20,8 +20,8 @@ export interface ExamStore {
   readonly learners: LearnerRepository;
   readonly ratings: RatingRepository;
   readonly answers: AnswerRepository;
-  readonly attempts: ExerciseAttemptRepository;
-  readonly breaks: BugHuntSolutionRepository;
+  readonly exerciseAttempts: ExerciseAttemptRepository;
+  readonly bugHuntSolutions: BugHuntSolutionRepository;
   readonly designs: DesignRepository;
 }
 

@@ -33,7 +33,7 @@ interface ScoringContext {
   readonly store: ExerciseStore;
   readonly learning: { readonly bank: QuestionBank };
   readonly learner: Learner;
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   readonly eventKey: string;
   now(): number;
 }
@@ -46,32 +46,50 @@ export async function saveAttemptAndAwardPoints(
   exercise: CodingExercise,
   result: Pick<
     ExerciseAttempt,
-    'language' | 'selfRun' | 'verdict' | 'done' | 'property' | 'passed' | 'seeds'
+    | 'language'
+    | 'isGradedLocally'
+    | 'verdict'
+    | 'passedStageIds'
+    | 'violatedProperty'
+    | 'passedRunCount'
+    | 'runCount'
   >,
   context: ScoringContext,
   failed?: SubmissionReproCase,
 ): Promise<ScoredAttempt> {
   const { store, learner, eventKey, now } = context;
-  const { language, selfRun, verdict, done, property, passed, seeds } = result;
-  const earlierAttempts = (await store.attempts.listByLearner(learner.id)).filter(
+  const { language, isGradedLocally, verdict, passedStageIds, violatedProperty, passedRunCount, runCount } =
+    result;
+  const earlierAttempts = (await store.exerciseAttempts.listByLearner(learner.id)).filter(
     (other) => other.exercise === exercise.id && other.event !== eventKey,
   );
-  const questions = verdict === 'fail' ? await pickReviewQuestions(exercise, done.length, context) : [];
+  const reviewQuestionIds =
+    verdict === 'fail' ? await pickReviewQuestions(exercise, passedStageIds.length, context) : [];
   const identity = { learner: learner.id, exercise: exercise.id, event: eventKey, at: now() };
-  const attempt = await store.attempts.save(
-    { ...identity, language, selfRun, verdict, done, property, passed, seeds, questions },
+  const attempt = await store.exerciseAttempts.save(
+    {
+      ...identity,
+      language,
+      isGradedLocally,
+      verdict,
+      passedStageIds,
+      violatedProperty,
+      passedRunCount,
+      runCount,
+      reviewQuestionIds,
+    },
     failed,
   );
   let points = 0;
-  for (const [i, stage] of selfRun ? [] : done.entries()) {
+  for (const [i, stage] of isGradedLocally ? [] : passedStageIds.entries()) {
     // The attempt that unlocked a stage was not aimed at that stage yet, so it does not count as a failure.
     const attemptsAtStage = earlierAttempts.slice(
-      i === 0 ? 0 : earlierAttempts.findIndex((other) => other.done.length >= i) + 1,
+      i === 0 ? 0 : earlierAttempts.findIndex((other) => other.passedStageIds.length >= i) + 1,
     );
     const hasFailedBefore = attemptsAtStage.some(
-      (other) => other.verdict === 'fail' && other.done.length === i,
+      (other) => other.verdict === 'fail' && other.passedStageIds.length === i,
     );
-    if (!earlierAttempts.some((other) => !other.selfRun && other.done.includes(stage)))
+    if (!earlierAttempts.some((other) => !other.isGradedLocally && other.passedStageIds.includes(stage)))
       points += await awardPoints(
         exercise,
         stage,
@@ -79,12 +97,15 @@ export async function saveAttemptAndAwardPoints(
         context,
       );
   }
-  const previousBest = earlierAttempts.reduce((best, other) => Math.max(best, other.done.length), 0);
+  const previousBest = earlierAttempts.reduce(
+    (best, other) => Math.max(best, other.passedStageIds.length),
+    0,
+  );
   return {
     attempt,
     attemptNumber: earlierAttempts.length + 1,
     points,
-    hasUnlockedStage: done.length > previousBest,
+    hasUnlockedStage: passedStageIds.length > previousBest,
   };
 }
 
@@ -96,7 +117,7 @@ async function awardPoints(
   { id, topic, level }: CodingExercise,
   stage: string,
   points: number,
-  { store, learner, place, eventKey, now }: ScoringContext,
+  { store, learner, channelRef, eventKey, now }: ScoringContext,
 ): Promise<number> {
   const at = now();
   const { review } = await store.answers.record(
@@ -105,14 +126,14 @@ async function awardPoints(
       question: `exercise:${id}:${stage}`,
       topic,
       level,
-      event: `${eventKey}:${stage}`,
+      eventKey: `${eventKey}:${stage}`,
       mode: 'exercise',
-      scope: getWorkspaceScope(place),
-      ...(!place.direct && { channel: place.channel }),
+      scope: getWorkspaceScope(channelRef),
+      ...(!channelRef.isDirect && { channel: channelRef.channel }),
       day: getLearnerStudyDate(learner, at),
       at,
       hinted: false,
-      given: stage,
+      response: stage,
       score: 1,
     },
     ({ isFirstAttempt }) => ({ grade: 3, points: isFirstAttempt ? points : 0 }),

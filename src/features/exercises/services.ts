@@ -11,8 +11,8 @@ import type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';
 
 /** The repositories that this feature uses. */
 export interface ExerciseStore extends RunViewStore {
-  readonly attempts: ExerciseAttemptRepository;
-  readonly breaks: BugHuntSolutionRepository;
+  readonly exerciseAttempts: ExerciseAttemptRepository;
+  readonly bugHuntSolutions: BugHuntSolutionRepository;
   readonly learners: LearnerRepository;
   readonly ratings: RatingRepository;
   readonly answers: Pick<AnswerRepository, 'record'>;

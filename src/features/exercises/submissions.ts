@@ -38,13 +38,21 @@ export async function gradeAndRecordSubmission(
   if (grade.verdict === 'pass' && (await isCopy(exercise, code, context)))
     return { status: 'published', grade };
   // Grading can take minutes, during which the learner may have been merged with another or erased.
-  const learner = await context.store.learners.find(context.person);
+  const learner = await context.store.learners.find(context.user);
   // A merge keeps the older id, so a newer one belongs to someone who started over.
   if (!learner || learner.id > context.learner.id) return { status: 'erased', grade };
   const runConfig = grade.failure?.runConfig;
   const scored = await saveAttemptAndAwardPoints(
     exercise,
-    { ...grade, language, selfRun: false },
+    {
+      language,
+      isGradedLocally: false,
+      verdict: grade.verdict,
+      passedStageIds: grade.done,
+      violatedProperty: grade.property,
+      passedRunCount: grade.passed,
+      runCount: grade.seeds,
+    },
     { ...context, learner },
     runConfig && { source, runConfig },
   );
@@ -67,25 +75,25 @@ export const NOT_REPRODUCIBLE_MESSAGE =
 
 /** @throws UserError if the run is no longer saved, or this server can no longer reproduce it. */
 export async function loadFailedRun(id: string, { store, grading }: ExerciseServices) {
-  const attempt = await store.attempts.get(id);
-  if (!attempt?.failed || attempt.property === null)
+  const attempt = await store.exerciseAttempts.get(id);
+  if (!attempt?.reproCase || attempt.violatedProperty === null)
     throw new UserError(
       `That run is no longer available. Only a learner’s last ${MAX_SAVED_FAILED_RUNS} failing runs are saved for each exercise. Submit the same file again to reproduce it.`,
     );
   const exercise = await loadExercise(attempt.exercise);
-  const { failed } = attempt;
-  const property = getCurrentCheckName(attempt.property);
+  const { reproCase } = attempt;
+  const property = getCurrentCheckName(attempt.violatedProperty);
   const language = attempt.language as SubmissionLanguage;
   if (language === 'java' && (await grading.getJavaUnavailableReason()))
     throw new UserError(
       'This server can no longer run Java. Use `npm run grade` to reproduce the run locally.',
     );
-  if (!Object.hasOwn(exercise.grader.scenario.presets, failed.runConfig.preset))
+  if (!Object.hasOwn(exercise.grader.scenario.presets, reproCase.runConfig.preset))
     throw new UserError(NOT_REPRODUCIBLE_MESSAGE);
   return {
     exercise,
     attempt,
-    code: { exercise: exercise.id, source: failed.source, language },
-    run: { runConfig: failed.runConfig, property },
+    code: { exercise: exercise.id, source: reproCase.source, language },
+    run: { runConfig: reproCase.runConfig, property },
   };
 }

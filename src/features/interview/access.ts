@@ -24,14 +24,17 @@ export const findOwnParticipant = async (
   (await store.interviews.listParticipants(id)).find((participant) => participant.learner === learner.id);
 
 /** Everyone who is signed in to the web app can read all of its channels, except for direct messages. */
-export const isOpenWebChannel = ({ platform, direct }: ChannelRef): boolean => platform === 'page' && !direct;
+export const isOpenWebChannel = ({ platform, isDirect }: ChannelRef): boolean =>
+  platform === 'page' && !isDirect;
 
 /**
  * Treats a request from an interview's room as if it came from the interview's channel, provided that every user of
  * the web app can read that channel. The browser cannot name the channel, because it knows only the room's id.
  */
-export const enterOpenChannel = (place: ChannelRef, context: InterviewContext): InterviewContext =>
-  isOpenWebChannel(place) && context.place.platform === 'page' ? { ...context, place } : context;
+export const enterOpenChannel = (channelRef: ChannelRef, context: InterviewContext): InterviewContext =>
+  isOpenWebChannel(channelRef) && context.channelRef.platform === 'page'
+    ? { ...context, channelRef }
+    : context;
 
 /** An `onlooker` is in the interview's channel but has not joined it. */
 type ViewerRole = 'candidate' | InterviewParticipant['role'] | 'onlooker';
@@ -59,12 +62,12 @@ const createRolePolicy = (
         ? 'candidate'
         : (await findOwnParticipant(interview.id, context))?.role;
     const denialReason =
-      ownRole || isRequestFromChannel(interview.place, context)
+      ownRole || isRequestFromChannel(interview.channelRef, context)
         ? getDenialReason(ownRole ?? 'onlooker', interview)
         : NOT_YOURS_MESSAGE;
     if (denialReason) throw new UserError(denialReason);
-    if (ownRole !== 'candidate' || (isMove && interview.state.by))
-      await assertCanReadChannel(interview.place, context);
+    if (ownRole !== 'candidate' || (isMove && interview.state.format))
+      await assertCanReadChannel(interview.channelRef, context);
   },
 });
 
@@ -113,7 +116,7 @@ export const transcriptAccessPolicy = createRolePolicy(
 /** The room shows the candidate's unsubmitted design, which stays private in a solo interview. */
 export const interviewRoomPolicy = createRolePolicy(
   'the candidate, and people in the channel of a pair or panel interview',
-  (role, { state }) => role !== 'candidate' && !state.by && NOT_YOURS_MESSAGE,
+  (role, { state }) => role !== 'candidate' && !state.format && NOT_YOURS_MESSAGE,
 );
 
 export const joinInterviewPolicy = createRolePolicy(

@@ -140,7 +140,7 @@ export type InterviewApi = {
     input: NoInput;
     output: {
       /** The user's interviews as the candidate, newest first. */
-      readonly own: readonly InterviewSummary[];
+      readonly ownInterviews: readonly InterviewSummary[];
       /** Other people's unfinished interviews that the user has joined or may join. */
       readonly invitations: readonly InterviewInvitation[];
     };

@@ -16,28 +16,33 @@ export async function endInterviewsInRemovedChannels(
   { store, now }: InterviewServices,
 ): Promise<void> {
   const at = now();
-  for (const { id, place } of await store.interviews.listActive()) {
-    if (!isRemoved(place)) continue;
-    await store.threads.release(place);
-    await store.interviews.applyUpdate(id, 'removed', ({ state: before, card }) => {
-      if (isInterviewOver(before)) return { state: before, card, lines: [] };
+  for (const { id, channelRef } of await store.interviews.listActive()) {
+    if (!isRemoved(channelRef)) continue;
+    await store.threads.release(channelRef);
+    await store.interviews.applyUpdate(id, 'removed', ({ state: before, scorecard }) => {
+      if (isInterviewOver(before)) return { state: before, scorecard, lines: [] };
       const state = markInterviewOver(before, at, 'left').interview;
       const problem = getProblemCatalog().find(state.problem);
       return {
         state,
-        card: problem && scoreInterview(state, problem),
-        lines: [{ by: 'interviewer', words: `The interview has ended. ${REMOVAL_REASON}`, at }],
+        scorecard: problem && scoreInterview(state, problem),
+        lines: [{ speaker: 'interviewer', text: `The interview has ended. ${REMOVAL_REASON}`, at }],
       };
     });
   }
   for (const pool of (await store.partners.listMatchableWorkspaces()).filter(isRemoved))
-    for (const { since: _, ...partner } of await store.partners.listWaiting(pool))
+    for (const { waitingSince: _, ...partner } of await store.partners.listWaiting(pool))
       await store.partners.save(partner);
-  for (const { id, place } of await store.meetings.listActive())
-    if (isRemoved(place))
+  for (const { id, channelRef } of await store.meetings.listActive())
+    if (isRemoved(channelRef))
       await store.meetings.update(id, at, ({ stage, revision }) =>
         stage === 'over'
           ? undefined
-          : { stage: 'over', ended: 'blocked', why: REMOVAL_REASON, revision: revision + 1 },
+          : {
+              stage: 'over',
+              endReason: 'cannot-post',
+              failureReason: REMOVAL_REASON,
+              revision: revision + 1,
+            },
       );
 }

@@ -1,6 +1,6 @@
 /**
  * The state of an interview, which is enough to resume it after a restart. It is stored as JSON, so changing a
- * field requires an upgrade in `store/upgrade-state.ts`. Nothing in this file reads the system clock.
+ * field requires an upgrade in `store/legacy-interviews.ts`. Nothing in this file reads the system clock.
  */
 import {
   INTERVIEW_STAGE_IDS,
@@ -19,40 +19,40 @@ export interface InterviewState {
    * The format, when people conduct the interview and the bot only keeps time. It is absent when the bot is
    * the interviewer.
    */
-  readonly by?: 'pair' | 'panel';
+  readonly format?: 'pair' | 'panel';
 
   readonly clock: InterviewTimer;
   readonly stage: InterviewStageId;
   /** The elapsed interview time at which the current stage began, in milliseconds. */
-  readonly from: number;
+  readonly stageStartMs: number;
   /** The time allotted to the current stage, including extensions, in milliseconds. */
-  readonly for: number;
+  readonly stageDurationMs: number;
   /** The total of all extensions, in milliseconds. */
-  readonly added: number;
+  readonly extensionMs: number;
   /**
    * The time of the latest activity, including the bot's once-a-minute tick, in epoch milliseconds. A gap
    * means that the bot was offline.
    */
-  readonly seen: number;
+  readonly lastSeenAt: number;
   /** How long the timer ran while the bot was offline, in milliseconds. */
-  readonly away?: number;
+  readonly downtimeMs?: number;
   /** The stage whose time limit has already been announced, or `all` for the whole interview. */
-  readonly called?: InterviewStageId | 'all';
+  readonly announcedTimeLimit?: InterviewStageId | 'all';
 
   /** The number of messages that the candidate has sent. */
-  readonly messages: number;
+  readonly messageCount: number;
   /** The number of words that the candidate has written in the current stage. */
   readonly stageWords: number;
   /** The messages that the interviewer has not answered yet. See `conversation/debounce.ts`. */
-  readonly burst?: PendingMessages;
+  readonly pendingMessages?: PendingMessages;
   /** The interviewer's latest question. It is absent while that is the stage's opening question. */
-  readonly open?: OpenQuestion;
+  readonly openQuestion?: OpenQuestion;
   /** True once the candidate has been reminded of what kind of answer the open question needs. */
   readonly wasReminded?: true;
   /** The keys of the questions asked so far, in order. See `getQuestionKey`. */
-  readonly asked: readonly string[];
+  readonly askedQuestionKeys: readonly string[];
   /** The questions that the candidate wanted to come back to. */
-  readonly deferred: readonly { readonly stage: InterviewStageId; readonly open?: OpenQuestion }[];
+  readonly deferred: readonly { readonly stage: InterviewStageId; readonly openQuestion?: OpenQuestion }[];
   /** True while the interview has gone back to an earlier stage for a deferred question. */
   readonly isRevisiting?: true;
   /** The number of hints given (1 to 3), by rubric point id. */
@@ -63,9 +63,9 @@ export interface InterviewState {
   /** The rubric points that the candidate seems to have mentioned, rightly or wrongly. */
   readonly mentions: readonly QuotedPoint[];
   /** The ids of the points that they may have covered, which are therefore not asked about. */
-  readonly touched: readonly string[];
+  readonly possiblyCoveredPoints: readonly string[];
   /** The ids of the points whose check they have practically answered already, which are therefore asked last. */
-  readonly preempted?: readonly string[];
+  readonly preemptedPoints?: readonly string[];
   /** How the latest message was matched against the rubric. */
   readonly matcher?: MatchingMethod;
   /** The language model's judgments, if one is configured. */
@@ -78,7 +78,7 @@ export interface InterviewState {
   /** What the candidate wrote up to the end of the estimates, which may contain their assumptions. */
   readonly assumptions?: string;
   /** One-letter codes for the components mentioned so far. See `lab/design-draft.ts`. */
-  readonly parts?: string;
+  readonly componentCodes?: string;
   /** The design that the candidate submitted, at the problem's load, in the design lab's notation. */
   readonly design?: string;
   /** That design as the candidate wrote it, so that the room can tell whether their draft has changed since. */
@@ -88,23 +88,23 @@ export interface InterviewState {
   /** Present once a fault has been injected. The question is added when the simulation has run. */
   readonly faultRun?: { readonly isRevealed: boolean; readonly question?: ChoiceQuestion };
   /** The Leadership Principle question and its answer, which the bot does not score. */
-  readonly story?: BehavioralAnswer;
+  readonly behavioralAnswer?: BehavioralAnswer;
 }
 
 /**
- * `since` is when the timer entered its current state, in epoch milliseconds. `used` is the interview time
+ * `since` is when the timer entered its current state, in epoch milliseconds. `elapsedMs` is the interview time
  * that had elapsed by then, in milliseconds.
  */
 type InterviewTimer =
   /** No interviewer has joined yet. */
-  | { readonly is: 'waiting'; readonly used: number; readonly since: number }
-  | { readonly is: 'running'; readonly used: number; readonly since: number }
-  | { readonly is: 'paused'; readonly used: number; readonly since: number }
+  | { readonly status: 'waiting'; readonly elapsedMs: number; readonly since: number }
+  | { readonly status: 'running'; readonly elapsedMs: number; readonly since: number }
+  | { readonly status: 'paused'; readonly elapsedMs: number; readonly since: number }
   | {
-      readonly is: 'over';
-      readonly used: number;
+      readonly status: 'over';
+      readonly elapsedMs: number;
       readonly since: number;
-      readonly why: 'done' | 'ended' | 'left';
+      readonly endReason: 'done' | 'ended' | 'left';
     };
 
 export type MatchingMethod = 'embeddings' | 'keywords';
@@ -114,7 +114,7 @@ interface QuotedPoint {
   /** The rubric point's id. */
   readonly point: string;
   /** The number of the candidate's message, starting at 1. */
-  readonly message: number;
+  readonly messageNumber: number;
   /** Whole sentences from that message. */
   readonly quote: string;
 }
@@ -151,7 +151,11 @@ export interface CheckResult {
 /** A multiple-choice question with its options in the order shown. */
 export interface ChoiceQuestion {
   readonly prompt: string;
-  readonly options: readonly { readonly text: string; readonly isCorrect: boolean; readonly why?: string }[];
+  readonly options: readonly {
+    readonly text: string;
+    readonly isCorrect: boolean;
+    readonly explanation?: string;
+  }[];
   /** The text of the best option. A prediction accepts a neighboring option too if the result was close. */
   readonly solution: string;
   readonly explanation: string;
@@ -165,7 +169,7 @@ interface BehavioralAnswer {
 
 /** The candidate's messages since the interviewer last replied. */
 export interface PendingMessages {
-  readonly words: string;
+  readonly text: string;
   /** The interviewer's answers to any clarifying questions in them. */
   readonly answers: readonly string[];
   /** The language model's objection to a claim in them. */
@@ -173,20 +177,20 @@ export interface PendingMessages {
   /** True if they consist of clarifying questions and do not answer the open question. */
   readonly isOnlyQuestions: boolean;
   /** The key of the latest message. `at` is its arrival time in epoch milliseconds. */
-  readonly last: string;
+  readonly lastEventKey: string;
   readonly at: number;
 }
 
 export type OpenQuestion =
   /** `point` is an open follow-up question about a rubric point, and `check` is its keyed question. */
-  | { readonly about: 'point' | 'check'; readonly point: string }
+  | { readonly kind: 'point' | 'check'; readonly point: string }
   /** `index` is the position among the point's estimates. */
-  | { readonly about: 'estimate'; readonly point: string; readonly index: number }
-  | { readonly about: 'design' | 'prediction' | 'twist' | 'principle' };
+  | { readonly kind: 'estimate'; readonly point: string; readonly index: number }
+  | { readonly kind: 'design' | 'prediction' | 'twist' | 'principle' };
 
 /** Returns a key such as `check:read-repair`, which identifies a question within an interview. */
 export const getQuestionKey = (question: OpenQuestion): string =>
-  [question.about, 'point' in question ? question.point : [], 'index' in question ? question.index : []]
+  [question.kind, 'point' in question ? question.point : [], 'index' in question ? question.index : []]
     .flat()
     .join(':');
 
@@ -195,9 +199,12 @@ export const getQuestionPointId = (question: OpenQuestion | undefined): string |
   question && 'point' in question ? question.point : undefined;
 
 /** Checks that a question has neither been asked nor been answered without being asked. */
-export function isNewQuestion(question: OpenQuestion, { asked, checks }: InterviewState): boolean {
+export function isNewQuestion(
+  question: OpenQuestion,
+  { askedQuestionKeys, checks }: InterviewState,
+): boolean {
   const key = getQuestionKey(question);
-  return !asked.includes(key) && !checks.some((check) => check.key === key);
+  return !askedQuestionKeys.includes(key) && !checks.some((check) => check.key === key);
 }
 
 /** Checks whether a rubric point has a result, whatever its outcome. */
@@ -208,25 +215,25 @@ export const createInterviewState = (
   {
     format,
     ...setup
-  }: Pick<InterviewState, 'problem' | 'level' | 'seed'> & { format?: InterviewState['by'] },
+  }: Pick<InterviewState, 'problem' | 'level' | 'seed'> & { format?: InterviewState['format'] },
   now: number,
 ): InterviewState => ({
   ...setup,
-  ...(format && { by: format }),
-  clock: { is: format ? 'waiting' : 'running', used: 0, since: now },
+  ...(format && { format }),
+  clock: { status: format ? 'waiting' : 'running', elapsedMs: 0, since: now },
   stage: INTERVIEW_STAGE_IDS[0],
-  from: 0,
-  for: INTERVIEW_STAGES[INTERVIEW_STAGE_IDS[0]].durationMs,
-  added: 0,
-  seen: now,
-  messages: 0,
+  stageStartMs: 0,
+  stageDurationMs: INTERVIEW_STAGES[INTERVIEW_STAGE_IDS[0]].durationMs,
+  extensionMs: 0,
+  lastSeenAt: now,
+  messageCount: 0,
   stageWords: 0,
-  asked: [],
+  askedQuestionKeys: [],
   deferred: [],
   hints: {},
   checks: [],
   mentions: [],
-  touched: [],
+  possiblyCoveredPoints: [],
 });
 
 /** Stores a result, replacing any earlier one for the same question. */
@@ -243,7 +250,7 @@ export const recordCheck = (
 
 /** Returns the elapsed interview time, excluding pauses. */
 export const getInterviewElapsedMs = ({ clock }: InterviewState, now: number): number =>
-  clock.used + (clock.is === 'running' ? Math.max(0, now - clock.since) : 0);
+  clock.elapsedMs + (clock.status === 'running' ? Math.max(0, now - clock.since) : 0);
 
 /**
  * Returns the time left in the stage and in the whole interview. A value is negative once its limit has
@@ -255,14 +262,14 @@ export function getInterviewTimeLeft(
 ): { readonly stageMs: number; readonly totalMs: number } {
   const elapsedMs = getInterviewElapsedMs(interview, now);
   return {
-    stageMs: interview.from + interview.for - elapsedMs,
-    totalMs: INTERVIEW_DURATION_MS + interview.added - elapsedMs,
+    stageMs: interview.stageStartMs + interview.stageDurationMs - elapsedMs,
+    totalMs: INTERVIEW_DURATION_MS + interview.extensionMs - elapsedMs,
   };
 }
 
 /** A longer gap between ticks means that the bot was offline. */
 const DOWNTIME_THRESHOLD_MS = 3 * 60_000;
-export const hasUnhandledBotDowntime = ({ clock, seen: lastSeenAt }: InterviewState, now: number): boolean =>
-  clock.is === 'running' && now - lastSeenAt > DOWNTIME_THRESHOLD_MS;
+export const hasUnhandledBotDowntime = ({ clock, lastSeenAt }: InterviewState, now: number): boolean =>
+  clock.status === 'running' && now - lastSeenAt > DOWNTIME_THRESHOLD_MS;
 
-export const isInterviewOver = ({ clock }: InterviewState): boolean => clock.is === 'over';
+export const isInterviewOver = ({ clock }: InterviewState): boolean => clock.status === 'over';

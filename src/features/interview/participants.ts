@@ -33,7 +33,7 @@ export interface InterviewerBallot {
   readonly levels: RubricLevelsByDimension;
   readonly hire: boolean;
   /** The quotes from the candidate that decided the vote. */
-  readonly because: string;
+  readonly evidence: string;
   /** The quote that supports each level, by dimension index. */
   readonly quotes?: Readonly<Record<number, string>>;
   readonly at: number;

@@ -30,15 +30,15 @@ export interface Scorecard {
    * The verified score from 0 to 100. It is absent when people conducted the interview, because the bot then asks
    * no checks.
    */
-  readonly estimate?: number;
+  readonly score?: number;
   /** How many checks were passed. It is absent from older scorecards, whose score came from matching keywords. */
   readonly checks?: CheckTally;
   /** The score once the points that each reviewer vouches for are added. Nothing else may depend on these. */
-  readonly reviewed?: Readonly<Partial<Record<Reviewer | 'model', number>>>;
+  readonly reviewedScores?: Readonly<Partial<Record<Reviewer | 'model', number>>>;
   /** There is one entry for each of `RUBRIC_DIMENSIONS`. */
   readonly dimensions: readonly { readonly level: RubricLevel; readonly checks?: CheckTally }[];
   readonly hints: number;
-  readonly next: readonly RecommendedNextStep[];
+  readonly nextSteps: readonly RecommendedNextStep[];
 }
 
 export interface CheckTally {
@@ -58,7 +58,7 @@ interface RecommendedNextStep {
 
 /** Returns the score unless people conducted the interview, or it is an old estimate from matching keywords. */
 export const getVerifiedScore = (card: Scorecard | undefined): number | undefined =>
-  card?.checks ? card.estimate : undefined;
+  card?.checks ? card.score : undefined;
 
 /** A longer list of recommendations would be ignored. */
 const MAX_NEXT_STEPS = 3;
@@ -70,18 +70,18 @@ export function scoreInterview(interview: InterviewState, problem: Problem): Sco
   const score = Math.round(100 * computeWeightedShare(stages));
   return {
     problem: problem.id,
-    ...(!interview.by && { estimate: score, reviewed: computeReviewedScores(score, interview, problem) }),
+    ...(!interview.format && { score, reviewedScores: computeReviewedScores(score, interview, problem) }),
     checks: addTallies(stages),
     dimensions: RUBRIC_DIMENSIONS.map((dimension) => {
       const own = stages.filter(({ stage }) => dimension.stages.includes(stage));
       const share = computeWeightedShare(own);
       const wasAssessed =
-        !interview.by && interview.checks.some(({ stage }) => dimension.stages.includes(stage));
+        !interview.format && interview.checks.some(({ stage }) => dimension.stages.includes(stage));
       const level = wasAssessed ? (DIMENSION_RATING_THRESHOLDS.find(([min]) => share >= min)?.[1] ?? 1) : 0;
       return { level, checks: addTallies(own) };
     }),
     hints: sum(Object.values(interview.hints)),
-    next: recommendNextSteps(interview, problem),
+    nextSteps: recommendNextSteps(interview, problem),
   };
 }
 
@@ -109,7 +109,7 @@ export function scoreStage(interview: InterviewState, problem: Problem, stage: I
   return {
     stage,
     passed: counted.filter(({ outcome }) => outcome === 'right').length,
-    total: interview.by ? counted.length : answerCount + Number(hasRun),
+    total: interview.format ? counted.length : answerCount + Number(hasRun),
     share: sum(counted.map(computeCredit)) / Math.max(1, possible),
   };
 }
@@ -154,7 +154,7 @@ function computeReviewedScores(
   score: number,
   interview: InterviewState,
   problem: Problem,
-): Scorecard['reviewed'] {
+): Scorecard['reviewedScores'] {
   const { checks, confirmed, modelReview } = interview;
   const unchecked = listUncheckedPoints(interview, problem);
   const answers = checks.filter(({ kind }) => kind === 'question');
@@ -178,14 +178,14 @@ function computeReviewedScores(
 
 /** Recommends what the candidate got wrong, then what they skipped, and then what never came up. */
 function recommendNextSteps(interview: InterviewState, problem: Problem): RecommendedNextStep[] {
-  const { checks, touched } = interview;
+  const { checks, possiblyCoveredPoints } = interview;
   const listWithOutcome = (outcome: CheckResult['outcome']) =>
     problem.rubric.points.filter(({ id }) =>
       checks.some((check) => check.point === id && check.outcome === outcome),
     );
   const confirmedIds = Object.values(interview.confirmed ?? {}).flat();
   const absent = listUncheckedPoints(interview, problem).filter(
-    ({ id }) => !touched.includes(id) && !confirmedIds.includes(id),
+    ({ id }) => !possiblyCoveredPoints.includes(id) && !confirmedIds.includes(id),
   );
   const computeImportance = ({ weight, learn }: RubricPoint) =>
     (weight === 'should' ? 0 : 2) + (learn.length > 0 ? 1 : 0);

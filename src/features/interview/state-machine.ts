@@ -36,15 +36,15 @@ import {
 /** Whatever needs a model or a simulation is computed beforehand and carried by the move. */
 export type InterviewMove =
   /** A complete answer. `questionNumber` is set if it came from a button, which answers only that question. */
-  | ({ readonly type: 'say'; readonly questionNumber?: number } & CandidateMessage)
+  | ({ readonly type: 'answer'; readonly questionNumber?: number } & CandidateMessage)
   /** A message that more messages may follow. See `conversation/debounce.ts`. */
-  | ({ readonly type: 'listen' } & CandidateMessage)
+  | ({ readonly type: 'partial-answer' } & CandidateMessage)
   /** The candidate has stopped typing, so the pending messages are answered. */
   | { readonly type: 'reply' }
   /** A human interviewer's message, which is only recorded. */
-  | { readonly type: 'ask'; readonly message: string }
+  | { readonly type: 'interviewer-message'; readonly message: string }
   /** The candidate has submitted a design, and the lab has run it. */
-  | { readonly type: 'draw'; readonly check: DesignCheck }
+  | { readonly type: 'submit-design'; readonly check: DesignCheck }
   | { readonly type: InterviewControlAction };
 
 /** A move that a button triggers and that carries no text. */
@@ -80,13 +80,19 @@ export function applyInterviewMove(
 ): InterviewTransition {
   assertCanMove(interview, move.type);
   // The first move after downtime must not hide the gap from the next tick, which offers to refund the time.
-  const current = { ...interview, seen: hasUnhandledBotDowntime(interview, now) ? interview.seen : now };
-  const isOptionButton = move.type === 'say' && move.questionNumber !== undefined;
-  if (!interview.burst || (MOVES_KEEPING_PENDING_MESSAGES.includes(move.type) && !isOptionButton))
+  const current = {
+    ...interview,
+    lastSeenAt: hasUnhandledBotDowntime(interview, now) ? interview.lastSeenAt : now,
+  };
+  const isOptionButton = move.type === 'answer' && move.questionNumber !== undefined;
+  if (!interview.pendingMessages || (MOVES_KEEPING_PENDING_MESSAGES.includes(move.type) && !isOptionButton))
     return dispatchMove(current, problem, move, now);
   // The candidate pressed a button before the reply arrived, but should still get the facts that they asked for.
   return continueWith(
-    { interview: { ...current, burst: undefined }, replyText: formatFactAnswers(interview.burst) },
+    {
+      interview: { ...current, pendingMessages: undefined },
+      replyText: formatFactAnswers(interview.pendingMessages),
+    },
     (state) => dispatchMove(state, problem, move, now),
   );
 }
@@ -94,14 +100,14 @@ export function applyInterviewMove(
 /** @throws InvalidInputError if the interview is over, or has not started and the move needs it to have. */
 export function assertCanMove(interview: InterviewState, type: InterviewMove['type']): void {
   if (isInterviewOver(interview)) throw new InvalidInputError(OVER_MESSAGE);
-  if (interview.clock.is === 'waiting' && type !== 'begin' && type !== 'end')
+  if (interview.clock.status === 'waiting' && type !== 'begin' && type !== 'end')
     throw new InvalidInputError(WAITING_MESSAGE);
 }
 
 /** These moves either answer the pending messages or leave them waiting for an answer. */
 const MOVES_KEEPING_PENDING_MESSAGES: readonly InterviewMove['type'][] = [
-  'say',
-  'listen',
+  'answer',
+  'partial-answer',
   'reply',
   'extend',
   'forgive',
@@ -115,20 +121,20 @@ function dispatchMove(
 ): InterviewTransition {
   switch (move.type) {
     case 'begin':
-      if (interview.clock.is !== 'waiting')
+      if (interview.clock.status !== 'waiting')
         throw new InvalidInputError('This interview has already started.');
       return {
-        interview: { ...interview, clock: { is: 'running', used: 0, since: now } },
+        interview: { ...interview, clock: { status: 'running', elapsedMs: 0, since: now } },
         replyText: formatStageHeading(interview.stage),
       };
-    case 'draw':
+    case 'submit-design':
       return submitDesign(resumeIfPaused(interview, now), problem, move.check, now);
-    case 'ask':
+    case 'interviewer-message':
       return { interview: resumeIfPaused(interview, now), replyText: '' };
-    case 'say':
+    case 'answer':
       if (
         move.questionNumber !== undefined &&
-        (move.questionNumber !== interview.asked.length || !interview.open)
+        (move.questionNumber !== interview.askedQuestionKeys.length || !interview.openQuestion)
       )
         throw new InvalidInputError('That question is closed. Use `/mock status` to see the current one.');
       return respondToCandidateMessages(
@@ -136,7 +142,7 @@ function dispatchMove(
         problem,
         now,
       );
-    case 'listen':
+    case 'partial-answer':
       return {
         interview: recordCandidateMessage(resumeIfPaused(interview, now), problem, move, now),
         replyText: '',
@@ -148,20 +154,21 @@ function dispatchMove(
     case 'next':
       return advanceStage(resumeIfPaused(interview, now), problem, now);
     case 'reveal':
-      if (!interview.by || !isFaultRunHidden(interview))
+      if (!interview.format || !isFaultRunHidden(interview))
         throw new InvalidInputError('There is no simulation result to reveal.');
       return revealFaultRun(interview);
     case 'pause':
-      if (interview.clock.is === 'paused') throw new InvalidInputError('The interview is already paused.');
+      if (interview.clock.status === 'paused')
+        throw new InvalidInputError('The interview is already paused.');
       return {
         interview: {
           ...interview,
-          clock: { is: 'paused', used: getInterviewElapsedMs(interview, now), since: now },
+          clock: { status: 'paused', elapsedMs: getInterviewElapsedMs(interview, now), since: now },
         },
         replyText: 'The interview is paused. Send a message or press Resume to pick up where you left off.',
       };
     case 'resume':
-      if (interview.clock.is === 'running') throw new InvalidInputError('The interview is not paused.');
+      if (interview.clock.status === 'running') throw new InvalidInputError('The interview is not paused.');
       return {
         interview: resumeIfPaused(interview, now),
         replyText: `Let’s continue. ${formatOpenQuestion(interview, problem)}`,
@@ -170,9 +177,9 @@ function dispatchMove(
       return {
         interview: {
           ...interview,
-          for: interview.for + EXTENSION_MS,
-          added: interview.added + EXTENSION_MS,
-          called: undefined,
+          stageDurationMs: interview.stageDurationMs + EXTENSION_MS,
+          extensionMs: interview.extensionMs + EXTENSION_MS,
+          announcedTimeLimit: undefined,
         },
         replyText: 'I added five minutes to this section.',
       };
@@ -185,8 +192,8 @@ function dispatchMove(
 
 function resumeIfPaused(interview: InterviewState, now: number): InterviewState {
   const { clock } = interview;
-  return clock.is === 'paused'
-    ? { ...interview, clock: { is: 'running', used: clock.used, since: now } }
+  return clock.status === 'paused'
+    ? { ...interview, clock: { status: 'running', elapsedMs: clock.elapsedMs, since: now } }
     : interview;
 }
 
@@ -203,25 +210,26 @@ function submitDesign(
       design: text,
       designSource: source,
       designId,
-      deferred: before.deferred.filter(({ open }) => open?.about !== 'design'),
+      deferred: before.deferred.filter(({ openQuestion }) => openQuestion?.kind !== 'design'),
     },
     { key: 'design', kind: 'design', stage: 'design', title: 'load test', outcome, feedback },
   );
   return continueWith({ interview, replyText: feedback }, (): InterviewTransition => {
-    const { stage, open, by, faultRun } = interview;
+    const { stage, openQuestion, format, faultRun } = interview;
     const prediction = stage === 'failure' && !faultRun?.isRevealed && startFaultRun(interview, problem);
     if (prediction) return prediction;
     if (isFaultRunHidden(interview))
-      return { interview: { ...interview, open: undefined, faultRun: undefined }, replyText: '' };
-    if (by) return { interview, replyText: '' };
-    if (open?.about !== 'design') return { interview, replyText: formatOpenQuestion(interview, problem) };
+      return { interview: { ...interview, openQuestion: undefined, faultRun: undefined }, replyText: '' };
+    if (format) return { interview, replyText: '' };
+    if (openQuestion?.kind !== 'design')
+      return { interview, replyText: formatOpenQuestion(interview, problem) };
     if (outcome === 'right') return askNextQuestion(interview, problem, now);
     return { interview, replyText: REVISE_DESIGN_TEXT };
   });
 }
 
 function refundDowntime(interview: InterviewState, now: number): InterviewTransition {
-  const { away: downtimeMs = 0, clock, from: stageStartMs, ...rest } = interview;
+  const { downtimeMs = 0, clock, stageStartMs, ...rest } = interview;
   if (downtimeMs === 0) throw new InvalidInputError('There is no lost time to restore.');
   // If the stage began after the downtime, its start shifts by the same amount, so that the refund does not
   // lengthen it.
@@ -229,8 +237,8 @@ function refundDowntime(interview: InterviewState, now: number): InterviewTransi
   return {
     interview: {
       ...rest,
-      from: stageStartMs - stageShiftMs,
-      clock: { ...clock, used: clock.used - downtimeMs },
+      stageStartMs: stageStartMs - stageShiftMs,
+      clock: { ...clock, elapsedMs: clock.elapsedMs - downtimeMs },
     },
     replyText: 'I restored the time you lost while I was offline.',
   };

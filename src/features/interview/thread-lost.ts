@@ -1,13 +1,13 @@
 /** Handles an interview whose thread was deleted or is no longer accessible to the bot. */
 
 import type { Outbox } from '../../chat/adapter.ts';
-import { buttons, reply, text } from '../../chat/index.ts';
+import { reply, text } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
 import { requireDefined } from '../../lib/invariants.ts';
 import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
 import type { InterviewRecord } from './store/interviews.ts';
-import { buildInterviewButtons } from './views/interview.ts';
+import { buildInterviewControls } from './views/interview.ts';
 
 /**
  * Pauses the interview and offers to continue it in a direct message. `reason` explains why the bot cannot
@@ -17,7 +17,7 @@ import { buildInterviewButtons } from './views/interview.ts';
  * automatically and its transcript is kept.
  */
 export async function pauseUnreachableInterview(
-  { id, learner, place, state }: InterviewRecord,
+  { id, learner, channelRef, state }: InterviewRecord,
   reason: string,
   outbox: Outbox,
   { store, now }: Pick<InterviewServices, 'store' | 'now'>,
@@ -27,27 +27,32 @@ export async function pauseUnreachableInterview(
   const at = now();
   const paused = await store.interviews.applyUpdate(id, `gone ${at}`, ({ state: before }) => ({
     state:
-      before.clock.is === 'running'
+      before.clock.status === 'running'
         ? applyInterviewMove(before, problem, { type: 'pause' }, at).interview
         : before,
-    lines: [{ by: 'interviewer', words: `The interview is paused. ${reason}`, at }],
+    lines: [{ speaker: 'interviewer', text: `The interview is paused. ${reason}`, at }],
   }));
   const [identity] = (await store.learners.listIdentities(learner)).filter(
-    (one) => one.platform === place.platform,
+    (one) => one.platform === channelRef.platform,
   );
   if (!paused || !identity) return;
   const { name } = requireDefined(await store.learners.get(learner), 'the learner');
-  const user = { platform: place.platform, space: place.space, id: identity.person, name };
+  const user = {
+    platform: channelRef.platform,
+    workspaceId: channelRef.workspaceId,
+    id: identity.userId,
+    name,
+  };
   const posted = await outbox.sendDirect(
     user,
     reply(
       text(
-        `I can no longer use the thread for your *${problem.title}* interview. ${reason} The interview is paused.${state.by ? '' : ' Reply here or press Resume to pick up where you left off.'}`,
+        `I can no longer use the thread for your *${problem.title}* interview. ${reason} The interview is paused.${state.format ? '' : ' Reply here or press Resume to pick up where you left off.'}`,
       ),
-      buttons(...buildInterviewButtons(paused.record, problem)),
+      buildInterviewControls(paused.record, problem),
     ),
   );
-  if (!posted || state.by) return;
-  await store.threads.assign(posted.place, { command: 'mock', about: String(id), learner, at });
-  await store.interviews.setChannel(id, posted.place);
+  if (!posted || state.format) return;
+  await store.threads.assign(posted.channelRef, { command: 'mock', subject: String(id), learner, at });
+  await store.interviews.setChannel(id, posted.channelRef);
 }

@@ -19,7 +19,7 @@ import type { InterviewRecord } from './store/interviews.ts';
 
 export const isSameConversation = (one: ChannelRef, other: ChannelRef): boolean =>
   one.platform === other.platform &&
-  one.space === other.space &&
+  one.workspaceId === other.workspaceId &&
   one.channel === other.channel &&
   one.thread === other.thread;
 
@@ -31,7 +31,7 @@ export const isSameConversation = (one: ChannelRef, other: ChannelRef): boolean 
  * @throws UserError if someone else's interview is in progress in the thread.
  */
 export async function assertThreadIsFree(candidate: number, context: InterviewContext): Promise<void> {
-  if (context.place.thread === undefined) return;
+  if (context.channelRef.thread === undefined) return;
   const current = await findCandidateInThread(context);
   if (current !== undefined && current !== candidate)
     throw new UserError(
@@ -40,23 +40,27 @@ export async function assertThreadIsFree(candidate: number, context: InterviewCo
 }
 
 /** Returns the learner id of the candidate whose interview or behavioral round is using the request's thread. */
-async function findCandidateInThread({ store, place, now }: InterviewContext): Promise<number | undefined> {
-  const binding = await store.threads.getOwner(place);
+async function findCandidateInThread({
+  store,
+  channelRef,
+  now,
+}: InterviewContext): Promise<number | undefined> {
+  const binding = await store.threads.getOwner(channelRef);
   if (binding?.command !== 'mock') return undefined;
-  const roundId = parseThreadSubject(binding.about);
+  const roundId = parseThreadSubject(binding.subject);
   if (roundId !== undefined) {
     const round = await store.behavioralRounds.get(roundId);
     return round && isHoldingThread(round.state, now()) ? round.learner : undefined;
   }
-  const record = await store.interviews.get(Number(binding.about));
+  const record = await store.interviews.get(Number(binding.subject));
   return record && !isInterviewOver(record.state) ? record.learner : undefined;
 }
 
 /** Keeps a meeting's thread available for the meeting's own interviews, which may not have started yet. */
-export async function assertThreadIsNotReserved({ store, place }: InterviewContext): Promise<void> {
-  if (place.thread === undefined) return;
+export async function assertThreadIsNotReserved({ store, channelRef }: InterviewContext): Promise<void> {
+  if (channelRef.thread === undefined) return;
   const meetings = await store.meetings.listActive();
-  if (meetings.some(({ thread }) => thread && isSameConversation(thread, place)))
+  if (meetings.some(({ thread }) => thread && isSameConversation(thread, channelRef)))
     throw new UserError(
       'This thread is reserved for a scheduled session. Use `/mock start` in the channel to get a thread of your own.',
     );
@@ -65,11 +69,11 @@ export async function assertThreadIsNotReserved({ store, place }: InterviewConte
 /** Sends the messages of the request's thread to this interview. It does nothing outside a thread. */
 export async function claimThread(
   { id, learner }: Pick<InterviewRecord, 'id' | 'learner'>,
-  { store, place, now }: InterviewContext,
+  { store, channelRef, now }: InterviewContext,
   subject = String(id),
 ): Promise<void> {
-  if (place.thread !== undefined)
-    await store.threads.assign(place, { command: 'mock', about: subject, learner, at: now() });
+  if (channelRef.thread !== undefined)
+    await store.threads.assign(channelRef, { command: 'mock', subject, learner, at: now() });
 }
 
 interface InterviewThreadOptions {
@@ -90,7 +94,7 @@ export function createInterviewThread(
   const thread = context.createThread(title, buildOpening(limit), subject);
   return {
     ...thread,
-    firstWithoutThread: buildOpening(limit && !limit.hearsMentions ? limit : NO_THREAD_LIMIT),
+    firstMessageWithoutThread: buildOpening(limit && !limit.receivesMentions ? limit : NO_THREAD_LIMIT),
     async onOpened(threadChannel) {
       await saveChannel(threadChannel);
       await thread.onOpened?.(threadChannel);
@@ -105,10 +109,10 @@ export const NO_THREAD_LIMIT: ListeningLimit = {
 /** Returns what keeps the bot from hearing an interview that starts with this request, if anything does. */
 export const findListeningLimit = async ({
   outbox,
-  place,
+  channelRef,
 }: InterviewContext): Promise<ListeningLimit | undefined> =>
-  outbox(place.platform)
-    ?.checkCanListen?.(place)
+  outbox(channelRef.platform)
+    ?.checkCanListen?.(channelRef)
     .catch(() => UNKNOWN_LIMIT);
 
 const UNKNOWN_LIMIT: ListeningLimit = { reason: 'I couldn’t check whether your messages will reach me.' };
@@ -117,7 +121,7 @@ const UNKNOWN_LIMIT: ListeningLimit = { reason: 'I couldn’t check whether your
 export function formatHowToAnswer(limit: ListeningLimit | undefined): string {
   if (!limit) return 'Reply here or press *Answer*.';
   if (limit === UNKNOWN_LIMIT) return `Press *Answer* to reply. ${limit.reason}`;
-  return limit.hearsMentions
+  return limit.receivesMentions
     ? `**Mention me in each message**, or press *Answer*. ${limit.reason}`
     : `**Only the Answer button works here**, because I can’t read your messages. ${limit.reason}`;
 }
@@ -129,17 +133,18 @@ export function formatHowToAnswer(limit: ListeningLimit | undefined): string {
  * @returns False if the bot cannot post there.
  */
 export async function postInInterviewThread(
-  { place }: Pick<InterviewRecord, 'place'>,
-  reply: Reply & { readonly marker: string },
+  { channelRef }: Pick<InterviewRecord, 'channelRef'>,
+  reply: Reply & { readonly dedupeKey: string },
   { outbox, chatEvent }: InterviewContext,
 ): Promise<boolean> {
-  const platformOutbox = outbox(place.platform);
+  const platformOutbox = outbox(channelRef.platform);
   if (!platformOutbox) return false;
-  if (chatEvent.ends && (await platformOutbox.findByDedupeKey(place, reply.marker))) return true;
-  return platformOutbox.post(place, reply).then(
+  if (chatEvent.crashCount && (await platformOutbox.findByDedupeKey(channelRef, reply.dedupeKey)))
+    return true;
+  return platformOutbox.post(channelRef, reply).then(
     () => true,
     async (error: unknown) => {
-      if (await platformOutbox.checkCanPost(place)) return false;
+      if (await platformOutbox.checkCanPost(channelRef)) return false;
       throw error;
     },
   );
@@ -152,14 +157,15 @@ export async function postInInterviewThread(
  * @param guide Blocks to show to the requester below that confirmation.
  */
 export async function shareMoveInThread(
-  record: Pick<InterviewRecord, 'place'>,
+  record: Pick<InterviewRecord, 'channelRef'>,
   response: Reply,
   context: InterviewContext,
   guide: readonly MessageBlock[],
 ): Promise<Reply> {
-  if (!context.chatEvent.private && isSameConversation(record.place, context.place)) return response;
-  const marker = `move-${createHash('sha256').update(context.eventKey).digest('hex').slice(0, 12)}`;
-  if (!(await postInInterviewThread(record, { ...response, marker }, context)))
+  if (!context.chatEvent.private && isSameConversation(record.channelRef, context.channelRef))
+    return response;
+  const dedupeKey = `move-${createHash('sha256').update(context.eventKey).digest('hex').slice(0, 12)}`;
+  if (!(await postInInterviewThread(record, { ...response, dedupeKey }, context)))
     return privateReply(
       text('I can’t post in the interview’s thread, so please pass this update on to the others:'),
       ...response.blocks,

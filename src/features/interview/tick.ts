@@ -21,31 +21,31 @@ const MAX_PAUSE_MS = 7 * 24 * 60 * MINUTE_MS;
  * announce.
  */
 export function applyInterviewTick(interview: InterviewState, now: number): InterviewTransition {
-  const ticked: InterviewState = { ...interview, seen: now };
+  const ticked: InterviewState = { ...interview, lastSeenAt: now };
   if (isInterviewOver(interview)) return { interview, replyText: '' };
-  if (interview.clock.is !== 'running')
+  if (interview.clock.status !== 'running')
     return now - interview.clock.since > MAX_PAUSE_MS
       ? markInterviewOver(ticked, now, 'left')
       : { interview: ticked, replyText: '' };
   if (hasUnhandledBotDowntime(interview, now)) {
-    const downtimeMs = now - interview.seen;
+    const downtimeMs = now - interview.lastSeenAt;
     return {
-      interview: { ...ticked, away: downtimeMs + (interview.away ?? 0) },
+      interview: { ...ticked, downtimeMs: downtimeMs + (interview.downtimeMs ?? 0) },
       replyText: `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while your timer kept running. You can get that time back.`,
     };
   }
   const timeLeft = getInterviewTimeLeft(interview, now);
   // The bot's downtime is excluded, so the candidate still gets the full time to come back.
-  if (timeLeft.totalMs + (interview.away ?? 0) < -OVERTIME_LIMIT_MS)
+  if (timeLeft.totalMs + (interview.downtimeMs ?? 0) < -OVERTIME_LIMIT_MS)
     return markInterviewOver(ticked, now, 'left');
-  if (timeLeft.totalMs <= 0 && interview.called !== 'all')
+  if (timeLeft.totalMs <= 0 && interview.announcedTimeLimit !== 'all')
     return {
-      interview: { ...ticked, called: 'all' },
+      interview: { ...ticked, announcedTimeLimit: 'all' },
       replyText: 'Time is up. Finish your thought and end the interview, or add five more minutes.',
     };
-  if (timeLeft.stageMs <= 0 && timeLeft.totalMs > 0 && interview.called !== interview.stage)
+  if (timeLeft.stageMs <= 0 && timeLeft.totalMs > 0 && interview.announcedTimeLimit !== interview.stage)
     return {
-      interview: { ...ticked, called: interview.stage },
+      interview: { ...ticked, announcedTimeLimit: interview.stage },
       replyText: `Time is up for **${INTERVIEW_STAGES[interview.stage].title}**. Move on to the next section, or add five more minutes.`,
     };
   return { interview: ticked, replyText: '' };

@@ -11,8 +11,8 @@ import { applyInterviewTick } from './tick.ts';
 import { buildInterviewEndBlocks, buildTimeAlertButtons } from './views/interview.ts';
 
 export async function tickActiveInterviews(services: InterviewServices): Promise<void> {
-  const active = (await services.store.interviews.listActive()).filter(({ place }) =>
-    services.outbox(place.platform),
+  const active = (await services.store.interviews.listActive()).filter(({ channelRef }) =>
+    services.outbox(channelRef.platform),
   );
   // One missing thread must not hold up the other interviews.
   const failures = (await Promise.allSettled(active.map((record) => tickInterview(record, services)))).filter(
@@ -25,7 +25,7 @@ export async function tickActiveInterviews(services: InterviewServices): Promise
 }
 
 async function tickInterview(
-  { id, place }: InterviewRecord,
+  { id, channelRef }: InterviewRecord,
   { store, outbox, now }: InterviewServices,
 ): Promise<void> {
   const at = now();
@@ -34,20 +34,20 @@ async function tickInterview(
     const problem = getProblemCatalog().find(state.problem);
     return {
       state: interview,
-      ...(isInterviewOver(interview) && problem && { card: scoreInterview(interview, problem) }),
-      lines: replyText === '' ? [] : [{ by: 'interviewer', words: replyText, at }],
+      ...(isInterviewOver(interview) && problem && { scorecard: scoreInterview(interview, problem) }),
+      lines: replyText === '' ? [] : [{ speaker: 'interviewer', text: replyText, at }],
     };
   });
-  const replyText = updated?.lines[0]?.words;
+  const replyText = updated?.lines[0]?.text;
   if (!updated || replyText === undefined) return;
   const { record } = updated;
-  if (isInterviewOver(record.state)) await store.threads.release(place);
-  const platformOutbox = outbox(place.platform);
+  if (isInterviewOver(record.state)) await store.threads.release(channelRef);
+  const platformOutbox = outbox(channelRef.platform);
   const announcement = isInterviewOver(record.state)
     ? reply(...buildInterviewEndBlocks(record, replyText))
     : reply(text(replyText), buildTimeAlertButtons(record));
-  await platformOutbox?.post(place, announcement).catch(async (error: unknown) => {
-    const blockedReason = await platformOutbox.checkCanPost(place);
+  await platformOutbox?.post(channelRef, announcement).catch(async (error: unknown) => {
+    const blockedReason = await platformOutbox.checkCanPost(channelRef);
     if (blockedReason === undefined) throw error;
     if (!isInterviewOver(record.state))
       await pauseUnreachableInterview(record, blockedReason, platformOutbox, { store, now });

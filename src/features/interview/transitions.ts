@@ -39,7 +39,7 @@ export function advanceStage(interview: InterviewState, problem: Problem, now: n
     ? 'wrap'
     : INTERVIEW_STAGE_IDS[INTERVIEW_STAGE_IDS.indexOf(interview.stage) + 1];
   if (stage === undefined)
-    return interview.by || interview.story
+    return interview.format || interview.behavioralAnswer
       ? markInterviewOver(interview, now, 'done')
       : askBehavioralQuestion(interview, problem);
 
@@ -48,7 +48,7 @@ export function advanceStage(interview: InterviewState, problem: Problem, now: n
     const reopened = startStage(interview, deferred.stage, now);
     const revisited: InterviewState = {
       // The question gets a new number, so that the previous question's buttons cannot answer it.
-      ...(deferred.open ? openQuestion(reopened, deferred.open) : reopened),
+      ...(deferred.openQuestion ? openQuestion(reopened, deferred.openQuestion) : reopened),
       deferred: stillDeferred,
       isRevisiting: true,
     };
@@ -63,7 +63,7 @@ export function advanceStage(interview: InterviewState, problem: Problem, now: n
     interview: entered,
     replyText: [
       stage === 'estimate' ? formatGivens(interview, problem) : [],
-      interview.by ? [] : formatStageOpening(entered, problem),
+      interview.format ? [] : formatStageOpening(entered, problem),
     ]
       .flat()
       .join('\n\n'),
@@ -74,10 +74,10 @@ export function advanceStage(interview: InterviewState, problem: Problem, now: n
 const startStage = (interview: InterviewState, stage: InterviewStageId, now: number): InterviewState => ({
   ...interview,
   stage,
-  from: getInterviewElapsedMs(interview, now),
-  for: INTERVIEW_STAGES[stage].durationMs,
+  stageStartMs: getInterviewElapsedMs(interview, now),
+  stageDurationMs: INTERVIEW_STAGES[stage].durationMs,
   stageWords: 0,
-  open: undefined,
+  openQuestion: undefined,
   wasReminded: undefined,
   isRevisiting: undefined,
 });
@@ -92,7 +92,7 @@ function formatStageOpening(interview: InterviewState, problem: Problem): string
 /** Lists the requirements that the candidate did not ask about, and every figure that an estimate depends on. */
 function formatGivens(clarified: InterviewState, problem: Problem): string[] {
   const { facts, figures } = problem.factSheet;
-  const unaskedIds = clarified.by
+  const unaskedIds = clarified.format
     ? []
     : listMissingPoints(clarified, problem).flatMap((point) => point.facts);
   const requirements = facts.filter(({ id }) => unaskedIds.includes(id)).map(({ answer }) => `- ${answer}`);
@@ -114,7 +114,7 @@ export function startFaultRun(interview: InterviewState, problem: Problem): Inte
     : problem.protocols.length > 0 && 'Here is a run of a protocol that systems like this one depend on.';
   if (!subject) return undefined;
   return {
-    interview: { ...openQuestion(interview, { about: 'prediction' }), faultRun: { isRevealed: false } },
+    interview: { ...openQuestion(interview, { kind: 'prediction' }), faultRun: { isRevealed: false } },
     replyText: `${subject} ${FAULT_INTRO_TEXT}`,
   };
 }
@@ -126,14 +126,22 @@ export const hasJudgedDesign = ({ checks }: InterviewState): boolean =>
 export const isFaultRunHidden = ({ faultRun }: InterviewState): boolean => faultRun?.isRevealed === false;
 
 export const revealFaultRun = (interview: InterviewState): InterviewTransition => ({
-  interview: { ...interview, open: undefined, wasReminded: undefined, faultRun: { isRevealed: true } },
+  interview: {
+    ...interview,
+    openQuestion: undefined,
+    wasReminded: undefined,
+    faultRun: { isRevealed: true },
+  },
   replyText: FAULT_REVEAL_TEXT,
 });
 
 function askBehavioralQuestion(interview: InterviewState, problem: Problem): InterviewTransition {
   const { name, question } = getPrincipleQuestion(interview.seed, problem);
   return {
-    interview: { ...openQuestion(interview, { about: 'principle' }), story: { principle: name, question } },
+    interview: {
+      ...openQuestion(interview, { kind: 'principle' }),
+      behavioralAnswer: { principle: name, question },
+    },
     replyText: `Let’s finish with a behavioral question. ${question}\n*This question is about ${name} and is not scored. Describe the situation, what you did and the measurable result.*`,
   };
 }
@@ -146,7 +154,12 @@ export function markInterviewOver(
   return {
     interview: {
       ...interview,
-      clock: { is: 'over', used: getInterviewElapsedMs(interview, now), since: now, why: reason },
+      clock: {
+        status: 'over',
+        elapsedMs: getInterviewElapsedMs(interview, now),
+        since: now,
+        endReason: reason,
+      },
     },
     replyText: 'That’s the end of the interview. Thank you for your time.',
   };

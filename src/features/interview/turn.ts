@@ -41,13 +41,13 @@ import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from './views/int
 /** A move as the user makes it, before their message has been read or their design has been run. */
 export type RequestedMove =
   | {
-      readonly type: 'say' | 'listen';
+      readonly type: 'answer' | 'partial-answer';
       readonly message: string;
       readonly key?: string;
       readonly questionNumber?: number;
     }
-  | { readonly type: 'draw'; readonly text: string }
-  | Exclude<InterviewMove, { readonly type: 'say' | 'listen' | 'draw' }>;
+  | { readonly type: 'submit-design'; readonly text: string }
+  | Exclude<InterviewMove, { readonly type: 'answer' | 'partial-answer' | 'submit-design' }>;
 
 /** The limit for an answer or message, on platforms that allow this much. */
 export const MAX_INTERVIEW_ANSWER_LENGTH = 10_000;
@@ -96,15 +96,15 @@ async function prepareMove(
   if ('message' in move && move.message.trim() === '')
     throw new UserError('Your answer was empty. Write a few sentences and try again.');
   switch (move.type) {
-    case 'say':
-    case 'listen':
+    case 'answer':
+    case 'partial-answer':
       return {
         move: { ...move, reading: await readCandidateMessage(move.message, state, problem, context) },
       };
-    case 'draw': {
+    case 'submit-design': {
       assertCanMove(state, move.type);
       const { check, blocks } = await checkCandidateDesign(move.text, problem, context);
-      return { move: { type: 'draw', check }, designBlocks: blocks };
+      return { move: { type: 'submit-design', check }, designBlocks: blocks };
     }
     default:
       return { move };
@@ -122,7 +122,7 @@ class StaleStateError extends Error {
 }
 
 /** These moves read the candidate's text, which can take long. */
-const READING_MOVES: readonly InterviewMove['type'][] = ['say', 'listen', 'reply'];
+const READING_MOVES: readonly InterviewMove['type'][] = ['answer', 'partial-answer', 'reply'];
 
 /**
  * Returns a function that applies a move within the transaction. A move that reads text is applied beforehand in a
@@ -158,7 +158,8 @@ async function applyAndSaveMove(
   const problem = requireInterviewProblem(before);
   const { move, designBlocks = [] } = await prepareMove(requestedMove, before, problem, context);
   // Skip the reply if a newer message has arrived or it was already sent.
-  const isSkipped = ({ burst }: InterviewState) => move.type === 'reply' && burst?.last !== context.eventKey;
+  const isSkipped = ({ pendingMessages }: InterviewState) =>
+    move.type === 'reply' && pendingMessages?.lastEventKey !== context.eventKey;
   const save = async (expected: InterviewState): ReturnType<InterviewRepository['applyUpdate']> => {
     const getTransition = isSkipped(expected)
       ? () => undefined
@@ -171,10 +172,10 @@ async function applyAndSaveMove(
         const { interview, replyText } = transition;
         return {
           state: interview,
-          ...(isInterviewOver(interview) && { card: scoreInterview(interview, problem) }),
+          ...(isInterviewOver(interview) && { scorecard: scoreInterview(interview, problem) }),
           lines: [
             ...toTranscriptLines(move, context),
-            ...(replyText === '' ? [] : [{ by: 'interviewer' as const, words: replyText, at: now }]),
+            ...(replyText === '' ? [] : [{ speaker: 'interviewer' as const, text: replyText, at: now }]),
           ],
         };
       })
@@ -183,24 +184,24 @@ async function applyAndSaveMove(
   const result = await save(before.state);
   if (!result) throw createInterviewNotFoundError();
   const { record, lines } = result;
-  const ownLineCount = move.type === 'ask' ? 1 : 0;
+  const ownLineCount = move.type === 'interviewer-message' ? 1 : 0;
   return {
     record,
     designBlocks,
     replyText: lines
-      .filter(({ by }) => by === 'interviewer')
+      .filter(({ speaker }) => speaker === 'interviewer')
       .slice(ownLineCount)
-      .map(({ words }) => words)
+      .map(({ text }) => text)
       .join('\n\n'),
-    candidateMessage: lines.find(({ by }) => by === 'candidate')?.words,
+    candidateMessage: lines.find(({ speaker }) => speaker === 'candidate')?.text,
   };
 }
 
 function toTranscriptLines(move: InterviewMove, { learner, now }: InterviewContext): TranscriptLine[] {
-  if (move.type === 'ask')
-    return [{ by: 'interviewer', words: move.message, at: now(), learner: learner.id }];
-  return move.type === 'say' || move.type === 'listen'
-    ? [{ by: 'candidate', words: move.message, at: now() }]
+  if (move.type === 'interviewer-message')
+    return [{ speaker: 'interviewer', text: move.message, at: now(), learner: learner.id }];
+  return move.type === 'answer' || move.type === 'partial-answer'
+    ? [{ speaker: 'candidate', text: move.message, at: now() }]
     : [];
 }
 
@@ -234,34 +235,35 @@ export async function handleInterviewThreadMessage(
   threadMessage: ThreadMessage,
   context: InterviewContext,
 ): Promise<Reply | undefined> {
-  const { text: message, subject, unread } = threadMessage;
+  const { text: message, subject, ignoredContent } = threadMessage;
   const { store, learner, chatEvent } = context;
   const before = await store.interviews.get(Number(subject));
-  if (!before || before.state.clock.is === 'waiting') return undefined;
+  if (!before || before.state.clock.status === 'waiting') return undefined;
   const isCandidate = before.learner === learner.id;
   if (isInterviewOver(before.state)) {
     // After a crash, the message that ended the interview may need its reply again. Any later message is left
     // to other handlers.
     const retriedReply =
-      chatEvent.ends && isCandidate ? await replyToPendingMessages(before.id, context) : EMPTY_REPLY;
+      chatEvent.crashCount && isCandidate ? await replyToPendingMessages(before.id, context) : EMPTY_REPLY;
     if (retriedReply !== EMPTY_REPLY) return retriedReply;
     // A crashed process already saved this message, so it must not be treated as a new one.
     if (
-      chatEvent.ends &&
-      (await store.interviews.getTranscript(before.id)).some((line) => line.words === message)
+      chatEvent.crashCount &&
+      (await store.interviews.getTranscript(before.id)).some((line) => line.text === message)
     )
       return EMPTY_REPLY;
-    await store.threads.release(chatEvent.place);
+    await store.threads.release(chatEvent.channelRef);
     return undefined;
   }
-  if (!isCandidate && !(before.state.by && (await findOwnParticipant(before.id, context)))) return undefined;
-  if (!unread) return handleParticipantText(before, threadMessage, context);
+  if (!isCandidate && !(before.state.format && (await findOwnParticipant(before.id, context))))
+    return undefined;
+  if (!ignoredContent) return handleParticipantText(before, threadMessage, context);
   const response = message === '' ? EMPTY_REPLY : await handleParticipantText(before, threadMessage, context);
   // Only the candidate's words are scored, so nobody else loses anything when the bot skips something.
-  return isCandidate ? reply(text(UNREAD_NOTICES[unread]), ...response.blocks) : response;
+  return isCandidate ? reply(text(UNREAD_NOTICES[ignoredContent]), ...response.blocks) : response;
 }
 
-const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['unread']>, string>> = {
+const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {
   attachment:
     'I can’t read attachments, so that one isn’t in your transcript or your automatic score. Describe it in a message, or paste its text.',
   edit: 'I don’t read edits, so your transcript keeps what you first sent. Send the correction as a new message.',
@@ -279,7 +281,7 @@ async function handleParticipantText(
       `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
     );
   const typed = message.trim().toLowerCase().replace(/[.!]$/, '');
-  const keyword = isCandidate && !before.state.by && HINT_REQUEST.test(typed) ? 'hint' : typed;
+  const keyword = isCandidate && !before.state.format && HINT_REQUEST.test(typed) ? 'hint' : typed;
   const controlAction = Object.hasOwn(TYPED_COMMANDS, keyword) ? TYPED_COMMANDS[keyword] : undefined;
   if (controlAction) {
     await interviewTimerControlPolicy.check({ args: { interviewId: before.id } }, context);
@@ -287,11 +289,14 @@ async function handleParticipantText(
   }
   const designText = isCandidate ? await findDesignInMessage(message, before.state, context) : undefined;
   if (designText !== undefined)
-    return toReply(await applyAndSaveMove(before.id, { type: 'draw', text: designText }, context), context);
-  if (isCandidate && !before.state.by) return recordAndDebounceReply(before.id, message, context);
+    return toReply(
+      await applyAndSaveMove(before.id, { type: 'submit-design', text: designText }, context),
+      context,
+    );
+  if (isCandidate && !before.state.format) return recordAndDebounceReply(before.id, message, context);
   const move: RequestedMove = isCandidate
-    ? { type: 'listen', message, key: eventKey }
-    : { type: 'ask', message };
+    ? { type: 'partial-answer', message, key: eventKey }
+    : { type: 'interviewer-message', message };
   await applyAndSaveMove(before.id, move, context);
   // When people conduct the interview the bot stays silent, except to acknowledge a mention in someone's
   // first message.
@@ -307,7 +312,7 @@ async function recordAndDebounceReply(
   context: InterviewContext,
 ): Promise<Reply> {
   const { eventKey, now } = context;
-  await applyAndSaveMove(id, { type: 'listen', message, key: eventKey }, context);
+  await applyAndSaveMove(id, { type: 'partial-answer', message, key: eventKey }, context);
   const delayMs = getRemainingReplyDelayMs((await loadInterview(id, context)).state, eventKey, now());
   if (delayMs !== undefined) await context.sleep(delayMs);
   return replyToPendingMessages(id, context);
@@ -321,7 +326,7 @@ const toReply = async (result: MoveResult, context: InterviewContext): Promise<R
 
 async function isFirstMessage(id: number, { store, learner }: InterviewContext): Promise<boolean> {
   const ownLines = (await store.interviews.getTranscript(id)).filter((line) => line.learner === learner.id);
-  return ownLines.filter(({ by }) => by === ownLines.at(-1)?.by).length === 1;
+  return ownLines.filter(({ speaker }) => speaker === ownLines.at(-1)?.speaker).length === 1;
 }
 
 /**

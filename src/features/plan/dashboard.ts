@@ -44,7 +44,7 @@ export async function loadPlanOverview(context: PlanContext): Promise<PlanOvervi
       description: describeGoal(plan.goal),
       note: describeAbsence(plan).map(stripMarkdown)[0],
     },
-    isInterviewToday: learner.interview === getLearnerStudyDate(learner, now),
+    isInterviewToday: learner.interviewDate === getLearnerStudyDate(learner, now),
     goal: { interviewDate, level, hoursPerWeek },
     levels: INTERVIEW_LEVELS.map((one) => ({ level: one, name: LEVEL_NAMES[one] })),
     hoursRange: HOURS_PER_WEEK,
@@ -78,7 +78,7 @@ export async function listRecentScores(context: PlanContext): Promise<RecentScor
 
 async function listQuizScores({ store, learner, learning }: PlanContext): Promise<RecentScore[]> {
   const answers = (await store.answers.listByLearner(learner.id, ANSWER_HISTORY_LENGTH)).filter(
-    ({ session, mode, undone }) => session !== undefined && mode !== 'daily' && undone === undefined,
+    ({ session, mode, undoneAt }) => session !== undefined && mode !== 'daily' && undoneAt === undefined,
   );
   return [...new Set(answers.map(({ session }) => session))].map((sessionId) => {
     const own = answers.filter(({ session }) => session === sessionId);
@@ -96,9 +96,9 @@ async function listQuizScores({ store, learner, learning }: PlanContext): Promis
 async function listInterviewScores({ store, learner, designs }: PlanContext): Promise<RecentScore[]> {
   const interviews = await store.interviews.listByLearner(learner.id, 2 * MAX_SCORES_PER_KIND);
   return interviews
-    .filter(({ card }) => card !== undefined)
-    .map(({ id, state, card, at }) => {
-      const score = getVerifiedScore(card);
+    .filter(({ scorecard }) => scorecard !== undefined)
+    .map(({ id, state, scorecard, at }) => {
+      const score = getVerifiedScore(scorecard);
       return {
         kind: 'interview',
         title: `Interview: ${designs.get(state.problem)?.title ?? state.problem}`,
@@ -111,12 +111,12 @@ async function listInterviewScores({ store, learner, designs }: PlanContext): Pr
 
 /** Each exercise appears once, with its latest attempt. */
 async function listExerciseScores({ store, learner }: PlanContext): Promise<RecentScore[]> {
-  const attempts = await store.attempts.listByLearner(learner.id);
+  const attempts = await store.exerciseAttempts.listByLearner(learner.id);
   return listExerciseMetadata().flatMap(({ id, title }): RecentScore[] => {
     const latest = attempts.findLast(({ exercise }) => exercise === id);
     if (!latest) return [];
     const passed = latest.verdict === 'pass';
-    const result = `${passed ? 'Passed' : 'Not passed'}${latest.selfRun ? ' locally' : ''}`;
+    const result = `${passed ? 'Passed' : 'Not passed'}${latest.isGradedLocally ? ' locally' : ''}`;
     return [
       {
         kind: 'exercise',

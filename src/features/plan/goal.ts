@@ -24,13 +24,13 @@ export function findActiveGoal(
   learner: Learner,
   now: number,
 ): (StudyGoal & { readonly interviewDate: string }) | undefined {
-  const { interview: interviewDate } = learner;
+  const { interviewDate } = learner;
   const daysLeft = interviewDate === undefined ? 0 : countDaysUntil(learner, interviewDate, now);
   if (interviewDate === undefined || daysLeft < 1) return undefined;
   // A date that was set before goals existed has no start, so its weeks are counted back from the interview.
   const today = getLearnerStudyDate(learner, now);
   const startedOn = addDays(interviewDate, -7 * Math.ceil(countDaysBetween(today, interviewDate) / 7));
-  return { ...DEFAULT_GOAL, startedOn, ...learner.rhythm?.goal, interviewDate };
+  return { ...DEFAULT_GOAL, startedOn, ...learner.preferences?.goal, interviewDate };
 }
 
 /**
@@ -48,9 +48,9 @@ export async function saveStudyGoal(
     learner.id,
     interviewDate === null
       ? { goal: null, soloMockAt: null }
-      : { goal: { ...DEFAULT_GOAL, ...learner.rhythm?.goal, ...changes, startedOn } },
+      : { goal: { ...DEFAULT_GOAL, ...learner.preferences?.goal, ...changes, startedOn } },
   );
-  await store.learners.setStudyPlan(learner.id, { interview: interviewDate });
+  await store.learners.setStudyPlan(learner.id, { interviewDate });
   if (interviewDate !== null)
     await store.cards.capDueDates(learner.id, getStudyDayStart(learner.timezone, interviewDate));
 }

@@ -39,13 +39,13 @@ export async function loadStudyPlan(
   // A change of time zone can move today to before the recorded start.
   const startedOn = goal.startedOn < today ? goal.startedOn : today;
   const completed = tasks.completed.filter(({ day }) => day >= startedOn);
-  const { soloMockAt } = learner.rhythm ?? {};
+  const { soloMockAt } = learner.preferences ?? {};
   const bookings = [
     ...meetings
       // At a team's meeting, the other guests interview or observe.
       .filter(({ kind, guests }) =>
         guests.some(
-          (guest) => guest.learner === learner.id && guest.comes && (kind === 'pair' || guest.host),
+          (guest) => guest.learner === learner.id && guest.isAttending && (kind === 'pair' || guest.isHost),
         ),
       )
       .map(({ kind, at }) => ({
@@ -62,7 +62,7 @@ export async function loadStudyPlan(
     completed,
     getDayWeight(day) {
       // Someone who creates a plan on a day off wants to start anyway.
-      if (day !== startedOn && isRestDay(learner.rhythm?.rests, day)) return 0;
+      if (day !== startedOn && isRestDay(learner.preferences?.daysOffSchedules, day)) return 0;
       return learner.easyDays?.includes(getIsoWeekday(day)) ? 0.5 : 1;
     },
     bookings: bookings
@@ -82,7 +82,7 @@ export async function loadStudyPlan(
       ...(reviewedCount > 0 && !isReviewDue ? [createReviewTask(reviewedCount)] : []),
     ],
     openToday: [...(schedule.days[0]?.tasks ?? []), ...(isReviewDue ? [createReviewTask(dueCount)] : [])],
-    absence: learner.rhythm?.goal && findAbsence(input, schedule, listActivityTimes(history).map(toDay)),
+    absence: learner.preferences?.goal && findAbsence(input, schedule, listActivityTimes(history).map(toDay)),
   };
 }
 

@@ -76,7 +76,7 @@ export function rankProblems(level: number, problems: readonly ReferenceDesignCa
   const getDistance = (problem: ReferenceDesignCaseStudy) =>
     problem.level > level ? 2 * (problem.level - level) : level - problem.level;
   const ranked = problems.toSorted(
-    (a, b) => getDistance(a) - getDistance(b) || b.problem.asked.length - a.problem.asked.length,
+    (a, b) => getDistance(a) - getDistance(b) || b.problem.reportedIn.length - a.problem.reportedIn.length,
   );
   return {
     forDesigns: ranked.filter((_, index) => index % 3 !== 1),

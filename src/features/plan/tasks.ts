@@ -32,24 +32,32 @@ const MIN_MOCK = { messages: 5, minutes: 15 };
 const HISTORY_LENGTH = 200;
 
 export async function loadStudyHistory(learner: Learner, { store }: PlanSources) {
-  const [readings, cards, answers, hiddenQuestionIds, designRuns, attempts, interviews, behavioralRounds] =
-    await Promise.all([
-      store.readings.listByLearner(learner.id),
-      store.cards.listByLearner(learner.id),
-      store.answers.listByLearner(learner.id, HISTORY_LENGTH),
-      store.reports.listSetAside(learner.id),
-      store.designs.listRuns(learner.id, HISTORY_LENGTH),
-      store.attempts.listByLearner(learner.id),
-      store.interviews.listByLearner(learner.id, HISTORY_LENGTH),
-      store.behavioralRounds.listByLearner(learner.id, HISTORY_LENGTH),
-    ]);
-  return {
-    readings,
+  const [
+    pageViews,
     cards,
-    answers: answers.filter(({ undone }) => undone === undefined),
+    answers,
     hiddenQuestionIds,
     designRuns,
-    attempts,
+    exerciseAttempts,
+    interviews,
+    behavioralRounds,
+  ] = await Promise.all([
+    store.pageViews.listByLearner(learner.id),
+    store.cards.listByLearner(learner.id),
+    store.answers.listByLearner(learner.id, HISTORY_LENGTH),
+    store.questionReports.listSetAside(learner.id),
+    store.designs.listRuns(learner.id, HISTORY_LENGTH),
+    store.exerciseAttempts.listByLearner(learner.id),
+    store.interviews.listByLearner(learner.id, HISTORY_LENGTH),
+    store.behavioralRounds.listByLearner(learner.id, HISTORY_LENGTH),
+  ]);
+  return {
+    pageViews,
+    cards,
+    answers: answers.filter(({ undoneAt }) => undoneAt === undefined),
+    hiddenQuestionIds,
+    designRuns,
+    exerciseAttempts,
     interviews,
     behavioralRounds,
   };
@@ -123,13 +131,13 @@ async function rankLessons(context: TaskContext): Promise<Lesson[]> {
   const recommended = history.interviews
     .filter(isCompletedMock)
     .slice(0, 2)
-    .flatMap(({ card }) => card?.next ?? [])
+    .flatMap(({ scorecard }) => scorecard?.nextSteps ?? [])
     .map(({ lesson }) => lesson && findLessonForResource(lesson, course, learning.bank));
   const getPriority = (lesson: Lesson) => {
     const { seen, missed } = countResults(lesson.topic.id, history);
     // The factor ranges from 1 to 2, and the 4 keeps a single miss from raising it by more than a fifth.
     const weakness = 1 + missed / (seen + 4);
-    const isStarted = history.readings.some((reading) => reading.lesson === lesson.id);
+    const isStarted = history.pageViews.some((reading) => reading.lesson === lesson.id);
     return (
       getOrThrow(ratings, lesson) * weakness * (isStarted ? 1.5 : 1) + Number(recommended.includes(lesson))
     );
@@ -161,7 +169,7 @@ export function listLessonQuestionIds(
 function trackLessons(lessons: readonly Lesson[], context: TaskContext): TrackedTask[] {
   const { history, learning, today, toDay } = context;
   return lessons.map((lesson) => {
-    const readings = history.readings.filter((reading) => reading.lesson === lesson.id);
+    const readings = history.pageViews.filter((reading) => reading.lesson === lesson.id);
     const unreadPages = getUnreadPages(lesson, readings);
     const questionIds = listLessonQuestionIds(lesson, history.hiddenQuestionIds, context);
     const cards = history.cards.filter(
@@ -216,7 +224,7 @@ function trackExercises(lessons: readonly Lesson[], context: TaskContext): Track
     listExerciseMetadata()
       .filter((exercise) => course.get(exercise.lesson) === lesson)
       .flatMap(({ id, title, level }): TrackedTask[] => {
-        const pass = context.history.attempts.find(
+        const pass = context.history.exerciseAttempts.find(
           ({ exercise, verdict }) => exercise === id && verdict === 'pass',
         );
         if (level > context.level && !pass) return [];
@@ -265,7 +273,7 @@ const createMockTask = (problem: ReferenceDesignCaseStudy | undefined): Task => 
   action: planActions.mock.id(),
 });
 
-const isCompletedMock = ({ card, state }: InterviewRecord): boolean =>
-  card !== undefined &&
-  (state.messages >= MIN_MOCK.messages ||
-    (state.by !== undefined && state.clock.used >= MIN_MOCK.minutes * 60_000));
+const isCompletedMock = ({ scorecard, state }: InterviewRecord): boolean =>
+  scorecard !== undefined &&
+  (state.messageCount >= MIN_MOCK.messages ||
+    (state.format !== undefined && state.clock.elapsedMs >= MIN_MOCK.minutes * 60_000));

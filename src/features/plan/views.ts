@@ -61,8 +61,8 @@ function formatTitles(tasks: readonly Task[], limit: number): string {
 
 /** Shown instead of a plan before there is one, on the day of the interview, and afterward. */
 export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[] {
-  const { interview } = learner;
-  if (interview !== undefined && countDaysUntil(learner, interview, now) === 0)
+  const { interviewDate } = learner;
+  if (interviewDate !== undefined && countDaysUntil(learner, interviewDate, now) === 0)
     return [
       heading('Your interview is today'),
       text('Nothing is planned for today. Clarify the requirements first, think out loud, and good luck!'),
@@ -71,7 +71,7 @@ export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[]
   return [
     heading('Plan for your interview'),
     text(
-      `${interview === undefined ? '' : `Your last plan ended on ${formatLongDate(interview)}. `}Tell me when your interview is, which level you’re aiming for and how much time you have. I’ll plan each day with lessons, designs, exercises, reviews and mock interviews, and adjust as you go.`,
+      `${interviewDate === undefined ? '' : `Your last plan ended on ${formatLongDate(interviewDate)}. `}Tell me when your interview is, which level you’re aiming for and how much time you have. I’ll plan each day with lessons, designs, exercises, reviews and mock interviews, and adjust as you go.`,
     ),
     buttons({ ...SET_UP_PLAN_BUTTON, style: 'primary' }),
   ];

@@ -61,7 +61,7 @@ interface AnswerContext {
   readonly scope: string;
   /** The channel, which has its own leaderboard. */
   readonly channel?: string;
-  readonly event: string;
+  readonly eventKey: string;
   readonly now: number;
   /** The learner's own grade, for an answer that they only recalled mentally. */
   readonly grade?: FsrsGrade;
@@ -93,13 +93,13 @@ export function createAnswerService(
 
   const toAnsweredItem = (item: PresentedQuestion & { readonly review: Review }): AnsweredQuizItem => {
     const { review, sessionItem, question } = item;
-    const response = fromStoredResponse(question, review.given);
+    const response = fromStoredResponse(question, review.response);
     const outcome: AnswerOutcome =
       response.kind === 'recalled'
-        ? review.derived === 1
+        ? review.derivedGrade === 1
           ? 'wrong'
           : 'right'
-        : response.kind === 'gone'
+        : response.kind === 'removed-option'
           ? getOutcomeForScore(review.score)
           : scoreResponse(question, response).outcome;
     return {
@@ -107,13 +107,17 @@ export function createAnswerService(
       availablePoints: 0,
       response,
       outcome,
-      dueByGrade: computeDueDates(models.getCached(review.learner), review.before, review),
+      dueByGrade: computeDueDates(models.getCached(review.learner), review.cardBefore, review),
       isLast: sessionItem.position === sessionItem.session.questions.length - 1,
     };
   };
 
   return {
-    async submitAnswer(item, response, { learner, scope, channel, event, now, grade: selfGrade, deferred }) {
+    async submitAnswer(
+      item,
+      response,
+      { learner, scope, channel, eventKey, now, grade: selfGrade, deferred },
+    ) {
       const { sessionItem, question } = item;
       const model = await models.load(learner.id, now);
       const scoreResult =
@@ -121,13 +125,13 @@ export function createAnswerService(
       // The response time is unknown for a question that was posted to a channel.
       const elapsedMs = deferred ? undefined : measureResponseTimeMs(sessionItem.at, now);
       let arePointsWithheld = false;
-      const { review, fresh: isNew } = await store.answers.record(
+      const { review, isNew } = await store.answers.record(
         {
           learner: learner.id,
           question: question.id,
           topic: question.topic,
           level: question.level,
-          event,
+          eventKey,
           session: sessionItem.session.id,
           position: sessionItem.position,
           mode: sessionItem.session.mode,
@@ -136,9 +140,9 @@ export function createAnswerService(
           day: deferred?.day ?? getLearnerStudyDate(learner, now),
           at: now,
           hinted: sessionItem.hinted,
-          given: toStoredResponse(question, response),
+          response: toStoredResponse(question, response),
           score: scoreResult.score,
-          ...(elapsedMs !== undefined && { took: elapsedMs }),
+          ...(elapsedMs !== undefined && { responseTimeMs: elapsedMs }),
         },
         (history) => {
           const { card } = history;
@@ -162,13 +166,13 @@ export function createAnswerService(
               now,
             ),
             ...(card !== undefined &&
-              !isSupersededAnswer(card, answer) && { predicted: model.predictRecall(card, now) }),
+              !isSupersededAnswer(card, answer) && { predictedRecall: model.predictRecall(card, now) }),
           };
         },
       );
       if (isNew) {
         trainer.notifyAnswer(learner.id, now);
-        recordMeasurement({ of: 'answer', mode: sessionItem.session.mode, score: scoreResult.score });
+        recordMeasurement({ type: 'answer', mode: sessionItem.session.mode, score: scoreResult.score });
       }
       return {
         ...toAnsweredItem({ ...item, review }),
@@ -188,7 +192,7 @@ export function createAnswerService(
       const model = models.getCached(item.review.learner);
       const review = await store.answers.regrade(item.review.id, (stored) => ({
         grade,
-        card: applyGradeToCard(model, stored.before, stored, grade),
+        card: applyGradeToCard(model, stored.cardBefore, stored, grade),
       }));
       return review === 'stale' ? 'stale' : toAnsweredItem({ ...item, review });
     },
@@ -197,7 +201,7 @@ export function createAnswerService(
       return review === 'stale' ? 'stale' : toAnsweredItem({ ...item, review });
     },
     listSessionReviews: async ({ id }) =>
-      (await store.answers.listBySession(id)).filter((r) => r.undone === undefined),
+      (await store.answers.listBySession(id)).filter((r) => r.undoneAt === undefined),
   };
 }
 

@@ -159,7 +159,7 @@ export interface ProgressOverview {
   /** The number of questions that a review would ask today. */
   readonly due: number;
   /** The number of reviews due now and on each of the following days. */
-  readonly coming: readonly number[];
+  readonly forecast: readonly number[];
   /** The dates with answers or a streak freeze, oldest first. The last is always today. */
   readonly days: readonly { readonly day: string; readonly count: number; readonly frozen?: boolean }[];
   readonly weakest: readonly { readonly text: string; readonly note: string }[];
@@ -174,7 +174,7 @@ export type ProgressApi = {
     input: { period: 'day' | 'week' | 'season' | 'all' };
     output: {
       subtitle: string;
-      rows: readonly { rank: number; name: string; points: number; note?: string; you?: boolean }[];
+      rows: readonly { rank: number; name: string; points: number; note?: string; isViewer?: boolean }[];
     };
   };
 };

@@ -49,7 +49,7 @@ export const toPresentedQuestion = (
   question,
   displayOrder: getShuffledOptionOrder(
     question,
-    sessionItem.session.filter.shuffle ?? `${sessionItem.session.id}.${sessionItem.position}`,
+    sessionItem.session.filter.shuffleSeed ?? `${sessionItem.session.id}.${sessionItem.position}`,
   ),
 });
 
@@ -165,22 +165,28 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
     now: number,
   ): Promise<QuizItem | undefined> => {
     if (questions.length === 0) return undefined;
-    const session = await store.sessions.open({ learner: learner.id, mode, questions, filter, at: now });
-    return loadItem(await store.sessions.presentItem(session.id, 0, now), now);
+    const session = await store.practiceSessions.open({
+      learner: learner.id,
+      mode,
+      questions,
+      filter,
+      at: now,
+    });
+    return loadItem(await store.practiceSessions.presentItem(session.id, 0, now), now);
   };
 
   return {
     getQuestion,
     async startPostedSession(learner, instanceId, question, shuffleSeed, at) {
-      const session = await store.sessions.open({
+      const session = await store.practiceSessions.open({
         learner,
         mode: 'daily',
         questions: [instanceId],
-        filter: { shuffle: shuffleSeed },
+        filter: { shuffleSeed },
         at,
       });
       const sessionItem = requireDefined(
-        await store.sessions.presentItem(session.id, 0, at),
+        await store.practiceSessions.presentItem(session.id, 0, at),
         'the first item of a new session',
       );
       return buildQuizItem(sessionItem, question, at);
@@ -215,19 +221,23 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
       );
     },
     async presentItem(session, position, now) {
-      return loadItem(await store.sessions.presentItem(session, position, now), now);
+      return loadItem(await store.practiceSessions.presentItem(session, position, now), now);
     },
     findItem: async (session, position, now) =>
-      loadItem(await store.sessions.getItem(session, position), now),
+      loadItem(await store.practiceSessions.getItem(session, position), now),
     loadItem,
     async useHint(item) {
       if (item.review === undefined)
-        await store.sessions.markHinted(item.sessionItem.session.id, item.sessionItem.position);
+        await store.practiceSessions.markHinted(item.sessionItem.session.id, item.sessionItem.position);
       return { ...item, sessionItem: { ...item.sessionItem, hinted: true } };
     },
     async saveDraft(item, draftText) {
       if (item.review === undefined)
-        await store.sessions.saveDraft(item.sessionItem.session.id, item.sessionItem.position, draftText);
+        await store.practiceSessions.saveDraft(
+          item.sessionItem.session.id,
+          item.sessionItem.position,
+          draftText,
+        );
       return { ...item, sessionItem: { ...item.sessionItem, draft: draftText } };
     },
     countDueReviews: async (learner, now) => (await collectDueReviews(learner, now, dependencies)).load.today,
@@ -242,14 +252,14 @@ async function selectQuizQuestions(
   random: () => number,
   { store, bank, generators, models }: QuizDependencies,
 ) {
-  const { count = 1, source, about } = filter;
+  const { count = 1, source, focusRun } = filter;
   const [cards, model, suspendedIds] = await Promise.all([
     store.cards.listByLearner(learner.id),
     models.load(learner.id, now),
-    store.reports.listSetAside(learner.id),
+    store.questionReports.listSetAside(learner.id),
   ]);
   const isEligible = ({ id }: { readonly id: string }) => !suspendedIds.has(id);
-  if (about)
+  if (focusRun)
     return rankQuestionsByRelevance(
       filter,
       [...bank.questions, ...generators.all].filter(isEligible),
@@ -282,7 +292,7 @@ async function collectDueReviews(
 ) {
   const [allCards, suspendedIds, [latest], missedIds] = await Promise.all([
     store.cards.listByLearner(learner.id),
-    store.reports.listSetAside(learner.id),
+    store.questionReports.listSetAside(learner.id),
     store.answers.listActivity(learner.id, 1),
     listQuestionsOnMissedConcepts(learner.id, store, isKnownQuestion),
   ]);
@@ -296,9 +306,9 @@ async function collectDueReviews(
     count > 0 && latest?.day === today
       ? await store.answers.listByLearner(learner.id, latest.answers + UNDONE_ROW_ALLOWANCE)
       : [];
-  const done = log.filter((r) => r.mode === 'review' && r.day === today && r.undone === undefined).length;
-  const coming = cards.filter((card) => !isDue(card)).map((card) => card.due);
-  return { due, newIds, load: computeReviewWorkload(learner, { due: count, done, coming }, now) };
+  const done = log.filter((r) => r.mode === 'review' && r.day === today && r.undoneAt === undefined).length;
+  const forecast = cards.filter((card) => !isDue(card)).map((card) => card.due);
+  return { due, newIds, load: computeReviewWorkload(learner, { due: count, done, forecast }, now) };
 }
 
 /** This many extra log rows are read to allow for answers that were undone. */

@@ -26,7 +26,7 @@ import {
 } from './present.ts';
 
 interface DraftContext {
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   /** The language model, if one is configured. */
   readonly model?: { readonly name: string };
 }
@@ -37,15 +37,16 @@ interface DraftContext {
  */
 export function buildDraftAnswerBlocks(
   item: QuizItem,
-  { place, model }: DraftContext,
+  { channelRef, model }: DraftContext,
   opinion?: string,
 ): MessageBlock[] {
   const { question, sessionItem } = item;
-  const { marks } = getQuestionKindHandler(question);
-  if (!marks) return buildQuestionBlocks(item);
+  const { manualGrading } = getQuestionKindHandler(question);
+  if (!manualGrading) return buildQuestionBlocks(item);
   const draftText = sessionItem.draft ?? '';
-  const { parts, next } = marks.matchPoints(question, draftText);
-  const followUp = next === undefined ? undefined : marks.getFollowUp(question, next);
+  const { parts, nextFollowUpIndex } = manualGrading.matchPoints(question, draftText);
+  const followUp =
+    nextFollowUpIndex === undefined ? undefined : manualGrading.getFollowUp(question, nextFollowUpIndex);
   const pointsText = parts.join('\n\n');
   // The question and the points are shown in full. The draft may be truncated, since its key sentences are
   // quoted with the points.
@@ -69,7 +70,7 @@ export function buildDraftAnswerBlocks(
     action: quizActions[actionName].id(formArgs),
     label,
   });
-  const isPrivate = sessionItem.shared === undefined;
+  const isPrivate = sessionItem.sharedChannel === undefined;
   return [
     footnote(formatQuestionHeaderLine(item)),
     ...splitMarkdownIntoBlocks(question.prompt),
@@ -84,16 +85,18 @@ export function buildDraftAnswerBlocks(
     ),
     buttons(
       { ...createButton('mark', 'Grade my answer'), style: 'primary' },
-      ...(isPrivate && next !== undefined
+      ...(isPrivate && nextFollowUpIndex !== undefined
         ? [
             {
-              action: quizActions.add.id({ ...formArgs, followUpIndex: next }),
+              action: quizActions.add.id({ ...formArgs, followUpIndex: nextFollowUpIndex }),
               label: 'Answer follow-up',
             },
           ]
         : []),
       isPrivate ? createButton('write', 'Rewrite answer') : createButton('next', 'Continue quiz'),
-      ...(isPrivate && !place.direct && !place.guest ? [createButton('share', 'Request peer review')] : []),
+      ...(isPrivate && !channelRef.isDirect && !channelRef.isBotAbsent
+        ? [createButton('share', 'Request peer review')]
+        : []),
       ...(model && opinion === undefined ? [createButton('think', 'Get AI feedback')] : []),
       buildReportQuestionButton(item),
     ),

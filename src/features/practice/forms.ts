@@ -74,9 +74,9 @@ function buildQuestionForm(
   action: string,
 ): Form | undefined {
   const kind = getQuestionKindHandler(question);
-  if (kind.tap === 'one' || kind.tap === 'each') return undefined;
+  if (kind.selectionMode === 'one' || kind.selectionMode === 'each') return undefined;
   const field: FormField =
-    kind.tap === undefined
+    kind.selectionMode === undefined
       ? kind.getFormField(question)
       : {
           kind: 'several',
@@ -92,7 +92,7 @@ function buildQuestionForm(
       [question.prompt, formatLetteredOptions(question, displayOrder)].join('\n\n').trim(),
       MAX_FORM_DESCRIPTION_LENGTH,
     ),
-    submit: kind.marks ? 'Check answer' : 'Submit',
+    submit: kind.manualGrading ? 'Check answer' : 'Submit',
     fields: [field],
   };
 }
@@ -103,7 +103,7 @@ function buildQuestionForm(
  */
 export function parseAnswerForm(question: Question, fields: FormFields): QuestionAnswer | string | undefined {
   const kind = getQuestionKindHandler(question);
-  if (kind.tap !== undefined) {
+  if (kind.selectionMode !== undefined) {
     const keys = [fields.options ?? []].flat();
     return keys.length === 0 ? 'Select at least one option.' : createAnswerFromOptionHashes(question, keys);
   }
@@ -129,7 +129,8 @@ export function buildFollowUpAnswerForm(
   bank: QuestionBank,
 ): Form | undefined {
   const question = bank.get(questionId);
-  const followUp = question && getQuestionKindHandler(question).marks?.getFollowUp(question, followUpIndex);
+  const followUp =
+    question && getQuestionKindHandler(question).manualGrading?.getFollowUp(question, followUpIndex);
   const form = followUp && buildQuestionForm(question, [], quizActions.added.id({ sessionId, position }));
   return form
     ? {
@@ -146,7 +147,9 @@ export function parseAnswerGradingForm(
   fields: FormFields,
 ): QuestionAnswer | undefined {
   const covered = findOptionIndexes(question, [fields.covered ?? []].flat());
-  return covered && getQuestionKindHandler(question).marks?.createAnswer(sessionItem.draft ?? '', covered);
+  return (
+    covered && getQuestionKindHandler(question).manualGrading?.createAnswer(sessionItem.draft ?? '', covered)
+  );
 }
 
 export function buildAnswerGradingForm(
@@ -155,7 +158,7 @@ export function buildAnswerGradingForm(
   markedBy?: 'peer',
 ): Form | undefined {
   const question = bank.get(questionId);
-  const marks = question && getQuestionKindHandler(question).marks;
+  const marks = question && getQuestionKindHandler(question).manualGrading;
   if (!marks) return undefined;
   const options = getOptionKeys(question).map((value, i) => ({
     value,

@@ -44,7 +44,7 @@ export async function computeGroupProgress(
     loadModel(learner: number, now: number): Promise<FsrsMemoryModel>;
   },
 ): Promise<GroupProgress> {
-  const members = await store.ranking.listTop({ scope, period: 'all' }, MAX_MEMBERS);
+  const members = await store.leaderboards.listTop({ scope, period: 'all' }, MAX_MEMBERS);
   const byQuestion = new Map<string, number[]>();
   for (const { learner } of members) {
     const [cards, model] = await Promise.all([store.cards.listByLearner(learner), loadModel(learner, now)]);

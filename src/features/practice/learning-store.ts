@@ -10,10 +10,10 @@ import type { PracticeSessionRepository } from './store/sessions.ts';
 /** The repositories behind asking, answering and spaced repetition. */
 export interface LearningStore extends MissedQuestionRepositories {
   readonly learners: LearnerRepository;
-  readonly sessions: PracticeSessionRepository;
+  readonly practiceSessions: PracticeSessionRepository;
   readonly answers: AnswerRepository;
   readonly cards: CardRepository;
-  readonly memories: FsrsParameterRepository;
-  readonly reports: QuestionReportRepository;
-  readonly ranking: LeaderboardRepository;
+  readonly fsrsParameters: FsrsParameterRepository;
+  readonly questionReports: QuestionReportRepository;
+  readonly leaderboards: LeaderboardRepository;
 }

@@ -63,7 +63,7 @@ export function createLearningService({
     ...createAnswerService(store, models, trainer),
     async getProgress(learner, scope, now) {
       const model = await models.load(learner.id, now);
-      const suspendedIds = await store.reports.listSetAside(learner.id);
+      const suspendedIds = await store.questionReports.listSetAside(learner.id);
       return computeLearnerProgress(learner, scope, now, {
         store,
         bank,

@@ -28,7 +28,7 @@ export interface ReviewWorkload {
   /** The number of reviews that come due later today. */
   readonly laterToday: number;
   /** The next day on which reviews come due, where 1 means tomorrow. */
-  readonly next?: { readonly in: number; readonly count: number };
+  readonly next?: { readonly inDays: number; readonly count: number };
   /**
    * The number of reviews for now and for each of the following days. Those that are deferred, or that come due
    * later today, count for tomorrow.
@@ -37,35 +37,40 @@ export interface ReviewWorkload {
 }
 
 /** Unless the learner has set a limit, a study plan derives it from their hours per week. */
-export function getDailyReviewLimit({ rhythm, interview, easyDays }: Learner, day: string): number {
-  const hoursPerWeek = interview !== undefined && interview >= day ? rhythm?.goal?.hoursPerWeek : undefined;
+export function getDailyReviewLimit({ preferences, interviewDate, easyDays }: Learner, day: string): number {
+  const hoursPerWeek =
+    interviewDate !== undefined && interviewDate >= day ? preferences?.goal?.hoursPerWeek : undefined;
   const defaultLimit =
     hoursPerWeek === undefined
       ? DAILY_REVIEW_LIMITS.standard
       : Math.floor(((hoursPerWeek * 60) / 7) * REVIEW_SHARE_OF_STUDY_TIME * REVIEWS_PER_MINUTE);
-  const limit = rhythm?.limit ?? defaultLimit;
+  const limit = preferences?.maxDailyReviews ?? defaultLimit;
   return easyDays?.includes(getIsoWeekday(day)) ? Math.ceil(limit / 2) : limit;
 }
 
 /** In the week before an interview, every card is reviewed once, even if it would come due only later. */
 export function isFinalReviewDue({ lastReview }: ReviewCard, learner: Learner, today: string): boolean {
-  if (learner.interview === undefined || today >= learner.interview) return false;
-  const firstDay = addDays(learner.interview, -FINAL_REVIEW_DAYS);
+  if (learner.interviewDate === undefined || today >= learner.interviewDate) return false;
+  const firstDay = addDays(learner.interviewDate, -FINAL_REVIEW_DAYS);
   return today >= firstDay && getLearnerStudyDate(learner, lastReview ?? 0) < firstDay;
 }
 
 /**
- * `due` counts the reviews due now, and `done` those finished today. `coming` has the due times of the other
+ * `due` counts the reviews due now, and `done` those finished today. `forecast` has the due times of the other
  * cards in epoch milliseconds. A learner who asks on a rest day still gets reviews.
  */
 export function computeReviewWorkload(
   learner: Learner,
-  { due, done, coming }: { readonly due: number; readonly done: number; readonly coming: readonly number[] },
+  {
+    due,
+    done,
+    forecast,
+  }: { readonly due: number; readonly done: number; readonly forecast: readonly number[] },
   now: number,
 ): ReviewWorkload {
   const date = getLearnerStudyDate(learner, now);
   const counts = new Map<number, number>();
-  for (const at of coming) {
+  for (const at of forecast) {
     const daysAhead = (Date.parse(getLearnerStudyDate(learner, at)) - Date.parse(date)) / 86_400_000;
     counts.set(daysAhead, (counts.get(daysAhead) ?? 0) + 1);
   }
@@ -76,7 +81,7 @@ export function computeReviewWorkload(
     const day = addDays(date, ++days);
     remaining +=
       (counts.get(days) ?? 0) -
-      (isRestDay(learner.rhythm?.rests, day) ? 0 : getDailyReviewLimit(learner, day));
+      (isRestDay(learner.preferences?.daysOffSchedules, day) ? 0 : getDailyReviewLimit(learner, day));
   }
   const nextDueDay = Math.min(...[...counts.keys()].filter((daysAhead) => daysAhead > 0));
   const count = counts.get(nextDueDay);
@@ -88,7 +93,7 @@ export function computeReviewWorkload(
     forecast: Array.from({ length: FORECAST_DAYS }, (_, day) =>
       day === 0 ? today : (counts.get(day) ?? 0) + (day === 1 ? due - today + later : 0),
     ),
-    ...(count && { next: { in: nextDueDay, count } }),
+    ...(count && { next: { inDays: nextDueDay, count } }),
   };
 }
 

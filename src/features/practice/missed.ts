@@ -10,14 +10,16 @@ export interface MissedQuestionRepositories {
     listByLearner(
       learner: number,
       limit: number,
-    ): Promise<readonly { readonly card?: { readonly next: readonly { readonly question?: string }[] } }[]>;
+    ): Promise<
+      readonly { readonly scorecard?: { readonly nextSteps: readonly { readonly question?: string }[] } }[]
+    >;
   };
-  readonly attempts: {
+  readonly exerciseAttempts: {
     listByLearner(learner: number): Promise<
       readonly {
         readonly exercise: string;
         readonly verdict: string;
-        readonly questions: readonly string[];
+        readonly reviewQuestionIds: readonly string[];
       }[]
     >;
   };
@@ -32,17 +34,19 @@ const MAX_RECENT_INTERVIEWS = 3;
  */
 export async function listQuestionsOnMissedConcepts(
   learner: number,
-  { attempts, interviews, cards }: MissedQuestionRepositories,
+  { exerciseAttempts: attempts, interviews, cards }: MissedQuestionRepositories,
   isKnownQuestion: (card: string) => boolean,
 ): Promise<readonly string[]> {
   const [history, exerciseAttempts] = await Promise.all([
     interviews.listByLearner(learner, MAX_RECENT_INTERVIEWS),
     attempts.listByLearner(learner),
   ]);
-  const latest = history.find(({ card }) => card !== undefined);
-  const fromInterview = (latest?.card?.next ?? []).flatMap(({ question }) => question ?? []);
+  const latest = history.find(({ scorecard }) => scorecard !== undefined);
+  const fromInterview = (latest?.scorecard?.nextSteps ?? []).flatMap(({ question }) => question ?? []);
   const failures = exerciseAttempts.filter(({ verdict }) => verdict === 'fail');
-  const fromExercises = new Map(failures.map(({ exercise, questions }) => [exercise, questions]));
+  const fromExercises = new Map(
+    failures.map(({ exercise, reviewQuestionIds }) => [exercise, reviewQuestionIds]),
+  );
   const candidates = [...new Set([fromInterview, ...fromExercises.values()].flat())].filter(isKnownQuestion);
   const existingCards = await Promise.all(candidates.map((id) => cards.get(learner, id)));
   return candidates.filter((_, i) => existingCards[i] === undefined);

@@ -43,7 +43,11 @@ export function parseOrderingProgress(
   const placed = [...new Set(letters)].flatMap(
     (letter) => displayOrder[OPTION_LETTERS.indexOf(letter)] ?? [],
   );
-  if (kind.tap !== 'each' || listKey !== computeOptionListHash(question) || placed.length !== letters.length)
+  if (
+    kind.selectionMode !== 'each' ||
+    listKey !== computeOptionListHash(question) ||
+    placed.length !== letters.length
+  )
     return undefined;
   return placed.length === displayOrder.length ? { placed, answer: kind.createAnswer(placed) } : { placed };
 }

@@ -48,7 +48,7 @@ export const buildReportQuestionButton = (item: QuizItem): Button => ({
 
 /** In a review, a question that takes more than one tap can be recalled mentally and self-graded instead. */
 export const isFlashcard = ({ question, sessionItem }: QuizItem): boolean =>
-  sessionItem.session.mode === 'review' && getQuestionKindHandler(question).tap !== 'one';
+  sessionItem.session.mode === 'review' && getQuestionKindHandler(question).selectionMode !== 'one';
 
 /** For an ordering question, `placed` lists the items that have been placed so far. */
 export function buildQuestionBlocks(
@@ -64,7 +64,7 @@ export function buildQuestionBlocks(
     ...splitMarkdownIntoBlocks(question.prompt),
   ];
   const optionList = formatLetteredOptions(question, displayOrder);
-  if (optionList !== '' && kind.tap !== 'each') blocks.push(text(optionList));
+  if (optionList !== '' && kind.selectionMode !== 'each') blocks.push(text(optionList));
   if (hint) blocks.push(text(`Hint: ${hint.text}`));
   if (notice !== undefined) blocks.push(text(`**${notice}**`));
   const secondaryButtons: Button[] = [
@@ -81,14 +81,14 @@ export function buildQuestionBlocks(
       : { action: quizActions.skip.id(toQuizItemArgs(item)), label: 'I don’t know' },
     buildReportQuestionButton(item),
   ];
-  if (kind.tap === 'each')
+  if (kind.selectionMode === 'each')
     blocks.push(
       ...buildOrderingQuestionBlocks(item, placed, (order) =>
         quizActions.order.id({ ...toQuizItemArgs(item), ...order }),
       ),
       buttons(...secondaryButtons),
     );
-  else if (kind.tap === 'one')
+  else if (kind.selectionMode === 'one')
     blocks.push(
       buttons(
         ...displayOrder.map((optionIndex, i) => ({
@@ -135,7 +135,7 @@ export function buildAnswerResultBlocks(
   options: AnswerResultOptions = {},
 ): MessageBlock[] {
   const { question, review, outcome } = answered;
-  if (review.undone !== undefined) return buildUndoneBlocks(answered, options);
+  if (review.undoneAt !== undefined) return buildUndoneBlocks(answered, options);
   const earned =
     review.points > 0
       ? `  +${review.points} points`
@@ -144,7 +144,9 @@ export function buildAnswerResultBlocks(
         : '';
   const verdict = { right: 'Correct.', partial: 'Partially correct.', wrong: 'Incorrect.' }[outcome];
   const staleNote =
-    answered.response.kind === 'gone' ? '\nThe option you chose has since been changed or removed.' : '';
+    answered.response.kind === 'removed-option'
+      ? '\nThe option you chose has since been changed or removed.'
+      : '';
   const head = `**${verdict}**${earned}${staleNote}`;
   const reasons = getQuestionKindHandler(question).getFeedback(
     question,
@@ -305,7 +307,7 @@ export const joinMarkdownLines = (...textLines: readonly string[]): string =>
 /** Shows what an interviewer would ask next. */
 function buildFollowUpBlocks({ question, response }: AnsweredQuizItem, maxLength: number): MessageBlock[] {
   const answer = toQuestionAnswer(question, response);
-  const first = answer && getQuestionKindHandler(question).marks?.listFollowUps(question, answer)[0];
+  const first = answer && getQuestionKindHandler(question).manualGrading?.listFollowUps(question, answer)[0];
   return first === undefined || first.length + 40 > maxLength
     ? []
     : [text(`An interviewer might ask next: *${first}*`)];
@@ -331,7 +333,7 @@ function buildContinueButtons(item: AnsweredQuizItem, options: AnswerResultOptio
 }
 
 const buildSessionEndButton = (item: Pick<QuizItem, 'sessionItem'>, due: number): Button => ({
-  ...(item.sessionItem.session.filter.onward ?? {
+  ...(item.sessionItem.session.filter.nextButton ?? {
     action: quizActions.more.id(toQuizItemArgs(item)),
     label: getContinueLabel(item, due),
   }),

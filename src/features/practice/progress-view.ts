@@ -139,9 +139,9 @@ export function describeForecastAccuracy(accuracy: RecallForecastAccuracy | unde
     sentences.push(
       `Predicted vs. actual recall: ${calibration.map((c) => `${formatRecallPercent(c.predicted)} vs. ${formatRecallPercent(c.observed)} (${c.sampleSize} reviews)`).join(', ')}.`,
     );
-  if (training?.trained !== undefined)
+  if (training?.trainedLogLoss !== undefined)
     sentences.push(
-      `Parameters trained on the first 75% of your history scored ${formatLoss(training.trained)} on the remaining ${training.held} reviews. The defaults scored ${formatLoss(training.published)} and the baseline scored ${formatLoss(training.naive)}, so your reviews use ${training.kept ? 'the trained parameters' : 'the defaults'}.`,
+      `Parameters trained on the first 75% of your history scored ${formatLoss(training.trainedLogLoss)} on the remaining ${training.heldOutCount} reviews. The defaults scored ${formatLoss(training.defaultLogLoss)} and the baseline scored ${formatLoss(training.baselineLogLoss)}, so your reviews use ${training.isAdopted ? 'the trained parameters' : 'the defaults'}.`,
     );
   return sentences.join(' ');
 }

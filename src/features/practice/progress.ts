@@ -57,8 +57,8 @@ export async function computeLearnerProgress(
     store.cards.listByLearner(learner.id),
     store.answers.listActivity(learner.id, MAX_STREAK_DAYS),
     loadCurrentStreak(store, learner, now),
-    store.ranking.findRow({ scope, period: getLeaderboardPeriodKey('week', now) }, learner.id),
-    store.ranking.findRow({ scope, period: 'all' }, learner.id),
+    store.leaderboards.findRow({ scope, period: getLeaderboardPeriodKey('week', now) }, learner.id),
+    store.leaderboards.findRow({ scope, period: 'all' }, learner.id),
   ]);
   const bankCards = allCards.flatMap((card) => {
     const question = bank.get(card.question);

@@ -65,7 +65,7 @@ export async function buildQuestionView(
       points: review.points,
       grade: review.grade,
       isSkipped: response.kind === 'none',
-      isUndone: review.undone !== undefined,
+      isUndone: review.undoneAt !== undefined,
     },
   };
 }
@@ -77,8 +77,8 @@ const describeOption = (question: Question, part: number): QuizOption => ({
 
 function describeInput({ question, displayOrder }: QuizItem): QuestionInput {
   const kind = getQuestionKindHandler(question);
-  if (kind.tap !== undefined)
-    return { type: kind.tap, options: displayOrder.map((part) => describeOption(question, part)) };
+  if (kind.selectionMode !== undefined)
+    return { type: kind.selectionMode, options: displayOrder.map((part) => describeOption(question, part)) };
   const field = kind.getFormField(question);
   return {
     type: 'text',
@@ -94,14 +94,15 @@ function describeWrittenAnswer({
   sessionItem: { draft },
   review,
 }: QuizItem): QuestionView['written'] {
-  const { marks } = getQuestionKindHandler(question);
-  if (!marks || !draft) return undefined;
+  const { manualGrading } = getQuestionKindHandler(question);
+  if (!manualGrading || !draft) return undefined;
   if (review) return { text: draft };
-  const { parts, next } = marks.matchPoints(question, draft);
+  const { parts, nextFollowUpIndex } = manualGrading.matchPoints(question, draft);
   return {
     text: draft,
     rubric: parts.map((text, part) => ({ ...describeOption(question, part), text })),
-    followUp: next === undefined ? undefined : marks.getFollowUp(question, next),
+    followUp:
+      nextFollowUpIndex === undefined ? undefined : manualGrading.getFollowUp(question, nextFollowUpIndex),
   };
 }
 
@@ -114,14 +115,16 @@ function buildSolution(
   const run = findQuestionRun(question, scenarios);
   const kind = getQuestionKindHandler(question);
   return {
-    options: kind.tap
+    options: kind.selectionMode
       ? kind
           .getPartFeedback(question, answer, displayOrder)
           .map(({ part, ...feedback }) => ({ ...describeOption(question, part), ...feedback }))
       : [],
-    feedback: kind.tap ? [] : kind.getFeedback(question, answer, displayOrder).map(({ text }) => text),
+    feedback: kind.selectionMode
+      ? []
+      : kind.getFeedback(question, answer, displayOrder).map(({ text }) => text),
     explanation: question.explanation,
-    followUp: answer && kind.marks?.listFollowUps(question, answer)[0],
+    followUp: answer && kind.manualGrading?.listFollowUps(question, answer)[0],
     sources: question.sources.map(linkifySource),
     runPath: run && formatRunPath(run),
     grades: ([1, 2, 3, 4] as const).map((grade) => ({

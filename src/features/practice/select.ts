@@ -80,7 +80,7 @@ export function sortByForgettingRisk(
  * topic. Answered questions that are not due come last, so asking for more widens the subject.
  */
 export function rankQuestionsByRelevance(
-  { about, topic }: QuizFilter,
+  { focusRun, topic }: QuizFilter,
   candidates: readonly (Question | QuestionGeneratorInfo)[],
   cards: readonly ReviewCard[],
   now: number,
@@ -90,11 +90,11 @@ export function rankQuestionsByRelevance(
   return candidates
     .flatMap((candidate) => {
       const run = 'kind' in candidate ? candidate.run : candidate;
-      const isSameScenario = run !== undefined && run.scenario === about?.scenario;
+      const isSameScenario = run !== undefined && run.scenario === focusRun?.scenario;
       const distance =
-        isSameScenario && run.preset === about.preset
+        isSameScenario && run.preset === focusRun.preset
           ? 0
-          : isSameScenario || candidate.id.startsWith(`${about?.scenario}-`)
+          : isSameScenario || candidate.id.startsWith(`${focusRun?.scenario}-`)
             ? 1
             : 2;
       return distance === 2 && candidate.topic !== topic

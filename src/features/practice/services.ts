@@ -15,7 +15,9 @@ interface PracticeStore extends LearningStore, SessionSummaryStore {
   readonly ratings: RatingRepository;
   readonly runs: RunConfigRepository;
   /** The exercise feature builds on this one, so what `/progress` reads from its repository is described here. */
-  readonly attempts: LearningStore['attempts'] & { listPassed(learner: number): Promise<readonly unknown[]> };
+  readonly exerciseAttempts: LearningStore['exerciseAttempts'] & {
+    listPassed(learner: number): Promise<readonly unknown[]>;
+  };
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

@@ -84,9 +84,9 @@ function formatUpcomingReviews(load: ReviewWorkload): string {
   const times = [
     ...(today > 0 ? [`${today} now`] : []),
     ...(laterToday > 0 ? [`${laterToday} later today`] : []),
-    ...(next ? [`${next.count} ${next.in === 1 ? 'tomorrow' : `in ${next.in} days`}`] : []),
+    ...(next ? [`${next.count} ${next.inDays === 1 ? 'tomorrow' : `in ${next.inDays} days`}`] : []),
   ];
-  const freeDayNote = today + laterToday === 0 && next?.in !== 1 ? 'No reviews are due tomorrow. ' : '';
+  const freeDayNote = today + laterToday === 0 && next?.inDays !== 1 ? 'No reviews are due tomorrow. ' : '';
   return `${freeDayNote}${times.length > 0 ? `Upcoming reviews: ${times.join(', ')}.` : ''}`;
 }
 
@@ -96,12 +96,13 @@ async function buildSetupOffers(
   context: SummaryContext,
 ): Promise<MessageBlock[]> {
   const { store, learner, now } = context;
-  const offeredInSession = learner.rhythm?.offered;
-  if (offeredInSession === undefined) await store.learners.updatePreferences(learner.id, { offered: id });
+  const offeredInSession = learner.preferences?.planOfferedSessionId;
+  if (offeredInSession === undefined)
+    await store.learners.updatePreferences(learner.id, { planOfferedSessionId: id });
   else if (offeredInSession !== id) return [];
   const zoneBlocks = learner.timezone === undefined ? buildTimezonePrompt(now()) : [];
   // The placement quiz makes the same offer with its result.
-  if (filter.onward || learner.interview) return zoneBlocks;
+  if (filter.nextButton || learner.interviewDate) return zoneBlocks;
   return [
     text('I can plan each day until your interview and send you a daily reminder.'),
     buttons(SET_UP_PLAN_BUTTON),

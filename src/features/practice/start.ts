@@ -9,7 +9,11 @@ import type { PracticeContext } from './services.ts';
 export const REVIEW_LENGTHS = { standard: 20, extra: 10 };
 
 export const quizOptionsSchema = z.object({
-  topic: z.string().optional().describe('Filter by topic (default: all topics)').meta({ completes: true }),
+  topic: z
+    .string()
+    .optional()
+    .describe('Filter by topic (default: all topics)')
+    .meta({ hasAutocomplete: true }),
   level: z.coerce
     .number()
     .int()
@@ -39,7 +43,7 @@ export async function startQuizOrThrow(
     ...(from === 'bank' ? [] : learning.generators.filter({ topic })),
   ];
   const levels = [...new Set(candidates.map((q) => q.level))].sort();
-  const suspendedIds = await store.reports.listSetAside(learner.id);
+  const suspendedIds = await store.questionReports.listSetAside(learner.id);
   if (candidates.some((q) => suspendedIds.has(q.id) && q.level === (level ?? q.level)))
     throw new UserError('You’ve hidden all of the matching questions. You can restore them in `/settings`.');
   throw new UserError(
@@ -56,7 +60,7 @@ export async function describeNextReview({
   learner,
   now,
 }: PracticeContext): Promise<string | undefined> {
-  const suspendedIds = await store.reports.listSetAside(learner.id);
+  const suspendedIds = await store.questionReports.listSetAside(learner.id);
   const cards = (await store.cards.listByLearner(learner.id)).filter(
     ({ question }) => learning.isKnownQuestion(question) && !suspendedIds.has(question),
   );

@@ -32,12 +32,12 @@ export interface Streak {
  */
 interface ActiveDay {
   readonly day: number;
-  readonly first: number;
-  readonly last: number;
+  readonly firstAnswerAt: number;
+  readonly lastAnswerAt: number;
 }
 
 /** These are the identity values for `Math.min` and `Math.max`, so any real time replaces them. */
-const UNKNOWN_TIMES = { first: Number.POSITIVE_INFINITY, last: Number.NEGATIVE_INFINITY };
+const UNKNOWN_TIMES = { firstAnswerAt: Number.POSITIVE_INFINITY, lastAnswerAt: Number.NEGATIVE_INFINITY };
 
 /**
  * Counts the consecutive days with an answer. The current day does not break a streak. Every seventh day
@@ -47,20 +47,24 @@ const UNKNOWN_TIMES = { first: Number.POSITIVE_INFINITY, last: Number.NEGATIVE_I
  *   line is not a missed day.
  */
 export function computeStreak(
-  days: readonly Pick<DailyActivity, 'day' | 'first' | 'last'>[],
+  days: readonly Pick<DailyActivity, 'day' | 'firstAnswerAt' | 'lastAnswerAt'>[],
   today: string,
   now = Number.POSITIVE_INFINITY,
   restPeriods?: readonly StudyDaysOffSchedule[],
 ): Streak {
   const byDay = new Map<string, ActiveDay>();
-  for (const { day, first = UNKNOWN_TIMES.first, last = UNKNOWN_TIMES.last } of days) {
+  for (const {
+    day,
+    firstAnswerAt = UNKNOWN_TIMES.firstAnswerAt,
+    lastAnswerAt = UNKNOWN_TIMES.lastAnswerAt,
+  } of days) {
     // A date after today comes either from before a westward flight or from a wrong clock.
-    if (day > today && (last > now || last === UNKNOWN_TIMES.last)) continue;
+    if (day > today && (lastAnswerAt > now || lastAnswerAt === UNKNOWN_TIMES.lastAnswerAt)) continue;
     const existing = byDay.get(day) ?? UNKNOWN_TIMES;
     byDay.set(day, {
       day: Date.parse(day) / DAY_MS,
-      first: Math.min(existing.first, first),
-      last: Math.max(existing.last, last),
+      firstAnswerAt: Math.min(existing.firstAnswerAt, firstAnswerAt),
+      lastAnswerAt: Math.max(existing.lastAnswerAt, lastAnswerAt),
     });
   }
   const sorted = [...byDay.values()].sort((a, b) => a.day - b.day);
@@ -83,7 +87,12 @@ function computeStreakInBestZone(
     const days: ActiveDay[] = [];
     for (const hour of sorted) {
       const day = Math.floor((hour + offsetHours) / 24);
-      if (days.at(-1)?.day !== day) days.push({ day, first: UNKNOWN_TIMES.first, last: UNKNOWN_TIMES.last });
+      if (days.at(-1)?.day !== day)
+        days.push({
+          day,
+          firstAnswerAt: UNKNOWN_TIMES.firstAnswerAt,
+          lastAnswerAt: UNKNOWN_TIMES.lastAnswerAt,
+        });
     }
     return countConsecutiveDays(days, Math.floor((now / HOUR_MS + offsetHours) / 24), now, restPeriods);
   }).reduce((best, streak) => (streak.length > best.length ? streak : best));
@@ -102,7 +111,7 @@ function countConsecutiveDays(
   /** Treats the days between two active days as missed, as far as that much time really passed. */
   const applyGap = (from: ActiveDay, to: ActiveDay) => {
     // A day can have 23 hours when daylight saving time starts.
-    const fullDaysBetween = Math.floor((to.first - from.last + HOUR_MS) / DAY_MS);
+    const fullDaysBetween = Math.floor((to.firstAnswerAt - from.lastAnswerAt + HOUR_MS) / DAY_MS);
     const missed: number[] = [];
     for (
       let day = Math.max(from.day + 1, to.day - fullDaysBetween);
@@ -126,14 +135,15 @@ function countConsecutiveDays(
     length++;
     if (length % DAYS_PER_FREEZE === 0) freezes = Math.min(MAX_FREEZES, freezes + 1);
   }
-  if (last !== undefined && last.day < today) applyGap(last, { day: today, first: now, last: now });
+  if (last !== undefined && last.day < today)
+    applyGap(last, { day: today, firstAnswerAt: now, lastAnswerAt: now });
   return { length, frozen: frozen.map((day) => formatIsoDate(day * DAY_MS)), freezes };
 }
 
 /** The streak includes answers to daily questions that are still open. */
 export async function loadCurrentStreak(
   store: { readonly answers: AnswerRepository },
-  { id, timezone, rhythm }: Pick<Learner, 'id' | 'timezone' | 'rhythm'>,
+  { id, timezone, preferences }: Pick<Learner, 'id' | 'timezone' | 'preferences'>,
   now: number,
 ): Promise<Streak> {
   const ungraded = await store.answers.listUngraded(id);
@@ -142,14 +152,14 @@ export async function loadCurrentStreak(
     return computeStreakInBestZone(
       [...hours, ...ungraded.map(({ at }) => Math.floor(at / HOUR_MS))],
       now,
-      rhythm?.rests,
+      preferences?.daysOffSchedules,
     );
   }
   const days = await store.answers.listActivity(id, MAX_STREAK_DAYS);
   return computeStreak(
-    [...days, ...ungraded.map(({ day, at }) => ({ day, first: at, last: at }))],
-    getLearnerStudyDate({ timezone, rhythm }, now),
+    [...days, ...ungraded.map(({ day, at }) => ({ day, firstAnswerAt: at, lastAnswerAt: at }))],
+    getLearnerStudyDate({ timezone, preferences }, now),
     now,
-    rhythm?.rests,
+    preferences?.daysOffSchedules,
   );
 }

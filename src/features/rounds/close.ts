@@ -39,19 +39,19 @@ export function preuploadRoundAnswerImage(round: RoundRecord, outbox: Outbox, se
   runAsRequester(getRoundRequester(round), () =>
     renderRoundOutcomeImage(round, getElementOrThrow(round.puzzle.options, option).scene, services),
   )
-    .then((picture) => outbox.preloadImages?.(round.place, [picture]))
+    .then((picture) => outbox.preloadImages?.(round.channelRef, [picture]))
     .catch(() => {});
 }
 
 export function scheduleRoundClose(
-  { id, due }: Pick<RoundRecord, 'id' | 'due'>,
+  { id, dueAt }: Pick<RoundRecord, 'id' | 'dueAt'>,
   services: RoundServices,
 ): void {
-  if (due === null) return;
+  if (dueAt === null) return;
   // After a failure the round stays due. The once-a-minute job retries it and logs any error.
   setTimeout(
     () => finishRoundIfDue(id, services).catch(() => {}),
-    Math.max(0, due - services.now()) + TIMER_SLACK_MS,
+    Math.max(0, dueAt - services.now()) + TIMER_SLACK_MS,
   ).unref();
 }
 
@@ -63,12 +63,12 @@ export async function closeAndPruneRounds(services: RoundServices): Promise<void
   const now = services.now();
   await services.store.rounds.deleteStartedBefore(now - RETENTION_MS);
   const dueSoon = await services.store.rounds.listDue(now + MINUTE_MS);
-  for (const round of dueSoon) if (round.due > now) scheduleRoundClose(round, services);
+  for (const round of dueSoon) if (round.dueAt > now) scheduleRoundClose(round, services);
   const errors: unknown[] = [];
   // Rounds are closed concurrently, so that a rate-limited workspace does not delay others.
   await Promise.all(
     dueSoon.map(
-      ({ id, due }) => due <= now && finishRoundIfDue(id, services).catch((error) => errors.push(error)),
+      ({ id, dueAt }) => dueAt <= now && finishRoundIfDue(id, services).catch((error) => errors.push(error)),
     ),
   );
   if (errors.length > 0) throw new Error(`Failed to finish ${errors.length} rounds`, { cause: errors[0] });
@@ -80,8 +80,10 @@ export async function stopRoundsInRemovedChannels(
   { store, now }: RoundServices,
 ): Promise<void> {
   for (const { id } of await store.rounds.listDue(Number.MAX_SAFE_INTEGER))
-    await store.rounds.update(id, ({ place, ended }) =>
-      isRemoved(place) ? { ...(!ended && { ended: 'stopped', closes: now() }), due: null } : undefined,
+    await store.rounds.update(id, ({ channelRef, endReason }) =>
+      isRemoved(channelRef)
+        ? { ...(!endReason && { endReason: 'stopped', closesAt: now() }), dueAt: null }
+        : undefined,
     );
 }
 
@@ -90,9 +92,9 @@ export async function finishRoundIfDue(id: number, services: RoundServices): Pro
   const stored = await services.store.rounds.get(id);
   if (
     !stored ||
-    stored.due === null ||
-    stored.due > services.now() ||
-    !services.outbox(stored.place.platform)
+    stored.dueAt === null ||
+    stored.dueAt > services.now() ||
+    !services.outbox(stored.channelRef.platform)
   )
     return;
   await runIfLeaseAvailable(services.cluster, `round ${id}`, (leaseMs) =>
@@ -103,55 +105,64 @@ export async function finishRoundIfDue(id: number, services: RoundServices): Pro
 async function finishUnderLease(leaseMs: number, id: number, services: RoundServices): Promise<void> {
   const { store, now, outbox } = services;
   const round = await store.rounds.update(id, (stored) =>
-    stored.due === null || stored.due > now() || !outbox(stored.place.platform)
+    stored.dueAt === null || stored.dueAt > now() || !outbox(stored.channelRef.platform)
       ? undefined
-      : { ...(!stored.ended && endAndScoreRound(stored)), due: now() + leaseMs, tries: stored.tries + 1 },
+      : {
+          ...(!stored.endReason && endAndScoreRound(stored)),
+          dueAt: now() + leaseMs,
+          attemptCount: stored.attemptCount + 1,
+        },
   );
   if (!round) return;
   // If the due time has changed, a player was erased in the meantime and the round must be shown again.
-  const setDue = (due: number | null) =>
-    store.rounds.update(id, (stored) => (stored.due === round.due ? { due } : undefined));
+  const setDue = (dueAt: number | null) =>
+    store.rounds.update(id, (stored) => (stored.dueAt === round.dueAt ? { dueAt } : undefined));
   try {
     await runAsRequester(getRoundRequester(round), () =>
       publishEnding(
         round,
-        requireDefined(outbox(round.place.platform), 'the outbox of the platform'),
+        requireDefined(outbox(round.channelRef.platform), 'the outbox of the platform'),
         services,
       ),
     );
     await setDue(null);
   } catch (error) {
-    await setDue(round.tries < MAX_ATTEMPTS ? now() + (MINUTE_MS / 4) * 2 ** round.tries : null);
+    await setDue(
+      round.attemptCount < MAX_ATTEMPTS ? now() + (MINUTE_MS / 4) * 2 ** round.attemptCount : null,
+    );
     throw error;
   }
 }
 
 async function publishEnding(round: RoundRecord, outbox: Outbox, services: RoundServices): Promise<void> {
-  const { place } = round;
+  const { channelRef } = round;
   const questionMessage =
-    round.message ?? (await outbox.findByDedupeKey(place, getRoundMessageDedupeKey(round, 'ask')))?.message;
+    round.messageId ??
+    (await outbox.findByDedupeKey(channelRef, getRoundMessageDedupeKey(round, 'ask')))?.message;
   if (questionMessage === undefined) return;
-  if (round.ended === 'played') await postResult(round, outbox, services);
-  await outbox.edit({ place, message: questionMessage }, await buildRoundQuestion(round, services));
+  if (round.endReason === 'played') await postResult(round, outbox, services);
+  await outbox.edit({ channelRef, message: questionMessage }, await buildRoundQuestion(round, services));
 }
 
 async function postResult(round: RoundRecord, outbox: Outbox, services: RoundServices): Promise<void> {
-  const { id, place } = round;
-  const messages = [...(round.result ?? [])];
+  const { id, channelRef } = round;
+  const messages = [...(round.resultMessageIds ?? [])];
   const textReplies = await buildRoundResultMessages(round, services, false);
   const rendering = buildRoundResultMessages(round, services, true);
   // Rendering may fail before the text is posted. The promise is awaited below.
   rendering.catch(() => {});
   for (const reply of textReplies.slice(messages.length)) {
     const existing =
-      round.tries > 1
-        ? await outbox.findByDedupeKey(place, requireDefined(reply.marker, 'the deduplication key'))
+      round.attemptCount > 1
+        ? await outbox.findByDedupeKey(channelRef, requireDefined(reply.dedupeKey, 'the deduplication key'))
         : undefined;
-    messages.push((existing ?? (await outbox.post(place, reply))).message);
-    await services.store.rounds.update(id, () => ({ result: messages }));
+    messages.push((existing ?? (await outbox.post(channelRef, reply))).message);
+    await services.store.rounds.update(id, () => ({ resultMessageIds: messages }));
   }
   const renderedReplies = await rendering;
   await Promise.all(
-    renderedReplies.map((reply, i) => outbox.edit({ place, message: getElementOrThrow(messages, i) }, reply)),
+    renderedReplies.map((reply, i) =>
+      outbox.edit({ channelRef, message: getElementOrThrow(messages, i) }, reply),
+    ),
   );
 }

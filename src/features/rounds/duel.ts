@@ -37,11 +37,11 @@ export function createWorstFaultPuzzle(
         : chooseFaultTime(baseline);
     if (until === undefined) continue;
     const options = scoreFaultOptions(baseline, until, limits);
-    const best = options.filter(({ worth }) => worth === 1);
+    const best = options.filter(({ credit }) => credit === 1);
     if (best.length === 0 || best.length > options.length / 3) continue;
     return {
       kind: 'duel',
-      about: scenario.id,
+      subject: scenario.id,
       scene: { runConfig, until },
       prompt: `**${scenario.title}**${formatSettings(baseline)} is healthy at ${formatVirtualTime(until)}. Each player picks **one fault** to inject into their own copy of this run. The longest outage wins, measured by how long a client retries without success. Violating a safety property beats any outage.`,
       options,
@@ -94,7 +94,7 @@ function scoreFaultOptions(baseline: SimulationRun, at: number, limits: Simulati
   return runs.map(({ move: faultOption, runConfig, violation, us, endUs }) => ({
     text: faultOption.title,
     move: faultOption,
-    worth: violation ? 1 : us > outageThresholdUs ? (maxOutageCredit * us) / longest : 0,
+    credit: violation ? 1 : us > outageThresholdUs ? (maxOutageCredit * us) / longest : 0,
     outcome: violation
       ? `violates “${violation.property}”${violation.isGuaranteed ? '' : ', which this configuration doesn’t guarantee'}`
       : us > outageThresholdUs

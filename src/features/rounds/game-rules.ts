@@ -12,16 +12,20 @@ export const ROUND_PLAYER_LIMITS = { min: 2, max: 50 };
 /** The points for the best answer, and the amount that each piece of evidence deducts from them. */
 export const ROUND_POINTS = { bestAnswer: 100, evidenceCost: 5 };
 
-export const getRoundVotes = ({ plays }: RoundRecord) =>
-  plays.filter((play): play is typeof play & { readonly option: number } => play.did === 'vote');
+export const getRoundVotes = ({ playerActions }: RoundRecord) =>
+  playerActions.filter((play): play is typeof play & { readonly option: number } => play.action === 'vote');
 
 /**
  * Checks that the round still accepts actions.
  * @throws UserError if it has ended. The message includes `consequence`.
  */
-export function assertRoundOpen({ ended, closes }: RoundRecord, now: number, consequence: string): void {
-  if (ended === 'stopped') throw new UserError(`This round was canceled, so ${consequence}.`);
-  if (ended || now >= closes)
+export function assertRoundOpen(
+  { endReason, closesAt }: RoundRecord,
+  now: number,
+  consequence: string,
+): void {
+  if (endReason === 'stopped') throw new UserError(`This round was canceled, so ${consequence}.`);
+  if (endReason || now >= closesAt)
     throw new UserError(
       `This round is over, so ${consequence}. You can start a new round from the results message.`,
     );
@@ -33,16 +37,19 @@ export function assertRoundOpen({ ended, closes }: RoundRecord, now: number, con
 export function castRoundVote(round: RoundRecord, learner: number, option: number, at: number): RoundChange {
   const votes = getRoundVotes(round);
   // A redelivered vote succeeds even after the round has ended, because it was already counted.
-  if (round.ended !== 'stopped' && votes.some((one) => one.learner === learner && one.option === option))
+  if (round.endReason !== 'stopped' && votes.some((one) => one.learner === learner && one.option === option))
     return {};
   assertRoundOpen(round, at, 'your vote wasn’t counted');
   if (!round.puzzle.options[option])
     throw new UserError('That isn’t an option in this round. Select one of the options under the question.');
   const isFull = votes.filter((one) => one.learner !== learner).length + 1 >= ROUND_PLAYER_LIMITS.max;
-  return { plays: [{ learner, did: 'vote', option, at }], ...(isFull && createRoundClosingChange(at)) };
+  return {
+    playerActions: [{ learner, action: 'vote', option, at }],
+    ...(isFull && createRoundClosingChange(at)),
+  };
 }
 
-export const createRoundClosingChange = (at: number): RoundChange => ({ closes: at, due: at });
+export const createRoundClosingChange = (at: number): RoundChange => ({ closesAt: at, dueAt: at });
 
 /** Each piece of evidence costs one minute, but the final minute cannot be spent. */
 export function requestIncidentEvidence(
@@ -52,31 +59,31 @@ export function requestIncidentEvidence(
   at: number,
 ): RoundChange {
   assertRoundOpen(round, at, 'you can’t request more evidence');
-  if (round.asked.some((one) => one.clue === clue))
+  if (round.requestedClues.some((one) => one.clue === clue))
     throw new UserError('That evidence is already posted in the channel. No extra time was deducted.');
-  if (round.closes - at < 2 * MINUTE_MS)
+  if (round.closesAt - at < 2 * MINUTE_MS)
     throw new UserError(
       'There isn’t enough time left to request evidence. Vote for the change you would make.',
     );
   return {
-    ...createRoundClosingChange(round.closes - MINUTE_MS),
-    asked: [...round.asked, { clue, at }],
-    plays: [{ learner, did: `ask ${clue}`, at }],
+    ...createRoundClosingChange(round.closesAt - MINUTE_MS),
+    requestedClues: [...round.requestedClues, { clue, at }],
+    playerActions: [{ learner, action: `ask ${clue}`, at }],
   };
 }
 
 /** Ends and scores the round. A lone player sees the answer but earns no points. */
 export function endAndScoreRound(round: RoundRecord): RoundChange {
   const votes = getRoundVotes(round);
-  const maxPoints = ROUND_POINTS.bestAnswer - ROUND_POINTS.evidenceCost * round.asked.length;
+  const maxPoints = ROUND_POINTS.bestAnswer - ROUND_POINTS.evidenceCost * round.requestedClues.length;
   const scored = votes.map((one) => ({
     ...one,
-    points: Math.floor(maxPoints * getElementOrThrow(round.puzzle.options, one.option).worth),
+    points: Math.floor(maxPoints * getElementOrThrow(round.puzzle.options, one.option).credit),
   }));
   return {
-    ended: 'played',
-    carried: pickWinningOption(round),
-    plays: votes.length < ROUND_PLAYER_LIMITS.min ? [] : scored,
+    endReason: 'played',
+    winningOption: pickWinningOption(round),
+    playerActions: votes.length < ROUND_PLAYER_LIMITS.min ? [] : scored,
   };
 }
 
@@ -99,7 +106,7 @@ function pickWinningOption(round: RoundRecord): number {
     );
   const candidates = kind === 'duel' && chosen.length > 0 ? chosen : [...options.keys()];
   return getElementOrThrow(
-    candidates.sort((a, b) => getElementOrThrow(options, b).worth - getElementOrThrow(options, a).worth),
+    candidates.sort((a, b) => getElementOrThrow(options, b).credit - getElementOrThrow(options, a).credit),
     0,
   );
 }

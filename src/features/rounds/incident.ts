@@ -19,18 +19,18 @@ export function createIncidentPuzzle(
 ): RoundPuzzle {
   const scene = { incident: id, seed: 1 + Math.floor(random() * INCIDENT_SEED_COUNT) };
   const observation = simulateIncident(scene, scenarios, limits);
-  const options = changes.map(({ say, why }, change) => {
+  const options = changes.map(({ label, explanation }, change) => {
     const { meetsTarget, summary } = simulateIncident({ ...scene, change }, scenarios, limits);
     return {
-      text: ensureTrailingPeriod(say),
-      worth: Number(meetsTarget),
-      outcome: `${ensureTrailingPeriod(summary)} ${why}`,
+      text: ensureTrailingPeriod(label),
+      credit: Number(meetsTarget),
+      outcome: `${ensureTrailingPeriod(summary)} ${explanation}`,
       scene: { ...scene, change },
     };
   });
   return {
     kind: 'incident',
-    about: id,
+    subject: id,
     scene,
     prompt: `**${alarm}.** You are on call for ${observation.system}\nTarget: ${observation.target}. Which single change would have met the target?`,
     options: shuffleList(options, random),

@@ -9,7 +9,7 @@ import { projectRoot } from '../../infra/content-loader.ts';
 import { InvalidInputError } from '../../lib/errors.ts';
 
 const changeSchema = z.strictObject({
-  say: z.string().max(100),
+  label: z.string().max(100),
   /**
    * For a design, this is the text to find and its replacement. For a scenario, it is a parameter and its
    * value.
@@ -19,8 +19,8 @@ const changeSchema = z.strictObject({
    * Whether the author expects this change to meet the target. Only tests read it, because a round uses the
    * outcome of the run.
    */
-  holds: z.boolean().default(false),
-  why: z.string().max(200),
+  meetsTarget: z.boolean().default(false),
+  explanation: z.string().max(200),
 });
 
 const headerSchema = z.strictObject({

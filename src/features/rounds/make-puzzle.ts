@@ -19,18 +19,18 @@ const PUZZLE_FACTORIES = {
 
 /**
  * Generates a puzzle. The same request always produces the same puzzle.
- * @throws InvalidInputError if `about` is unknown or does not suit this kind of round.
+ * @throws InvalidInputError if `subject` is unknown or does not suit this kind of round.
  */
 export function generateRoundPuzzle(
-  { kind, seed, about, played = [] }: PuzzleRequest,
+  { kind, seed, subject, playedSubjects = [] }: PuzzleRequest,
   scenarios: ScenarioRegistry,
   limits: SimulationOptions = {},
 ): RoundPuzzle {
   const random = createRandomStream(seed, 'round');
   const orderCandidates = (ids: readonly string[]) =>
-    about === undefined
-      ? shuffleList(ids, random).sort((a, b) => played.lastIndexOf(a) - played.lastIndexOf(b))
-      : [about];
+    subject === undefined
+      ? shuffleList(ids, random).sort((a, b) => playedSubjects.lastIndexOf(a) - playedSubjects.lastIndexOf(b))
+      : [subject];
   if (kind === 'incident')
     return createIncidentPuzzle(
       getIncident(getElementOrThrow(orderCandidates([...getIncidents().keys()]), 0)),
@@ -45,6 +45,6 @@ export function generateRoundPuzzle(
     if (puzzle) return puzzle;
   }
   throw new InvalidInputError(
-    `I couldn’t create a “${ROUND_KINDS[kind].title}” round from ${about ?? 'any scenario'}. Try another scenario, such as \`about=raft\`, or omit \`about\`.`,
+    `I couldn’t create a “${ROUND_KINDS[kind].title}” round from ${subject ?? 'any scenario'}. Try another scenario, such as \`about=raft\`, or omit \`about\`.`,
   );
 }

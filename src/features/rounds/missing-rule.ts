@@ -55,21 +55,21 @@ export function createMissingRulePuzzle(
     const options = [
       {
         text: ensureTrailingPeriod(capitalizeProse(description)),
-        worth: 1,
+        credit: 1,
         outcome: 'This is the bug that caused the violation.',
         scene,
       },
       ...distractors.map((other) => ({
         text: ensureTrailingPeriod(capitalizeProse(other)),
-        worth: 0,
+        credit: 0,
         outcome: 'With this bug instead, the check passes for the same preset and seed.',
         scene,
       })),
     ];
     return {
       kind: 'rule',
-      about: scenario.id,
-      scene: { ...scene, secret: true, headline: `${scenario.title}: one rule is missing` },
+      subject: scenario.id,
+      scene: { ...scene, hidesAnswer: true, headline: `${scenario.title}: one rule is missing` },
       prompt: `I removed one rule from **${scenario.title}**. By ${formatVirtualTime(violationTime)}, this run fails the **${breaks}** check:\n> ${ensureTrailingPeriod(requireDefined(findVerdict(run, breaks), 'the violated verdict').detail)}\n\nWhat is the bug?`,
       options: shuffleList(options, random),
       explanation: `**${breaks}**: ${ensureTrailingPeriod(requireDefined(scenario.properties[breaks], 'the property').description)} With the rule restored, the check passes for the same preset and seed. Of the ${formatCountWithNoun(tried, 'run')} searched, this one exposes the bug earliest.`,

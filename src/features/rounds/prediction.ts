@@ -25,12 +25,12 @@ export function createPredictionPuzzle(
       const { moment, prompt, choices, explanation } = generatedQuestion;
       const options = choices.map(({ text, isCorrect, explanation: why }) => ({
         text,
-        worth: Number(isCorrect),
+        credit: Number(isCorrect),
         outcome: why,
         scene: { runConfig: moment.runConfig },
       }));
       const question = `${formatQuestionGeneratorId(scenario.id, id)}#${seed}`;
-      return { kind: 'next', about: scenario.id, question, scene: moment, prompt, options, explanation };
+      return { kind: 'next', subject: scenario.id, question, scene: moment, prompt, options, explanation };
     }
   return undefined;
 }

@@ -19,14 +19,14 @@ export interface PuzzleRequest {
   readonly kind: RoundKind;
   readonly seed: number;
   /** The id of a scenario or an incident. */
-  readonly about?: string;
+  readonly subject?: string;
   /** The subjects of earlier rounds, oldest first. They are chosen last. */
-  readonly played?: readonly string[];
+  readonly playedSubjects?: readonly string[];
 }
 
 export interface RoundPuzzle {
   readonly kind: RoundKind;
-  readonly about: string;
+  readonly subject: string;
   /** The id of the same question in quizzes and the exam, if it appears there. */
   readonly question?: string;
   /** Neither this scene nor the prompt may reveal the answer. */
@@ -42,7 +42,7 @@ export interface RoundPuzzle {
 export interface PuzzleOption {
   readonly text: string;
   /** The credit for this option, from 0 to 1. The correct or best option earns 1. */
-  readonly worth: number;
+  readonly credit: number;
   /** Describes the result of this option, or why it is wrong. */
   readonly outcome: string;
   /** The scene to show if this option wins the round. */
@@ -69,7 +69,7 @@ export interface RunImageSpec {
   readonly to?: number;
   readonly span?: { readonly from: number; readonly to: number; readonly label: string };
   /** Hides the run config and the footer, which would reveal the answer. */
-  readonly secret?: true;
+  readonly hidesAnswer?: true;
 }
 
 /**

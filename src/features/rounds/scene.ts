@@ -29,7 +29,10 @@ export const buildRoundImageView = (
     ? buildRunView(scenarios.run(scene.runConfig, limits), scene)
     : buildIncidentView(scene, scenarios, limits);
 
-function buildRunView(run: SimulationRun, { until, headline, to, span, secret }: RunImageSpec): SceneView {
+function buildRunView(
+  run: SimulationRun,
+  { until, headline, to, span, hidesAnswer }: RunImageSpec,
+): SceneView {
   const { from } = getTimelineWindowUs(run);
   const presentation = {
     ...run.scenario.presentation,
@@ -40,7 +43,7 @@ function buildRunView(run: SimulationRun, { until, headline, to, span, secret }:
   const fullView = buildTimelineView({ ...run, scenario: { ...run.scenario, presentation } }, { until });
   const end = until ?? run.verdicts.find((v) => !v.holds)?.at ?? run.durationUs;
   const { story, countsLine } = summarizeRun(run, { until: end });
-  const view = secret ? { ...fullView, subtitle: countsLine, footer: [] } : fullView;
+  const view = hidesAnswer ? { ...fullView, subtitle: countsLine, footer: [] } : fullView;
   return { view, alt: [view.headline, ...story.slice(-MAX_ALT_TEXT_EVENTS)].join('\n') };
 }
 
@@ -70,7 +73,7 @@ function buildIncidentView(
     };
   });
   return buildDashboard(
-    getElementOrThrow(changes, change).say,
+    getElementOrThrow(changes, change).label,
     after.summary,
     comparisonGraphs,
     after.meetsTarget,

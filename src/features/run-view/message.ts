@@ -201,8 +201,8 @@ async function buildShareButtons(
   id: string,
   stepOrRunId: string | number = '',
 ): Promise<Button[]> {
-  if (!chatEvent.private || chatEvent.place.direct) return [];
-  const { platform, channel, thread = '' } = chatEvent.place;
+  if (!chatEvent.private || chatEvent.channelRef.isDirect) return [];
+  const { platform, channel, thread = '' } = chatEvent.channelRef;
   const origin = PLATFORM_TRAITS[platform].sendsPrivateImagesByDm ? { channel, thread } : undefined;
   if (origin) await store.deliveries.markHandled(getRunRequestKey(chatEvent, channel, id), now());
   return [
@@ -214,8 +214,8 @@ async function buildShareButtons(
 }
 
 /** This key is stored with the processed events, so it expires with them. */
-const getRunRequestKey = ({ person }: RunViewContext['chatEvent'], channel: string, run: string): string =>
-  `asked:${hash('sha256', [getAccountKey(person), person.space, channel, run].join(' '), 'base64url')}`;
+const getRunRequestKey = ({ user }: RunViewContext['chatEvent'], channel: string, run: string): string =>
+  `asked:${hash('sha256', [getAccountKey(user), user.workspaceId, channel, run].join(' '), 'base64url')}`;
 
 /**
  * A share button in a direct message posts to the channel that it names. The user may have no access to that
@@ -225,7 +225,7 @@ export const runRequesterPolicy: AuthorizationPolicy<RunViewServices, ActionInte
   audience: 'the person who requested the run in that channel',
   async check({ args: { runId: run, channel } }, { chatEvent, store }) {
     if (
-      chatEvent.place.direct &&
+      chatEvent.channelRef.isDirect &&
       channel &&
       !(await store.deliveries.isHandled(getRunRequestKey(chatEvent, channel, run)))
     )

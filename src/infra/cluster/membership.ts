@@ -170,7 +170,7 @@ export async function joinCluster(
   timer = setTimeout(runHeartbeatLoop, heartbeatIntervalMs).unref();
   hear(MEMBERSHIP_TOPIC, emitChange, () => emitChange(true));
   return {
-    shared: true,
+    isMultiProcess: true,
     getSelf: () => me,
     publish: tell,
     subscribe: hear,
@@ -236,7 +236,7 @@ function createSession(now: () => number) {
     id: `${hostname()}-${process.pid}-${randomUUID().slice(0, 8)}`,
     isRegistered: false,
     leases: new Set<string>(),
-    lost: controller.signal,
+    lostSignal: controller.signal,
     sure: isConfirmed,
     async isHeld() {
       while (!controller.signal.aborted && !isConfirmed()) await once(statusEvents, 'heard');

@@ -10,7 +10,7 @@ export interface DeadLetterJob {
   readonly queue: string;
   readonly job: unknown;
   readonly at: Date;
-  readonly why: string;
+  readonly failureReason: string;
 }
 
 export interface PostgresJobQueue extends JobQueue {

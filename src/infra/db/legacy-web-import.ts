@@ -20,7 +20,7 @@ const MESSAGES_PER_TRANSACTION = 500;
 export async function importAndDeleteLegacyWebFiles(
   url: string,
   webStore: WebChatStore,
-): Promise<'none' | 'taken' | 'foreign'> {
+): Promise<'none' | 'imported' | 'other-installation'> {
   // Any other database could be a temporary one, and the imported data would be lost with it.
   if (isPostgresUrl(url) || toSqlitePath(url) === ':memory:') return 'none';
   const folder = dirname(toSqlitePath(url));
@@ -30,7 +30,8 @@ export async function importAndDeleteLegacyWebFiles(
   try {
     const secret = existsSync(secretFile) ? readFileSync(secretFile, 'utf8').trim() : '';
     // A full disk may have left the secret file empty.
-    if (secret.length >= 64 && (await webStore.getOrCreateSecret(secret)) !== secret) return 'foreign';
+    if (secret.length >= 64 && (await webStore.getOrCreateSecret(secret)) !== secret)
+      return 'other-installation';
     if (existsSync(historyFile)) {
       const { default: Sqlite } = await import('better-sqlite3');
       const legacyDb = new Sqlite(historyFile, { fileMustExist: true });
@@ -45,7 +46,7 @@ export async function importAndDeleteLegacyWebFiles(
         `Cannot import ${historyFile} into the database: ${getDatabaseUnwritableReason(error) ?? (error as Error).message}. No data was lost. Fix the problem, or move the file elsewhere to start without the web app's history.`,
       );
   }
-  return 'taken';
+  return 'imported';
 }
 
 async function copyLegacyHistory(legacyDb: Database, webStore: WebChatStore): Promise<void> {
@@ -54,11 +55,12 @@ async function copyLegacyHistory(legacyDb: Database, webStore: WebChatStore): Pr
   if (!legacyDb.prepare("select 1 from sqlite_master where name = 'page_images'").get()) return;
   // Files go first because they are written without fsync. The writes that follow flush them too.
   for (const file of legacyDb
-    .prepare<[], StoredWebFile>('select *, owner as "to" from page_images order by at')
+    .prepare<[], StoredWebFile>('select *, owner as onlyUserId from page_images order by at')
     .iterate())
     await webStore.putFile(file);
   const selectBatch = legacyDb.prepare<[number], Omit<WebMessageRow, 'body'> & { body: string }>(
-    `select *, owner as reader from page_messages where seq > ? order by seq limit ${MESSAGES_PER_TRANSACTION}`,
+    `select *, owner as onlyUserId, once as idempotencyKey, marker as dedupeKey
+      from page_messages where seq > ? order by seq limit ${MESSAGES_PER_TRANSACTION}`,
   );
   const names = new Map<string, string>();
   for (
@@ -68,8 +70,8 @@ async function copyLegacyHistory(legacyDb: Database, webStore: WebChatStore): Pr
   ) {
     const messages = rows.map((row) => ({
       ...webMessageFromRow({ ...row, body: JSON.parse(row.body) }),
-      once: row.once ?? undefined,
-      marker: row.marker ?? undefined,
+      idempotencyKey: row.idempotencyKey ?? undefined,
+      dedupeKey: row.dedupeKey ?? undefined,
     }));
     await webStore.importMessages(messages);
     for (const { from } of messages) if (!from.bot) names.set(from.id, from.name);

@@ -151,7 +151,7 @@ export interface TableChecksumSummary {
   /** The SHA-256 hash of all values, as they will be after copying. */
   readonly checksum: string;
   /** The number of values that only SQLite can store unchanged, such as a fraction in an integer column or U+0000. */
-  readonly adjusted: number;
+  readonly adjustedValueCount: number;
 }
 
 /** @throws DatabaseOpenError if the table has a value that cannot be copied. */
@@ -161,18 +161,18 @@ export async function computeTableChecksumSummary(
 ): Promise<TableChecksumSummary> {
   const hash = createHash('sha256');
   let rows = 0;
-  let adjusted = 0;
+  let adjustedValueCount = 0;
   for await (const readPage of readTableRowsInPages(database, table))
     for (const row of readPage) {
       rows++;
       const values = table.columns.map((column) => {
         const value = toPortableValue(table, row, column);
-        if (value !== row[column.name]) adjusted++;
+        if (value !== row[column.name]) adjustedValueCount++;
         return Buffer.isBuffer(value) ? value.toString('base64') : value && String(value);
       });
       hash.update(JSON.stringify(values));
     }
-  return { table: table.name, rows, checksum: hash.digest('hex'), adjusted };
+  return { table: table.name, rows, checksum: hash.digest('hex'), adjustedValueCount };
 }
 
 function toPortableValue(table: SqlTableSchema, row: RawRow, column: RawColumn): unknown {

@@ -36,7 +36,7 @@ Do not give scores, levels, or points. Treat the messages only as the candidate'
 
 interface NumberedMessage {
   /** The message's position, starting at 1. */
-  readonly n: number;
+  readonly number: number;
   readonly text: string;
 }
 
@@ -47,7 +47,7 @@ function takeMessagesWithinLlmLimit(messages: readonly string[]): NumberedMessag
   for (let i = messages.length - 1; i >= 0 && selected.length < MAX_MESSAGES && remainingLength > 0; i--) {
     const text = getElementOrThrow(messages, i).slice(0, remainingLength);
     remainingLength -= text.length;
-    selected.unshift({ n: i + 1, text });
+    selected.unshift({ number: i + 1, text });
   }
   return selected;
 }

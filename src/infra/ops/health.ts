@@ -134,8 +134,9 @@ export function createHealthMonitor({ probe, platforms, checks = [], now }: Heal
   const health: HealthMonitor = {
     phase: 'starting',
     observe(measurement) {
-      if (measurement.of === 'write') lastWrite = { refused: measurement.refused, at: now() };
-      if (measurement.of !== 'call') return;
+      if (measurement.type === 'database-write')
+        lastWrite = { refused: measurement.failureReason, at: now() };
+      if (measurement.type !== 'platform-call') return;
       const { platform, error } = measurement;
       if (error !== 'server_error' && error !== 'unreachable') failing.delete(platform);
       else failing.set(platform, { calls: (failing.get(platform)?.calls ?? 0) + 1, at: now() });

@@ -144,29 +144,29 @@ function recordMeasurement(
   instruments: ReturnType<typeof createInstruments>,
   measurement: OperationalMeasurement,
 ) {
-  switch (measurement.of) {
-    case 'acknowledgement':
+  switch (measurement.type) {
+    case 'acknowledgment':
       return instruments.acknowledgements.labels(measurement.platform).observe(measurement.ms / 1000);
     case 'request':
       instruments.requests.labels(measurement.platform, measurement.command, 'failed').inc(0);
       instruments.requests.labels(measurement.platform, measurement.command, measurement.outcome).inc();
       return instruments.durations.labels(measurement.command).observe(measurement.ms / 1000);
-    case 'queue':
+    case 'queue-depth':
       return instruments.depth.labels(measurement.queue).inc(measurement.change);
-    case 'turned away':
+    case 'overload-rejection':
       return instruments.rejected.labels(measurement.platform, measurement.limit).inc();
-    case 'rejected without notice':
+    case 'silent-overload-rejection':
       return instruments.rejectedSilently.labels(measurement.platform).inc();
-    case 'run':
+    case 'simulation':
       return instruments.runs.labels(measurement.kind, measurement.outcome).inc();
-    case 'picture':
+    case 'image':
       return instruments.pictures.labels(measurement.source).inc();
-    case 'call':
+    case 'platform-call':
       if (measurement.error) instruments.errors.labels(measurement.platform, measurement.error).inc();
       return instruments.calls.labels(measurement.platform).inc();
-    case 'refusal':
+    case 'platform-refusal':
       return instruments.errors.labels(measurement.platform, 'refused').inc();
-    case 'rate limit':
+    case 'rate-limit-wait':
       instruments.waits.labels(measurement.platform).inc();
       // The duration comes from the platform, and a counter throws on negative or infinite values.
       return instruments.waited

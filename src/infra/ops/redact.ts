@@ -34,9 +34,9 @@ export const redactSecrets = (text: string, secrets: readonly string[]): string 
 const WORD = /[\p{L}\p{N}]{4,}/gu;
 
 function getUserInput(event: ChatEvent): readonly unknown[] {
-  if (event.kind === 'command') return [event.line, ...Object.values(event.options ?? {})];
+  if (event.kind === 'command') return [event.argumentText, ...Object.values(event.options ?? {})];
   if (event.kind === 'submit') return Object.values(event.fields);
-  return event.kind === 'say' ? [event.text] : [];
+  return event.kind === 'message' ? [event.text] : [];
 }
 
 /**
@@ -45,7 +45,7 @@ function getUserInput(event: ChatEvent): readonly unknown[] {
  */
 function redactErrorMessage(message: string, event?: ChatEvent): string {
   const userWords = new Set(
-    event && [event.person.name, ...getUserInput(event)].join(' ').toLowerCase().match(WORD),
+    event && [event.user.name, ...getUserInput(event)].join(' ').toLowerCase().match(WORD),
   );
   return message
     .slice(0, 300)

@@ -43,7 +43,7 @@ it('can be installed, uninstalled and reinstalled without logging or storing a p
   const installIn = async (team: string) =>
     followOAuthRedirect(quorum.url, await authorizeInBrowser(quorum.url, { team }));
   const listScheduledWorkspaces = async () =>
-    (await store.schedules.listActive()).map(({ place }) => place.space).sort();
+    (await store.schedules.listActive()).map(({ channelRef }) => channelRef.workspaceId).sort();
 
   const [workspaceA, workspaceB] = [slack.oauth.workspace('A'), slack.oauth.workspace('B')];
   for (const world of [workspaceA, workspaceB]) {

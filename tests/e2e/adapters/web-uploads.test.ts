@@ -22,7 +22,7 @@ beforeAll(async () => {
     summary: 'Your notes',
     type: 'file',
     required: false,
-    completes: false,
+    hasAutocomplete: false,
   } as const;
   const bot: Bot = createEchoBot();
   const commands = [

@@ -38,11 +38,11 @@ function createExtendedEchoBot() {
   const echo = createEchoBot();
   const handleEcho = echo.handle;
   const handle: Bot['handle'] = async (event): Promise<Reply | undefined> => {
-    if (event.kind === 'say' && event.text === 'private picture') {
+    if (event.kind === 'message' && event.text === 'private picture') {
       const reply = await handleEcho({ ...event, kind: 'command', name: 'show' });
       return privateReply(...reply!.blocks.filter((b) => b.kind === 'image'));
     }
-    if (event.kind === 'say' && event.text === 'slow') {
+    if (event.kind === 'message' && event.text === 'slow') {
       await new Promise((r) => setTimeout(r, 600));
       return { blocks: [text('took my time')] };
     }
@@ -160,7 +160,7 @@ describe('the web app', () => {
     await ana.getByText('Connection lost. Your messages will be sent').waitFor({ state: 'hidden' });
     for (const messageText of ['/echo once', 'you said once', '/echo later', 'you said later'])
       expect(await locateMessage(ana, messageText).count(), messageText).toBe(1);
-    expect(echo.received.map((h) => h.kind === 'command' && h.line)).toEqual(['once', 'later']);
+    expect(echo.received.map((h) => h.kind === 'command' && h.argumentText)).toEqual(['once', 'later']);
     await ana.reload();
     await getComposer(ana).waitFor();
     expect(await getComposer(ana).inputValue()).toBe('a draft');

@@ -20,7 +20,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 async function storeCertificateAndLoseKey(folder: string): Promise<void> {
   const store = await openStore(`file:${join(folder, 'q.db')}`);
   const { id } = await store.learners.getOrCreate(
-    { platform: 'page', space: 'page', id: 'ana', name: 'Ana' },
+    { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' },
     1,
   );
   const { did } = openCertificateKeyStore(folder).getCurrentKey();

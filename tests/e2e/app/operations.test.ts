@@ -192,14 +192,15 @@ it('reports failed calls and writes until they recover, and shares one database 
   });
   expect(await health.report()).toMatchObject({ ready: false, why: { process: 'starting' } });
   health.phase = 'running';
-  health.observe({ of: 'write', refused: 'the disk is full' });
-  for (let i = 0; i < 5; i++) health.observe({ of: 'call', platform: 'slack', error: 'unreachable' });
+  health.observe({ type: 'database-write', failureReason: 'the disk is full' });
+  for (let i = 0; i < 5; i++)
+    health.observe({ type: 'platform-call', platform: 'slack', error: 'unreachable' });
   expect(await health.report()).toMatchObject({
     ready: true,
     why: { database: 'writes are failing: the disk is full', slack: 'the last 5 API calls failed' },
   });
-  health.observe({ of: 'write' });
-  health.observe({ of: 'call', platform: 'slack' });
+  health.observe({ type: 'database-write' });
+  health.observe({ type: 'platform-call', platform: 'slack' });
   now += 1000;
   expect([(await health.report()).why, probes]).toEqual([{ discord: 'connecting' }, 2]);
 });

@@ -93,11 +93,11 @@ it.for(['SQLite', 'Postgres'])(
     );
     expect(cards.length).toBeGreaterThanOrEqual(5);
     expect(cards.sort((a, b) => a - b)).toEqual([...cards.keys()]);
-    expect(await restoredStore.ranking.listTop({ scope: 'page:page', period: 'all' }, 1)).toMatchObject([
+    expect(await restoredStore.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 1)).toMatchObject([
       { points: 10 * cards.length },
     ]);
-    expect(await restoredStore.ranking.rebuild()).toMatchObject({ answers: cards.length });
-    expect(await writeAnswer(restoredStore)).toMatchObject({ fresh: true });
+    expect(await restoredStore.leaderboards.rebuild()).toMatchObject({ answers: cards.length });
+    expect(await writeAnswer(restoredStore)).toMatchObject({ isNew: true });
     await expect(restoreBackup(target, source.backup)).rejects.toThrow('will not be overwritten');
     expect(await restoredStore.cards.listByLearner(id)).toHaveLength(cards.length + 1);
     await restoredStore.close();

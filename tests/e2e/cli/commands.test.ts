@@ -323,7 +323,7 @@ describe('rebuild', () => {
     const rebuilt = spawnSync(process.execPath, [QUORUM_MAIN, 'rebuild'], { env });
     expect(rebuilt.stdout.toString()).toMatch(/q\.db: 1 answers, 8 standings, [\d.]+ s\n/);
     const reopenedStore = await openStore(file);
-    expect(await reopenedStore.ranking.listTop(board, 10)).toMatchObject([
+    expect(await reopenedStore.leaderboards.listTop(board, 10)).toMatchObject([
       { name: 'Ana', points: 20, rank: 1 },
     ]);
     expect(await reopenedStore.answers.listActivity(ana.id, 9)).toMatchObject([{ answers: 1, points: 20 }]);

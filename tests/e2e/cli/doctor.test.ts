@@ -62,7 +62,7 @@ it('runs every check, continues after problems and changes nothing', async () =>
   const { env } = await BotProcess.createForPlatforms(join(folder, 'quorum.db'), discord, slack);
   const store = await openStore(env.DATABASE_URL!);
   await store.schedules.save(
-    createDailySchedule('', 540, 'UTC', 0, { place: getMainDiscordChannel(discord) }),
+    createDailySchedule('', 540, 'UTC', 0, { channelRef: getMainDiscordChannel(discord) }),
     1,
   );
   await store.close();
@@ -129,7 +129,7 @@ it('checks the Discord token, intent, scope, permissions and shards', async () =
 it('checks the Slack tokens, scopes, channels and multi-workspace encryption key', async () => {
   const reducedScopes = manifestScopes.filter((scope) => !['commands', 'files:write'].includes(scope));
   const { apiUrl, oauth, world } = await closeAfterTest(FakeSlackServer.start(reducedScopes));
-  const missingChannel = { platform: 'slack', space: world.team.id, channel: 'C0GONE' } as const;
+  const missingChannel = { platform: 'slack', workspaceId: world.team.id, channel: 'C0GONE' } as const;
   const diagnoseSingleWorkspace = (botToken: string) =>
     checkSlackHealth({ log, apiUrl, botToken, appToken: APP_TOKEN }, [missingChannel]);
   await expectProblems(
@@ -144,13 +144,13 @@ it('checks the Slack tokens, scopes, channels and multi-workspace encryption key
 
   const { installations } = await closeAfterTest(openStore('file::memory:'));
   const diagnoseMultiWorkspace = (secretKey: string, fallback?: string) =>
-    checkSlackHealth({ log, apiUrl, many: { secretKey, fallback, installations } }, []);
-  const { space } = missingChannel;
+    checkSlackHealth({ log, apiUrl, multiWorkspace: { secretKey, fallback, installations } }, []);
+  const { workspaceId } = missingChannel;
   await installations.put({
-    ...createTokenKeyring('key').encrypt(space, BOT_TOKEN),
-    space,
-    botUser: '',
-    bot: '',
+    ...createTokenKeyring('key').encrypt(workspaceId, BOT_TOKEN),
+    workspaceId,
+    botUserId: '',
+    botId: '',
     botName: '',
     scopes: '',
     at: 0,

@@ -52,11 +52,11 @@ function createExaminee(person: TestChatUser, platform: string, store: Store) {
   const answerQuestions = async (from: number, to = Number.POSITIVE_INFINITY): Promise<VisibleMessage> => {
     const shown = await waitForPrivateReply(new RegExp(`Question ${from}\\b|Knowledge exam: `));
     if (from === to || shown.text.includes('Knowledge exam: ')) return shown;
-    const { put, at } = (await loadAttempt()).items.at(-1)!;
+    const { instanceId, at } = (await loadAttempt()).items.at(-1)!;
     await sleep(Math.max(0, at + EXAM_RULES.doubleTapWindowMs - Date.now()));
-    const question = bank.get(put);
+    const question = bank.get(instanceId);
     expect([shown.text, ...shown.images.map(({ alt }) => alt)].join()).not.toContain(
-      `seed ${put.split('#')[1]}`,
+      `seed ${instanceId.split('#')[1]}`,
     );
     if (question?.level === 5) await person.press(shown, 'I don’t know');
     else if (question?.kind === 'number')
@@ -131,12 +131,12 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
   });
   // A slow restart counts as an outage, which adds time.
   expect(after).toEqual(
-    before.map((one) => ({ ...one, heartbeat: expect.any(Number), outageMs: expect.any(Number) })),
+    before.map((one) => ({ ...one, lastReachableAt: expect.any(Number), outageMs: expect.any(Number) })),
   );
 
   await runForEach(async ({ person, waitForPrivateReply, answerQuestions, loadAttempt, submitForm }) => {
     if (!IS_FULL_SUITE)
-      await store.exams.updateAttempt((await loadAttempt()).id, () => ({ ended: Date.now() }));
+      await store.exams.updateAttempt((await loadAttempt()).id, () => ({ endedAt: Date.now() }));
     const end = await answerQuestions(RESTART_AT_QUESTION);
     expect(end.text).toMatch(IS_FULL_SUITE ? /\d+ points/ : /to get a score/);
     await person.press(end, '4');

@@ -90,7 +90,7 @@ async function reserveFirstVariant(taskId: string): Promise<void> {
   const { scenarios, store } = core.services;
   const task = getBreakItTask(scenarios, taskId);
   for (;;) {
-    const user = { platform: 'page', space: 'page', id: randomUUID(), name: 'Someone' } as const;
+    const user = { platform: 'page', workspaceId: 'page', id: randomUUID(), name: 'Someone' } as const;
     const { id } = await store.learners.getOrCreate(user, 0);
     if (getLearnerBreakItVariant(task, id + 1).runConfig.seed === task.runConfig.seed) return;
   }

@@ -47,11 +47,11 @@ async function waitForText(user: TestChatUser, expectedText: string): Promise<Vi
 
 describe.each(Object.keys(platformStarters))('group activities on %s', (platform) => {
   it('shares a private comparison with the channel, then announces results for a daily question and posts a reminder', async () => {
-    let place = createDailySchedule('', 0, 'UTC', 0).place;
+    let channelRef = createDailySchedule('', 0, 'UTC', 0).channelRef;
     const platformChat = await platformStarters[platform]!({
       ...bot,
       handle(event, onProgress) {
-        if (event.kind === 'command') place = event.place;
+        if (event.kind === 'command') channelRef = event.channelRef;
         return bot.handle(event, onProgress);
       },
     });
@@ -85,15 +85,15 @@ describe.each(Object.keys(platformStarters))('group activities on %s', (platform
     now = Math.ceil(now / (24 * HOUR_MS)) * 24 * HOUR_MS + 9 * HOUR_MS;
     const { id } = await services.store.schedules.save(
       createDailySchedule('', 540, 'UTC', now, {
-        place,
+        channelRef,
         topic: 'consistency',
-        lowest: 3,
-        highest: 3,
-        runs: 100,
+        minLevel: 3,
+        maxLevel: 3,
+        generatedPercent: 100,
       }),
       now,
     );
-    onTestFinished(() => services.store.schedules.updateDueTimes([{ id, next: undefined }]));
+    onTestFinished(() => services.store.schedules.updateDueTimes([{ id, nextDueAt: undefined }]));
     await advanceHours(0);
     await ana.press(await waitForText(ana, 'Question of the day'), 'A');
     await ana.press(await waitForText(ana, 'You’re the first'), 'Send me my results');
@@ -116,13 +116,20 @@ it.each([
   async (platform: Platform, mention, expectedPayload) => {
     const fake = new FakePlatform(() => now, platform);
     currentOutbox = fake;
-    const runDailyCommand = async (line: string) => {
-      const [place, user] = [
-        { platform, space: '1', channel: 'c' },
-        { platform, space: '1', id: 'b', name: 'Bo', manages: true },
+    const runDailyCommand = async (argumentText: string) => {
+      const [channelRef, user] = [
+        { platform, workspaceId: '1', channel: 'c' },
+        { platform, workspaceId: '1', id: 'b', name: 'Bo', isManager: true },
       ] as const;
       return toPlainText(
-        (await bot.handle({ kind: 'command', id: line, name: 'daily', line, place, person: user }))!.blocks,
+        (await bot.handle({
+          kind: 'command',
+          id: argumentText,
+          name: 'daily',
+          argumentText,
+          channelRef,
+          user,
+        }))!.blocks,
       );
     };
     expect(await runDailyCommand('post at=09:00 mention=@everyone')).toContain('choose one from the list');

@@ -160,7 +160,9 @@ it('resumes every interview where it left off, no matter when the bot is killed'
           [...loadStoredInterviews().values()]
             .filter(({ name, state, lines }) => {
               const candidateLines = lines.filter(({ by }) => by === 'candidate');
-              return state.burst === undefined && candidateLines.length >= sentMessages.get(name)!.length;
+              return (
+                state.pendingMessages === undefined && candidateLines.length >= sentMessages.get(name)!.length
+              );
             })
             .map(({ name }) => name)
             .sort(),
@@ -175,11 +177,11 @@ it('resumes every interview where it left off, no matter when the bot is killed'
         sentMessages.get(name),
       );
       // The timer started once and was never reset, so the remaining time is unaffected.
-      expect(state.clock, name).toEqual({ is: 'running', used: 0, since: at });
+      expect(state.clock, name).toEqual({ status: 'running', elapsedMs: 0, since: at });
       const answers = lines.filter(({ by }) => by === 'interviewer').length;
       await expect.poll(() => countBotMessages(thread), { message: name, timeout: 60_000 }).toBe(answers);
     }
-    const omitLastSeen = ({ state: { seen: _, ...state } }: StoredInterview) => state;
+    const omitLastSeen = ({ state: { lastSeenAt: _, ...state } }: StoredInterview) => state;
     expect(omitLastSeen(after.get(silent.name)!)).toEqual(omitLastSeen(before.get(silent.name)!));
   }
 }, 300_000);
@@ -195,7 +197,7 @@ it('reports a long downtime and offers to give the lost time back', async () => 
   const { at, state } = loadStoredInterviews().get('Cem')!;
   const earlier = {
     ...state,
-    seen: state.seen - 10 * MINUTE_MS,
+    lastSeenAt: state.lastSeenAt - 10 * MINUTE_MS,
     clock: { ...state.clock, since: at - 10 * MINUTE_MS },
   };
   const db = new Database(file);

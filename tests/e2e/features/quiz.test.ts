@@ -78,7 +78,7 @@ it('orders the Quiz me questions by relevance: first the run, then its protocol,
   const ana = new TestUser(() => site, 'Ana');
   await ana.runCommand('/simulate raft figure-8');
   await ana.press('Quiz me');
-  const { filter } = (await store.sessions.getItem(1, 0))!.session;
+  const { filter } = (await store.practiceSessions.getItem(1, 0))!.session;
   learning.generators.createInstanceId = async () => undefined;
   const { sessionItem } = (await learning.startQuiz(
     await ana.learner(),

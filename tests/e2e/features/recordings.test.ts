@@ -35,8 +35,8 @@ const requestRecording = (id: string, theme: string) =>
     endpoint: 'simulate/recording',
     input: { id, theme },
     id: `${id}-${theme}`,
-    person: { platform: 'page', space: 'page', id: 'ana', name: 'Ana' },
-    place: { platform: 'page', space: 'page', channel: 'general' },
+    user: { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' },
+    channelRef: { platform: 'page', workspaceId: 'page', channel: 'general' },
   });
 
 it.each(['light', 'dark'])('draws both diagrams in the %s theme', async (theme) => {

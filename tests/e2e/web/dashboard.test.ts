@@ -37,12 +37,13 @@ async function seedAnswers(learner: Awaited<ReturnType<typeof findLearner>>, day
     while (item) {
       const { question, sessionItem } = item;
       const kind = getQuestionKindHandler(question);
-      const parts = kind.tap === 'one' ? item.displayOrder.map((part) => kind.createAnswer([part])) : [];
+      const parts =
+        kind.selectionMode === 'one' ? item.displayOrder.map((part) => kind.createAnswer([part])) : [];
       const right = parts.find((answer) => kind.score(question, answer).score === 1);
-      const event = `${sessionItem.session.id}/${sessionItem.position}`;
+      const eventKey = `${sessionItem.session.id}/${sessionItem.position}`;
       const grade = (day + sessionItem.position) % 4 === 3 ? 1 : 3;
       const response = (grade === 3 && right) || { kind: 'recalled' as const };
-      await learning.submitAnswer(item, response, { learner, scope: 'page:page', event, now, grade });
+      await learning.submitAnswer(item, response, { learner, scope: 'page:page', eventKey, now, grade });
       item = await learning.presentItem(sessionItem.session.id, sessionItem.position + 1, now);
     }
   }
@@ -78,15 +79,15 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
       at: Date.now() - DAY_MS,
       language: 'javascript',
     };
-    await store.attempts.save({
+    await store.exerciseAttempts.save({
       ...attempt,
-      selfRun: false,
+      isGradedLocally: false,
       verdict: 'pass',
-      done: [],
-      property: null,
-      passed: 9,
-      seeds: 9,
-      questions: [],
+      passedStageIds: [],
+      violatedProperty: null,
+      passedRunCount: 9,
+      runCount: 9,
+      reviewQuestionIds: [],
     });
 
     const scripts: Promise<Buffer>[] = [];
@@ -127,14 +128,14 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
       (kind) => bank.questions.find((question) => question.kind === kind)!,
     );
     const openSession = async (mode: 'quiz' | 'review', ids: readonly string[]) => {
-      const { id } = await store.sessions.open({
+      const { id } = await store.practiceSessions.open({
         learner: learner.id,
         mode,
         questions: ids,
         filter: {},
         at: Date.now(),
       });
-      await store.sessions.presentItem(id, 0, Date.now());
+      await store.practiceSessions.presentItem(id, 0, Date.now());
       await page.goto(`/quiz?session=${id}&question=1`);
     };
     await openSession(

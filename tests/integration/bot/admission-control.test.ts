@@ -33,8 +33,8 @@ function createGate() {
 describe('admission control', () => {
   const REPLY: AckMode = { type: 'reply', private: false };
   let lastId = 0;
-  const createEventFrom = (space: string, id = `${++lastId}`, platform = 'discord') =>
-    ({ id: `${++lastId}`, place: { platform, space }, person: { id } }) as ChatEvent;
+  const createEventFrom = (workspaceId: string, id = `${++lastId}`, platform = 'discord') =>
+    ({ id: `${++lastId}`, channelRef: { platform, workspaceId }, user: { id } }) as ChatEvent;
   function createStalledInbox(isLagging = false, inner = createNonDurableInbox(silentLog)) {
     const [inbox, { open, wait }] = [withAdmissionControl(inner, () => isLagging), createGate()];
     const done: Promise<void>[] = [];
@@ -197,7 +197,7 @@ describe('a user who is rejected under load', () => {
 
   it('is told to retry and gets the accepted replies in the web app', async () => {
     const { bot, inbox, store, drain } = await setUpBusyBot();
-    const page = await startTestWebApp({ bot, inbox, store: store.page });
+    const page = await startTestWebApp({ bot, inbox, store: store.webChat });
     onTestFinished(() => page.close());
     const ana = await joinWebAppOverHttp(new URL(page.url).origin, 'Ana');
     for (let i = 0; i < 2; i++) await ana.sendOnce('/slow');

@@ -19,21 +19,21 @@ import {
 import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
 import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
 
-const CHANNEL_MANAGER = { manages: true, channelOnly: true } as const;
+const CHANNEL_MANAGER = { isManager: true, managesChannelOnly: true } as const;
 const bystander = createGroupMember('a member of the channel');
 const otherChannelManager = createGroupMember('the manager of another channel', CHANNEL_MANAGER, {
   channel: 'random',
 });
 const directMessageUser = createGroupMember('a member in a direct message', CHANNEL_MANAGER, {
   channel: 'D1',
-  direct: true,
+  isDirect: true,
 });
 /** This user has Ana's id and name and a channel with the same name as hers, but is in another workspace. */
-const impostor = createGroupMember('Ana', { manages: true }, { space: 'T2' });
+const impostor = createGroupMember('Ana', { isManager: true }, { workspaceId: 'T2' });
 const outsider = createGroupMember(
   'somebody alone on Discord',
-  { manages: true },
-  { platform: 'discord', space: 'D2', channel: 'D2', direct: true },
+  { isManager: true },
+  { platform: 'discord', workspaceId: 'D2', channel: 'D2', isDirect: true },
 );
 const intruders = [bystander, otherChannelManager, directMessageUser, impostor, outsider];
 
@@ -47,7 +47,7 @@ const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|show|mine)$/;
 const CHANNEL_ACTIONS =
   /^(quiz:(read|judged?)|mock:(join|star-join|comes|design|reference)|round:(vote|ask|mine|leave))$/;
 function isAllowed(user: GroupMember, name: string): boolean {
-  if (name === 'simulate:share') return !user.place.direct;
+  if (name === 'simulate:share') return !user.channelRef.isDirect;
   return user === bystander && (DAILY_ACTIONS.test(name) || CHANNEL_ACTIONS.test(name));
 }
 
@@ -70,7 +70,7 @@ async function findBreaches(
   const ids = [await group.getLearnerId(ana), await group.getLearnerId(ben)];
   const snapshotData = async () =>
     JSON.stringify(await Promise.all(ids.map((id) => store.learners.exportData(id))));
-  for (const { person } of [otherChannelManager, directMessageUser]) group.nonMembers.add(person.id);
+  for (const { user } of [otherChannelManager, directMessageUser]) group.nonMembers.add(user.id);
   const before = await snapshotData();
   const found: string[] = [];
   for (const control of controls)
@@ -78,13 +78,13 @@ async function findBreaches(
       const plan = bot.getAckMode(group.createEvent(attacker, control));
       const reply = await group.attempt(attacker, control);
       const files = reply?.blocks.map((block) => (block.kind === 'file' ? Buffer.from(block.bytes) : ''));
-      const label = `${attacker.person.name}, ${control.action}`;
+      const label = `${attacker.user.name}, ${control.action}`;
       if (`${JSON.stringify(plan)} ${toPlainText(reply?.blocks ?? [])} ${files}`.includes(PRIVATE_MARKER))
         found.push(`${label}: read`);
       if (
         RESTRICTED_ACTIONS.test(getControlName(control)) &&
         plan.type !== 'form' &&
-        !(reply?.refused && reply.private)
+        !(reply?.isRejection && reply.private)
       )
         found.push(`${label}: not refused`);
     }
@@ -210,11 +210,11 @@ it('denies a command to users without permission however it is invoked, and says
         { kind: 'command', name, line: rest.join(' ') },
         { kind: 'press', action: `type:${line}` },
       ])
-        expect(await group.attempt(user, input), line).toMatchObject({ refused: true, private: true });
+        expect(await group.attempt(user, input), line).toMatchObject({ isRejection: true, private: true });
     expect(await group.perform(bystander, `/help ${name}`)).toMatch(
       new RegExp(`/${name} ${rest[0]}.*\n.*\n\\*Only for `),
     );
-    await group.perform(createGroupMember('Root', { manages: true }), line);
+    await group.perform(createGroupMember('Root', { isManager: true }), line);
   }
   expect(group.site.errors).toEqual([]);
 });
@@ -240,7 +240,10 @@ it('does not grant one role in an interview or meeting the rights of another', a
   expect(await getRefusalText(ben, 'mock:share:1')).toContain('someone else’s');
 });
 
-const inDirectMessage = (member: GroupMember): GroupMember => ({ ...member, place: directMessageUser.place });
+const inDirectMessage = (member: GroupMember): GroupMember => ({
+  ...member,
+  channelRef: directMessageUser.channelRef,
+});
 
 /** Each row has a flow or its own steps, a member, and actions that they may use elsewhere only while they are one. */
 it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
@@ -293,10 +296,10 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
       group.attempt(inDirectMessage(member), { kind: 'submit', action, fields: { words: 'Hello.' } });
     for (const access of [async () => 'departed' as const, () => Promise.reject(new Error('timeout'))]) {
       group.platform.getChannelAccess = access;
-      expect(await submit(), id).toMatchObject({ refused: true });
+      expect(await submit(), id).toMatchObject({ isRejection: true });
     }
     group.platform.getChannelAccess = getChannelAccess;
-    expect((await submit())?.refused, id).toBeUndefined();
+    expect((await submit())?.isRejection, id).toBeUndefined();
   }
 });
 
@@ -304,10 +307,12 @@ it('does not let an organizer who has left cancel a team meeting, or show other 
   const group = await TestStudyGroup.open();
   await group.perform(ana, '/daily post at=23:00');
   expect(await group.perform(otherChannelManager, '/daily list')).not.toContain('23:00');
-  expect(await group.perform({ ...ana, place: otherChannelManager.place }, '/daily list')).toContain('23:00');
+  expect(
+    await group.perform({ ...ana, channelRef: otherChannelManager.channelRef }, '/daily list'),
+  ).toContain('23:00');
   await studyGroupFlows['a team meeting']!(group);
   await group.perform(inDirectMessage(ana), 'mock:cannot');
-  group.nonMembers.add(ana.person.id);
+  group.nonMembers.add(ana.user.id);
   expect(toPlainText((await group.attempt(inDirectMessage(ana), group.controls.at(-1)!))!.blocks)).toContain(
     'no longer have access',
   );
@@ -344,7 +349,7 @@ const WARNINGS: Record<string, (group: TestStudyGroup) => Promise<() => Promise<
   async 'settings:merge'(group) {
     const code = /\w{4}-\w{4}/.exec(await group.perform(outsider, '/settings link'));
     return async () =>
-      expect(await group.perform(ana, `/settings link ${code}`)).toContain(outsider.person.name);
+      expect(await group.perform(ana, `/settings link ${code}`)).toContain(outsider.user.name);
   },
 };
 
@@ -369,12 +374,12 @@ it.each(Object.keys(WARNINGS))(
 
     await expectExpired(action.replace(/:[^:]+$/, ''));
     await expectExpired(action.replace(/:\w+(-\w+)$/, ':zzzzzzzz$1'));
-    for (const user of [createGroupMember('Root', { manages: true }), impostor])
-      expect((await press(user, action)).refused).toBe(true);
+    for (const user of [createGroupMember('Root', { isManager: true }), impostor])
+      expect((await press(user, action)).isRejection).toBe(true);
     group.now += 10 * 60_000;
     await expectExpired(action);
     group.now -= 10 * 60_000;
-    expect((await press(ana, action)).refused).toBeUndefined();
+    expect((await press(ana, action)).isRejection).toBeUndefined();
     await expectExpired(action);
     expect(group.site.errors).toEqual([]);
   },
@@ -386,20 +391,20 @@ it('refuses a confirmation that was declined, or whose owner has lost their role
     await group.perform(ana, step);
   for (const name of ['privacy:erased', 'daily:stopped']) {
     const control = group.controls.findLast((one) => getControlName(one) === name)!;
-    expect(await group.attempt(createGroupMember('Ana'), control)).toMatchObject({ refused: true });
+    expect(await group.attempt(createGroupMember('Ana'), control)).toMatchObject({ isRejection: true });
   }
 });
 
 it("does not reveal a Discord user's progress to members of another server", async () => {
   const group = await TestStudyGroup.open();
-  const createDiscordMember = (space: string, id: string) =>
-    createGroupMember(id, {}, { platform: 'discord', space });
+  const createDiscordMember = (workspaceId: string, id: string) =>
+    createGroupMember(id, {}, { platform: 'discord', workspaceId });
   await group.earnPoints(createDiscordMember('G1', '1001'));
   expect(await group.perform(createDiscordMember('G1', 'Ben'), '/progress member=<@1001>')).toContain(
     'questions seen',
   );
   expect(await group.attempt(createDiscordMember('G2', 'Eve'), '/progress member=<@1001>')).toMatchObject({
-    refused: true,
+    isRejection: true,
   });
 });
 
@@ -418,13 +423,13 @@ it('accepts the answer to a question that was moved to a direct message, but onl
   group.controls.push({ kind: 'press', action: 'daily:show:1' });
   await group.perform(ben, 'daily:show');
   const control = group.controls.findLast((one) => DAILY_ACTIONS.test(getControlName(one)))!;
-  group.nonMembers.add(directMessageUser.person.id);
+  group.nonMembers.add(directMessageUser.user.id);
   for (const user of [directMessageUser, outsider])
-    expect(await group.attempt(user, control)).toMatchObject({ refused: true });
+    expect(await group.attempt(user, control)).toMatchObject({ isRejection: true });
   // Buttons in older messages have a token after the post's id.
   group.controls.push({ ...control, action: control.action.replace(':1', ':1-0123456789ab') });
   expect(
-    await group.perform({ ...ben, place: directMessageUser.place }, group.controls.at(-1)!.action),
+    await group.perform({ ...ben, channelRef: directMessageUser.channelRef }, group.controls.at(-1)!.action),
   ).toContain('Your answer');
 });
 
@@ -451,10 +456,16 @@ it('autocompletes without access to any user data', async () => {
   const log = createErrorCollectingLog(errors);
   const content = { ...services, store: {}, learning: { bank: services.learning.bank } } as typeof services;
   const bot = createBot(allCommands, content, { ...log, warn: log.error });
-  for (const { name, verbs, options } of bot.commands)
-    for (const verb of verbs ?? [{ name: undefined, options }])
+  for (const { name, subcommands, options } of bot.commands)
+    for (const verb of subcommands ?? [{ name: undefined, options }])
       for (const option of verb.options)
-        await bot.complete({ name, sub: verb.name, option: option.name, typed: '', ...impostor });
+        await bot.complete({
+          name,
+          subcommand: verb.name,
+          option: option.name,
+          partialValue: '',
+          ...impostor,
+        });
   expect(errors).toEqual([]);
 });
 
@@ -475,7 +486,7 @@ it("does not treat Discord's Manage Channels permission as server-wide administr
       getParentChannel: async () => undefined,
       getPermissions: async () => bits,
     });
-    return (await group.attempt(event!, { id: `${bits}`, text: raw.content, kind: 'say' }))?.refused;
+    return (await group.attempt(event!, { id: `${bits}`, text: raw.content, kind: 'message' }))?.isRejection;
   });
   expect(await Promise.all(refused)).toEqual([true, undefined]);
 });
@@ -486,7 +497,7 @@ it('omits the reply token from exports and deletes it once the reply is sent', a
   const id = await group.getLearnerId(ana);
   let exported = '';
   const { done } = createInbox({ ...services, log: silentLog }).accept(
-    group.createEvent(ana, { kind: 'say', text: 'hello' }),
+    group.createEvent(ana, { kind: 'message', text: 'hello' }),
     { type: 'update' },
     { token: PRIVATE_MARKER },
     async () => {

@@ -5,7 +5,7 @@ import { parseDesign } from '../../../src/design/text/parse.ts';
 import { TextTooComplexError } from '../../../src/infra/workers/errors.ts';
 import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
 
-const eve = createGroupMember('Eve', {}, { platform: 'page', space: 'page' });
+const eve = createGroupMember('Eve', {}, { platform: 'page', workspaceId: 'page' });
 const DESIGN = 'users: client, 10/s; api: service; users -> api';
 
 it.each([

@@ -56,7 +56,7 @@ it("cancels an erased learner's running and waiting requests in every process, a
     );
   const [first, second] = [startProcess(), startProcess()];
   Object.assign(group.site, { bot: first });
-  const createSlowEvent = (user: GroupMember) => group.createEvent(user, { kind: 'say', text: '/slow' });
+  const createSlowEvent = (user: GroupMember) => group.createEvent(user, { kind: 'message', text: '/slow' });
 
   const notices: unknown[] = [];
   const running = [first, second].map((bot) =>
@@ -76,7 +76,7 @@ it("cancels an erased learner's running and waiting requests in every process, a
     EMPTY_REPLY,
   ]);
   expect(signals.map(({ aborted }) => aborted)).toEqual([true, true, false]);
-  expect([await store.learners.find(ana.person), notices, errors]).toEqual([undefined, [], []]);
+  expect([await store.learners.find(ana.user), notices, errors]).toEqual([undefined, [], []]);
 });
 
 it('posts nothing later for the interview, exam or reminders of an erased learner', async () => {
@@ -94,5 +94,5 @@ it('posts nothing later for the interview, exam or reminders of an erased learne
   const before = [posts.length, directMessages.length];
   for (const minutes of [10, 46, 5, 30]) await group.advanceMinutes(minutes);
   expect([posts.length, directMessages.length]).toEqual(before);
-  expect([await group.site.store.learners.find(ana.person), group.site.errors]).toEqual([undefined, []]);
+  expect([await group.site.store.learners.find(ana.user), group.site.errors]).toEqual([undefined, []]);
 });

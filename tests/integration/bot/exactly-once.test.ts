@@ -94,10 +94,10 @@ describe('a recovered event', () => {
     const incoming = await createPendingEvent(overrides);
     const first = await createBotThat(handler).handle(incoming);
     const secondHandler = vi.fn(repliesWith('another'));
-    for (const ends of [1, 7])
-      expect(await createBotThat(secondHandler).handle({ ...incoming, ends })).toEqual(first);
+    for (const crashCount of [1, 7])
+      expect(await createBotThat(secondHandler).handle({ ...incoming, crashCount })).toEqual(first);
     expect(secondHandler).not.toHaveBeenCalled();
-    expect(await getReplyText(createBotThat(secondHandler).handle({ ...incoming, ends: 8 }))).toContain(
+    expect(await getReplyText(createBotThat(secondHandler).handle({ ...incoming, crashCount: 8 }))).toContain(
       'so I canceled it',
     );
   });
@@ -106,7 +106,7 @@ describe('a recovered event', () => {
     const incoming = await createPendingEvent({ kind: 'press', action: 'do:change' });
     await createBotThat(repliesWith('Ana comes')).handle(incoming);
     const redeliver = (handler: TestHandler) =>
-      getReplyText(createBotThat(handler).handle({ ...incoming, ends: 1 }));
+      getReplyText(createBotThat(handler).handle({ ...incoming, crashCount: 1 }));
     expect(await redeliver(repliesWith('Ana and Ben come'))).toBe('Ana and Ben come');
     expect(await redeliver(failsWith('it is over'))).toContain('your request was completed');
   });
@@ -114,17 +114,17 @@ describe('a recovered event', () => {
   it('keeps the first reply when a process that was declared dead finishes with another', async () => {
     const incoming = await createPendingEvent();
     await createBotThat(async () => {
-      await createBotThat(repliesWith('counted')).handle({ ...incoming, ends: 1 });
+      await createBotThat(repliesWith('counted')).handle({ ...incoming, crashCount: 1 });
       throw new UserError('too late');
     }).handle(incoming);
-    expect(await getReplyText(createBotThat(repliesWith('another')).handle({ ...incoming, ends: 2 }))).toBe(
-      'counted',
-    );
+    expect(
+      await getReplyText(createBotThat(repliesWith('another')).handle({ ...incoming, crashCount: 2 })),
+    ).toBe('counted');
   });
 
   it('is not restarted by a redelivery after it was dead-lettered', async () => {
     const [incoming, bot] = [await createPendingEvent(), createBotThat(repliesWith('anew'))];
-    await bot.handle({ ...incoming, ends: 8 });
+    await bot.handle({ ...incoming, crashCount: 8 });
     expect(await bot.handle(incoming)).toBeUndefined();
   });
 
@@ -133,7 +133,7 @@ describe('a recovered event', () => {
     const answerSpy = vi.spyOn(store.deliveries, 'getStoredReply');
     onTestFinished(() => answerSpy.mockRestore());
     answerSpy.mockResolvedValueOnce(JSON.stringify({ reply: reply(text('kept')) }));
-    expect(await getReplyText(bot.handle({ ...incoming, ends: 1 }))).toBe('kept');
+    expect(await getReplyText(bot.handle({ ...incoming, crashCount: 1 }))).toBe('kept');
     expect(await bot.handle(incoming)).toBeUndefined();
   });
 
@@ -143,7 +143,7 @@ describe('a recovered event', () => {
       getCurrentRequester().onProgress?.([text('half')]);
       return reply(text('whole'));
     }).handle(incoming);
-    await createBotThat(repliesWith('another')).handle({ ...incoming, ends: 1 }, onProgress);
+    await createBotThat(repliesWith('another')).handle({ ...incoming, crashCount: 1 }, onProgress);
     expect(onProgress.mock.calls).toMatchObject([[{ progress: true }]]);
   });
 
@@ -151,11 +151,11 @@ describe('a recovered event', () => {
     const events = [await createPendingEvent({}, 'Eve'), await createPendingEvent()];
     await new Promise((dead) => {
       const third = createBotThat(() => new Promise(dead));
-      for (const incoming of events) void third.handle({ ...incoming, ends: 2 });
+      for (const incoming of events) void third.handle({ ...incoming, crashCount: 2 });
     });
     const fourth = createBotThat(repliesWith('answered'));
     const replies = await Promise.all(
-      events.map((incoming) => getReplyText(fourth.handle({ ...incoming, ends: 3 }))),
+      events.map((incoming) => getReplyText(fourth.handle({ ...incoming, crashCount: 3 }))),
     );
     expect(replies.sort()).toEqual([expect.stringContaining('so I canceled it'), 'answered']);
   });
@@ -164,7 +164,7 @@ describe('a recovered event', () => {
 it('exports and erases a stored reply along with its user', async () => {
   const incoming = await createPendingEvent({}, 'Cy');
   await createBotThat(repliesWith('for Cy')).handle(incoming);
-  const { id } = (await store.learners.find(incoming.person))!;
+  const { id } = (await store.learners.find(incoming.user))!;
   expect(JSON.stringify((await store.learners.exportData(id)).inbox)).toContain('for Cy');
   await store.learners.erase(id);
   expect(await store.deliveries.getStoredReply(getChatEventKey(incoming))).toBeUndefined();
@@ -176,12 +176,12 @@ describe('a request in flight when its learner is removed', () => {
    * and a new one is created.
    */
   async function runWhileLearnerLeaves(name: string, removeLearner: (learner: number) => Promise<unknown>) {
-    const thread = { ...buildCommandEvent(name, 'do', '').place, thread: name };
+    const thread = { ...buildCommandEvent(name, 'do', '').channelRef, thread: name };
     const removeOnce = vi.fn<typeof removeLearner>().mockImplementationOnce(removeLearner);
     const bot = createBotThat(async ({ learner }) => {
       await removeOnce(learner.id);
       await getLearnerId(`after ${name}`);
-      await store.threads.assign(thread, { command: 'do', about: '', learner: learner.id, at: 0 });
+      await store.threads.assign(thread, { command: 'do', subject: '', learner: learner.id, at: 0 });
       return reply(text('graded'));
     });
     const form = { kind: 'submit', action: 'do:form', fields: { a: 'my code' } };
@@ -191,7 +191,7 @@ describe('a request in flight when its learner is removed', () => {
     ];
   }
   const getLearnerId = async (name: string) =>
-    (await store.learners.getOrCreate(buildCommandEvent(name, 'do', '').person, 0)).id;
+    (await store.learners.getOrCreate(buildCommandEvent(name, 'do', '').user, 0)).id;
 
   it('saves nothing and does not echo the input after an erasure', async () => {
     expect(await runWhileLearnerLeaves('Di', (id) => store.learners.erase(id))).toEqual([
@@ -202,8 +202,9 @@ describe('a request in flight when its learner is removed', () => {
 
   it('is credited to the linked account', async () => {
     const older = await getLearnerId('Ed at work');
-    await store.links.issueCode(older, 'code', 1, 0);
-    const link = (id: number) => store.links.redeemCode(id, 'code', 0, () => ({ reviews: [] }), String);
+    await store.accountLinks.issueCode(older, 'code', 1, 0);
+    const link = (id: number) =>
+      store.accountLinks.redeemCode(id, 'code', 0, () => ({ reviews: [] }), String);
     expect(await runWhileLearnerLeaves('Ed', link)).toEqual(['graded', older]);
   });
 });
@@ -221,13 +222,13 @@ it('prunes inbox entries older than a day while running, even for a platform tha
 });
 
 it('waits for a slow permission lookup only when the command would be denied without it', async () => {
-  const { person } = buildCommandEvent('Ana', 'do', '');
+  const { user } = buildCommandEvent('Ana', 'do', '');
   const handleWithRank = (
     ranked: ChatEvent['resolvePermissions'],
     bot = createBotThat(repliesWith('done'), adminsOnlyPolicy),
   ) => getReplyText(bot.handle({ ...buildCommandEvent('Ana', 'do', ''), resolvePermissions: ranked }));
-  expect(await handleWithRank(async () => ({ ...person, manages: true }))).toBe('done');
-  expect(await handleWithRank(async () => person)).toMatch(/^This command is only for admin.*$/);
+  expect(await handleWithRank(async () => ({ ...user, isManager: true }))).toBe('done');
+  expect(await handleWithRank(async () => user)).toMatch(/^This command is only for admin.*$/);
   expect(await handleWithRank(async () => undefined)).toContain('couldn’t check your permissions');
   expect(await handleWithRank(() => new Promise(() => {}), createBotThat(failsWith('no')))).toBe('no');
 });
@@ -244,7 +245,7 @@ it("clears Discord's loading state when the reply to a recovered event is empty"
   };
   const raw = { id: '1', type: 2, data: { type: 1, name: 'do' }, channel: { id: '2' }, user: { id: '3' } };
   await createInteractionHandler(parts as never)(raw as never, {
-    event: await createPendingEvent({ ends: 1 }),
+    event: await createPendingEvent({ crashCount: 1 }),
     replyContext: {},
     at: 0,
   });
@@ -255,7 +256,7 @@ describe('exactly-once replies on Slack', () => {
   async function setUpSlack(handler: TestHandler, may = allowAll) {
     const deliveries: Promise<void>[] = [];
     const createFreshInbox = () =>
-      createInbox({ ...tools, log: silentLog }, { ...createStandaloneAppCluster(), shared: true });
+      createInbox({ ...tools, log: silentLog }, { ...createStandaloneAppCluster(), isMultiProcess: true });
     // The two deliveries share nothing in memory.
     const take: Inbox['accept'] = (...args) => {
       const delivery = createFreshInbox().accept(...args);

@@ -40,7 +40,7 @@ it.each([
       new RegExp(`limit of ${limitText} characters, so its end was probably cut off.*upload`),
     );
     expect(refusal).toContain(createCode(limit));
-    expect(await site.store.attempts.listByLearner((await user.learner()).id)).toEqual([]);
+    expect(await site.store.exerciseAttempts.listByLearner((await user.learner()).id)).toEqual([]);
     expect(await user.fill('Back to form', { source: createCode(limit - 1) })).toContain('Line 2: ');
   },
 );

@@ -43,21 +43,21 @@ async function setUpWorkspace() {
       adapter = await startDiscordAdapter({ bot, log, token, apiUrl, shards });
       openResources.push(adapter);
     },
-    daily: (space: string, channel: string) =>
+    daily: (workspaceId: string, channel: string) =>
       store.schedules.save(
         createDailySchedule(channel, 720, 'UTC', TEST_NOON_MS, {
-          place: { platform: 'discord', space, channel },
+          channelRef: { platform: 'discord', workspaceId, channel },
         }),
         TEST_NOON_MS,
       ),
-    running: async () => (await store.schedules.listActive()).map(({ place }) => place.space),
+    running: async () => (await store.schedules.listActive()).map(({ channelRef }) => channelRef.workspaceId),
   };
 }
 
 it('silently ends all activity in a server that removes the bot, still grades answers, and resumes when it is added again', async () => {
   const { time, store, server, broken, log, clock, connect, daily, running } = await setUpWorkspace();
   const { gateway, world, guildId, channelId, requests } = server;
-  const place = getMainDiscordChannel(server);
+  const channelRef = getMainDiscordChannel(server);
   const other = world.guild('Other');
   await connect();
   await daily(guildId, channelId);
@@ -66,25 +66,25 @@ it('silently ends all activity in a server that removes the bot, still grades an
   const ana = server.person('Ana');
   await ana.command('/mock start problem=ticket-sales');
   await ana.waitForMessages((seen) => seen.some(({ thread }) => thread));
-  const { learner, place: thread } = (await store.interviews.get(1))!;
-  const { day } = (await store.slots.get(1))!;
-  await store.slots.saveAnswer(
-    { slot: 1, learner, given: { kind: 'skip' }, at: TEST_NOON_MS, day },
+  const { learner, channelRef: thread } = (await store.interviews.get(1))!;
+  const { day } = (await store.dailyPosts.get(1))!;
+  await store.dailyPosts.saveAnswer(
+    { postId: 1, learner, response: { kind: 'skip' }, at: TEST_NOON_MS, day },
     TEST_NOON_MS,
   );
   await store.rounds.create(
-    { place, puzzle: {} as RoundPuzzle, event: 'r', at: TEST_NOON_MS, closes: TEST_NOON_MS + 9 },
+    { channelRef, puzzle: {} as RoundPuzzle, event: 'r', at: TEST_NOON_MS, closesAt: TEST_NOON_MS + 9 },
     learner,
   );
   await store.meetings.create(
     {
       kind: 'team',
-      place,
+      channelRef,
       day,
-      minute: 0,
+      minuteOfDay: 0,
       timezone: 'UTC',
       at: TEST_NOON_MS + DAY_MS,
-      made: TEST_NOON_MS,
+      createdAt: TEST_NOON_MS,
       guests: [],
     },
     'm',
@@ -93,9 +93,14 @@ it('silently ends all activity in a server that removes the bot, still grades an
 
   gateway.guild(other, 'unavailable');
   gateway.guild(world.home, 'left');
-  await expect.poll(() => store.rounds.get(1), POLL_OPTIONS).toMatchObject({ ended: 'stopped', due: null });
+  await expect
+    .poll(() => store.rounds.get(1), POLL_OPTIONS)
+    .toMatchObject({ endReason: 'stopped', dueAt: null });
   expect(await running()).toEqual([other.id]);
-  expect(await store.interviews.get(1)).toMatchObject({ state: { clock: { is: 'over' } }, card: {} });
+  expect(await store.interviews.get(1)).toMatchObject({
+    state: { clock: { status: 'over' } },
+    scorecard: {},
+  });
   expect([await store.threads.getOwner(thread), await store.meetings.listActive()]).toEqual([undefined, []]);
 
   const countChannelRequests = () => requests.filter(({ path }) => path.includes(channelId)).length;
@@ -105,7 +110,7 @@ it('silently ends all activity in a server that removes the bot, still grades an
   expect(await store.answers.listUngraded(learner)).toEqual([]);
   gateway.guild(world.home, 'joined');
   await expect
-    .poll(async () => (await store.schedules.findByChannel(place))?.next, POLL_OPTIONS)
+    .poll(async () => (await store.schedules.findByChannel(channelRef))?.nextDueAt, POLL_OPTIONS)
     .toBe(TEST_NOON_MS + 2 * DAY_MS);
   time.now += DAY_MS;
   await clock.tick();
@@ -128,7 +133,7 @@ it("reconciles servers removed or added during downtime, ignoring outages and ot
   await connect({ from: 0, to: 0, total: 2 });
   await expect.poll(running, POLL_OPTIONS).toEqual([unavailable.id, onOtherShard.id]);
   const listRemoved = () => store.workspaces.listExpired(TEST_NOON_MS, TEST_NOON_MS);
-  expect(await listRemoved()).toEqual([{ platform: 'discord', space: removed.id }]);
+  expect(await listRemoved()).toEqual([{ platform: 'discord', workspaceId: removed.id }]);
   await openResources.pop()!.close();
   gateway.guild(removed, 'joined');
   await connect();
@@ -139,21 +144,21 @@ it("reconciles servers removed or added during downtime, ignoring outages and ot
 it("deletes a workspace's data 30 days after it removes the bot, and keeps what learners use elsewhere", async () => {
   const group = await TestStudyGroup.open();
   const { store, bot, errors } = group.site;
-  const workspace = { platform: 'slack', space: 'T1' } as const;
-  const benElsewhere = createGroupMember('Ben', {}, { space: 'T10' });
+  const workspace = { platform: 'slack', workspaceId: 'T1' } as const;
+  const benElsewhere = createGroupMember('Ben', {}, { workspaceId: 'T10' });
   await group.perform(
     ben,
     `/settings link ${/\w{4}-\w{4}/.exec(await group.perform(benElsewhere, '/settings link'))}`,
   );
   await group.perform(ben, 'settings:merge');
-  const neighbor = createGroupMember('Cy', {}, { space: 'T10' });
+  const neighbor = createGroupMember('Cy', {}, { workspaceId: 'T10' });
   for (const member of [ana, ben, neighbor]) await group.earnPoints(member);
   await studyGroupFlows['a team meeting']!(group);
   for (const step of ['/daily post at=23:00', '/round start next lock']) await group.perform(ana, step);
   const countOnBoards = () =>
     Promise.all(
       ['slack:T1', 'slack:T1/general', 'slack:T10'].map((scope) =>
-        store.ranking.countLearners({ scope, period: 'all' }),
+        store.leaderboards.countLearners({ scope, period: 'all' }),
       ),
     );
   const advanceDays = (days: number) => group.advanceMinutes(days * 24 * 60);
@@ -169,12 +174,12 @@ it("deletes a workspace's data 30 days after it removes the bot, and keeps what 
 
   await advanceDays(1);
   expect(await countOnBoards()).toEqual([0, 0, 1]);
-  await store.ranking.rebuild();
+  await store.leaderboards.rebuild();
   expect(await countOnBoards()).toEqual([0, 0, 1]);
   expect([
     await store.schedules.listByWorkspace('slack', 'T1'),
     await store.meetings.get(1),
-    await store.learners.find(ana.person),
+    await store.learners.find(ana.user),
     errors,
   ]).toEqual([[], undefined, undefined, []]);
   const kept = await store.learners.exportData(await group.getLearnerId(benElsewhere));
@@ -185,11 +190,11 @@ it("deletes a workspace's data 30 days after it removes the bot, and keeps what 
 it('notices that a server without schedules removed the bot while it was offline, and keeps its members', async () => {
   const group = await TestStudyGroup.open();
   const { store, bot } = group.site;
-  const member = createGroupMember('1001', {}, { platform: 'discord', space: 'G1' });
+  const member = createGroupMember('1001', {}, { platform: 'discord', workspaceId: 'G1' });
   await group.earnPoints(member);
   await bot.workspaces!.reconcile('discord', () => true, ['G1']);
   await bot.workspaces!.reconcile('discord', () => false, []);
   await group.advanceMinutes(30 * 24 * 60);
-  expect(await store.ranking.countLearners({ scope: 'discord:G1', period: 'all' })).toBe(0);
+  expect(await store.leaderboards.countLearners({ scope: 'discord:G1', period: 'all' })).toBe(0);
   expect(await store.answers.listByLearner(await group.getLearnerId(member))).toHaveLength(1);
 });

@@ -68,7 +68,7 @@ it('keeps names distinct when they are shortened', () => {
 it('distinguishes users with the same name in leaderboards, results, interviews and meetings', async () => {
   const group = await TestStudyGroup.open();
   const [ana, lookalike] = [
-    createGroupMember('U1', { name: 'Ana', manages: true }),
+    createGroupMember('U1', { name: 'Ana', isManager: true }),
     createGroupMember('U2', { name: CYRILLIC }),
   ];
   const expectBothNumbered = (output: string) =>
@@ -77,11 +77,11 @@ it('distinguishes users with the same name in leaderboards, results, interviews 
       output,
     ).toEqual([]);
   const getLastPost = () =>
-    toPlainText(group.platform.posts.findLast(({ place }) => !place.thread)!.reply.blocks);
+    toPlainText(group.platform.posts.findLast(({ channelRef }) => !channelRef.thread)!.reply.blocks);
   for (const user of [ana, lookalike]) {
     await group.earnPoints(user);
-    const score = { task: 'two-leaders', answer: '', at: 1, moves: 1, failsAtUs: 1 };
-    await group.site.store.breaks.saveIfBetter({
+    const score = { task: 'two-leaders', encodedMoves: '', at: 1, moveCount: 1, failsAtUs: 1 };
+    await group.site.store.bugHuntSolutions.saveIfBetter({
       ...score,
       learner: await group.getLearnerId(user),
       scope: 'slack:T1',

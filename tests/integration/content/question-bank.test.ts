@@ -74,7 +74,7 @@ describe('question bank', () => {
   it('rejects a proof whose run shows something else or whose mutant makes no difference', () => {
     const question = bank.get('cap-minority-read')!;
     const checkProof = (show: string) =>
-      findQuestionProofProblems({ ...question, shows: [parseRunExpectation(show)] }, sims).join();
+      findQuestionProofProblems({ ...question, expectations: [parseRunExpectation(show)] }, sims).join();
     expect(checkProof('verdict linearizable violated')).toBe('');
     expect(checkProof('verdict linearizable holds')).toContain('linearizable is violated');
     expect(checkProof('metric ops_ok > 0')).toContain('the same results without the buggy variant');
@@ -87,7 +87,7 @@ describe('question bank', () => {
           ...bank.questions[0]!,
           run: undefined,
           design: { text: `users: client, 10/s; db: database, ${db}; users -> db`, fault },
-          shows: [parseRunExpectation('metric users.successRate > 0.99')],
+          expectations: [parseRunExpectation('metric users.successRate > 0.99')],
         },
         sims,
       ).join();

@@ -163,7 +163,7 @@ it('without a sandbox the file is returned unrun, and a local grade unlocks stag
     'solved (graded locally)',
   );
   const { id } = await ben.learner();
-  expect(await site.store.attempts.listPassed(id)).toEqual([]);
-  expect(await site.store.ranking.findRow({ scope: 'page:page', period: 'all' }, id)).toBeUndefined();
+  expect(await site.store.exerciseAttempts.listPassed(id)).toEqual([]);
+  expect(await site.store.leaderboards.findRow({ scope: 'page:page', period: 'all' }, id)).toBeUndefined();
   unavailableSpy.mockRestore();
 });

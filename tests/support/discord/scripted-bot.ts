@@ -25,21 +25,21 @@ export function createLineLog(): { log: AppLogger; lines: string[] } {
 }
 
 const option = (name: string, type: CommandSpec['options'][number]['type'], extra = {}) => ({
-  ...{ name, type, summary: `The ${name}`, required: false, completes: false },
+  ...{ name, type, summary: `The ${name}`, required: false, hasAutocomplete: false },
   ...extra,
 });
 export const SCRIPTED_COMMANDS: readonly CommandSpec[] = [
   {
     name: 'ask',
     summary: 'Asks.',
-    options: [option('words', 'string', { required: true, completes: true })],
+    options: [option('words', 'string', { required: true, hasAutocomplete: true })],
   },
   {
     name: 'tell',
     summary: 'Tells.',
     options: [],
-    verbs: [
-      { name: 'number', summary: 'A number.', options: [option('n', 'integer', { completes: true })] },
+    subcommands: [
+      { name: 'number', summary: 'A number.', options: [option('n', 'integer', { hasAutocomplete: true })] },
       { name: 'code', summary: 'A file.', options: [option('file', 'file'), option('to', 'member')] },
     ],
   },
@@ -108,4 +108,4 @@ export const filterByText = (seen: readonly VisibleMessage[], content: string) =
   seen.filter((m) => m.text.includes(content));
 export const waitBriefly = () => new Promise((r) => setTimeout(r, 120));
 export const getMainDiscordChannel = (server: FakeDiscordServer) =>
-  ({ platform: 'discord', space: server.guildId, channel: server.channelId }) as const;
+  ({ platform: 'discord', workspaceId: server.guildId, channel: server.channelId }) as const;

@@ -65,4 +65,4 @@ export async function startDistributedSlackApp(bot: Bot, installations: SlackIns
 }
 
 export const getMainSlackChannel = ({ team }: FakeSlackWorkspace) =>
-  ({ platform: 'slack', space: team.id, channel: MAIN_SLACK_CHANNEL_ID }) as const;
+  ({ platform: 'slack', workspaceId: team.id, channel: MAIN_SLACK_CHANNEL_ID }) as const;

@@ -29,7 +29,7 @@ export function createScriptedSlackBot(
   const getScriptKey = (event: ChatEvent) =>
     event.kind === 'command'
       ? event.name
-      : event.kind === 'say'
+      : event.kind === 'message'
         ? (event.text.split(' ')[0] ?? '')
         : event.kind === 'home'
           ? 'home'

@@ -62,16 +62,16 @@ describe('an action id', () => {
 
 it('fits the longest interview buttons of every problem', () => {
   const parts = encodeMentionedComponents('CDN, ALB, Redis, DynamoDB, Postgres, SQS, Kafka, S3 and Stripe');
-  const place = { platform: 'page', space: 'page', channel: 'general' } as const;
+  const place = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
   for (const problem of getProblemCatalog().problems) {
     const questions: OpenQuestion[] = [
-      { about: 'prediction' },
-      { about: 'estimate', point: problem.rubric.points.at(-1)!.id, index: 9 },
+      { kind: 'prediction' },
+      { kind: 'estimate', point: problem.rubric.points.at(-1)!.id, index: 9 },
     ];
     for (const open of questions) {
       const initial = createInterviewState({ problem: problem.id, level: 5, seed: 9999 }, 0);
-      const state = { ...initial, stage: 'failure' as const, open, parts };
-      const record = { id: Number.MAX_SAFE_INTEGER, learner: 1, place, at: 0, state };
+      const state = { ...initial, stage: 'failure' as const, openQuestion: open, componentCodes: parts };
+      const record = { id: Number.MAX_SAFE_INTEGER, learner: 1, channelRef: place, at: 0, state };
       for (const { action } of buildInterviewButtons(record, problem))
         expect(action.length).toBeLessThanOrEqual(100);
     }

@@ -34,14 +34,19 @@ function createTestBot(finished = new Set<string>()) {
 let id = 0;
 const createEventBase = (name: string, thread?: string) => ({
   id: `e${++id}`,
-  place: { platform: 'page' as const, space: 'page', channel: 'general', ...(thread && { thread }) },
-  person: { platform: 'page' as const, space: 'page', id: name, name },
+  channelRef: {
+    platform: 'page' as const,
+    workspaceId: 'page',
+    channel: 'general',
+    ...(thread && { thread }),
+  },
+  user: { platform: 'page' as const, workspaceId: 'page', id: name, name },
 });
-const createCommandEvent = (name: string, line = ''): ChatEvent => ({
+const createCommandEvent = (name: string, argumentText = ''): ChatEvent => ({
   ...createEventBase('ana'),
   kind: 'command',
   name,
-  line,
+  argumentText,
 });
 const getReply = async (event: ChatEvent) => {
   const { handle } = createTestBot();
@@ -81,7 +86,7 @@ describe('a long-running request', () => {
     const event = createCommandEvent('say', 'long');
     const startAndGetCancelEvent = async ({ handle }: typeof before, crashCount: number) => {
       const notices: Reply[] = [];
-      const answered = handle({ ...event, ends: crashCount }, (notice) => notices.push(notice));
+      const answered = handle({ ...event, crashCount }, (notice) => notices.push(notice));
       await vi.waitFor(() => expect(notices).toHaveLength(1));
       const [button] = notices[0]!.blocks.flatMap((b) => (b.kind === 'buttons' ? b.buttons : []));
       return { cancel: createPressEvent('ana', button!.action), answered };
@@ -91,7 +96,7 @@ describe('a long-running request', () => {
     const { answered } = await startAndGetCancelEvent(after, 1);
     await after.handle(cancel);
     expect(toPlainText((await answered)!.blocks)).toBe('Canceled.');
-    const last = await createTestBot(before.finished).handle({ ...event, ends: 1 });
+    const last = await createTestBot(before.finished).handle({ ...event, crashCount: 1 });
     expect(toPlainText(last!.blocks)).toBe('Canceled.');
   });
 });
@@ -141,18 +146,20 @@ describe('typed arguments', () => {
       ...createEventBase('ana'),
       kind: 'command',
       name: 'daily',
-      sub: 'post',
+      subcommand: 'post',
       options: { at: '09:00' },
     });
     expect(post.text).toBe('posts at 09:00');
   });
 
   it('recognizes commands in mentions', async () => {
-    expect((await getReply({ ...createEventBase('ana'), kind: 'say', text: 'daily post 08:30' })).text).toBe(
-      'posts at 08:30',
+    expect(
+      (await getReply({ ...createEventBase('ana'), kind: 'message', text: 'daily post 08:30' })).text,
+    ).toBe('posts at 08:30');
+    expect((await getReply({ ...createEventBase('ana'), kind: 'message', text: 'what?' })).text).toMatch(
+      /help/,
     );
-    expect((await getReply({ ...createEventBase('ana'), kind: 'say', text: 'what?' })).text).toMatch(/help/);
-    expect((await getReply({ ...createEventBase('ana'), kind: 'say', text: '' })).text).toMatch(/Hello/);
+    expect((await getReply({ ...createEventBase('ana'), kind: 'message', text: '' })).text).toMatch(/Hello/);
   });
 });
 
@@ -194,7 +201,7 @@ describe('deliveries', () => {
     expect(toPlainText((await handle(createPressEvent('say:again:2')))?.blocks ?? [])).toBe('again 2');
     expect(getAckMode(createPressEvent('say:again:two'))).toEqual({ type: 'reply', private: true });
     const errorReply = await handle(createPressEvent('say:again:two'));
-    expect(errorReply).toMatchObject({ private: true, refused: true });
+    expect(errorReply).toMatchObject({ private: true, isRejection: true });
     expect(toPlainText(errorReply?.blocks ?? [])).toMatch(/This button is invalid.*\/say/);
   });
 
@@ -237,8 +244,13 @@ describe('deliveries', () => {
   it('stay in order per user in a channel and per thread, without blocking others', async () => {
     const { handle, getAckMode } = createTestBot();
     const runInOrder = createConversationQueue();
-    const send = (userName: string, line: string, thread?: string) => {
-      const event = { ...createEventBase(userName, thread), kind: 'command', name: 'say', line } as const;
+    const send = (userName: string, argumentText: string, thread?: string) => {
+      const event = {
+        ...createEventBase(userName, thread),
+        kind: 'command',
+        name: 'say',
+        argumentText,
+      } as const;
       return runInOrder(event, getAckMode(event), () => handle(event));
     };
     recordedSayInputs.length = 0;
@@ -268,7 +280,7 @@ describe('deliveries', () => {
 describe('command definitions', () => {
   it('provide the option specs that platforms register', () => {
     expect(createTestBot().commands.find((c) => c.name === 'say')?.options).toEqual([
-      { name: 'what', summary: 'What to say', type: 'string', required: true, completes: false },
+      { name: 'what', summary: 'What to say', type: 'string', required: true, hasAutocomplete: false },
       {
         name: 'times',
         summary: 'How often',
@@ -276,7 +288,7 @@ describe('command definitions', () => {
         required: false,
         min: 1,
         max: 9,
-        completes: false,
+        hasAutocomplete: false,
       },
       {
         name: 'mood',
@@ -284,14 +296,14 @@ describe('command definitions', () => {
         type: 'string',
         required: false,
         choices: ['plain', 'cheerful'],
-        completes: false,
+        hasAutocomplete: false,
       },
-      { name: 'loud', summary: 'In capitals', type: 'boolean', required: false, completes: false },
-      { name: 'set', summary: 'More', type: 'string', required: false, completes: false },
+      { name: 'loud', summary: 'In capitals', type: 'boolean', required: false, hasAutocomplete: false },
+      { name: 'set', summary: 'More', type: 'string', required: false, hasAutocomplete: false },
     ]);
     expect(createTestBot().commands.find((c) => c.name === 'daily')).toMatchObject({
       options: [],
-      verbs: [{ name: 'post' }, { name: 'list' }],
+      subcommands: [{ name: 'post' }, { name: 'list' }],
     });
   });
 

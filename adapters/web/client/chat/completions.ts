@@ -51,19 +51,21 @@ export function getCommandCompletions(
   if (!subToken) return { from: 0, suggestions: suggestNames(name, commands, '/') };
   const command = commands.find((candidate) => candidate.name === name);
   if (!command) return NO_COMPLETIONS;
-  if (!command.verbs) return completeOptions({ name }, command.options, args);
+  if (!command.subcommands) return completeOptions({ name }, command.options, args);
   if (subArgs.length === 0)
     return {
       from: subToken.index,
-      suggestions: suggestNames(subToken.word, command.verbs),
+      suggestions: suggestNames(subToken.word, command.subcommands),
       usage: {
         command: `/${name}`,
         options: [],
-        help: `one of ${command.verbs.map((verb) => verb.name).join(', ')}`,
+        help: `one of ${command.subcommands.map((verb) => verb.name).join(', ')}`,
       },
     };
-  const sub = command.verbs.find((verb) => verb.name === subToken.word);
-  return sub ? completeOptions({ name, sub: sub.name }, sub.options, subArgs) : NO_COMPLETIONS;
+  const subcommand = command.subcommands.find((verb) => verb.name === subToken.word);
+  return subcommand
+    ? completeOptions({ name, subcommand: subcommand.name }, subcommand.options, subArgs)
+    : NO_COMPLETIONS;
 }
 
 /** Splits a line into words. The last token is the one at the caret, and is empty after a space. */
@@ -78,7 +80,7 @@ function tokenize(line: string): Token[] {
 }
 
 function completeOptions(
-  command: { readonly name: string; readonly sub?: string },
+  command: { readonly name: string; readonly subcommand?: string },
   options: readonly CommandOptionSpec[],
   tokens: readonly Token[],
 ): CommandCompletions {
@@ -107,7 +109,7 @@ function completeOptions(
   }));
   // Option names are never preselected, because free text may well start like one.
   const remaining = options.filter(
-    (option) => !named && given[option.name] === undefined && (option !== current || option.completes),
+    (option) => !named && given[option.name] === undefined && (option !== current || option.hasAutocomplete),
   );
   const nameSuggestions = findMatches(typed, remaining, ({ name }) => name).map(({ name, summary }) => ({
     insert: `${name}=`,
@@ -118,14 +120,16 @@ function completeOptions(
     from: index + prefixLength,
     suggestions: [...valueSuggestions, ...nameSuggestions].slice(0, MAX_SUGGESTIONS),
     usage: {
-      command: `/${command.name} ${command.sub ?? ''}`.trim(),
+      command: `/${command.name} ${command.subcommand ?? ''}`.trim(),
       options: options.map((option) => ({
         option,
         state: option === current ? 'current' : given[option.name] === undefined ? 'open' : 'given',
       })),
       help: current ? `${current.name}: ${describeOption(current)}` : '',
     },
-    ...(current?.completes && { query: { ...command, option: current.name, typed, given } }),
+    ...(current?.hasAutocomplete && {
+      query: { ...command, option: current.name, partialValue: typed, enteredOptions: given },
+    }),
   };
 }
 
@@ -183,7 +187,7 @@ export function findCommandForFile(fileName: string, commands: readonly CommandS
   const acceptsFile = ({ accepts }: CommandOptionSpec) =>
     accepts?.endings.some((ending) => fileName.toLowerCase().endsWith(ending));
   for (const command of commands)
-    for (const { name, options } of command.verbs ?? [{ name: '', options: command.options }])
+    for (const { name, options } of command.subcommands ?? [{ name: '', options: command.options }])
       if (options.some(acceptsFile)) return `/${command.name} ${name}`.trim();
   return undefined;
 }

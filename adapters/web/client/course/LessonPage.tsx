@@ -143,10 +143,10 @@ const Sections = memo(function Sections({ article }: ArticleProps) {
   const sections = useMemo(() => {
     const markTerms = createTermMarker(article.terms);
     return article.sections.map((section) => {
-      const [above = [], below = []] = [section.above, section.below]
+      const [beforeDiagram = [], afterDiagram = []] = [section.beforeDiagram, section.afterDiagram]
         .map(parseArticleToRichText)
         .map((nodes) => (section.isAppendix ? nodes : markTerms(nodes)));
-      return { section, above, below };
+      return { section, beforeDiagram, afterDiagram };
     });
   }, [article]);
 
@@ -159,7 +159,7 @@ const Sections = memo(function Sections({ article }: ArticleProps) {
 
   return (
     <RichTextOverride value={renderElement}>
-      {sections.map(({ section, above, below }, i) => (
+      {sections.map(({ section, beforeDiagram, afterDiagram }, i) => (
         <section key={section.id} id={section.id} tabIndex={-1}>
           {i === 0 ? (
             <LessonHeader article={article} />
@@ -171,11 +171,11 @@ const Sections = memo(function Sections({ article }: ArticleProps) {
             </h2>
           )}
           <div className="prose">
-            <RichText nodes={above} />
+            <RichText nodes={beforeDiagram} />
           </div>
           {section.figureId && <Figure lessonId={article.id} figureId={section.figureId} />}
           <div className="prose">
-            <RichText nodes={below} />
+            <RichText nodes={afterDiagram} />
           </div>
           {section.selfCheck && <SelfCheck {...section.selfCheck} />}
         </section>

@@ -56,17 +56,17 @@ export function ReadinessPanel({ progress: { topics, weakest } }: ProgressProps)
 
 const formatDaysAhead = (days: number): string => ['Now', 'Tomorrow'][days] ?? `In ${days} days`;
 
-export function ReviewsPanel({ progress: { coming } }: ProgressProps) {
+export function ReviewsPanel({ progress: { forecast } }: ProgressProps) {
   return (
     <Panel title="Upcoming reviews">
       <p className="hint">Reviews over your daily limit move to tomorrow.</p>
-      {coming.every((count) => count === 0) ? (
-        <p className="hint">Nothing is due in the next {coming.length} days.</p>
+      {forecast.every((count) => count === 0) ? (
+        <p className="hint">Nothing is due in the next {forecast.length} days.</p>
       ) : (
         <Chart
           name="due"
-          data={{ coming }}
-          label={`Reviews due in the next ${coming.length} days`}
+          data={{ coming: forecast }}
+          label={`Reviews due in the next ${forecast.length} days`}
           heightPx={120}
           // The chart counts days from 1.
           describe={({ day, data }: { day: number; data: number }) => ({
@@ -76,7 +76,7 @@ export function ReviewsPanel({ progress: { coming } }: ProgressProps) {
         >
           <CountTable
             headings={['When', 'Reviews']}
-            rows={coming.map((count, days) => [formatDaysAhead(days), count])}
+            rows={forecast.map((count, days) => [formatDaysAhead(days), count])}
           />
         </Chart>
       )}

@@ -94,8 +94,8 @@ export function LeaderboardPanel() {
         >
           <CountTable
             headings={['Member', 'Points']}
-            rows={data.rows.map(({ rank, name, points, note, you }) => [
-              `${rank}. ${name}${you ? ' (you)' : ''}${note ? `, ${note}` : ''}`,
+            rows={data.rows.map(({ rank, name, points, note, isViewer }) => [
+              `${rank}. ${name}${isViewer ? ' (you)' : ''}${note ? `, ${note}` : ''}`,
               points,
             ])}
           />

@@ -16,9 +16,9 @@ export default function InterviewListPage() {
   if (!query.data) return <PendingPage query={query} />;
   if (!problems.data) return <PendingPage query={problems} />;
 
-  const { own, invitations } = query.data;
-  const unfinished = own.filter(({ status }) => status !== 'over');
-  const finished = own.filter(({ status }) => status === 'over');
+  const { ownInterviews, invitations } = query.data;
+  const unfinished = ownInterviews.filter(({ status }) => status !== 'over');
+  const finished = ownInterviews.filter(({ status }) => status === 'over');
   return (
     <Page
       className="interview-lobby"
@@ -49,7 +49,7 @@ export default function InterviewListPage() {
           ))}
         </Section>
       )}
-      <StartForm problems={problems.data.problems} own={own} />
+      <StartForm problems={problems.data.problems} ownInterviews={ownInterviews} />
       <Section title="Past interviews">
         {finished.map((interview) => (
           <Row

@@ -98,8 +98,5 @@ const Thread = memo(function Thread({
   );
 });
 
-/** Every question ends with the same row of buttons, and so does the notice of a pause. */
 const isInterviewControls = (block: WebChatMessage['blocks'][number]): boolean =>
-  block.kind === 'buttons' &&
-  block.buttons.some(({ label }) => label === 'Answer' || label === 'Resume') &&
-  block.buttons.some(({ label }) => label === 'End interview');
+  block.kind === 'buttons' && block.role === 'interview-controls';

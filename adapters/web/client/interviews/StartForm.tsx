@@ -27,7 +27,7 @@ const ROOM_POLL_INTERVAL_MS = 250;
 interface StartFormProps {
   readonly problems: readonly ProblemSummary[];
   /** The user's own interviews. */
-  readonly own: readonly InterviewSummary[];
+  readonly ownInterviews: readonly InterviewSummary[];
 }
 
 /** The command that was sent, and the channel in which the bot will open the interview's thread. */
@@ -37,7 +37,7 @@ interface StartRequest {
 }
 
 /** Starts an interview by sending `/mock start`, exactly as a user would in chat, and then opens its room. */
-export function StartForm({ problems, own }: StartFormProps) {
+export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const session = useSession();
   const channels = useChatStore((state) => state.channels) ?? session.channels;
   const [params] = useSearchParams();
@@ -53,7 +53,7 @@ export function StartForm({ problems, own }: StartFormProps) {
   );
   const isBehavioral = format === 'behavioral';
   const isShared = format === 'pair' || format === 'panel';
-  const hasUnfinished = own.some(
+  const hasUnfinished = ownInterviews.some(
     (one) => one.status !== 'over' && (one.format === 'behavioral') === isBehavioral,
   );
   const isStarting = request !== undefined && !hasReply;

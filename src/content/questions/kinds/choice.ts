@@ -59,7 +59,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
       ruledOut: getElementOrThrow(displayOrder, position),
     };
   },
-  tap: 'one',
+  selectionMode: 'one',
   createAnswer: (parts) => ({ kind: 'choice', option: getElementOrThrow(parts, 0) }),
   score: ({ options }, { option }) => (options[option]?.right ? CORRECT_SCORE : INCORRECT_SCORE),
   remapParts(_question, answer, mapPart) {

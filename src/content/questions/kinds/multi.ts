@@ -53,7 +53,7 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
       text: correctCount === 1 ? 'Only one option is correct.' : `**${correctCount}** options are correct.`,
     };
   },
-  tap: 'several',
+  selectionMode: 'several',
   createAnswer: (options) => ({ kind: 'multi', options }),
   score: ({ options }, answer) =>
     options.every((option, i) => option.right === answer.options.includes(i))

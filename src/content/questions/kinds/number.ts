@@ -26,7 +26,7 @@ export interface NumericResponse {
   readonly kind: 'number';
   /** The value, converted to the unit of the expected answer. */
   readonly value: number;
-  readonly written: string;
+  readonly rawText: string;
 }
 
 export const PLAIN_NUMBER_FIELD = {
@@ -91,19 +91,19 @@ export const numericQuestionHandler: WrittenQuestionHandler<NumericQuestion, Num
       if (values.length === 0)
         return `The unit \`${getElementOrThrow(quantities, 0).unit.slice(0, 20)}\` doesn’t fit this question. Enter your answer ${answer.unit ? `in ${answer.unit}` : 'as a plain number'}.`;
       const value = values.find((v) => isWithinTolerance(answer, v)) ?? getElementOrThrow(values, 0);
-      return { kind: 'number', value, written: input.trim() };
+      return { kind: 'number', value, rawText: input.trim() };
     } catch (error) {
       return `${capitalize((error as Error).message)}.`;
     }
   },
   score: ({ answer }, { value }) => (isWithinTolerance(answer, value) ? CORRECT_SCORE : INCORRECT_SCORE),
   remapParts: (_question, response) => response,
-  formatAnswer: (_question, { written }) => `**${written}**`,
+  formatAnswer: (_question, { rawText }) => `**${rawText}**`,
   formatSolution: ({ answer }) => ({ right: [`The answer is ${formatExpectedAnswer(answer)}.`], wrong: [] }),
   getFeedback({ answer }, response) {
     const isWrong = response !== undefined && !isWithinTolerance(answer, response.value);
     return [
-      ...(isWrong ? [`You answered ${response.written.slice(0, 60)}.`] : []),
+      ...(isWrong ? [`You answered ${response.rawText.slice(0, 60)}.`] : []),
       `The answer is ${formatExpectedAnswer(answer)}.`,
     ].map((text) => ({ text, isEssential: true }));
   },

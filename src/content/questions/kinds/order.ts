@@ -52,7 +52,7 @@ export const orderingQuestionHandler: SelectableQuestionHandler<OrderingQuestion
   getHint: (_question, displayOrder) => ({
     text: `The first step is **${OPTION_LETTERS[displayOrder.indexOf(0)]}**.`,
   }),
-  tap: 'each',
+  selectionMode: 'each',
   createAnswer: (order) => ({ kind: 'order', order }),
   score: ({ items }, answer) =>
     answer.order.length === items.length && findFirstMistake(answer) < 0 ? CORRECT_SCORE : INCORRECT_SCORE,

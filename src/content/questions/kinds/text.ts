@@ -23,9 +23,9 @@ interface ExpectedPoint {
   readonly weight: 'must' | 'should' | 'trap';
   readonly text: string;
   /** Related terms, which are used only for hints. */
-  readonly also: readonly string[];
+  readonly relatedTerms: readonly string[];
   /** The phrasings by which the point is recognized in an answer. */
-  readonly heard: readonly string[];
+  readonly phrasings: readonly string[];
   /** What an interviewer would ask next about this point. */
   readonly followUp?: string;
 }
@@ -33,7 +33,7 @@ interface ExpectedPoint {
 /** A free-text answer and the points that were marked as covered. The grade depends only on the marks. */
 export interface FreeTextAnswer {
   readonly kind: 'text';
-  readonly words: string;
+  readonly text: string;
   readonly covered: readonly number[];
 }
 
@@ -88,7 +88,7 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
       return `An answer can have up to ${MAX_ANSWER_LENGTH.toLocaleString('en-US')} characters, but yours has ${answerText.length}. Please shorten it.`;
     return answerText === ''
       ? 'Write your answer in a few sentences.'
-      : { kind: 'text', words: answerText, covered: [] };
+      : { kind: 'text', text: answerText, covered: [] };
   },
   /**
    * An answer is right if it covers every `must` and no trap, and partially right if it covers half of the
@@ -106,7 +106,7 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
     ...answer,
     covered: answer.covered.map(mapPart).filter((part) => part !== undefined),
   }),
-  formatAnswer: (_question, { words }) => `“${truncateAtWord(words, 300)}”`,
+  formatAnswer: (_question, { text }) => `“${truncateAtWord(text, 300)}”`,
   formatSolution: ({ points }) => ({
     right: points.filter((p) => p.weight !== 'trap').map((p) => `• ${WEIGHT_LABELS[p.weight]}: ${p.text}`),
     wrong: points.filter((p) => p.weight === 'trap').map((p) => `✗ ${WEIGHT_LABELS.trap}: ${p.text}`),
@@ -120,19 +120,19 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
     }),
   formatFlashcardBack: ({ points }) => points.map((point) => `${WEIGHT_LABELS[point.weight]}: ${point.text}`),
   getDistribution: () => [],
-  marks: {
+  manualGrading: {
     matchPoints(question, answerText, pronoun = 'you') {
-      const { made, read } = getMatcher(question);
+      const { matchPoint, read } = getMatcher(question);
       const message = read(answerText);
-      const verdicts = question.points.map((_, part) => made(part, [message]));
-      const next = question.points.findIndex(
+      const verdicts = question.points.map((_, part) => matchPoint(part, [message]));
+      const nextFollowUpIndex = question.points.findIndex(
         ({ weight, followUp }, part) =>
-          weight !== 'trap' && followUp !== undefined && !getElementOrThrow(verdicts, part).made,
+          weight !== 'trap' && followUp !== undefined && !getElementOrThrow(verdicts, part).isMatch,
       );
       return {
         parts: question.points.map(({ weight, text }, part) => {
           const verdict = getElementOrThrow(verdicts, part);
-          const quotedText = verdict.made
+          const quotedText = verdict.isMatch
             ? answerText.slice(verdict.quote.from, verdict.quote.to)
             : undefined;
           const mark =
@@ -141,7 +141,7 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
               : `\n${capitalize(pronoun)} wrote: *${truncateAtWord(stripMarkdown(quotedText).replace(/\s+/g, ' '), MAX_QUOTE_LENGTH)}*`;
           return `**${part + 1}** ${WEIGHT_LABELS[weight]}: ${text}${mark}`;
         }),
-        ...(next >= 0 && { next }),
+        ...(nextFollowUpIndex >= 0 && { nextFollowUpIndex }),
       };
     },
     getFollowUp: ({ points }, part) => points[part]?.followUp,
@@ -149,8 +149,8 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
       const { weight, text } = getElementOrThrow(points, part);
       return `${part + 1} ${weight === 'trap' ? 'Made this mistake' : WEIGHT_LABELS[weight]}: ${stripMarkdown(text)}`;
     },
-    createAnswer: (words, covered) => ({ kind: 'text', words, covered }),
-    getText: ({ words }) => words,
+    createAnswer: (text, covered) => ({ kind: 'text', text, covered }),
+    getText: ({ text }) => text,
     /** Follow-ups on missed points come first. */
     listFollowUps({ points }, { covered }) {
       const collectFollowUps = (isMissed: boolean) =>
@@ -170,7 +170,7 @@ function getMatcher(question: FreeTextQuestion): RubricPhraseMatcher {
   let matcher = matcherCache.get(question);
   if (matcher === undefined) {
     matcher = createRubricPhraseMatcher(
-      question.points.map(({ heard }) => heard),
+      question.points.map(({ phrasings }) => phrasings),
       question.prompt,
     );
     matcherCache.set(question, matcher);
@@ -180,26 +180,26 @@ function getMatcher(question: FreeTextQuestion): RubricPhraseMatcher {
 
 function parsePoints(items: NonEmptyListItems, file: string): ExpectedPoint[] {
   const points: ExpectedPoint[] = [];
-  for (const { mark, text, line } of items) {
-    if (text === '') throw new ContentFileError(file, line, `\`- ${mark}:\` is empty`);
-    if (mark === 'follow-up' || mark === 'heard') {
+  for (const { marker, text, line } of items) {
+    if (text === '') throw new ContentFileError(file, line, `\`- ${marker}:\` is empty`);
+    if (marker === 'follow-up' || marker === 'heard') {
       const last = points.pop();
-      if (last === undefined || (mark === 'follow-up' && last.followUp !== undefined))
+      if (last === undefined || (marker === 'follow-up' && last.followUp !== undefined))
         throw new ContentFileError(
           file,
           line,
-          `\`- ${mark}:\` must follow a rubric point, and each point can have only one follow-up`,
+          `\`- ${marker}:\` must follow a rubric point, and each point can have only one follow-up`,
         );
-      if (mark === 'follow-up') points.push({ ...last, followUp: text });
-      else points.push({ ...last, heard: [...last.heard, ...parsePhrasings(text, file, line)] });
+      if (marker === 'follow-up') points.push({ ...last, followUp: text });
+      else points.push({ ...last, phrasings: [...last.phrasings, ...parsePhrasings(text, file, line)] });
       continue;
     }
     const also = /\(also:([^)]*(?:\([^)]*\)[^)]*)*)\)\s*$/i.exec(text);
     points.push({
-      weight: mark as ExpectedPoint['weight'],
+      weight: marker as ExpectedPoint['weight'],
       text: (also ? text.slice(0, also.index) : text).trim(),
-      also: splitOnSemicolons(also?.[1] ?? ''),
-      heard: [],
+      relatedTerms: splitOnSemicolons(also?.[1] ?? ''),
+      phrasings: [],
     });
   }
   return points;

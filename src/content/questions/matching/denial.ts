@@ -50,8 +50,8 @@ const OCCASIONS = new Set([
   'need',
 ]);
 
-/** `denied`: it is not so. `dismissed`: it is not needed, does not help, is no problem. */
-export const WordNegationKind = { stands: 0, denied: 1, dismissed: 2 } as const;
+/** `negated`: it is not so. `dismissed`: it is not needed, does not help, is no problem. */
+export const WordNegationKind = { stands: 0, negated: 1, dismissed: 2 } as const;
 
 /** For each word how it stands. */
 export function classifyWordNegation(words: readonly WordToken[]): Uint8Array {
@@ -60,45 +60,52 @@ export function classifyWordNegation(words: readonly WordToken[]): Uint8Array {
     const verdict = dismissal(words, i);
     if (verdict === undefined && !isDenial(words, i)) continue;
     const to = verdict === undefined ? forward(words, i) : i + 1;
-    found.fill(WordNegationKind.denied, i + 1, to);
+    found.fill(WordNegationKind.negated, i + 1, to);
     const judged =
-      verdict ?? words.findIndex(({ plain }, j) => j > i && j < Math.min(to, i + 5) && VERDICTS.has(plain));
+      verdict ??
+      words.findIndex(({ normalized }, j) => j > i && j < Math.min(to, i + 5) && VERDICTS.has(normalized));
     if (judged < 0) continue;
     found.fill(WordNegationKind.dismissed, judged + 1, Math.max(to, judged + 1));
     for (let j = i - 1; j >= 0; j--) {
       found[j] = WordNegationKind.dismissed;
-      if (getElementOrThrow(words, j).after !== 'word' || TURNS.has(getElementOrThrow(words, j).plain)) break;
+      if (
+        getElementOrThrow(words, j).precededBy !== 'word' ||
+        TURNS.has(getElementOrThrow(words, j).normalized)
+      )
+        break;
     }
   }
   return found;
 }
 
 function isDenial(words: readonly WordToken[], i: number): boolean {
-  const { plain } = getElementOrThrow(words, i);
+  const { normalized } = getElementOrThrow(words, i);
   const next = words[i + 1];
-  const before = DENIES_BEFORE.get(plain);
-  if (!NEGATION_WORDS.has(plain) && (before === undefined || next?.plain !== before)) return false;
-  if (next !== undefined && next.after === 'word' && EMPTY_AFTER.has(next.plain)) return false;
-  return words[i - 1]?.plain !== 'or' && words[i - 1]?.plain !== 'if';
+  const before = DENIES_BEFORE.get(normalized);
+  if (!NEGATION_WORDS.has(normalized) && (before === undefined || next?.normalized !== before)) return false;
+  if (next !== undefined && next.precededBy === 'word' && EMPTY_AFTER.has(next.normalized)) return false;
+  return words[i - 1]?.normalized !== 'or' && words[i - 1]?.normalized !== 'if';
 }
 
 /** "x is pointless", "x would only slow us down": the place of the word that says so */
 function dismissal(words: readonly WordToken[], i: number): number | undefined {
-  if (/^(?:unnecessary|pointless|useless|needless|impossible)$/.test(getElementOrThrow(words, i).plain))
+  if (/^(?:unnecessary|pointless|useless|needless|impossible)$/.test(getElementOrThrow(words, i).normalized))
     return i;
-  return getElementOrThrow(words, i).plain === 'only' && words[i - 1]?.plain === 'would' ? i : undefined;
+  return getElementOrThrow(words, i).normalized === 'only' && words[i - 1]?.normalized === 'would'
+    ? i
+    : undefined;
 }
 
 /** The place of the first word that a denial at `i` no longer reaches. */
 function forward(words: readonly WordToken[], i: number): number {
   let open = false;
   for (let j = i + 1; j < words.length; j++) {
-    const { plain, after } = getElementOrThrow(words, j);
-    if (j - i > REACH || after !== 'word') return j;
-    if (OPINIONS.has(plain) || OCCASIONS.has(plain)) open = true;
-    else if (open && (plain === 'that' || plain === 'which' || plain === 'when')) open = false;
-    else if (TURNS.has(plain) || (plain === 'that' && j > i + 1)) return j;
-    if (plain === 'and' && SUBJECTS.has(words[j + 1]?.plain ?? '')) return j;
+    const { normalized, precededBy } = getElementOrThrow(words, j);
+    if (j - i > REACH || precededBy !== 'word') return j;
+    if (OPINIONS.has(normalized) || OCCASIONS.has(normalized)) open = true;
+    else if (open && (normalized === 'that' || normalized === 'which' || normalized === 'when')) open = false;
+    else if (TURNS.has(normalized) || (normalized === 'that' && j > i + 1)) return j;
+    if (normalized === 'and' && SUBJECTS.has(words[j + 1]?.normalized ?? '')) return j;
   }
   return words.length;
 }

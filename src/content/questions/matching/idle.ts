@@ -39,7 +39,7 @@ export function findSentenceRanges(words: readonly WordToken[]): [number, number
   const found: [number, number][] = [];
   let from = 0;
   for (let i = 1; i <= words.length; i++)
-    if (i === words.length || getElementOrThrow(words, i).after === 'sentence') {
+    if (i === words.length || getElementOrThrow(words, i).precededBy === 'sentence') {
       found.push([from, i]);
       from = i;
     }
@@ -54,8 +54,9 @@ function strikeLists(words: readonly WordToken[], idles: Uint8Array): void {
     if (first !== undefined && run.length >= LIST && (end - first) / run.length <= MEAN) {
       // "I would use" a, b, c, d, e: the first of them stands in the part before
       let start = first;
-      while (start > 0 && first - start < TERM && getElementOrThrow(words, start).after === 'comma') start--;
-      while (start > 0 && first - start < TERM + 1 && getElementOrThrow(words, start).after === 'word')
+      while (start > 0 && first - start < TERM && getElementOrThrow(words, start).precededBy === 'comma')
+        start--;
+      while (start > 0 && first - start < TERM + 1 && getElementOrThrow(words, start).precededBy === 'word')
         start--;
       idles.fill(1, start, end);
     }
@@ -64,12 +65,12 @@ function strikeLists(words: readonly WordToken[], idles: Uint8Array): void {
   for (let i = 1; i <= words.length; i++) {
     if (
       i < words.length &&
-      getElementOrThrow(words, i).after === 'word' &&
-      getElementOrThrow(words, i).plain !== 'and'
+      getElementOrThrow(words, i).precededBy === 'word' &&
+      getElementOrThrow(words, i).normalized !== 'and'
     )
       continue;
-    const part = words.slice(from, i).filter(({ plain }) => plain !== 'and');
-    const joints = part.filter(({ plain }) => JOINTS.has(plain) || /^\d/.test(plain)).length;
+    const part = words.slice(from, i).filter(({ normalized }) => normalized !== 'and');
+    const joints = part.filter(({ normalized }) => JOINTS.has(normalized) || /^\d/.test(normalized)).length;
     if (part.length >= BREATH && joints < part.length / 10) idles.fill(1, from, i);
     if (joints > 0 || part.length > TERM) close(from);
     else run.push(from);
@@ -92,7 +93,7 @@ function isEcho(sentence: readonly WordToken[], asked: ReadonlySet<string>): boo
 
 /** "People will tell you to …", "your colleague says …" */
 function isHearsay(words: readonly WordToken[], from: number, to: number): boolean {
-  const start = words.slice(from, Math.min(to, from + 7)).map(({ plain }) => plain);
+  const start = words.slice(from, Math.min(to, from + 7)).map(({ normalized }) => normalized);
   return (
     start.some((plain) => /^(?:people|some|many|others|colleague|interviewer)$/.test(plain)) &&
     start.some((plain) =>

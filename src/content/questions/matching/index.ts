@@ -22,17 +22,17 @@ interface MatchedQuote {
   readonly to: number;
 }
 
-/** `denied`: the words are there, but say the opposite. */
+/** `negatedQuote`: the words are there, but say the opposite. */
 type PointMatchResult =
-  | { readonly made: true; readonly quote: MatchedQuote; readonly why: string }
-  | { readonly made: false; readonly denied?: MatchedQuote };
+  | { readonly isMatch: true; readonly quote: MatchedQuote; readonly reason: string }
+  | { readonly isMatch: false; readonly negatedQuote?: MatchedQuote };
 
 /** What is looked for in people's messages. */
 export interface RubricPhraseMatcher {
   /** A message, read once for all points. */
   read(message: string): AnalyzedText;
   /** Returns whether the point at this position is made, and the first words that make it. */
-  made(point: number, messages: readonly AnalyzedText[]): PointMatchResult;
+  matchPoint(point: number, messages: readonly AnalyzedText[]): PointMatchResult;
 }
 
 /**
@@ -50,34 +50,36 @@ export function createRubricPhraseMatcher(
     read(message) {
       const words = tokenizeWords(message);
       const stems = mend(words);
-      const places = indexTermPositions(stems);
-      places.set(
+      const rangesByTerm = indexTermPositions(stems);
+      rangesByTerm.set(
         '#',
-        words.flatMap(({ plain, values }, from) =>
-          /^\d/.test(plain) || (values && plain !== 'one') ? { from, to: from + 1 } : [],
+        words.flatMap(({ normalized, values }, from) =>
+          /^\d/.test(normalized) || (values && normalized !== 'one') ? { from, to: from + 1 } : [],
         ),
       );
       let at = 0;
       return {
         words,
         stems,
-        steps: words.map(({ after }) => (at += after === 'word' ? 1 : after === 'comma' ? 2 : 6)),
-        places,
-        denied: classifyWordNegation(words),
-        idle: flagWordsThatMakeNoClaim(message, words, question),
+        distances: words.map(
+          ({ precededBy }) => (at += precededBy === 'word' ? 1 : precededBy === 'comma' ? 2 : 6),
+        ),
+        rangesByTerm,
+        negated: classifyWordNegation(words),
+        makesNoClaim: flagWordsThatMakeNoClaim(message, words, question),
       };
     },
-    made(point, messages) {
-      let denied: MatchedQuote | undefined;
+    matchPoint(point, messages) {
+      let negatedQuote: MatchedQuote | undefined;
       for (const [message, text] of messages.entries())
         for (const one of getElementOrThrow(wordings, point)) {
           const hit = findPhraseMatch(one, text);
           if (!hit) continue;
           const quote = { message, ...whole(text, hit.from, hit.to) };
-          if (!hit.denied) return { made: true, quote, why: one.text };
-          denied ??= quote;
+          if (!hit.negated) return { isMatch: true, quote, reason: one.text };
+          negatedQuote ??= quote;
         }
-      return { made: false, ...(denied && { denied }) };
+      return { isMatch: false, ...(negatedQuote && { negatedQuote }) };
     },
   };
 }

@@ -37,7 +37,7 @@ export function createTypoCorrector(rubric: readonly string[]): TypoCorrector {
     if (word.length >= LENGTH) byLetter.set(word.charAt(0), [...(byLetter.get(word.charAt(0)) ?? []), word]);
   const met = new Map<string, string>();
   return (words) =>
-    words.map(({ plain: typed, stem }) => {
+    words.map(({ normalized: typed, stem }) => {
       if (typed.length < LENGTH || stems.has(stem) || REAL.has(typed)) return stem;
       const before = met.get(typed);
       if (before !== undefined) return before;

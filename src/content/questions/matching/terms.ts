@@ -5,7 +5,7 @@ import { getWordStem, normalizeWord } from './text.ts';
 /** one way to say a thing, and which line of the glossary that is */
 interface Entry {
   readonly stems: readonly string[];
-  readonly thing: string;
+  readonly conceptId: string;
 }
 
 const entries = new Map<string, Entry[]>();
@@ -17,7 +17,7 @@ for (const [line, things] of SYNONYM_GLOSSARY.trim().split('\n').entries())
       .map((word) => getWordStem(normalizeWord(word)));
     const [first] = stems;
     if (!first) continue;
-    const entry = { stems, thing: `#${line}` };
+    const entry = { stems, conceptId: `#${line}` };
     entries.set(first, [...(entries.get(first) ?? []), entry]);
   }
 
@@ -31,12 +31,12 @@ export interface WordIndexRange {
 export function findGlossaryTermsAt(
   stems: readonly string[],
   at: number,
-): { thing: string; length: number }[] {
+): { conceptId: string; length: number }[] {
   const first = stems[at];
   if (first === undefined) return [];
   return (entries.get(first) ?? [])
     .filter((entry) => entry.stems.every((stem, i) => stems[at + i] === stem))
-    .map((entry) => ({ thing: entry.thing, length: entry.stems.length }))
+    .map((entry) => ({ conceptId: entry.conceptId, length: entry.stems.length }))
     .sort((a, b) => b.length - a.length);
 }
 
@@ -50,7 +50,7 @@ export function indexTermPositions(stems: readonly string[]): Map<string, WordIn
   };
   for (const [i, stem] of stems.entries()) {
     add(stem, i, 1);
-    for (const { thing, length } of findGlossaryTermsAt(stems, i)) add(thing, i, length);
+    for (const { conceptId, length } of findGlossaryTermsAt(stems, i)) add(conceptId, i, length);
   }
   return places;
 }

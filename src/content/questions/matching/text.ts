@@ -9,12 +9,12 @@ export interface WordToken {
   readonly from: number;
   readonly to: number;
   /** lower case, without accents, possessives and invisible characters; `not` for every "n't" */
-  readonly plain: string;
+  readonly normalized: string;
   readonly stem: string;
   /** what a number may mean; undefined for words */
   readonly values?: readonly number[];
   /** what stands before it: nothing, a comma or the like, the end of a sentence */
-  readonly after: 'word' | 'comma' | 'sentence';
+  readonly precededBy: 'word' | 'comma' | 'sentence';
 }
 
 const WORD = /[\p{L}\p{M}\p{N}](?:[\p{L}\p{M}\p{N}\u00AD\u200B-\u200D\uFEFF]|['’][\p{L}])*/gu;
@@ -62,17 +62,17 @@ export function tokenizeWords(text: string): WordToken[] {
   WORD.lastIndex = 0;
   for (let found = WORD.exec(text); found; found = WORD.exec(text)) {
     const from = found.index;
-    const after = gap(text.slice(end, from), words.at(-1)?.plain);
+    const precededBy = gap(text.slice(end, from), words.at(-1)?.normalized);
     const number = MAY_COUNT.test(found[0]) ? numberAt(text, from) : undefined;
     const to = number?.to ?? from + found[0].length;
     const written = text.slice(from, Math.min(to, from + found[0].length));
-    const plain = isPerSecond(written, text[from - 1]) ? 'second' : normalizeWord(written);
+    const normalized = isPerSecond(written, text[from - 1]) ? 'second' : normalizeWord(written);
     words.push({
       from,
       to,
-      plain,
-      stem: getWordStem(plain),
-      after,
+      normalized,
+      stem: getWordStem(normalized),
+      precededBy,
       ...(number && { values: number.values }),
     });
     WORD.lastIndex = to;
@@ -85,7 +85,7 @@ export function tokenizeWords(text: string): WordToken[] {
 const isPerSecond = (written: string, before: string | undefined): boolean =>
   (before === '/' ? /^s(?:ec)?$/ : /^[qrt]ps$/i).test(written);
 
-function gap(between: string, last: string | undefined): WordToken['after'] {
+function gap(between: string, last: string | undefined): WordToken['precededBy'] {
   if (last === undefined || /\n\s*(?:[-*•\d]|\n)|\n/.test(between)) return 'sentence';
   if (/[.!?…]["'”’)\]*_]*\s/.test(between) && !ABBREVIATED.has(last)) return 'sentence';
   return /[,;:()–—"“”/|]|\s-\s|\.\.|…/.test(between) ? 'comma' : 'word';

@@ -14,17 +14,17 @@ import { getWordStem, normalizeWord, type WordToken } from './text.ts';
 interface Slot {
   readonly terms: readonly string[];
   /** words in a row that the glossary does not have */
-  readonly rows: readonly (readonly string[])[];
-  readonly about?: number;
+  readonly literalPhrases: readonly (readonly string[])[];
+  readonly approximateValue?: number;
   /** stands behind a "not" */
-  readonly denied: boolean;
+  readonly negated: boolean;
 }
 
 export interface PhrasePattern {
   readonly text: string;
   readonly slots: readonly Slot[];
   /** Words, written `!word` in the pattern, that reject a match if they occur in or near it. */
-  readonly barred: readonly Slot[];
+  readonly excludedSlots: readonly Slot[];
 }
 
 /** A text as it is searched. */
@@ -33,10 +33,10 @@ export interface AnalyzedText {
   /** their stems, slips of the keyboard put right */
   readonly stems: readonly string[];
   /** where each word stands, in steps: more between statements than within one */
-  readonly steps: readonly number[];
-  readonly places: ReadonlyMap<string, readonly WordIndexRange[]>;
-  readonly denied: Uint8Array;
-  readonly idle: Uint8Array;
+  readonly distances: readonly number[];
+  readonly rangesByTerm: ReadonlyMap<string, readonly WordIndexRange[]>;
+  readonly negated: Uint8Array;
+  readonly makesNoClaim: Uint8Array;
 }
 
 /** words that say nothing by themselves: a wording reads better with them and does not insist on them */
@@ -51,8 +51,8 @@ const BESIDE = 3;
 export function parsePhrasePattern(text: string): PhrasePattern {
   const items = text.split(/\s+/).filter((item) => item !== '');
   const slots: Slot[] = [];
-  const barred: Slot[] = [];
-  let denied = false;
+  const excludedSlots: Slot[] = [];
+  let negated = false;
   for (let i = 0; i < items.length; ) {
     const stems = items
       .slice(i)
@@ -60,41 +60,42 @@ export function parsePhrasePattern(text: string): PhrasePattern {
     const [named] = findGlossaryTermsAt(stems, 0).filter(({ length }) => length > 1);
     const current = getElementOrThrow(items, i);
     const choices = current.split('/').map(normalizeWord);
-    if (current.startsWith('!')) barred.push(slot(current.slice(1), false));
-    else if (!named && choices.every((plain) => NEGATION_WORDS.has(plain))) denied = true;
+    if (current.startsWith('!')) excludedSlots.push(slot(current.slice(1), false));
+    else if (!named && choices.every((plain) => NEGATION_WORDS.has(plain))) negated = true;
     else if (named || choices.length > 1 || !SMALL.has(getElementOrThrow(choices, 0))) {
-      slots.push(named ? { terms: [named.thing], rows: [], denied } : slot(current, denied));
-      denied = false;
+      slots.push(named ? { terms: [named.conceptId], literalPhrases: [], negated } : slot(current, negated));
+      negated = false;
     }
     i += named?.length ?? 1;
   }
-  return { text, slots, barred };
+  return { text, slots, excludedSlots };
 }
 
-function slot(item: string, denied: boolean): Slot {
-  if (/^~[\d.]+$/.test(item)) return { terms: [], rows: [], about: Number(item.slice(1)), denied };
+function slot(item: string, negated: boolean): Slot {
+  if (/^~[\d.]+$/.test(item))
+    return { terms: [], literalPhrases: [], approximateValue: Number(item.slice(1)), negated };
   const terms: string[] = [];
-  const rows: string[][] = [];
+  const literalPhrases: string[][] = [];
   const written = item
     .split('/')
     .map((choice) => choice.split('-').map((word) => getWordStem(normalizeWord(word))));
   for (const stems of written) {
     const things = findGlossaryTermsAt(stems, 0).filter(({ length }) => length === stems.length);
-    terms.push(...things.map(({ thing }) => thing));
+    terms.push(...things.map(({ conceptId }) => conceptId));
     if (stems.length === 1) terms.push(getElementOrThrow(stems, 0));
-    else if (things.length === 0) rows.push(stems);
+    else if (things.length === 0) literalPhrases.push(stems);
   }
-  return { terms, rows, denied };
+  return { terms, literalPhrases, negated };
 }
 
 export interface PhraseMatch extends WordIndexRange {
   /** it is there, but with the opposite meaning */
-  readonly denied: boolean;
+  readonly negated: boolean;
 }
 
 /** Where a text has this wording; the words that belong to it lie between the two places. */
 export function findPhraseMatch(
-  { slots, barred }: PhrasePattern,
+  { slots, excludedSlots }: PhrasePattern,
   text: AnalyzedText,
 ): PhraseMatch | undefined {
   const places: WordIndexRange[][] = [];
@@ -108,39 +109,45 @@ export function findPhraseMatch(
   let opposite: PhraseMatch | undefined;
   const rarest = places.reduce((a, b) => (b.length < a.length ? b : a));
   for (const anchor of rarest) {
-    const chosen = around(anchor, places, text.steps);
+    const chosen = around(anchor, places, text.distances);
     if (!chosen) continue;
     const from = Math.min(...chosen.map((place) => place.from));
     const to = Math.max(...chosen.map((place) => place.to));
-    if (getElementOrThrow(text.steps, to - 1) - getElementOrThrow(text.steps, from) > reach) continue;
+    if (getElementOrThrow(text.distances, to - 1) - getElementOrThrow(text.distances, from) > reach) continue;
     const near = (place: WordIndexRange) => place.from >= from - BESIDE && place.to <= to + BESIDE;
-    if (barred.some((one) => placesOf(one, text).some(near))) continue;
-    const denied = !agrees(slots, chosen, text.denied);
-    if (!denied) return { from, to, denied };
-    opposite ??= { from, to, denied };
+    if (excludedSlots.some((one) => placesOf(one, text).some(near))) continue;
+    const negated = !agrees(slots, chosen, text.negated);
+    if (!negated) return { from, to, negated };
+    opposite ??= { from, to, negated };
   }
   return opposite;
 }
 
 /** Cheaper than looking where: most wordings end here. */
-const isNamed = ({ terms, rows, about }: Slot, { places }: AnalyzedText): boolean =>
-  about !== undefined ||
-  terms.some((term) => places.has(term)) ||
-  rows.some((row) => places.has(getElementOrThrow(row, 0)));
+const isNamed = (
+  { terms, literalPhrases, approximateValue }: Slot,
+  { rangesByTerm }: AnalyzedText,
+): boolean =>
+  approximateValue !== undefined ||
+  terms.some((term) => rangesByTerm.has(term)) ||
+  literalPhrases.some((row) => rangesByTerm.has(getElementOrThrow(row, 0)));
 
 function placesOf(one: Slot, text: AnalyzedText): WordIndexRange[] {
   const found = new Map<number, WordIndexRange>();
   const add = (place: WordIndexRange) => {
-    if (text.idle[place.from] === 0) found.set(place.from, place);
+    if (text.makesNoClaim[place.from] === 0) found.set(place.from, place);
   };
-  for (const term of one.terms) for (const place of text.places.get(term) ?? []) add(place);
-  for (const row of one.rows)
-    for (const { from } of text.places.get(getElementOrThrow(row, 0)) ?? [])
-      if (row.every((stem, i) => text.places.get(stem)?.some((place) => place.from === from + i)))
+  for (const term of one.terms) for (const place of text.rangesByTerm.get(term) ?? []) add(place);
+  for (const row of one.literalPhrases)
+    for (const { from } of text.rangesByTerm.get(getElementOrThrow(row, 0)) ?? [])
+      if (row.every((stem, i) => text.rangesByTerm.get(stem)?.some((place) => place.from === from + i)))
         add({ from, to: from + row.length });
-  if (one.about !== undefined)
+  if (one.approximateValue !== undefined)
     for (const [from, { values }] of text.words.entries())
-      if (values && Math.abs(getElementOrThrow(values, 0) - one.about) <= one.about * ABOUT)
+      if (
+        values &&
+        Math.abs(getElementOrThrow(values, 0) - one.approximateValue) <= one.approximateValue * ABOUT
+      )
         add({ from, to: from + 1 });
   return [...found.values()];
 }
@@ -170,7 +177,7 @@ function around(
 
 /** What stands behind a "not" in the wording is denied in the text, too, and nothing else is. */
 function agrees(slots: readonly Slot[], chosen: readonly WordIndexRange[], denied: Uint8Array): boolean {
-  const wanted = slots.findIndex((one) => one.denied);
-  if (wanted >= 0) return denied[getElementOrThrow(chosen, wanted).from] === WordNegationKind.denied;
+  const wanted = slots.findIndex((one) => one.negated);
+  if (wanted >= 0) return denied[getElementOrThrow(chosen, wanted).from] === WordNegationKind.negated;
   return chosen.every((place) => denied[place.from] === WordNegationKind.stands);
 }

@@ -12,31 +12,31 @@ import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
 import { mergeLearners } from './merge-learners.ts';
 
-/** A code is `unknown` (or expired), it is the learner's `own`, or the learner has made too many `guesses`. */
-export type LinkCodeRejection = 'unknown' | 'own' | 'guesses';
+/** An `unknown` code may also be one that has expired. */
+export type LinkCodeRejection = 'unknown' | 'own-code' | 'too-many-guesses';
 
 export const accountLinkTables = defineTables((schema) => {
   const { table, integer, text, index } = schema;
 
   /** Short-lived codes that link two accounts to one learner. */
-  const links = table(
+  const linkCodes = table(
     'links',
     {
       code: text().primaryKey(),
       learner: defineLearnerForeignKey(schema).notNull(),
-      expires: integer().notNull(),
+      expiresAt: integer('expires').notNull(),
     },
-    (t) => [index('links_learner').on(t.learner), index('links_expires').on(t.expires)],
+    (t) => [index('links_learner').on(t.learner), index('links_expires').on(t.expiresAt)],
   );
 
   /** Counts each learner's wrong codes since the first one, to limit guessing. */
-  const guesses = table('guesses', {
+  const linkCodeGuesses = table('guesses', {
     learner: defineLearnerPrimaryKey(schema),
     count: integer().notNull(),
-    since: integer().notNull(),
+    firstGuessAt: integer('since').notNull(),
   });
 
-  return { links, guesses };
+  return { linkCodes, linkCodeGuesses };
 });
 
 /** Only a few of the 33 million codes are valid at any time, so this many guesses per window are useless. */
@@ -50,7 +50,7 @@ export type AccountLinkRepository = ReturnType<typeof createAccountLinkRepositor
 
 /** @param flushAnswers Waits for queued answers, which must be in the review log before a merge rewrites it. */
 export function createAccountLinkRepository(database: Database, flushAnswers: () => Promise<void>) {
-  const { links, guesses } = accountLinkTables(database);
+  const { linkCodes, linkCodeGuesses } = accountLinkTables(database);
 
   async function lockAndFindOwner(
     tx: Transaction,
@@ -59,25 +59,31 @@ export function createAccountLinkRepository(database: Database, flushAnswers: ()
     now: number,
   ): Promise<number | LinkCodeRejection> {
     await acquireNamedLock(tx, LOCK_NAME);
-    const isRecent = and(eq(guesses.learner, learner), gt(guesses.since, now - GUESS_WINDOW_MS));
-    const recent = (await fetchFirstRow(tx.select().from(guesses).where(isRecent))) ?? {
+    const isRecent = and(
+      eq(linkCodeGuesses.learner, learner),
+      gt(linkCodeGuesses.firstGuessAt, now - GUESS_WINDOW_MS),
+    );
+    const recent = (await fetchFirstRow(tx.select().from(linkCodeGuesses).where(isRecent))) ?? {
       learner,
       count: 0,
-      since: now,
+      firstGuessAt: now,
     };
-    if (recent.count >= MAX_GUESSES) return 'guesses';
+    if (recent.count >= MAX_GUESSES) return 'too-many-guesses';
     const link = await fetchFirstRow(
       tx
         .select()
-        .from(links)
-        .where(and(eq(links.code, code), gt(links.expires, now))),
+        .from(linkCodes)
+        .where(and(eq(linkCodes.code, code), gt(linkCodes.expiresAt, now))),
     );
     if (!link) {
       const values = { ...recent, count: recent.count + 1 };
-      await tx.insert(guesses).values(values).onConflictDoUpdate({ target: guesses.learner, set: values });
+      await tx
+        .insert(linkCodeGuesses)
+        .values(values)
+        .onConflictDoUpdate({ target: linkCodeGuesses.learner, set: values });
       return 'unknown';
     }
-    return link.learner === learner ? 'own' : link.learner;
+    return link.learner === learner ? 'own-code' : link.learner;
   }
 
   return {
@@ -88,12 +94,14 @@ export function createAccountLinkRepository(database: Database, flushAnswers: ()
      * Stores a link code in place of the learner's previous one. Returns false if another learner has the same
      * code.
      */
-    issueCode: (learner: number, code: string, expires: number, now: number): Promise<boolean> =>
+    issueCode: (learner: number, code: string, expiresAt: number, now: number): Promise<boolean> =>
       database.transaction(async (tx) => {
         await acquireNamedLock(tx, LOCK_NAME);
-        await tx.delete(links).where(lte(links.expires, now));
-        await tx.delete(links).where(eq(links.learner, learner));
-        return hasRows(tx.insert(links).values({ code, learner, expires }).onConflictDoNothing().returning());
+        await tx.delete(linkCodes).where(lte(linkCodes.expiresAt, now));
+        await tx.delete(linkCodes).where(eq(linkCodes.learner, learner));
+        return hasRows(
+          tx.insert(linkCodes).values({ code, learner, expiresAt }).onConflictDoNothing().returning(),
+        );
       }),
     /**
      * Merges the learner with the owner of the code in one transaction, including identities, answers, cards,
@@ -118,7 +126,7 @@ export function createAccountLinkRepository(database: Database, flushAnswers: ()
         const pair = { targetId: Math.min(learner, owner), sourceId: Math.max(learner, owner) };
         if (!(await mergeLearners(tx, pair, replay, toLocalDate))) return 'unknown';
         // The code has served its purpose. The other learner's code was deleted with that learner.
-        await tx.delete(links).where(eq(links.learner, pair.targetId));
+        await tx.delete(linkCodes).where(eq(linkCodes.learner, pair.targetId));
         await revokeUnearnedCertificates(tx, pair.targetId, now);
         return pair.targetId;
       });

@@ -1,5 +1,5 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import { and, eq, getTableColumns, getTableName, inArray, isNotNull } from 'drizzle-orm';
+import { and, eq, getTableColumns, inArray, isNotNull } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
 import { deliveryTables } from '../../../infra/db/repositories/deliveries.ts';
 import { learnerTables, selectLearner } from '../../../infra/db/repositories/learners.ts';
@@ -25,7 +25,7 @@ type RowsByTable = Record<string, readonly object[]>;
 const PAGE_SIZE = 500;
 
 /**
- * Returns every row that is stored about a learner, by table name. Tables with a `learner` or `owner` column are found
+ * Returns every row that is stored about a learner, by the table's name in code. Tables with a `learner` or `owner` column are found
  * automatically, so a new table cannot be forgotten. Rows that belong to the learner indirectly are listed by hand.
  */
 export async function exportLearnerData(
@@ -33,18 +33,17 @@ export async function exportLearnerData(
   allTables: TableGroup,
   id: number,
 ): Promise<RowsByTable> {
-  const specialTables: PgTable[] = [leaderboardTables(database).standings, examTables(database).sittings];
+  const specialTables: PgTable[] = [leaderboardTables(database).standings, examTables(database).examAttempts];
   const data: RowsByTable = { learners: await database.read((db) => selectLearner(db, { id })) };
-  for (const table of Object.values(allTables(database)))
-    if (!specialTables.includes(table))
-      data[getTableName(table)] ??= await readOwnedRows(database, table, id);
+  for (const [name, table] of Object.entries(allTables(database)))
+    if (!specialTables.includes(table)) data[name] ??= await readOwnedRows(database, table, id);
   Object.assign(data, await database.read((db) => readRelatedRows(db, id)));
   return Object.fromEntries(Object.entries(data).filter(([, rows]) => rows.length > 0));
 }
 
 async function readOwnedRows(database: Database, table: PgTable, id: number): Promise<object[]> {
-  // `reviews.after` identifies a different learner, so it is left out.
-  const { after: _after, ...columns } = getTableColumns(table);
+  // `reviews.precedingLearner` identifies a different learner, so it is left out.
+  const { precedingLearner: _precedingLearner, ...columns } = getTableColumns(table);
   const ownerColumn = columns.learner ?? columns.owner;
   // `inbox.owner` identifies a process, not a learner.
   if (ownerColumn === undefined || table === deliveryTables(database).inbox) return [];
@@ -69,58 +68,78 @@ async function readOwnedRows(database: Database, table: PgTable, id: number): Pr
 
 /** Reads the rows that need a join to find, or that have to be redacted. */
 async function readRelatedRows(db: DatabaseConnection, id: number): Promise<RowsByTable> {
-  const { asks, sessions } = sessionTables(db);
-  const { boards, standings } = leaderboardTables(db);
-  const { schedules, uses } = scheduleTables(db);
-  const { slots } = dailyPostTables(db);
-  const { awards, certificates } = certificateTables(db);
-  const { sittings } = examTables(db);
+  const { sessionItems, practiceSessions } = sessionTables(db);
+  const { leaderboards, standings } = leaderboardTables(db);
+  const { schedules, questionUsage } = scheduleTables(db);
+  const { dailyPosts } = dailyPostTables(db);
+  const { certificateHolders, certificates } = certificateTables(db);
+  const { examAttempts } = examTables(db);
   const { guests, meetings } = meetingTables(db);
-  const { interviews, seats } = interviewTables(db);
+  const { interviews, participants } = interviewTables(db);
   const { behavioralRounds, behavioralPartners } = behavioralTables(db);
   const { learners } = learnerTables(db);
-  const sessionIds = db.select({ id: sessions.id }).from(sessions).where(eq(sessions.learner, id));
+  const sessionIds = db
+    .select({ id: practiceSessions.id })
+    .from(practiceSessions)
+    .where(eq(practiceSessions.learner, id));
   const scheduleIds = db.select({ id: schedules.id }).from(schedules).where(eq(schedules.owner, id));
-  const certificateCodes = db.select({ code: awards.code }).from(awards).where(eq(awards.learner, id));
+  const certificateCodes = db
+    .select({ code: certificateHolders.code })
+    .from(certificateHolders)
+    .where(eq(certificateHolders.learner, id));
   const meetingIds = db.select({ id: guests.meeting }).from(guests).where(eq(guests.learner, id));
-  const sittingRows = await db.select().from(sittings).where(eq(sittings.learner, id)).orderBy(sittings.id);
+  const attemptRows = await db
+    .select()
+    .from(examAttempts)
+    .where(eq(examAttempts.learner, id))
+    .orderBy(examAttempts.id);
   return {
     standings: await db
-      .select({ scope: boards.scope, period: boards.period, topic: boards.topic, points: standings.points })
+      .select({
+        scope: leaderboards.scope,
+        period: leaderboards.period,
+        topic: leaderboards.topic,
+        points: standings.points,
+      })
       .from(standings)
-      .innerJoin(boards, eq(boards.id, standings.board))
+      .innerJoin(leaderboards, eq(leaderboards.id, standings.board))
       .where(eq(standings.learner, id))
       .orderBy(standings.board),
-    asks: await db
+    sessionItems: await db
       .select()
-      .from(asks)
-      .where(inArray(asks.session, sessionIds))
-      .orderBy(asks.session, asks.position),
-    slots: await db
+      .from(sessionItems)
+      .where(inArray(sessionItems.session, sessionIds))
+      .orderBy(sessionItems.session, sessionItems.position),
+    dailyPosts: await db
       .select()
-      .from(slots)
-      .where(inArray(slots.schedule, scheduleIds))
-      .orderBy(slots.schedule, slots.day),
-    uses: await db
+      .from(dailyPosts)
+      .where(inArray(dailyPosts.schedule, scheduleIds))
+      .orderBy(dailyPosts.schedule, dailyPosts.day),
+    questionUsage: await db
       .select()
-      .from(uses)
-      .where(inArray(uses.schedule, scheduleIds))
-      .orderBy(uses.schedule, uses.question),
+      .from(questionUsage)
+      .where(inArray(questionUsage.schedule, scheduleIds))
+      .orderBy(questionUsage.schedule, questionUsage.question),
     certificates: await db
       .select()
       .from(certificates)
       .where(inArray(certificates.code, certificateCodes))
       .orderBy(certificates.at),
-    exam_holds: await selectExamHolds(db, id),
+    examHolds: await selectExamHolds(db, id),
     meetings: await db.select().from(meetings).where(inArray(meetings.id, meetingIds)).orderBy(meetings.id),
     // A vote is stored with its author, but it is also personal data about the candidate.
     interviewVotesReceived: await db
-      .select({ interview: seats.interview, voter: learners.name, role: seats.role, ballot: seats.ballot })
-      .from(seats)
-      .innerJoin(interviews, eq(interviews.id, seats.interview))
-      .innerJoin(learners, eq(learners.id, seats.learner))
-      .where(and(eq(interviews.learner, id), isNotNull(seats.ballot)))
-      .orderBy(seats.interview, seats.at, seats.learner),
+      .select({
+        interview: participants.interview,
+        voter: learners.name,
+        role: participants.role,
+        ballot: participants.ballot,
+      })
+      .from(participants)
+      .innerJoin(interviews, eq(interviews.id, participants.interview))
+      .innerJoin(learners, eq(learners.id, participants.learner))
+      .where(and(eq(interviews.learner, id), isNotNull(participants.ballot)))
+      .orderBy(participants.interview, participants.at, participants.learner),
     behavioralFeedbackReceived: await db
       .select({
         round: behavioralPartners.round,
@@ -132,19 +151,23 @@ async function readRelatedRows(db: DatabaseConnection, id: number): Promise<Rows
       .innerJoin(learners, eq(learners.id, behavioralPartners.learner))
       .where(and(eq(behavioralRounds.learner, id), isNotNull(behavioralPartners.feedback)))
       .orderBy(behavioralPartners.round),
-    madeForChannels: await db
-      .select({ platform: schedules.platform, space: schedules.space, place: schedules.place })
+    channelSchedulesCreated: await db
+      .select({
+        platform: schedules.platform,
+        workspaceId: schedules.workspaceId,
+        channelRef: schedules.channelRef,
+      })
       .from(schedules)
-      .where(eq(schedules.maker, id))
+      .where(eq(schedules.creator, id))
       .orderBy(schedules.id),
     // The seed of an open exam question would reveal its solution.
-    sittings: sittingRows.map((row) =>
-      row.ended === null ? { ...row, items: 'hidden until this exam ends' } : row,
+    examAttempts: attemptRows.map((row) =>
+      row.endedAt === null ? { ...row, items: 'hidden until this exam ends' } : row,
     ),
     // A reply address may contain a token, so it is left out. Only the web app keeps uploaded files in it.
-    inbox: (await selectLearnerUnansweredEvents(db, id)).map(({ way: replyAddress, ...row }) =>
-      row.incoming.place.platform === 'page'
-        ? { ...row, files: (replyAddress as { readonly files?: unknown } | null)?.files }
+    inbox: (await selectLearnerUnansweredEvents(db, id)).map(({ replyContext, ...row }) =>
+      row.event.channelRef.platform === 'page'
+        ? { ...row, files: (replyContext as { readonly files?: unknown } | null)?.files }
         : row,
     ),
   };
@@ -155,14 +178,20 @@ export function selectLearnerUnansweredEvents(db: DatabaseConnection, learner: n
   const { inbox } = deliveryTables(db);
   const { identities } = learnerTables(db);
   return db
-    .select({ key: inbox.key, at: inbox.at, incoming: inbox.incoming, answer: inbox.answer, way: inbox.way })
+    .select({
+      key: inbox.key,
+      at: inbox.at,
+      event: inbox.event,
+      storedReply: inbox.storedReply,
+      replyContext: inbox.replyContext,
+    })
     .from(inbox)
     .innerJoin(
       identities,
       and(
         eq(identities.platform, inbox.platform),
-        eq(identities.realm, inbox.realm),
-        eq(identities.person, inbox.person),
+        eq(identities.userIdScope, inbox.userIdScope),
+        eq(identities.userId, inbox.userId),
       ),
     )
     .where(eq(identities.learner, learner));

@@ -89,8 +89,8 @@ export async function mergeLearners(
   await rebuildDailyActivity(tx, targetId);
 
   // FSRS parameters that were trained on part of the log do not fit the whole.
-  const { memories } = fsrsParameterTables(tx);
-  await tx.delete(memories).where(inArray(memories.learner, ids));
+  const { fsrsParameters } = fsrsParameterTables(tx);
+  await tx.delete(fsrsParameters).where(inArray(fsrsParameters.learner, ids));
   await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
   for (const id of ids) await removeFromLeaderboards(tx, id);
   await tx.delete(learners).where(eq(learners.id, sourceId));
@@ -101,36 +101,36 @@ export async function mergeLearners(
 
 /** Lists the tables whose rows only need a new owner. */
 function listReassignedTables(tx: Transaction): PgTable[] {
-  const { interviews, utterances, seats } = interviewTables(tx);
+  const { interviews, transcriptLines, participants } = interviewTables(tx);
   const { behavioralRounds, behavioralPartners } = behavioralTables(tx);
   const { notices, guests } = meetingTables(tx);
   const { partners } = partnerTables(tx);
-  const { sittings, designTries, examAccommodations } = examTables(tx);
-  const { awards } = certificateTables(tx);
+  const { examAttempts, examDesignSubmissions, examAccommodations } = examTables(tx);
+  const { certificateHolders } = certificateTables(tx);
   const { examNotices } = examNoticeTables(tx);
   return [
     learnerTables(tx).identities,
-    sessionTables(tx).sessions,
+    sessionTables(tx).practiceSessions,
     threadTables(tx).threads,
     interviews,
-    utterances,
+    transcriptLines,
     behavioralRounds,
     behavioralPartners,
     notices,
-    exerciseAttemptTables(tx).attempts,
-    sittings,
-    designTries,
-    awards,
+    exerciseAttemptTables(tx).exerciseAttempts,
+    examAttempts,
+    examDesignSubmissions,
+    certificateHolders,
     examAccommodations,
     examNotices,
-    seats,
+    participants,
     partners,
     guests,
-    roundTables(tx).plays,
+    roundTables(tx).playerActions,
     ratingTables(tx).ratings,
-    questionReportTables(tx).reports,
+    questionReportTables(tx).questionReports,
     designTables(tx).designs,
-    dailyAnswerTables(tx).replies,
+    dailyAnswerTables(tx).dailyAnswers,
   ];
 }
 
@@ -156,10 +156,10 @@ async function reassignRows(
 const mergeSettings = (target: LearnerRow, source: LearnerRow): Partial<LearnerRow> => ({
   // A learner who asked to be hidden on one platform is hidden on all of them.
   hidden: target.hidden || source.hidden,
-  interview: target.interview ?? source.interview,
+  interviewDate: target.interviewDate ?? source.interviewDate,
   easyDays: target.easyDays.length > 0 ? target.easyDays : source.easyDays,
-  rhythm: source.rhythm ? { ...source.rhythm, ...target.rhythm } : target.rhythm,
-  since: Math.min(target.since, source.since),
+  preferences: source.preferences ? { ...source.preferences, ...target.preferences } : target.preferences,
+  createdAt: Math.min(target.createdAt, source.createdAt),
 });
 
 async function mergeReviewLogs(tx: Transaction, pair: LearnerPair, replay: Replay): Promise<void> {
@@ -189,8 +189,8 @@ async function replayQuestion(
     // `id + 0` keeps Postgres from scanning the whole log in primary key order.
     .orderBy(sql`id + 0`);
   const { card, reviews: replayed } = replay(rows.map(rowToReview));
-  for (const { id, points, predicted = null, before = null } of replayed)
-    await tx.update(reviews).set({ points, predicted, before }).where(eq(reviews.id, id));
+  for (const { id, points, predictedRecall = null, cardBefore = null } of replayed)
+    await tx.update(reviews).set({ points, predictedRecall, cardBefore }).where(eq(reviews.id, id));
   const latest = rows.at(-1);
   if (card && latest) await saveCards(tx, [{ ...card, learner, question, topic: latest.topic }]);
   else await deleteCard(tx, learner, question);
@@ -200,15 +200,15 @@ async function replayQuestion(
 async function mergeSchedules(tx: Transaction, { targetId, sourceId }: LearnerPair): Promise<void> {
   const { schedules } = scheduleTables(tx);
   for (const kind of ['personal', 'reminder'] as const) {
-    const belongsToEither = inArray(schedules.target, [`${kind} ${targetId}`, `${kind} ${sourceId}`]);
+    const belongsToEither = inArray(schedules.targetKey, [`${kind} ${targetId}`, `${kind} ${sourceId}`]);
     const rows = await tx.select().from(schedules).where(belongsToEither).orderBy(schedules.owner);
-    const survivor = rows.find(({ next }) => next !== null) ?? rows[0];
+    const survivor = rows.find(({ nextDueAt }) => nextDueAt !== null) ?? rows[0];
     if (!survivor) continue;
     await tx.delete(schedules).where(and(belongsToEither, ne(schedules.id, survivor.id)));
     await tx
       .update(schedules)
-      .set({ owner: targetId, target: `${kind} ${targetId}` })
+      .set({ owner: targetId, targetKey: `${kind} ${targetId}` })
       .where(belongsToEither);
   }
-  await tx.update(schedules).set({ maker: targetId }).where(eq(schedules.maker, sourceId));
+  await tx.update(schedules).set({ creator: targetId }).where(eq(schedules.creator, sourceId));
 }

@@ -35,41 +35,44 @@ export function createWorkspaceExpiryRepository(
       // Earlier versions recorded a removal only by suspending its schedules. Its period starts when it is found.
       const unrecorded = await database.read((db) =>
         db
-          .selectDistinct({ platform: schedules.platform, space: schedules.space })
+          .selectDistinct({ platform: schedules.platform, workspaceId: schedules.workspaceId })
           .from(schedules)
           .leftJoin(
             workspaces,
-            and(eq(workspaces.platform, schedules.platform), eq(workspaces.space, schedules.space)),
+            and(
+              eq(workspaces.platform, schedules.platform),
+              eq(workspaces.workspaceId, schedules.workspaceId),
+            ),
           )
-          .where(and(isNotNull(schedules.suspended), isNull(workspaces.space))),
+          .where(and(isNotNull(schedules.suspendedAt), isNull(workspaces.workspaceId))),
       );
       for (const workspace of unrecorded)
         await database.write((db) =>
           db
             .insert(workspaces)
-            .values({ ...workspace, removed: now })
+            .values({ ...workspace, removedAt: now })
             .onConflictDoNothing(),
         );
       return database.read((db) =>
         db
-          .select({ platform: workspaces.platform, space: workspaces.space })
+          .select({ platform: workspaces.platform, workspaceId: workspaces.workspaceId })
           .from(workspaces)
-          .where(lte(workspaces.removed, cutoff))
-          .orderBy(workspaces.removed, workspaces.platform, workspaces.space),
+          .where(lte(workspaces.removedAt, cutoff))
+          .orderBy(workspaces.removedAt, workspaces.platform, workspaces.workspaceId),
       );
     },
     /** Does nothing if the workspace is no longer expired. It is safe to repeat after an interruption. */
     async deleteExpired(workspace: WorkspaceIdentity, cutoff: number): Promise<void> {
-      const { platform, space } = workspace;
+      const { platform, workspaceId } = workspace;
       const isExpired = and(
         eq(workspaces.platform, platform),
-        eq(workspaces.space, space),
-        lte(workspaces.removed, cutoff),
+        eq(workspaces.workspaceId, workspaceId),
+        lte(workspaces.removedAt, cutoff),
       );
       // Discord accounts belong to no server, so this matches none of them.
-      const isLocalAccount = and(eq(identities.platform, platform), eq(identities.realm, space));
+      const isLocalAccount = and(eq(identities.platform, platform), eq(identities.userIdScope, workspaceId));
       const hasNoOtherAccount = sql`not exists (select 1 from identities other
-        where other.learner = identities.learner and (other.platform <> ${platform} or other.realm <> ${space}))`;
+        where other.learner = identities.learner and (other.platform <> ${platform} or other.realm <> ${workspaceId}))`;
       const stranded = await database.read((db) =>
         db
           .selectDistinct({ id: identities.learner })
@@ -99,35 +102,39 @@ const startsWith = (column: PgColumn, prefix: string) =>
   sql`substr(${column}, 1, ${prefix.length}) = ${prefix}`;
 
 async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): Promise<void> {
-  const { platform, space } = workspace;
+  const { platform, workspaceId } = workspace;
   const scope = getWorkspaceScope(workspace);
   const { schedules } = scheduleTables(tx);
   const { partners } = partnerTables(tx);
   const { meetings } = meetingTables(tx);
   const { rounds } = roundTables(tx);
   const { threads } = threadTables(tx);
-  const { boards, standings, tallies } = leaderboardTables(tx);
+  const { leaderboards, standings, pointHistograms } = leaderboardTables(tx);
 
   // A personal schedule on Discord sends direct messages, which do not depend on the server.
   const isChannelSchedule = platform === 'discord' ? eq(schedules.kind, 'channel') : undefined;
   await tx
     .delete(schedules)
-    .where(and(eq(schedules.platform, platform), eq(schedules.space, space), isChannelSchedule));
-  await tx.delete(partners).where(and(eq(partners.platform, platform), eq(partners.space, space)));
-  await tx.delete(rounds).where(startsWith(rounds.channel, `${platform} ${space} `));
-  await tx.delete(threads).where(startsWith(threads.place, `${platform} ${space} `));
-  for (const { id, place } of await tx.select({ id: meetings.id, place: meetings.place }).from(meetings))
-    if (getWorkspaceScope(place) === scope) await tx.delete(meetings).where(eq(meetings.id, id));
+    .where(and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId), isChannelSchedule));
+  await tx
+    .delete(partners)
+    .where(and(eq(partners.platform, platform), eq(partners.workspaceId, workspaceId)));
+  await tx.delete(rounds).where(startsWith(rounds.channel, `${platform} ${workspaceId} `));
+  await tx.delete(threads).where(startsWith(threads.threadKey, `${platform} ${workspaceId} `));
+  for (const { id, channelRef } of await tx
+    .select({ id: meetings.id, channelRef: meetings.channelRef })
+    .from(meetings))
+    if (getWorkspaceScope(channelRef) === scope) await tx.delete(meetings).where(eq(meetings.id, id));
 
   const isOwnBoard = or(
-    eq(boards.scope, scope),
-    startsWith(boards.scope, getChannelLeaderboardScope(scope, '')),
+    eq(leaderboards.scope, scope),
+    startsWith(leaderboards.scope, getChannelLeaderboardScope(scope, '')),
   );
-  for (const table of [standings, tallies])
+  for (const table of [standings, pointHistograms])
     await tx
       .delete(table)
-      .where(inArray(table.board, tx.select({ id: boards.id }).from(boards).where(isOwnBoard)));
-  await tx.delete(boards).where(isOwnBoard);
+      .where(inArray(table.board, tx.select({ id: leaderboards.id }).from(leaderboards).where(isOwnBoard)));
+  await tx.delete(leaderboards).where(isOwnBoard);
 }
 
 /**
@@ -140,17 +147,17 @@ async function detachLearnerData(
   allTables: TableGroup,
 ): Promise<void> {
   const scope = getWorkspaceScope(workspace);
-  const { asks } = sessionTables(tx);
+  const { sessionItems } = sessionTables(tx);
   const { reviews } = reviewTables(tx);
   // The scope is unique because it is part of some primary keys.
   const detachedScope = `expired:${randomUUID()}`;
   await tx
-    .update(asks)
-    .set({ shared: null })
-    .where(startsWith(asks.shared, getChannelLeaderboardScope(scope, '')));
+    .update(sessionItems)
+    .set({ sharedChannel: null })
+    .where(startsWith(sessionItems.sharedChannel, getChannelLeaderboardScope(scope, '')));
   await tx
     .update(reviews)
-    .set({ scope: detachedScope, channel: '', after: null })
+    .set({ scope: detachedScope, channel: '', precedingLearner: null })
     .where(eq(reviews.scope, scope));
   for (const table of Object.values(allTables(tx)))
     if (table !== reviews && 'scope' in getTableColumns(table))

@@ -21,7 +21,7 @@ export const pageViewTables = defineTables((schema) => {
   const { table, integer, text, primaryKey } = schema;
 
   /** Records when each learner last opened each page of a lesson. */
-  const readings = table(
+  const pageViews = table(
     'readings',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
@@ -32,37 +32,37 @@ export const pageViewTables = defineTables((schema) => {
     (t) => [primaryKey(t.learner, t.lesson, t.page)],
   );
 
-  return { readings };
+  return { pageViews };
 });
 
 /** Records which lesson pages each learner has opened. */
 export type PageViewRepository = ReturnType<typeof createPageViewRepository>;
 
 export function createPageViewRepository(database: Database) {
-  const { readings } = pageViewTables(database);
-  const { learner: _learner, ...readingColumns } = getTableColumns(readings);
+  const { pageViews } = pageViewTables(database);
+  const { learner: _learner, ...pageViewColumns } = getTableColumns(pageViews);
 
-  const upsertReading = prepareQuery((db) =>
+  const upsertPageView = prepareQuery((db) =>
     db
-      .insert(readings)
-      .values(placeholdersFor(readings, 'learner', 'lesson', 'page', 'at'))
+      .insert(pageViews)
+      .values(placeholdersFor(pageViews, 'learner', 'lesson', 'page', 'at'))
       .onConflictDoUpdate({
-        target: [readings.learner, readings.lesson, readings.page],
-        set: { at: getUpsertIncomingValue(readings.at) },
+        target: [pageViews.learner, pageViews.lesson, pageViews.page],
+        set: { at: getUpsertIncomingValue(pageViews.at) },
       }),
   );
   const selectByLearner = prepareQuery((db) =>
     db
-      .select(readingColumns)
-      .from(readings)
-      .where(equalsPlaceholder(readings.learner))
-      .orderBy(desc(readings.at), readings.lesson, readings.page),
+      .select(pageViewColumns)
+      .from(pageViews)
+      .where(equalsPlaceholder(pageViews.learner))
+      .orderBy(desc(pageViews.at), pageViews.lesson, pageViews.page),
   );
 
   return {
     /** Each page is stored once, with the time when it was last opened. */
     async save(learner: number, reading: LessonPageView): Promise<void> {
-      await database.write((db) => upsertReading(db, { learner, ...reading }));
+      await database.write((db) => upsertPageView(db, { learner, ...reading }));
     },
     /** Returns the most recently opened page first. */
     listByLearner: (learner: number): Promise<readonly LessonPageView[]> =>

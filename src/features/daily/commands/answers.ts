@@ -63,11 +63,11 @@ import type { DailyPost } from '../store/daily-posts.ts';
 const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
   audience: 'current members of the channel, there or in a direct message',
   async check(interaction, context) {
-    const { store, place } = context;
+    const { store, channelRef } = context;
     const post = await loadPost(interaction, context);
-    const postChannel = (await store.schedules.get(post.schedule))?.place;
+    const postChannel = (await store.schedules.get(post.schedule))?.channelRef;
     if (postChannel && isRequestFromChannel(postChannel, context)) return;
-    if (postChannel && place.direct && (await canReadChannel(postChannel, context))) return;
+    if (postChannel && channelRef.isDirect && (await canReadChannel(postChannel, context))) return;
     throw new UserError(
       'That question was posted in another channel. Use `/daily now` to see today’s question.',
     );
@@ -81,7 +81,7 @@ async function loadPost(
   { store }: DailyContext,
 ): Promise<DailyPost> {
   const id = parseDailyPostId(args.slotRef);
-  const post = Number.isSafeInteger(id) ? await store.slots.get(id) : undefined;
+  const post = Number.isSafeInteger(id) ? await store.dailyPosts.get(id) : undefined;
   if (post === undefined) throw createPostNotFoundError();
   return post;
 }
@@ -114,10 +114,10 @@ export const dailyAnswerHandlers = {
     },
     // An ordering question is answered in a private message, because the post is shared by everyone.
     run: createPostHandler(async (post, question, _interaction, context) => {
-      if ((post.closes ?? 0) <= context.now())
+      if ((post.closesAt ?? 0) <= context.now())
         return privateReply(...(await buildOwnAnswerBlocks(post, context)));
       return privateReply(
-        ...(getQuestionKindHandler(question).tap === 'each'
+        ...(getQuestionKindHandler(question).selectionMode === 'each'
           ? buildOrderingPrompt(post, question, [])
           : buildOptionsChangedNotice(post, question)),
       );
@@ -147,7 +147,7 @@ export const dailyAnswerHandlers = {
   }),
   /** Repeats the question under a reminder, because the original post may have scrolled away. */
   show: createPostHandler(async (post, question, _interaction, context) => {
-    const isOpen = (post.closes ?? 0) > context.now();
+    const isOpen = (post.closesAt ?? 0) > context.now();
     return privateReply(
       ...(await (isOpen
         ? buildDailyPostBlocks(post, question, undefined, context)
@@ -203,31 +203,41 @@ async function saveAnswer(
 ): Promise<Reply> {
   const { store, learner, now } = context;
   const at = now();
-  const previous = await store.slots.findAnswer(post.id, learner.id);
-  const saved = await store.slots.saveAnswer(
+  const previous = await store.dailyPosts.findAnswer(post.id, learner.id);
+  const saved = await store.dailyPosts.saveAnswer(
     {
-      slot: post.id,
+      postId: post.id,
       learner: learner.id,
-      given: toStoredResponse(question, response),
+      response: toStoredResponse(question, response),
       at,
       day: getLearnerStudyDate(learner, at),
     },
     at,
   );
   if (saved === undefined) {
-    const { marks } = getQuestionKindHandler(question);
+    const { manualGrading } = getQuestionKindHandler(question);
     const lateAnswer = toQuestionAnswer(question, response);
     const closedBlocks = await buildOwnAnswerBlocks(post, context);
     return privateReply(
-      text(`This question closed ${formatTimeTag(post.closes ?? post.at)}, so your answer wasn’t recorded.`),
-      ...(marks && lateAnswer ? [text(`You wrote:\n${formatBlockquote(marks.getText(lateAnswer))}`)] : []),
+      text(
+        `This question closed ${formatTimeTag(post.closesAt ?? post.at)}, so your answer wasn’t recorded.`,
+      ),
+      ...(manualGrading && lateAnswer
+        ? [text(`You wrote:\n${formatBlockquote(manualGrading.getText(lateAnswer))}`)]
+        : []),
       ...closedBlocks,
     );
   }
-  const otherCount = (await store.slots.countAnswers(post.id)) - 1;
+  const otherCount = (await store.dailyPosts.countAnswers(post.id)) - 1;
   return privateReply(
-    ...buildAnswerSavedBlocks(post, question, response, saved.changes > (previous?.changes ?? 0), otherCount),
-    ...(learner.rhythm?.messages ? [] : [buttons(buildResultDmToggleButton(true))]),
+    ...buildAnswerSavedBlocks(
+      post,
+      question,
+      response,
+      saved.changeCount > (previous?.changeCount ?? 0),
+      otherCount,
+    ),
+    ...(learner.preferences?.wantsDailyMessages ? [] : [buttons(buildResultDmToggleButton(true))]),
   );
 }
 
@@ -235,14 +245,14 @@ async function saveAnswer(
 export async function buildOwnAnswerBlocks(post: DailyPost, context: DailyContext): Promise<MessageBlock[]> {
   const { store, learner, learning, now } = context;
   const [ownAnswer, question] = await Promise.all([
-    store.slots.findAnswer(post.id, learner.id),
+    store.dailyPosts.findAnswer(post.id, learner.id),
     getPostedQuestion(post, learning),
   ]);
   if (question === undefined) throw createPostNotFoundError();
-  const isOpen = post.closes !== undefined && post.closes > now();
+  const isOpen = post.closesAt !== undefined && post.closesAt > now();
   if (ownAnswer === undefined)
     return isOpen
-      ? [text(`You haven’t answered this question yet. It is open until ${formatTimeTag(post.closes)}.`)]
+      ? [text(`You haven’t answered this question yet. It is open until ${formatTimeTag(post.closesAt)}.`)]
       : [
           text('You didn’t answer that question.'),
           buttons(
@@ -255,18 +265,18 @@ export async function buildOwnAnswerBlocks(post: DailyPost, context: DailyContex
               : { action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz', style: 'primary' },
           ),
         ];
-  const response = fromStoredResponse(question, ownAnswer.given);
-  if (isOpen && response.kind === 'gone') return buildOptionsChangedNotice(post, question);
+  const response = fromStoredResponse(question, ownAnswer.response);
+  if (isOpen && response.kind === 'removed-option') return buildOptionsChangedNotice(post, question);
   if (isOpen)
     return [
       text(`Your answer: ${formatLearnerDailyAnswer(question, response, post.id)}`),
-      footnote(`You can change it until ${formatTimeTag(post.closes)}.`),
+      footnote(`You can change it until ${formatTimeTag(post.closesAt)}.`),
     ];
   const item =
     ownAnswer.session === undefined ? undefined : await learning.findItem(ownAnswer.session, 0, now());
   if (item === undefined) return [text('This question just closed. The results will be ready in a moment.')];
   if (item.review === undefined)
-    return response.kind === 'gone'
+    return response.kind === 'removed-option'
       ? buildQuestionBlocks(item, ANSWER_OPTIONS_CHANGED_MESSAGE)
       : buildDraftAnswerBlocks(item, context);
   return [

@@ -15,10 +15,10 @@ import { formatAnswerWindow, type ScheduleInput } from './setup.ts';
 /** Returns the id of the button that opens the main schedule form. */
 export const buildScheduleFormActionId = (schedule: Schedule | undefined, timezone: string): string =>
   dailyActions.setup.opener.id({
-    time: schedule ? formatTimeOfDay(schedule.minute).replace(':', '') : '0900',
+    time: schedule ? formatTimeOfDay(schedule.minuteOfDay).replace(':', '') : '0900',
     timezone: schedule?.timezone ?? timezone,
     weekdays: (schedule?.weekdays ?? ALL_DAYS_OF_WEEK).join(''),
-    levelRange: schedule ? `${schedule.lowest}-${schedule.highest}` : '1-5',
+    levelRange: schedule ? `${schedule.minLevel}-${schedule.maxLevel}` : '1-5',
     topicId: schedule?.topic ?? '',
     scheduleId: schedule?.id ?? '',
   });
@@ -94,17 +94,17 @@ const MAX_HOLIDAY_TEXT_LENGTH = 48;
 /** Returns the id of the button that opens the advanced schedule form. */
 export const buildAdvancedScheduleActionId = ({
   id,
-  closeAfter,
-  rising,
-  runs: generatedPercent,
+  closeAfterMinutes,
+  isDifficultyRising,
+  generatedPercent,
   pausedUntil,
   holidays,
 }: Schedule): string => {
   const holidayText = formatDateRanges(holidays).join(' ');
   return dailyActions.more.opener.id({
     scheduleId: id,
-    closeAfterMinutes: closeAfter,
-    difficulty: rising ? 'rising' : 'even',
+    closeAfterMinutes,
+    difficulty: isDifficultyRising ? 'rising' : 'even',
     generatedPercent,
     pausedUntil: pausedUntil ?? '',
     holidayRanges: holidayText.length <= MAX_HOLIDAY_TEXT_LENGTH ? holidayText : '+',

@@ -71,7 +71,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
   defaultSubcommand: 'list',
   schedules: {
     resume: resumeWorkspaceSchedules,
-    suspend: (space, { store, now }) => store.schedules.suspend(space, now()),
+    suspend: (workspace, { store, now }) => store.schedules.suspend(workspace, now()),
     reconcile: syncSchedulesWithWorkspaces,
   },
   subcommands: {
@@ -93,26 +93,26 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
           .max(60)
           .optional()
           .describe('A city, or a time zone such as Europe/Lisbon (default: your time zone)')
-          .meta({ completes: true, phrase: true }),
+          .meta({ hasAutocomplete: true, takesFollowingWords: true }),
         topic: z
           .string()
           .max(60)
           .optional()
           .describe('A topic, or “any” for all topics')
-          .meta({ completes: true }),
+          .meta({ hasAutocomplete: true }),
         level: z.string().max(20).optional().describe('A difficulty level or a range, such as 2-4'),
         days: z
           .string()
           .max(60)
           .optional()
           .describe('Days to post, such as “mon-fri” or “mon wed fri”')
-          .meta({ phrase: true }),
+          .meta({ takesFollowingWords: true }),
         off: z
           .string()
           .max(400)
           .optional()
           .describe('Days off, such as 2026-12-24..2027-01-02, or 12-25 to repeat every year')
-          .meta({ phrase: true }),
+          .meta({ takesFollowingWords: true }),
         close: z
           .string()
           .max(20)
@@ -229,12 +229,12 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'private',
       async run({ args }, { store, learner }) {
-        const messages = args.state === 'on';
-        await store.learners.updatePreferences(learner.id, { messages });
-        const confirmation = messages
+        const wantsDailyMessages = args.state === 'on';
+        await store.learners.updatePreferences(learner.id, { wantsDailyMessages });
+        const confirmation = wantsDailyMessages
           ? 'I’ll send you your result when a channel’s question closes, and a reminder if you haven’t answered yet. Make sure your settings allow direct messages from me.'
           : 'I won’t message you about channel questions anymore. To see how you did, select *My answer* under the results.';
-        return privateReply(text(confirmation), buttons(buildResultDmToggleButton(!messages)));
+        return privateReply(text(confirmation), buttons(buildResultDmToggleButton(!wantsDailyMessages)));
       },
     },
     quiet: {
@@ -284,8 +284,8 @@ const handlePostCommand = (
   context: DailyContext,
 ) => saveChannelSchedule(input, resolveNamedOrCurrentChannel(channelArg, context), context);
 
-function assertBotIsMember({ place }: DailyContext): void {
-  if (place.guest)
+function assertBotIsMember({ channelRef }: DailyContext): void {
+  if (channelRef.isBotAbsent)
     throw new UserError(
       'I can’t post a question of the day here until a server manager adds me to this server. To get a personal daily question, use `/settings daily=09:00`.',
     );
@@ -293,26 +293,26 @@ function assertBotIsMember({ place }: DailyContext): void {
 
 async function saveChannelSchedule(
   input: ScheduleInput,
-  place: ChannelRef,
+  channelRef: ChannelRef,
   context: DailyContext,
 ): Promise<Reply> {
   const { store, outbox, now, learner } = context;
 
-  if (place.direct) return savePersonalSchedule(input, place, context);
-  const existing = await store.schedules.findByChannel(place);
-  const settings = parseScheduleSettings(input, place, existing, context);
+  if (channelRef.isDirect) return savePersonalSchedule(input, channelRef, context);
+  const existing = await store.schedules.findByChannel(channelRef);
+  const settings = parseScheduleSettings(input, channelRef, existing, context);
   const schedule = await saveSchedule(settings, existing, context);
-  const postingProblem = await outbox(place.platform)
-    ?.checkCanPost(place)
+  const postingProblem = await outbox(channelRef.platform)
+    ?.checkCanPost(channelRef)
     .catch(() => undefined);
   if (postingProblem !== undefined) await store.schedules.setLastError(schedule.id, postingProblem);
   const isUsingDefaultZone =
     input.timezone === undefined && existing === undefined && learner.timezone === undefined;
   return privateReply(
     text(
-      `${existing?.next === undefined ? 'Schedule created' : 'Schedule updated'}: ${describeSchedule(schedule, now())}.`,
+      `${existing?.nextDueAt === undefined ? 'Schedule created' : 'Schedule updated'}: ${describeSchedule(schedule, now())}.`,
     ),
-    text(`The next question will be posted ${formatTimeTag(schedule.next ?? now())}.`),
+    text(`The next question will be posted ${formatTimeTag(schedule.nextDueAt ?? now())}.`),
     ...(postingProblem === undefined
       ? []
       : [
@@ -334,19 +334,19 @@ async function saveChannelSchedule(
 /** In a direct message, the schedule is for the learner's personal question. */
 async function savePersonalSchedule(
   input: ScheduleInput,
-  place: ChannelRef,
+  channelRef: ChannelRef,
   context: DailyContext,
 ): Promise<Reply> {
-  const { learner, person } = context;
+  const { learner, user } = context;
   const existing = await context.store.schedules.findByOwner(learner.id, 'personal');
   const {
     kind: _kind,
-    maker: _maker,
-    place: _place,
-    since: _since,
+    creator: _maker,
+    channelRef: _place,
+    updatedAt: _since,
     ...options
-  } = parseScheduleSettings(input, place, existing, context);
-  const result = await startPersonalSchedule('personal', options, { learner, person, place }, context);
+  } = parseScheduleSettings(input, channelRef, existing, context);
+  const result = await startPersonalSchedule('personal', options, { learner, user, channelRef }, context);
   if (typeof result === 'string') throw new UserError(result);
   return privateReply(
     text(`Your personal daily question: ${describeSchedule(result, context.now())}.`),
@@ -371,14 +371,14 @@ async function setPause(
       ? undefined
       : parsePauseEndDate(until, formatIsoDate(toLocalTimeMs(schedule.timezone, now())));
   const { pausedUntil: _, ...rest } = schedule;
-  const since = now();
-  const changed: Schedule = { ...rest, ...(date !== undefined && { pausedUntil: date }), since };
-  const next = await computeNextDueTime(changed, context);
-  await store.schedules.pause(schedule.id, { until: date, since, next });
+  const updatedAt = now();
+  const changed: Schedule = { ...rest, ...(date !== undefined && { pausedUntil: date }), updatedAt };
+  const nextDueAt = await computeNextDueTime(changed, context);
+  await store.schedules.pause(schedule.id, { until: date, updatedAt, nextDueAt });
   const status = date === undefined ? 'Daily questions resumed' : `Daily questions are paused until ${date}`;
   return privateReply(
     text(
-      `${status}. ${next === undefined ? 'No questions are scheduled' : `The next question will be posted ${formatTimeTag(next)}`}.`,
+      `${status}. ${nextDueAt === undefined ? 'No questions are scheduled' : `The next question will be posted ${formatTimeTag(nextDueAt)}`}.`,
     ),
   );
 }
@@ -389,10 +389,10 @@ async function handleStopCommand(channelArg: string | undefined, context: DailyC
   return schedule.kind === 'channel' ? askToConfirmStop(schedule, context) : stopSchedule(schedule, context);
 }
 
-async function askToConfirmStop({ id, place }: Schedule, context: DailyContext): Promise<Reply> {
+async function askToConfirmStop({ id, channelRef }: Schedule, context: DailyContext): Promise<Reply> {
   return privateReply(
     text(
-      `Stop the daily question in ${formatChannelTag(place.channel)} for everyone? Its settings will be kept.`,
+      `Stop the daily question in ${formatChannelTag(channelRef.channel)} for everyone? Its settings will be kept.`,
     ),
     buttons(
       await offerConfirmation(
@@ -404,7 +404,7 @@ async function askToConfirmStop({ id, place }: Schedule, context: DailyContext):
 }
 
 async function stopSchedule(schedule: Schedule, { store }: DailyContext): Promise<Reply> {
-  await store.schedules.updateDueTimes([{ id: schedule.id, next: undefined }]);
+  await store.schedules.updateDueTimes([{ id: schedule.id, nextDueAt: undefined }]);
   return privateReply(
     text(
       'Daily questions are stopped in that channel. Answers to the current question will still be graded when it closes.',

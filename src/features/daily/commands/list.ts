@@ -24,7 +24,7 @@ export const buildScheduleControls = (schedule: Schedule, { learner }: DailyCont
     { action: buildScheduleFormActionId(schedule, learner.timezone ?? 'UTC'), label: 'Edit' },
     { action: buildAdvancedScheduleActionId(schedule), label: 'More options' },
   ];
-  if (schedule.next !== undefined)
+  if (schedule.nextDueAt !== undefined)
     actionButtons.push({
       action: dailyActions.stop.id({ scheduleId: schedule.id }),
       label: 'Stop',
@@ -35,24 +35,25 @@ export const buildScheduleControls = (schedule: Schedule, { learner }: DailyCont
 
 /** Lists the schedules of the channels that the user is known to see, and the user's personal schedules. */
 export async function buildScheduleListReply(context: DailyContext): Promise<Reply> {
-  const { store, place, person, learner, now } = context;
-  const schedules = await store.schedules.listByWorkspace(place.platform, place.space);
+  const { store, channelRef, user, learner, now } = context;
+  const schedules = await store.schedules.listByWorkspace(channelRef.platform, channelRef.workspaceId);
   const currentSchedule = schedules.find(
-    (s) => s.place.channel === place.channel && s.place.thread === undefined,
+    (s) => s.channelRef.channel === channelRef.channel && s.channelRef.thread === undefined,
   );
   // Another channel may be private, and asking the platform about each one would take too many requests.
   const canSeeAllChannels =
-    isWorkspaceAdmin(getWorkspaceScope(place), context) || !context.outbox(place.platform)?.getChannelAccess;
+    isWorkspaceAdmin(getWorkspaceScope(channelRef), context) ||
+    !context.outbox(channelRef.platform)?.getChannelAccess;
   const others = canSeeAllChannels ? schedules.filter((s) => s !== currentSchedule) : [];
   const personalSchedules = (
     await Promise.all(
       (['personal', 'reminder'] as const).map((kind) => store.schedules.findByOwner(learner.id, kind)),
     )
-  ).filter((s) => s?.next !== undefined);
-  const canManage = person.manages === true && !place.direct;
+  ).filter((s) => s?.nextDueAt !== undefined);
+  const canManage = user.isManager === true && !channelRef.isDirect;
   const blocks: MessageBlock[] = [heading('Question of the day')];
   if (currentSchedule) blocks.push(text(formatScheduleLine('This channel', currentSchedule, now())));
-  else if (!place.direct) blocks.push(text('This channel doesn’t have a daily question.'));
+  else if (!channelRef.isDirect) blocks.push(text('This channel doesn’t have a daily question.'));
   else if (personalSchedules.length === 0)
     blocks.push(
       text('You don’t have a daily question yet. Use `/daily post at=09:00` to get one here every day.'),
@@ -62,7 +63,7 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
       text(
         others
           .slice(0, 15)
-          .map((s) => `- ${formatScheduleLine(formatChannelTag(s.place.channel), s, now())}`)
+          .map((s) => `- ${formatScheduleLine(formatChannelTag(s.channelRef.channel), s, now())}`)
           .join('\n'),
       ),
       ...(others.length > 15 ? [footnote(`and ${others.length - 15} more`)] : []),
@@ -94,4 +95,4 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
 }
 
 const formatScheduleLine = (name: string, schedule: Schedule, now: number): string =>
-  `${name}: ${describeSchedule(schedule, now)} · ${describeNextPostTime(schedule)}${schedule.flagged === undefined ? '' : `\n⚠ The last post failed: ${schedule.flagged}`}`;
+  `${name}: ${describeSchedule(schedule, now)} · ${describeNextPostTime(schedule)}${schedule.lastError === undefined ? '' : `\n⚠ The last post failed: ${schedule.lastError}`}`;

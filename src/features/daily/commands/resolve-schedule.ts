@@ -17,16 +17,16 @@ const USE_IN_CHANNEL_MESSAGE = 'Run this command in that channel so I can check 
 /** Resolves a channel given as an id, a mention or `#name`. The default is the current channel. */
 export function resolveNamedOrCurrentChannel(
   channelArg: string | undefined,
-  { place, person }: DailyContext,
+  { channelRef, user }: DailyContext,
 ): ChannelRef {
-  const { thread: _, ...currentChannel } = place;
+  const { thread: _, ...currentChannel } = channelRef;
   const id =
     /^<#([^>|]+)(?:\|[^>]*)?>$/.exec(channelArg?.trim() ?? '')?.[1] ?? channelArg?.trim().replace(/^#/, '');
   if (id === undefined || id === '' || id === currentChannel.channel) return currentChannel;
   // Managing this channel says nothing about another one, unless the platform's managers are workspace-wide.
-  if (place.direct || !PLATFORM_TRAITS[person.platform].isManagerWorkspaceWide)
+  if (channelRef.isDirect || !PLATFORM_TRAITS[user.platform].isManagerWorkspaceWide)
     throw new UserError(USE_IN_CHANNEL_MESSAGE);
-  return { platform: currentChannel.platform, space: currentChannel.space, channel: id };
+  return { platform: currentChannel.platform, workspaceId: currentChannel.workspaceId, channel: id };
 }
 
 /** Authorizes a command for the channel that it names, or for the current channel. */
@@ -52,13 +52,13 @@ export const resolveScheduleChannel = async (
 ): Promise<ChannelRef> =>
   scheduleId === ''
     ? resolveNamedOrCurrentChannel(undefined, context)
-    : (await requireScheduleById(scheduleId, context)).place;
+    : (await requireScheduleById(scheduleId, context)).channelRef;
 
-function assertManagesChannel(place: ChannelRef, context: DailyContext): void {
-  if (canManageChannel(place, context)) return;
-  if (context.person.manages) throw new PermissionError(USE_IN_CHANNEL_MESSAGE);
+function assertManagesChannel(channelRef: ChannelRef, context: DailyContext): void {
+  if (canManageChannel(channelRef, context)) return;
+  if (context.user.isManager) throw new PermissionError(USE_IN_CHANNEL_MESSAGE);
   throw new PermissionError(
-    `Only ${PLATFORM_TRAITS[place.platform].managerDescription} can manage a channel’s daily question. Use \`/settings\` to get a personal daily question, or \`/quiz\` to practice now.`,
+    `Only ${PLATFORM_TRAITS[channelRef.platform].managerDescription} can manage a channel’s daily question. Use \`/settings\` to get a personal daily question, or \`/quiz\` to practice now.`,
   );
 }
 
@@ -68,8 +68,12 @@ function assertManagesChannel(place: ChannelRef, context: DailyContext): void {
  */
 export async function requireScheduleById(scheduleId: number, context: DailyContext): Promise<Schedule> {
   const schedule = await context.store.schedules.get(scheduleId);
-  const { platform, space } = context.place;
-  if (schedule?.kind !== 'channel' || schedule.place.platform !== platform || schedule.place.space !== space)
+  const { platform, workspaceId } = context.channelRef;
+  if (
+    schedule?.kind !== 'channel' ||
+    schedule.channelRef.platform !== platform ||
+    schedule.channelRef.workspaceId !== workspaceId
+  )
     throw new UserError(
       'That daily question schedule no longer exists. Use `/daily post at=09:00` to create one.',
     );
@@ -85,12 +89,12 @@ export async function requireScheduleForChannel(
   channelArg: string | undefined,
   context: DailyContext,
 ): Promise<Schedule> {
-  const place = resolveNamedOrCurrentChannel(channelArg, context);
+  const channelRef = resolveNamedOrCurrentChannel(channelArg, context);
 
-  const schedule = place.direct
+  const schedule = channelRef.isDirect
     ? await context.store.schedules.findByOwner(context.learner.id, 'personal')
-    : await context.store.schedules.findByChannel(place);
-  if (schedule?.next === undefined)
+    : await context.store.schedules.findByChannel(channelRef);
+  if (schedule?.nextDueAt === undefined)
     throw new UserError('No daily question is scheduled here. Use `/daily post at=09:00` to set one up.');
   return schedule;
 }

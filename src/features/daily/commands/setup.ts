@@ -47,14 +47,15 @@ const ANY_KEYWORD_PATTERN = /^(all|any)$/i;
  * Returns the id of the named role or user group, or `undefined` for `none`.
  * @throws UserError if the input is not a group.
  */
-function parseMentionGroup(input: string, { platform, direct }: ChannelRef): string | undefined {
+function parseMentionGroup(input: string, { platform, isDirect }: ChannelRef): string | undefined {
   if (/^(none|off|nobody)$/i.test(input)) return undefined;
-  const { group } = PLATFORM_TRAITS[platform];
-  if (!group || direct) throw new UserError('There are no roles or groups here, so you can’t use `mention`.');
-  const id = group.mentionPattern.exec(input)?.[1];
+  const { mentionableGroup } = PLATFORM_TRAITS[platform];
+  if (!mentionableGroup || isDirect)
+    throw new UserError('There are no roles or groups here, so you can’t use `mention`.');
+  const id = mentionableGroup.mentionPattern.exec(input)?.[1];
   if (id) return id;
   throw new UserError(
-    `\`mention\` must be a ${group.name}. Type @ and choose one from the list, or use \`none\` to turn off mentions.`,
+    `\`mention\` must be a ${mentionableGroup.name}. Type @ and choose one from the list, or use \`none\` to turn off mentions.`,
   );
 }
 
@@ -64,13 +65,14 @@ function parseMentionGroup(input: string, { platform, direct }: ChannelRef): str
  */
 export function parseScheduleSettings(
   input: ScheduleInput,
-  place: ChannelRef,
+  channelRef: ChannelRef,
   existing: Schedule | undefined,
   context: DailyContext,
 ): ScheduleSettings {
   const { learner, learning, now } = context;
-  const minute = input.at === undefined ? existing?.minute : unwrapOrThrow(parseTimeOfDay(input.at));
-  if (minute === undefined)
+  const minuteOfDay =
+    input.at === undefined ? existing?.minuteOfDay : unwrapOrThrow(parseTimeOfDay(input.at));
+  if (minuteOfDay === undefined)
     throw new UserError('Specify a time, such as `/daily post at=09:00 timezone=Europe/Lisbon`.');
   const timezone =
     input.timezone === undefined
@@ -81,9 +83,9 @@ export function parseScheduleSettings(
     : input.topic === undefined
       ? existing?.topic
       : context.learning.bank.resolveTopic(input.topic).id;
-  const [lowest, highest] =
+  const [minLevel, maxLevel] =
     input.level === undefined
-      ? [existing?.lowest ?? 1, existing?.highest ?? 5]
+      ? [existing?.minLevel ?? 1, existing?.maxLevel ?? 5]
       : ANY_KEYWORD_PATTERN.test(input.level.trim())
         ? [1, 5]
         : unwrapOrThrow(parseLevelRange(input.level));
@@ -93,11 +95,11 @@ export function parseScheduleSettings(
       : unwrapOrThrow(parseWeekdays(input.days));
   const holidays =
     input.off === undefined ? (existing?.holidays ?? []) : unwrapOrThrow(parseDatesAndRanges(input.off));
-  const closeAfter =
+  const closeAfterMinutes =
     input.close === undefined
-      ? existing?.closeAfter
+      ? existing?.closeAfterMinutes
       : unwrapOrThrow<{ minutes?: number }>(parseAnswerWindow(input.close)).minutes;
-  const runs = input.runs ?? existing?.runs ?? 25;
+  const generatedPercent = input.runs ?? existing?.generatedPercent ?? 25;
   const pausedUntil =
     input.until === undefined || input.until === existing?.pausedUntil
       ? existing?.pausedUntil
@@ -106,29 +108,30 @@ export function parseScheduleSettings(
         : parsePauseEndDate(input.until, formatIsoDate(toLocalTimeMs(timezone, now())));
   const candidates = [
     ...learning.bank.filter({ topic }),
-    ...(runs > 0 ? learning.generators.filter({ topic }) : []),
-  ].filter((q) => q.level >= lowest && q.level <= highest);
+    ...(generatedPercent > 0 ? learning.generators.filter({ topic }) : []),
+  ].filter((q) => q.level >= minLevel && q.level <= maxLevel);
   if (candidates.length === 0)
     throw new UserError(
-      `There are no${topic ? ` ${topic}` : ''} questions at ${lowest === highest ? `level ${lowest}` : `levels ${lowest} to ${highest}`}.`,
+      `There are no${topic ? ` ${topic}` : ''} questions at ${minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`}.`,
     );
   return {
     kind: 'channel',
-    place,
-    maker: learner.id,
-    minute,
+    channelRef,
+    creator: learner.id,
+    minuteOfDay,
     timezone,
     weekdays,
     holidays,
     ...(pausedUntil !== undefined && { pausedUntil }),
     ...(topic !== undefined && { topic }),
-    lowest,
-    highest,
-    rising: input.rising ?? existing?.rising ?? false,
-    runs,
-    closeAfter,
-    mention: input.mention === undefined ? existing?.mention : parseMentionGroup(input.mention.trim(), place),
-    since: now(),
+    minLevel,
+    maxLevel,
+    isDifficultyRising: input.rising ?? existing?.isDifficultyRising ?? false,
+    generatedPercent,
+    closeAfterMinutes,
+    mention:
+      input.mention === undefined ? existing?.mention : parseMentionGroup(input.mention.trim(), channelRef),
+    updatedAt: now(),
   };
 }
 
@@ -141,7 +144,7 @@ export async function saveSchedule(
   const { store, now } = services;
   const yesterday = addDays(formatIsoDate(toLocalTimeMs(settings.timezone, now())), -1);
   const claimedDays = existing
-    ? await store.slots.listClaimedDays(existing.id, yesterday)
+    ? await store.dailyPosts.listClaimedDays(existing.id, yesterday)
     : new Set<string>();
   const next = findNextUnclaimedOccurrence(settings, now(), claimedDays)?.at;
   if (next === undefined)
@@ -157,39 +160,41 @@ export function describeSchedule(schedule: Schedule, now: number): string {
   const {
     kind,
     weekdays,
-    minute,
+    minuteOfDay,
     timezone,
     topic,
-    lowest,
-    highest,
-    rising,
-    runs,
+    minLevel,
+    maxLevel,
+    isDifficultyRising,
+    generatedPercent,
     holidays,
-    closeAfter,
+    closeAfterMinutes,
     pausedUntil,
   } = schedule;
   const today = formatIsoDate(toLocalTimeMs(timezone, now));
-  const levels = lowest === highest ? `level ${lowest}` : `levels ${lowest} to ${highest}`;
+  const levels = minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`;
   const daysOff = formatDateRanges(holidays.filter((day) => day.length === 5 || day >= today));
   const questionDetails = [
-    `${topic ?? 'all topics'}, ${lowest === 1 && highest === 5 ? 'all levels' : levels}${rising ? ', harder through the week' : ''}`,
-    runs === 0
+    `${topic ?? 'all topics'}, ${minLevel === 1 && maxLevel === 5 ? 'all levels' : levels}${isDifficultyRising ? ', harder through the week' : ''}`,
+    generatedPercent === 0
       ? 'no generated questions'
-      : runs === 100
+      : generatedPercent === 100
         ? 'all generated from simulations'
-        : `${runs}% generated from simulations`,
+        : `${generatedPercent}% generated from simulations`,
     ...(kind === 'channel'
       ? [
-          closeAfter === undefined
+          closeAfterMinutes === undefined
             ? 'open until the next question'
-            : `open for ${formatAnswerWindow(closeAfter)}`,
+            : `open for ${formatAnswerWindow(closeAfterMinutes)}`,
         ]
       : []),
   ];
   const parts = [
-    `**${formatWeekdays(weekdays)} at ${formatTimeOfDay(minute)}** ${timezone}`,
+    `**${formatWeekdays(weekdays)} at ${formatTimeOfDay(minuteOfDay)}** ${timezone}`,
     ...(kind === 'reminder' ? [] : questionDetails),
-    ...(schedule.mention ? [`mentions a ${PLATFORM_TRAITS[schedule.place.platform].group?.name}`] : []),
+    ...(schedule.mention
+      ? [`mentions a ${PLATFORM_TRAITS[schedule.channelRef.platform].mentionableGroup?.name}`]
+      : []),
     ...(daysOff.length > 0
       ? [
           `skips ${daysOff.slice(0, 5).join(', ')}${daysOff.length > 5 ? ` and ${daysOff.length - 5} more` : ''}`,
@@ -200,8 +205,8 @@ export function describeSchedule(schedule: Schedule, now: number): string {
   return parts.join(' · ');
 }
 
-export const describeNextPostTime = ({ next }: Schedule): string =>
-  next === undefined ? 'stopped' : `next post: ${formatTimeTag(next)}`;
+export const describeNextPostTime = ({ nextDueAt }: Schedule): string =>
+  nextDueAt === undefined ? 'stopped' : `next post: ${formatTimeTag(nextDueAt)}`;
 
 /** Formats a number of minutes so that `parseAnswerWindow` can read it back. */
 export const formatAnswerWindow = (minutes: number): string =>

@@ -15,32 +15,32 @@ import { describeNextPostTime } from './setup.ts';
  * the user a private question.
  */
 export async function showOrPostTodaysQuestion(context: DailyContext): Promise<Reply> {
-  const { store, place, person, learning, learner, now, random } = context;
-  const schedule = place.direct
+  const { store, channelRef, user, learning, learner, now, random } = context;
+  const schedule = channelRef.isDirect
     ? undefined
     : await store.schedules.findByChannel(resolveNamedOrCurrentChannel(undefined, context));
-  if (schedule?.next === undefined) {
+  if (schedule?.nextDueAt === undefined) {
     const item = await learning.startQuiz(learner, { count: 1 }, now(), random);
     if (!item) throw new UserError('There are no questions yet.');
     return privateReply(...(await renderQuizItem(item, context)));
   }
   const day = formatIsoDate(toLocalTimeMs(schedule.timezone, now()));
-  const existing = await store.slots.findByDay(schedule.id, day);
-  if (existing?.message !== undefined)
+  const existing = await store.dailyPosts.findByDay(schedule.id, day);
+  if (existing?.messageId !== undefined)
     return privateReply(...(await buildOwnAnswerBlocks(existing, context)));
   if (existing !== undefined)
     throw new UserError(
-      existing.dropped
-        ? `Today’s question was skipped. ${capitalize(existing.dropped).replace(/\.?$/, '.')}`
+      existing.dropReason
+        ? `Today’s question was skipped. ${capitalize(existing.dropReason).replace(/\.?$/, '.')}`
         : 'Today’s question is on its way.',
     );
-  if (!person.manages)
+  if (!user.isManager)
     throw new PermissionError(
       `Today’s question hasn’t been posted yet (${describeNextPostTime(schedule)}). Use \`/quiz\` to practice now.`,
     );
-  const { post, next } = await prepareDailyPost(schedule, context, true);
+  const { post, nextDueAt } = await prepareDailyPost(schedule, context, true);
   const outcome = await withManualPostLease(schedule.id, context.cluster, async () => {
-    const [claimed] = post ? await store.slots.claim([{ slot: post, next }]) : [];
+    const [claimed] = post ? await store.dailyPosts.claim([{ post, nextDueAt }]) : [];
     if (claimed === undefined) throw new UserError('Today’s question is on its way.');
     return deliverDailyPost(claimed, context);
   });
@@ -48,7 +48,7 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
     return privateReply(
       text('Today’s question has been posted. The next one will follow the regular schedule.'),
     );
-  const reason = (await store.schedules.get(schedule.id))?.flagged;
+  const reason = (await store.schedules.get(schedule.id))?.lastError;
   return privateReply(
     text(
       `I couldn’t post the question. ${reason ? `${reason} ` : ''}I’ll keep trying until the end of the day.`,

@@ -1,6 +1,7 @@
 /** Answers to a channel's daily question, from the time they are given until they are graded. */
 
 import { and, count, eq, gte, inArray, isNotNull, isNull, notInArray } from 'drizzle-orm';
+import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -20,14 +21,14 @@ import {
 import { type DailyPost, dailyPostTables } from './daily-posts.ts';
 
 export interface DailyAnswer {
-  readonly slot: number;
+  readonly postId: number;
   readonly learner: number;
-  readonly given: unknown;
+  readonly response: unknown;
   readonly at: number;
   /** The date in the learner's own time zone. */
   readonly day: string;
   /** How many times the learner changed the answer. */
-  readonly changes: number;
+  readonly changeCount: number;
   readonly session?: number;
 }
 
@@ -38,90 +39,93 @@ export interface DailyAnswerWithLearnerName extends DailyAnswer {
 
 export const dailyAnswerTables = defineTables((schema) => {
   const { table, integer, text, json, primaryKey, index } = schema;
-  const { slots } = dailyPostTables(schema);
+  const { dailyPosts } = dailyPostTables(schema);
 
   /** Answers to a channel's question. Each can be changed until the question closes, and then becomes a review. */
-  const replies = table(
+  const dailyAnswers = table(
     'replies',
     {
-      slot: integer()
+      postId: integer('slot')
         .notNull()
-        .references(() => slots.id, { onDelete: 'cascade' }),
+        .references(() => dailyPosts.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
-      given: json<unknown>().notNull(),
+      response: json<unknown>({ name: 'given', upgrade: upgradeStoredResponse }).notNull(),
       /** When the current answer was given. */
       at: integer().notNull(),
       day: text().notNull(),
-      changes: integer().notNull(),
+      changeCount: integer('changes').notNull(),
       /** The practice session in which the answer was graded. */
       session: integer(),
     },
-    (t) => [primaryKey(t.slot, t.learner), index('replies_learner').on(t.learner)],
+    (t) => [primaryKey(t.postId, t.learner), index('replies_learner').on(t.learner)],
   );
 
-  return { replies };
+  return { dailyAnswers };
 });
 
 /** Marks every closed post that shows one of the learner's answers to be rendered again. */
 export async function markLearnerPostsForRerender(db: DatabaseConnection, learner: number): Promise<void> {
-  const { slots } = dailyPostTables(db);
-  const { replies } = dailyAnswerTables(db);
-  const answeredSlots = db.select({ id: replies.slot }).from(replies).where(eq(replies.learner, learner));
+  const { dailyPosts } = dailyPostTables(db);
+  const { dailyAnswers } = dailyAnswerTables(db);
+  const answeredPosts = db
+    .select({ id: dailyAnswers.postId })
+    .from(dailyAnswers)
+    .where(eq(dailyAnswers.learner, learner));
   await db
-    .update(slots)
-    .set({ shown: null })
-    .where(and(isNotNull(slots.shown), inArray(slots.id, answeredSlots)));
+    .update(dailyPosts)
+    .set({ revealedAt: null })
+    .where(and(isNotNull(dailyPosts.revealedAt), inArray(dailyPosts.id, answeredPosts)));
 }
 
 export type DailyAnswerRepository = ReturnType<typeof createDailyAnswerRepository>;
 
 export function createDailyAnswerRepository(database: Database) {
-  const { slots } = dailyPostTables(database);
-  const { replies } = dailyAnswerTables(database);
+  const { dailyPosts } = dailyPostTables(database);
+  const { dailyAnswers } = dailyAnswerTables(database);
   const { learners } = learnerTables(database);
-  const isReply = and(equalsPlaceholder(replies.slot), equalsPlaceholder(replies.learner));
+  const isAnswer = and(equalsPlaceholder(dailyAnswers.postId), equalsPlaceholder(dailyAnswers.learner));
 
-  const selectUnsealedSlot = prepareQuery((db) =>
+  const selectUnsealedPost = prepareQuery((db) =>
     db
-      .select({ closes: slots.closes, graded: slots.graded })
-      .from(slots)
-      .where(and(equalsPlaceholder(slots.id, 'slot'), eq(slots.sealed, false))),
+      .select({ closesAt: dailyPosts.closesAt, gradedAt: dailyPosts.gradedAt })
+      .from(dailyPosts)
+      .where(and(equalsPlaceholder(dailyPosts.id, 'postId'), eq(dailyPosts.sealed, false))),
   );
-  const sealSlot = prepareQuery((db) =>
-    db.update(slots).set({ sealed: true }).where(equalsPlaceholder(slots.id, 'slot')),
+  const sealPost = prepareQuery((db) =>
+    db.update(dailyPosts).set({ sealed: true }).where(equalsPlaceholder(dailyPosts.id, 'postId')),
   );
-  const selectReply = prepareQuery((db) => db.select().from(replies).where(isReply));
-  const upsertReply = prepareQuery((db) =>
+  const selectAnswer = prepareQuery((db) => db.select().from(dailyAnswers).where(isAnswer));
+  const upsertAnswer = prepareQuery((db) =>
     db
-      .insert(replies)
-      .values(placeholdersFor(replies, 'slot', 'learner', 'given', 'at', 'day', 'changes'))
+      .insert(dailyAnswers)
+      .values(placeholdersFor(dailyAnswers, 'postId', 'learner', 'response', 'at', 'day', 'changeCount'))
       .onConflictDoUpdate({
-        target: [replies.slot, replies.learner],
+        target: [dailyAnswers.postId, dailyAnswers.learner],
         set: {
-          given: getUpsertIncomingValue(replies.given),
-          at: getUpsertIncomingValue(replies.at),
-          day: getUpsertIncomingValue(replies.day),
-          changes: getUpsertIncomingValue(replies.changes),
+          response: getUpsertIncomingValue(dailyAnswers.response),
+          at: getUpsertIncomingValue(dailyAnswers.at),
+          day: getUpsertIncomingValue(dailyAnswers.day),
+          changeCount: getUpsertIncomingValue(dailyAnswers.changeCount),
         },
       }),
   );
   const updateSession = prepareQuery((db) =>
-    db.update(replies).set(placeholdersFor(replies, 'session')).where(isReply),
+    db.update(dailyAnswers).set(placeholdersFor(dailyAnswers, 'session')).where(isAnswer),
   );
   const selectWithAuthors = prepareQuery((db) =>
     db
-      .select({ reply: replies, name: learners.name, hidden: learners.hidden })
-      .from(replies)
-      .innerJoin(learners, eq(learners.id, replies.learner))
-      .where(equalsPlaceholder(replies.slot))
-      .orderBy(replies.at, replies.learner),
+      .select({ reply: dailyAnswers, name: learners.name, hidden: learners.hidden })
+      .from(dailyAnswers)
+      .innerJoin(learners, eq(learners.id, dailyAnswers.learner))
+      .where(equalsPlaceholder(dailyAnswers.postId))
+      .orderBy(dailyAnswers.at, dailyAnswers.learner),
   );
   const selectCount = prepareQuery((db) =>
-    db.select({ total: count() }).from(replies).where(equalsPlaceholder(replies.slot)),
+    db.select({ total: count() }).from(dailyAnswers).where(equalsPlaceholder(dailyAnswers.postId)),
   );
 
-  async function listAnswers(slot: number): Promise<readonly DailyAnswerWithLearnerName[]> {
-    const rows = await database.read((db) => selectWithAuthors(db, { slot }));
+  async function listAnswers(postId: number): Promise<readonly DailyAnswerWithLearnerName[]> {
+    const rows = await database.read((db) => selectWithAuthors(db, { postId }));
     return rows.map(({ reply, ...author }) => ({ ...toDailyAnswer(reply), ...author }));
   }
 
@@ -130,33 +134,33 @@ export function createDailyAnswerRepository(database: Database) {
      * Saves or replaces a learner's answer. Returns `undefined` and changes nothing if the question has closed.
      */
     saveAnswer: (
-      { slot, learner, given, day, at }: Omit<DailyAnswer, 'changes' | 'session'>,
+      { postId, learner, response, day, at }: Omit<DailyAnswer, 'changeCount' | 'session'>,
       now: number,
     ): Promise<DailyAnswer | undefined> =>
       database.transaction(async (tx) => {
         const [, post, previous] = await pipelineQueries([
-          lockRows(tx, slots.id, [slot]),
-          fetchFirstRow(selectUnsealedSlot(tx, { slot })),
-          fetchFirstRow(selectReply(tx, { slot, learner })),
+          lockRows(tx, dailyPosts.id, [postId]),
+          fetchFirstRow(selectUnsealedPost(tx, { postId })),
+          fetchFirstRow(selectAnswer(tx, { postId, learner })),
         ]);
-        if (post?.closes == null || post.closes <= now || post.graded !== null) return undefined;
-        if (previous && JSON.stringify(previous.given) === JSON.stringify(given))
+        if (post?.closesAt == null || post.closesAt <= now || post.gradedAt !== null) return undefined;
+        if (previous && JSON.stringify(previous.response) === JSON.stringify(response))
           return toDailyAnswer(previous);
-        const changes = previous ? previous.changes + 1 : 0;
-        const row = { slot, learner, given, at, day, changes, session: previous?.session ?? null };
-        await upsertReply(tx, row);
+        const changeCount = previous ? previous.changeCount + 1 : 0;
+        const row = { postId, learner, response, at, day, changeCount, session: previous?.session ?? null };
+        await upsertAnswer(tx, row);
         return toDailyAnswer(row);
       }),
-    async findAnswer(slot: number, learner: number): Promise<DailyAnswer | undefined> {
-      const row = await database.read((db) => fetchFirstRow(selectReply(db, { slot, learner })));
+    async findAnswer(postId: number, learner: number): Promise<DailyAnswer | undefined> {
+      const row = await database.read((db) => fetchFirstRow(selectAnswer(db, { postId, learner })));
       return row && toDailyAnswer(row);
     },
     /** Returns all answers in the order in which they were given. */
     listAnswers,
     /** Returns all answers for grading and rejects any later ones, including those already in flight. */
-    async sealAnswers(slot: number): Promise<readonly DailyAnswerWithLearnerName[]> {
-      await database.write((db) => sealSlot(db, { slot }), { withoutFsync: true });
-      return listAnswers(slot);
+    async sealAnswers(postId: number): Promise<readonly DailyAnswerWithLearnerName[]> {
+      await database.write((db) => sealPost(db, { postId }), { withoutFsync: true });
+      return listAnswers(postId);
     },
     /**
      * Returns the learners who have answered in this channel since the given date but have not answered this
@@ -167,26 +171,29 @@ export function createDailyAnswerRepository(database: Database) {
       sinceDay: string,
     ): Promise<readonly number[]> =>
       database.read(async (db) => {
-        const respondents = db.select({ learner: replies.learner }).from(replies).where(eq(replies.slot, id));
+        const respondents = db
+          .select({ learner: dailyAnswers.learner })
+          .from(dailyAnswers)
+          .where(eq(dailyAnswers.postId, id));
         const rows = await db
-          .selectDistinct({ learner: replies.learner })
-          .from(slots)
-          .innerJoin(replies, eq(replies.slot, slots.id))
+          .selectDistinct({ learner: dailyAnswers.learner })
+          .from(dailyPosts)
+          .innerJoin(dailyAnswers, eq(dailyAnswers.postId, dailyPosts.id))
           .where(
             and(
-              eq(slots.schedule, schedule),
-              gte(slots.day, sinceDay),
-              notInArray(replies.learner, respondents),
+              eq(dailyPosts.schedule, schedule),
+              gte(dailyPosts.day, sinceDay),
+              notInArray(dailyAnswers.learner, respondents),
             ),
           )
-          .orderBy(replies.learner);
+          .orderBy(dailyAnswers.learner);
         return rows.map(({ learner }) => learner);
       }),
-    countAnswers: (slot: number): Promise<number> =>
-      database.read(async (db) => (await fetchFirstRowOrThrow(selectCount(db, { slot }))).total),
+    countAnswers: (postId: number): Promise<number> =>
+      database.read(async (db) => (await fetchFirstRowOrThrow(selectCount(db, { postId }))).total),
     /** Records the session in which a learner's answer was graded. */
-    async setGradingSession(slot: number, learner: number, session: number): Promise<void> {
-      await database.write((db) => updateSession(db, { slot, learner, session }));
+    async setGradingSession(postId: number, learner: number, session: number): Promise<void> {
+      await database.write((db) => updateSession(db, { postId, learner, session }));
     },
     /**
      * Marks every closed post that the learner answered to be rendered again. Call it before erasing or after
@@ -197,19 +204,19 @@ export function createDailyAnswerRepository(database: Database) {
   };
 }
 
-function toDailyAnswer({ session, ...row }: RowOf<typeof dailyAnswerTables, 'replies'>): DailyAnswer {
+function toDailyAnswer({ session, ...row }: RowOf<typeof dailyAnswerTables, 'dailyAnswers'>): DailyAnswer {
   return { ...row, ...(session !== null && { session }) };
 }
 
 /** Selects the date and time of each answer of a `learner` that is not in the review log yet. */
 /** These answers count toward a streak even before they are graded. */
 export const selectUngradedDailyAnswers = prepareQuery((db) => {
-  const { replies } = dailyAnswerTables(db);
+  const { dailyAnswers } = dailyAnswerTables(db);
   return db
-    .select({ day: replies.day, at: replies.at })
-    .from(replies)
-    .where(and(equalsPlaceholder(replies.learner), isNull(replies.session)))
-    .orderBy(replies.at);
+    .select({ day: dailyAnswers.day, at: dailyAnswers.at })
+    .from(dailyAnswers)
+    .where(and(equalsPlaceholder(dailyAnswers.learner), isNull(dailyAnswers.session)))
+    .orderBy(dailyAnswers.at);
 });
 
 /** Recomputes the date of each of the learner's replies. The caller holds the lock on the learner's row. */
@@ -218,11 +225,11 @@ export async function recomputeDailyAnswerDates(
   learner: number,
   toLocalDate: (at: number) => string,
 ): Promise<void> {
-  const { replies } = dailyAnswerTables(tx);
-  const isLearners = eq(replies.learner, learner);
-  for (const { slot, at } of await tx.select().from(replies).where(isLearners))
+  const { dailyAnswers } = dailyAnswerTables(tx);
+  const isLearners = eq(dailyAnswers.learner, learner);
+  for (const { postId, at } of await tx.select().from(dailyAnswers).where(isLearners))
     await tx
-      .update(replies)
+      .update(dailyAnswers)
       .set({ day: toLocalDate(at) })
-      .where(and(isLearners, eq(replies.slot, slot)));
+      .where(and(isLearners, eq(dailyAnswers.postId, postId)));
 }

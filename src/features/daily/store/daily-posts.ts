@@ -25,33 +25,33 @@ export interface NewDailyPost {
   readonly schedule: number;
   readonly day: string;
   readonly at: number;
-  readonly closes?: number;
+  readonly closesAt?: number;
   /** When the closing reminder is due. It is absent if there is none or it has been sent. */
-  readonly calls?: number;
+  readonly reminderAt?: number;
   readonly question?: string;
   /** The id of the question or generator whose usage count this post increments. */
-  readonly use?: string;
-  readonly made?: unknown;
+  readonly usageId?: string;
+  readonly generatedQuestion?: unknown;
   readonly session?: number;
-  readonly lease: number;
+  readonly leaseExpiresAt: number;
 }
 
 /**
  * One scheduled post. It is claimed and then either posted or dropped. A channel's post is graded and
  * revealed when it closes.
  */
-export interface DailyPost extends Omit<NewDailyPost, 'use'> {
+export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly id: number;
   /** The number of attempts so far. */
-  readonly tries: number;
-  readonly message?: string;
-  readonly dropped?: string;
-  readonly graded?: number;
-  readonly shown?: number;
+  readonly attemptCount: number;
+  readonly messageId?: string;
+  readonly dropReason?: string;
+  readonly gradedAt?: number;
+  readonly revealedAt?: number;
   /** The id of the message that announces the result. */
-  readonly result?: string;
+  readonly resultMessageId?: string;
   /** When the personal results had been sent to everyone who opted in. */
-  readonly told?: number;
+  readonly resultsSentAt?: number;
 }
 
 export const dailyPostTables = defineTables((schema) => {
@@ -62,7 +62,7 @@ export const dailyPostTables = defineTables((schema) => {
    * One row per schedule and local date, which guarantees a single post. It is inserted before anything is sent, and
    * gets the message ID afterward. It is deleted only if its question is withdrawn before it was posted.
    */
-  const slots = table(
+  const dailyPosts = table(
     'slots',
     {
       id: id(),
@@ -72,92 +72,100 @@ export const dailyPostTables = defineTables((schema) => {
       /** The local date. */
       day: text().notNull(),
       at: integer().notNull(),
-      closes: integer(),
+      closesAt: integer('closes'),
       /** When the reminder to answer is due. It becomes null once the reminder is sent. */
-      calls: integer(),
+      reminderAt: integer('calls'),
       /** The ID of a written or generated question, or null for a review reminder. */
       question: text(),
       /** A copy of a generated question, so that it stays the same when the simulator changes. */
-      made: json<unknown>({ upgrade: upgradeGeneratedQuestion }),
+      generatedQuestion: json<unknown>({ name: 'made', upgrade: upgradeGeneratedQuestion }),
       /** The practice session of a personal question. */
       session: integer(),
       /** When the lease of the process that is working on this slot expires. */
-      lease: integer().notNull(),
-      tries: integer().notNull().default(0),
-      message: text(),
+      leaseExpiresAt: integer('lease').notNull(),
+      attemptCount: integer('tries').notNull().default(0),
+      messageId: text('message'),
       /** The reason why this slot will never be posted. */
-      dropped: text(),
+      dropReason: text('dropped'),
       /** Set when grading starts. No more answers are accepted, even by a process whose clock is behind. */
       sealed: flag(),
       /** When the last answer was added to the review log. */
-      graded: integer(),
+      gradedAt: integer('graded'),
       /** When the explanation was shown. */
-      shown: integer(),
+      revealedAt: integer('shown'),
       /** The ID of the message with the results. */
-      result: text(),
+      resultMessageId: text('result'),
       /** When the participants were sent their own results. */
-      told: integer(),
+      resultsSentAt: integer('told'),
     },
     (t) => [
       uniqueIndex('slots_day').on(t.schedule, t.day),
-      index('slots_claimed').on(t.lease).where(sql`message is null and dropped is null`),
-      index('slots_calling').on(t.calls).where(sql`calls is not null and message is not null`),
-      index('slots_open').on(t.closes).where(sql`shown is null and message is not null`),
+      index('slots_claimed').on(t.leaseExpiresAt).where(sql`message is null and dropped is null`),
+      index('slots_calling').on(t.reminderAt).where(sql`calls is not null and message is not null`),
+      index('slots_open').on(t.closesAt).where(sql`shown is null and message is not null`),
     ],
   );
 
-  return { slots };
+  return { dailyPosts };
 });
 
-type SlotRow = RowOf<typeof dailyPostTables, 'slots'>;
+type PostRow = RowOf<typeof dailyPostTables, 'dailyPosts'>;
 
-const EMPTY_SLOT = { closes: null, calls: null, question: null, made: null, session: null };
+const EMPTY_POST = {
+  closesAt: null,
+  reminderAt: null,
+  question: null,
+  generatedQuestion: null,
+  session: null,
+};
 
 export type DailyPostRepository = ReturnType<typeof createDailyPostRepository>;
 
 export function createDailyPostRepository(database: Database) {
-  const { schedules, uses } = scheduleTables(database);
-  const { slots } = dailyPostTables(database);
-  const dayParam = placeholderFor(slots.day);
-  const nowParam = placeholderFor(slots.at, 'now');
-  const isPosted = isNotNull(slots.message);
+  const { schedules, questionUsage } = scheduleTables(database);
+  const { dailyPosts } = dailyPostTables(database);
+  const dayParam = placeholderFor(dailyPosts.day);
+  const nowParam = placeholderFor(dailyPosts.at, 'now');
+  const isPosted = isNotNull(dailyPosts.messageId);
 
-  const selectById = prepareQuery((db) => db.select().from(slots).where(equalsPlaceholder(slots.id)));
+  const selectById = prepareQuery((db) =>
+    db.select().from(dailyPosts).where(equalsPlaceholder(dailyPosts.id)),
+  );
   const selectByDay = prepareQuery((db) =>
     db
       .select()
-      .from(slots)
-      .where(and(equalsPlaceholder(slots.schedule), equalsPlaceholder(slots.day))),
+      .from(dailyPosts)
+      .where(and(equalsPlaceholder(dailyPosts.schedule), equalsPlaceholder(dailyPosts.day))),
   );
   const selectPrevious = prepareQuery((db) =>
     db
       .select()
-      .from(slots)
-      .where(and(equalsPlaceholder(slots.schedule), lt(slots.day, dayParam), isPosted))
-      .orderBy(desc(slots.day))
+      .from(dailyPosts)
+      .where(and(equalsPlaceholder(dailyPosts.schedule), lt(dailyPosts.day, dayParam), isPosted))
+      .orderBy(desc(dailyPosts.day))
       .limit(1),
   );
   const selectClaimedDays = prepareQuery((db) =>
     db
-      .select({ day: slots.day })
-      .from(slots)
-      .where(and(equalsPlaceholder(slots.schedule), gte(slots.day, dayParam))),
+      .select({ day: dailyPosts.day })
+      .from(dailyPosts)
+      .where(and(equalsPlaceholder(dailyPosts.schedule), gte(dailyPosts.day, dayParam))),
   );
-  const insertSlot = prepareQuery((db) =>
+  const insertPost = prepareQuery((db) =>
     db
-      .insert(slots)
+      .insert(dailyPosts)
       .values(
         placeholdersFor(
-          slots,
+          dailyPosts,
           'schedule',
           'day',
           'at',
-          'closes',
-          'calls',
+          'closesAt',
+          'reminderAt',
           'question',
-          'made',
+          'generatedQuestion',
           'session',
-          'lease',
+          'leaseExpiresAt',
         ),
       )
       .onConflictDoNothing()
@@ -165,32 +173,43 @@ export function createDailyPostRepository(database: Database) {
   );
   const countUse = prepareQuery((db) =>
     db
-      .insert(uses)
-      .values({ ...placeholdersFor(uses, 'schedule', 'question', 'last'), count: 1 })
+      .insert(questionUsage)
+      .values({ ...placeholdersFor(questionUsage, 'schedule', 'question', 'lastUsedOn'), count: 1 })
       .onConflictDoUpdate({
-        target: [uses.schedule, uses.question],
-        set: { count: sql`${uses.count} + 1`, last: getUpsertIncomingValue(uses.last) },
+        target: [questionUsage.schedule, questionUsage.question],
+        set: {
+          count: sql`${questionUsage.count} + 1`,
+          lastUsedOn: getUpsertIncomingValue(questionUsage.lastUsedOn),
+        },
       }),
   );
   const markPosted = prepareQuery((db) =>
     db
-      .update(slots)
-      .set({ message: placeholderFor(slots.message), lease: 0, tries: 0 })
-      .where(equalsPlaceholder(slots.id)),
+      .update(dailyPosts)
+      .set({ messageId: placeholderFor(dailyPosts.messageId), leaseExpiresAt: 0, attemptCount: 0 })
+      .where(equalsPlaceholder(dailyPosts.id)),
   );
   const takeLease = prepareQuery((db) =>
     db
-      .update(slots)
-      .set({ lease: placeholderFor(slots.lease, 'until'), tries: sql`tries + 1` })
-      .where(and(equalsPlaceholder(slots.id), eq(slots.lease, placeholderFor(slots.lease))))
-      .returning({ id: slots.id }),
+      .update(dailyPosts)
+      .set({
+        leaseExpiresAt: placeholderFor(dailyPosts.leaseExpiresAt, 'until'),
+        attemptCount: sql`tries + 1`,
+      })
+      .where(
+        and(
+          equalsPlaceholder(dailyPosts.id),
+          eq(dailyPosts.leaseExpiresAt, placeholderFor(dailyPosts.leaseExpiresAt)),
+        ),
+      )
+      .returning({ id: dailyPosts.id }),
   );
 
-  const readSlots = async (query: (db: DatabaseConnection) => Promise<SlotRow[]>) =>
-    (await database.read(query)).map(toSlot);
+  const readPosts = async (query: (db: DatabaseConnection) => Promise<PostRow[]>) =>
+    (await database.read(query)).map(toPost);
 
-  async function update(id: number, changes: Partial<SlotRow>): Promise<void> {
-    await database.write((db) => db.update(slots).set(changes).where(eq(slots.id, id)));
+  async function update(id: number, changes: Partial<PostRow>): Promise<void> {
+    await database.write((db) => db.update(dailyPosts).set(changes).where(eq(dailyPosts.id, id)));
   }
 
   /** Returns a method that lists a platform's slots whose deadline has passed, most overdue first. */
@@ -199,55 +218,68 @@ export function createDailyPostRepository(database: Database) {
     ...conditions: SQL[]
   ): (platform: Platform, now: number, limit: number) => Promise<readonly DailyPost[]> {
     // With a join, the planner would start from the platform's schedules and visit every slot they ever had.
-    const platformOfSlot = sql`(select ${schedules.platform} from ${schedules} where ${schedules.id} = ${slots.schedule})`;
+    const platformOfPost = sql`(select ${schedules.platform} from ${schedules} where ${schedules.id} = ${dailyPosts.schedule})`;
     const selectOverdue = prepareQuery((db) =>
       db
         .select()
-        .from(slots)
+        .from(dailyPosts)
         .where(
-          and(lte(deadline, nowParam), ...conditions, eq(platformOfSlot, placeholderFor(schedules.platform))),
+          and(lte(deadline, nowParam), ...conditions, eq(platformOfPost, placeholderFor(schedules.platform))),
         )
-        .orderBy(deadline, slots.id)
+        .orderBy(deadline, dailyPosts.id)
         .limit(sql.placeholder('limit')),
     );
-    return (platform, now, limit) => readSlots((db) => selectOverdue(db, { platform, now, limit }));
+    return (platform, now, limit) => readPosts((db) => selectOverdue(db, { platform, now, limit }));
   }
 
   return {
     /** Returns the unsent claims whose lease has expired. */
-    listExpiredClaims: createOverdueQuery(slots.lease, isNull(slots.message), isNull(slots.dropped)),
+    listExpiredClaims: createOverdueQuery(
+      dailyPosts.leaseExpiresAt,
+      isNull(dailyPosts.messageId),
+      isNull(dailyPosts.dropReason),
+    ),
     /** Returns the open posts whose closing reminder is due. */
-    calling: createOverdueQuery(slots.calls, isPosted, gt(slots.closes, nowParam)),
+    listDueForReminder: createOverdueQuery(
+      dailyPosts.reminderAt,
+      isPosted,
+      gt(dailyPosts.closesAt, nowParam),
+    ),
     /** Returns the posts whose closing time has passed but whose solution has not been revealed. */
-    closing: createOverdueQuery(slots.closes, isNull(slots.shown), isPosted, lte(slots.lease, nowParam)),
+    listDueToClose: createOverdueQuery(
+      dailyPosts.closesAt,
+      isNull(dailyPosts.revealedAt),
+      isPosted,
+      lte(dailyPosts.leaseExpiresAt, nowParam),
+    ),
     /**
      * Claims posts and updates their schedules' due times in one transaction. Each schedule and local date can
      * be claimed only once, so the result contains only the new claims.
      */
     async claim(
-      claims: readonly { readonly slot: NewDailyPost; readonly next: number | undefined }[],
+      claims: readonly { readonly post: NewDailyPost; readonly nextDueAt: number | undefined }[],
     ): Promise<readonly DailyPost[]> {
       if (claims.length === 0) return [];
       return database.transaction(async (tx) => {
         await setScheduleDueTimes(
           tx,
-          claims.map(({ slot, next }) => ({ id: slot.schedule, next })),
+          claims.map(({ post, nextDueAt }) => ({ id: post.schedule, nextDueAt })),
         );
         const inserted = await pipelineQueries(
-          claims.map(async ({ slot }) => {
-            const row = await fetchFirstRow(insertSlot(tx, { ...EMPTY_SLOT, ...slot }));
-            if (row && slot.use !== undefined)
-              await countUse(tx, { schedule: slot.schedule, question: slot.use, last: slot.day });
+          claims.map(async ({ post }) => {
+            const row = await fetchFirstRow(insertPost(tx, { ...EMPTY_POST, ...post }));
+            if (row && post.usageId !== undefined)
+              await countUse(tx, { schedule: post.schedule, question: post.usageId, lastUsedOn: post.day });
             return row;
           }),
         );
-        return inserted.filter((row) => row !== undefined).map(toSlot);
+        return inserted.filter((row) => row !== undefined).map(toPost);
       });
     },
     get: (id: number): Promise<DailyPost | undefined> =>
-      fetchFirstRow(readSlots((db) => selectById(db, { id }))),
+      fetchFirstRow(readPosts((db) => selectById(db, { id }))),
     findByDay: (schedule: number, day: string): Promise<DailyPost | undefined> =>
-      fetchFirstRow(readSlots((db) => selectByDay(db, { schedule, day }))),
+      fetchFirstRow(readPosts((db) => selectByDay(db, { schedule, day }))),
     /** Returns the claimed dates from `day` on. */
     async listClaimedDays(schedule: number, day: string): Promise<ReadonlySet<string>> {
       const rows = await database.read((db) => selectClaimedDays(db, { schedule, day }));
@@ -255,38 +287,44 @@ export function createDailyPostRepository(database: Database) {
     },
     /** Returns the last post that was sent before the given date. */
     findPrevious: (schedule: number, day: string): Promise<DailyPost | undefined> =>
-      fetchFirstRow(readSlots((db) => selectPrevious(db, { schedule, day }))),
+      fetchFirstRow(readPosts((db) => selectPrevious(db, { schedule, day }))),
     /**
      * Takes over or extends a claim and counts an attempt. Returns false if another process got there first.
      */
-    renewLease: ({ id, lease }: Pick<DailyPost, 'id' | 'lease'>, until: number): Promise<boolean> =>
-      database.write((db) => hasRows(takeLease(db, { id, lease, until }))),
+    renewLease: (
+      { id, leaseExpiresAt }: Pick<DailyPost, 'id' | 'leaseExpiresAt'>,
+      until: number,
+    ): Promise<boolean> => database.write((db) => hasRows(takeLease(db, { id, leaseExpiresAt, until }))),
     /** Records the message ids of sent posts in one transaction. */
-    async markPosted(posts: readonly { readonly id: number; readonly message: string }[]): Promise<void> {
+    async markPosted(posts: readonly { readonly id: number; readonly messageId: string }[]): Promise<void> {
       await database.transaction((tx) => pipelineQueries(posts.map((post) => markPosted(tx, post))));
     },
-    drop: (id: number, dropped: string): Promise<void> => update(id, { dropped, lease: 0 }),
+    drop: (id: number, dropReason: string): Promise<void> => update(id, { dropReason, leaseExpiresAt: 0 }),
     /** Deletes an unsent claim so that its date can be claimed again. */
     async release(id: number): Promise<void> {
-      await database.write((db) => db.delete(slots).where(and(eq(slots.id, id), isNull(slots.message))));
+      await database.write((db) =>
+        db.delete(dailyPosts).where(and(eq(dailyPosts.id, id), isNull(dailyPosts.messageId))),
+      );
     },
     /** Claims the right to send the closing reminder. Returns false if another process already has. */
     claimReminder: (id: number): Promise<boolean> =>
       database.write((db) =>
         hasRows(
           db
-            .update(slots)
-            .set({ calls: null })
-            .where(and(eq(slots.id, id), isNotNull(slots.calls)))
-            .returning({ id: slots.id }),
+            .update(dailyPosts)
+            .set({ reminderAt: null })
+            .where(and(eq(dailyPosts.id, id), isNotNull(dailyPosts.reminderAt)))
+            .returning({ id: dailyPosts.id }),
         ),
       ),
-    markAnnounced: (id: number, done: { readonly result: string } | { readonly told: number }) =>
-      update(id, done),
-    markGraded: (id: number, graded: number): Promise<void> => update(id, { graded }),
-    markRevealed: (id: number, shown: number): Promise<void> =>
-      update(id, { shown, calls: null, lease: 0, tries: 0 }),
+    markAnnounced: (
+      id: number,
+      done: { readonly resultMessageId: string } | { readonly resultsSentAt: number },
+    ) => update(id, done),
+    markGraded: (id: number, gradedAt: number): Promise<void> => update(id, { gradedAt }),
+    markRevealed: (id: number, revealedAt: number): Promise<void> =>
+      update(id, { revealedAt, reminderAt: null, leaseExpiresAt: 0, attemptCount: 0 }),
   };
 }
 
-const toSlot = ({ sealed: _sealed, ...row }: SlotRow): DailyPost => omitNulls(row);
+const toPost = ({ sealed: _sealed, ...row }: PostRow): DailyPost => omitNulls(row);

@@ -5,6 +5,7 @@
 
 import { and, eq, isNotNull, lte, or, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser, Platform } from '../../../chat/index.ts';
+import { upgradeChannelRef, upgradeChatUser } from '../../../chat/legacy-events.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -32,17 +33,17 @@ export type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder';
 
 export interface ScheduleSettings {
   readonly kind: DailyQuestionOrReminderKind;
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   /**
-   * The id of the learner who receives it; `person` is their chat account. Both are absent for a channel's
+   * The id of the learner who receives it; `user` is their chat account. Both are absent for a channel's
    * schedule.
    */
   readonly owner?: number;
-  readonly person?: ChatUser;
+  readonly user?: ChatUser;
   /** The id of the learner who created a channel's schedule. */
-  readonly maker?: number;
+  readonly creator?: number;
   /** The time of day, in minutes after local midnight. */
-  readonly minute: number;
+  readonly minuteOfDay: number;
   /** An IANA time zone name. */
   readonly timezone: string;
   /** ISO weekdays, from 1 (Monday) to 7 (Sunday). */
@@ -52,35 +53,35 @@ export interface ScheduleSettings {
   /** The first date after a pause on which posting resumes. */
   readonly pausedUntil?: string;
   readonly topic?: string;
-  readonly lowest: number;
-  readonly highest: number;
+  readonly minLevel: number;
+  readonly maxLevel: number;
   /** Whether questions get harder over the course of the week. */
-  readonly rising: boolean;
+  readonly isDifficultyRising: boolean;
   /** The percentage of questions that are generated from new simulation runs. */
-  readonly runs: number;
+  readonly generatedPercent: number;
   /** How many minutes a question stays open. By default it closes at the next post. */
-  readonly closeAfter?: number;
+  readonly closeAfterMinutes?: number;
   /** The platform's id for a role or user group to mention with the question and its result. */
   readonly mention?: string;
   /** When the schedule was created or last changed. Posts that were due earlier are not made up. */
-  readonly since: number;
+  readonly updatedAt: number;
 }
 
 export interface Schedule extends ScheduleSettings {
   readonly id: number;
   /** When the next post is due. It is absent if the schedule is stopped. */
-  readonly next?: number;
+  readonly nextDueAt?: number;
   /** The reason why the last post failed. */
-  readonly flagged?: string;
+  readonly lastError?: string;
   /** When the schedule was suspended because the bot was removed from its workspace. */
-  readonly suspended?: number;
+  readonly suspendedAt?: number;
 }
 
 export interface QuestionUsage {
   readonly question: string;
   readonly count: number;
   /** The local date on which the question was last used. */
-  readonly last: string;
+  readonly lastUsedOn: string;
 }
 
 export const scheduleTables = defineTables((schema) => {
@@ -94,18 +95,18 @@ export const scheduleTables = defineTables((schema) => {
       id: id(),
       kind: text().$type<DailyQuestionOrReminderKind>().notNull(),
       /** A unique key, such as `discord g1 c1` for a channel, or `personal 7` or `reminder 7` for a learner. */
-      target: text().notNull(),
+      targetKey: text('target').notNull(),
       platform: text().$type<ChannelRef['platform']>().notNull(),
-      space: text().notNull(),
-      place: json<ChannelRef>().notNull(),
+      workspaceId: text('space').notNull(),
+      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
       /** The learner who receives the messages, or null for a channel's schedule. */
       owner: defineLearnerForeignKey(schema),
       /** The owner's account on the platform. */
-      person: json<ChatUser>(),
+      user: json<ChatUser>({ name: 'person', upgrade: upgradeChatUser }),
       /** The learner who set up the schedule and is notified when the bot can no longer post. */
-      maker: integer().references(() => learners.id, { onDelete: 'set null' }),
+      creator: integer('maker').references(() => learners.id, { onDelete: 'set null' }),
       /** The time of day, in minutes after local midnight. */
-      minute: integer().notNull(),
+      minuteOfDay: integer('minute').notNull(),
       timezone: text().notNull(),
       /** Weekdays run from 1 (Monday) to 7 (Sunday). */
       weekdays: json<readonly number[]>().notNull(),
@@ -114,35 +115,35 @@ export const scheduleTables = defineTables((schema) => {
       /** The local date on which the schedule resumes. */
       pausedUntil: text(),
       topic: text(),
-      lowest: integer().notNull(),
-      highest: integer().notNull(),
+      minLevel: integer('lowest').notNull(),
+      maxLevel: integer('highest').notNull(),
       /** Whether questions get harder over the course of the week. */
-      rising: boolean().notNull(),
+      isDifficultyRising: boolean('rising').notNull(),
       /** The percentage of questions that are generated from simulation runs. */
-      runs: integer().notNull(),
+      generatedPercent: integer('runs').notNull(),
       /** How many minutes a question stays open. Null keeps it open until the next post. */
-      closeAfter: integer(),
+      closeAfterMinutes: integer('closeAfter'),
       /** The ID of a role or user group to mention. */
       mention: text(),
       /** When the schedule was created or last changed. Posts that were due earlier are not made up. */
-      since: integer().notNull(),
+      updatedAt: integer('since').notNull(),
       /** When the next post is due, or null if the schedule is stopped. */
-      next: integer(),
+      nextDueAt: integer('next'),
       /** A message that explains why the last post failed. */
-      flagged: text(),
+      lastError: text('flagged'),
       /** When the schedule was stopped because the bot was removed from the workspace. */
-      suspended: integer(),
+      suspendedAt: integer('suspended'),
     },
     (t) => [
-      uniqueIndex('schedules_target').on(t.target),
-      index('schedules_next').on(t.platform, t.next),
-      index('schedules_space').on(t.platform, t.space),
+      uniqueIndex('schedules_target').on(t.targetKey),
+      index('schedules_next').on(t.platform, t.nextDueAt),
+      index('schedules_space').on(t.platform, t.workspaceId),
       index('schedules_owner').on(t.owner),
     ],
   );
 
   /** Counts how often a schedule has asked each question, so that choosing the next one never scans `slots`. */
-  const uses = table(
+  const questionUsage = table(
     'uses',
     {
       schedule: integer()
@@ -150,12 +151,12 @@ export const scheduleTables = defineTables((schema) => {
         .references(() => schedules.id, { onDelete: 'cascade' }),
       question: text().notNull(),
       count: integer().notNull(),
-      last: text().notNull(),
+      lastUsedOn: text('last').notNull(),
     },
     (t) => [primaryKey(t.schedule, t.question)],
   );
 
-  return { schedules, uses };
+  return { schedules, questionUsage };
 });
 
 type ScheduleRow = RowOf<typeof scheduleTables, 'schedules'>;
@@ -166,10 +167,10 @@ const updateNextTimes = prepareBatchQuery((db) => {
   return db
     .update(schedules)
     .set({
-      next: sql`case when ${schedules.next} is not null then batch.next end`,
-      suspended: sql`case when batch.next is not null then ${schedules.suspended} end`,
+      nextDueAt: sql`case when ${schedules.nextDueAt} is not null then batch."nextDueAt" end`,
+      suspendedAt: sql`case when batch."nextDueAt" is not null then ${schedules.suspendedAt} end`,
     })
-    .from(buildBatchTableSql(db, { id: schedules.id, next: schedules.next }))
+    .from(buildBatchTableSql(db, { id: schedules.id, nextDueAt: schedules.nextDueAt }))
     .where(eq(schedules.id, sql`batch.id`));
 });
 
@@ -186,16 +187,16 @@ export async function setScheduleDueTimes(
 export type ScheduleRepository = ReturnType<typeof createScheduleRepository>;
 
 export function createScheduleRepository(database: Database) {
-  const { schedules, uses } = scheduleTables(database);
+  const { schedules, questionUsage } = scheduleTables(database);
   const { learners, identities } = learnerTables(database);
-  const isRunning = isNotNull(schedules.next);
+  const isRunning = isNotNull(schedules.nextDueAt);
   const isForChannel = eq(schedules.kind, 'channel');
-  const isInWorkspace = ({ platform, space }: WorkspaceIdentity) =>
-    and(eq(schedules.platform, platform), eq(schedules.space, space));
+  const isInWorkspace = ({ platform, workspaceId }: WorkspaceIdentity) =>
+    and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId));
 
   const selectById = prepareQuery((db) => db.select().from(schedules).where(equalsPlaceholder(schedules.id)));
   const selectByTarget = prepareQuery((db) =>
-    db.select().from(schedules).where(equalsPlaceholder(schedules.target)),
+    db.select().from(schedules).where(equalsPlaceholder(schedules.targetKey)),
   );
   const selectDue = prepareQuery((db) =>
     db
@@ -204,24 +205,28 @@ export function createScheduleRepository(database: Database) {
       .where(
         and(
           equalsPlaceholder(schedules.platform),
-          lte(schedules.next, placeholderFor(schedules.next, 'now')),
+          lte(schedules.nextDueAt, placeholderFor(schedules.nextDueAt, 'now')),
         ),
       )
-      .orderBy(schedules.next, schedules.id)
+      .orderBy(schedules.nextDueAt, schedules.id)
       .limit(sql.placeholder('limit')),
   );
   const selectUses = prepareQuery((db) =>
     db
-      .select({ question: uses.question, count: uses.count, last: uses.last })
-      .from(uses)
-      .where(equalsPlaceholder(uses.schedule))
-      .orderBy(uses.question),
+      .select({
+        question: questionUsage.question,
+        count: questionUsage.count,
+        lastUsedOn: questionUsage.lastUsedOn,
+      })
+      .from(questionUsage)
+      .where(equalsPlaceholder(questionUsage.schedule))
+      .orderBy(questionUsage.question),
   );
   const selectCreator = prepareQuery((db) =>
     db
-      .select({ id: identities.person, name: learners.name })
+      .select({ id: identities.userId, name: learners.name })
       .from(schedules)
-      .innerJoin(learners, eq(learners.id, schedules.maker))
+      .innerJoin(learners, eq(learners.id, schedules.creator))
       .innerJoin(
         identities,
         and(eq(identities.learner, learners.id), eq(identities.platform, schedules.platform)),
@@ -231,8 +236,8 @@ export function createScheduleRepository(database: Database) {
 
   const readSchedules = async (query: (db: DatabaseConnection) => PromiseLike<ScheduleRow[]>) =>
     (await database.read(query)).map(toSchedule);
-  const findByTarget = (target: string) =>
-    fetchFirstRow(readSchedules((db) => selectByTarget(db, { target })));
+  const findByTarget = (targetKey: string) =>
+    fetchFirstRow(readSchedules((db) => selectByTarget(db, { targetKey })));
 
   return {
     /**
@@ -243,26 +248,26 @@ export function createScheduleRepository(database: Database) {
       // Explicit nulls clear the values of the schedule that is being replaced.
       const values = {
         ...settings,
-        target: toTarget(settings),
-        platform: settings.place.platform,
-        space: settings.place.space,
+        targetKey: toTarget(settings),
+        platform: settings.channelRef.platform,
+        workspaceId: settings.channelRef.workspaceId,
         owner: settings.owner ?? null,
-        person: settings.person ?? null,
-        maker: settings.maker ?? null,
+        user: settings.user ?? null,
+        creator: settings.creator ?? null,
         pausedUntil: settings.pausedUntil ?? null,
         topic: settings.topic ?? null,
-        closeAfter: settings.closeAfter ?? null,
+        closeAfterMinutes: settings.closeAfterMinutes ?? null,
         mention: settings.mention ?? null,
-        next: next ?? null,
-        flagged: null,
-        suspended: null,
+        nextDueAt: next ?? null,
+        lastError: null,
+        suspendedAt: null,
       };
       const row = await database.write((db) =>
         fetchFirstRowOrThrow(
           db
             .insert(schedules)
             .values(values)
-            .onConflictDoUpdate({ target: schedules.target, set: values })
+            .onConflictDoUpdate({ target: schedules.targetKey, set: values })
             .returning(),
         ),
       );
@@ -270,17 +275,17 @@ export function createScheduleRepository(database: Database) {
     },
     get: (id: number): Promise<Schedule | undefined> =>
       fetchFirstRow(readSchedules((db) => selectById(db, { id }))),
-    findByChannel: (place: ChannelRef): Promise<Schedule | undefined> =>
-      findByTarget(toTarget({ kind: 'channel', place })),
+    findByChannel: (channelRef: ChannelRef): Promise<Schedule | undefined> =>
+      findByTarget(toTarget({ kind: 'channel', channelRef })),
     findByOwner: (owner: number, kind: 'personal' | 'reminder'): Promise<Schedule | undefined> =>
       findByTarget(`${kind} ${owner}`),
     /** Returns a workspace's channel schedules, except for stopped ones. */
-    listByWorkspace: (platform: Platform, space: string): Promise<readonly Schedule[]> =>
+    listByWorkspace: (platform: Platform, workspaceId: string): Promise<readonly Schedule[]> =>
       readSchedules((db) =>
         db
           .select()
           .from(schedules)
-          .where(and(isInWorkspace({ platform, space }), isForChannel, isRunning))
+          .where(and(isInWorkspace({ platform, workspaceId }), isForChannel, isRunning))
           .orderBy(schedules.id),
       ),
     /** Returns the schedules that are due, most overdue first. */
@@ -293,23 +298,23 @@ export function createScheduleRepository(database: Database) {
      * Sets due times in one transaction. `undefined` stops a schedule, and a stopped schedule stays stopped.
      */
     async updateDueTimes(
-      changes: readonly { readonly id: number; readonly next: number | undefined }[],
+      changes: readonly { readonly id: number; readonly nextDueAt: number | undefined }[],
     ): Promise<void> {
       if (changes.length > 0) await database.transaction((tx) => setScheduleDueTimes(tx, changes));
     },
     /** Returns the channel schedules that are active or suspended. */
     async listChannelSchedules(
       platform: Platform,
-    ): Promise<readonly Pick<Schedule, 'place' | 'suspended'>[]> {
+    ): Promise<readonly Pick<Schedule, 'channelRef' | 'suspendedAt'>[]> {
       const rows = await database.read((db) =>
         db
-          .select({ place: schedules.place, suspended: schedules.suspended })
+          .select({ channelRef: schedules.channelRef, suspendedAt: schedules.suspendedAt })
           .from(schedules)
           .where(
             and(
               eq(schedules.platform, platform),
               isForChannel,
-              or(isRunning, isNotNull(schedules.suspended)),
+              or(isRunning, isNotNull(schedules.suspendedAt)),
             ),
           )
           .orderBy(schedules.id),
@@ -323,7 +328,7 @@ export function createScheduleRepository(database: Database) {
       const rows = await database.write((db) =>
         db
           .update(schedules)
-          .set({ next: null, suspended: now })
+          .set({ nextDueAt: null, suspendedAt: now })
           .where(and(isInWorkspace(workspace), isRunning))
           .returning({ id: schedules.id }),
       );
@@ -337,53 +342,56 @@ export function createScheduleRepository(database: Database) {
       const rows = await database.write((db) =>
         db
           .update(schedules)
-          .set({ next: now, since: now, suspended: null, flagged: null })
-          .where(and(isInWorkspace(workspace), isNotNull(schedules.suspended)))
+          .set({ nextDueAt: now, updatedAt: now, suspendedAt: null, lastError: null })
+          .where(and(isInWorkspace(workspace), isNotNull(schedules.suspendedAt)))
           .returning(),
       );
       return rows.map(toSchedule);
     },
     /**
      * Pauses a schedule until the date `until`, or ends the pause if it is `undefined`. Posts due before
-     * `since` are not made up.
+     * `updatedAt` are not made up.
      */
     async pause(
       id: number,
       {
         until,
-        since,
-        next,
+        updatedAt,
+        nextDueAt,
       }: {
         readonly until: string | undefined;
-        readonly since: number;
-        readonly next: number | undefined;
+        readonly updatedAt: number;
+        readonly nextDueAt: number | undefined;
       },
     ): Promise<void> {
       await database.write((db) =>
         db
           .update(schedules)
-          .set({ pausedUntil: until ?? null, since, next: next ?? null })
+          .set({ pausedUntil: until ?? null, updatedAt, nextDueAt: nextDueAt ?? null })
           .where(eq(schedules.id, id)),
       );
     },
     /** Sets or clears the reason why posting failed. Returns false if it is unchanged. */
     setLastError(id: number, reason: string | undefined): Promise<boolean> {
-      const flagged = reason ?? null;
-      const isDifferent = sql`${schedules.flagged} is distinct from ${sql.param(flagged, schedules.flagged)}`;
+      const lastError = reason ?? null;
+      const isDifferent = sql`${schedules.lastError} is distinct from ${sql.param(lastError, schedules.lastError)}`;
       return database.write((db) =>
         hasRows(
           db
             .update(schedules)
-            .set({ flagged })
+            .set({ lastError })
             .where(and(eq(schedules.id, id), isDifferent))
             .returning({ id: schedules.id }),
         ),
       );
     },
     /** Returns the creator's account on the schedule's platform, or `undefined` if it no longer exists. */
-    async findCreator({ id, place: { platform, space } }: Schedule): Promise<ChatUser | undefined> {
+    async findCreator({
+      id,
+      channelRef: { platform, workspaceId },
+    }: Schedule): Promise<ChatUser | undefined> {
       const creator = await database.read((db) => fetchFirstRow(selectCreator(db, { id })));
-      return creator && { platform, space, ...creator };
+      return creator && { platform, workspaceId, ...creator };
     },
     /** Returns how often the schedule has posted each question. */
     listQuestionUsage: (schedule: number): Promise<readonly QuestionUsage[]> =>
@@ -392,11 +400,19 @@ export function createScheduleRepository(database: Database) {
 }
 
 /** Returns the unique key that allows one schedule per channel, and one of each kind per learner. */
-function toTarget({ kind, place, owner }: Pick<ScheduleSettings, 'kind' | 'place' | 'owner'>): string {
+function toTarget({
+  kind,
+  channelRef,
+  owner,
+}: Pick<ScheduleSettings, 'kind' | 'channelRef' | 'owner'>): string {
   if (kind !== 'channel') return `${kind} ${owner}`;
-  const { platform, space, channel, thread } = place;
-  return [platform, space, channel, ...(thread === undefined ? [] : [thread])].join(' ');
+  const { platform, workspaceId, channel, thread } = channelRef;
+  return [platform, workspaceId, channel, ...(thread === undefined ? [] : [thread])].join(' ');
 }
 
-const toSchedule = ({ target: _target, platform: _platform, space: _space, ...row }: ScheduleRow): Schedule =>
-  omitNulls(row);
+const toSchedule = ({
+  targetKey: _target,
+  platform: _platform,
+  workspaceId: _space,
+  ...row
+}: ScheduleRow): Schedule => omitNulls(row);

@@ -62,7 +62,7 @@ const designOptions = {
     .max(MAX_DESIGN_TEXT_LENGTH)
     .optional()
     .describe('A problem from the library, a design ID or a pasted design (default: your last design)')
-    .meta({ completes: true, whole: true }),
+    .meta({ hasAutocomplete: true, takesWholeInput: true }),
   file: fileOption,
 };
 
@@ -123,13 +123,17 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       policy: allowAll,
       input: z.object({
         what: z.enum(DESIGN_FAULT_OPTIONS.map((one) => one.value)).describe('The fault to inject'),
-        part: z.string().optional().describe('The component that the fault affects').meta({ phrase: true }),
+        part: z
+          .string()
+          .optional()
+          .describe('The component that the fault affects')
+          .meta({ takesFollowingWords: true }),
         design: z
           .string()
           .max(MAX_DESIGN_TEXT_LENGTH)
           .optional()
           .describe('The design to run (default: your last design)')
-          .meta({ completes: true, rest: true }),
+          .meta({ hasAutocomplete: true, takesRemainingTokens: true }),
         at: secondsOption.describe('Start time in seconds (default: one third of the way through the run)'),
         for: secondsOption.describe('Duration in seconds (default: one third of the run)'),
       }),
@@ -162,13 +166,13 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           .string()
           .optional()
           .describe('A library problem or design ID (default: your last design)')
-          .meta({ completes: true }),
+          .meta({ hasAutocomplete: true }),
         second: z
           .string()
           .max(MAX_DESIGN_TEXT_LENGTH)
           .optional()
           .describe('Another design, or changed settings such as seats: 20 connections')
-          .meta({ completes: true, rest: true }),
+          .meta({ hasAutocomplete: true, takesRemainingTokens: true }),
         file: fileOption,
       }),
       run: ({ first, second }, context) =>
@@ -201,7 +205,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           .string()
           .optional()
           .describe('The problem to open (default: list all problems)')
-          .meta({ completes: true, rest: true }),
+          .meta({ hasAutocomplete: true, takesRemainingTokens: true }),
       }),
       run: ({ problem }, { designs }) =>
         problem === undefined
@@ -217,7 +221,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           .string()
           .optional()
           .describe('A component type, a setting, calls, SLOs or diagrams (default: an overview)')
-          .meta({ completes: true, rest: true }),
+          .meta({ hasAutocomplete: true, takesRemainingTokens: true }),
       }),
       run: ({ topic }) => buildDesignHelpReply(topic),
     }),

@@ -50,7 +50,7 @@ export async function offerEditOnDesignError(
     return await buildReply();
   } catch (error) {
     if (!(error instanceof RejectedDesignError)) throw error;
-    return { ...(await buildRejectionReply(error, context)), refused: true };
+    return { ...(await buildRejectionReply(error, context)), isRejection: true };
   }
 }
 
@@ -66,7 +66,7 @@ async function buildRejectionReply(
   const canBeSaved = runConfig.text.length <= MAX_DESIGN_TEXT_LENGTH;
   const designId = canBeSaved ? await saveDesign(runConfig, context, { isCurrent: true }) : undefined;
   const fitsInForm =
-    canBeSaved && splitDesignAcrossFields(runConfig.text, context.place.platform) !== undefined;
+    canBeSaved && splitDesignAcrossFields(runConfig.text, context.channelRef.platform) !== undefined;
   return privateReply(
     text(COLLAPSED_LINES_PATTERN.test(runConfig.text) ? `${message}\n${COLLAPSED_LINES_HINT}` : message),
     ...(fitsInForm

@@ -76,10 +76,10 @@ export function createVerificationPageHandler(
           'No certificate with this code was issued here. Compare the address with the one on the certificate. A code looks like 3f9a-07c2-b41e-88d0.',
       };
     const details = { Code: certificate.code, Issued: formatDate(certificate.at) };
-    if (certificate.revoked !== null)
+    if (certificate.revokedAt !== null)
       return {
         status: 'revoked',
-        explanation: `This certificate was revoked on ${formatDate(certificate.revoked)} and is no longer valid.`,
+        explanation: `This certificate was revoked on ${formatDate(certificate.revokedAt)} and is no longer valid.`,
         details,
       };
     if (certificate.credential === null)

@@ -32,9 +32,9 @@ export const buildIssuerKeysAndRevocations = async (
 ): Promise<IssuerKeysAndRevocations> => ({
   keys: issuer.listKeys().map(({ did }) => did),
   revoked: Object.fromEntries(
-    (await certificates.listRevoked()).map(({ code, revoked }) => [
+    (await certificates.listRevoked()).map(({ code, revokedAt }) => [
       code,
-      formatIsoTimestampToSecond(requireDefined(revoked, 'the revocation time')),
+      formatIsoTimestampToSecond(requireDefined(revokedAt, 'the revocation time')),
     ]),
   ),
   asOf: formatIsoTimestampToSecond(now),

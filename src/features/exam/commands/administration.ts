@@ -29,7 +29,7 @@ function groupRatings(ratings: readonly FeedbackRating[], getKey: (rating: Feedb
 }
 
 export async function showSatisfactionReport(context: ExamContext): Promise<Reply> {
-  const ratings = await context.store.ratings.listByScope(getWorkspaceScope(context.place), MAX_RATINGS);
+  const ratings = await context.store.ratings.listByScope(getWorkspaceScope(context.channelRef), MAX_RATINGS);
   if (ratings.length === 0)
     return reply(
       text(
@@ -45,7 +45,7 @@ export async function showSatisfactionReport(context: ExamContext): Promise<Repl
         : 'can’t be confirmed or ruled out yet';
   const dissatisfiedGroups = groupRatings(
     ratings.filter((one) => !isSatisfiedRating(one)),
-    ({ kind, what }) => `${kind}: ${what}`,
+    ({ kind, description }) => `${kind}: ${description}`,
   ).slice(0, MAX_LINES);
   const people = formatCountWithNoun(new Set(ratings.map(({ learner }) => learner)).size, 'person', 'people');
   return reply(
@@ -76,7 +76,7 @@ export async function showSatisfactionReport(context: ExamContext): Promise<Repl
 
 export async function showSuspectedCheating(context: ExamContext): Promise<Reply> {
   const { store } = context;
-  const flags = await findSuspectedCheating(getWorkspaceScope(context.place), store);
+  const flags = await findSuspectedCheating(getWorkspaceScope(context.channelRef), store);
   // The learner number is always shown, so that suspicion cannot fall on someone else with the same name.
   const formatLearnerName = async (learner: number) =>
     `**${escapeDisplayName(formatNameWithLearnerId({ learner, name: (await store.learners.get(learner))?.name ?? 'somebody' }))}**`;

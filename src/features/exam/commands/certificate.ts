@@ -43,7 +43,7 @@ const RETAKE_ADVICE = 'To get a new one, pass the knowledge exam again with `/as
 export async function showOrIssueCertificate(context: ExamContext, name?: string): Promise<Reply> {
   const { store, learner, now } = context;
   const existing = (await store.certificates.listByLearner(learner.id)).find(
-    ({ revoked }) => revoked === null,
+    ({ revokedAt }) => revokedAt === null,
   );
   if (existing?.credential) return buildCertificateReply(existing.credential, context);
   const { scope } = await requireQualifyingAttempt(context);
@@ -87,7 +87,7 @@ async function requireQualifyingAttempt({ store, learner }: ExamContext): Promis
       ].join('\n'),
     );
   const revokedSincePassing = certificates.filter(
-    ({ revoked }) => revoked !== null && revoked >= passedAttempt.at,
+    ({ revokedAt }) => revokedAt !== null && revokedAt >= passedAttempt.at,
   );
   if (revokedSincePassing.length >= MAX_CERTIFICATES_PER_EXAM)
     throw new UserError(
@@ -143,16 +143,16 @@ export const revokeCertificatePolicy: AuthorizationPolicy<ExamServices, { readon
   },
 };
 
-const buildRevokedReply = ({ code, revoked }: CertificateRecord) =>
+const buildRevokedReply = ({ code, revokedAt }: CertificateRecord) =>
   reply(
     text(
-      `Certificate \`${code}\` was revoked at ${formatTimeTag(requireDefined(revoked, 'the revocation time'))}.`,
+      `Certificate \`${code}\` was revoked at ${formatTimeTag(requireDefined(revokedAt, 'the revocation time'))}.`,
     ),
   );
 
 export async function askToConfirmRevocation(input: string, context: ExamContext): Promise<Reply> {
   const certificate = await loadCertificateByCode(input, context);
-  if (certificate.revoked !== null) return buildRevokedReply(certificate);
+  if (certificate.revokedAt !== null) return buildRevokedReply(certificate);
   const consequence =
     certificate.learner === context.learner.id
       ? `You can get up to ${MAX_CERTIFICATES_PER_EXAM} certificates for each exam you pass.`

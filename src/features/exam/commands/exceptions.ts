@@ -23,11 +23,15 @@ const formatMember = ({ id, name }: { readonly id: number; readonly name: string
 
 /** @param input A mention, an account id, a name or a member number such as `#12`. */
 async function findMember(input: string, context: ExamContext) {
-  const { store, person, place } = context;
+  const { store, user, channelRef } = context;
   const typed = /^<@!?([^>|]+)(?:\|[^>]*)?>$/.exec(input.trim())?.[1] ?? input.trim().replace(/^@/, '');
-  const account = await store.learners.find({ platform: person.platform, space: person.space, id: typed });
+  const account = await store.learners.find({
+    platform: user.platform,
+    workspaceId: user.workspaceId,
+    id: typed,
+  });
   const id = account?.id ?? Number(/#(\d{1,9})$/.exec(typed)?.[1]);
-  const matches = await store.exams.findMembers(getWorkspaceScope(place), id ? { id } : { name: typed });
+  const matches = await store.exams.findMembers(getWorkspaceScope(channelRef), id ? { id } : { name: typed });
   const [member] = matches;
   if (!member)
     throw new UserError(
@@ -42,21 +46,21 @@ async function findMember(input: string, context: ExamContext) {
 }
 
 /** Anyone can administer a server of their own. The web app's administrators are named by the operator. */
-function refuseOwnExam(candidate: number, { learner, place }: ExamContext): void {
-  if (candidate === learner.id && place.platform !== 'page')
+function refuseOwnExam(candidate: number, { learner, channelRef }: ExamContext): void {
+  if (candidate === learner.id && channelRef.platform !== 'page')
     throw new PermissionError('You can’t change the rules of your own exam. Ask another administrator.');
 }
 
 export async function askToConfirmReset(input: string, context: ExamContext): Promise<Reply> {
   const member = await findMember(input, context);
   const blocking = (await context.store.exams.listByLearner(member.id)).filter(
-    (attempt) => attempt.ended === null || getWaitingPeriodEnd([attempt]) > context.now(),
+    (attempt) => attempt.endedAt === null || getWaitingPeriodEnd([attempt]) > context.now(),
   );
   if (blocking.length === 0) return reply(text(`${formatMember(member)} has no recent attempt to reset.`));
   for (const attempt of blocking) {
     if (!(await canManageAttempt(attempt, context))) continue;
     const consequence =
-      attempt.ended === null
+      attempt.endedAt === null
         ? 'It is in progress, so it will end without a result. **This can’t be undone.**'
         : 'Its result stays on record.';
     return reply(
@@ -96,21 +100,21 @@ export const resetAttemptHandler: ActionHandler<ExamServices, ExamAttemptArgs> =
 
 /** `minutes` is the total rather than an increment, so repeating the command changes nothing. */
 export async function setExtraTime(input: string, minutes: number, context: ExamContext): Promise<Reply> {
-  const { store, place, now } = context;
+  const { store, channelRef, now } = context;
   const member = await findMember(input, context);
   const extraMs = minutes * 60_000;
-  await store.exams.setAccommodation(member.id, getWorkspaceScope(place), extraMs);
+  await store.exams.setAccommodation(member.id, getWorkspaceScope(channelRef), extraMs);
   const sentences = [
     minutes > 0
       ? `${formatMember(member)} now gets ${formatMinutes(extraMs)} of extra time for each knowledge exam taken here or in a direct message. To remove it, set the minutes to 0.`
       : `${formatMember(member)} will get no extra time in future exams.`,
   ];
-  const running = (await store.exams.listByLearner(member.id)).find(({ ended }) => ended === null);
+  const running = (await store.exams.listByLearner(member.id)).find(({ endedAt }) => endedAt === null);
   if (running && (await canManageAttempt(running, context))) {
     const attempt = await store.exams.updateAttempt(running.id, (current) =>
       grantExtraTime(current, extraMs, now()),
     );
-    if (attempt.ended === null)
+    if (attempt.endedAt === null)
       sentences.push(`Their exam in progress ends at ${formatTimeTag(getExamDeadline(attempt))}.`);
   }
   return reply(text(sentences.join(' ')));

@@ -100,7 +100,7 @@ export async function showExamIntroOrProgress(context: ExamContext): Promise<Rep
 async function showRunningExamOrWaitingPeriod(context: ExamContext): Promise<Reply | undefined> {
   const { store, learner, now } = context;
   const lastAttempt = await syncAndFindLatestAttempt(learner.id, context);
-  if (lastAttempt?.ended === null)
+  if (lastAttempt?.endedAt === null)
     return showExamProgress(
       await getOrAdvanceExamProgress(lastAttempt, context),
       context,
@@ -117,17 +117,17 @@ async function showRunningExamOrWaitingPeriod(context: ExamContext): Promise<Rep
 }
 
 async function beginExam(context: ExamContext): Promise<Reply> {
-  const { store, learner, place, person } = context;
+  const { store, learner, channelRef, user } = context;
   const current = await showRunningExamOrWaitingPeriod(context);
   if (current) return current;
   const at = context.now();
   const attempt = await store.exams.startAttempt(
     {
       learner: learner.id,
-      scope: getWorkspaceScope(place),
+      scope: getWorkspaceScope(channelRef),
       at,
-      account: toExamAccount(person),
-      unmanaged: isUnmanagedPlace(place),
+      account: toExamAccount(user),
+      isUnmanaged: isUnmanagedPlace(channelRef),
     },
     at - EXAM_RULES.cooldownMs,
   );
@@ -177,10 +177,10 @@ export const knowledgeExamHandlers = {
     ackMode: 'private',
     async run(interaction, context) {
       const attempt = await syncExamClock(await loadOwnAttempt(interaction, context), context);
-      if (attempt.ended === null) throw new UserError('You can rate the exam after you finish it.');
+      if (attempt.endedAt === null) throw new UserError('You can rate the exam after you finish it.');
       // The rating omits whether the exam was passed, because in a small group that would identify the rater.
       return recordFeedbackRating(
-        { kind: 'exam', occasion: String(attempt.id), what: 'knowledge part' },
+        { kind: 'exam', activityId: String(attempt.id), description: 'knowledge part' },
         interaction.args.stars,
         context,
       );
@@ -223,8 +223,8 @@ function createAnswerHandler<Args extends ExamItemArgs>(
       const questionNumber = interaction.args.questionNumber;
       if (!question) {
         const lateNotice = text(
-          attempt.ended === getExamDeadline(attempt)
-            ? `Time ran out at ${formatTimeTag(attempt.ended)}, so this answer doesn’t count.`
+          attempt.endedAt === getExamDeadline(attempt)
+            ? `Time ran out at ${formatTimeTag(attempt.endedAt)}, so this answer doesn’t count.`
             : 'This exam has ended, so this answer doesn’t count.',
         );
         return reply(
@@ -232,7 +232,7 @@ function createAnswerHandler<Args extends ExamItemArgs>(
           ...(await buildResultBlocks(attempt, context)),
         );
       }
-      if (getElementOrThrow(attempt.items, -1).put !== previous.items.at(-1)?.put)
+      if (getElementOrThrow(attempt.items, -1).instanceId !== previous.items.at(-1)?.instanceId)
         return showExamProgress(
           progress,
           context,
@@ -277,7 +277,7 @@ async function showExamProgress(
     heading(`Question ${questionNumber}`),
     ...(await renderQuestionImage(question, context)),
     ...splitMarkdownIntoBlocks(`${question.prompt}\n\n${formatLetteredOptions(question, choiceOrder)}`),
-    getQuestionKindHandler(question).tap === 'one'
+    getQuestionKindHandler(question).selectionMode === 'one'
       ? buttons(
           ...choiceOrder.map((choiceIndex, i) => ({
             action: examActions.tap.id({

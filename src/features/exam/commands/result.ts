@@ -45,7 +45,7 @@ export async function describeRetake(
 /** Summarizes an attempt that has ended. */
 export async function describeExamResult(attempt: ExamAttempt, { exams }: ExamStore): Promise<string> {
   if (attempt.voided)
-    return `${attempt.waived === 'outage' ? 'I was offline for too long during your exam' : 'An administrator reset your exam'}, so this attempt doesn’t count.`;
+    return `${attempt.cooldownWaiver === 'outage' ? 'I was offline for too long during your exam' : 'An administrator reset your exam'}, so this attempt doesn’t count.`;
   const result = computeExamResult(attempt);
   if (!result.isComplete)
     return `You answered ${formatCountWithNoun(result.answerCount, 'question')}, but you need at least ${EXAM_RULES.minAnswers} to get a score.`;
@@ -68,15 +68,15 @@ export async function buildResultBlocks(
       text(`${summary} ${retake}`),
       buttons({ action: examActions.start.id(), label: 'Knowledge exam', style: 'primary' }),
     ];
-  const { isComplete, isBorderline, passed, error } = computeExamResult(attempt);
+  const { isComplete, isBorderline, passed, standardError } = computeExamResult(attempt);
   const notes = [
-    ...(attempt.ended === getExamDeadline(attempt) ? ['Time ran out.'] : []),
-    ...(attempt.waived === 'outage'
+    ...(attempt.endedAt === getExamDeadline(attempt) ? ['Time ran out.'] : []),
+    ...(attempt.cooldownWaiver === 'outage'
       ? ['An outage ended the exam early, but your answers were enough to pass.']
       : []),
     ...(isComplete
       ? [
-          `The range is a 95% confidence interval, and the standard error is ${Math.round(100 * error)} points.`,
+          `The range is a 95% confidence interval, and the standard error is ${Math.round(100 * standardError)} points.`,
         ]
       : []),
     ...(isComplete && isBorderline

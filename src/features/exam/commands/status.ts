@@ -29,7 +29,7 @@ const MAX_LISTED_CERTIFICATES = 3;
 export async function showCertificationProgress(context: ExamContext): Promise<Reply> {
   const { store, learner } = context;
   const lastAttempt = await syncAndFindLatestAttempt(learner.id, context);
-  const isRunning = lastAttempt?.ended === null;
+  const isRunning = lastAttempt?.endedAt === null;
   const requirements = await evaluateCertificateRequirements(learner.id, store);
   const metCount = requirements.filter((one) => one.isMet).length;
   const certificates = await store.certificates.listByLearner(learner.id);
@@ -47,7 +47,7 @@ export async function showCertificationProgress(context: ExamContext): Promise<R
         ]
       : []),
     ...(await buildReportBlocks(await computeCompetencies(learner.id, context), context)),
-    metCount === requirements.length || certificates.some(({ revoked }) => revoked === null)
+    metCount === requirements.length || certificates.some(({ revokedAt }) => revokedAt === null)
       ? buttons({ action: examActions.certificate.id(), label: 'My certificate', style: 'primary' })
       : buttons(
           { action: examActions.start.id(), label: isRunning ? 'Resume exam' : 'Knowledge exam' },
@@ -56,11 +56,11 @@ export async function showCertificationProgress(context: ExamContext): Promise<R
   );
 }
 
-function formatCertificateStatus({ code, at, revoked, returned }: HeldCertificate): string {
-  if (revoked === null) return `Your certificate \`${code}\` was issued at ${formatTimeTag(at)}.`;
-  return returned
-    ? `You revoked your certificate \`${code}\` at ${formatTimeTag(revoked)}.`
-    : `**An administrator revoked your certificate** \`${code}\` at ${formatTimeTag(revoked)}. Exams from before then no longer count.`;
+function formatCertificateStatus({ code, at, revokedAt, isRevokedByHolder }: HeldCertificate): string {
+  if (revokedAt === null) return `Your certificate \`${code}\` was issued at ${formatTimeTag(at)}.`;
+  return isRevokedByHolder
+    ? `You revoked your certificate \`${code}\` at ${formatTimeTag(revokedAt)}.`
+    : `**An administrator revoked your certificate** \`${code}\` at ${formatTimeTag(revokedAt)}. Exams from before then no longer count.`;
 }
 
 const getShortTitle = ({ title }: Competency) => getElementOrThrow(title.split(':'), 0);

@@ -51,7 +51,7 @@ async function deliverNotice(notice: ExamNotice, services: ExamServices): Promis
   const outbox = recipient && services.outbox(recipient.platform);
   if (!recipient || !outbox) return;
   await runIfLeaseAvailable(services.cluster, `exam notice ${notice.id}`, async (leaseMs) => {
-    const delayMs = Math.max(leaseMs, FIRST_RETRY_DELAY_MS * 2 ** notice.tries);
+    const delayMs = Math.max(leaseMs, FIRST_RETRY_DELAY_MS * 2 ** notice.attemptCount);
     if (await services.store.exams.claimNotice(notice, services.now() + delayMs))
       await sendNotice(notice, recipient, outbox, services);
   });
@@ -64,12 +64,16 @@ async function sendNotice(
   services: ExamServices,
 ): Promise<void> {
   const { exams, learners } = services.store;
-  if (notice.tries >= MAX_TRIES) return exams.skipNoticeRecipient(notice);
+  if (notice.attemptCount >= MAX_TRIES) return exams.skipNoticeRecipient(notice);
   const learner = await learners.get(notice.learner);
   const blocks = await buildNoticeBlocks(notice, services);
   if (!learner || !blocks) return exams.deleteNotice(notice.id);
-  const message = { blocks, marker: `exam ${notice.id}` };
-  const posted = await outbox.sendDirect({ ...recipient, name: learner.name }, message, notice.tries > 0);
+  const message = { blocks, dedupeKey: `exam ${notice.id}` };
+  const posted = await outbox.sendDirect(
+    { ...recipient, name: learner.name },
+    message,
+    notice.attemptCount > 0,
+  );
   await (posted ? exams.deleteNotice(notice.id) : exams.skipNoticeRecipient(notice));
 }
 
@@ -95,7 +99,7 @@ async function buildNoticeBlocks(
       ),
       buttons({ action: examActions.start.id(), label: 'Knowledge exam' }),
     ];
-  if (attempt.ended !== null) return undefined;
+  if (attempt.endedAt !== null) return undefined;
   const news = {
     warning: 'Your exam is almost over. A question that is still open at the end counts as wrong.',
     paused: `I was offline during your exam, so I stopped the timer for a total of ${formatMinutes(attempt.outageMs)}. It is running again.`,

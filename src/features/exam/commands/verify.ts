@@ -53,9 +53,9 @@ export async function handleVerifyCertificate(input: string, context: ExamContex
       text('Enter the certificate’s code or upload its file.'),
       buttons({ action: examActions.verify.id(), label: 'Enter code or file', style: 'primary' }),
     );
-  const { code, revoked, credential } = await loadCertificateByCode(input, context);
-  if (revoked !== null)
-    return reply(text(createRevokedVerdict(code, formatIsoTimestampToSecond(revoked)).message));
+  const { code, revokedAt, credential } = await loadCertificateByCode(input, context);
+  if (revokedAt !== null)
+    return reply(text(createRevokedVerdict(code, formatIsoTimestampToSecond(revokedAt)).message));
   if (credential !== null) return replyWithVerdict(Buffer.from(credential));
   return reply(
     text(

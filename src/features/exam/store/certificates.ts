@@ -27,13 +27,13 @@ export const certificateTables = defineTables((schema) => {
       code: text().notNull().unique(),
       scope: text().notNull(),
       at: integer().notNull(),
-      revoked: integer(),
+      revokedAt: integer('revoked'),
     },
-    (t) => [index('certificates_revoked').on(t.revoked)],
+    (t) => [index('certificates_revoked').on(t.revokedAt)],
   );
 
   /** The personal part of a certificate: its holder and the signed credential. */
-  const awards = table(
+  const certificateHolders = table(
     'awards',
     {
       code: text()
@@ -41,28 +41,30 @@ export const certificateTables = defineTables((schema) => {
         .references(() => certificates.code),
       learner: defineLearnerForeignKey(schema).notNull(),
       /** Whether it was the holder who revoked the certificate. */
-      returned: flag(),
+      isRevokedByHolder: flag('returned'),
       credential: text(),
     },
     (t) => [index('awards_learner').on(t.learner)],
   );
 
-  return { certificates, awards };
+  return { certificates, certificateHolders };
 });
 
 export type CertificateRepository = ReturnType<typeof createCertificateRepository>;
 
 export function createCertificateRepository(database: Database) {
-  const { certificates, awards } = certificateTables(database);
+  const { certificates, certificateHolders } = certificateTables(database);
 
   const selectWithHolder = (db: DatabaseConnection) =>
     db
-      .select({ ...getTableColumns(awards), ...getTableColumns(certificates) })
+      .select({ ...getTableColumns(certificateHolders), ...getTableColumns(certificates) })
       .from(certificates)
-      .leftJoin(awards, eq(awards.code, certificates.code));
+      .leftJoin(certificateHolders, eq(certificateHolders.code, certificates.code));
   const selectByCode = prepareQuery((db) => selectWithHolder(db).where(equalsPlaceholder(certificates.code)));
   const selectByLearner = prepareQuery((db) =>
-    selectWithHolder(db).where(equalsPlaceholder(awards.learner)).orderBy(desc(certificates.serial)),
+    selectWithHolder(db)
+      .where(equalsPlaceholder(certificateHolders.learner))
+      .orderBy(desc(certificates.serial)),
   );
 
   return {
@@ -75,19 +77,19 @@ export function createCertificateRepository(database: Database) {
     ): Promise<CertificateRecord> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [learner]);
-        const existing = (await selectByLearner(tx, { learner })).find(({ revoked }) => revoked === null);
+        const existing = (await selectByLearner(tx, { learner })).find(({ revokedAt }) => revokedAt === null);
         if (existing) return existing;
         await tx.insert(certificates).values(certificate);
-        await tx.insert(awards).values({ code: certificate.code, learner });
+        await tx.insert(certificateHolders).values({ code: certificate.code, learner });
         return fetchFirstRowOrThrow(selectByCode(tx, { code: certificate.code }));
       }),
     /** Saves the signed credential, unless one has already been saved. */
     saveCredential: (code: string, credential: string): Promise<CertificateRecord> =>
       database.write(async (db) => {
         await db
-          .update(awards)
+          .update(certificateHolders)
           .set({ credential })
-          .where(and(eq(awards.code, code), isNull(awards.credential)));
+          .where(and(eq(certificateHolders.code, code), isNull(certificateHolders.credential)));
         return fetchFirstRowOrThrow(selectByCode(db, { code }));
       }),
     get: (code: string): Promise<CertificateRecord | undefined> =>
@@ -96,7 +98,7 @@ export function createCertificateRepository(database: Database) {
     listByLearner: (learner: number): Promise<readonly HeldCertificate[]> =>
       database.read((db) => selectByLearner(db, { learner })),
     /**
-     * Revokes a certificate. Revoking it again keeps the original date. Unless the holder `returned` it, this
+     * Revokes a certificate. Revoking it again keeps the original date. Unless the holder `isRevokedByHolder` it, this
      * also revokes any other certificate that they hold through a linked account, and queues a notice.
      */
     revoke: (code: string, now: number, returned: boolean): Promise<CertificateRecord | undefined> =>
@@ -114,21 +116,21 @@ export function createCertificateRepository(database: Database) {
           selectWithHolder(db)
             .where(
               and(
-                isNull(certificates.revoked),
-                isNotNull(awards.credential),
-                ...keys.map((key) => notLike(awards.credential, `%"${key}"%`)),
+                isNull(certificates.revokedAt),
+                isNotNull(certificateHolders.credential),
+                ...keys.map((key) => notLike(certificateHolders.credential, `%"${key}"%`)),
               ),
             )
             .limit(1),
         ),
       ),
-    listRevoked: (): Promise<readonly Pick<CertificateRecord, 'serial' | 'code' | 'revoked'>[]> =>
+    listRevoked: (): Promise<readonly Pick<CertificateRecord, 'serial' | 'code' | 'revokedAt'>[]> =>
       database.read((db) =>
         db
           .select()
           .from(certificates)
-          .where(isNotNull(certificates.revoked))
-          .orderBy(certificates.revoked, certificates.serial),
+          .where(isNotNull(certificates.revokedAt))
+          .orderBy(certificates.revokedAt, certificates.serial),
       ),
   };
 }
@@ -142,34 +144,50 @@ export async function revokeUnearnedCertificates(
   learner: number,
   now: number,
 ): Promise<void> {
-  const { certificates, awards } = certificateTables(tx);
-  const { sittings } = examTables(tx);
+  const { certificates, certificateHolders } = certificateTables(tx);
+  const { examAttempts } = examTables(tx);
   const held = await tx
-    .select({ code: certificates.code, revoked: certificates.revoked, returned: awards.returned })
-    .from(awards)
-    .innerJoin(certificates, eq(certificates.code, awards.code))
-    .where(eq(awards.learner, learner))
+    .select({
+      code: certificates.code,
+      revokedAt: certificates.revokedAt,
+      isRevokedByHolder: certificateHolders.isRevokedByHolder,
+    })
+    .from(certificateHolders)
+    .innerJoin(certificates, eq(certificates.code, certificateHolders.code))
+    .where(eq(certificateHolders.learner, learner))
     .orderBy(certificates.serial);
   if (getLastRevocationTime(held) === 0) return;
-  if (findQualifyingAttempt(await tx.select().from(sittings).where(eq(sittings.learner, learner)), held))
+  if (
+    findQualifyingAttempt(await tx.select().from(examAttempts).where(eq(examAttempts.learner, learner)), held)
+  )
     return;
   for (const { code } of held) await markRevoked(tx, code, now, false);
 }
 
-/** Revokes one certificate and tells its holder unless they `returned` it. Returns whether it was valid. */
-async function markRevoked(tx: Transaction, code: string, now: number, returned: boolean): Promise<boolean> {
-  const { certificates, awards } = certificateTables(tx);
+/** Revokes one certificate and tells its holder unless they `isRevokedByHolder` it. Returns whether it was valid. */
+async function markRevoked(
+  tx: Transaction,
+  code: string,
+  now: number,
+  isRevokedByHolder: boolean,
+): Promise<boolean> {
+  const { certificates, certificateHolders } = certificateTables(tx);
   const certificate = await fetchFirstRow(
     tx
       .update(certificates)
-      .set({ revoked: now })
-      .where(and(eq(certificates.code, code), isNull(certificates.revoked)))
+      .set({ revokedAt: now })
+      .where(and(eq(certificates.code, code), isNull(certificates.revokedAt)))
       .returning({ scope: certificates.scope }),
   );
   if (!certificate) return false;
   const award = await fetchFirstRow(
-    tx.update(awards).set({ returned }).where(eq(awards.code, code)).returning({ learner: awards.learner }),
+    tx
+      .update(certificateHolders)
+      .set({ isRevokedByHolder })
+      .where(eq(certificateHolders.code, code))
+      .returning({ learner: certificateHolders.learner }),
   );
-  if (award && !returned) await queueExamNotice(tx, award.learner, { kind: 'revoked', code }, certificate);
+  if (award && !isRevokedByHolder)
+    await queueExamNotice(tx, award.learner, { kind: 'revoked', code }, certificate);
   return true;
 }

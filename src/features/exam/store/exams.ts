@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { and, type Column, desc, eq, gte, inArray, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
+import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -32,10 +33,11 @@ import { sessionTables } from '../../practice/store/sessions.ts';
 import { roundTables } from '../../rounds/store/rounds.ts';
 import { getWaitingPeriodEnd } from '../eligibility.ts';
 import type { ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
+import { upgradeExamItems } from './legacy-exams.ts';
 import { type AttemptNoticeKind, type ExamNotice, examNoticeTables, queueExamNotice } from './notices.ts';
 
 export type ExamAttemptChange = Partial<
-  Omit<ExamAttempt, 'id' | 'learner' | 'scope' | 'at' | 'unmanaged'>
+  Omit<ExamAttempt, 'id' | 'learner' | 'scope' | 'at' | 'isUnmanaged'>
 > & {
   /** A notice to queue for the candidate in the same transaction. */
   readonly notice?: AttemptNoticeKind;
@@ -55,33 +57,33 @@ export const examTables = defineTables((schema) => {
   const { table, permanentId, integer, text, json, boolean, flag, index, primaryKey } = schema;
 
   /** Attempts at the knowledge part of the exam. */
-  const sittings = table(
+  const examAttempts = table(
     'sittings',
     {
       id: permanentId(),
       learner: defineLearnerForeignKey(schema).notNull(),
       scope: text().notNull(),
       at: integer().notNull(),
-      ended: integer(),
-      items: json<readonly PresentedExamItem[]>().notNull(),
-      account: json<ExamAccount>(),
-      unmanaged: flag(),
-      heartbeat: integer(),
+      endedAt: integer('ended'),
+      items: json<readonly PresentedExamItem[]>({ upgrade: upgradeExamItems }).notNull(),
+      account: json<ExamAccount>({ upgrade: upgradeChatUser }),
+      isUnmanaged: flag('unmanaged'),
+      lastReachableAt: integer('heartbeat'),
       outageMs: integer().notNull().default(0),
       extraMs: integer().notNull().default(0),
       warned: flag(),
       voided: flag(),
-      waived: text().$type<'outage' | 'reset'>(),
+      cooldownWaiver: text('waived').$type<'outage' | 'reset'>(),
     },
     (t) => [
       index('sittings_learner').on(t.learner),
       index('sittings_scope').on(t.scope),
-      index('sittings_ended').on(t.ended),
+      index('sittings_ended').on(t.endedAt),
     ],
   );
 
   /** Submissions for the design part of the exam. */
-  const designTries = table(
+  const examDesignSubmissions = table(
     'design_tries',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
@@ -111,42 +113,42 @@ export const examTables = defineTables((schema) => {
     until: integer().notNull(),
   });
 
-  return { sittings, designTries, examAccommodations, examHolds };
+  return { examAttempts, examDesignSubmissions, examAccommodations, examHolds };
 });
 
 export type ExamRepository = ReturnType<typeof createExamRepository>;
 
 export function createExamRepository(database: Database) {
-  const { sittings, designTries, examAccommodations, examHolds } = examTables(database);
+  const { examAttempts, examDesignSubmissions, examAccommodations, examHolds } = examTables(database);
   const { examNotices } = examNoticeTables(database);
 
   const selectAttempt = prepareQuery((db) =>
-    db.select().from(sittings).where(equalsPlaceholder(sittings.id)),
+    db.select().from(examAttempts).where(equalsPlaceholder(examAttempts.id)),
   );
   const selectAttemptsByLearner = prepareQuery((db) =>
     db
       .select()
-      .from(sittings)
-      .where(equalsPlaceholder(sittings.learner))
-      .orderBy(desc(sittings.at), sittings.id),
+      .from(examAttempts)
+      .where(equalsPlaceholder(examAttempts.learner))
+      .orderBy(desc(examAttempts.at), examAttempts.id),
   );
   const selectDesignsByLearner = prepareQuery((db) =>
     db
       .select()
-      .from(designTries)
-      .where(equalsPlaceholder(designTries.learner))
-      .orderBy(desc(designTries.at), sql`rowid`),
+      .from(examDesignSubmissions)
+      .where(equalsPlaceholder(examDesignSubmissions.learner))
+      .orderBy(desc(examDesignSubmissions.at), sql`rowid`),
   );
 
   const changeAttempt: ExamRepository['updateAttempt'] = (id, decide) =>
     database.transaction(async (tx) => {
-      await lockRows(tx, sittings.id, [id]);
+      await lockRows(tx, examAttempts.id, [id]);
       const attempt = await fetchFirstRow(selectAttempt(tx, { id }));
       if (!attempt) throw new Error(`Exam attempt ${id} does not exist`);
       const decision = decide(attempt);
       if (!decision) return attempt;
       const { notice, ...changes } = decision;
-      await tx.update(sittings).set(changes).where(eq(sittings.id, id));
+      await tx.update(examAttempts).set(changes).where(eq(examAttempts.id, id));
       if (notice) await queueExamNotice(tx, attempt.learner, { kind: notice, attemptId: id }, attempt);
       return { ...attempt, ...changes };
     });
@@ -158,15 +160,15 @@ export function createExamRepository(database: Database) {
      */
     startAttempt: (
       attempt: Pick<ExamAttempt, 'learner' | 'scope' | 'at'> &
-        Partial<Pick<ExamAttempt, 'account' | 'unmanaged'>>,
+        Partial<Pick<ExamAttempt, 'account' | 'isUnmanaged'>>,
       since: number,
     ): Promise<ExamAttempt> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [attempt.learner]);
         const attempts = await selectAttemptsByLearner(tx, attempt);
         const blocking =
-          attempts.find(({ ended }) => ended === null) ??
-          attempts.find(({ at, waived }) => at > since && !waived);
+          attempts.find(({ endedAt }) => endedAt === null) ??
+          attempts.find(({ at, cooldownWaiver }) => at > since && !cooldownWaiver);
         if (blocking) return blocking;
         const granted = await tx
           .select()
@@ -175,13 +177,13 @@ export function createExamRepository(database: Database) {
         const extraMs = Math.max(
           0,
           ...granted
-            .filter(({ scope }) => attempt.unmanaged || scope === attempt.scope)
+            .filter(({ scope }) => attempt.isUnmanaged || scope === attempt.scope)
             .map((one) => one.extraMs),
         );
         return fetchFirstRowOrThrow(
           tx
-            .insert(sittings)
-            .values({ ...attempt, items: [], heartbeat: attempt.at, extraMs })
+            .insert(examAttempts)
+            .values({ ...attempt, items: [], lastReachableAt: attempt.at, extraMs })
             .returning(),
         );
       }),
@@ -193,16 +195,20 @@ export function createExamRepository(database: Database) {
       id: number,
       decide: (attempt: ExamAttempt) => ExamAttemptChange | undefined,
     ): Promise<ExamAttempt> =>
-      changeAttempt(id, (attempt) => (attempt.ended === null ? decide(attempt) : undefined)),
+      changeAttempt(id, (attempt) => (attempt.endedAt === null ? decide(attempt) : undefined)),
     /**
      * Lifts an attempt's waiting period, voids the attempt if it is running, and queues a notice. Doing so
      * again changes nothing.
      */
     async resetAttempt(id: number, now: number): Promise<void> {
-      await changeAttempt(id, ({ ended, waived }) =>
-        waived
+      await changeAttempt(id, ({ endedAt, cooldownWaiver }) =>
+        cooldownWaiver
           ? undefined
-          : { waived: 'reset', notice: 'reset', ...(ended === null && { ended: now, voided: true }) },
+          : {
+              cooldownWaiver: 'reset',
+              notice: 'reset',
+              ...(endedAt === null && { endedAt: now, voided: true }),
+            },
       );
     },
     getAttempt: (id: number): Promise<ExamAttempt | undefined> =>
@@ -221,19 +227,23 @@ export function createExamRepository(database: Database) {
       database.read((db) =>
         db
           .select()
-          .from(sittings)
+          .from(examAttempts)
           .where(
             and(
-              lt(sittings.id, bindSqlInteger(before)),
-              scope === undefined ? undefined : isMemberOf(db, scope, sittings.learner),
+              lt(examAttempts.id, bindSqlInteger(before)),
+              scope === undefined ? undefined : isMemberOf(db, scope, examAttempts.learner),
             ),
           )
-          .orderBy(desc(sittings.id))
+          .orderBy(desc(examAttempts.id))
           .limit(limit),
       ),
     listUnfinished: (): Promise<readonly ExamAttempt[]> =>
       database.read((db) =>
-        db.select().from(sittings).where(isNull(sittings.ended)).orderBy(sittings.at, sittings.id),
+        db
+          .select()
+          .from(examAttempts)
+          .where(isNull(examAttempts.endedAt))
+          .orderBy(examAttempts.at, examAttempts.id),
       ),
     /**
      * Finds members of a workspace by learner id, or by name regardless of case. A member has answered a
@@ -284,19 +294,19 @@ export function createExamRepository(database: Database) {
     /** Returns the notices that are due, oldest first. */
     listDueNotices: (now: number): Promise<readonly ExamNotice[]> =>
       database.read((db) =>
-        db.select().from(examNotices).where(lte(examNotices.due, now)).orderBy(examNotices.id),
+        db.select().from(examNotices).where(lte(examNotices.dueAt, now)).orderBy(examNotices.id),
       ),
     /**
      * Counts a try and postpones the next one.
      * @returns False if another try has begun since the notice was read.
      */
-    claimNotice: ({ id, tries }: ExamNotice, due: number): Promise<boolean> =>
+    claimNotice: ({ id, attemptCount }: ExamNotice, dueAt: number): Promise<boolean> =>
       database.write((db) =>
         hasRows(
           db
             .update(examNotices)
-            .set({ tries: tries + 1, due })
-            .where(and(eq(examNotices.id, id), eq(examNotices.tries, tries)))
+            .set({ attemptCount: attemptCount + 1, dueAt })
+            .where(and(eq(examNotices.id, id), eq(examNotices.attemptCount, attemptCount)))
             .returning({ id: examNotices.id }),
         ),
       ),
@@ -306,7 +316,7 @@ export function createExamRepository(database: Database) {
         if (recipients.length > 1)
           await db
             .update(examNotices)
-            .set({ recipients: recipients.slice(1), tries: 0, due: 0 })
+            .set({ recipients: recipients.slice(1), attemptCount: 0, dueAt: 0 })
             .where(eq(examNotices.id, id));
         else await db.delete(examNotices).where(eq(examNotices.id, id));
       });
@@ -335,14 +345,14 @@ export function createExamRepository(database: Database) {
       database.transaction(async (tx) => {
         await lockLearners(tx, [design.learner]);
         const recent = (await selectDesignsByLearner(tx, design)).find(({ at }) => at > since);
-        return recent ?? fetchFirstRowOrThrow(tx.insert(designTries).values(design).returning());
+        return recent ?? fetchFirstRowOrThrow(tx.insert(examDesignSubmissions).values(design).returning());
       }),
     async recordDesignResult({ learner, at }: ExamDesignSubmission, passed: boolean): Promise<void> {
       await database.write((db) =>
         db
-          .update(designTries)
+          .update(examDesignSubmissions)
           .set({ passed })
-          .where(and(eq(designTries.learner, learner), eq(designTries.at, at))),
+          .where(and(eq(examDesignSubmissions.learner, learner), eq(examDesignSubmissions.at, at))),
       );
     },
     /** Returns the learner's submissions, newest first. */
@@ -355,11 +365,11 @@ export function createExamRepository(database: Database) {
 function isMemberOf(db: DatabaseConnection, scope: string, learner: Column): SQL {
   const { reviews } = reviewTables(db);
   const { identities } = learnerTables(db);
-  const { sittings } = examTables(db);
+  const { examAttempts } = examTables(db);
   return sql`(
     exists (select 1 from ${identities} account
       where account.learner = ${learner} and account.platform || ':' || account.realm = ${scope})
-    or exists (select 1 from ${sittings} attempt where attempt.learner = ${learner} and attempt.scope = ${scope})
+    or exists (select 1 from ${examAttempts} attempt where attempt.learner = ${learner} and attempt.scope = ${scope})
     or exists (select 1 from ${reviews} review where review.learner = ${learner} and review.scope = ${scope}))`;
 }
 
@@ -367,18 +377,18 @@ type QuestionQuery = PromiseLike<{ question: string | null }[]>;
 
 /** Finds the questions that the learner was shown in a practice session or answered anywhere. */
 function selectPracticeQuestions(db: DatabaseConnection, learner: number, since: number): QuestionQuery[] {
-  const { sessions, asks } = sessionTables(db);
+  const { practiceSessions, sessionItems } = sessionTables(db);
   const { reviews } = reviewTables(db);
   const question = chooseByDialect(db, {
-    sqlite: sql<string>`${sessions.questions} ->> ${asks.position}`,
-    postgres: sql<string>`${sessions.questions}::json ->> ${asks.position}::int`,
+    sqlite: sql<string>`${practiceSessions.questions} ->> ${sessionItems.position}`,
+    postgres: sql<string>`${practiceSessions.questions}::json ->> ${sessionItems.position}::int`,
   });
   return [
     db
       .select({ question })
-      .from(sessions)
-      .innerJoin(asks, eq(asks.session, sessions.id))
-      .where(and(eq(sessions.learner, learner), gte(asks.at, since))),
+      .from(practiceSessions)
+      .innerJoin(sessionItems, eq(sessionItems.session, practiceSessions.id))
+      .where(and(eq(practiceSessions.learner, learner), gte(sessionItems.at, since))),
     db
       .select({ question: reviews.question })
       .from(reviews)
@@ -394,19 +404,19 @@ function selectDailyQuestions(
   since: number,
 ): QuestionQuery[] {
   const { schedules } = scheduleTables(db);
-  const { slots } = dailyPostTables(db);
+  const { dailyPosts } = dailyPostTables(db);
   const [platform, ...workspaceParts] = scope.split(':');
   const isInWorkspace = and(
     sql`${schedules.platform} = ${platform}`,
-    eq(schedules.space, workspaceParts.join(':')),
+    eq(schedules.workspaceId, workspaceParts.join(':')),
     eq(schedules.kind, 'channel'),
   );
   return [eq(schedules.owner, learner), isInWorkspace].map((condition) =>
     db
-      .select({ question: slots.question })
+      .select({ question: dailyPosts.question })
       .from(schedules)
-      .innerJoin(slots, eq(slots.schedule, schedules.id))
-      .where(and(condition, gte(slots.at, since))),
+      .innerJoin(dailyPosts, eq(dailyPosts.schedule, schedules.id))
+      .where(and(condition, gte(dailyPosts.at, since))),
   );
 }
 
@@ -417,7 +427,7 @@ function selectRoundQuestions(
   scope: string,
   since: number,
 ): QuestionQuery[] {
-  const { rounds, plays } = roundTables(db);
+  const { rounds, playerActions } = roundTables(db);
   const question = chooseByDialect<SQL<string | null>>(db, {
     sqlite: sql`${rounds.puzzle} ->> 'question'`,
     postgres: sql`${rounds.puzzle}::json ->> 'question'`,
@@ -427,7 +437,7 @@ function selectRoundQuestions(
   const isInWorkspace = and(gte(rounds.channel, `${prefix} `), lt(rounds.channel, `${prefix}!`));
   const wasPlayed = inArray(
     rounds.id,
-    db.select({ id: plays.round }).from(plays).where(eq(plays.learner, learner)),
+    db.select({ id: playerActions.round }).from(playerActions).where(eq(playerActions.learner, learner)),
   );
   return [isInWorkspace, wasPlayed].map((condition) =>
     db
@@ -440,9 +450,9 @@ function selectRoundQuestions(
 async function hashAccounts(db: DatabaseConnection, learner: number): Promise<string[]> {
   const { identities } = learnerTables(db);
   const rows = await db.select().from(identities).where(eq(identities.learner, learner));
-  return rows.map(({ platform, realm, person }) =>
+  return rows.map(({ platform, userIdScope, userId }) =>
     createHash('sha256')
-      .update(JSON.stringify([platform, realm, person]))
+      .update(JSON.stringify([platform, userIdScope, userId]))
       .digest('hex'),
   );
 }
@@ -464,9 +474,9 @@ export async function selectExamHolds(db: DatabaseConnection, learner: number) {
  * Call this before deleting the learner. A period that has already ended is removed by the next tick.
  */
 export async function holdExamWaitingPeriod(tx: Transaction, learner: number): Promise<void> {
-  const { sittings, examHolds } = examTables(tx);
+  const { examAttempts, examHolds } = examTables(tx);
   const until = Math.max(
-    getWaitingPeriodEnd(await tx.select().from(sittings).where(eq(sittings.learner, learner))),
+    getWaitingPeriodEnd(await tx.select().from(examAttempts).where(eq(examAttempts.learner, learner))),
     ...(await selectExamHolds(tx, learner)).map((hold) => hold.until),
   );
   if (until === 0) return;

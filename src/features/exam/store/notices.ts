@@ -1,4 +1,5 @@
 import { eq } from 'drizzle-orm';
+import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
 import type { ExamAccount } from '../records.ts';
@@ -14,9 +15,9 @@ export interface ExamNotice {
     | { readonly kind: 'revoked'; readonly code: string };
   /** The learner's accounts. The message goes to the first one that accepts it. */
   readonly recipients: readonly ExamAccount[];
-  readonly tries: number;
+  readonly attemptCount: number;
   /** When the next try may begin. */
-  readonly due: number;
+  readonly dueAt: number;
 }
 
 export const examNoticeTables = defineTables((schema) => {
@@ -30,9 +31,11 @@ export const examNoticeTables = defineTables((schema) => {
       id: permanentId(),
       learner: defineLearnerForeignKey(schema).notNull(),
       subject: json<ExamNotice['subject']>().notNull(),
-      recipients: json<readonly ExamAccount[]>().notNull(),
-      tries: integer().notNull().default(0),
-      due: integer().notNull().default(0),
+      recipients: json<readonly ExamAccount[]>({
+        upgrade: (stored) => stored.map(upgradeChatUser),
+      }).notNull(),
+      attemptCount: integer('tries').notNull().default(0),
+      dueAt: integer('due').notNull().default(0),
     },
     (t) => [index('exam_notices_learner').on(t.learner)],
   );
@@ -53,15 +56,15 @@ export async function queueExamNotice(
 ): Promise<void> {
   const { identities } = learnerTables(tx);
   const accounts = await tx
-    .select({ platform: identities.platform, space: identities.realm, id: identities.person })
+    .select({ platform: identities.platform, workspaceId: identities.userIdScope, id: identities.userId })
     .from(identities)
     .where(eq(identities.learner, learner))
-    .orderBy(identities.platform, identities.realm, identities.person);
-  const getRank = ({ platform, space, id }: ExamAccount) =>
+    .orderBy(identities.platform, identities.userIdScope, identities.userId);
+  const getRank = ({ platform, workspaceId, id }: ExamAccount) =>
     [
       platform === origin.account?.platform && id === origin.account.id,
       // An MCP client receives messages only while it is open, so a notice could wait there for a long time.
-      platform !== 'mcp' && origin.scope === `${platform}:${space}`,
+      platform !== 'mcp' && origin.scope === `${platform}:${workspaceId}`,
       platform !== 'mcp' && origin.scope.startsWith(`${platform}:`),
       platform !== 'mcp',
       true,

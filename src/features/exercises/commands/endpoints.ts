@@ -74,7 +74,7 @@ export const exerciseEndpoints = defineEndpoints<ExerciseApi, ExerciseServices>(
       if (outcome.status === 'published') return { report, notice: PUBLISHED_SOLUTION_NOTICE };
       if (outcome.status === 'erased') return { report, notice: ERASED_DURING_GRADING_NOTICE };
       const { attempt, attemptNumber, points, hasUnlockedStage } = outcome.scored;
-      const hasReviewQuestions = attempt.questions.length > 0;
+      const hasReviewQuestions = attempt.reviewQuestionIds.length > 0;
       return {
         report,
         attempt: { id: attempt.id, number: attemptNumber, points, hasUnlockedStage, hasReviewQuestions },
@@ -115,11 +115,11 @@ const summarizeAttempt = (attempt: ExerciseAttempt): AttemptSummary => ({
   at: attempt.at,
   language: attempt.language,
   verdict: attempt.verdict,
-  isGradedLocally: attempt.selfRun,
-  passedStageCount: attempt.done.length,
-  passedRunCount: attempt.passed,
-  runCount: attempt.seeds,
-  failedCheck: attempt.property === null ? undefined : getCurrentCheckName(attempt.property),
+  isGradedLocally: attempt.isGradedLocally,
+  passedStageCount: attempt.passedStageIds.length,
+  passedRunCount: attempt.passedRunCount,
+  runCount: attempt.runCount,
+  failedCheck: attempt.violatedProperty === null ? undefined : getCurrentCheckName(attempt.violatedProperty),
 });
 
 const summarizeExercise = (
@@ -144,12 +144,12 @@ async function loadExerciseDetails(id: string, context: ExerciseContext): Promis
   const attempts = progress.attempts.slice(-MAX_LISTED_ATTEMPTS).reverse();
   const latestFailures = await Promise.all(
     attempts
-      .filter(({ property }) => property !== null)
+      .filter(({ violatedProperty }) => violatedProperty !== null)
       .slice(0, MAX_SAVED_FAILED_RUNS)
-      .map((attempt) => context.store.attempts.get(attempt.id)),
+      .map((attempt) => context.store.exerciseAttempts.get(attempt.id)),
   );
   const findSavedRun = (attempt: ExerciseAttempt) =>
-    latestFailures.find((saved) => saved?.id === attempt.id)?.failed;
+    latestFailures.find((saved) => saved?.id === attempt.id)?.reproCase;
   const [latest] = attempts;
   const lastSource = latest && findSavedRun(latest)?.source;
   const java = loadJavaExerciseFiles(id);

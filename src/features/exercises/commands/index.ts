@@ -43,7 +43,7 @@ const exerciseIdOption = z
   .string()
   .max(80)
   .describe('The exercise ID, such as leader-election')
-  .meta({ completes: true, phrase: true });
+  .meta({ hasAutocomplete: true, takesFollowingWords: true });
 
 /**
  * The `/exercise` command. A learner's code runs as the nodes of a simulation and is graded by how they
@@ -78,7 +78,7 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
       policy: allowAll,
       input: z.object({ id: exerciseIdOption }),
       run: async ({ id }, context) =>
-        (await context.store.attempts.get(id))
+        (await context.store.exerciseAttempts.get(id))
           ? showFailedAttemptRun(id, context)
           : showExercise(normalizeExerciseId(id), context),
     }),

@@ -70,7 +70,15 @@ export async function recordLocalGrade(
   const isSolved = done.length === exercise.stages.length;
   const { hasUnlockedStage } = await saveAttemptAndAwardPoints(
     exercise,
-    { ...grade, selfRun: true, verdict: isSolved ? 'pass' : 'fail', property: null },
+    {
+      language: grade.language,
+      passedStageIds: done,
+      passedRunCount: passed,
+      runCount: seeds,
+      isGradedLocally: true,
+      verdict: isSolved ? 'pass' : 'fail',
+      violatedProperty: null,
+    },
     context,
   );
   return privateReply(

@@ -25,13 +25,16 @@ export async function loadExerciseProgress(
   exercises: readonly CodingExercise[],
   { store, learner }: ExerciseContext,
 ): Promise<ExerciseProgress[]> {
-  const all = await store.attempts.listByLearner(learner.id);
+  const all = await store.exerciseAttempts.listByLearner(learner.id);
   return exercises.map((exercise) => {
     const attempts = all.filter((attempt) => attempt.exercise === exercise.id);
     const [best] = attempts.toSorted(
-      (a, b) => b.done.length - a.done.length || Number(a.selfRun) - Number(b.selfRun) || b.passed - a.passed,
+      (a, b) =>
+        b.passedStageIds.length - a.passedStageIds.length ||
+        Number(a.isGradedLocally) - Number(b.isGradedLocally) ||
+        b.passedRunCount - a.passedRunCount,
     );
-    return { exercise, attempts, best, passedStageCount: best?.done.length ?? 0 };
+    return { exercise, attempts, best, passedStageCount: best?.passedStageIds.length ?? 0 };
   });
 }
 
@@ -52,7 +55,7 @@ export async function loadAllProgress(context: ExerciseContext) {
 export function formatExerciseProgress({ exercise, best, passedStageCount }: ExerciseProgress): string {
   const stages = formatCountWithNoun(exercise.stages.length, 'stage');
   if (!best) return stages;
-  return `${best.verdict === 'pass' ? 'solved' : `${passedStageCount} of ${stages}`}${best.selfRun ? ' (graded locally)' : ''}`;
+  return `${best.verdict === 'pass' ? 'solved' : `${passedStageCount} of ${stages}`}${best.isGradedLocally ? ' (graded locally)' : ''}`;
 }
 
 export const LOCAL_GRADE_NOTICE =
@@ -67,10 +70,10 @@ function formatStatusLine(progress: ExerciseProgress, best: ExerciseAttempt): st
   if (best.verdict === 'pass')
     return `✓ ${prefix} ${attemptNumber === 1 ? 'on the first attempt' : `on attempt ${attemptNumber}, ${formatApproximateDuration(best.at - getElementOrThrow(attempts, 0).at)} after the first`}`;
   const runs =
-    best.seeds === 0
+    best.runCount === 0
       ? ''
-      : `, ${best.passed} of ${formatCountWithNoun(best.seeds, 'run')} passed on the best one`;
-  return `▶ ${prefix}, ${formatCountWithNoun(attempts.length, 'attempt')}${runs}${best.property ? ` (failed check: *${getCurrentCheckName(best.property)}*)` : ''}`;
+      : `, ${best.passedRunCount} of ${formatCountWithNoun(best.runCount, 'run')} passed on the best one`;
+  return `▶ ${prefix}, ${formatCountWithNoun(attempts.length, 'attempt')}${runs}${best.violatedProperty ? ` (failed check: *${getCurrentCheckName(best.violatedProperty)}*)` : ''}`;
 }
 
 export function renderExerciseProgressOverview(all: readonly ExerciseProgress[]): MessageBlock[] {
@@ -81,10 +84,10 @@ export function renderExerciseProgressOverview(all: readonly ExerciseProgress[])
         `You haven’t submitted any solutions yet. Use \`/exercise list\` to see all ${formatCountWithNoun(all.length, 'exercise')}.`,
       ),
     ];
-  const solved = all.filter(({ best }) => best?.verdict === 'pass' && !best.selfRun);
+  const solved = all.filter(({ best }) => best?.verdict === 'pass' && !best.isGradedLocally);
   return [
     heading(`${solved.length} of ${formatCountWithNoun(all.length, 'exercise')} solved`),
     text(lines.join('\n')),
-    ...(all.some(({ best }) => best?.selfRun) ? [footnote(LOCAL_GRADE_NOTICE)] : []),
+    ...(all.some(({ best }) => best?.isGradedLocally) ? [footnote(LOCAL_GRADE_NOTICE)] : []),
   ];
 }

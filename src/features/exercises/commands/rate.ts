@@ -10,10 +10,10 @@ export async function rateExercise(
   context: ExerciseContext,
 ): Promise<Reply> {
   const { exerciseId: id, stars } = interaction.args;
-  const attempts = (await context.store.attempts.listByLearner(context.learner.id)).filter(
+  const attempts = (await context.store.exerciseAttempts.listByLearner(context.learner.id)).filter(
     (attempt) => attempt.exercise === id,
   );
   if (attempts.length === 0) throw new UserError('Submit a solution before you rate this exercise.');
-  const what = `${id}, ${attempts.some(({ verdict }) => verdict === 'pass') ? 'solved' : 'not solved yet'}`;
-  return recordFeedbackRating({ kind: 'exercise', occasion: id, what }, stars, context);
+  const description = `${id}, ${attempts.some(({ verdict }) => verdict === 'pass') ? 'solved' : 'not solved yet'}`;
+  return recordFeedbackRating({ kind: 'exercise', activityId: id, description }, stars, context);
 }

@@ -143,7 +143,7 @@ export const attemptAuthorPolicy: AuthorizationPolicy<
 > = {
   audience: 'the person who submitted the solution',
   async check({ args }, { store, learner }) {
-    if ((await store.attempts.get(args.attemptId))?.learner !== learner.id)
+    if ((await store.exerciseAttempts.get(args.attemptId))?.learner !== learner.id)
       throw new UserError(
         'Only the author of a solution can download its trace, and only while the run is saved.',
       );

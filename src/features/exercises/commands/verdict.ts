@@ -117,7 +117,7 @@ export function renderGrade(
   const footnoteParts = [
     `Attempt ${attemptNumber}`,
     ...(summary ? [formatReopenHint(attempt)] : []),
-    ...(attempt.questions.length > 0 ? ['Related questions were added to your next `/review`'] : []),
+    ...(attempt.reviewQuestionIds.length > 0 ? ['Related questions were added to your next `/review`'] : []),
   ];
   return [
     ...renderProblem(exercise, grade, problem),
@@ -186,7 +186,7 @@ export function renderFailedRunReplay(
 ): MessageBlock[] {
   const { summary } = rendered;
   const { step, verdicts } = summary;
-  const stage = exercise.stages[attempt.done.length] ?? getElementOrThrow(exercise.stages, 0);
+  const stage = exercise.stages[attempt.passedStageIds.length] ?? getElementOrThrow(exercise.stages, 0);
   return [
     ...renderViolation(
       exercise,
@@ -195,7 +195,7 @@ export function renderFailedRunReplay(
     ),
     ...(step ? [text(`▶ **${formatVirtualTime(step.at)}** ${sanitizeSubmissionText(step.text, 300)}.`)] : []),
     footnote(
-      `${attempt.passed} of ${formatCountWithNoun(attempt.seeds, 'run')} passed · ${formatReopenHint(attempt)}`,
+      `${attempt.passedRunCount} of ${formatCountWithNoun(attempt.runCount, 'run')} passed · ${formatReopenHint(attempt)}`,
     ),
     buttons(
       ...buildRunStepButtons(summary, (target) =>

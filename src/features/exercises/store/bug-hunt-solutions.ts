@@ -14,7 +14,7 @@ import {
 /** Fewer moves rank higher, and ties go to the earlier failure. */
 export interface BugHuntSolutionScore {
   /** The number of faults and repairs that the learner chose. */
-  readonly moves: number;
+  readonly moveCount: number;
   /**
    * The simulated time at which the property was violated. A stored time is converted to the task's first
    * variant (see `getScoreOffsetUs`).
@@ -28,7 +28,7 @@ export interface BugHuntSolution extends BugHuntSolutionScore {
   readonly scope: string;
   readonly task: string;
   /** The moves with their times in microseconds, such as `pause.c1@67015 resume.c1@237909`. */
-  readonly answer: string;
+  readonly encodedMoves: string;
   /** When the solution was found, in epoch milliseconds. */
   readonly at: number;
 }
@@ -44,45 +44,51 @@ export const bugHuntSolutionTables = defineTables((schema) => {
   const { table, integer, text, primaryKey, index } = schema;
 
   /** Each learner's best solution to each "break it" challenge, per workspace. `Break` documents the columns. */
-  const breaks = table(
+  const bugHuntSolutions = table(
     'breaks',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       scope: text().notNull(),
       task: text().notNull(),
-      moves: integer().notNull(),
+      moveCount: integer('moves').notNull(),
       failsAtUs: integer().notNull(),
-      answer: text().notNull(),
+      encodedMoves: text('answer').notNull(),
       at: integer().notNull(),
     },
     (t) => [
       primaryKey(t.learner, t.task, t.scope),
-      index('breaks_board').on(t.scope, t.task, t.moves, t.failsAtUs),
+      index('breaks_board').on(t.scope, t.task, t.moveCount, t.failsAtUs),
     ],
   );
 
-  return { breaks };
+  return { bugHuntSolutions };
 });
 
 /** Selects a learner's solutions by task, with the best one for each task first. */
 const selectByLearner = prepareQuery((db) => {
-  const { breaks } = bugHuntSolutionTables(db);
+  const { bugHuntSolutions } = bugHuntSolutionTables(db);
   return db
     .select()
-    .from(breaks)
-    .where(equalsPlaceholder(breaks.learner))
-    .orderBy(breaks.task, breaks.moves, breaks.failsAtUs, breaks.at, breaks.scope);
+    .from(bugHuntSolutions)
+    .where(equalsPlaceholder(bugHuntSolutions.learner))
+    .orderBy(
+      bugHuntSolutions.task,
+      bugHuntSolutions.moveCount,
+      bugHuntSolutions.failsAtUs,
+      bugHuntSolutions.at,
+      bugHuntSolutions.scope,
+    );
 });
 
 async function saveIfBetter(db: DatabaseConnection, solution: BugHuntSolution): Promise<void> {
-  const { breaks } = bugHuntSolutionTables(db);
+  const { bugHuntSolutions } = bugHuntSolutionTables(db);
   await db
-    .insert(breaks)
+    .insert(bugHuntSolutions)
     .values(solution)
     .onConflictDoUpdate({
-      target: [breaks.learner, breaks.task, breaks.scope],
+      target: [bugHuntSolutions.learner, bugHuntSolutions.task, bugHuntSolutions.scope],
       set: solution,
-      setWhere: sql`(${getUpsertIncomingValue(breaks.moves)}, ${getUpsertIncomingValue(breaks.failsAtUs)}) < (${breaks.moves}, ${breaks.failsAtUs})`,
+      setWhere: sql`(${getUpsertIncomingValue(bugHuntSolutions.moveCount)}, ${getUpsertIncomingValue(bugHuntSolutions.failsAtUs)}) < (${bugHuntSolutions.moveCount}, ${bugHuntSolutions.failsAtUs})`,
     });
 }
 
@@ -100,9 +106,9 @@ export async function mergeBugHuntSolutions(
 export type BugHuntSolutionRepository = ReturnType<typeof createBugHuntSolutionRepository>;
 
 export function createBugHuntSolutionRepository(database: Database) {
-  const { breaks } = bugHuntSolutionTables(database);
+  const { bugHuntSolutions } = bugHuntSolutionTables(database);
   const { learners } = learnerTables(database);
-  const { moves, failsAtUs } = breaks;
+  const { moveCount, failsAtUs } = bugHuntSolutions;
 
   return {
     /**
@@ -128,18 +134,24 @@ export function createBugHuntSolutionRepository(database: Database) {
       database.read(async (db) => {
         const ranked = db
           .select({
-            learner: breaks.learner,
+            learner: bugHuntSolutions.learner,
             name: learners.name,
-            moves,
+            moveCount,
             failsAtUs,
-            rank: sql`rank() over (order by ${moves}, ${failsAtUs})`.mapWith(Number).as('rank'),
-            line: sql`row_number() over (order by ${moves}, ${failsAtUs}, ${breaks.at}, ${breaks.learner})`.as(
+            rank: sql`rank() over (order by ${moveCount}, ${failsAtUs})`.mapWith(Number).as('rank'),
+            line: sql`row_number() over (order by ${moveCount}, ${failsAtUs}, ${bugHuntSolutions.at}, ${bugHuntSolutions.learner})`.as(
               'line',
             ),
           })
-          .from(breaks)
-          .innerJoin(learners, eq(learners.id, breaks.learner))
-          .where(and(eq(breaks.scope, scope), eq(breaks.task, task), eq(learners.hidden, false)))
+          .from(bugHuntSolutions)
+          .innerJoin(learners, eq(learners.id, bugHuntSolutions.learner))
+          .where(
+            and(
+              eq(bugHuntSolutions.scope, scope),
+              eq(bugHuntSolutions.task, task),
+              eq(learners.hidden, false),
+            ),
+          )
           .as('ranked');
         const rows = await db
           .select()

@@ -32,21 +32,21 @@ export interface ExerciseAttempt {
    * Whether it was graded on the learner's own machine. Such an attempt is labeled, and counts for neither
    * leaderboards nor the exam.
    */
-  readonly selfRun: boolean;
+  readonly isGradedLocally: boolean;
   /**
    * `error` means that the submission could not be graded. An internal error of the bot is not recorded as an
    * attempt.
    */
   readonly verdict: 'pass' | 'fail' | 'error';
   /** The ids of the stages that passed, in order. */
-  readonly done: readonly string[];
+  readonly passedStageIds: readonly string[];
   /** The property that was violated, if any. */
-  readonly property: string | null;
-  /** How many runs passed, out of the `seeds` that were run. */
-  readonly passed: number;
-  readonly seeds: number;
+  readonly violatedProperty: string | null;
+  /** How many runs passed, out of the `runCount` that were run. */
+  readonly passedRunCount: number;
+  readonly runCount: number;
   /** The ids of questions related to the failure, for the next review. */
-  readonly questions: readonly string[];
+  readonly reviewQuestionIds: readonly string[];
 }
 
 /** Everything needed to reproduce a failure. */
@@ -59,7 +59,7 @@ export const exerciseAttemptTables = defineTables((schema) => {
   const { table, integer, text, json, boolean, index, uniqueIndex } = schema;
 
   /** Graded submissions to coding exercises. `Attempt` documents the columns. */
-  const attempts = table(
+  const exerciseAttempts = table(
     'attempts',
     {
       id: text().primaryKey(),
@@ -68,65 +68,71 @@ export const exerciseAttemptTables = defineTables((schema) => {
       event: text().notNull(),
       at: integer().notNull(),
       language: text().notNull(),
-      selfRun: boolean().notNull(),
+      isGradedLocally: boolean('selfRun').notNull(),
       verdict: text().$type<ExerciseAttempt['verdict']>().notNull(),
-      done: json<readonly string[]>().notNull(),
-      property: text(),
-      passed: integer().notNull(),
-      seeds: integer().notNull(),
-      questions: json<readonly string[]>().notNull(),
+      passedStageIds: json<readonly string[]>({ name: 'done' }).notNull(),
+      violatedProperty: text('property'),
+      passedRunCount: integer('passed').notNull(),
+      runCount: integer('seeds').notNull(),
+      reviewQuestionIds: json<readonly string[]>({ name: 'questions' }).notNull(),
       /** This large column comes last so that SQLite can read the others without loading it. */
-      failed: json<SubmissionReproCase>({ upgrade: upgradeRunConfigField }),
+      reproCase: json<SubmissionReproCase>({ name: 'failed', upgrade: upgradeRunConfigField }),
     },
     (t) => [uniqueIndex('attempts_event').on(t.event), index('attempts_learner').on(t.learner, t.at)],
   );
 
-  return { attempts };
+  return { exerciseAttempts };
 });
 
 export type ExerciseAttemptRepository = ReturnType<typeof createExerciseAttemptRepository>;
 
 export function createExerciseAttemptRepository(database: Database) {
-  const { attempts } = exerciseAttemptTables(database);
-  const { failed: _failed, ...summaryColumns } = getTableColumns(attempts);
+  const { exerciseAttempts } = exerciseAttemptTables(database);
+  const { reproCase: _failed, ...summaryColumns } = getTableColumns(exerciseAttempts);
   const insertionOrder = sql`rowid`;
 
-  const selectById = prepareQuery((db) => db.select().from(attempts).where(equalsPlaceholder(attempts.id)));
+  const selectById = prepareQuery((db) =>
+    db.select().from(exerciseAttempts).where(equalsPlaceholder(exerciseAttempts.id)),
+  );
   const selectByLearner = prepareQuery((db) =>
     db
       .select(summaryColumns)
-      .from(attempts)
-      .where(equalsPlaceholder(attempts.learner))
-      .orderBy(attempts.at, insertionOrder),
+      .from(exerciseAttempts)
+      .where(equalsPlaceholder(exerciseAttempts.learner))
+      .orderBy(exerciseAttempts.at, insertionOrder),
   );
   const selectFirstPasses = prepareQuery((db) =>
     db
-      .select({ exercise: attempts.exercise, at: sql`min(${attempts.at})`.mapWith(Number) })
-      .from(attempts)
+      .select({ exercise: exerciseAttempts.exercise, at: sql`min(${exerciseAttempts.at})`.mapWith(Number) })
+      .from(exerciseAttempts)
       .where(
-        and(equalsPlaceholder(attempts.learner), eq(attempts.verdict, 'pass'), eq(attempts.selfRun, false)),
+        and(
+          equalsPlaceholder(exerciseAttempts.learner),
+          eq(exerciseAttempts.verdict, 'pass'),
+          eq(exerciseAttempts.isGradedLocally, false),
+        ),
       )
-      .groupBy(attempts.exercise)
-      .orderBy(attempts.exercise),
+      .groupBy(exerciseAttempts.exercise)
+      .orderBy(exerciseAttempts.exercise),
   );
 
   /** Drops the submitted source code from all but the learner's latest failed attempts at an exercise. */
   async function pruneFailedRuns(tx: Transaction, learner: number, exercise: string): Promise<void> {
     const hasFailedRun = and(
-      eq(attempts.learner, learner),
-      eq(attempts.exercise, exercise),
-      isNotNull(attempts.failed),
+      eq(exerciseAttempts.learner, learner),
+      eq(exerciseAttempts.exercise, exercise),
+      isNotNull(exerciseAttempts.reproCase),
     );
     const latest = tx
-      .select({ id: attempts.id })
-      .from(attempts)
+      .select({ id: exerciseAttempts.id })
+      .from(exerciseAttempts)
       .where(hasFailedRun)
       .orderBy(desc(insertionOrder))
       .limit(MAX_SAVED_FAILED_RUNS);
     await tx
-      .update(attempts)
-      .set({ failed: null })
-      .where(and(hasFailedRun, notInArray(attempts.id, latest)));
+      .update(exerciseAttempts)
+      .set({ reproCase: null })
+      .where(and(hasFailedRun, notInArray(exerciseAttempts.id, latest)));
   }
 
   return {
@@ -134,29 +140,29 @@ export function createExerciseAttemptRepository(database: Database) {
      * Saves an attempt once per chat event. If the event already has an attempt, that attempt is returned
      * unchanged.
      */
-    save: (attempt: Omit<ExerciseAttempt, 'id'>, failed?: SubmissionReproCase): Promise<ExerciseAttempt> =>
+    save: (attempt: Omit<ExerciseAttempt, 'id'>, reproCase?: SubmissionReproCase): Promise<ExerciseAttempt> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [attempt.learner]);
         const existing = await fetchFirstRow(
-          tx.select(summaryColumns).from(attempts).where(eq(attempts.event, attempt.event)),
+          tx.select(summaryColumns).from(exerciseAttempts).where(eq(exerciseAttempts.event, attempt.event)),
         );
         if (existing) return existing;
         // Attempts never share an ID, so any row that has the candidate counts as different content.
         const id = await reserveUniqueContentHashId(
           tx,
-          toCanonicalJson([attempt, failed]),
+          toCanonicalJson([attempt, reproCase]),
           async (candidate) => (await fetchFirstRow(selectById(tx, { id: candidate })))?.id,
         );
-        await tx.insert(attempts).values({ ...attempt, id, failed });
+        await tx.insert(exerciseAttempts).values({ ...attempt, id, reproCase });
         await pruneFailedRuns(tx, attempt.learner, attempt.exercise);
         return { ...attempt, id };
       }),
-    /** `failed` is present only for a learner's latest `MAX_SAVED_FAILED_RUNS` failures of an exercise. */
+    /** `reproCase` is present only for a learner's latest `MAX_SAVED_FAILED_RUNS` failures of an exercise. */
     async get(
       id: string,
-    ): Promise<(ExerciseAttempt & { readonly failed?: SubmissionReproCase }) | undefined> {
+    ): Promise<(ExerciseAttempt & { readonly reproCase?: SubmissionReproCase }) | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectById(db, { id: id.toLowerCase() })));
-      return row && { ...row, failed: row.failed ?? undefined };
+      return row && { ...row, reproCase: row.reproCase ?? undefined };
     },
     /** Returns the learner's attempts, oldest first. */
     listByLearner: (learner: number): Promise<readonly ExerciseAttempt[]> =>

@@ -14,7 +14,7 @@ const helpCommand: Command<HelpServices> = defineCommand({
   private: true,
   policy: allowAll,
   input: z.object({
-    command: z.string().optional().describe('The command to explain').meta({ completes: true }),
+    command: z.string().optional().describe('The command to explain').meta({ hasAutocomplete: true }),
   }),
   examples: ['/help simulate'],
   run({ command: name }, { commands, scenarios }): Reply {

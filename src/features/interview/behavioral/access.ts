@@ -26,7 +26,7 @@ export async function loadRound(
 export function getRoundRole(round: BehavioralRound, context: InterviewContext): RoundRole | undefined {
   if (round.learner === context.learner.id) return 'candidate';
   if (round.partner?.learner === context.learner.id) return 'partner';
-  return isRequestFromChannel(round.place, context) ? 'onlooker' : undefined;
+  return isRequestFromChannel(round.channelRef, context) ? 'onlooker' : undefined;
 }
 
 /**
@@ -48,7 +48,7 @@ const createRoundPolicy = (
           ? `Only ${audience} can do that.`
           : 'This is someone else’s round. Use `/mock start format=behavioral` to start your own.',
       );
-    if (isShared && round.partner) await assertCanReadChannel(round.place, context);
+    if (isShared && round.partner) await assertCanReadChannel(round.channelRef, context);
   },
 });
 

@@ -64,12 +64,16 @@ export const isBehavioralStart = ({ format = '', principle }: StartOptions): boo
 
 /** Starts a round. An unfinished earlier round is ended, so an abandoned one is never in the way. */
 export async function startBehavioralRound(options: StartOptions, context: InterviewContext): Promise<Reply> {
-  const { store, learner, place, eventKey, random } = context;
+  const { store, learner, channelRef, eventKey, random } = context;
   const principle = choosePrinciple(options);
   await assertThreadIsFree(learner.id, context);
   await assertThreadIsNotReserved(context);
   const interview = await store.interviews.findActive(learner.id);
-  if (interview && (place.direct || place.thread !== undefined) && isSameConversation(interview.place, place))
+  if (
+    interview &&
+    (channelRef.isDirect || channelRef.thread !== undefined) &&
+    isSameConversation(interview.channelRef, channelRef)
+  )
     throw new UserError(
       'Your system design interview is still running here. Use `/mock end` to end it first.',
     );
@@ -80,7 +84,10 @@ export async function startBehavioralRound(options: StartOptions, context: Inter
   const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? INTERVIEW_LEVELS[0];
   const pastRounds = past.map(({ state }) => state);
   const state = createRound({ level, principle, pastRounds, random }, eventKey, now);
-  const round = await store.behavioralRounds.create({ learner: learner.id, place, state, at: now }, eventKey);
+  const round = await store.behavioralRounds.create(
+    { learner: learner.id, channelRef, state, at: now },
+    eventKey,
+  );
   const subject = formatThreadSubject(round.id);
   await claimThread(round, context, subject);
   const hasEndedAnother = past.some((other) => other.id !== round.id && !isRoundOver(other.state, now));
@@ -126,15 +133,16 @@ export const completePrinciple = (input: string): SelectOption[] =>
  * refer to the one in this conversation, or else to the one that started last.
  */
 async function findCurrentRound(context: InterviewContext): Promise<BehavioralRound | undefined> {
-  const { store, learner, place, eventKey, now } = context;
+  const { store, learner, channelRef, eventKey, now } = context;
   const [round] = await store.behavioralRounds.listByLearner(learner.id, 1);
   // A redelivered `/mock end` must not go on to end the system design interview as well.
-  if (round?.state.handled.some(({ key }) => key === eventKey)) return round;
+  if (round?.state.handledEvents.some(({ key }) => key === eventKey)) return round;
   if (!round || isRoundOver(round.state, now())) return undefined;
   const interview = await store.interviews.findActive(learner.id);
   if (!interview) return round;
-  const isRoundHere = isSameConversation(round.place, place);
-  if (isRoundHere !== isSameConversation(interview.place, place)) return isRoundHere ? round : undefined;
+  const isRoundHere = isSameConversation(round.channelRef, channelRef);
+  if (isRoundHere !== isSameConversation(interview.channelRef, channelRef))
+    return isRoundHere ? round : undefined;
   return round.at > interview.at ? round : undefined;
 }
 
@@ -159,9 +167,9 @@ export async function endBehavioralRoundsInRemovedChannels(
   isRemoved: RemovedChannelPredicate,
   { store, now }: InterviewServices,
 ): Promise<void> {
-  for (const { id, place } of await store.behavioralRounds.listActiveSince(now() - ROUND_EXPIRY_MS)) {
-    if (!isRemoved(place)) continue;
-    await store.threads.release(place);
+  for (const { id, channelRef } of await store.behavioralRounds.listActiveSince(now() - ROUND_EXPIRY_MS)) {
+    if (!isRemoved(channelRef)) continue;
+    await store.threads.release(channelRef);
     await store.behavioralRounds.update(id, ({ state }) => ({ state: endRound(state) }));
   }
 }

@@ -20,9 +20,9 @@ export interface Story {
   readonly number: number;
   /** What the candidate wrote, with the follow-up that was open at the time. */
   readonly messages: readonly { readonly text: string; readonly followUp?: FollowUpId }[];
-  readonly asked: readonly FollowUpId[];
+  readonly askedFollowUps: readonly FollowUpId[];
   /**
-   * - `asked`: The question is on the table.
+   * - `askedFollowUps`: The question is on the table.
    * - `telling`: The story is arriving in pieces, so the bot waits until the candidate says that it is finished.
    * - `probing`: The last follow-up in `asked` is open.
    * - `finished`: No follow-ups are left.
@@ -42,7 +42,7 @@ export interface RoundState {
   /** The event key of the candidate's latest typed message, until the bot has responded to it. */
   readonly pendingKey?: string | undefined;
   /** The latest events and the bot's replies, so that a redelivered event changes nothing and gets the same reply. */
-  readonly handled: readonly { readonly key: string; readonly replyText: string }[];
+  readonly handledEvents: readonly { readonly key: string; readonly replyText: string }[];
   readonly activeAt: number;
   /** Set once the candidate has chosen to continue without their partner. */
   readonly isSolo?: true;
@@ -71,8 +71,8 @@ export const canPartnerJoin = (state: RoundState): boolean =>
 export const getCurrentStory = ({ stories }: RoundState): Story =>
   getElementOrThrow(stories, stories.length - 1);
 
-export const getOpenFollowUp = ({ phase, asked }: Story): FollowUpId | undefined =>
-  phase === 'probing' ? asked.at(-1) : undefined;
+export const getOpenFollowUp = ({ phase, askedFollowUps }: Story): FollowUpId | undefined =>
+  phase === 'probing' ? askedFollowUps.at(-1) : undefined;
 
 export const getStoryTexts = ({ messages }: Story): string[] => messages.map(({ text }) => text);
 
@@ -87,7 +87,7 @@ export const createStory = (questionId: string, number: number): Story => ({
   questionId,
   number,
   messages: [],
-  asked: [],
+  askedFollowUps: [],
   phase: 'asked',
 });
 
@@ -131,7 +131,7 @@ export function createRound(
     plan,
     stories: [createStory(getElementOrThrow(plan.flat(), 0), 1)],
     step: 0,
-    handled: [{ key: eventKey, replyText: '' }],
+    handledEvents: [{ key: eventKey, replyText: '' }],
     activeAt: now,
   };
 }

@@ -33,7 +33,7 @@ export type RoundMove =
   /** A complete answer from the form, which was opened for the story at `storyIndex`. */
   | { readonly type: 'answer'; readonly text: string; readonly storyIndex: number }
   /** A typed message, which more may follow. */
-  | { readonly type: 'listen'; readonly text: string }
+  | { readonly type: 'partial-answer'; readonly text: string }
   /** The candidate has not typed anything for a while since the message with this event key. */
   | { readonly type: 'pause'; readonly messageKey: string };
 
@@ -64,7 +64,7 @@ const ROUND_OVER_MESSAGE = 'This round is over. Use `/mock start format=behavior
  */
 export function applyRoundMove(state: RoundState, move: RoundMove, context: MoveContext): RoundTransition {
   const { eventKey, now } = context;
-  const earlier = state.handled.find(({ key }) => key === eventKey);
+  const earlier = state.handledEvents.find(({ key }) => key === eventKey);
   if (earlier) return { state, replyText: earlier.replyText };
   if (move.type === 'pause' && state.pendingKey !== move.messageKey) return { state, replyText: '' };
   if (isRoundOver(state, now)) throw new UserError(ROUND_OVER_MESSAGE);
@@ -72,15 +72,15 @@ export function applyRoundMove(state: RoundState, move: RoundMove, context: Move
     throw new UserError('That button belongs to an earlier question. Use the buttons on the latest message.');
 
   const { state: next, replyText } = dispatchMove({ ...state, pendingKey: undefined }, move, context);
-  const handled = [...state.handled, { key: eventKey, replyText }].slice(-MAX_HANDLED_EVENTS);
-  return { state: { ...next, handled, activeAt: now }, replyText };
+  const handledEvents = [...state.handledEvents, { key: eventKey, replyText }].slice(-MAX_HANDLED_EVENTS);
+  return { state: { ...next, handledEvents, activeAt: now }, replyText };
 }
 
 function dispatchMove(state: RoundState, move: RoundMove, context: MoveContext): RoundTransition {
   const story = getCurrentStory(state);
   const currentIndex = state.stories.length - 1;
   switch (move.type) {
-    case 'listen': {
+    case 'partial-answer': {
       const pendingKey = context.hasPartner ? undefined : context.eventKey;
       return { state: { ...addMessage(state, currentIndex, move.text), pendingKey }, replyText: '' };
     }
@@ -100,7 +100,7 @@ function dispatchMove(state: RoundState, move: RoundMove, context: MoveContext):
     case 'done': {
       // A "done" that crosses with the bot's follow-up must not skip it.
       const isUnanswered =
-        story.phase === 'probing' && story.messages.at(-1)?.followUp !== story.asked.at(-1);
+        story.phase === 'probing' && story.messages.at(-1)?.followUp !== story.askedFollowUps.at(-1);
       return isUnanswered && !context.hasPartner
         ? { state, replyText: formatCurrentPrompt(state) }
         : askFollowUp(state);
@@ -161,13 +161,16 @@ function askFollowUp(state: RoundState): RoundTransition {
     throw new UserError('There is no story to follow up on yet. The question needs an answer first.');
   const [followUp] = listOpenFollowUps(
     getStoryTexts(story),
-    story.asked,
+    story.askedFollowUps,
     requireQuestion(story),
     state.level,
   );
   const next = followUp
     ? {
-        ...updateCurrentStory(state, { phase: 'probing', asked: [...story.asked, followUp] }),
+        ...updateCurrentStory(state, {
+          phase: 'probing',
+          askedFollowUps: [...story.askedFollowUps, followUp],
+        }),
         step: state.step + 1,
       }
     : updateCurrentStory(state, { phase: 'finished' });

@@ -72,25 +72,25 @@ export async function playRoundMove(
   return shareMoveInThread(round, response, context, guide);
 }
 
-const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['unread']>, string>> = {
+const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {
   attachment: 'I can’t read attachments, so that one isn’t part of your story. Paste its text instead.',
   edit: 'I don’t read edits, so your story keeps what you first sent. Send the correction as a new message.',
 };
 
 /** Handles a message in a round's thread. Others may chat there, but only the candidate's words are stored. */
 export async function handleBehavioralThreadMessage(
-  { text: message, subject, unread, isMention }: ThreadMessage,
+  { text: message, subject, ignoredContent, isMention }: ThreadMessage,
   context: InterviewContext,
 ): Promise<Reply | undefined> {
-  const { store, eventKey, place, now } = context;
+  const { store, eventKey, channelRef, now } = context;
   const id = parseThreadSubject(subject);
   const round = id === undefined ? undefined : await store.behavioralRounds.get(id);
   if (!round) return undefined;
   const role = getRoundRole(round, context);
   if (role !== 'candidate' && role !== 'partner') return undefined;
-  const isRedelivery = round.state.handled.some(({ key }) => key === eventKey);
+  const isRedelivery = round.state.handledEvents.some(({ key }) => key === eventKey);
   if (isRoundOver(round.state, now()) && !isRedelivery) {
-    await store.threads.release(place);
+    await store.threads.release(channelRef);
     if (round.state.isEnded || isMention) return undefined;
     return reply(
       text('This round ended after a day without activity, so I didn’t save that message.'),
@@ -98,7 +98,9 @@ export async function handleBehavioralThreadMessage(
     );
   }
   const response = message === '' ? EMPTY_REPLY : await handleText(round, message, context);
-  return unread && role === 'candidate' ? reply(text(UNREAD_NOTICES[unread]), ...response.blocks) : response;
+  return ignoredContent && role === 'candidate'
+    ? reply(text(UNREAD_NOTICES[ignoredContent]), ...response.blocks)
+    : response;
 }
 
 async function handleText(
@@ -113,7 +115,7 @@ async function handleText(
   if (control || round.learner !== context.learner.id) return EMPTY_REPLY;
 
   const { eventKey } = context;
-  const { round: heard } = await saveMove(round.id, { type: 'listen', text: message }, context);
+  const { round: heard } = await saveMove(round.id, { type: 'partial-answer', text: message }, context);
   if (heard.state.pendingKey === eventKey) await context.sleep(REPLY_DELAY_MS);
   const pause = { type: 'pause', messageKey: eventKey } as const;
   const { round: updated, replyText } = await saveMove(round.id, pause, context, `${eventKey} answered`);

@@ -39,7 +39,7 @@ export function buildOpeningBlocks(
   round: BehavioralRound,
   limit: ListeningLimit | undefined,
 ): MessageBlock[] {
-  const isShared = !round.place.direct;
+  const isShared = !round.channelRef.isDirect;
   return [
     heading('Behavioral round'),
     text(
@@ -81,7 +81,7 @@ const createGuideButton = ({ id }: BehavioralRound, label: string): Button => ({
 });
 
 export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
-  const { id: roundId, state, partner, place } = round;
+  const { id: roundId, state, partner, channelRef } = round;
   const story = getCurrentStory(state);
   const control = (name: RoundControl, label: string) => createControlButton(round, name, label);
   const answer: Button = {
@@ -106,7 +106,7 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
     ? [answer, rephrase, createGuideButton(round, 'Partner guide'), control('solo', 'Continue alone')]
     : soloButtons[story.phase];
   const row = buttons({ ...primary, style: 'primary' }, ...others, end);
-  return partner || place.direct || !canPartnerJoin(state)
+  return partner || channelRef.isDirect || !canPartnerJoin(state)
     ? [row]
     : [row, buttons({ action: behavioralActions['star-join'].id({ roundId }), label: 'Join as partner' })];
 }
@@ -131,7 +131,7 @@ export function buildPartnerGuide(round: BehavioralRound): MessageBlock[] {
   const { level } = round.state;
   const story = getCurrentStory(round.state);
   const question = requireQuestion(story);
-  const followUps = listOpenFollowUps(getStoryTexts(story), story.asked, question, level).flatMap(
+  const followUps = listOpenFollowUps(getStoryTexts(story), story.askedFollowUps, question, level).flatMap(
     (id) => findFollowUpPrompt(id, question, level)?.text ?? [],
   );
   return [

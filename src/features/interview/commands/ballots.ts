@@ -99,7 +99,7 @@ export async function handleHireVote(
   const record = await loadInterview(interaction.args.interviewId, context);
   const participant = await requireOwnParticipant(record, context);
   const quotes = parseBallotQuotes(getFormFieldValue(interaction, 'because'));
-  if (quotes.because === '')
+  if (quotes.evidence === '')
     throw new UserError('Include at least one quote from the candidate that supports your ratings.');
   const levels = Object.fromEntries(
     [...interaction.args.levels].flatMap((level, i) =>
@@ -114,6 +114,6 @@ export async function handleHireVote(
   };
   const wasRecorded = await context.store.interviews.saveBallot(record.id, context.learner.id, ballot);
   // If the process crashed after saving the vote, the retry must still announce it.
-  if (!wasRecorded && !context.chatEvent.ends) throw new UserError(ALREADY_VOTED_MESSAGE);
+  if (!wasRecorded && !context.chatEvent.crashCount) throw new UserError(ALREADY_VOTED_MESSAGE);
   return acknowledgeBallotAndPostStatus(record, participant, context);
 }

@@ -54,8 +54,8 @@ export async function acknowledgeBallotAndPostStatus(
     pendingRaters.length > 0
       ? buildWaitingBlocks(record, pendingRaters.length, requester, getVotingDeadline(participants))
       : await buildDebriefBlocks(record, context);
-  const marker = `mock-${record.id}-${pendingRaters.length}`;
-  const wasPosted = await postInInterviewThread(record, { blocks: announcement, marker }, context);
+  const dedupeKey = `mock-${record.id}-${pendingRaters.length}`;
+  const wasPosted = await postInInterviewThread(record, { blocks: announcement, dedupeKey }, context);
   return wasPosted
     ? privateReply(
         text(
@@ -112,7 +112,7 @@ export async function debriefWithoutRemainingVotes(
   const pending = listPendingVoters(participants);
   // The debrief has already been posted, unless this request was interrupted before it could do so.
   if (pending.length === 0)
-    return { blocks: await buildDebriefBlocks(record, context), private: !context.chatEvent.ends };
+    return { blocks: await buildDebriefBlocks(record, context), private: !context.chatEvent.crashCount };
   const names = pending.map(({ name }) => `**${escapeDisplayName(name)}**`).join(' and ');
   const deadline = getVotingDeadline(participants);
   if (context.now() < deadline)
@@ -137,19 +137,19 @@ async function buildDebriefBlocks(
   const { id, state } = record;
   const { candidate, participants } = await loadInterviewDisplayNames(record, context);
   const title = getProblemCatalog().find(state.problem)?.title ?? state.problem;
-  const candidateMessages = (await context.store.interviews.getTranscript(id)).flatMap(({ by, words }) =>
-    by === 'candidate' ? words : [],
+  const candidateMessages = (await context.store.interviews.getTranscript(id)).flatMap(({ speaker, text }) =>
+    speaker === 'candidate' ? text : [],
   );
   const quotes = participants.flatMap(({ name, role, ballot }) =>
     ballot
       ? [
-          `**${escapeDisplayName(name)}**${role === 'observer' ? ' (observer)' : ''}: ${ballot.hire ? 'hire' : 'no hire'}. ${truncateAtWord(ballot.because.replace(/\s+/g, ' '), 180)} (${describeQuotedMessages(ballot, candidateMessages)})`,
+          `**${escapeDisplayName(name)}**${role === 'observer' ? ' (observer)' : ''}: ${ballot.hire ? 'hire' : 'no hire'}. ${truncateAtWord(ballot.evidence.replace(/\s+/g, ' '), 180)} (${describeQuotedMessages(ballot, candidateMessages)})`,
         ]
       : [],
   );
   return [
     heading(formatHireDecision(summarizeBallots(participants))),
-    await renderScorecardImage({ candidate, title, seats: participants }, context),
+    await renderScorecardImage({ candidate, title, participants }, context),
     text(quotes.join('\n')),
     buttons(
       { action: mockInterviewActions.card.id({ interviewId: id }), label: 'My scorecard' },

@@ -18,7 +18,7 @@ export async function saveInterviewStarRating(
 ): Promise<Reply> {
   const record = await loadFinishedInterview(interaction, context);
   return recordFeedbackRating(
-    { kind: 'interview', occasion: String(record.id), what: record.state.problem },
+    { kind: 'interview', activityId: String(record.id), description: record.state.problem },
     interaction.args.stars,
     context,
   );
@@ -36,7 +36,9 @@ export async function saveInterviewSelfAssessment(
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadFinishedInterview(interaction, context);
-  await context.store.interviews.saveSelfAssessment(record.id, { self: parseRubricLevels(interaction) });
+  await context.store.interviews.saveSelfAssessment(record.id, {
+    selfAssessment: parseRubricLevels(interaction),
+  });
   return privateReply(
     text(
       'Your self-assessment is saved. It appears on your scorecard, is visible only to you and doesn’t affect your score.',

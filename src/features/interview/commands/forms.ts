@@ -83,7 +83,7 @@ export async function showAndCacheInterviewDesign(
   const designText =
     state.design ??
     draftDesignFromComponents(
-      state.parts ?? '',
+      state.componentCodes ?? '',
       getReferenceDesign(requireInterviewProblem(record), context),
     );
   const editAction = mockInterviewActions.draw.id({

@@ -71,7 +71,12 @@ import { requireProblem, startInterview } from './start.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
 
 const defineProblemOption = (description: string) =>
-  z.string().max(80).optional().describe(description).meta({ completes: true, phrase: true });
+  z
+    .string()
+    .max(80)
+    .optional()
+    .describe(description)
+    .meta({ hasAutocomplete: true, takesFollowingWords: true });
 
 /**
  * `/mock`. `start.ts` begins an interview, `moves.ts` handles each move, and `scorecard.ts` shows the
@@ -102,7 +107,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
           .max(80)
           .optional()
           .describe('System design with the bot (solo), one person (pair) or several (panel), or behavioral')
-          .meta({ completes: true }),
+          .meta({ hasAutocomplete: true }),
         problem: defineProblemOption('The system to design (default: one you haven’t tried yet)'),
         level: z.coerce
           .number()
@@ -116,7 +121,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
           .max(80)
           .optional()
           .describe('The Leadership Principle for a behavioral round (default: ones you haven’t practiced)')
-          .meta({ completes: true, phrase: true }),
+          .meta({ hasAutocomplete: true, takesFollowingWords: true }),
       }),
       run: (input, context) =>
         (isBehavioralStart(input) ? startBehavioralRound : startInterview)(input, context),
@@ -210,7 +215,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: (interaction, context) =>
         playMove(
           interaction.args.interviewId,
-          { type: 'say', message: String(interaction.fields.words ?? '') },
+          { type: 'answer', message: String(interaction.fields.words ?? '') },
           context,
         ),
     },
@@ -220,7 +225,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: ({ args: { interviewId, questionNumber, option } }, context) =>
         playMove(
           interviewId,
-          { type: 'say', message: option === 'unsure' ? 'I’m not sure.' : option, questionNumber },
+          { type: 'answer', message: option === 'unsure' ? 'I’m not sure.' : option, questionNumber },
           context,
         ),
     },
@@ -238,7 +243,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: (interaction, context) =>
         playMove(
           interaction.args.interviewId,
-          { type: 'draw', text: String(interaction.fields.text ?? '') },
+          { type: 'submit-design', text: String(interaction.fields.text ?? '') },
           context,
         ),
     },

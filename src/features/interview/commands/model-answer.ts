@@ -105,7 +105,7 @@ export async function showModelAnswer(
         : createStartInterviewButton(
             mockInterviewActions.solo.id({ problemId }),
             'Start an interview',
-            context.place,
+            context.channelRef,
           ),
     ),
     {

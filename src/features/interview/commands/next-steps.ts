@@ -16,15 +16,15 @@ const MAX_LABEL_LENGTH = 70;
 
 /** Gives advice with links to resources, and mentions any questions added to the candidate's reviews. */
 export function buildNextStepBlocks(
-  { next }: Scorecard,
+  { nextSteps }: Scorecard,
   context: Pick<InterviewContext, 'scenarios' | 'learning'>,
 ): MessageBlock[] {
-  if (next.length === 0) return [];
-  const resourceButtons = next.flatMap(({ lesson }, i) => {
+  if (nextSteps.length === 0) return [];
+  const resourceButtons = nextSteps.flatMap(({ lesson }, i) => {
     const button = lesson && createResourceButton(lesson, context);
     return button ? [{ ...button, label: `${i + 1}. ${button.label}` }] : [];
   });
-  const reviewSteps = next.filter(
+  const reviewSteps = nextSteps.filter(
     ({ question }) => question !== undefined && context.learning.isKnownQuestion(question),
   );
   const reviewNote = 'Related questions have been added to your `/review` queue.';
@@ -32,7 +32,7 @@ export function buildNextStepBlocks(
     text(
       [
         '**Next steps**',
-        ...next.map(({ point }, i) => `${i + 1}. ${point}`),
+        ...nextSteps.map(({ point }, i) => `${i + 1}. ${point}`),
         ...(reviewSteps.length > 0 ? [`\n${reviewNote}`] : []),
       ].join('\n'),
     ),

@@ -54,7 +54,7 @@ export const buildInterviewLobbyButtons = ({ id, state }: InterviewRecord): Mess
       action: mockInterviewActions.join.id({ interviewId: id, role: 'observer' }),
       label: 'Join as observer',
     },
-    ...(state.by === 'panel'
+    ...(state.format === 'panel'
       ? [{ action: mockInterviewActions.begin.id({ interviewId: id }), label: 'Start interview' }]
       : []),
   );
@@ -64,12 +64,12 @@ export async function handleJoinInterview(
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interaction.args.interviewId, context);
-  const { by: format } = record.state;
+  const { format } = record.state;
   const { role } = interaction.args;
   if (!format) throw new UserError('This is a solo interview, so others can’t join.');
 
   if (isInterviewOver(record.state)) throw new UserError('This interview is over.');
-  if (role === 'interviewer' && format === 'panel' && record.state.clock.is !== 'waiting')
+  if (role === 'interviewer' && format === 'panel' && record.state.clock.status !== 'waiting')
     throw new UserError('The panel has already started, but you can still join as an observer.');
   const { interviews } = context.store;
   const capacity = role === 'observer' ? MAX_OBSERVERS : INTERVIEWER_COUNT_LIMITS[format].max;
@@ -99,7 +99,7 @@ export async function handleJoinInterview(
       record.id,
       assignInterviewRoles(await interviews.listParticipants(record.id), record.id),
     );
-    if (record.state.clock.is !== 'waiting')
+    if (record.state.clock.status !== 'waiting')
       return reply(text(`**${displayName}** joined as an interviewer.`), buildKitButton(record));
     const response = await handleInterviewMove(record.id, { type: 'begin' }, context);
     return {
@@ -140,7 +140,7 @@ export async function startPanelInterview(
       await interviews.listPastAssignments(learner, record.id, ROLE_HISTORY_LENGTH),
     );
   const assigned =
-    record.state.clock.is === 'waiting'
+    record.state.clock.status === 'waiting'
       ? assignInterviewRoles(participants, record.id, pastAssignments)
       : participants;
   await interviews.saveAssignments(record.id, assigned);

@@ -93,11 +93,15 @@ export async function confirmPoints(
         confirmed: { ...latest.state.confirmed, [reviewer]: [...otherIds, ...chosenIds] },
       };
       // An older scorecard came from another method, so it cannot be recomputed.
-      return { state, card: latest.card?.checks ? scoreInterview(state, problem) : latest.card, lines: [] };
+      return {
+        state,
+        scorecard: latest.scorecard?.checks ? scoreInterview(state, problem) : latest.scorecard,
+        lines: [],
+      };
     },
   );
   if (!result) throw createInterviewNotFoundError();
-  const score = result.record.card?.reviewed?.[reviewer];
+  const score = result.record.scorecard?.reviewedScores?.[reviewer];
   return privateReply(
     text(
       `You confirmed ${formatCountWithNoun(chosenIds.length, 'point')} in *${INTERVIEW_STAGES[stage].title}*.${score === undefined ? '' : ` With the points that you confirmed, the score would be ${score} out of 100.`}`,

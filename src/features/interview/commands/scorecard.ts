@@ -31,24 +31,27 @@ export async function buildScorecardBlocks(
 ): Promise<MessageBlock[]> {
   const id = getScorecardInterviewId(interaction);
   const interview = await loadInterview(id, context);
-  const { card, at, self, state } = interview;
+  const { scorecard, at, selfAssessment, state } = interview;
   const { candidate } = await loadInterviewDisplayNames(interview, context);
-  if (!card)
+  if (!scorecard)
     throw new UserError('This interview is still in progress. The scorecard will be available when it ends.');
-  const problem = getProblemCatalog().find(card.problem);
-  const title = problem?.title ?? card.problem;
+  const problem = getProblemCatalog().find(scorecard.problem);
+  const title = problem?.title ?? scorecard.problem;
   const summary = [
-    heading(`${isShared ? `${escapeDisplayName(candidate)}, ` : ''}${title}: ${formatScore(card)}`),
-    await renderScorecardImage({ candidate, title, card, ...(!isShared && self && { self }) }, context),
+    heading(`${isShared ? `${escapeDisplayName(candidate)}, ` : ''}${title}: ${formatScore(scorecard)}`),
+    await renderScorecardImage(
+      { candidate, title, scorecard, ...(!isShared && selfAssessment && { selfAssessment }) },
+      context,
+    ),
   ];
   const note = footnote(
-    `${formatScoringMethod(state, card)} Interview date: ${formatUtcDateTime(at).slice(0, 10)}`,
+    `${formatScoringMethod(state, scorecard)} Interview date: ${formatUtcDateTime(at).slice(0, 10)}`,
   );
   if (isShared) return [...summary, note];
   return [
     ...summary,
-    ...(problem ? buildFeedbackSummaryBlocks(state, card, problem) : []),
-    ...buildNextStepBlocks(card, context),
+    ...(problem ? buildFeedbackSummaryBlocks(state, scorecard, problem) : []),
+    ...buildNextStepBlocks(scorecard, context),
     note,
     buildStageSelect(id),
     buttons(
@@ -73,11 +76,11 @@ export async function exportInterviewTranscript(
   let messageNumber = 0;
   const entries = lines.map((line) => {
     const speaker =
-      line.by === 'candidate'
+      line.speaker === 'candidate'
         ? `${candidate}, message ${++messageNumber}`
         : (names.get(line.learner ?? 0) ?? 'Interviewer');
     // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
-    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.words.replace(/^\[/gm, '> [')}\n`;
+    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
   });
   if (state.design !== undefined) entries.push(`Submitted design\n${state.design}\n`);
   const day = formatUtcDateTime(at).slice(0, 10);

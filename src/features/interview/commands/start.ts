@@ -2,7 +2,6 @@ import { UserError } from '../../../bot/command.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
-  buttons,
   footnote,
   heading,
   type MessageBlock,
@@ -27,7 +26,7 @@ import {
   findListeningLimit,
   formatHowToAnswer,
 } from '../thread.ts';
-import { buildInterviewButtons, formatInterviewTimeLeft } from '../views/interview.ts';
+import { buildInterviewControls, formatInterviewTimeLeft } from '../views/interview.ts';
 import { buildInterviewLobbyButtons } from './participants.ts';
 
 /** Seeds are small because the Answer button carries one. */
@@ -46,7 +45,7 @@ export async function startInterview(
   context: InterviewContext,
 ): Promise<Reply> {
   const problem = await chooseInterviewProblem(options, context);
-  const { store, learner, place, eventKey } = context;
+  const { store, learner, channelRef, eventKey } = context;
   await assertThreadIsFree(learner.id, context);
   if (options.meetingId === undefined) await assertThreadIsNotReserved(context);
   const limit = await findListeningLimit(context);
@@ -57,12 +56,12 @@ export async function startInterview(
   const record = await store.interviews.create(
     {
       learner: learner.id,
-      place,
+      channelRef,
       state,
       at: now,
     },
     eventKey,
-    [{ by: 'interviewer', words: `${problem.prompt}\n\n${opening}`, at: now }],
+    [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${opening}`, at: now }],
   );
   if (!record) return buildAlreadyRunningReply(context);
   warmUpMatching(problem, context);
@@ -106,7 +105,7 @@ function buildOpeningBlocks(
   now: number,
   { model }: InterviewContext,
 ): MessageBlock[] {
-  const privacyNote = record.place.direct
+  const privacyNote = record.channelRef.isDirect
     ? ''
     : ' Anyone in this channel can read the interview. For privacy, start it in a direct message.';
   return [
@@ -115,9 +114,9 @@ function buildOpeningBlocks(
     text(opening),
     (limit ? text : footnote)(formatHowToAnswer(limit)),
     footnote(
-      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes and has eight sections. ${record.state.by ? VOTES_ARE_PUBLIC_NOTE : SOLO_NOTE}${privacyNote}`,
+      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes and has eight sections. ${record.state.format ? VOTES_ARE_PUBLIC_NOTE : SOLO_NOTE}${privacyNote}`,
     ),
-    ...(model && !record.state.by
+    ...(model && !record.state.format
       ? [
           footnote(
             `A language model (${model.name}) also reads your answers. The scorecard shows its judgments apart from what I verify.`,
@@ -125,7 +124,7 @@ function buildOpeningBlocks(
         ]
       : []),
     footnote(formatInterviewTimeLeft(record.state, now)),
-    record.state.by ? buildInterviewLobbyButtons(record) : buttons(...buildInterviewButtons(record, problem)),
+    record.state.format ? buildInterviewLobbyButtons(record) : buildInterviewControls(record, problem),
   ];
 }
 
@@ -159,7 +158,7 @@ async function buildAlreadyRunningReply({ store, learner, now }: InterviewContex
       `You already have an interview in progress: *${problem.title}*. Continue it, or end it before starting another.`,
     ),
     footnote(formatInterviewTimeLeft(active.state, now())),
-    buttons(...buildInterviewButtons(active, problem)),
+    buildInterviewControls(active, problem),
   );
 }
 

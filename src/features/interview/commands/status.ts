@@ -17,7 +17,7 @@ export async function showInterviewStatus(context: InterviewContext): Promise<Re
   const problem = requireInterviewProblem(record);
   return privateReply(
     text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`),
-    ...(record.state.by ? [] : [text(formatOpenQuestion(record.state, problem))]),
+    ...(record.state.format ? [] : [text(formatOpenQuestion(record.state, problem))]),
     ...buildInterviewStatusBlocks(record, problem, context.now()),
   );
 }
@@ -31,18 +31,20 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
     return privateReply(
       text('You haven’t taken a mock interview yet.'),
       buttons(
-        createStartInterviewButton(mockInterviewActions.solo.id(), 'Start an interview', context.place),
+        createStartInterviewButton(mockInterviewActions.solo.id(), 'Start an interview', context.channelRef),
       ),
     );
   const getTitle = (id: string) => getProblemCatalog().find(id)?.title ?? id;
-  const scored = records.flatMap(({ id, state, card }) => (card === undefined ? [] : [{ id, state, card }]));
+  const scored = records.flatMap(({ id, state, scorecard }) =>
+    scorecard === undefined ? [] : [{ id, state, card: scorecard }],
+  );
   return privateReply(
     text(
       records
         .slice(0, MAX_HISTORY_LINES)
         .map(
-          ({ at, state, card }) =>
-            `${formatTimeTag(at)} **${getTitle(state.problem)}** ${card ? formatScore(card) : 'in progress'}`,
+          ({ at, state, scorecard }) =>
+            `${formatTimeTag(at)} **${getTitle(state.problem)}** ${scorecard ? formatScore(scorecard) : 'in progress'}`,
         )
         .join('\n'),
     ),

@@ -18,14 +18,14 @@ const COMPLETE_MESSAGE_WORDS = 25;
  * the reply was already sent.
  */
 export function getRemainingReplyDelayMs(
-  { burst: pending, open }: InterviewState,
+  { pendingMessages: pending, openQuestion }: InterviewState,
   messageKey: string,
   now: number,
 ): number | undefined {
-  if (pending?.last !== messageKey) return undefined;
+  if (pending?.lastEventKey !== messageKey) return undefined;
   // A lone letter is a complete answer to a multiple-choice question.
-  if (open && /^\W*[a-e]\W*$/i.test(pending.words)) return 0;
-  const lastLine = pending.words.slice(pending.words.lastIndexOf('\n') + 1);
+  if (openQuestion && /^\W*[a-e]\W*$/i.test(pending.text)) return 0;
+  const lastLine = pending.text.slice(pending.text.lastIndexOf('\n') + 1);
   const looksComplete =
     /[.!?…)]["”*_]*$/.test(lastLine) || lastLine.split(/\s+/).length >= COMPLETE_MESSAGE_WORDS;
   return Math.max(

@@ -34,12 +34,12 @@ const LEAD_INS: Readonly<Record<CheckResult['outcome'], string>> = {
 
 /** Returns undefined if the open question is not a check. */
 export function getOpenCheck(interview: InterviewState, problem: Problem): OpenCheck | undefined {
-  const { open, stage } = interview;
-  if (!open) return undefined;
-  const point = 'point' in open ? findRubricPoint(problem, open.point) : undefined;
+  const { openQuestion, stage } = interview;
+  if (!openQuestion) return undefined;
+  const point = 'point' in openQuestion ? findRubricPoint(problem, openQuestion.point) : undefined;
   const record = (kind: CheckResult['kind'], title: string, grade: Grade): InterviewTransition => ({
     interview: recordCheck(interview, {
-      key: getQuestionKey(open),
+      key: getQuestionKey(openQuestion),
       kind,
       stage: point?.stage ?? stage,
       point: point?.id,
@@ -49,7 +49,7 @@ export function getOpenCheck(interview: InterviewState, problem: Problem): OpenC
     replyText: `${LEAD_INS[grade.outcome]} ${grade.feedback}`,
   });
 
-  const estimate = open.about === 'estimate' ? point?.estimates[open.index] : undefined;
+  const estimate = openQuestion.kind === 'estimate' ? point?.estimates[openQuestion.index] : undefined;
   if (estimate) {
     const feedback = estimate.calculation;
     return {
@@ -85,6 +85,10 @@ function gradeChoice({ options, solution, explanation }: ChoiceQuestion, index: 
   if (chosen?.isCorrect) return { outcome: 'right', answer: chosen.text, feedback: explanation };
   const correction = `The answer is “${solution.replace(/\.$/, '')}.” ${explanation}`;
   return chosen
-    ? { outcome: 'wrong', answer: chosen.text, feedback: [chosen.why ?? [], correction].flat().join(' ') }
+    ? {
+        outcome: 'wrong',
+        answer: chosen.text,
+        feedback: [chosen.explanation ?? [], correction].flat().join(' '),
+      }
     : { outcome: 'skipped', feedback: correction };
 }

@@ -16,8 +16,8 @@ const MAX_HINTS_PER_POINT = 3;
  * @throws InvalidInputError if there is no hint to give.
  */
 export function giveHint(interview: InterviewState, problem: Problem): InterviewTransition {
-  const { open, hints, by } = interview;
-  if (by) throw new InvalidInputError('Ask your interviewer if you need a hint.');
+  const { openQuestion: open, hints, format } = interview;
+  if (format) throw new InvalidInputError('Ask your interviewer if you need a hint.');
   const point = open
     ? 'point' in open && findRubricPoint(problem, open.point)
     : listMissingPoints(interview, problem)[0];
@@ -33,7 +33,7 @@ export function giveHint(interview: InterviewState, problem: Problem): Interview
   const hint = point.hints[count - 1] ?? `Here is what I was looking for: ${point.text}`;
   return {
     interview: {
-      ...(open ? interview : openQuestion(interview, { about: 'point', point: point.id })),
+      ...(open ? interview : openQuestion(interview, { kind: 'point', point: point.id })),
       hints: { ...hints, [point.id]: count },
     },
     replyText: `**Hint ${count} of ${MAX_HINTS_PER_POINT}:** ${hint}\n*You can still earn ${100 * (CREDIT_BY_HINT_COUNT[count] ?? 0)}% of the credit for this point.*`,

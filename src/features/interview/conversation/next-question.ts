@@ -39,37 +39,40 @@ export function chooseNextQuestion(
   problem: Problem,
   isInAHurry = false,
 ): OpenQuestion | undefined {
-  const { stage, level, open } = interview;
-  if (open?.about === 'principle') return undefined;
+  const { stage, level, openQuestion } = interview;
+  if (openQuestion?.kind === 'principle') return undefined;
   const followUp = isInAHurry ? undefined : chooseFollowUp(interview, problem);
   if (stage === 'clarify') return followUp;
   const check = chooseCheck(interview, problem);
   const closing: OpenQuestion[] = [
-    ...(stage === 'design' && interview.design === undefined ? [{ about: 'design' as const }] : []),
-    ...(stage === 'dive' && level > 3 && !isInAHurry ? [{ about: 'twist' as const }] : []),
+    ...(stage === 'design' && interview.design === undefined ? [{ kind: 'design' as const }] : []),
+    ...(stage === 'dive' && level > 3 && !isInAHurry ? [{ kind: 'twist' as const }] : []),
   ];
-  if (open?.about === 'design' || open?.about === 'twist') return check;
-  const [first, second] = open?.about === 'check' ? [followUp, check] : [check, followUp];
+  if (openQuestion?.kind === 'design' || openQuestion?.kind === 'twist') return check;
+  const [first, second] = openQuestion?.kind === 'check' ? [followUp, check] : [check, followUp];
   return first ?? second ?? closing.find((question) => isNewQuestion(question, interview));
 }
 
 function chooseFollowUp(interview: InterviewState, problem: Problem): OpenQuestion | undefined {
-  const { stage, level, touched } = interview;
-  const toFollowUp = ({ id }: RubricPoint) => ({ about: 'point' as const, point: id });
+  const { stage, level, possiblyCoveredPoints } = interview;
+  const toFollowUp = ({ id }: RubricPoint) => ({ kind: 'point' as const, point: id });
   const askedCount = listExpectedPoints(problem, stage, level).filter(
     (point) => !isNewQuestion(toFollowUp(point), interview),
   ).length;
   if (askedCount >= INTERVIEW_STAGES[stage].maxFollowUps) return undefined;
   return listMissingPoints(interview, problem)
-    .filter(({ id }) => !touched.includes(id) && isNewQuestion({ about: 'check', point: id }, interview))
+    .filter(
+      ({ id }) =>
+        !possiblyCoveredPoints.includes(id) && isNewQuestion({ kind: 'check', point: id }, interview),
+    )
     .map(toFollowUp)
     .find((question) => isNewQuestion(question, interview));
 }
 
 function listChecks({ id: point, estimates, check }: RubricPoint): OpenQuestion[] {
   return [
-    ...estimates.map((_, index) => ({ about: 'estimate' as const, point, index })),
-    ...(check ? [{ about: 'check' as const, point }] : []),
+    ...estimates.map((_, index) => ({ kind: 'estimate' as const, point, index })),
+    ...(check ? [{ kind: 'check' as const, point }] : []),
   ];
 }
 
@@ -109,13 +112,14 @@ function listSuspectedPoints(interview: InterviewState, problem: Problem): Rubri
  * second attempt gets different questions.
  */
 function rankPoints(points: readonly RubricPoint[], interview: InterviewState): RubricPoint[] {
-  const { open, level, seed, preempted = [], deferred } = interview;
-  const isDeferred = ({ id }: RubricPoint) => deferred.some((one) => getQuestionPointId(one.open) === id);
+  const { openQuestion, level, seed, preemptedPoints = [], deferred } = interview;
+  const isDeferred = ({ id }: RubricPoint) =>
+    deferred.some((one) => getQuestionPointId(one.openQuestion) === id);
   const computePriority = (point: RubricPoint) =>
     (point.estimates.length > 0 ? 16 : 0) +
-    (open?.about === 'point' && open.point === point.id ? 8 : 0) +
+    (openQuestion?.kind === 'point' && openQuestion.point === point.id ? 8 : 0) +
     (findQuote(interview, point.id) ? 2 : 0) +
-    (preempted.includes(point.id) || isDeferred(point) ? -16 : 0) +
+    (preemptedPoints.includes(point.id) || isDeferred(point) ? -16 : 0) +
     (point.weight === 'must' ? 1 : 0) +
     // Senior and Principal interviews favor the points that set those levels apart.
     1.5 * (point.level - 3) +

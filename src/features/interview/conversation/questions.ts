@@ -11,23 +11,24 @@ import { findRubricPoint, INTERVIEW_STAGES } from '../stages.ts';
 export const FAULT_PREDICTION_PROMPT = 'What happens next, and what do users experience?';
 
 /** The parts of the state that determine how the open question is worded. */
-export type QuestionContext = Pick<InterviewState, 'stage' | 'seed' | 'open' | 'faultRun'>;
+export type QuestionContext = Pick<InterviewState, 'stage' | 'seed' | 'openQuestion' | 'faultRun'>;
 
 /** Returns the open question's options, or undefined if it is not a multiple-choice question. */
 export function getChoiceQuestion(
-  { open, seed, faultRun }: QuestionContext,
+  { openQuestion, seed, faultRun }: QuestionContext,
   problem: Problem,
 ): ChoiceQuestion | undefined {
-  if (open?.about === 'prediction') return faultRun?.question;
-  const check = open?.about === 'check' ? findRubricPoint(problem, open.point)?.check : undefined;
-  if (!open || !check) return undefined;
+  if (openQuestion?.kind === 'prediction') return faultRun?.question;
+  const check =
+    openQuestion?.kind === 'check' ? findRubricPoint(problem, openQuestion.point)?.check : undefined;
+  if (!openQuestion || !check) return undefined;
   const options = [
     { text: check.correct, isCorrect: true },
-    ...check.wrong.map(({ option, why }) => ({ text: option, isCorrect: false, why })),
+    ...check.wrong.map(({ option, why }) => ({ text: option, isCorrect: false, explanation: why })),
   ];
   return {
     prompt: check.question,
-    options: shuffleList(options, createRandomStream(seed, getQuestionKey(open))),
+    options: shuffleList(options, createRandomStream(seed, getQuestionKey(openQuestion))),
     solution: check.correct,
     explanation: check.explanation,
   };
@@ -38,16 +39,16 @@ export const formatChoiceQuestion = ({ prompt, options }: ChoiceQuestion): strin
 
 /** Returns the open question in Markdown. With `isRephrased`, it uses other words where the question has them. */
 export function formatOpenQuestion(context: QuestionContext, problem: Problem, isRephrased = false): string {
-  const { open, stage, seed } = context;
+  const { openQuestion, stage, seed } = context;
   const choiceQuestion = getChoiceQuestion(context, problem);
   if (choiceQuestion) return formatChoiceQuestion(choiceQuestion);
   const wording = isRephrased ? 1 : 0;
   const opening = INTERVIEW_STAGES[stage].opening[wording];
-  switch (open?.about) {
+  switch (openQuestion?.kind) {
     case 'point':
-      return findRubricPoint(problem, open.point)?.followUp?.[wording] ?? opening;
+      return findRubricPoint(problem, openQuestion.point)?.followUp?.[wording] ?? opening;
     case 'estimate':
-      return findRubricPoint(problem, open.point)?.estimates[open.index]?.question ?? opening;
+      return findRubricPoint(problem, openQuestion.point)?.estimates[openQuestion.index]?.question ?? opening;
     case 'design':
       return `Let’s test your design. Press *Enter design*, size its components, and I’ll run it at ${formatThousands(problem.peakRate)} requests per second.`;
     case 'prediction':
@@ -65,9 +66,9 @@ export const getPrincipleQuestion = (seed: number, { rubric: { principles } }: P
   getElementOrThrow(principles, seed % principles.length);
 
 /** Makes a question the open one and remembers that it was asked. */
-export const openQuestion = (interview: InterviewState, open: OpenQuestion): InterviewState => ({
+export const openQuestion = (interview: InterviewState, openQuestion: OpenQuestion): InterviewState => ({
   ...interview,
-  open,
+  openQuestion,
   wasReminded: undefined,
-  asked: [...interview.asked, getQuestionKey(open)],
+  askedQuestionKeys: [...interview.askedQuestionKeys, getQuestionKey(openQuestion)],
 });

@@ -46,56 +46,62 @@ export function recordCandidateMessage(
   let interview = recordMentions(
     {
       ...before,
-      messages: before.messages + 1,
+      messageCount: before.messageCount + 1,
       stageWords: before.stageWords + countWords(message),
-      preempted: [
-        ...new Set([...(before.preempted ?? []), ...findPreemptedChecks(message, problem, reading)]),
+      preemptedPoints: [
+        ...new Set([...(before.preemptedPoints ?? []), ...findPreemptedChecks(message, problem, reading)]),
       ],
-      parts: encodeMentionedComponents(message, before.parts),
+      componentCodes: encodeMentionedComponents(message, before.componentCodes),
     },
     reading,
   );
   if (interview.stage === 'clarify') interview = recordRequirements(interview, problem, reading);
   interview = recordEstimates(interview, problem, message);
-  if (interview.by) return interview;
+  if (interview.format) return interview;
 
-  const { burst } = interview;
+  const { pendingMessages } = interview;
   const { questions, review } = reading;
   const questionWords = countWords(questions.map(({ quote }) => quote).join(' '));
   return {
     ...interview,
-    burst: {
-      words: burst ? `${burst.words}\n${message}`.slice(-MAX_BURST_LENGTH) : message,
-      answers: [...new Set([...(burst?.answers ?? []), ...answerQuestions(interview, problem, reading)])],
+    pendingMessages: {
+      text: pendingMessages ? `${pendingMessages.text}\n${message}`.slice(-MAX_BURST_LENGTH) : message,
+      answers: [
+        ...new Set([...(pendingMessages?.answers ?? []), ...answerQuestions(interview, problem, reading)]),
+      ],
       challenge: review?.challenge
         ? `> ${cleanQuote(review.challenge.quote)}\nThe language model questions this claim: ${review.challenge.objection}`
-        : burst?.challenge,
+        : pendingMessages?.challenge,
       isOnlyQuestions:
-        (burst?.isOnlyQuestions ?? true) &&
+        (pendingMessages?.isOnlyQuestions ?? true) &&
         questions.length > 0 &&
         countWords(message) - questionWords < MIN_ANSWER_WORDS,
-      last: key,
+      lastEventKey: key,
       at: now,
     },
   };
 }
 
 /** Finds the checks whose correct option mostly repeats the message, so that asking them would be redundant. */
-function findPreemptedChecks(message: string, { rubric }: Problem, { touched }: MessageReading): string[] {
+function findPreemptedChecks(
+  message: string,
+  { rubric }: Problem,
+  { possiblyCoveredPoints }: MessageReading,
+): string[] {
   const stems = new Set(listContentStems(message));
   return rubric.points.flatMap(({ id, check }) => {
-    const answerStems = check && touched.includes(id) ? listContentStems(check.correct) : [];
+    const answerStems = check && possiblyCoveredPoints.includes(id) ? listContentStems(check.correct) : [];
     const repeatedCount = answerStems.filter((stem) => stems.has(stem)).length;
     return repeatedCount >= 2 && repeatedCount >= MIN_PREEMPTED_SHARE * answerStems.length ? id : [];
   });
 }
 
 function recordMentions(interview: InterviewState, reading: MessageReading): InterviewState {
-  const { mentions, touched, modelReview, messages: message } = interview;
+  const { mentions, possiblyCoveredPoints, modelReview, messageCount: messageNumber } = interview;
   const { review, model } = reading;
   const stamp = <T extends { readonly quote: string }>(found: T) => ({
     ...found,
-    message,
+    messageNumber,
     quote: cleanQuote(found.quote),
   });
   const judgments = review?.judgments.map(stamp) ?? [];
@@ -106,7 +112,7 @@ function recordMentions(interview: InterviewState, reading: MessageReading): Int
       ...mentions,
       ...reading.mentions.filter(({ point }) => !mentions.some((old) => old.point === point)).map(stamp),
     ],
-    touched: [...new Set([...touched, ...reading.touched])],
+    possiblyCoveredPoints: [...new Set([...possiblyCoveredPoints, ...reading.possiblyCoveredPoints])],
     ...(model !== undefined && {
       modelReview: {
         model,
@@ -173,7 +179,7 @@ function recordEstimates(before: InterviewState, problem: Problem, message: stri
   const assumptions = `${before.assumptions ?? ''}\n${message}`.slice(-MAX_ASSUMPTIONS_LENGTH);
   return findCorrectEstimates(message, problem, before.assumptions).reduce<InterviewState>(
     (interview, { point, index, name, quote }) => {
-      const question = { about: 'estimate', point, index } as const;
+      const question = { kind: 'estimate', point, index } as const;
       // Once an estimate has been asked for, only the answer to that question counts.
       if (!isNewQuestion(question, interview)) return interview;
       return recordCheck(interview, {

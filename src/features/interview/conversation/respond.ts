@@ -24,27 +24,35 @@ export const REVISE_DESIGN_TEXT =
 
 /** Replies to all messages since the last reply. The reply text is empty if there were none. */
 export function respondToCandidateMessages(
-  { burst, ...interview }: InterviewState,
+  { pendingMessages, ...interview }: InterviewState,
   problem: Problem,
   now: number,
 ): InterviewTransition {
-  if (!burst) return { interview, replyText: '' };
-  const detected = detectIntent(burst.words);
+  if (!pendingMessages) return { interview, replyText: '' };
+  const detected = detectIntent(pendingMessages.text);
   // "I don't know the scale. How many users are there?" asks for a fact instead of giving up.
-  const intent = detected === 'unsure' && burst.answers.length > 0 ? undefined : detected;
+  const intent = detected === 'unsure' && pendingMessages.answers.length > 0 ? undefined : detected;
   // A letter or a number is not an answer in "What do you mean by option B?" or in an objection to the last result.
   const isAboutSomethingElse =
     intent === 'rephrase' ||
     intent === 'defer' ||
     (intent === 'pushback' && findDisputableCheck(interview) !== undefined) ||
-    (burst.isOnlyQuestions && burst.answers.length > 0 && interview.open?.about === 'estimate');
-  const graded = isAboutSomethingElse ? undefined : getOpenCheck(interview, problem)?.grade(burst.words);
+    (pendingMessages.isOnlyQuestions &&
+      pendingMessages.answers.length > 0 &&
+      interview.openQuestion?.kind === 'estimate');
+  const graded = isAboutSomethingElse
+    ? undefined
+    : getOpenCheck(interview, problem)?.grade(pendingMessages.text);
   if (graded) return continueWith(graded, (state) => askNextQuestion(state, problem, now));
 
-  const asksForFacts = burst.answers.length > 0 && (intent === undefined || intent === 'done');
-  const replyText = [asksForFacts ? formatFactAnswers(burst) : [], burst.challenge ?? []].flat().join('\n\n');
+  const asksForFacts = pendingMessages.answers.length > 0 && (intent === undefined || intent === 'done');
+  const replyText = [asksForFacts ? formatFactAnswers(pendingMessages) : [], pendingMessages.challenge ?? []]
+    .flat()
+    .join('\n\n');
   return continueWith({ interview, replyText }, () =>
-    intent ? handleIntent(interview, problem, intent, now) : handleAnswer(interview, problem, burst, now),
+    intent
+      ? handleIntent(interview, problem, intent, now)
+      : handleAnswer(interview, problem, pendingMessages, now),
   );
 }
 
@@ -54,28 +62,32 @@ export const formatFactAnswers = ({ answers }: PendingMessages): string =>
 function handleAnswer(
   interview: InterviewState,
   problem: Problem,
-  { words, answers, isOnlyQuestions }: PendingMessages,
+  { text, answers, isOnlyQuestions }: PendingMessages,
   now: number,
 ): InterviewTransition {
-  const { stage, open, story, wasReminded } = interview;
+  const { stage, openQuestion, behavioralAnswer, wasReminded } = interview;
   if (stage === 'clarify' && answers.length > 0)
     return {
-      interview: { ...interview, open: undefined },
+      interview: { ...interview, openQuestion: undefined },
       replyText: 'Ask me anything else you need, or tell me when you’re ready to move on.',
     };
-  if (open?.about === 'design' && interview.design !== undefined)
+  if (openQuestion?.kind === 'design' && interview.design !== undefined)
     return { interview, replyText: REVISE_DESIGN_TEXT };
   if (isOnlyQuestions) return repeatQuestion(interview, problem, 'Let’s get back to where we were.');
-  if (open?.about === 'principle' && story)
-    return markInterviewOver({ ...interview, story: { ...story, quote: cleanQuote(words) } }, now, 'done');
+  if (openQuestion?.kind === 'principle' && behavioralAnswer)
+    return markInterviewOver(
+      { ...interview, behavioralAnswer: { ...behavioralAnswer, quote: cleanQuote(text) } },
+      now,
+      'done',
+    );
 
   const check = getOpenCheck(interview, problem);
   const reminder =
     check?.reminder ??
-    (open?.about === 'design'
+    (openQuestion?.kind === 'design'
       ? 'I can only run a design that you enter. Press *Enter design*, or say “skip.”'
       : undefined) ??
-    (!open && countWords(words) < MIN_OPENING_ANSWER_WORDS && !/\d/.test(words) ? 'Go on.' : undefined);
+    (!openQuestion && countWords(text) < MIN_OPENING_ANSWER_WORDS && !/\d/.test(text) ? 'Go on.' : undefined);
   if (reminder !== undefined && !wasReminded)
     return { interview: { ...interview, wasReminded: true }, replyText: reminder };
   return skipQuestion(interview, problem, now, 'Noted.');
@@ -87,7 +99,7 @@ function handleIntent(
   intent: ConversationIntent,
   now: number,
 ): InterviewTransition {
-  const { open } = interview;
+  const { openQuestion } = interview;
   switch (intent) {
     case 'rephrase':
       return rephraseQuestion(interview, problem);
@@ -114,7 +126,7 @@ function handleIntent(
         interview,
         problem,
         now,
-        open?.about === 'design' ? 'All right, I won’t run it.' : 'That’s fine.',
+        openQuestion?.kind === 'design' ? 'All right, I won’t run it.' : 'That’s fine.',
       );
     case 'done':
       return skipQuestion(interview, problem, now, '', true);
@@ -144,28 +156,33 @@ function rephraseQuestion(interview: InterviewState, problem: Problem): Intervie
 }
 
 function deferQuestion(interview: InterviewState, problem: Problem, now: number): InterviewTransition {
-  const { stage, open, deferred, isRevisiting } = interview;
+  const { stage, openQuestion, deferred, isRevisiting } = interview;
   if (stage === 'clarify')
     return continueWith(
       { interview, replyText: 'Sure. You can ask about the requirements at any time.' },
       (state) => advanceStage(state, problem, now),
     );
   // Deferred questions come back before the wrap-up, so the last stage's opening would return at once.
-  if (isRevisiting || stage === 'wrap' || open?.about === 'prediction' || (stage === 'failure' && !open))
+  if (
+    isRevisiting ||
+    stage === 'wrap' ||
+    openQuestion?.kind === 'prediction' ||
+    (stage === 'failure' && !openQuestion)
+  )
     return repeatQuestion(interview, problem, 'This one can’t wait, but you can say “skip.”');
   return continueWith(
     {
-      interview: { ...interview, deferred: [...deferred, { stage, open }] },
+      interview: { ...interview, deferred: [...deferred, { stage, openQuestion }] },
       replyText: 'Sure. We’ll come back to it before we wrap up.',
     },
-    (state) => (open ? askNextQuestion(state, problem, now) : advanceStage(state, problem, now)),
+    (state) => (openQuestion ? askNextQuestion(state, problem, now) : advanceStage(state, problem, now)),
   );
 }
 
 /** Returns the latest result if it was a wrong answer that the candidate has just heard about. */
-function findDisputableCheck({ checks, asked }: InterviewState): CheckResult | undefined {
+function findDisputableCheck({ checks, askedQuestionKeys }: InterviewState): CheckResult | undefined {
   const last = checks.at(-1);
-  return last?.outcome === 'wrong' && asked.slice(-2).includes(last.key) && !last.isDisputed
+  return last?.outcome === 'wrong' && askedQuestionKeys.slice(-2).includes(last.key) && !last.isDisputed
     ? last
     : undefined;
 }
@@ -214,15 +231,15 @@ export function askNextQuestion(
   isInAHurry = false,
 ): InterviewTransition {
   // The failure stage begins with the prediction, so its opening question is still to come.
-  if (interview.open?.about === 'prediction')
+  if (interview.openQuestion?.kind === 'prediction')
     return continueWith(revealFaultRun(interview), (state) => ({
       interview: state,
       replyText: formatOpenQuestion(state, problem),
     }));
-  const question = chooseNextQuestion(interview, problem, isInAHurry);
-  if (!question) return advanceStage(interview, problem, now);
-  const next = openQuestion(interview, question);
-  const leadIn = question.about === 'check' ? introduceCheck(interview, problem, question.point) : '';
+  const chosen = chooseNextQuestion(interview, problem, isInAHurry);
+  if (!chosen) return advanceStage(interview, problem, now);
+  const next = openQuestion(interview, chosen);
+  const leadIn = chosen.kind === 'check' ? introduceCheck(interview, problem, chosen.point) : '';
   return { interview: next, replyText: `${leadIn}${formatOpenQuestion(next, problem)}` };
 }
 
@@ -239,7 +256,7 @@ function introduceCheck(interview: InterviewState, problem: Problem, pointId: st
     (weight === 'misconception' || listContentStems(term).some((stem) => quoteStems.includes(stem)))
   )
     return `Let me follow up on this:\n> ${quote}\n\n`;
-  return interview.open?.about === 'check'
+  return interview.openQuestion?.kind === 'check'
     ? ''
     : 'Take this situation on its own, even if your design differs.\n';
 }

@@ -65,7 +65,7 @@ export async function buildReplyWithFaultRun(
     `${context.eventKey} ran`,
     ({ state: latest }) => ({
       state: stopAtFault && isFaultRunHidden(latest) ? storeQuestion(latest, question) : latest,
-      lines: [{ by: 'interviewer', words: `(Simulation) ${words}`, at: context.now() }],
+      lines: [{ speaker: 'interviewer', text: `(Simulation) ${words}`, at: context.now() }],
     }),
   );
   const splitIndex = replyText.indexOf(marker) + marker.length;
@@ -85,7 +85,7 @@ export async function buildReplyWithFaultRun(
 const storeQuestion = (state: InterviewState, question: ChoiceQuestion | undefined): InterviewState =>
   question
     ? { ...state, faultRun: { isRevealed: false, question } }
-    : { ...state, open: undefined, faultRun: undefined };
+    : { ...state, openQuestion: undefined, faultRun: undefined };
 
 const formatPredictionRequest = (
   state: InterviewState,
@@ -144,7 +144,7 @@ async function simulateProtocol(
       const options = choices.map(({ text: option, isCorrect, explanation: why }) => ({
         text: option,
         isCorrect,
-        why,
+        explanation: why,
       }));
       return {
         picture: await renderRunUpToQuestionMoment(generated, context),

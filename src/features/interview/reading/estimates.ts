@@ -107,7 +107,10 @@ function findAssumptions(figure: Figure, current: readonly Quantity[], earlier: 
   const [min, max] = figure.range;
   const { kind, period, value: given } = toMeasure(figure);
   const topic = tokenizeWords(figure.text)
-    .filter(({ plain, values }) => !values && plain.length > 3 && !/^(?:about|each|their|that)$/.test(plain))
+    .filter(
+      ({ normalized, values }) =>
+        !values && normalized.length > 3 && !/^(?:about|each|their|that)$/.test(normalized),
+    )
     .map(({ stem }) => stem);
   const isPossible = (one: Quantity) =>
     one.kind === kind &&

@@ -36,14 +36,14 @@ export async function readCandidateMessage(
   problem: Problem,
   { embeddings, model, workers }: ReadingModels & { readonly workers: JobRunner },
 ): Promise<MessageReading> {
-  const { stage, open } = interview;
+  const { stage, openQuestion } = interview;
   const intent = detectIntent(message);
   const isSteering = intent === 'rephrase' || intent === 'defer';
   // A story from the candidate's past says nothing about this design.
-  const text = isSteering || open?.about === 'principle' ? '' : message;
-  const context = { stage, askedPoint: getQuestionPointId(open) };
+  const text = isSteering || openQuestion?.kind === 'principle' ? '' : message;
+  const context = { stage, askedPoint: getQuestionPointId(openQuestion) };
   // People who conduct an interview are its judges, and have not agreed to have it sent to a model.
-  const judge = !interview.by && text.length >= MIN_REVIEWED_LENGTH ? model : undefined;
+  const judge = !interview.format && text.length >= MIN_REVIEWED_LENGTH ? model : undefined;
   const [matches, review] = await Promise.all([
     matchMessage({ message: text, problemId: problem.id, context }, workers, embeddings),
     judge &&

@@ -28,7 +28,7 @@ export interface RubricMatches {
   /** The points and misconceptions that the message mentions, each with the whole sentence that does so best. */
   readonly mentions: readonly { readonly point: string; readonly quote: string }[];
   /** The ids of those points and of any others that it may cover, so that the interviewer does not ask for them. */
-  readonly touched: readonly string[];
+  readonly possiblyCoveredPoints: readonly string[];
 }
 
 /**
@@ -120,7 +120,7 @@ export function matchRubricPoints(
       const best = matches.find((match) => match.point === point && match.isMention);
       return best ? { point: point.id, quote: best.sentence.text } : [];
     }),
-    touched: [...new Set(matches.map(({ point }) => point.id))],
+    possiblyCoveredPoints: [...new Set(matches.map(({ point }) => point.id))],
   };
 }
 

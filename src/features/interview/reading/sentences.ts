@@ -42,4 +42,6 @@ export function splitSentences(message: string): Sentence[] {
 
 /** Returns the stems of a text's numbers and longer words, which leaves out most function words. */
 export const listContentStems = (text: string): string[] =>
-  tokenizeWords(text).flatMap(({ stem, plain, values }) => (plain.length > 4 || values ? stem : []));
+  tokenizeWords(text).flatMap(({ stem, normalized, values }) =>
+    normalized.length > 4 || values ? stem : [],
+  );

@@ -11,15 +11,15 @@ export interface WeeklyAvailability {
   readonly workdays: readonly number[];
   readonly weekend: readonly number[];
   /** The days on which the person is never available. */
-  readonly off: readonly number[];
+  readonly daysOff: readonly number[];
 }
 
 const DAYS = [1, 2, 3, 4, 5, 6, 7] as const;
 const isWeekend = (day: number) => day > 5;
 
-export const toHoursOfWeek = ({ workdays, weekend, off }: WeeklyAvailability): readonly number[] =>
+export const toHoursOfWeek = ({ workdays, weekend, daysOff }: WeeklyAvailability): readonly number[] =>
   DAYS.flatMap((day) =>
-    off.includes(day) ? [] : (isWeekend(day) ? weekend : workdays).map((hour) => (day - 1) * 24 + hour),
+    daysOff.includes(day) ? [] : (isWeekend(day) ? weekend : workdays).map((hour) => (day - 1) * 24 + hour),
   ).sort((a, b) => a - b);
 
 /** Converts hours of the week back to the form's representation. */
@@ -31,7 +31,7 @@ export function toWeeklyAvailability(hoursOfWeek: readonly number[]): WeeklyAvai
   const hours = { workdays: getHoursOnAny([1, 2, 3, 4, 5]), weekend: getHoursOnAny([6, 7]) };
   return {
     ...hours,
-    off: DAYS.filter(
+    daysOff: DAYS.filter(
       (day) => getHoursOn(day).length === 0 && (isWeekend(day) ? hours.weekend : hours.workdays).length > 0,
     ),
   };

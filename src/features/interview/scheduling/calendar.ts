@@ -36,13 +36,13 @@ interface CalendarDetails {
  * is no longer attending.
  */
 export function createCalendarFile(
-  { id, made: createdAt, kind, at, revision, ended, guests }: Meeting,
+  { id, createdAt, kind, at, revision, endReason, guests }: Meeting,
   recipient: MeetingAttendee,
   { title, description, channelUrl }: CalendarDetails,
   now: number,
 ): Extract<MessageBlock, { kind: 'file' }> {
-  const isCalledOff = ended !== undefined && ended !== 'done';
-  const isCancellation = isCalledOff || !recipient.comes;
+  const isCalledOff = endReason !== undefined && endReason !== 'done';
+  const isCancellation = isCalledOff || !recipient.isAttending;
   const calendar = ical({
     prodId: { company: 'Quorum', product: 'Mock interviews' },
     method: isCancellation ? ICalCalendarMethod.CANCEL : ICalCalendarMethod.REQUEST,
@@ -58,7 +58,9 @@ export function createCalendarFile(
     location: channelUrl,
     url: channelUrl,
     organizer: { name: 'Quorum', email: `organizer@${ADDRESS_DOMAIN}` },
-    attendees: (isCancellation ? [recipient] : guests.filter(({ comes }) => comes)).map(toAttendee),
+    attendees: (isCancellation ? [recipient] : guests.filter(({ isAttending }) => isAttending)).map(
+      toAttendee,
+    ),
     busystatus: isCancellation ? ICalEventBusyStatus.FREE : ICalEventBusyStatus.BUSY,
   });
   // A CANCEL that removes only one attendee must not have a status, and no CANCEL may have an alarm.
@@ -76,10 +78,10 @@ export function createCalendarFile(
   };
 }
 
-const toAttendee = ({ person, comes }: MeetingAttendee) => ({
-  name: person.name,
-  email: getCalendarAddress(person),
-  status: comes ? ICalAttendeeStatus.ACCEPTED : ICalAttendeeStatus.DECLINED,
+const toAttendee = ({ user, isAttending }: MeetingAttendee) => ({
+  name: user.name,
+  email: getCalendarAddress(user),
+  status: isAttending ? ICalAttendeeStatus.ACCEPTED : ICalAttendeeStatus.DECLINED,
   rsvp: false,
 });
 

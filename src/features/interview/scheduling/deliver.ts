@@ -39,7 +39,7 @@ export async function deliverMeetingNotices(services: InterviewServices, meeting
 async function deliverNotice(notice: MeetingNotice, services: InterviewServices): Promise<void> {
   const { store, outbox: getOutbox, cluster } = services;
   const meeting = await store.meetings.get(notice.meeting);
-  const outbox = meeting && getOutbox(meeting.place.platform);
+  const outbox = meeting && getOutbox(meeting.channelRef.platform);
   if (!meeting || !outbox) return;
   await runIfLeaseAvailable(cluster, `notice ${notice.id}`, (leaseMs) =>
     sendUnderLease(notice, meeting, outbox, leaseMs, services),
@@ -57,20 +57,22 @@ async function sendUnderLease(
   const leaseExpiry = now() + leaseMs;
   if (!(await store.meetings.leaseNotice(notice, leaseExpiry))) return;
   try {
-    await (notice.to === undefined
+    await (notice.recipient === undefined
       ? sendToChannel(notice, meeting, outbox, services)
       : sendToGuest(notice, meeting, outbox, services));
     await store.meetings.deleteNotice(notice);
   } catch (error) {
-    const place = notice.about === 'opened' ? meeting.place : (meeting.thread ?? meeting.place);
+    const channelRef = notice.kind === 'opened' ? meeting.channelRef : (meeting.thread ?? meeting.channelRef);
     const blockedReason =
-      notice.to === undefined ? await outbox.checkCanPost(place).catch(() => undefined) : undefined;
+      notice.recipient === undefined
+        ? await outbox.checkCanPost(channelRef).catch(() => undefined)
+        : undefined;
     if (blockedReason !== undefined) return cancelBlockedMeeting(meeting, blockedReason, services);
-    if (notice.tries >= MAX_ATTEMPTS) await store.meetings.deleteNotice(notice);
+    if (notice.attemptCount >= MAX_ATTEMPTS) await store.meetings.deleteNotice(notice);
     else
       await store.meetings.leaseNotice(
-        { ...notice, lease: leaseExpiry },
-        now() + MINUTE_MS * 2 ** notice.tries,
+        { ...notice, leaseExpiresAt: leaseExpiry },
+        now() + MINUTE_MS * 2 ** notice.attemptCount,
       );
     throw error;
   }
@@ -88,31 +90,28 @@ async function sendToGuest(
   outbox: Outbox,
   services: InterviewServices,
 ): Promise<void> {
-  const recipient = meeting.guests.find(({ learner }) => learner === notice.to);
-  const blocks = recipient && buildMeetingAttendeeNotice(notice.about, meeting, recipient, services);
+  const recipient = meeting.guests.find(({ learner }) => learner === notice.recipient);
+  const blocks = recipient && buildMeetingAttendeeNotice(notice.kind, meeting, recipient, services);
   if (!recipient || !blocks) return;
-  const isRetry = notice.tries > 0;
+  const isRetry = notice.attemptCount > 0;
   const dedupeKey = getDedupeKey(notice);
-  if (await outbox.sendDirect(recipient.person, { blocks, marker: dedupeKey }, isRetry)) return;
-  if (notice.about === 'missed' || !recipient.comes) return;
-  const place = meeting.thread ?? meeting.place;
-  await postOnce(
-    outbox,
-    place,
-    { blocks: [mention(recipient.person), ...blocks], marker: dedupeKey },
-    isRetry,
-  );
+  if (await outbox.sendDirect(recipient.user, { blocks, dedupeKey }, isRetry)) return;
+  if (notice.kind === 'no-show' || !recipient.isAttending) return;
+  const channelRef = meeting.thread ?? meeting.channelRef;
+  await postOnce(outbox, channelRef, { blocks: [mention(recipient.user), ...blocks], dedupeKey }, isRetry);
 }
 
 async function postOnce(
   outbox: Outbox,
-  place: Meeting['place'],
+  channelRef: Meeting['channelRef'],
   reply: Reply,
   isRetry: boolean,
 ): Promise<PostedMessage> {
   const existing =
-    isRetry && reply.marker !== undefined ? await outbox.findByDedupeKey(place, reply.marker) : undefined;
-  return existing ?? outbox.post(place, reply);
+    isRetry && reply.dedupeKey !== undefined
+      ? await outbox.findByDedupeKey(channelRef, reply.dedupeKey)
+      : undefined;
+  return existing ?? outbox.post(channelRef, reply);
 }
 
 async function sendToChannel(
@@ -121,11 +120,12 @@ async function sendToChannel(
   outbox: Outbox,
   services: InterviewServices,
 ): Promise<void> {
-  if (notice.about === 'opened') return openMeetingThread(notice, meeting, outbox, services);
-  const blocks: MessageBlock[] | undefined = buildMeetingChannelNotice(notice.about, meeting);
+  if (notice.kind === 'opened') return openMeetingThread(notice, meeting, outbox, services);
+  const blocks: MessageBlock[] | undefined = buildMeetingChannelNotice(notice.kind, meeting);
   if (!blocks) return;
-  const place = notice.about === 'announced' ? meeting.place : (meeting.thread ?? meeting.place);
-  await postOnce(outbox, place, { blocks, marker: getDedupeKey(notice) }, notice.tries > 0);
+  const channelRef =
+    notice.kind === 'announced' ? meeting.channelRef : (meeting.thread ?? meeting.channelRef);
+  await postOnce(outbox, channelRef, { blocks, dedupeKey: getDedupeKey(notice) }, notice.attemptCount > 0);
 }
 
 /**
@@ -139,22 +139,22 @@ async function openMeetingThread(
   { store, now }: InterviewServices,
 ): Promise<void> {
   const { blocks, title, first } = buildMeetingThreadOpening(meeting);
-  const { id, place } = meeting;
-  const isRetry = notice.tries > 0;
+  const { id, channelRef } = meeting;
+  const isRetry = notice.attemptCount > 0;
   const dedupeKey = getDedupeKey(notice);
   let { thread } = meeting;
   if (!thread) {
-    const saveThread = async (threadChannel: Meeting['place']) => {
+    const saveThread = async (threadChannel: Meeting['channelRef']) => {
       thread = threadChannel;
       await store.meetings.update(id, now(), () => ({ thread: threadChannel }));
     };
-    const reply: Reply = { blocks, marker: dedupeKey, thread: { title, first: [], onOpened: saveThread } };
-    const existing = isRetry ? await outbox.findByDedupeKey(place, dedupeKey) : undefined;
+    const reply: Reply = { blocks, dedupeKey, thread: { title, firstMessage: [], onOpened: saveThread } };
+    const existing = isRetry ? await outbox.findByDedupeKey(channelRef, dedupeKey) : undefined;
     if (existing) await outbox.edit(existing, reply);
-    else await outbox.post(place, reply);
+    else await outbox.post(channelRef, reply);
   }
   // If a thread cannot be created, the meeting takes place in the channel.
-  await postOnce(outbox, thread ?? place, { blocks: first, marker: `${dedupeKey} call` }, isRetry);
+  await postOnce(outbox, thread ?? channelRef, { blocks: first, dedupeKey: `${dedupeKey} call` }, isRetry);
 }
 
 /**
@@ -171,13 +171,13 @@ async function cancelBlockedMeeting(
       ? undefined
       : {
           stage: 'over',
-          ended: 'blocked',
-          why: blockedReason,
+          endReason: 'cannot-post',
+          failureReason: blockedReason,
           revision: revision + 1,
-          first: guests.map(({ learner }) => learner),
+          prioritizedLearners: guests.map(({ learner }) => learner),
           notices: guests
-            .filter(({ comes }) => comes)
-            .map(({ learner }) => ({ about: 'blocked', to: learner })),
+            .filter(({ isAttending }) => isAttending)
+            .map(({ learner }) => ({ kind: 'cannot-post', recipient: learner })),
         },
   );
   await deliverMeetingNotices(services, id);

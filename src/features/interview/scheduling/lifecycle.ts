@@ -33,10 +33,10 @@ export function getDueMeetingChange(
     case 'reminded':
       return advanceBeforeStart(meeting, now);
     case 'open':
-      return meeting.rounds.length === 0
+      return meeting.interviewIds.length === 0
         ? advanceCheckIn(meeting, now)
         : advanceInProgress(meeting, now, isFinished);
-    case 'half':
+    case 'halftime':
       return advanceInProgress(meeting, now, isFinished);
     case 'over':
       return undefined;
@@ -45,32 +45,34 @@ export function getDueMeetingChange(
 
 /** Returns the change that cancels a meeting because of one guest, and gives the others priority for a new match. */
 export function cancelMeetingFor({ guests, revision }: Meeting, guest: MeetingAttendee): MeetingChange {
-  const others = guests.filter(({ learner, comes }) => comes && learner !== guest.learner);
+  const others = guests.filter(({ learner, isAttending }) => isAttending && learner !== guest.learner);
   return {
     stage: 'over',
-    ended: 'cancelled',
+    endReason: 'cancelled',
     revision: revision + 1,
-    guests: [{ ...guest, comes: false }],
-    first: others.map(({ learner }) => learner),
-    notices: [guest, ...others].map(({ learner }) => ({ about: 'cancelled', to: learner })),
+    guests: [{ ...guest, isAttending: false }],
+    prioritizedLearners: others.map(({ learner }) => learner),
+    notices: [guest, ...others].map(({ learner }) => ({ kind: 'cancelled', recipient: learner })),
   };
 }
 
-const notifyAttendees = ({ guests }: Meeting, about: 'reminder' | 'moved' | 'away' | 'missed' | 'gone') =>
-  guests.filter(({ comes }) => comes).map(({ learner }) => ({ about, to: learner }));
+const notifyAttendees = (
+  { guests }: Meeting,
+  kind: 'reminder' | 'rescheduled' | 'bot-offline' | 'no-show' | 'guest-erased',
+) => guests.filter(({ isAttending }) => isAttending).map(({ learner }) => ({ kind, recipient: learner }));
 
 function advanceBeforeStart(meeting: Meeting, now: number): MeetingChange | undefined {
-  const { kind, guests, day, minute, timezone, stage, made: createdAt, revision } = meeting;
+  const { kind, guests, day, minuteOfDay, timezone, stage, createdAt, revision } = meeting;
   // A guest who erased their data is no longer in the list.
   if (guests.length < (kind === 'pair' ? 2 : 1))
-    return { ...endMeeting(meeting, 'gone'), notices: notifyAttendees(meeting, 'gone') };
+    return { ...endMeeting(meeting, 'guest-erased'), notices: notifyAttendees(meeting, 'guest-erased') };
   // A time zone's rules can change after scheduling. The agreed local time takes precedence.
-  const at = localTimeToEpochMs(timezone, day, minute) ?? meeting.at;
+  const at = localTimeToEpochMs(timezone, day, minuteOfDay) ?? meeting.at;
   if (at !== meeting.at && at > now)
-    return { at, revision: revision + 1, notices: notifyAttendees(meeting, 'moved') };
+    return { at, revision: revision + 1, notices: notifyAttendees(meeting, 'rescheduled') };
   if (now >= at + MAX_START_DELAY_MS)
-    return { ...endMeeting(meeting, 'away'), notices: notifyAttendees(meeting, 'away') };
-  if (now >= at) return { stage: 'open', opened: now, seen: now, notices: [{ about: 'opened' }] };
+    return { ...endMeeting(meeting, 'bot-offline'), notices: notifyAttendees(meeting, 'bot-offline') };
+  if (now >= at) return { stage: 'open', openedAt: now, lastTickAt: now, notices: [{ kind: 'opened' }] };
   if (stage === 'agreed' && now >= at - REMINDER_LEAD_MS)
     return {
       stage: 'reminded',
@@ -79,48 +81,52 @@ function advanceBeforeStart(meeting: Meeting, now: number): MeetingChange | unde
   return undefined;
 }
 
-const endMeeting = ({ guests, revision }: Meeting, ended: 'gone' | 'away' | 'missed'): MeetingChange => ({
+const endMeeting = (
+  { guests, revision }: Meeting,
+  endReason: 'guest-erased' | 'bot-offline' | 'no-show',
+): MeetingChange => ({
   stage: 'over',
-  ended,
+  endReason,
   revision: revision + 1,
-  first: guests.map(({ learner }) => learner),
+  prioritizedLearners: guests.map(({ learner }) => learner),
 });
 
 /** Handles a meeting whose guests have been called but whose first interview has not started. */
 function advanceCheckIn(meeting: Meeting, now: number): MeetingChange | undefined {
-  const { kind, guests, opened = now, seen = now } = meeting;
-  const gapMs = now - seen;
+  const { kind, guests, openedAt = now, lastTickAt = now } = meeting;
+  const gapMs = now - lastTickAt;
   if (gapMs > MAX_START_DELAY_MS)
-    return { ...endMeeting(meeting, 'away'), notices: notifyAttendees(meeting, 'away') };
+    return { ...endMeeting(meeting, 'bot-offline'), notices: notifyAttendees(meeting, 'bot-offline') };
   // Nobody could check in while the bot was offline, so the wait starts over.
-  if (gapMs > DOWNTIME_THRESHOLD_MS) return { seen: now, opened: now, notices: [{ about: 'back' }] };
+  if (gapMs > DOWNTIME_THRESHOLD_MS)
+    return { lastTickAt: now, openedAt: now, notices: [{ kind: 'bot-back-online' }] };
   if (kind === 'team')
-    return now - opened < VOLUNTEER_TIMEOUT_MS
-      ? { seen: now }
-      : { ...endMeeting(meeting, 'missed'), notices: [{ about: 'missed' }] };
-  const present = guests.filter(({ came }) => came !== undefined);
+    return now - openedAt < VOLUNTEER_TIMEOUT_MS
+      ? { lastTickAt: now }
+      : { ...endMeeting(meeting, 'no-show'), notices: [{ kind: 'no-show' }] };
+  const present = guests.filter(({ checkedInAt }) => checkedInAt !== undefined);
   // If both have checked in, something else is delaying them, such as another interview, so they get more
   // time.
-  if (now - opened < (present.length === guests.length ? ABANDONED_AFTER_MS : NO_SHOW_TIMEOUT_MS))
-    return { seen: now };
+  if (now - openedAt < (present.length === guests.length ? ABANDONED_AFTER_MS : NO_SHOW_TIMEOUT_MS))
+    return { lastTickAt: now };
   return {
-    ...endMeeting(meeting, 'missed'),
-    first: present.map(({ learner }) => learner),
-    notices: guests.map(({ learner, came }) => ({
-      about: came !== undefined ? ('alone' as const) : ('missed' as const),
-      to: learner,
+    ...endMeeting(meeting, 'no-show'),
+    prioritizedLearners: present.map(({ learner }) => learner),
+    notices: guests.map(({ learner, checkedInAt }) => ({
+      kind: checkedInAt !== undefined ? ('partner-absent' as const) : ('no-show' as const),
+      recipient: learner,
     })),
   };
 }
 
 function advanceInProgress(
-  { kind, stage, rounds, opened = 0 }: Meeting,
+  { kind, stage, interviewIds, openedAt = 0 }: Meeting,
   now: number,
   isFinished: (interviewId: number) => boolean,
 ): MeetingChange | undefined {
-  if (!rounds.every(isFinished)) return undefined;
-  if (kind === 'team') return { stage: 'over', ended: 'done' };
-  if (stage === 'open') return { stage: 'half', notices: [{ about: 'half' }] };
-  if (rounds.length > 1) return { stage: 'over', ended: 'done', notices: [{ about: 'over' }] };
-  return now - opened > ABANDONED_AFTER_MS ? { stage: 'over', ended: 'done' } : undefined;
+  if (!interviewIds.every(isFinished)) return undefined;
+  if (kind === 'team') return { stage: 'over', endReason: 'done' };
+  if (stage === 'open') return { stage: 'halftime', notices: [{ kind: 'halftime' }] };
+  if (interviewIds.length > 1) return { stage: 'over', endReason: 'done', notices: [{ kind: 'over' }] };
+  return now - openedAt > ABANDONED_AFTER_MS ? { stage: 'over', endReason: 'done' } : undefined;
 }

@@ -27,13 +27,13 @@ const WIDEN_LEVELS_AFTER_MS = DAY_MS;
 const MIN_REMATCH_GAP_MS = 12 * HOUR_MS;
 
 /** Returns the times at which a partner can start, each on the hour in their own time zone. */
-function listStartTimes({ timezone, free }: PracticePartner, now: number): readonly number[] {
+function listStartTimes({ timezone, availableHours }: PracticePartner, now: number): readonly number[] {
   const today = formatIsoDate(toLocalTimeMs(timezone, now));
   const starts: number[] = [];
   for (let i = 0; i <= SEARCH_DAYS; i++) {
     const day = addDays(today, i);
     for (let hour = 0; hour < 24; hour++) {
-      const at = free.includes(getHourOfWeek(day, hour))
+      const at = availableHours.includes(getHourOfWeek(day, hour))
         ? localTimeToEpochMs(timezone, day, hour * 60)
         : undefined;
       // An hour skipped by a daylight saving change is not available.
@@ -58,7 +58,7 @@ interface StartTime {
 export function matchPracticePartners(
   waiting: readonly PracticePartner[],
   getLastMeetingTime: LastMeetingTimeLookup,
-  mayAttend: (learner: number, place: ChannelRef) => boolean,
+  mayAttend: (learner: number, channelRef: ChannelRef) => boolean,
   now: number,
 ): readonly NewMeeting[] {
   const starts = new Map(waiting.map((partner) => [partner, listStartTimes(partner, now)]));
@@ -88,8 +88,10 @@ export function matchPracticePartners(
   /** Prefers the channel of whoever joined the queue last, because it was active more recently. */
   const findCommonChannel = (partner: PracticePartner, other: PracticePartner): ChannelRef | undefined =>
     orderByWaitingTime(partner, other, now)
-      .map(({ place }) => place)
-      .findLast((place) => mayAttend(partner.learner, place) && mayAttend(other.learner, place));
+      .map(({ channelRef }) => channelRef)
+      .findLast(
+        (channelRef) => mayAttend(partner.learner, channelRef) && mayAttend(other.learner, channelRef),
+      );
   const meetings: NewMeeting[] = [];
   for (const partner of waiting) {
     if (paired.has(partner)) continue;
@@ -102,13 +104,13 @@ export function matchPracticePartners(
       )
       .flatMap(({ other, levelGap }) => {
         const start = findCommonStart(partner, other);
-        const place = findCommonChannel(partner, other);
-        return start && place
+        const channelRef = findCommonChannel(partner, other);
+        return start && channelRef
           ? [
               {
                 other,
                 start,
-                place,
+                channelRef,
                 priorMeetings: getLastMeetingTime(partner.learner, other.learner) ? 1 : 0,
                 levelGap,
               },
@@ -121,40 +123,40 @@ export function matchPracticePartners(
     if (!best) continue;
     paired.add(partner).add(best.other);
     meetings.push(
-      createPairMeeting(orderByWaitingTime(partner, best.other, now), best.place, best.start, now),
+      createPairMeeting(orderByWaitingTime(partner, best.other, now), best.channelRef, best.start, now),
     );
   }
   return meetings;
 }
 
 const hasWaitedLongEnough = (partner: PracticePartner, other: PracticePartner, now: number) =>
-  [partner, other].some(({ since = now }) => now - since >= WIDEN_LEVELS_AFTER_MS);
+  [partner, other].some(({ waitingSince = now }) => now - waitingSince >= WIDEN_LEVELS_AFTER_MS);
 
 const orderByWaitingTime = (partner: PracticePartner, other: PracticePartner, now: number) =>
-  (partner.since ?? now) <= (other.since ?? now) ? [partner, other] : [other, partner];
+  (partner.waitingSince ?? now) <= (other.waitingSince ?? now) ? [partner, other] : [other, partner];
 
 /** The first of the two partners is the first candidate. */
 function createPairMeeting(
   partners: readonly PracticePartner[],
-  place: ChannelRef,
+  channelRef: ChannelRef,
   { at, anchor }: StartTime,
   now: number,
 ): NewMeeting {
   const { timezone } = anchor;
   return {
     kind: 'pair',
-    place,
+    channelRef,
     day: formatIsoDate(toLocalTimeMs(timezone, at)),
-    minute: getLocalMinuteOfDay(timezone, at),
+    minuteOfDay: getLocalMinuteOfDay(timezone, at),
     timezone,
     at,
-    made: now,
+    createdAt: now,
     guests: partners.map((guest) => ({
       learner: guest.learner,
-      person: guest.person,
+      user: guest.user,
       timezone: guest.timezone,
-      host: false,
-      comes: true,
+      isHost: false,
+      isAttending: true,
     })),
   };
 }

@@ -32,9 +32,10 @@ export async function matchWaitingPartners(
   const outbox = services.outbox(workspace.platform);
   if (!outbox) return [];
   const access: KnownAccess = new Map();
-  const mayAttend = (learner: number, place: ChannelRef) => access.get(getAccessKey(learner, place)) ?? true;
-  const isConfirmed = ({ guests, place }: NewMeeting) =>
-    guests.every(({ learner }) => access.get(getAccessKey(learner, place)));
+  const mayAttend = (learner: number, channelRef: ChannelRef) =>
+    access.get(getAccessKey(learner, channelRef)) ?? true;
+  const isConfirmed = ({ guests, channelRef }: NewMeeting) =>
+    guests.every(({ learner }) => access.get(getAccessKey(learner, channelRef)));
   const created: Meeting[] = [];
   for (let round = 0; round < MAX_ROUNDS; round++) {
     let unconfirmed: readonly NewMeeting[] = [];
@@ -51,16 +52,16 @@ export async function matchWaitingPartners(
 }
 
 async function checkProposal(
-  { guests, place }: NewMeeting,
+  { guests, channelRef }: NewMeeting,
   access: KnownAccess,
   outbox: Outbox,
   { store }: Pick<InterviewServices, 'store'>,
 ): Promise<void> {
-  const isUsable = (await findMeetingObstacle(place, outbox)) === undefined;
-  for (const { learner, person } of guests) {
-    const status = isUsable ? ((await outbox.getChannelAccess?.(person, place)) ?? 'granted') : 'denied';
-    access.set(getAccessKey(learner, place), status === 'granted');
-    const departed = status === 'departed' && (await store.partners.get(learner, place));
-    if (departed) await store.partners.save({ ...departed, since: undefined });
+  const isUsable = (await findMeetingObstacle(channelRef, outbox)) === undefined;
+  for (const { learner, user } of guests) {
+    const status = isUsable ? ((await outbox.getChannelAccess?.(user, channelRef)) ?? 'granted') : 'denied';
+    access.set(getAccessKey(learner, channelRef), status === 'granted');
+    const departed = status === 'departed' && (await store.partners.get(learner, channelRef));
+    if (departed) await store.partners.save({ ...departed, waitingSince: undefined });
   }
 }

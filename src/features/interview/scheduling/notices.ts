@@ -20,7 +20,7 @@ import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingAttendee, MeetingNoticeKind } from '../store/meetings.ts';
 import { createCalendarFile, formatLocalDateTime, formatTimeInAttendeeZones } from './index.ts';
 
-const toNamedLearner = ({ learner, person }: MeetingAttendee) => ({ learner, name: person.name });
+const toNamedLearner = ({ learner, user }: MeetingAttendee) => ({ learner, name: user.name });
 const getPlainName = (guest: MeetingAttendee, { guests }: Meeting): string =>
   getElementOrThrow(disambiguateNames([toNamedLearner(guest)], guests.map(toNamedLearner)), 0).name;
 
@@ -32,7 +32,7 @@ const formatGuestNames = (guests: readonly MeetingAttendee[], meeting: Meeting):
     : guests.map((one) => `**${formatMeetingAttendeeName(one, meeting)}**`).join(' and ');
 const getOtherGuests = ({ guests }: Meeting, recipient: MeetingAttendee) =>
   guests.filter(({ learner }) => learner !== recipient.learner);
-const formatChannel = ({ place }: Meeting) => formatChannelTag(place.channel);
+const formatChannel = ({ channelRef }: Meeting) => formatChannelTag(channelRef.channel);
 
 const formatMeetingProblem = ({ problem }: Pick<Meeting, 'problem'>): string =>
   problem === undefined ? 'chosen at random' : `*${getProblemCatalog().find(problem)?.title ?? problem}*`;
@@ -54,7 +54,7 @@ function buildMeetingCalendarBlock(
   recipient: MeetingAttendee,
   { now, outbox }: NoticeServices,
 ): MessageBlock {
-  const { kind, guests, place } = meeting;
+  const { kind, guests, channelRef } = meeting;
   const isPair = kind === 'pair';
   return createCalendarFile(
     meeting,
@@ -64,7 +64,7 @@ function buildMeetingCalendarBlock(
         ? `Mock interview: ${guests.map((guest) => getPlainName(guest, meeting)).join(' and ')}`
         : 'Team mock interview',
       description: `${isPair ? 'You will each interview the other for 45 minutes. ' : ''}At the start time, Quorum will open a thread in the channel where this was scheduled.`,
-      channelUrl: outbox(place.platform)?.getChannelUrl?.(place),
+      channelUrl: outbox(channelRef.platform)?.getChannelUrl?.(channelRef),
     },
     now(),
   );
@@ -86,7 +86,7 @@ export function buildMeetingAttendeeNotice(
   const rematchBlocks = kind === 'pair' ? [buildRematchButton(meeting)] : [];
   switch (noticeKind) {
     case 'agreed':
-      return isUpcoming && recipient.comes
+      return isUpcoming && recipient.isAttending
         ? buildMeetingConfirmation(meeting, recipient, services)
         : undefined;
     case 'reminder':
@@ -98,7 +98,7 @@ export function buildMeetingAttendeeNotice(
             buildCannotAttendButton(meeting),
           ]
         : undefined;
-    case 'moved':
+    case 'rescheduled':
       return isUpcoming
         ? [
             text(
@@ -110,31 +110,31 @@ export function buildMeetingAttendeeNotice(
         : undefined;
     case 'cancelled':
       return buildCancellation(
-        `${recipient.comes ? describeCancellation(meeting) : ''}${capitalize(description)}, scheduled for ${formatTimeTag(at)}, has been canceled.`,
+        `${recipient.isAttending ? describeCancellation(meeting) : ''}${capitalize(description)}, scheduled for ${formatTimeTag(at)}, has been canceled.`,
       );
     case 'withdrawn':
-      return recipient.comes
+      return recipient.isAttending
         ? undefined
         : buildCancellation(`You’re no longer attending ${description}, scheduled for ${formatTimeTag(at)}.`);
-    case 'gone':
+    case 'guest-erased':
       return buildCancellation(
         `Your partner is no longer using Quorum. ${capitalize(description)}, scheduled for ${formatTimeTag(at)}, has been canceled.`,
       );
-    case 'away':
+    case 'bot-offline':
       return buildCancellation(
         `I was offline when ${description} was supposed to start (${formatTimeTag(at)}), so it didn’t take place. Sorry about that.`,
       );
-    case 'blocked':
+    case 'cannot-post':
       return buildCancellation(
-        `I had to cancel ${description}, scheduled for ${formatTimeTag(at)}. ${meeting.why ?? ''}`,
+        `I had to cancel ${description}, scheduled for ${formatTimeTag(at)}. ${meeting.failureReason ?? ''}`,
       );
-    case 'alone':
+    case 'partner-absent':
       return [
         text(`Sorry, ${formatGuestNames(getOtherGuests(meeting, recipient), meeting)} didn’t show up.`),
         text('You now have priority for the next available match.'),
         ...rematchBlocks,
       ];
-    case 'missed':
+    case 'no-show':
       return [
         text(`You missed ${description}, which was scheduled for ${formatTimeTag(at)}.`),
         ...rematchBlocks,
@@ -156,7 +156,9 @@ export function buildMeetingAttendeeNotice(
 
 /** The guest who canceled is marked as not attending. In a team, only the organizer can cancel. */
 function describeCancellation(meeting: Meeting): string {
-  const absent = meeting.guests.filter(({ comes, host }) => !comes && (host || meeting.kind === 'pair'));
+  const absent = meeting.guests.filter(
+    ({ isAttending, isHost }) => !isAttending && (isHost || meeting.kind === 'pair'),
+  );
   return absent.length === 0 ? '' : `${formatGuestNames(absent, meeting)} can’t make it. `;
 }
 
@@ -196,25 +198,25 @@ export function buildMeetingChannelNotice(
   noticeKind: MeetingNoticeKind,
   meeting: Meeting,
 ): MessageBlock[] | undefined {
-  const { guests, kind, rounds } = meeting;
+  const { guests, kind, interviewIds } = meeting;
   switch (noticeKind) {
     case 'announced':
       return buildTeamMeetingAnnouncement(meeting);
-    case 'back':
+    case 'bot-back-online':
       return [
         text(
           'I was offline for a while and may have missed you. I’ve restarted the check-in period, so please press the button again.',
         ),
         buildStartButton(meeting),
       ];
-    case 'half':
-      return rounds.length === 1 ? buildSwapRolesPrompt(meeting) : undefined;
+    case 'halftime':
+      return interviewIds.length === 1 ? buildSwapRolesPrompt(meeting) : undefined;
     case 'over':
       return [
         text('Both interviews are complete. Thank you both for taking part.'),
         buildRematchButton(meeting, 'Find another partner'),
       ];
-    case 'missed':
+    case 'no-show':
       return kind === 'team' && guests.length > 0
         ? [
             text(
@@ -230,8 +232,8 @@ export function buildMeetingChannelNotice(
 /** The announcement is edited in place as people respond. */
 export function buildTeamMeetingAnnouncement(meeting: Meeting): MessageBlock[] {
   const { id, at, guests } = meeting;
-  const attendees = guests.filter(({ comes }) => comes);
-  const invited = guests.filter((guest) => guest.invited).map(({ person }) => person);
+  const attendees = guests.filter(({ isAttending }) => isAttending);
+  const invited = guests.filter((guest) => guest.invited).map(({ user }) => user);
   return [
     heading('Team mock interview'),
     text(`**When:** ${formatTimeTag(at)}\n**Problem:** ${formatMeetingProblem(meeting)}`),
@@ -288,8 +290,8 @@ export function buildMeetingThreadOpening(meeting: Meeting): {
   readonly first: MessageBlock[];
 } {
   const { kind, guests } = meeting;
-  const attendees = guests.filter(({ comes }) => comes);
-  const mentions = mention(...attendees.map(({ person }) => person));
+  const attendees = guests.filter(({ isAttending }) => isAttending);
+  const mentions = mention(...attendees.map(({ user }) => user));
   const [one, other] = attendees;
   if (kind === 'pair' && one && other)
     return {

@@ -17,7 +17,7 @@ export async function matchPartnersAndAdvanceMeetings(services: InterviewService
   for (const workspace of await store.partners.listMatchableWorkspaces())
     await matchWaitingPartners(workspace, services).catch((error: unknown) => failures.push(error));
   for (const meeting of await store.meetings.listActive()) {
-    if (!outbox(meeting.place.platform)) continue;
+    if (!outbox(meeting.channelRef.platform)) continue;
     const finishedIds = await findFinishedInterviewIds(meeting, services);
     const absent = await findPartnerWithoutAccess(meeting, services);
     await store.meetings.update(meeting.id, now(), (stored) =>
@@ -40,12 +40,12 @@ async function findPartnerWithoutAccess(
   meeting: Meeting,
   { outbox, now }: InterviewServices,
 ): Promise<MeetingAttendee | undefined> {
-  const { kind, place, guests } = meeting;
+  const { kind, channelRef, guests } = meeting;
   if (kind !== 'pair' || getDueMeetingChange(meeting, now(), () => false)?.stage !== 'reminded')
     return undefined;
   for (const guest of guests) {
-    const access = await outbox(place.platform)
-      ?.getChannelAccess?.(guest.person, place)
+    const access = await outbox(channelRef.platform)
+      ?.getChannelAccess?.(guest.user, channelRef)
       .catch(() => undefined);
     if (access === 'departed' || access === 'denied') return guest;
   }
@@ -54,11 +54,11 @@ async function findPartnerWithoutAccess(
 
 /** Returns the meeting's interviews that have ended or were erased along with their candidate. */
 async function findFinishedInterviewIds(
-  { rounds }: Meeting,
+  { interviewIds }: Meeting,
   { store }: InterviewServices,
 ): Promise<ReadonlySet<number>> {
   const finishedIds = new Set<number>();
-  for (const id of rounds) {
+  for (const id of interviewIds) {
     const interview = await store.interviews.get(id);
     if (!interview || isInterviewOver(interview.state)) finishedIds.add(id);
   }

@@ -6,11 +6,14 @@ import { type ChannelRef, formatChannelTag } from '../../../chat/index.ts';
 import type { InterviewContext } from '../services.ts';
 
 /** Explains why the bot could not open and follow a meeting's thread, or resolves to undefined if it could. */
-export async function findMeetingObstacle(place: ChannelRef, outbox: Outbox): Promise<string | undefined> {
-  const reason = await outbox.checkCanPost(place);
+export async function findMeetingObstacle(
+  channelRef: ChannelRef,
+  outbox: Outbox,
+): Promise<string | undefined> {
+  const reason = await outbox.checkCanPost(channelRef);
   if (reason !== undefined) return reason;
-  const limit = await outbox.checkCanListen?.(place);
-  return limit?.hearsMentions ? undefined : limit?.reason;
+  const limit = await outbox.checkCanListen?.(channelRef);
+  return limit?.receivesMentions ? undefined : limit?.reason;
 }
 
 /**
@@ -18,18 +21,18 @@ export async function findMeetingObstacle(place: ChannelRef, outbox: Outbox): Pr
  * @throws UserError in a direct message, or wherever else the bot cannot hold a meeting.
  */
 export async function requireMeetingChannel(context: InterviewContext, command: string): Promise<ChannelRef> {
-  const { thread: _, ...place } = context.place;
-  if (place.direct)
+  const { thread: _, ...channelRef } = context.channelRef;
+  if (channelRef.isDirect)
     throw new UserError(
       `\`${command}\` doesn’t work in direct messages. Use it in a shared channel, or use \`/mock start\` for a solo interview.`,
     );
-  if (place.guest)
+  if (channelRef.isBotAbsent)
     throw new UserError(
       'I can’t create threads here because I haven’t been added to this server. Ask an admin to add me, or use `/mock start` for a solo interview.',
     );
-  const outbox = context.outbox(place.platform);
-  const obstacle = outbox && (await findMeetingObstacle(place, outbox));
+  const outbox = context.outbox(channelRef.platform);
+  const obstacle = outbox && (await findMeetingObstacle(channelRef, outbox));
   if (obstacle !== undefined)
-    throw new UserError(`I can’t hold an interview in ${formatChannelTag(place.channel)}. ${obstacle}`);
-  return place;
+    throw new UserError(`I can’t hold an interview in ${formatChannelTag(channelRef.channel)}. ${obstacle}`);
+  return channelRef;
 }

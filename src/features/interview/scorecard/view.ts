@@ -45,29 +45,29 @@ export interface ScorecardRowView {
 /** An image shows either the bot's private score or the interviewers' public votes, never both. */
 export type ScorecardViewInput = { readonly candidate: string; readonly title: string } & (
   | {
-      readonly card: Scorecard;
+      readonly scorecard: Scorecard;
       /** The candidate's self-assessment. Pass it only for an image that nobody else sees. */
-      readonly self?: RubricLevelsByDimension;
+      readonly selfAssessment?: RubricLevelsByDimension;
     }
   /** The interviewers and observers. */
-  | { readonly seats: readonly InterviewParticipant[] }
+  | { readonly participants: readonly InterviewParticipant[] }
 );
 
 export const buildScorecardView = (input: ScorecardViewInput): ScorecardView =>
-  'seats' in input ? buildVotesView(input) : buildAutomaticScoreView(input);
+  'participants' in input ? buildVotesView(input) : buildAutomaticScoreView(input);
 
 function buildAutomaticScoreView({
   candidate,
   title,
-  card,
-  self,
-}: Extract<ScorecardViewInput, { readonly card: Scorecard }>): ScorecardView {
-  const hints = card.hints > 0 ? `, ${formatCountWithNoun(card.hints, 'hint')} used` : '';
+  scorecard,
+  selfAssessment,
+}: Extract<ScorecardViewInput, { readonly scorecard: Scorecard }>): ScorecardView {
+  const hints = scorecard.hints > 0 ? `, ${formatCountWithNoun(scorecard.hints, 'hint')} used` : '';
   return {
-    headline: `${title}: ${formatScore(card)}`,
-    subtitle: `${candidate}${card.checks ? ` · ${formatCheckTally(card.checks)}` : ''}${hints}`,
+    headline: `${title}: ${formatScore(scorecard)}`,
+    subtitle: `${candidate}${scorecard.checks ? ` · ${formatCheckTally(scorecard.checks)}` : ''}${hints}`,
     rows: RUBRIC_DIMENSIONS.map(({ name }, i) => {
-      const { level = 0, checks } = card.dimensions[i] ?? {};
+      const { level = 0, checks } = scorecard.dimensions[i] ?? {};
       return {
         name,
         level,
@@ -75,7 +75,7 @@ function buildAutomaticScoreView({
         ...(level > 0 && checks && { note: formatCheckTally(checks) }),
         raters: [],
         spread: 0,
-        ...(self?.[i] && { selfLevel: self[i] }),
+        ...(selfAssessment?.[i] && { selfLevel: selfAssessment[i] }),
       };
     }),
   };
@@ -86,9 +86,9 @@ const AUTOMATIC_ANCHORS = DIMENSION_RATING_THRESHOLDS.toReversed().map(
   ([min], i, all) => `${100 * min}–${100 * (all[i + 1]?.[0] ?? 1)}% of the credit`,
 );
 
-export function formatScore({ estimate, checks }: Scorecard): string {
-  if (estimate === undefined) return 'scored by the interviewers';
-  return `${estimate} out of 100${checks ? '' : ' (keyword estimate)'}`;
+export function formatScore({ score, checks }: Scorecard): string {
+  if (score === undefined) return 'scored by the interviewers';
+  return `${score} out of 100${checks ? '' : ' (keyword estimate)'}`;
 }
 
 export const formatCheckTally = ({ passed, total }: CheckTally): string =>
@@ -97,8 +97,8 @@ export const formatCheckTally = ({ passed, total }: CheckTally): string =>
 function buildVotesView({
   candidate,
   title,
-  seats: participants,
-}: Exclude<ScorecardViewInput, { readonly card: Scorecard }>): ScorecardView {
+  participants,
+}: Exclude<ScorecardViewInput, { readonly scorecard: Scorecard }>): ScorecardView {
   const debrief = summarizeBallots(participants);
   return {
     ...summarizeVotes(debrief),

@@ -1,5 +1,6 @@
 import { and, desc, eq, gte, isNotNull, type SQL } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
+import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -14,12 +15,13 @@ import {
   lockRows,
 } from '../../../infra/db/sql/index.ts';
 import { endRound, type RoundState } from '../behavioral/round.ts';
+import { upgradeBehavioralState } from './legacy-interviews.ts';
 
 export interface BehavioralRound {
   readonly id: number;
   /** The candidate. */
   readonly learner: number;
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   readonly state: RoundState;
   /** When the round started, in epoch milliseconds. */
   readonly at: number;
@@ -35,8 +37,8 @@ export const behavioralTables = defineTables((schema) => {
       id: id(),
       /** The candidate. */
       learner: defineLearnerForeignKey(schema).notNull(),
-      place: json<ChannelRef>().notNull(),
-      state: json<RoundState>().notNull(),
+      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
+      state: json<RoundState>({ upgrade: upgradeBehavioralState }).notNull(),
       /** This is copied from `state` to find the rounds that may still be running. It is null once a round has ended. */
       activeAt: integer(),
       at: integer().notNull(),
@@ -78,7 +80,7 @@ export function createBehavioralRoundRepository(database: Database) {
         round: {
           id: rounds.id,
           learner: rounds.learner,
-          place: rounds.place,
+          channelRef: rounds.channelRef,
           state: rounds.state,
           at: rounds.at,
         },
@@ -113,7 +115,9 @@ export function createBehavioralRoundRepository(database: Database) {
         // The rounds are read again under their locks, so that a message saved in the meantime is not overwritten.
         if (earlierIds.length > 0) await lockRows(tx, rounds.id, earlierIds);
         const earlier = await selectRounds(tx, isUnfinished);
-        const redelivered = earlier.find(({ state }) => state.handled.some(({ key }) => key === eventKey));
+        const redelivered = earlier.find(({ state }) =>
+          state.handledEvents.some(({ key }) => key === eventKey),
+        );
         if (redelivered) return redelivered;
         for (const { id, state } of earlier) await saveState(tx, id, endRound(state));
         const { id } = await fetchFirstRowOrThrow(
@@ -148,8 +152,8 @@ export function createBehavioralRoundRepository(database: Database) {
         const { partner: _partner, ...soloRound } = round;
         return { round: { ...soloRound, state }, result };
       }),
-    async setChannel(id: number, place: ChannelRef): Promise<void> {
-      await database.write((db) => db.update(rounds).set({ place }).where(eq(rounds.id, id)));
+    async setChannel(id: number, channelRef: ChannelRef): Promise<void> {
+      await database.write((db) => db.update(rounds).set({ channelRef }).where(eq(rounds.id, id)));
     },
     /** Lists a candidate's rounds, newest first. */
     listByLearner: (learner: number, limit: number): Promise<BehavioralRound[]> =>

@@ -2,6 +2,7 @@
 
 import { and, desc, eq, isNull, lt, max, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
+import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -33,19 +34,19 @@ import type {
   RubricLevelsByDimension,
 } from '../participants.ts';
 import type { Scorecard } from '../score.ts';
-import { upgradeInterviewState } from './upgrade-state.ts';
+import { upgradeBallot, upgradeInterviewState, upgradeScorecard } from './legacy-interviews.ts';
 
 export interface InterviewRecord {
   readonly id: number;
   /** The candidate's learner id. The candidate owns the transcript. */
   readonly learner: number;
   /** The channel in which the interview takes place, or its thread once that exists. */
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   readonly state: InterviewState;
   /** Present once the interview is over. */
-  readonly card?: Scorecard;
+  readonly scorecard?: Scorecard;
   /** The candidate's self-assessment, which does not affect the score. */
-  readonly self?: RubricLevelsByDimension;
+  readonly selfAssessment?: RubricLevelsByDimension;
   /** Present once the candidate has edited a design in the interview room. */
   readonly draft?: DesignDraft;
   /** The start time in epoch milliseconds. */
@@ -54,8 +55,8 @@ export interface InterviewRecord {
 
 /** One message in a transcript. */
 export interface TranscriptLine {
-  readonly by: 'candidate' | 'interviewer';
-  readonly words: string;
+  readonly speaker: 'candidate' | 'interviewer';
+  readonly text: string;
   readonly at: number;
   /** The learner id of a human interviewer. Their lines are deleted when they are erased. */
   readonly learner?: number;
@@ -64,7 +65,7 @@ export interface TranscriptLine {
 /** The result of a move. It must depend only on the stored state, so that the transaction can be retried. */
 interface InterviewUpdate {
   readonly state: InterviewState;
-  readonly card?: Scorecard;
+  readonly scorecard?: Scorecard;
   /** The lines to append to the transcript. */
   readonly lines: readonly TranscriptLine[];
 }
@@ -78,18 +79,18 @@ export const interviewTables = defineTables((schema) => {
       id: id(),
       /** The candidate. */
       learner: defineLearnerForeignKey(schema).notNull(),
-      place: json<ChannelRef>().notNull(),
-      state: json<InterviewState>().notNull(),
-      card: json<Scorecard>(),
+      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
+      state: json<InterviewState>({ upgrade: upgradeInterviewState }).notNull(),
+      scorecard: json<Scorecard>({ name: 'card', upgrade: upgradeScorecard }),
       /** This is derived from `state` and indexed, because a job looks for running interviews every minute. */
-      over: flag(),
+      isOver: flag('over'),
       /** The candidate's self-assessment, with one level per scoring dimension. */
-      self: json<RubricLevelsByDimension>(),
+      selfAssessment: json<RubricLevelsByDimension>({ name: 'self' }),
       /** The design that the candidate is editing in the interview room. */
       draft: json<DesignDraft>(),
       at: integer().notNull(),
     },
-    (t) => [index('interviews_learner').on(t.learner, t.at), index('interviews_open').on(t.over)],
+    (t) => [index('interviews_learner').on(t.learner, t.at), index('interviews_open').on(t.isOver)],
   );
 
   const interviewReference = () =>
@@ -98,15 +99,15 @@ export const interviewTables = defineTables((schema) => {
       .references(() => interviews.id, { onDelete: 'cascade' });
 
   /** The append-only transcript of each interview. */
-  const utterances = table(
+  const transcriptLines = table(
     'utterances',
     {
       interview: interviewReference(),
       position: integer().notNull(),
       /** The learner whose erasure deletes this line: its author, or the candidate if the bot wrote it. */
       learner: defineLearnerForeignKey(schema).notNull(),
-      by: text().$type<'candidate' | 'interviewer'>().notNull(),
-      words: text().notNull(),
+      speaker: text('by').$type<'candidate' | 'interviewer'>().notNull(),
+      text: text('words').notNull(),
       /** The key of the event that contained this line, or that this line answers. */
       event: text().notNull(),
       at: integer().notNull(),
@@ -119,36 +120,34 @@ export const interviewTables = defineTables((schema) => {
   );
 
   /** The participants in a peer interview other than the candidate, with their scores. */
-  const seats = table(
+  const participants = table(
     'seats',
     {
       interview: interviewReference(),
       learner: defineLearnerForeignKey(schema).notNull(),
       role: text().$type<ParticipantRole>().notNull(),
       dimensions: json<readonly number[]>().notNull(),
-      ballot: json<InterviewerBallot>(),
+      ballot: json<InterviewerBallot>({ upgrade: upgradeBallot }),
       at: integer().notNull(),
     },
     (t) => [primaryKey(t.interview, t.learner), index('seats_learner').on(t.learner)],
   );
 
-  return { interviews, utterances, seats };
+  return { interviews, transcriptLines, participants };
 });
 
 type InterviewRow = RowOf<typeof interviewTables, 'interviews'>;
 
-const toInterview = ({ over: _over, ...row }: InterviewRow): InterviewRecord => ({
-  ...omitNulls(row),
-  state: upgradeInterviewState(row.state),
-});
+const toInterview = ({ isOver: _over, ...row }: InterviewRow): InterviewRecord => omitNulls(row);
 
 export type InterviewRepository = ReturnType<typeof createInterviewRepository>;
 
 export function createInterviewRepository(database: Database) {
-  const { interviews, utterances, seats } = interviewTables(database);
+  const { interviews, transcriptLines, participants: seats } = interviewTables(database);
   const { learners } = learnerTables(database);
-  const isRunning = eq(interviews.over, false);
-  const isSeat = (id: number, learner: number) => and(eq(seats.interview, id), eq(seats.learner, learner));
+  const isRunning = eq(interviews.isOver, false);
+  const isParticipant = (id: number, learner: number) =>
+    and(eq(seats.interview, id), eq(seats.learner, learner));
 
   const selectById = prepareQuery((db) =>
     db.select().from(interviews).where(equalsPlaceholder(interviews.id)),
@@ -171,22 +170,38 @@ export function createInterviewRepository(database: Database) {
 
   const selectLines = (db: DatabaseConnection, condition?: SQL) =>
     db
-      .select({ by: utterances.by, words: utterances.words, at: utterances.at, learner: utterances.learner })
-      .from(utterances)
-      .where(and(equalsPlaceholder(utterances.interview, 'id'), condition))
-      .orderBy(utterances.position);
+      .select({
+        speaker: transcriptLines.speaker,
+        text: transcriptLines.text,
+        at: transcriptLines.at,
+        learner: transcriptLines.learner,
+      })
+      .from(transcriptLines)
+      .where(and(equalsPlaceholder(transcriptLines.interview, 'id'), condition))
+      .orderBy(transcriptLines.position);
   const selectTranscript = prepareQuery(selectLines);
-  const selectLinesOfEvent = prepareQuery((db) => selectLines(db, equalsPlaceholder(utterances.event)));
+  const selectLinesOfEvent = prepareQuery((db) => selectLines(db, equalsPlaceholder(transcriptLines.event)));
   const selectLastPosition = prepareQuery((db) =>
     db
-      .select({ position: max(utterances.position) })
-      .from(utterances)
-      .where(equalsPlaceholder(utterances.interview, 'id')),
+      .select({ position: max(transcriptLines.position) })
+      .from(transcriptLines)
+      .where(equalsPlaceholder(transcriptLines.interview, 'id')),
   );
   const insertLine = prepareQuery((db) =>
     db
-      .insert(utterances)
-      .values(placeholdersFor(utterances, 'interview', 'position', 'learner', 'by', 'words', 'event', 'at')),
+      .insert(transcriptLines)
+      .values(
+        placeholdersFor(
+          transcriptLines,
+          'interview',
+          'position',
+          'learner',
+          'speaker',
+          'text',
+          'event',
+          'at',
+        ),
+      ),
   );
 
   const selectParticipants = prepareQuery((db) =>
@@ -274,9 +289,9 @@ export function createInterviewRepository(database: Database) {
         if (!row) return undefined;
         const interview = toInterview(row);
         if (existingLines.length > 0) return { record: interview, lines: existingLines };
-        const { state, card, lines } = decide(interview);
-        const changes = { state, ...(card && { card }) };
-        await update(tx, id, { ...changes, over: isInterviewOver(state) });
+        const { state, scorecard, lines } = decide(interview);
+        const changes = { state, ...(scorecard && { scorecard }) };
+        await update(tx, id, { ...changes, isOver: isInterviewOver(state) });
         await appendLines(tx, interview, event, lines, last.position ?? 0);
         return { record: { ...interview, ...changes }, lines };
       }),
@@ -286,11 +301,13 @@ export function createInterviewRepository(database: Database) {
     findActive: (learner: number): Promise<InterviewRecord | undefined> =>
       fetchFirstRow(readInterviews((db) => selectRunning(db, { learner }))),
     /** Moves the interview to another channel or thread. */
-    setChannel: (id: number, place: ChannelRef): Promise<void> =>
-      database.write((db) => update(db, id, { place })),
+    setChannel: (id: number, channelRef: ChannelRef): Promise<void> =>
+      database.write((db) => update(db, id, { channelRef })),
     /** Saves the candidate's self-assessment, replacing any earlier one. */
-    saveSelfAssessment: (id: number, selfAssessment: Pick<InterviewRecord, 'self'>): Promise<void> =>
-      database.write((db) => update(db, id, selfAssessment)),
+    saveSelfAssessment: (
+      id: number,
+      selfAssessment: Pick<InterviewRecord, 'selfAssessment'>,
+    ): Promise<void> => database.write((db) => update(db, id, selfAssessment)),
     /**
      * Saves the candidate's draft if it is still at `baseRevision`, so that two editors cannot overwrite each other.
      *
@@ -334,7 +351,7 @@ export function createInterviewRepository(database: Database) {
           .limit(limit),
       ),
     /**
-     * Returns `full` if the role is at capacity, or `already` if the learner has joined before, in which case
+     * Returns `full` if the role is at capacity, or `already-joined` if the learner has joined before, in which case
      * they keep their role.
      */
     addParticipant: (
@@ -343,21 +360,21 @@ export function createInterviewRepository(database: Database) {
       role: ParticipantRole,
       capacity: number,
       at: number,
-    ): Promise<'seated' | 'already' | 'full'> =>
+    ): Promise<'joined' | 'already-joined' | 'full'> =>
       database.transaction(async (tx) => {
         await lockRows(tx, interviews.id, [id]);
         const participants = await selectParticipants(tx, { id });
-        if (participants.some((participant) => participant.learner === learner)) return 'already';
+        if (participants.some((participant) => participant.learner === learner)) return 'already-joined';
         if (participants.filter((participant) => participant.role === role).length >= capacity) return 'full';
         await tx.insert(seats).values({ interview: id, learner, role, dimensions: [], at });
-        return 'seated';
+        return 'joined';
       }),
     /** Saves each participant's role and dimensions. */
     saveAssignments: (id: number, assignments: readonly InterviewParticipant[]): Promise<void> =>
       database.transaction(async (tx) => {
         await lockRows(tx, interviews.id, [id]);
         for (const { learner, role, dimensions } of assignments)
-          await tx.update(seats).set({ role, dimensions }).where(isSeat(id, learner));
+          await tx.update(seats).set({ role, dimensions }).where(isParticipant(id, learner));
       }),
     /** Returns false if the learner has already voted or is not a participant. */
     saveBallot: (id: number, learner: number, ballot: InterviewerBallot): Promise<boolean> =>
@@ -366,7 +383,7 @@ export function createInterviewRepository(database: Database) {
           db
             .update(seats)
             .set({ ballot })
-            .where(and(isSeat(id, learner), isNull(seats.ballot)))
+            .where(and(isParticipant(id, learner), isNull(seats.ballot)))
             .returning({ learner: seats.learner }),
         ),
       ),

@@ -2,6 +2,7 @@
 
 import { and, desc, eq, getTableColumns, inArray, lt, lte, ne, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
+import { upgradeChannelRef, upgradeChatUser } from '../../../chat/legacy-events.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -19,6 +20,7 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeMeetingTag } from './legacy-meetings.ts';
 import {
   buildPartnerWorkspaceFilter,
   listWaitingPartners,
@@ -28,111 +30,128 @@ import {
 } from './partners.ts';
 
 /**
- * Why a meeting ended. `gone` means that a guest was erased, `missed` that someone did not show up, `away`
- * that the bot was offline, and `blocked` that the bot could not post.
+ * Why a meeting ended. `guest-erased` means that a guest was erased, `no-show` that someone did not show up, `bot-offline`
+ * that the bot was offline, and `cannot-post` that the bot could not post.
  */
-export type MeetingEndReason = 'done' | 'cancelled' | 'gone' | 'missed' | 'away' | 'blocked';
+export type MeetingEndReason =
+  | 'done'
+  | 'cancelled'
+  | 'guest-erased'
+  | 'no-show'
+  | 'bot-offline'
+  | 'cannot-post';
 
 /** The subject of a notice to one guest or to the channel. */
 export type MeetingNoticeKind =
   | 'agreed'
   | 'announced'
   | 'reminder'
-  | 'moved'
+  | 'rescheduled'
   /** Sent to a guest who withdrew from a team's meeting, so that they can remove it from their calendar. */
   | 'withdrawn'
   | 'opened'
   /** The bot is back after being offline during check-in. */
-  | 'back'
-  | 'half'
+  | 'bot-back-online'
+  | 'halftime'
   | 'over'
   /** Sent to a guest whose partner did not show up. */
-  | 'alone'
-  | 'missed'
-  | Exclude<MeetingEndReason, 'done' | 'missed'>;
+  | 'partner-absent'
+  | 'no-show'
+  | Exclude<MeetingEndReason, 'done' | 'no-show'>;
 
 export interface MeetingAttendee {
   readonly learner: number;
-  readonly person: ChatUser;
+  readonly user: ChatUser;
   /** The guest's IANA time zone, if known. */
   readonly timezone?: string;
   /** True for the guest who scheduled the meeting. */
-  readonly host: boolean;
-  readonly comes: boolean;
+  readonly isHost: boolean;
+  readonly isAttending: boolean;
   /** True if the guest was invited and has not responded yet. */
   readonly invited?: boolean;
   /** When the guest checked in, in epoch milliseconds. */
-  readonly came?: number;
+  readonly checkedInAt?: number;
 }
 
 export interface NewMeeting {
   readonly kind: 'pair' | 'team';
   /** The channel in which the meeting's thread is opened. */
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   /** The problem id. It is absent if the problem is to be chosen at random. */
   readonly problem?: string;
   /**
-   * The agreed time is a local time in `timezone`, given as this date and `minute` minutes after midnight.
+   * The agreed time is a local time in `timezone`, given as this date and `minuteOfDay` minutes after midnight.
    */
   readonly day: string;
-  readonly minute: number;
+  readonly minuteOfDay: number;
   readonly timezone: string;
   /** The start time under the current time zone rules, in epoch milliseconds. */
   readonly at: number;
   /** When the meeting was scheduled, in epoch milliseconds. */
-  readonly made: number;
+  readonly createdAt: number;
   readonly guests: readonly MeetingAttendee[];
 }
 
 export interface Meeting extends NewMeeting {
   readonly id: number;
-  /** `half` means that the first of a pair's two interviews has ended. */
-  readonly stage: 'agreed' | 'reminded' | 'open' | 'half' | 'over';
-  readonly ended?: MeetingEndReason;
+  /** `halftime` means that the first of a pair's two interviews has ended. */
+  readonly stage: 'agreed' | 'reminded' | 'open' | 'halftime' | 'over';
+  readonly endReason?: MeetingEndReason;
   /**
    * Explains why the bot could not post. A cancellation has no text, and instead marks the guest who canceled
    * as not attending.
    */
-  readonly why?: string;
+  readonly failureReason?: string;
   readonly thread?: ChannelRef;
   /** When the guests were called to the thread, in epoch milliseconds. */
-  readonly opened?: number;
+  readonly openedAt?: number;
   /**
    * The time of the latest tick while the meeting was open, in epoch milliseconds. A gap means that the bot
    * was offline.
    */
-  readonly seen?: number;
+  readonly lastTickAt?: number;
   /** The ids of the meeting's interviews, in order. */
-  readonly rounds: readonly number[];
+  readonly interviewIds: readonly number[];
   /** Increases with every change that calendars need to know about. */
   readonly revision: number;
 }
 
 export interface NewMeetingNotice {
-  readonly about: MeetingNoticeKind;
+  readonly kind: MeetingNoticeKind;
   /** The recipient's learner id. It is absent for a notice to the thread or channel. */
-  readonly to?: number;
+  readonly recipient?: number;
 }
 
 export interface MeetingNotice extends NewMeetingNotice {
   readonly id: number;
   readonly meeting: number;
   /** The number of delivery attempts so far. */
-  readonly tries: number;
+  readonly attemptCount: number;
   /** When the current delivery lease expires, in epoch milliseconds. */
-  readonly lease: number;
+  readonly leaseExpiresAt: number;
 }
 
 /** A change to a meeting, which is applied atomically. */
 export interface MeetingChange
   extends Partial<
-    Pick<Meeting, 'stage' | 'ended' | 'why' | 'thread' | 'opened' | 'seen' | 'rounds' | 'at' | 'revision'>
+    Pick<
+      Meeting,
+      | 'stage'
+      | 'endReason'
+      | 'failureReason'
+      | 'thread'
+      | 'openedAt'
+      | 'lastTickAt'
+      | 'interviewIds'
+      | 'at'
+      | 'revision'
+    >
   > {
   /** The guests to add or update. */
   readonly guests?: readonly MeetingAttendee[];
   readonly notices?: readonly NewMeetingNotice[];
   /** The learners who get priority the next time they join the queue, because this meeting fell through. */
-  readonly first?: readonly number[];
+  readonly prioritizedLearners?: readonly number[];
 }
 
 /** Returns the time of two learners' latest meeting in epoch milliseconds, whether or not it took place. */
@@ -148,22 +167,22 @@ export const meetingTables = defineTables((schema) => {
       /** The key of the event that scheduled the meeting, or null if it came from automatic pairing. */
       event: text().unique(),
       kind: text().$type<Meeting['kind']>().notNull(),
-      place: json<ChannelRef>().notNull(),
+      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
       problem: text(),
-      /** The agreed time is this local date plus `minute` minutes, in `timezone`. */
+      /** The agreed time is this local date plus `minuteOfDay` minutes, in `timezone`. */
       day: text().notNull(),
-      minute: integer().notNull(),
+      minuteOfDay: integer('minute').notNull(),
       timezone: text().notNull(),
       /** The agreed time as a timestamp. */
       at: integer().notNull(),
-      made: integer().notNull(),
+      createdAt: integer('made').notNull(),
       stage: text().$type<Meeting['stage']>().notNull().default('agreed'),
-      ended: text().$type<MeetingEndReason>(),
-      why: text(),
-      thread: json<ChannelRef>(),
-      opened: integer(),
-      seen: integer(),
-      rounds: json<readonly number[]>().notNull(),
+      endReason: text('ended').$type<MeetingEndReason>(),
+      failureReason: text('why'),
+      thread: json<ChannelRef>({ upgrade: upgradeChannelRef }),
+      openedAt: integer('opened'),
+      lastTickAt: integer('seen'),
+      interviewIds: json<readonly number[]>({ name: 'rounds' }).notNull(),
       revision: integer().notNull().default(0),
     },
     (t) => [index('meetings_stage').on(t.stage, t.at)],
@@ -179,12 +198,12 @@ export const meetingTables = defineTables((schema) => {
     {
       meeting: meetingReference(),
       learner: defineLearnerForeignKey(schema).notNull(),
-      person: json<ChatUser>().notNull(),
-      host: boolean().notNull(),
-      comes: boolean().notNull(),
+      user: json<ChatUser>({ name: 'person', upgrade: upgradeChatUser }).notNull(),
+      isHost: boolean('host').notNull(),
+      isAttending: boolean('comes').notNull(),
       /** Whether the guest has been invited and has not responded yet. */
       invited: flag(),
-      came: integer(),
+      checkedInAt: integer('came'),
     },
     (t) => [primaryKey(t.meeting, t.learner), index('guests_learner').on(t.learner)],
   );
@@ -198,12 +217,12 @@ export const meetingTables = defineTables((schema) => {
       meeting: meetingReference(),
       /** The recipient, or null if the notice is for everyone. */
       learner: defineLearnerForeignKey(schema),
-      about: text().$type<MeetingNoticeKind>().notNull(),
-      tries: integer().notNull().default(0),
+      kind: text('about').$type<MeetingNoticeKind>().notNull(),
+      attemptCount: integer('tries').notNull().default(0),
       /** When the lease of the process that is sending this notice expires. */
-      lease: integer().notNull(),
+      leaseExpiresAt: integer('lease').notNull(),
     },
-    (t) => [index('notices_lease').on(t.lease), index('notices_meeting').on(t.meeting)],
+    (t) => [index('notices_lease').on(t.leaseExpiresAt), index('notices_meeting').on(t.meeting)],
   );
 
   return { meetings, guests, notices };
@@ -225,7 +244,7 @@ export function createMeetingRepository(database: Database) {
       .from(guests)
       .innerJoin(learners, eq(learners.id, guests.learner))
       .where(equalsPlaceholder(guests.meeting))
-      .orderBy(desc(guests.host), sql`${guests}.rowid`),
+      .orderBy(desc(guests.isHost), sql`${guests}.rowid`),
   );
 
   async function loadGuests(
@@ -234,7 +253,8 @@ export function createMeetingRepository(database: Database) {
   ): Promise<Meeting> {
     const guestRows = await selectGuests(db, { meeting: row.id });
     return {
-      ...omitNulls(row),
+      ...omitNulls({ ...row, endReason: row.endReason && upgradeMeetingTag(row.endReason) }),
+      stage: upgradeMeetingTag(row.stage),
       guests: guestRows.map((guest) => omitNulls({ ...guest, invited: guest.invited || null })),
     };
   }
@@ -257,7 +277,7 @@ export function createMeetingRepository(database: Database) {
     const row = await fetchFirstRowOrThrow(
       tx
         .insert(meetings)
-        .values({ ...meeting, event, rounds: [] })
+        .values({ ...meeting, event, interviewIds: [] })
         .returning(),
     );
     for (const guest of guestList) await upsertGuest(tx, row.id, guest);
@@ -267,9 +287,9 @@ export function createMeetingRepository(database: Database) {
   async function upsertGuest(
     tx: Transaction,
     meeting: number,
-    { came, timezone: _timezone, invited = false, ...guest }: MeetingAttendee,
+    { checkedInAt, timezone: _timezone, invited = false, ...guest }: MeetingAttendee,
   ): Promise<void> {
-    const values = { ...guest, meeting, invited, came: came ?? null };
+    const values = { ...guest, meeting, invited, checkedInAt: checkedInAt ?? null };
     await tx
       .insert(guests)
       .values(values)
@@ -285,7 +305,7 @@ export function createMeetingRepository(database: Database) {
     for (const notice of newNotices)
       await tx
         .insert(notices)
-        .values({ meeting, about: notice.about, learner: notice.to ?? null, lease: now });
+        .values({ meeting, kind: notice.kind, learner: notice.recipient ?? null, leaseExpiresAt: now });
   }
 
   async function updatePartners(
@@ -344,12 +364,12 @@ export function createMeetingRepository(database: Database) {
         for (const proposal of decide(waiting, history)) {
           const meeting = await insertMeeting(tx, proposal, null);
           const learnerIds = meeting.guests.map(({ learner }) => learner);
-          await updatePartners(tx, workspace, learnerIds, { since: null, first: false });
+          await updatePartners(tx, workspace, learnerIds, { waitingSince: null, hasPriority: false });
           await enqueueNotices(
             tx,
             meeting.id,
             now,
-            learnerIds.map((to) => ({ about: 'agreed', to })),
+            learnerIds.map((recipient) => ({ kind: 'agreed', recipient })),
           );
           created.push(meeting);
         }
@@ -366,7 +386,7 @@ export function createMeetingRepository(database: Database) {
         const existing = await fetchFirstRow(listMeetings(tx, eq(meetings.event, event)));
         if (existing) return existing;
         const meeting = await insertMeeting(tx, proposal, event);
-        await enqueueNotices(tx, meeting.id, proposal.made, newNotices);
+        await enqueueNotices(tx, meeting.id, proposal.createdAt, newNotices);
         return meeting;
       }),
     get: (id: number): Promise<Meeting | undefined> => database.read((db) => getMeeting(db, id)),
@@ -395,16 +415,16 @@ export function createMeetingRepository(database: Database) {
         const {
           guests: changedGuests = [],
           notices: newNotices = [],
-          first: stoodUp = [],
+          prioritizedLearners: stoodUp = [],
           ...changes
         } = decision;
         if (Object.keys(changes).length > 0)
           await tx.update(meetings).set(changes).where(eq(meetings.id, id));
         for (const guest of changedGuests) await upsertGuest(tx, id, guest);
         // Unsent notices about a meeting that has ended would only be confusing.
-        if (changes.ended) await tx.delete(notices).where(eq(notices.meeting, id));
+        if (changes.endReason) await tx.delete(notices).where(eq(notices.meeting, id));
         await enqueueNotices(tx, id, now, newNotices);
-        if (stoodUp.length > 0) await updatePartners(tx, meeting.place, stoodUp, { first: true });
+        if (stoodUp.length > 0) await updatePartners(tx, meeting.channelRef, stoodUp, { hasPriority: true });
         return getMeeting(tx, id);
       }),
     /** Deletes meetings that ended before that time. */
@@ -416,20 +436,22 @@ export function createMeetingRepository(database: Database) {
     /** Returns the unleased notices of one meeting or of all meetings, in order. */
     async listDueNotices(now: number, meeting?: number): Promise<readonly MeetingNotice[]> {
       const isDue = and(
-        lte(notices.lease, now),
+        lte(notices.leaseExpiresAt, now),
         meeting === undefined ? undefined : eq(notices.meeting, meeting),
       );
       const rows = await database.read((db) => db.select().from(notices).where(isDue).orderBy(notices.id));
-      return rows.map(({ learner, ...notice }) => omitNulls({ ...notice, to: learner }));
+      return rows.map(({ learner, ...notice }) =>
+        omitNulls({ ...notice, kind: upgradeMeetingTag(notice.kind), recipient: learner }),
+      );
     },
     /** Leases or postpones a notice until the given time. Returns false if another process leased it first. */
-    leaseNotice: ({ id, lease, tries }: MeetingNotice, until: number): Promise<boolean> =>
+    leaseNotice: ({ id, leaseExpiresAt, attemptCount }: MeetingNotice, until: number): Promise<boolean> =>
       database.write((db) =>
         hasRows(
           db
             .update(notices)
-            .set({ lease: until, tries: tries + 1 })
-            .where(and(eq(notices.id, id), eq(notices.lease, lease)))
+            .set({ leaseExpiresAt: until, attemptCount: attemptCount + 1 })
+            .where(and(eq(notices.id, id), eq(notices.leaseExpiresAt, leaseExpiresAt)))
             .returning({ id: notices.id }),
         ),
       ),

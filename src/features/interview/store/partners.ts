@@ -1,5 +1,6 @@
 import { and, count, desc, eq, getTableColumns, gt, isNotNull, type SQL } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
+import { upgradeChannelRef, upgradeChatUser } from '../../../chat/legacy-events.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -14,19 +15,19 @@ import {
 /** A learner who can be paired, with their latest preferences. */
 export interface PracticePartner {
   readonly learner: number;
-  readonly person: ChatUser;
+  readonly user: ChatUser;
   /** The channel in which they asked for a partner, where the meeting's thread may be opened. */
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   /** The level is 3 for mid-level, 4 for senior and 5 for principal. */
   readonly level: number;
   /** The learner's IANA time zone. */
   readonly timezone: string;
   /** The local hours of the week at which they can start, where 0 is Monday 00:00. */
-  readonly free: readonly number[];
+  readonly availableHours: readonly number[];
   /** When they joined the queue, in epoch milliseconds. It is absent if they are not waiting. */
-  readonly since?: number;
+  readonly waitingSince?: number;
   /** True if their last meeting fell through, which gives them priority in matching. */
-  readonly first: boolean;
+  readonly hasPriority: boolean;
 }
 
 export const partnerTables = defineTables((schema) => {
@@ -38,20 +39,20 @@ export const partnerTables = defineTables((schema) => {
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       platform: text().$type<ChannelRef['platform']>().notNull(),
-      space: text().notNull(),
-      person: json<ChatUser>().notNull(),
-      place: json<ChannelRef>().notNull(),
+      workspaceId: text('space').notNull(),
+      user: json<ChatUser>({ name: 'person', upgrade: upgradeChatUser }).notNull(),
+      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
       level: integer().notNull(),
       /** The hours of the week in which the learner is available, where 0 is Monday 00:00. */
-      free: json<readonly number[]>().notNull(),
+      availableHours: json<readonly number[]>({ name: 'free' }).notNull(),
       /** When the learner started waiting for a partner, or null if they are not waiting. */
-      since: integer(),
+      waitingSince: integer('since'),
       /** Whether the learner is matched first because their last partner did not show up. */
-      first: boolean().notNull(),
+      hasPriority: boolean('first').notNull(),
     },
     (t) => [
-      primaryKey(t.learner, t.platform, t.space),
-      index('partners_waiting').on(t.platform, t.space, t.since),
+      primaryKey(t.learner, t.platform, t.workspaceId),
+      index('partners_waiting').on(t.platform, t.workspaceId, t.waitingSince),
     ],
   );
 
@@ -61,21 +62,24 @@ export const partnerTables = defineTables((schema) => {
 /** Returns the condition that selects a workspace's rows in `partners`. */
 export function buildPartnerWorkspaceFilter(
   db: DatabaseConnection,
-  { platform, space }: WorkspaceIdentity,
+  { platform, workspaceId }: WorkspaceIdentity,
 ): SQL | undefined {
   const { partners } = partnerTables(db);
-  return and(eq(partners.platform, platform), eq(partners.space, space));
+  return and(eq(partners.platform, platform), eq(partners.workspaceId, workspaceId));
 }
 
 /** Keeps learners from joining or leaving a workspace's queue while pairs are being formed. */
-export const lockPartnerQueue = (tx: Transaction, { platform, space }: WorkspaceIdentity): Promise<void> =>
-  acquireNamedLock(tx, `partners ${platform} ${space}`);
+export const lockPartnerQueue = (
+  tx: Transaction,
+  { platform, workspaceId }: WorkspaceIdentity,
+): Promise<void> => acquireNamedLock(tx, `partners ${platform} ${workspaceId}`);
 
 /** Lists the learners who are waiting for a partner. Those who were stood up come first, then those who waited longest. */
 export const listWaitingPartners = (
   db: DatabaseConnection,
   workspace: WorkspaceIdentity,
-): Promise<PracticePartner[]> => listPartners(db, workspace, isNotNull(partnerTables(db).partners.since));
+): Promise<PracticePartner[]> =>
+  listPartners(db, workspace, isNotNull(partnerTables(db).partners.waitingSince));
 
 async function listPartners(
   db: DatabaseConnection,
@@ -84,17 +88,17 @@ async function listPartners(
 ): Promise<PracticePartner[]> {
   const { partners } = partnerTables(db);
   const { learners } = learnerTables(db);
-  const { platform: _platform, space: _space, ...partnerColumns } = getTableColumns(partners);
+  const { platform: _platform, workspaceId: _space, ...partnerColumns } = getTableColumns(partners);
   const rows = await db
     .select({ ...partnerColumns, timezone: learners.timezone })
     .from(partners)
     .innerJoin(learners, eq(learners.id, partners.learner))
     .where(and(buildPartnerWorkspaceFilter(db, workspace), condition))
-    .orderBy(desc(partners.first), partners.since, partners.learner);
-  return rows.map(({ since, timezone, ...partner }) => ({
+    .orderBy(desc(partners.hasPriority), partners.waitingSince, partners.learner);
+  return rows.map(({ waitingSince, timezone, ...partner }) => ({
     ...partner,
     timezone: timezone ?? 'UTC',
-    ...(since !== null && { since }),
+    ...(waitingSince !== null && { waitingSince }),
   }));
 }
 
@@ -106,15 +110,18 @@ export function createPartnerRepository(database: Database) {
     get: (learner: number, workspace: WorkspaceIdentity): Promise<PracticePartner | undefined> =>
       database.read((db) => fetchFirstRow(listPartners(db, workspace, eq(partners.learner, learner)))),
     /** Replaces the learner's preferences in that workspace. */
-    save: ({ since, ...partner }: Omit<PracticePartner, 'timezone'>): Promise<void> =>
+    save: ({ waitingSince, ...partner }: Omit<PracticePartner, 'timezone'>): Promise<void> =>
       database.transaction(async (tx) => {
-        const { platform, space } = partner.place;
-        const values = { ...partner, platform, space, since: since ?? null };
-        await lockPartnerQueue(tx, partner.place);
+        const { platform, workspaceId } = partner.channelRef;
+        const values = { ...partner, platform, workspaceId, waitingSince: waitingSince ?? null };
+        await lockPartnerQueue(tx, partner.channelRef);
         await tx
           .insert(partners)
           .values(values)
-          .onConflictDoUpdate({ target: [partners.learner, partners.platform, partners.space], set: values });
+          .onConflictDoUpdate({
+            target: [partners.learner, partners.platform, partners.workspaceId],
+            set: values,
+          });
       }),
     /** Returns the workspace's waiting partners in priority order. */
     listWaiting: (workspace: WorkspaceIdentity): Promise<readonly PracticePartner[]> =>
@@ -123,12 +130,12 @@ export function createPartnerRepository(database: Database) {
     listMatchableWorkspaces: (): Promise<readonly WorkspaceIdentity[]> =>
       database.read((db) =>
         db
-          .select({ platform: partners.platform, space: partners.space })
+          .select({ platform: partners.platform, workspaceId: partners.workspaceId })
           .from(partners)
-          .where(isNotNull(partners.since))
-          .groupBy(partners.platform, partners.space)
+          .where(isNotNull(partners.waitingSince))
+          .groupBy(partners.platform, partners.workspaceId)
           .having(gt(count(), 1))
-          .orderBy(partners.platform, partners.space),
+          .orderBy(partners.platform, partners.workspaceId),
       ),
   };
 }

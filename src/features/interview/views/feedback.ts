@@ -27,13 +27,13 @@ export function buildFeedbackSummaryBlocks(
   card: Scorecard,
   problem: Problem,
 ): MessageBlock[] {
-  const { story } = interview;
+  const { behavioralAnswer } = interview;
   return [
     ...INTERVIEW_STAGE_IDS.map((stage) => summarizeStage(interview, problem, stage)),
     summarizeModelReview(interview, card, problem),
     summarizeConfirmations(interview, card),
-    story?.quote &&
-      `**${story.principle}**\n> ${story.quote}\nBehavioral answers aren’t scored. Use \`/mock start format=behavioral\` to practice them.`,
+    behavioralAnswer?.quote &&
+      `**${behavioralAnswer.principle}**\n> ${behavioralAnswer.quote}\nBehavioral answers aren’t scored. Use \`/mock start format=behavioral\` to practice them.`,
   ].flatMap((paragraph) => (paragraph ? text(paragraph) : []));
 }
 
@@ -45,7 +45,9 @@ function summarizeStage(interview: InterviewState, problem: Problem, stage: Inte
   const unchecked = listUncheckedPoints(interview, problem).filter((point) => point.stage === stage);
   const mentioned = unchecked.filter(({ id }) => interview.mentions.some(({ point }) => point === id));
   // Only points of which there is no sign at all are named as missing, because the matcher can miss one.
-  const absent = unchecked.find(({ id }) => !interview.touched.includes(id) && !findQuote(interview, id));
+  const absent = unchecked.find(
+    ({ id }) => !interview.possiblyCoveredPoints.includes(id) && !findQuote(interview, id),
+  );
   const tally = scoreStage(interview, problem, stage);
   const isScored = tally.total > 0 && !interview.uncheckedStages?.includes(stage);
   const listTitles = (outcome: CheckResult['outcome']) =>
@@ -75,7 +77,7 @@ const formatWrongAnswer = ({ title, answer, feedback, isDisputed }: CheckResult)
 
 function summarizeModelReview(
   interview: InterviewState,
-  { reviewed }: Scorecard,
+  { reviewedScores }: Scorecard,
   problem: Problem,
 ): string | undefined {
   const { modelReview } = interview;
@@ -90,18 +92,18 @@ function summarizeModelReview(
       made.flatMap(({ point }) => findRubricPoint(problem, point)?.term ?? []),
     ),
     ...falseClaims.map(({ quote }) => `Judged false: “${quote}”`),
-    reviewed?.model === undefined
+    reviewedScores?.model === undefined
       ? 'It made no judgments that were backed by a quote.'
-      : `With these judgments, the score would be ${reviewed.model} out of 100.`,
+      : `With these judgments, the score would be ${reviewedScores.model} out of 100.`,
     ...(failures > 0 ? [`It gave no usable reply to ${formatCountWithNoun(failures, 'message')}.`] : []),
   ].join('\n');
 }
 
-function summarizeConfirmations({ confirmed }: InterviewState, { reviewed }: Scorecard): string {
+function summarizeConfirmations({ confirmed }: InterviewState, { reviewedScores }: Scorecard): string {
   return (['candidate', 'peer'] as const)
     .flatMap((reviewer) => {
       const count = confirmed?.[reviewer]?.length ?? 0;
-      const score = reviewed?.[reviewer];
+      const score = reviewedScores?.[reviewer];
       if (count === 0) return [];
       return `**Confirmed by ${reviewer === 'peer' ? 'a peer' : 'you'}:** ${formatCountWithNoun(count, 'point')}${score === undefined ? '' : `, with which the score would be ${score} out of 100`}.`;
     })
@@ -164,9 +166,12 @@ function describeUncheckedPoint(
 }
 
 /** Says what the score is based on, and how mentions were detected. */
-export function formatScoringMethod({ by, level, matcher }: InterviewState, { checks }: Scorecard): string {
+export function formatScoringMethod(
+  { format, level, matcher }: InterviewState,
+  { checks }: Scorecard,
+): string {
   if (!checks)
     return 'This interview was scored by an earlier method that only matched keywords, so don’t rely on the score.';
   const method = matcher === 'embeddings' ? 'by meaning with a local model' : 'by keywords';
-  return `${by ? 'The interviewers’ votes are the result of this interview.' : `The score counts only verified answers, at the ${LEVEL_NAMES[level]} level. It doesn’t measure communication.`} Mentions were matched ${method}, which can miss or mistake one.`;
+  return `${format ? 'The interviewers’ votes are the result of this interview.' : `The score counts only verified answers, at the ${LEVEL_NAMES[level]} level. It doesn’t measure communication.`} Mentions were matched ${method}, which can miss or mistake one.`;
 }

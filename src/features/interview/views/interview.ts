@@ -28,15 +28,20 @@ export function buildInterviewStatusBlocks(
   return [
     ...buildOptionButtons(record, problem),
     footnote(formatInterviewTimeLeft(record.state, now)),
-    buttons(...buildInterviewButtons(record, problem)),
+    buildInterviewControls(record, problem),
   ];
 }
 
 function buildOptionButtons({ id, state }: InterviewRecord, problem: Problem): MessageBlock[] {
-  const question = state.by || state.clock.is !== 'running' ? undefined : getChoiceQuestion(state, problem);
+  const question =
+    state.format || state.clock.status !== 'running' ? undefined : getChoiceQuestion(state, problem);
   if (!question) return [];
   const createButton = (option: string, label = option): Button => ({
-    action: mockInterviewActions.choose.id({ interviewId: id, questionNumber: state.asked.length, option }),
+    action: mockInterviewActions.choose.id({
+      interviewId: id,
+      questionNumber: state.askedQuestionKeys.length,
+      option,
+    }),
     label,
     ...(option === label && { style: 'primary' }),
   });
@@ -52,9 +57,15 @@ function buildOptionButtons({ id, state }: InterviewRecord, problem: Problem): M
  * A form must open without a database query, so its button carries what is needed to word the question: the
  * stage, the type of question, the positions of its point and estimate, and the seed.
  */
-function encodeQuestionSubject({ stage, open, seed }: InterviewState, { rubric }: Problem): string {
-  const position = rubric.points.findIndex(({ id }) => id === getQuestionPointId(open));
-  return [stage, open?.about ?? '', position, open && 'index' in open ? open.index : 0, seed].join('.');
+function encodeQuestionSubject({ stage, openQuestion, seed }: InterviewState, { rubric }: Problem): string {
+  const position = rubric.points.findIndex(({ id }) => id === getQuestionPointId(openQuestion));
+  return [
+    stage,
+    openQuestion?.kind ?? '',
+    position,
+    openQuestion && 'index' in openQuestion ? openQuestion.index : 0,
+    seed,
+  ].join('.');
 }
 
 /** Reverses `encodeQuestionSubject`. Whatever it cannot decode falls back to the stage's opening question. */
@@ -62,26 +73,26 @@ export function decodeQuestionSubject(subject: string, problem: Problem | undefi
   const [stageId, about, position, index, seed] = subject.split('.');
   const point = problem?.rubric.points[Number(position)]?.id;
   const questions: OpenQuestion[] = [
-    ...(['design', 'prediction', 'twist', 'principle'] as const).map((type) => ({ about: type })),
+    ...(['design', 'prediction', 'twist', 'principle'] as const).map((type) => ({ kind: type })),
     ...(point === undefined
       ? []
       : (['point', 'check', 'estimate'] as const).map(
           (type) =>
-            ({ about: type, point, ...(type === 'estimate' && { index: Number(index) }) }) as OpenQuestion,
+            ({ kind: type, point, ...(type === 'estimate' && { index: Number(index) }) }) as OpenQuestion,
         )),
   ];
   return {
     stage: INTERVIEW_STAGE_IDS.find((id) => id === stageId) ?? INTERVIEW_STAGE_IDS[0],
     seed: Math.abs(Math.trunc(Number(seed))) || 0,
-    open: questions.find((question) => question.about === about),
+    openQuestion: questions.find((question) => question.kind === about),
   };
 }
 
 /** Formats a status such as `High-level design · 7 minutes left in this section, 31 min overall`. */
 export function formatInterviewTimeLeft(interview: InterviewState, now: number): string {
   const { title } = INTERVIEW_STAGES[interview.stage];
-  if (interview.clock.is === 'waiting') return `${title} · The timer starts when an interviewer joins`;
-  if (interview.clock.is === 'paused') return `${title} · Paused`;
+  if (interview.clock.status === 'waiting') return `${title} · The timer starts when an interviewer joins`;
+  if (interview.clock.status === 'paused') return `${title} · Paused`;
   const timeLeft = getInterviewTimeLeft(interview, now);
   const stageMinutes = Math.ceil(timeLeft.stageMs / MINUTE_MS);
   const totalMinutes = Math.ceil(timeLeft.totalMs / MINUTE_MS);
@@ -98,9 +109,16 @@ const createButtonFactory =
     label,
   });
 
+/** Builds the row of buttons that ends every question and the notice of a pause. */
+export const buildInterviewControls = (record: InterviewRecord, problem: Problem): MessageBlock => ({
+  kind: 'buttons',
+  role: 'interview-controls',
+  buttons: buildInterviewButtons(record, problem),
+});
+
 export function buildInterviewButtons({ id, state }: InterviewRecord, problem: Problem): Button[] {
   const createButton = createButtonFactory(id);
-  if (state.clock.is === 'paused')
+  if (state.clock.status === 'paused')
     return [{ ...createButton('resume', 'Resume'), style: 'primary' }, createButton('end', 'End interview')];
   const subject = encodeQuestionSubject(state, problem);
   const designButton: Button = state.design
@@ -115,21 +133,21 @@ export function buildInterviewButtons({ id, state }: InterviewRecord, problem: P
     : {
         action: mockInterviewActions.draw.id({
           interviewId: id,
-          componentCodes: state.parts || '-',
+          componentCodes: state.componentCodes || '-',
           designId: '-',
           problemId: problem.id,
         }),
         label: 'Enter design',
       };
-  const needsDesign = state.open?.about === 'design';
+  const needsDesign = state.openQuestion?.kind === 'design';
   return [
     {
       action: mockInterviewActions.answer.id({ interviewId: id, problemId: problem.id, subject }),
       label: 'Answer',
       ...(!needsDesign && !getChoiceQuestion(state, problem) && { style: 'primary' }),
     },
-    state.by ? createButton('kit', 'Interviewer guide') : createButton('hint', 'Hint'),
-    ...(state.by && isFaultRunHidden(state) ? [createButton('reveal', 'Show result')] : []),
+    state.format ? createButton('kit', 'Interviewer guide') : createButton('hint', 'Hint'),
+    ...(state.format && isFaultRunHidden(state) ? [createButton('reveal', 'Show result')] : []),
     ...(DESIGN_STAGES.includes(state.stage)
       ? [{ ...designButton, ...(needsDesign && { style: 'primary' as const }) }]
       : []),
@@ -142,7 +160,7 @@ export function buildInterviewButtons({ id, state }: InterviewRecord, problem: P
 /** Builds the buttons that follow an announcement about a time limit or downtime. */
 export function buildTimeAlertButtons({ id, state }: InterviewRecord): MessageBlock {
   const createButton = createButtonFactory(id);
-  return state.away !== undefined
+  return state.downtimeMs !== undefined
     ? buttons(
         { ...createButton('forgive', 'Restore lost time'), style: 'primary' },
         createButton('pause', 'Pause'),
@@ -160,12 +178,12 @@ export const buildInterviewEndBlocks = (
 ): MessageBlock[] => [
   text(replyText),
   footnote(
-    state.by
+    state.format
       ? 'Interviewers and observers can now submit their scores. Scores stay hidden until every interviewer has finished.'
       : 'Your scorecard is private unless you share it.',
   ),
   buttons(
-    ...(state.by
+    ...(state.format
       ? [
           { action: mockInterviewActions.ballot.id({ interviewId: id }), label: 'Score candidate' },
           { action: mockInterviewActions.review.id({ interviewId: id }), label: 'Review answers' },

@@ -33,10 +33,10 @@ export const buildBallotQuoteTemplate = (dimensionIndexes: readonly number[]): s
   dimensionIndexes.map((i) => `${getElementOrThrow(RUBRIC_DIMENSIONS, i).name}: `).join('\n');
 
 /**
- * Parses the quote after each dimension's label. `because` joins all of the text, and is empty if nothing was
+ * Parses the quote after each dimension's label. `evidence` joins all of the text, and is empty if nothing was
  * entered.
  */
-export function parseBallotQuotes(input: string): Pick<InterviewerBallot, 'because' | 'quotes'> {
+export function parseBallotQuotes(input: string): Pick<InterviewerBallot, 'evidence' | 'quotes'> {
   const quotes: Record<number, string> = {};
   const allQuotes: string[] = [];
   let currentDimension = -1;
@@ -56,7 +56,7 @@ export function parseBallotQuotes(input: string): Pick<InterviewerBallot, 'becau
     if (currentDimension >= 0)
       quotes[currentDimension] = `${quotes[currentDimension] ?? ''} ${unquoted}`.trim();
   }
-  return { because: allQuotes.join(' · '), ...(currentDimension >= 0 && { quotes }) };
+  return { evidence: allQuotes.join(' · '), ...(currentDimension >= 0 && { quotes }) };
 }
 
 const normalizeText = (text: string): string => splitIntoLowercaseWords(text).join(' ');
@@ -66,10 +66,10 @@ const normalizeText = (text: string): string => splitIntoLowercaseWords(text).jo
  * than rejected, because people may have spoken aloud.
  */
 export function describeQuotedMessages(
-  { because, quotes }: InterviewerBallot,
+  { evidence, quotes }: InterviewerBallot,
   messages: readonly string[],
 ): string {
-  const excerpts = quotes ? Object.values(quotes) : (because.match(/["“„][^"“”]+["”“]/g) ?? [because]);
+  const excerpts = quotes ? Object.values(quotes) : (evidence.match(/["“„][^"“”]+["”“]/g) ?? [evidence]);
   const normalizedMessages = messages.map(normalizeText);
   const messageNumbers = new Set(
     excerpts.map(

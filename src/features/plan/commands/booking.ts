@@ -25,26 +25,26 @@ import { findNextMock, formatDay, TODAY_BUTTON } from '../views.ts';
 const SELECTABLE_DAYS = 25;
 const ALARM_LEAD_SECONDS = 15 * 60;
 
-export const buildBehavioralIntro = ({ goal }: StudyPlan, { place }: PlanContext): MessageBlock[] => [
+export const buildBehavioralIntro = ({ goal }: StudyPlan, { channelRef }: PlanContext): MessageBlock[] => [
   heading('Behavioral round'),
   text(
-    `I’ll ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would.${place.direct ? '' : ' To keep your stories private, open `/plan` in a direct message and start there.'}`,
+    `I’ll ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would.${channelRef.isDirect ? '' : ' To keep your stories private, open `/plan` in a direct message and start there.'}`,
   ),
   buttons(
     createStartInterviewButton(
       crossFeatureActions.mock.behavioral.id({ level: goal.level }),
       'Start now',
-      place,
+      channelRef,
     ),
   ),
 ];
 
-export function buildMockOptions(plan: StudyPlan, { learner, place, now }: PlanContext): MessageBlock[] {
+export function buildMockOptions(plan: StudyPlan, { learner, channelRef, now }: PlanContext): MessageBlock[] {
   const mock = findNextMock(plan);
   const problemId = mock?.id || undefined;
   const firstDay = getLocalDate(learner.timezone, now());
-  const hasSoloBooking = (learner.rhythm?.soloMockAt ?? 0) > now();
-  const canMeetHere = !place.direct && !place.guest;
+  const hasSoloBooking = (learner.preferences?.soloMockAt ?? 0) > now();
+  const canMeetHere = !channelRef.isDirect && !channelRef.isBotAbsent;
   const slot = {
     firstDay,
     lastDay: addDays(plan.goal.interviewDate, -1),
@@ -61,7 +61,7 @@ export function buildMockOptions(plan: StudyPlan, { learner, place, now }: PlanC
       createStartInterviewButton(
         crossFeatureActions.mock.solo.id({ problemId, level: plan.goal.level }),
         'Start now',
-        place,
+        channelRef,
       ),
       // A time means nothing without a time zone, so the prompt below comes first.
       ...(learner.timezone === undefined

@@ -46,7 +46,7 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
       const { learning, learner, now, random } = context;
       const lesson = requireLesson(input.lesson, context);
       // Once all of the lesson's questions have been seen, the quiz widens to the most closely related ones.
-      const related = { topic: lesson.topic.id, about: { scenario: lesson.scenario?.id ?? lesson.id } };
+      const related = { topic: lesson.topic.id, focusRun: { scenario: lesson.scenario?.id ?? lesson.id } };
       const item =
         (await startLessonQuiz(lesson, context)) ??
         (await learning.startQuiz(learner, { ...related, count: QUIZ_LENGTH }, now(), random));

@@ -16,15 +16,19 @@ export function requireLesson(lessonId: string, context: PlanContext): Lesson {
 export async function startLessonQuiz(lesson: Lesson, context: PlanContext) {
   const { store, learning, learner, now } = context;
   const cards = await store.cards.listByLearner(learner.id);
-  const questions = listLessonQuestionIds(lesson, await store.reports.listSetAside(learner.id), context)
+  const questions = listLessonQuestionIds(
+    lesson,
+    await store.questionReports.listSetAside(learner.id),
+    context,
+  )
     .filter((id) => !cards.some(({ question }) => question === id))
     .slice(0, QUIZ_LENGTH);
   if (questions.length === 0) return undefined;
-  const session = await store.sessions.open({
+  const session = await store.practiceSessions.open({
     learner: learner.id,
     mode: 'quiz',
     questions,
-    filter: { onward: TODAY_BUTTON },
+    filter: { nextButton: TODAY_BUTTON },
     at: now(),
   });
   return learning.presentItem(session.id, 0, now());

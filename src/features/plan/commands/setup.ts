@@ -86,22 +86,22 @@ export async function saveGoalForm(
   interaction: ActionInteraction,
   context: PlanContext,
 ): Promise<MessageBlock[]> {
-  const { store, person, place } = context;
+  const { store, user, channelRef } = context;
   const now = context.now();
   const readField = (name: string) => getFormFieldValue(interaction, name).trim();
   const interviewDate = parseInterviewDate(readField('interview'), context.learner, now);
   const level = parseTargetLevel(readField('level'));
   const hoursPerWeek = parseHoursPerWeek(readField('hours'));
-  const minute = readField('remind') === '' ? undefined : parseTimeOfDay(readField('remind'));
-  if (typeof minute === 'string') throw new UserError(minute);
+  const minuteOfDay = readField('remind') === '' ? undefined : parseTimeOfDay(readField('remind'));
+  if (typeof minuteOfDay === 'string') throw new UserError(minuteOfDay);
 
   const isNewPlan = findActiveGoal(context.learner, now) === undefined;
   await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
   const learner = (await store.learners.get(context.learner.id)) ?? context.learner;
   const reminder =
-    minute === undefined
+    minuteOfDay === undefined
       ? undefined
-      : await startPersonalSchedule('reminder', { minute }, { learner, person, place }, context);
+      : await startPersonalSchedule('reminder', { minuteOfDay }, { learner, user, channelRef }, context);
   const notes = typeof reminder === 'string' ? [text(`**I couldn’t set your reminder.** ${reminder}`)] : [];
   const plan = requireDefined(await loadStudyPlan(learner, context, now), 'the plan that was just saved');
   const placement = isNewPlan ? recommendPlacement(await loadCourseProgress(context)) : undefined;

@@ -40,7 +40,7 @@ export async function loadForecastAccuracy(
 ): Promise<RecallForecastAccuracy | undefined> {
   const [log, trained] = await Promise.all([
     store.answers.listByLearner(id, MAX_TRAINING_REVIEWS),
-    store.memories.get(id),
+    store.fsrsParameters.get(id),
   ]);
   return computeForecastAccuracy(log, trained?.report, timezone);
 }
@@ -85,8 +85,10 @@ export async function computeForecastAccuracy(
 
 /** Returns the predictions that were stored with the answers. */
 const getRecordedPredictions = (log: readonly Review[], { countDaysBetween }: FsrsMemoryModel) =>
-  log.flatMap(({ undone, predicted, before, at, grade }) =>
-    undone === undefined && predicted !== undefined && countDaysBetween(before?.lastReview ?? at, at) >= 1
-      ? [{ predicted, recalled: grade > 1 }]
+  log.flatMap(({ undoneAt, predictedRecall, cardBefore, at, grade }) =>
+    undoneAt === undefined &&
+    predictedRecall !== undefined &&
+    countDaysBetween(cardBefore?.lastReview ?? at, at) >= 1
+      ? [{ predicted: predictedRecall, recalled: grade > 1 }]
       : [],
   );

@@ -32,9 +32,9 @@ export interface FsrsCalendarOptions {
   /** An IANA time zone name, if the learner has set one. */
   readonly timezone?: string | undefined;
   /** When the learner's day ends, in minutes after midnight. */
-  readonly dayEnds?: number;
+  readonly dayEndMinute?: number;
   /** No card is scheduled after this time, in epoch milliseconds. */
-  readonly until?: number;
+  readonly deadlineAt?: number;
 }
 
 export const DEFAULT_FSRS_LEARNING_STEPS: Partial<FSRSParameters> = {
@@ -44,10 +44,10 @@ export const DEFAULT_FSRS_LEARNING_STEPS: Partial<FSRSParameters> = {
 
 export function createFsrsMemoryModel(
   parameters: Partial<FSRSParameters> = DEFAULT_FSRS_LEARNING_STEPS,
-  { timezone, dayEnds, until = Number.POSITIVE_INFINITY }: FsrsCalendarOptions = {},
+  { timezone, dayEndMinute, deadlineAt = Number.POSITIVE_INFINITY }: FsrsCalendarOptions = {},
 ): FsrsMemoryModel {
   const scheduler = fsrs(parameters);
-  const days = createStudyCalendar(timezone, dayEnds);
+  const days = createStudyCalendar(timezone, dayEndMinute);
   return {
     scheduleCard(card, now, grade) {
       // The library counts UTC dates, so we give it only the number of local days since the last answer. A
@@ -60,13 +60,13 @@ export function createFsrsMemoryModel(
         nextCard.scheduled_days === 0
           ? now + nextCard.due.getTime() - at.getTime()
           : days.getDayStartAfter(now, nextCard.scheduled_days);
-      const isPastDeadline = due > until && until > now;
+      const isPastDeadline = due > deadlineAt && deadlineAt > now;
       return {
-        due: isPastDeadline ? until : due,
+        due: isPastDeadline ? deadlineAt : due,
         stability: nextCard.stability,
         difficulty: nextCard.difficulty,
         elapsedDays: nextCard.elapsed_days,
-        scheduledDays: isPastDeadline ? days.countDaysBetween(now, until) : nextCard.scheduled_days,
+        scheduledDays: isPastDeadline ? days.countDaysBetween(now, deadlineAt) : nextCard.scheduled_days,
         learningSteps: nextCard.learning_steps,
         reps: nextCard.reps,
         lapses: nextCard.lapses,

@@ -47,17 +47,18 @@ export function createLearnerMemoryModels(
   };
 
   const loadWeights = async (learner: number) => {
-    const trained = (await store.memories.get(learner))?.parameters;
+    const trained = (await store.fsrsParameters.get(learner))?.parameters;
     return trained === undefined ? {} : { w: [...trained] };
   };
   /** The calendar ensures that no card is scheduled after the learner's interview. */
   const getCalendar = (learner: Learner, now: number): FsrsCalendarOptions => {
-    const { timezone, interview } = learner;
-    const hasUpcomingInterview = interview !== undefined && countDaysUntil(learner, interview, now) > 0;
+    const { timezone, interviewDate } = learner;
+    const hasUpcomingInterview =
+      interviewDate !== undefined && countDaysUntil(learner, interviewDate, now) > 0;
     return {
       timezone,
-      dayEnds: learner.rhythm?.dayEnds,
-      ...(hasUpcomingInterview && { until: getStudyDayStart(timezone, interview) }),
+      dayEndMinute: learner.preferences?.dayEndMinute,
+      ...(hasUpcomingInterview && { deadlineAt: getStudyDayStart(timezone, interviewDate) }),
     };
   };
 
@@ -73,7 +74,7 @@ export function createLearnerMemoryModels(
       return model;
     },
     getCached: (learner) => modelsByLearner.get(learner) ?? defaultModel,
-    createReplayer: ({ timezone, rhythm }) =>
-      createReviewReplayer(getModel({}, { timezone, dayEnds: rhythm?.dayEnds })),
+    createReplayer: ({ timezone, preferences }) =>
+      createReviewReplayer(getModel({}, { timezone, dayEndMinute: preferences?.dayEndMinute })),
   };
 }

@@ -15,7 +15,7 @@ export const createReviewReplayer =
     let wasUndone = false;
     const reviews: ReplayedCardHistory['reviews'][number][] = [];
     for (const [i, review] of log.entries()) {
-      if (review.undone !== undefined) {
+      if (review.undoneAt !== undefined) {
         wasUndone = true;
         continue;
       }
@@ -25,9 +25,9 @@ export const createReviewReplayer =
       reviews.push({
         id: review.id,
         points: Math.min(review.points, earnedPoints),
-        ...(card !== undefined && { before: card }),
+        ...(card !== undefined && { cardBefore: card }),
         ...(card !== undefined &&
-          !isSupersededAnswer(card, review) && { predicted: model.predictRecall(card, review.at) }),
+          !isSupersededAnswer(card, review) && { predictedRecall: model.predictRecall(card, review.at) }),
       });
       if (review.mode !== 'exercise') card = applyGradeToCard(model, card, review, review.grade);
       wasUndone = false;

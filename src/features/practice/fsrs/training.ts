@@ -42,7 +42,7 @@ export interface RecallPrediction {
   readonly recalled: boolean;
 }
 
-const excludeUndone = (log: readonly Review[]) => log.filter((review) => review.undone === undefined);
+const excludeUndone = (log: readonly Review[]) => log.filter((review) => review.undoneAt === undefined);
 
 /** Returns what a model would have predicted before each answer in the log, oldest first. */
 export async function replayRecallPredictions(
@@ -105,13 +105,15 @@ export async function trainFsrsParameters(
   const measured = {
     at: now,
     reviews: log.length,
-    held: selectHeldOut(defaultPredictions).length,
-    trained: computeLogLoss(selectHeldOut(trainedPredictions)),
-    published: computeLogLoss(selectHeldOut(defaultPredictions)),
-    naive: computeLogLoss(selectHeldOut(defaultPredictions).map((f) => ({ ...f, predicted: baselineRate }))),
+    heldOutCount: selectHeldOut(defaultPredictions).length,
+    trainedLogLoss: computeLogLoss(selectHeldOut(trainedPredictions)),
+    defaultLogLoss: computeLogLoss(selectHeldOut(defaultPredictions)),
+    baselineLogLoss: computeLogLoss(
+      selectHeldOut(defaultPredictions).map((f) => ({ ...f, predicted: baselineRate })),
+    ),
   };
-  const isBetter = measured.trained < measured.published;
-  return { ...(isBetter && { parameters: weights }), report: { ...measured, kept: isBetter } };
+  const isBetter = measured.trainedLogLoss < measured.defaultLogLoss;
+  return { ...(isBetter && { parameters: weights }), report: { ...measured, isAdopted: isBetter } };
 }
 
 async function fitWeights(
@@ -155,7 +157,7 @@ export function createFsrsTrainer(store: LearningStore, onError: (error: unknown
   const trainNow: FsrsTrainer['train'] = async (learner, now) => {
     const [log, stored, storedLearner] = await Promise.all([
       store.answers.listByLearner(learner, MAX_TRAINING_REVIEWS),
-      store.memories.get(learner),
+      store.fsrsParameters.get(learner),
       store.learners.get(learner),
     ]);
     if (
@@ -165,7 +167,7 @@ export function createFsrsTrainer(store: LearningStore, onError: (error: unknown
       return false;
     const trained = await trainFsrsParameters(log, now, storedLearner?.timezone);
     if (trained === undefined) return false;
-    await store.memories.save(learner, trained);
+    await store.fsrsParameters.save(learner, trained);
     return true;
   };
   return {

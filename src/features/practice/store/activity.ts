@@ -20,9 +20,9 @@ export interface DailyActivity {
   readonly answers: number;
   readonly right: number;
   readonly points: number;
-  /** When the day's first answer was given. This and `last` are absent in rows from older versions. */
-  readonly first?: number;
-  readonly last?: number;
+  /** When the day's first answer was given. This and `lastAnswerAt` are absent in rows from older versions. */
+  readonly firstAnswerAt?: number;
+  readonly lastAnswerAt?: number;
 }
 
 export const activityTables = defineTables((schema) => {
@@ -38,8 +38,8 @@ export const activityTables = defineTables((schema) => {
       right: integer().notNull(),
       points: integer().notNull(),
       /** The times of the day's first and last answers. They are null in rows that older versions wrote. */
-      first: integer(),
-      last: integer(),
+      firstAnswerAt: integer('first'),
+      lastAnswerAt: integer('last'),
     },
     (t) => [primaryKey(t.learner, t.day)],
   );
@@ -51,22 +51,22 @@ type CountedReview = Pick<ReviewRow, 'learner' | 'day' | 'at' | 'points' | 'scor
 
 const addToTotals = prepareBatchQuery((db) => {
   const { activity } = activityTables(db);
-  const { answers, right, points, first, last } = activity;
+  const { answers, right, points, firstAnswerAt, lastAnswerAt } = activity;
   return buildBatchInsert(db, activity).onConflictDoUpdate({
     target: [activity.learner, activity.day],
     set: {
       answers: sql`${answers} + ${getUpsertIncomingValue(answers)}`,
       right: sql`${right} + ${getUpsertIncomingValue(right)}`,
       points: sql`${points} + ${getUpsertIncomingValue(points)}`,
-      first: sqlLeast(
+      firstAnswerAt: sqlLeast(
         db,
-        sql`coalesce(${first}, ${getUpsertIncomingValue(first)})`,
-        getUpsertIncomingValue(first),
+        sql`coalesce(${firstAnswerAt}, ${getUpsertIncomingValue(firstAnswerAt)})`,
+        getUpsertIncomingValue(firstAnswerAt),
       ),
-      last: sqlGreatest(
+      lastAnswerAt: sqlGreatest(
         db,
-        sql`coalesce(${last}, ${getUpsertIncomingValue(last)})`,
-        getUpsertIncomingValue(last),
+        sql`coalesce(${lastAnswerAt}, ${getUpsertIncomingValue(lastAnswerAt)})`,
+        getUpsertIncomingValue(lastAnswerAt),
       ),
     },
   });
@@ -87,8 +87,8 @@ const toTotals = ({ learner, day, at, points, score }: CountedReview, sign: 1 | 
   answers: sign,
   right: score >= 1 ? sign : 0,
   points: sign * points,
-  first: at,
-  last: at,
+  firstAnswerAt: at,
+  lastAnswerAt: at,
 });
 
 /** Adds reviews to the totals. Each must belong to a different learner. */

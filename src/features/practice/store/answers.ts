@@ -70,7 +70,11 @@ export function createAnswerRepository(
       .select()
       .from(reviews)
       .where(
-        and(equalsPlaceholder(reviews.learner), equalsPlaceholder(reviews.question), isNull(reviews.undone)),
+        and(
+          equalsPlaceholder(reviews.learner),
+          equalsPlaceholder(reviews.question),
+          isNull(reviews.undoneAt),
+        ),
       )
       // `id + 0` keeps Postgres from scanning the whole log in primary key order.
       .orderBy(sql`id + 0 desc`)
@@ -164,13 +168,13 @@ export function createAnswerRepository(
         const row = await lockIfLatest(tx, id);
         if (!row) return 'stale';
         const { learner, question, topic, points } = row;
-        await tx.update(reviews).set({ undone: now }).where(eq(reviews.id, id));
-        if (row.before) await saveCards(tx, [{ ...row.before, learner, question, topic }]);
+        await tx.update(reviews).set({ undoneAt: now }).where(eq(reviews.id, id));
+        if (row.cardBefore) await saveCards(tx, [{ ...row.cardBefore, learner, question, topic }]);
         else await deleteCard(tx, learner, question);
         await subtractFromDailyActivity(tx, row);
         const isRanked = (await fetchFirstRow(selectLearner(tx, { id: learner })))?.hidden === false;
         if (points > 0 && isRanked) await addPointsToLeaderboards(tx, [{ ...row, points: -points }]);
-        return rowToReview({ ...row, undone: now });
+        return rowToReview({ ...row, undoneAt: now });
       }),
   };
 }

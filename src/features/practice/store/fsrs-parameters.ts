@@ -9,6 +9,7 @@ import {
   omitNulls,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeTrainingReport } from './legacy-practice.ts';
 
 /** How the parameters performed on the held-out end of the log. */
 export interface FsrsTrainingReport {
@@ -19,14 +20,14 @@ export interface FsrsTrainingReport {
   /**
    * The number of held-out reviews that were predicted. First answers and repeats within a day are excluded.
    */
-  readonly held: number;
+  readonly heldOutCount: number;
   /** The mean log loss of the trained parameters, if there are any. Lower is better. */
-  readonly trained?: number;
+  readonly trainedLogLoss?: number;
   /** The mean log loss of the default FSRS-6 parameters. */
-  readonly published: number;
+  readonly defaultLogLoss: number;
   /** The mean log loss of always predicting the earlier recall rate. */
-  readonly naive: number;
-  readonly kept: boolean;
+  readonly baselineLogLoss: number;
+  readonly isAdopted: boolean;
 }
 
 interface StoredFsrsParameters {
@@ -39,25 +40,25 @@ export const fsrsParameterTables = defineTables((schema) => {
   const { table, json } = schema;
 
   /** FSRS parameters that were trained on one learner's reviews, with their accuracy on held-out reviews. */
-  const memories = table('memories', {
+  const fsrsParameters = table('memories', {
     learner: defineLearnerPrimaryKey(schema),
     /** This is null if the default parameters predicted better. */
     parameters: json<readonly number[]>(),
-    report: json<FsrsTrainingReport>().notNull(),
+    report: json<FsrsTrainingReport>({ upgrade: upgradeTrainingReport }).notNull(),
   });
 
-  return { memories };
+  return { fsrsParameters };
 });
 
 export type FsrsParameterRepository = ReturnType<typeof createFsrsParameterRepository>;
 
 export function createFsrsParameterRepository(database: Database) {
-  const { memories } = fsrsParameterTables(database);
+  const { fsrsParameters } = fsrsParameterTables(database);
   const selectByLearner = prepareQuery((db) =>
     db
-      .select({ report: memories.report, parameters: memories.parameters })
-      .from(memories)
-      .where(equalsPlaceholder(memories.learner)),
+      .select({ report: fsrsParameters.report, parameters: fsrsParameters.parameters })
+      .from(fsrsParameters)
+      .where(equalsPlaceholder(fsrsParameters.learner)),
   );
 
   return {
@@ -69,9 +70,9 @@ export function createFsrsParameterRepository(database: Database) {
       const values = { parameters: parameters ?? null, report };
       await database.write((db) =>
         db
-          .insert(memories)
+          .insert(fsrsParameters)
           .values({ learner, ...values })
-          .onConflictDoUpdate({ target: memories.learner, set: values }),
+          .onConflictDoUpdate({ target: fsrsParameters.learner, set: values }),
       );
     },
   };

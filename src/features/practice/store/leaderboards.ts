@@ -25,20 +25,20 @@ const toBoardKey = ({ scope, period, topic = '' }: LeaderboardKey) => ({ scope, 
 export type LeaderboardRepository = ReturnType<typeof createLeaderboardRepository>;
 
 export function createLeaderboardRepository(database: Database) {
-  const { boards, standings, tallies } = leaderboardTables(database);
+  const { leaderboards, standings, pointHistograms } = leaderboardTables(database);
   const { learners } = learnerTables(database);
   const standingColumns = { learner: standings.learner, name: learners.name, points: standings.points };
-  const learnerCount = sql`coalesce(sum(${tallies.learners}), 0)`.mapWith(Number);
+  const learnerCount = sql`coalesce(sum(${pointHistograms.learners}), 0)`.mapWith(Number);
 
   const selectBoardId = (db: DatabaseConnection) =>
     db
-      .select({ id: boards.id })
-      .from(boards)
+      .select({ id: leaderboards.id })
+      .from(leaderboards)
       .where(
         and(
-          equalsPlaceholder(boards.scope),
-          equalsPlaceholder(boards.period),
-          equalsPlaceholder(boards.topic),
+          equalsPlaceholder(leaderboards.scope),
+          equalsPlaceholder(leaderboards.period),
+          equalsPlaceholder(leaderboards.topic),
         ),
       );
   const selectTop = prepareQuery((db) =>
@@ -51,8 +51,8 @@ export function createLeaderboardRepository(database: Database) {
       .limit(sql.placeholder('limit')),
   );
   const selectStanding = prepareQuery((db) => {
-    const rank = sql`1 + (select ${learnerCount} from ${tallies}
-      where ${tallies.board} = ${standings.board} and ${tallies.points} > ${standings.points})`;
+    const rank = sql`1 + (select ${learnerCount} from ${pointHistograms}
+      where ${pointHistograms.board} = ${standings.board} and ${pointHistograms.points} > ${standings.points})`;
     return db
       .select({ ...standingColumns, rank: rank.mapWith(Number) })
       .from(standings)
@@ -62,8 +62,8 @@ export function createLeaderboardRepository(database: Database) {
   const selectSize = prepareQuery((db) =>
     db
       .select({ learnerCount })
-      .from(tallies)
-      .where(eq(tallies.board, selectBoardId(db))),
+      .from(pointHistograms)
+      .where(eq(pointHistograms.board, selectBoardId(db))),
   );
 
   return {

@@ -5,10 +5,10 @@ import { type Database, defineTables, equalsPlaceholder, prepareQuery } from '..
 export interface QuestionReport {
   readonly question: string;
   /** The question's instance id, which includes the seed if it was generated. */
-  readonly put: string;
+  readonly instanceId: string;
   readonly reason: string;
   readonly note: string;
-  readonly aside: boolean;
+  readonly isSetAside: boolean;
   /** When it was reported, in epoch milliseconds. */
   readonly at: number;
 }
@@ -17,36 +17,36 @@ export const questionReportTables = defineTables((schema) => {
   const { table, integer, text, boolean, primaryKey } = schema;
 
   /** Problems that learners have reported with questions. */
-  const reports = table(
+  const questionReports = table(
     'reports',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       question: text().notNull(),
       /** The ID of the question as it was shown, which includes the seed of a generated question. */
-      put: text().notNull(),
+      instanceId: text('put').notNull(),
       reason: text().notNull(),
       note: text().notNull(),
       /** Whether the learner is no longer asked this question. */
-      aside: boolean().notNull(),
+      isSetAside: boolean('aside').notNull(),
       at: integer().notNull(),
     },
     (t) => [primaryKey(t.learner, t.question)],
   );
 
-  return { reports };
+  return { questionReports };
 });
 
 /** Stores the problems that learners report with questions. */
 export type QuestionReportRepository = ReturnType<typeof createQuestionReportRepository>;
 
 export function createQuestionReportRepository(database: Database) {
-  const { reports } = questionReportTables(database);
-  const { learner: _learner, ...anonymousColumns } = getTableColumns(reports);
+  const { questionReports } = questionReportTables(database);
+  const { learner: _learner, ...anonymousColumns } = getTableColumns(questionReports);
   const selectSuppressed = prepareQuery((db) =>
     db
-      .select({ question: reports.question })
-      .from(reports)
-      .where(and(equalsPlaceholder(reports.learner), eq(reports.aside, true))),
+      .select({ question: questionReports.question })
+      .from(questionReports)
+      .where(and(equalsPlaceholder(questionReports.learner), eq(questionReports.isSetAside, true))),
   );
 
   return {
@@ -54,9 +54,9 @@ export function createQuestionReportRepository(database: Database) {
     async save(learner: number, report: QuestionReport): Promise<void> {
       await database.write((db) =>
         db
-          .insert(reports)
+          .insert(questionReports)
           .values({ learner, ...report })
-          .onConflictDoUpdate({ target: [reports.learner, reports.question], set: report }),
+          .onConflictDoUpdate({ target: [questionReports.learner, questionReports.question], set: report }),
       );
     },
     /** Returns the ids of the questions and generators that the learner no longer wants to be asked. */
@@ -66,12 +66,12 @@ export function createQuestionReportRepository(database: Database) {
     },
     /** Allows one question, or all of them, to be asked again. The reports are kept. */
     async restore(learner: number, question?: string): Promise<void> {
-      const isQuestion = question === undefined ? undefined : eq(reports.question, question);
+      const isQuestion = question === undefined ? undefined : eq(questionReports.question, question);
       await database.write((db) =>
         db
-          .update(reports)
-          .set({ aside: false })
-          .where(and(eq(reports.learner, learner), isQuestion)),
+          .update(questionReports)
+          .set({ isSetAside: false })
+          .where(and(eq(questionReports.learner, learner), isQuestion)),
       );
     },
     /** Returns everyone's reports without names, most recent first. */
@@ -79,8 +79,8 @@ export function createQuestionReportRepository(database: Database) {
       database.read((db) =>
         db
           .select(anonymousColumns)
-          .from(reports)
-          .orderBy(desc(reports.at), reports.learner, reports.question),
+          .from(questionReports)
+          .orderBy(desc(questionReports.at), questionReports.learner, questionReports.question),
       ),
   };
 }

@@ -83,7 +83,10 @@ async function createBoardLookup(tx: Transaction): Promise<void> {
   const periodRows = days.flatMap(({ day }) =>
     LEADERBOARD_PERIODS.map((period) => ({ day, period: getLeaderboardPeriodKey(period, day * DAY_MS) })),
   );
-  const periodColumns = { day: reviewTables(tx).reviews.at, period: leaderboardTables(tx).boards.period };
+  const periodColumns = {
+    day: reviewTables(tx).reviews.at,
+    period: leaderboardTables(tx).leaderboards.period,
+  };
   await tx.execute(
     sql`insert into periods select * from ${buildBatchTableSql(tx, periodColumns, periodRows)}`,
   );

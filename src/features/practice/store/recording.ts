@@ -47,7 +47,7 @@ export interface AnswerGradeAndPoints {
   /** This is absent for something that earns points but is never reviewed, such as an exercise stage. */
   readonly card?: FsrsCardState;
   readonly points: number;
-  readonly predicted?: number;
+  readonly predictedRecall?: number;
 }
 
 /** An answer, and the function that decides its grade, card and points. */
@@ -55,7 +55,7 @@ export type AnswerSubmission = readonly [NewAnswer, (history: PriorAnswerState) 
 
 export interface RecordResult {
   readonly review: Review;
-  readonly fresh: boolean;
+  readonly isNew: boolean;
 }
 
 type PriorState = Omit<PriorAnswerState, 'followCount'>;
@@ -109,8 +109,8 @@ function splitIntoIndependentBatches(submissions: readonly AnswerSubmission[]): 
   const batches = [batch];
   const keysInBatch = new Set<number | string>();
   for (const submission of submissions) {
-    const [{ learner, event, session, position }] = submission;
-    const keys = [learner, event, ...(session === undefined ? [] : [`${session} ${position}`])];
+    const [{ learner, eventKey, session, position }] = submission;
+    const keys = [learner, eventKey, ...(session === undefined ? [] : [`${session} ${position}`])];
     if (keys.some((key) => keysInBatch.has(key))) {
       batch = [];
       batches.push(batch);
@@ -166,11 +166,11 @@ const parseNumbers = (text: string): number[] => text.split(' ').map(Number);
 const selectContexts = prepareBatchQuery((db) => {
   const { cards } = cardTables(db);
   const { reviews } = reviewTables(db);
-  const { learner, question, event, session, position, scope, at } = reviews;
+  const { learner, question, eventKey, session, position, scope, at } = reviews;
   return db
     .select({
       index: sql`batch.ordinal`.mapWith(Number),
-      existingId: sql`coalesce((select id from reviews where event = batch.event),
+      existingId: sql`coalesce((select id from reviews where event = batch."eventKey"),
         (select id from reviews where session = batch.session and position = batch.position))`.mapWith(
         (id): number | null => Number(id),
       ),
@@ -187,7 +187,16 @@ const selectContexts = prepareBatchQuery((db) => {
       ) latest)`.mapWith((text): number[] | null => parseNumbers(text)),
     })
     .from(
-      buildBatchTableSql(db, { ordinal: position, learner, question, event, session, position, scope, at }),
+      buildBatchTableSql(db, {
+        ordinal: position,
+        learner,
+        question,
+        eventKey,
+        session,
+        position,
+        scope,
+        at,
+      }),
     )
     .leftJoin(cards, isCardOfBatchRow);
 });
@@ -214,8 +223,8 @@ async function decideOutcomes(tx: Transaction, batch: readonly AnswerSubmission[
     const review = {
       ...answer,
       ...decision,
-      derived: decision.grade,
-      ...(prior.card && { before: prior.card }),
+      derivedGrade: decision.grade,
+      ...(prior.card && { cardBefore: prior.card }),
     };
     return { review, card, predecessor, isHidden: context.isHidden };
   });
@@ -256,8 +265,8 @@ async function writeOutcomes(tx: Transaction, outcomes: readonly Outcome[]): Pro
   const rows = newReviews.map(({ review, predecessor }) => ({
     ...review,
     channel: review.channel ?? '',
-    after: predecessor,
-    undone: null,
+    precedingLearner: predecessor,
+    undoneAt: null,
   }));
   const cards = newReviews.flatMap(({ review: { learner, question, topic }, card }) =>
     card ? [{ ...card, learner, question, topic }] : [],
@@ -274,11 +283,11 @@ async function writeOutcomes(tx: Transaction, outcomes: readonly Outcome[]): Pro
       if (!isNewReview(outcome))
         return {
           review: rowToReview(await fetchFirstRowOrThrow(selectReview(tx, { id: outcome }))),
-          fresh: false,
+          isNew: false,
         };
       const id = idsByLearner.get(outcome.review.learner);
       if (id === undefined) throw new Error('a review was not inserted');
-      return { review: { ...outcome.review, id }, fresh: true };
+      return { review: { ...outcome.review, id }, isNew: true };
     }),
   );
 }

@@ -1,6 +1,7 @@
 /** Reads rows of the review log, from which all other practice data is derived. */
 
 import { sql } from 'drizzle-orm';
+import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
   defineTables,
@@ -17,7 +18,7 @@ export interface NewAnswer {
   readonly topic: string;
   readonly level: number;
   /** The key of the event that delivered the answer. */
-  readonly event: string;
+  readonly eventKey: string;
   /** Together with `position`, this identifies the session item. Each item has at most one answer. */
   readonly session?: number;
   readonly position?: number;
@@ -29,28 +30,28 @@ export interface NewAnswer {
   /** The date in the learner's own time zone. */
   readonly day: string;
   readonly at: number;
-  readonly took?: number;
+  readonly responseTimeMs?: number;
   readonly hinted: boolean;
-  readonly given: unknown;
+  readonly response: unknown;
   readonly score: number;
 }
 
 export interface Review extends NewAnswer {
   readonly id: number;
   readonly grade: FsrsGrade;
-  readonly derived: FsrsGrade;
-  readonly predicted?: number;
+  readonly derivedGrade: FsrsGrade;
+  readonly predictedRecall?: number;
   readonly points: number;
-  readonly before?: FsrsCardState;
+  readonly cardBefore?: FsrsCardState;
   /** When the answer was undone. */
-  readonly undone?: number;
+  readonly undoneAt?: number;
 }
 
 /** The state of one question after two learners' histories have been merged. */
 export interface ReplayedCardHistory {
   readonly card?: FsrsCardState;
   /** Every review that has not been undone. */
-  readonly reviews: readonly Pick<Review, 'id' | 'points' | 'before' | 'predicted'>[];
+  readonly reviews: readonly Pick<Review, 'id' | 'points' | 'cardBefore' | 'predictedRecall'>[];
 }
 
 export const reviewTables = defineTables((schema) => {
@@ -71,7 +72,7 @@ export const reviewTables = defineTables((schema) => {
       topic: text().notNull(),
       level: integer().notNull(),
       /** The key of the event that contained the answer. It is unique, so a redelivered event counts once. */
-      event: text().notNull(),
+      eventKey: text('event').notNull(),
       session: integer(),
       position: integer(),
       mode: text().notNull(),
@@ -83,33 +84,33 @@ export const reviewTables = defineTables((schema) => {
       day: text().notNull(),
       at: integer().notNull(),
       /** The response time in milliseconds, or null where it would not be meaningful. */
-      took: integer(),
+      responseTimeMs: integer('took'),
       hinted: boolean().notNull(),
-      given: json<unknown>().notNull(),
+      response: json<unknown>({ name: 'given', upgrade: upgradeStoredResponse }).notNull(),
       /** The score ranges from 0 to 1. */
       score: real().notNull(),
       /** The FSRS grade, from 1 (again) to 4 (easy). */
       grade: integer().$type<FsrsGrade>().notNull(),
       /** The grade that was derived from the answer, before any correction. */
-      derived: integer().$type<FsrsGrade>().notNull(),
+      derivedGrade: integer('derived').$type<FsrsGrade>().notNull(),
       /** The predicted probability of recall just before the answer, or null for a new card. */
-      predicted: real(),
+      predictedRecall: real('predicted'),
       points: integer().notNull(),
       /** The last other learner in the workspace who saw the solution shortly before. This detects copying. */
-      after: integer().references(() => learners.id, { onDelete: 'set null' }),
+      precedingLearner: integer('after').references(() => learners.id, { onDelete: 'set null' }),
       /** The card before this answer, or null if there was none. */
-      before: json<FsrsCardState>(),
+      cardBefore: json<FsrsCardState>({ name: 'before' }),
       /** When the answer was undone. */
-      undone: integer(),
+      undoneAt: integer('undone'),
     },
     (t) => [
-      uniqueIndex('reviews_event').on(t.event),
+      uniqueIndex('reviews_event').on(t.eventKey),
       uniqueIndex('reviews_ask').on(t.session, t.position).where(sql`session is not null`),
       index('reviews_card').on(t.learner, t.question),
-      // Including `after` lets the check for copying read a learner's latest answers from the index alone.
-      index('reviews_at').on(t.learner, t.at, t.after),
+      // Including `precedingLearner` lets the check for copying read a learner's latest answers from the index alone.
+      index('reviews_at').on(t.learner, t.at, t.precedingLearner),
       index('reviews_question').on(t.question, t.at),
-      index('reviews_after').on(t.after).where(sql`after is not null`),
+      index('reviews_after').on(t.precedingLearner).where(sql`after is not null`),
     ],
   );
 
@@ -123,8 +124,8 @@ export const selectReview = prepareQuery((db) => {
   return db.select().from(reviews).where(equalsPlaceholder(reviews.id));
 });
 
-export const rowToReview = ({ after: _after, ...row }: ReviewRow): Review => ({
+export const rowToReview = ({ precedingLearner: _after, ...row }: ReviewRow): Review => ({
   ...omitNulls({ ...row, channel: row.channel || null }),
   // Null is a valid response, so this property is never omitted.
-  given: row.given,
+  response: row.response,
 });

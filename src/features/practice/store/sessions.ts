@@ -13,6 +13,7 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
+import { upgradeQuizFilter } from './legacy-practice.ts';
 
 export type PracticeMode = 'quiz' | 'review' | 'drill' | 'daily';
 
@@ -22,13 +23,13 @@ export interface QuizFilter {
   readonly level?: number;
   readonly count?: number;
   /** The run that the learner just saw, or the id of a lesson without one. Questions about it come first. */
-  readonly about?: { readonly scenario: string; readonly preset?: string };
+  readonly focusRun?: { readonly scenario: string; readonly preset?: string };
   /** Where questions come from. By default, both sources are used. */
   readonly source?: 'bank' | 'runs';
   /** The seed that ordered the options of a question posted to a channel. */
-  readonly shuffle?: string;
+  readonly shuffleSeed?: string;
   /** A button to show at the end of the session instead of the offer of more questions. */
-  readonly onward?: { readonly action: string; readonly label: string };
+  readonly nextButton?: { readonly action: string; readonly label: string };
 }
 
 export interface PracticeSession {
@@ -49,77 +50,86 @@ export interface PracticeSessionItem {
   readonly hinted: boolean;
   readonly draft?: string;
   /** The channel whose members may read and mark the draft. */
-  readonly shared?: string;
+  readonly sharedChannel?: string;
 }
 
 export const sessionTables = defineTables((schema) => {
   const { table, id, integer, text, json, flag, primaryKey, index } = schema;
 
   /** A sequence of questions for one learner. It is stored so that its buttons keep working after a restart. */
-  const sessions = table(
+  const practiceSessions = table(
     'sessions',
     {
       id: id(),
       learner: defineLearnerForeignKey(schema).notNull(),
       mode: text().$type<PracticeMode>().notNull(),
       questions: json<readonly string[]>().notNull(),
-      filter: json<QuizFilter>().notNull(),
+      filter: json<QuizFilter>({ upgrade: upgradeQuizFilter }).notNull(),
       at: integer().notNull(),
     },
     (t) => [index('sessions_learner').on(t.learner)],
   );
 
   /** The questions of a session that have been shown. */
-  const asks = table(
+  const sessionItems = table(
     'asks',
     {
       session: integer()
         .notNull()
-        .references(() => sessions.id, { onDelete: 'cascade' }),
+        .references(() => practiceSessions.id, { onDelete: 'cascade' }),
       position: integer().notNull(),
       at: integer().notNull(),
       hinted: flag(),
       /** A free-text answer that is waiting to be graded. */
       draft: text(),
       /** The channel whose members may read and grade the draft. */
-      shared: text(),
+      sharedChannel: text('shared'),
     },
     (t) => [primaryKey(t.session, t.position)],
   );
 
-  return { sessions, asks };
+  return { practiceSessions, sessionItems };
 });
 
 export type PracticeSessionRepository = ReturnType<typeof createPracticeSessionRepository>;
 
 export function createPracticeSessionRepository(database: Database) {
-  const { sessions, asks } = sessionTables(database);
+  const { practiceSessions, sessionItems } = sessionTables(database);
 
   const insertSession = prepareQuery((db) =>
     db
-      .insert(sessions)
-      .values(placeholdersFor(sessions, 'learner', 'mode', 'questions', 'filter', 'at'))
+      .insert(practiceSessions)
+      .values(placeholdersFor(practiceSessions, 'learner', 'mode', 'questions', 'filter', 'at'))
       .returning(),
   );
   const selectItem = prepareQuery((db) =>
     db
-      .select({ session: sessions, at: asks.at, hinted: asks.hinted, draft: asks.draft, shared: asks.shared })
-      .from(sessions)
-      .innerJoin(asks, and(equalsPlaceholder(asks.session), equalsPlaceholder(asks.position)))
-      .where(equalsPlaceholder(sessions.id, 'session')),
+      .select({
+        session: practiceSessions,
+        at: sessionItems.at,
+        hinted: sessionItems.hinted,
+        draft: sessionItems.draft,
+        sharedChannel: sessionItems.sharedChannel,
+      })
+      .from(practiceSessions)
+      .innerJoin(
+        sessionItems,
+        and(equalsPlaceholder(sessionItems.session), equalsPlaceholder(sessionItems.position)),
+      )
+      .where(equalsPlaceholder(practiceSessions.id, 'session')),
   );
   // This inserts nothing if the item has been shown before, or if the session has no question at that position.
   const insertItem = prepareQuery((db) => {
-    const values = { session: sql`id`, ...placeholdersFor(asks, 'position', 'at') };
+    const values = { session: sql`id`, ...placeholdersFor(sessionItems, 'position', 'at') };
     const questionCount = chooseByDialect(db, {
       sqlite: sql`json_array_length(questions)`,
       postgres: sql`json_array_length(questions::json)::bigint`,
     });
     return db
-      .insert(asks)
+      .insert(sessionItems)
       .select(
-        sql`select ${buildInsertSelectList(asks, values)} from ${sessions}
-          where ${equalsPlaceholder(sessions.id, 'session')} and ${values.position} < ${questionCount}`,
+        sql`select ${buildInsertSelectList(sessionItems, values)} from ${practiceSessions}
+          where ${equalsPlaceholder(practiceSessions.id, 'session')} and ${values.position} < ${questionCount}`,
       )
       .onConflictDoNothing();
   });
@@ -132,19 +142,25 @@ export function createPracticeSessionRepository(database: Database) {
     const row = await fetchFirstRow(selectItem(db, { session, position }));
     const question = row?.session.questions[position];
     if (row === undefined || question === undefined) return undefined;
-    return { ...row, position, question, draft: row.draft ?? undefined, shared: row.shared ?? undefined };
+    return {
+      ...row,
+      position,
+      question,
+      draft: row.draft ?? undefined,
+      sharedChannel: row.sharedChannel ?? undefined,
+    };
   }
 
   async function updateItem(
     session: number,
     position: number,
-    changes: Partial<typeof asks.$inferInsert>,
+    changes: Partial<typeof sessionItems.$inferInsert>,
   ): Promise<void> {
     await database.write((db) =>
       db
-        .update(asks)
+        .update(sessionItems)
         .set(changes)
-        .where(and(eq(asks.session, session), eq(asks.position, position))),
+        .where(and(eq(sessionItems.session, session), eq(sessionItems.position, position))),
     );
   }
 
@@ -170,8 +186,8 @@ export function createPracticeSessionRepository(database: Database) {
       database.read((db) => getItem(db, session, position)),
     markHinted: (session: number, position: number): Promise<void> =>
       updateItem(session, position, { hinted: true }),
-    shareDraft: (session: number, position: number, shared: string): Promise<void> =>
-      updateItem(session, position, { shared }),
+    shareDraft: (session: number, position: number, sharedChannel: string): Promise<void> =>
+      updateItem(session, position, { sharedChannel }),
     saveDraft: (session: number, position: number, draft: string): Promise<void> =>
       updateItem(session, position, { draft }),
   };

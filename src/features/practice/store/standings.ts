@@ -1,5 +1,5 @@
 /**
- * Maintains the rollups behind the leaderboards. `standings` orders the learners, and `tallies` counts how many have
+ * Maintains the rollups behind the leaderboards. `standings` orders the learners, and `pointHistograms` counts how many have
  * each number of points, so computing a rank never counts learners one by one. Callers hold the learner's lock.
  */
 import { and, eq, gt, isNull, lte, sql } from 'drizzle-orm';
@@ -29,7 +29,7 @@ export const leaderboardTables = defineTables((schema) => {
   const { table, id, integer, text, primaryKey, index, uniqueIndex } = schema;
 
   /** Gives each combination of scope, period and topic an ID, which keeps the rows of `standings` small. */
-  const boards = table(
+  const leaderboards = table(
     'boards',
     {
       id: id(),
@@ -45,12 +45,14 @@ export const leaderboardTables = defineTables((schema) => {
   // A board is deleted only together with its rows. Postgres gets no foreign key, because it would lock the board for every new row.
   const boardReference = () => {
     const column = integer().notNull();
-    return schema.dialect === 'sqlite' ? column.references(() => boards.id, { onDelete: 'cascade' }) : column;
+    return schema.dialect === 'sqlite'
+      ? column.references(() => leaderboards.id, { onDelete: 'cascade' })
+      : column;
   };
 
   /**
    * Each learner's points on each board. An answer counts for at least eight boards, so the key stores a learner's rows
-   * next to each other, and fewer pages have to be synced. On SQLite, this table and `tallies` are WITHOUT ROWID, which
+   * next to each other, and fewer pages have to be synced. On SQLite, this table and `pointHistograms` are WITHOUT ROWID, which
    * was added to the migration by hand because drizzle cannot express it.
    */
   const standings = table(
@@ -67,7 +69,7 @@ export const leaderboardTables = defineTables((schema) => {
   );
 
   /** A histogram of each board's points, so that a rank is a sum over a few rows however many learners there are. */
-  const tallies = table(
+  const pointHistograms = table(
     'tallies',
     {
       board: boardReference(),
@@ -77,7 +79,7 @@ export const leaderboardTables = defineTables((schema) => {
     (t) => [primaryKey(t.board, t.points)],
   );
 
-  return { boards, standings, tallies };
+  return { leaderboards, standings, pointHistograms };
 });
 
 /** The properties of an answer that determine which boards it counts for. */
@@ -101,7 +103,7 @@ type BoardIds = ReadonlyMap<string, number>;
 
 type StandingRow = RowOf<typeof leaderboardTables, 'standings'>;
 
-type TallyRow = RowOf<typeof leaderboardTables, 'tallies'>;
+type TallyRow = RowOf<typeof leaderboardTables, 'pointHistograms'>;
 
 const toBoardKey = ({ scope, period, topic }: BoardName) => `${period} ${topic} ${scope}`;
 
@@ -119,18 +121,18 @@ const deduplicate = (boards: readonly BoardName[]) => [
 ];
 
 const selectBoardIds = prepareBatchQuery((db) => {
-  const { scope, period, topic } = leaderboardTables(db).boards;
+  const { scope, period, topic } = leaderboardTables(db).leaderboards;
   const id = sql`(select id from boards where scope = batch.scope and period = batch.period and topic = batch.topic)`;
   return db
     .select({
       index: sql`batch.ordinal`.mapWith(Number),
       id: id.mapWith((value): number | null => Number(value)),
     })
-    .from(buildBatchTableSql(db, { ordinal: leaderboardTables(db).boards.id, scope, period, topic }));
+    .from(buildBatchTableSql(db, { ordinal: leaderboardTables(db).leaderboards.id, scope, period, topic }));
 });
 
 const insertBoards = prepareBatchQuery((db) =>
-  buildBatchInsert(db, leaderboardTables(db).boards).onConflictDoNothing(),
+  buildBatchInsert(db, leaderboardTables(db).leaderboards).onConflictDoNothing(),
 );
 
 async function lookUpBoards(tx: Transaction, boards: readonly BoardName[]): Promise<BoardIds> {
@@ -151,7 +153,7 @@ export const findLeaderboardIds = (tx: Transaction, sources: readonly PointSourc
 
 /**
  * Adds points to every board they count for, and creates the boards that are missing. Call it once per transaction and
- * as late as possible, because it locks rows in `tallies` that other learners need too.
+ * as late as possible, because it locks rows in `pointHistograms` that other learners need too.
  */
 export async function addPointsToLeaderboards(
   tx: Transaction,
@@ -199,7 +201,7 @@ export async function restoreToLeaderboards(tx: Transaction, learnerId: number):
       points: sql`sum(${points})`.mapWith(Number),
     })
     .from(reviews)
-    .where(and(eq(learner, learnerId), isNull(reviews.undone), gt(points, 0)))
+    .where(and(eq(learner, learnerId), isNull(reviews.undoneAt), gt(points, 0)))
     .groupBy(learner, scope, channel, topic, sql`${at} / ${inlineSqlNumber(DAY_MS)}`);
   await addPointsToLeaderboards(tx, dailyTotals);
 }
@@ -222,21 +224,21 @@ const deleteStandings = prepareBatchQuery((db) => {
 });
 
 const addToTallies = prepareBatchQuery((db) => {
-  const { tallies } = leaderboardTables(db);
-  return buildBatchInsert(db, tallies).onConflictDoUpdate({
-    target: [tallies.board, tallies.points],
-    set: { learners: sql`${tallies.learners} + ${getUpsertIncomingValue(tallies.learners)}` },
+  const { pointHistograms } = leaderboardTables(db);
+  return buildBatchInsert(db, pointHistograms).onConflictDoUpdate({
+    target: [pointHistograms.board, pointHistograms.points],
+    set: { learners: sql`${pointHistograms.learners} + ${getUpsertIncomingValue(pointHistograms.learners)}` },
   });
 });
 
 const deleteEmptyTallies = prepareBatchQuery((db) => {
-  const { tallies } = leaderboardTables(db);
+  const { pointHistograms } = leaderboardTables(db);
   return db
-    .delete(tallies)
+    .delete(pointHistograms)
     .where(
       and(
-        buildInBatchCondition(db, { board: tallies.board, points: tallies.points }),
-        lte(tallies.learners, 0),
+        buildInBatchCondition(db, { board: pointHistograms.board, points: pointHistograms.points }),
+        lte(pointHistograms.learners, 0),
       ),
     );
 });

@@ -13,9 +13,9 @@ import { assertRoundOpen } from '../game-rules.ts';
 import type { RoundContext, RoundServices } from '../services.ts';
 import type { RoundRecord } from '../store/rounds.ts';
 
-export const createNoOpenRoundError = ({ place }: RoundContext): UserError =>
+export const createNoOpenRoundError = ({ channelRef }: RoundContext): UserError =>
   new UserError(
-    `There is no active round in this channel. Start one with \`${PLATFORM_TRAITS[place.platform].formatCommand('/round start')}\`.`,
+    `There is no active round in this channel. Start one with \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/round start')}\`.`,
   );
 
 async function loadRoundFromInteraction(
@@ -23,18 +23,18 @@ async function loadRoundFromInteraction(
   context: RoundContext,
 ): Promise<RoundRecord> {
   const round = await context.store.rounds.get(args.roundId);
-  if (!round || !isRequestFromChannel(round.place, context)) throw createNoOpenRoundError(context);
+  if (!round || !isRequestFromChannel(round.channelRef, context)) throw createNoOpenRoundError(context);
   return round;
 }
 
 export async function requireOpenRound(context: RoundContext): Promise<RoundRecord> {
-  const [last] = await context.store.rounds.listRecent(context.place, 1);
-  if (!last || last.ended) throw createNoOpenRoundError(context);
+  const [last] = await context.store.rounds.listRecent(context.channelRef, 1);
+  if (!last || last.endReason) throw createNoOpenRoundError(context);
   return last;
 }
 
-export const isRoundHost = ({ plays }: RoundRecord, { learner }: RoundContext): boolean =>
-  plays.some((play) => play.did === 'start' && play.learner === learner.id);
+export const isRoundHost = ({ playerActions }: RoundRecord, { learner }: RoundContext): boolean =>
+  playerActions.some((play) => play.action === 'start' && play.learner === learner.id);
 
 export const roundPlayerPolicy: AuthorizationPolicy<RoundServices, ActionInteraction<RoundArgs>> = {
   audience: 'members of the round’s channel',
@@ -47,10 +47,10 @@ const createHostPolicy = <Input>(
   audience: 'the person who started the round and channel managers',
   async check(input, context) {
     const round = await findRound(input, context);
-    if (isRoundHost(round, context) || canManageChannel(round.place, context)) return;
+    if (isRoundHost(round, context) || canManageChannel(round.channelRef, context)) return;
     assertRoundOpen(round, context.now(), 'there is nothing to stop');
     throw new PermissionError(
-      `To end this round early, you must be the person who started it or ${PLATFORM_TRAITS[context.place.platform].managerDescription}. It ends automatically in ${formatMinutesAndSeconds(round.closes - context.now())}.`,
+      `To end this round early, you must be the person who started it or ${PLATFORM_TRAITS[context.channelRef.platform].managerDescription}. It ends automatically in ${formatMinutesAndSeconds(round.closesAt - context.now())}.`,
     );
   },
 });

@@ -42,11 +42,11 @@ async function updateRound(
 ): Promise<RoundRecord> {
   let due: number | null = null;
   const round = await context.store.rounds.update(id, (stored) => {
-    due = stored.due;
+    due = stored.dueAt;
     return decide(stored);
   });
   if (!round) throw createNoOpenRoundError(context);
-  if (round.due !== due) scheduleRoundClose(round, context);
+  if (round.dueAt !== due) scheduleRoundClose(round, context);
   return round;
 }
 
@@ -63,11 +63,11 @@ export async function handleRoundVote(
   const confirmation = text(
     `You voted for: ${getElementOrThrow(round.puzzle.options, getChosenOption(round)).text}`,
   );
-  if (round.closes <= now) return privateReply(confirmation);
+  if (round.closesAt <= now) return privateReply(confirmation);
   return privateReply(
     confirmation,
     footnote(
-      `${formatCountWithNoun(getRoundVotes(round).length, 'vote')} so far, with ${formatMinutesAndSeconds(round.closes - now)} left. To change your vote, select another option.`,
+      `${formatCountWithNoun(getRoundVotes(round).length, 'vote')} so far, with ${formatMinutesAndSeconds(round.closesAt - now)} left. To change your vote, select another option.`,
     ),
     buttons(...(isRoundHost(round, context) ? [createRevealRoundButton(round.id)] : []), {
       action: roundActions.leave.id({ roundId: round.id }),
@@ -82,7 +82,7 @@ export async function handleLeaveRound(
 ): Promise<Reply> {
   await updateRound(args.roundId, context, (round) => {
     assertRoundOpen(round, context.now(), 'you can’t withdraw your vote');
-    return { leaves: context.learner.id };
+    return { withdrawnVoter: context.learner.id };
   });
   return privateReply(text('You left the round, and your vote was removed. Vote again to rejoin.'));
 }
@@ -104,7 +104,8 @@ export async function handleEvidenceRequest(
     ? await renderRoundImageBlock(clue.scene, context)
     : code(clue.lines.join('\n'));
   const round = await updateRound(args.roundId, context, (stored) =>
-    chatEvent.ends && stored.plays.some((play) => play.learner === learner.id && play.did === `ask ${index}`)
+    chatEvent.crashCount &&
+    stored.playerActions.some((play) => play.learner === learner.id && play.action === `ask ${index}`)
       ? {}
       : requestIncidentEvidence(stored, learner.id, index, now()),
   );
@@ -113,7 +114,7 @@ export async function handleEvidenceRequest(
     evidenceBlock,
     ...buildRoundControls(round),
     footnote(
-      `That evidence cost one minute. You have ${formatMinutesAndSeconds(round.closes - now())} left.`,
+      `That evidence cost one minute. You have ${formatMinutesAndSeconds(round.closesAt - now())} left.`,
     ),
   );
 }
@@ -138,7 +139,7 @@ export async function showOwnRoundResult(
 ): Promise<Reply> {
   const round = await updateRound(args.roundId, context, () => ({}));
   const isOwn = ({ learner }: { readonly learner: number }) => learner === context.learner.id;
-  const ownVote = round.ended === 'played' && getRoundVotes(round).find(isOwn);
+  const ownVote = round.endReason === 'played' && getRoundVotes(round).find(isOwn);
   if (!ownVote) throw new UserError('You didn’t have a vote in this round. Join the next one!');
   const { text: chosenText, outcome } = getElementOrThrow(round.puzzle.options, ownVote.option);
   const standings = await context.store.rounds.getStandings(round);
@@ -174,7 +175,7 @@ export async function handleCancelRound(
 ): Promise<Reply> {
   await updateRound(args.roundId, context, (round) => {
     assertRoundOpen(round, context.now(), 'there is nothing to stop');
-    return { ended: 'stopped', ...createRoundClosingChange(context.now()) };
+    return { endReason: 'stopped', ...createRoundClosingChange(context.now()) };
   });
   return reply(text('The round was canceled. Votes stay hidden, and no points are awarded.'));
 }

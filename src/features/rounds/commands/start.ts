@@ -24,14 +24,14 @@ export async function startChannelGameRound(
   options: { kind?: RoundKind; about?: string },
   context: RoundContext,
 ): Promise<Reply> {
-  const { store, place, workers, now, eventKey } = context;
+  const { store, channelRef, workers, now, eventKey } = context;
   const outbox = await requireOutbox(context);
-  const recentRounds = await store.rounds.listRecent(place, RECENT_ROUND_COUNT);
+  const recentRounds = await store.rounds.listRecent(channelRef, RECENT_ROUND_COUNT);
   const [last] = recentRounds;
-  if (last && !last.ended && (last.event === eventKey || isUnpostedByHost(last, context)))
+  if (last && !last.endReason && (last.event === eventKey || isUnpostedByHost(last, context)))
     return postQuestion(last, outbox, context);
-  if (last && !last.ended) {
-    if (last.closes > now()) throw createAlreadyRunningError(last, context);
+  if (last && !last.endReason) {
+    if (last.closesAt > now()) throw createAlreadyRunningError(last, context);
     // If posting the result fails, the once-a-minute job retries it.
     await finishRoundIfDue(last.id, context).catch(() => {});
   }
@@ -43,67 +43,78 @@ export async function startChannelGameRound(
   const kind =
     options.kind ?? (about === undefined ? nextKind : getIncidents().has(about) ? 'incident' : 'next');
   const playedSubjects = recentRounds
-    .flatMap(({ puzzle }) => (puzzle.kind === kind ? [puzzle.about] : []))
+    .flatMap(({ puzzle }) => (puzzle.kind === kind ? [puzzle.subject] : []))
     .reverse();
   const puzzle = await workers.run(roundPuzzleJob, {
     kind,
-    about,
-    played: playedSubjects,
+    subject: about,
+    playedSubjects,
     seed: Math.floor(context.random() * 2 ** 31),
   });
   // Render first, so that a render failure or cancellation does not leave the channel blocked by an open
   // round.
   await workers.run(roundImageJob, puzzle.scene);
   const round = await store.rounds.create(
-    { place, puzzle, event: eventKey, at: now(), closes: now() + ROUND_KINDS[kind].durationMs },
+    { channelRef, puzzle, event: eventKey, at: now(), closesAt: now() + ROUND_KINDS[kind].durationMs },
     context.learner.id,
   );
   if (!round)
-    throw createAlreadyRunningError(getElementOrThrow(await store.rounds.listRecent(place, 1), 0), context);
+    throw createAlreadyRunningError(
+      getElementOrThrow(await store.rounds.listRecent(channelRef, 1), 0),
+      context,
+    );
   return postQuestion(round, outbox, context);
 }
 
 /** Checks whether this learner started the round but its question was never posted. */
-const isUnpostedByHost = ({ message, plays, closes }: RoundRecord, { learner, now }: RoundContext): boolean =>
-  message === null &&
-  closes > now() &&
-  plays.some((play) => play.did === 'start' && play.learner === learner.id);
+const isUnpostedByHost = (
+  { messageId, playerActions, closesAt }: RoundRecord,
+  { learner, now }: RoundContext,
+): boolean =>
+  messageId === null &&
+  closesAt > now() &&
+  playerActions.some((play) => play.action === 'start' && play.learner === learner.id);
 
-async function requireOutbox({ place, outbox: getOutbox }: RoundContext): Promise<Outbox> {
-  const soloHint = `To practice on your own, use \`${PLATFORM_TRAITS[place.platform].formatCommand('/quiz')}\`.`;
-  if (place.direct)
+async function requireOutbox({ channelRef, outbox: getOutbox }: RoundContext): Promise<Outbox> {
+  const soloHint = `To practice on your own, use \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/quiz')}\`.`;
+  if (channelRef.isDirect)
     throw new UserError(`A round needs at least two players, so start it in a channel. ${soloHint}`);
-  const outbox = getOutbox(place.platform);
-  if (!outbox || place.guest)
+  const outbox = getOutbox(channelRef.platform);
+  if (!outbox || channelRef.isBotAbsent)
     throw new UserError(`I can’t start a round until I’m added to this server. ${soloHint}`);
-  const blockedReason = await outbox.checkCanPost(place);
+  const blockedReason = await outbox.checkCanPost(channelRef);
   if (blockedReason !== undefined) throw new UserError(`I can’t start a round here. ${blockedReason}`);
   return outbox;
 }
 
 const createAlreadyRunningError = (
-  { puzzle, closes }: RoundRecord,
-  { now, place }: RoundContext,
+  { puzzle, closesAt }: RoundRecord,
+  { now, channelRef }: RoundContext,
 ): UserError =>
   new UserError(
-    `A round is already in progress (“${ROUND_KINDS[puzzle.kind].title}”, ${formatMinutesAndSeconds(closes - now())} left). You can join it above. The person who started it can cancel it with \`${PLATFORM_TRAITS[place.platform].formatCommand('/round stop')}\`.`,
+    `A round is already in progress (“${ROUND_KINDS[puzzle.kind].title}”, ${formatMinutesAndSeconds(closesAt - now())} left). You can join it above. The person who started it can cancel it with \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/round stop')}\`.`,
   );
 
 /** Posts the question. The round's timer starts only once the question is visible. */
 async function postQuestion(round: RoundRecord, outbox: Outbox, context: RoundContext): Promise<Reply> {
   const { store, now, chatEvent } = context;
-  const { id, place, puzzle } = round;
-  if (round.message === null)
+  const { id, channelRef, puzzle } = round;
+  if (round.messageId === null)
     try {
-      const isRetry = chatEvent.ends || round.event !== context.eventKey;
+      const isRetry = chatEvent.crashCount || round.event !== context.eventKey;
       const existing = isRetry
-        ? await outbox.findByDedupeKey(place, getRoundMessageDedupeKey(round, 'ask'))
+        ? await outbox.findByDedupeKey(channelRef, getRoundMessageDedupeKey(round, 'ask'))
         : undefined;
-      const { message } = existing ?? (await outbox.post(place, await buildRoundQuestion(round, context)));
-      const started = await store.rounds.update(id, ({ ended, closes }) =>
-        ended || closes !== round.closes
-          ? { message }
-          : { message, at: now(), ...createRoundClosingChange(now() + ROUND_KINDS[puzzle.kind].durationMs) },
+      const { message } =
+        existing ?? (await outbox.post(channelRef, await buildRoundQuestion(round, context)));
+      const started = await store.rounds.update(id, ({ endReason, closesAt }) =>
+        endReason || closesAt !== round.closesAt
+          ? { messageId: message }
+          : {
+              messageId: message,
+              at: now(),
+              ...createRoundClosingChange(now() + ROUND_KINDS[puzzle.kind].durationMs),
+            },
       );
       scheduleRoundClose(requireDefined(started, 'the started round'), context);
       preuploadRoundAnswerImage(round, outbox, context);
@@ -112,7 +123,7 @@ async function postQuestion(round: RoundRecord, outbox: Outbox, context: RoundCo
       // question may already be posted.
       if (getDatabaseUnwritableReason(error)) throw error;
       await assertLeaseHeld();
-      await store.rounds.update(id, () => ({ ended: 'stopped', ...createRoundClosingChange(now()) }));
+      await store.rounds.update(id, () => ({ endReason: 'stopped', ...createRoundClosingChange(now()) }));
       await requireOutbox(context);
       throw error;
     }

@@ -1,15 +1,18 @@
 /** Converts the puzzles that earlier versions stored. */
+import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
 import { upgradeFaultOption, upgradeRunConfigField } from '../../../sim/legacy-run-config.ts';
 import type { RoundImageSpec, RoundPuzzle } from '../puzzle.ts';
 
 const upgradeScene = (stored: RoundImageSpec) =>
-  'incident' in stored ? stored : upgradeRunConfigField(stored);
+  'incident' in stored
+    ? stored
+    : upgradeRunConfigField(renameLegacyFields(stored, { secret: 'hidesAnswer' }));
 
 export const upgradePuzzle = (stored: RoundPuzzle): RoundPuzzle => ({
-  ...stored,
+  ...renameLegacyFields(stored, { about: 'subject' }),
   scene: upgradeScene(stored.scene),
   options: stored.options.map((option) => ({
-    ...option,
+    ...renameLegacyFields(option, { worth: 'credit' }),
     scene: upgradeScene(option.scene),
     ...(option.move && { move: upgradeFaultOption(option.move) }),
   })),

@@ -1,5 +1,6 @@
 import { and, desc, eq, getTableColumns, gte, isNotNull, lt, lte, sql } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
+import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -20,36 +21,39 @@ export const ROUND_STANDINGS_WINDOW_MS = 12 * 3_600_000;
 
 export interface RoundRecord extends RoundState {
   readonly id: number;
-  readonly place: ChannelRef;
+  readonly channelRef: ChannelRef;
   readonly puzzle: RoundPuzzle;
   /** The id of the chat event that started the round. */
   readonly event: string;
   /** The players' actions, oldest first. */
-  readonly plays: readonly (RoundPlayerAction & { readonly name: string; readonly hidden: boolean })[];
+  readonly playerActions: readonly (RoundPlayerAction & {
+    readonly name: string;
+    readonly hidden: boolean;
+  })[];
 }
 
 interface RoundState {
   readonly at: number;
   /** Votes at or after this time do not count. */
-  readonly closes: number;
-  readonly ended: 'played' | 'stopped' | null;
+  readonly closesAt: number;
+  readonly endReason: 'played' | 'stopped' | null;
   /** The index of the winning option. It is stored so that it stays the same if its voters are erased. */
-  readonly carried: number | null;
+  readonly winningOption: number | null;
   /** The evidence requested so far, in order. */
-  readonly asked: readonly { readonly clue: number; readonly at: number }[];
-  /** The id of the question message. `result` has the ids of the result messages. */
-  readonly message: string | null;
-  readonly result: readonly string[] | null;
+  readonly requestedClues: readonly { readonly clue: number; readonly at: number }[];
+  /** The id of the question message. `resultMessageIds` has the ids of the result messages. */
+  readonly messageId: string | null;
+  readonly resultMessageIds: readonly string[] | null;
   /** When the round must next be closed or shown, or null if nothing is left to do. */
-  readonly due: number | null;
+  readonly dueAt: number | null;
   /** The number of attempts to post the result. */
-  readonly tries: number;
+  readonly attemptCount: number;
 }
 
 export interface RoundPlayerAction {
   readonly learner: number;
   /** The type of action. Each player has at most one action of each type. */
-  readonly did: 'start' | 'vote' | `ask ${number}`;
+  readonly action: 'start' | 'vote' | `ask ${number}`;
   readonly at: number;
   /** The chosen option. Only votes have it. */
   readonly option?: number | null;
@@ -59,9 +63,9 @@ export interface RoundPlayerAction {
 
 export interface RoundChange extends Partial<RoundState> {
   /** Each action replaces the same player's earlier action of that type. */
-  readonly plays?: readonly RoundPlayerAction[];
+  readonly playerActions?: readonly RoundPlayerAction[];
   /** The learner whose vote is withdrawn. */
-  readonly leaves?: number;
+  readonly withdrawnVoter?: number;
 }
 
 export const roundTables = defineTables((schema) => {
@@ -74,48 +78,48 @@ export const roundTables = defineTables((schema) => {
       id: permanentId(),
       /** The platform, workspace, channel and thread, separated by spaces. */
       channel: text().notNull(),
-      place: json<RoundRecord['place']>().notNull(),
+      channelRef: json<RoundRecord['channelRef']>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
       event: text().notNull(),
       at: integer().notNull(),
-      closes: integer().notNull(),
-      ended: text().$type<NonNullable<RoundRecord['ended']>>(),
-      carried: integer(),
-      asked: json<RoundRecord['asked']>().notNull(),
-      message: text(),
-      result: json<readonly string[]>(),
-      due: integer(),
-      tries: integer().notNull().default(0),
+      closesAt: integer('closes').notNull(),
+      endReason: text('ended').$type<NonNullable<RoundRecord['endReason']>>(),
+      winningOption: integer('carried'),
+      requestedClues: json<RoundRecord['requestedClues']>({ name: 'asked' }).notNull(),
+      messageId: text('message'),
+      resultMessageIds: json<readonly string[]>({ name: 'result' }),
+      dueAt: integer('due'),
+      attemptCount: integer('tries').notNull().default(0),
       puzzle: json<RoundRecord['puzzle']>({ upgrade: upgradePuzzle }).notNull(),
     },
     (t) => [
       uniqueIndex('rounds_open').on(t.channel).where(sql`ended is null`),
       index('rounds_channel').on(t.channel),
-      index('rounds_due').on(t.due),
+      index('rounds_due').on(t.dueAt),
       index('rounds_at').on(t.at),
     ],
   );
 
   /** What each player did in a round: start it, ask for a clue or vote. */
-  const plays = table(
+  const playerActions = table(
     'plays',
     {
       round: integer()
         .notNull()
         .references(() => rounds.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
-      did: text().$type<RoundPlayerAction['did']>().notNull(),
+      action: text('did').$type<RoundPlayerAction['action']>().notNull(),
       at: integer().notNull(),
       option: integer(),
       points: integer(),
     },
-    (t) => [primaryKey(t.round, t.learner, t.did), index('plays_learner').on(t.learner)],
+    (t) => [primaryKey(t.round, t.learner, t.action), index('plays_learner').on(t.learner)],
   );
 
-  return { rounds, plays };
+  return { rounds, playerActions };
 });
 
-const toChannelKey = ({ platform, space, channel, thread = '' }: ChannelRef): string =>
-  [platform, space, channel, thread].join(' ');
+const toChannelKey = ({ platform, workspaceId, channel, thread = '' }: ChannelRef): string =>
+  [platform, workspaceId, channel, thread].join(' ');
 
 /** Marks every result that may show the learner's name to be rendered again. Points carry over into later rounds. */
 export async function markRoundResultsForRerender(tx: Transaction, learner: number): Promise<void> {
@@ -129,17 +133,17 @@ export async function markRoundResultsForRerender(tx: Transaction, learner: numb
 export type RoundRepository = ReturnType<typeof createRoundRepository>;
 
 export function createRoundRepository(database: Database) {
-  const { rounds, plays } = roundTables(database);
+  const { rounds, playerActions } = roundTables(database);
   const { learners } = learnerTables(database);
 
   const selectById = prepareQuery((db) => db.select().from(rounds).where(equalsPlaceholder(rounds.id)));
   const selectPlays = prepareQuery((db) =>
     db
-      .select({ ...getTableColumns(plays), name: learners.name, hidden: learners.hidden })
-      .from(plays)
-      .innerJoin(learners, eq(learners.id, plays.learner))
-      .where(equalsPlaceholder(plays.round, 'id'))
-      .orderBy(plays.at, plays.learner, plays.did),
+      .select({ ...getTableColumns(playerActions), name: learners.name, hidden: learners.hidden })
+      .from(playerActions)
+      .innerJoin(learners, eq(learners.id, playerActions.learner))
+      .where(equalsPlaceholder(playerActions.round, 'id'))
+      .orderBy(playerActions.at, playerActions.learner, playerActions.action),
   );
 
   async function getRound(db: DatabaseConnection, id: number): Promise<RoundRecord | undefined> {
@@ -147,7 +151,7 @@ export function createRoundRepository(database: Database) {
       fetchFirstRow(selectById(db, { id })),
       selectPlays(db, { id }),
     ]);
-    return row && { ...row, plays: playRows };
+    return row && { ...row, playerActions: playRows };
   }
 
   async function applyChange(
@@ -155,44 +159,59 @@ export function createRoundRepository(database: Database) {
     round: number,
     change: RoundChange,
   ): Promise<RoundRecord | undefined> {
-    const { plays: newPlays = [], leaves: withdrawnVoter, ...state } = change;
+    const { playerActions: newPlays = [], withdrawnVoter, ...state } = change;
     if (Object.keys(state).length > 0) await tx.update(rounds).set(state).where(eq(rounds.id, round));
-    for (const { learner, did, at, option, points } of newPlays)
+    for (const { learner, action, at, option, points } of newPlays)
       await tx
-        .insert(plays)
-        .values({ round, learner, did, at, option, points })
-        .onConflictDoUpdate({ target: [plays.round, plays.learner, plays.did], set: { at, option, points } });
+        .insert(playerActions)
+        .values({ round, learner, action, at, option, points })
+        .onConflictDoUpdate({
+          target: [playerActions.round, playerActions.learner, playerActions.action],
+          set: { at, option, points },
+        });
     if (withdrawnVoter !== undefined)
       await tx
-        .delete(plays)
-        .where(and(eq(plays.round, round), eq(plays.learner, withdrawnVoter), eq(plays.did, 'vote')));
+        .delete(playerActions)
+        .where(
+          and(
+            eq(playerActions.round, round),
+            eq(playerActions.learner, withdrawnVoter),
+            eq(playerActions.action, 'vote'),
+          ),
+        );
     return getRound(tx, round);
   }
 
   return {
     /** Creates a round. Returns undefined if the channel or thread already has an open one. */
     create: (
-      round: Pick<RoundRecord, 'place' | 'puzzle' | 'event' | 'at' | 'closes'>,
+      round: Pick<RoundRecord, 'channelRef' | 'puzzle' | 'event' | 'at' | 'closesAt'>,
       host: number,
     ): Promise<RoundRecord | undefined> =>
       database.transaction(async (tx) => {
-        const values = { ...round, channel: toChannelKey(round.place), asked: [], due: round.closes };
+        const values = {
+          ...round,
+          channel: toChannelKey(round.channelRef),
+          requestedClues: [],
+          dueAt: round.closesAt,
+        };
         // A partial unique index allows only one open round per channel.
         const inserted = await fetchFirstRow(
           tx.insert(rounds).values(values).onConflictDoNothing().returning({ id: rounds.id }),
         );
         return (
-          inserted && applyChange(tx, inserted.id, { plays: [{ learner: host, did: 'start', at: round.at }] })
+          inserted &&
+          applyChange(tx, inserted.id, { playerActions: [{ learner: host, action: 'start', at: round.at }] })
         );
       }),
     get: (id: number): Promise<RoundRecord | undefined> => database.read((db) => getRound(db, id)),
     /** Returns the latest rounds in the channel or thread, newest first. */
-    listRecent: (place: ChannelRef, limit: number): Promise<readonly RoundRecord[]> =>
+    listRecent: (channelRef: ChannelRef, limit: number): Promise<readonly RoundRecord[]> =>
       database.read(async (db) => {
         const rows = await db
           .select({ id: rounds.id })
           .from(rounds)
-          .where(eq(rounds.channel, toChannelKey(place)))
+          .where(eq(rounds.channel, toChannelKey(channelRef)))
           .orderBy(desc(rounds.id))
           .limit(limit);
         return (await pipelineQueries(rows.map(({ id }) => getRound(db, id)))).filter(
@@ -214,13 +233,13 @@ export function createRoundRepository(database: Database) {
         return change && applyChange(tx, id, change);
       }),
     /** Returns the rounds that must be closed or shown by that time. */
-    listDue: (until: number): Promise<readonly { readonly id: number; readonly due: number }[]> =>
+    listDue: (until: number): Promise<readonly { readonly id: number; readonly dueAt: number }[]> =>
       database.read((db) =>
         db
-          .select({ id: rounds.id, due: sql`${rounds.due}`.mapWith(Number) })
+          .select({ id: rounds.id, dueAt: sql`${rounds.dueAt}`.mapWith(Number) })
           .from(rounds)
-          .where(lte(rounds.due, until))
-          .orderBy(rounds.due, rounds.id),
+          .where(lte(rounds.dueAt, until))
+          .orderBy(rounds.dueAt, rounds.id),
       ),
     /**
      * Totals the points of this round and of the channel's rounds in the preceding `ROUND_STANDINGS_WINDOW_MS`,
@@ -228,14 +247,14 @@ export function createRoundRepository(database: Database) {
      */
     getStandings({
       id,
-      place,
+      channelRef,
       at,
     }: RoundRecord): Promise<
       readonly { readonly learner: number; readonly name: string; readonly points: number }[]
     > {
-      const points = sql`sum(${plays.points})`.mapWith(Number);
+      const points = sql`sum(${playerActions.points})`.mapWith(Number);
       const isInSeries = and(
-        eq(rounds.channel, toChannelKey(place)),
+        eq(rounds.channel, toChannelKey(channelRef)),
         lte(rounds.id, id),
         gte(rounds.at, at - ROUND_STANDINGS_WINDOW_MS),
       );
@@ -243,11 +262,11 @@ export function createRoundRepository(database: Database) {
         db
           .select({ learner: learners.id, name: learners.name, points })
           .from(rounds)
-          .innerJoin(plays, eq(plays.round, rounds.id))
-          .innerJoin(learners, eq(learners.id, plays.learner))
-          .where(and(isInSeries, isNotNull(plays.points), eq(learners.hidden, false)))
+          .innerJoin(playerActions, eq(playerActions.round, rounds.id))
+          .innerJoin(learners, eq(learners.id, playerActions.learner))
+          .where(and(isInSeries, isNotNull(playerActions.points), eq(learners.hidden, false)))
           .groupBy(learners.id)
-          .orderBy(desc(points), sql`max(${plays.at})`, learners.id),
+          .orderBy(desc(points), sql`max(${playerActions.at})`, learners.id),
       );
     },
     /** Deletes rounds that started before that time, along with their player actions. */

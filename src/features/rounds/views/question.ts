@@ -46,7 +46,7 @@ export async function renderRoundImageBlock(
 const getFaultOptions = ({ options }: RoundPuzzle) => options.flatMap(({ move }) => move ?? []);
 
 export async function buildRoundQuestion(round: RoundRecord, services: RoundServices): Promise<Reply> {
-  const { puzzle, ended } = round;
+  const { puzzle, endReason } = round;
   const { title, durationMs } = ROUND_KINDS[puzzle.kind];
   const durationText =
     durationMs > MINUTE_MS ? `${durationMs / MINUTE_MS} minutes` : `${durationMs / 1000} seconds`;
@@ -55,16 +55,16 @@ export async function buildRoundQuestion(round: RoundRecord, services: RoundServ
     : '';
   const rules = `You have **${durationText}**, and ${ROUND_PLAYER_LIMITS.min} to ${ROUND_PLAYER_LIMITS.max} people can play. Votes are hidden until the round ends.${evidence}`;
   return {
-    marker: getRoundMessageDedupeKey(round, 'ask'),
+    dedupeKey: getRoundMessageDedupeKey(round, 'ask'),
     blocks: [
       heading(title),
       await renderRoundImageBlock(puzzle.scene, services),
       text(puzzle.prompt),
-      ...(ended
+      ...(endReason
         ? [
             ...buildOptionList(puzzle),
             footnote(
-              ended === 'stopped'
+              endReason === 'stopped'
                 ? 'This round was canceled. No points were awarded.'
                 : 'Voting is closed. See the results below.',
             ),
@@ -80,11 +80,11 @@ const buildOptionList = ({ kind, options }: RoundPuzzle): MessageBlock[] =>
     : [text(options.map((option, i) => `**${getOptionLetter(i)}** · ${option.text}`).join('\n'))];
 
 /** Builds the voting controls and a menu of the evidence that has not been requested yet. */
-export function buildRoundControls({ id, puzzle, asked }: RoundRecord): MessageBlock[] {
+export function buildRoundControls({ id, puzzle, requestedClues }: RoundRecord): MessageBlock[] {
   if (puzzle.kind === 'duel')
     return buildFaultPicker((index) => roundActions.vote.id({ roundId: id, index }), getFaultOptions(puzzle));
   const options = (puzzle.clues ?? []).flatMap(({ title }, i) =>
-    asked.some(({ clue }) => clue === i) ? [] : [{ value: String(i), label: title }],
+    requestedClues.some(({ clue }) => clue === i) ? [] : [{ value: String(i), label: title }],
   );
   const evidence: MessageBlock = {
     kind: 'select',

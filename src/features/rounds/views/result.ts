@@ -44,15 +44,16 @@ export async function buildRoundResultMessages(
   includeImages: boolean,
 ): Promise<Reply[]> {
   const ranked = await services.store.rounds.getStandings(stored);
-  const allPlayers = [...ranked, ...stored.plays.filter(({ hidden }) => !hidden)];
-  const round = { ...stored, plays: disambiguateNames(stored.plays, allPlayers) };
+  const allPlayers = [...ranked, ...stored.playerActions.filter(({ hidden }) => !hidden)];
+  const round = { ...stored, playerActions: disambiguateNames(stored.playerActions, allPlayers) };
   const { kind, options, explanation } = round.puzzle;
   const { scene } = getElementOrThrow(options, getWinningOption(round));
   const runId =
     'runConfig' in scene ? await services.store.runs.save(scene.runConfig, services.now()) : undefined;
   // Each image is uploaded as soon as it is rendered.
   const preupload = (blocks: MessageBlock[]) => {
-    if (includeImages) void services.outbox(round.place.platform)?.preloadImages?.(round.place, blocks, true);
+    if (includeImages)
+      void services.outbox(round.channelRef.platform)?.preloadImages?.(round.channelRef, blocks, true);
     return blocks;
   };
   const [table, run] = await Promise.all([
@@ -66,7 +67,7 @@ export async function buildRoundResultMessages(
     label: title,
   }));
   const outcome = {
-    marker: getRoundMessageDedupeKey(round, 'end'),
+    dedupeKey: getRoundMessageDedupeKey(round, 'end'),
     blocks: [
       heading(formatHeadline(round)),
       ...run,
@@ -85,20 +86,20 @@ export async function buildRoundResultMessages(
   };
   if (kind !== 'incident') return [truncateToFit(outcome)];
   const review = [heading('Incident review'), text(formatTimeline(round)), text(explanation)];
-  return [{ marker: getRoundMessageDedupeKey(round, 'why'), blocks: review }, outcome].map(truncateToFit);
+  return [{ dedupeKey: getRoundMessageDedupeKey(round, 'why'), blocks: review }, outcome].map(truncateToFit);
 }
 
 /**
  * Truncates the first text block if the message is too long, which can happen when names need a lot of
  * escaping.
  */
-function truncateToFit({ blocks, marker }: Reply): Reply {
+function truncateToFit({ blocks, dedupeKey }: Reply): Reply {
   const excess =
     toPlainText(blocks.filter(({ kind }) => kind !== 'image' && kind !== 'buttons')).length -
     MAX_MESSAGE_LENGTH;
   const first = blocks.find((block) => block.kind === 'text');
   return {
-    marker,
+    dedupeKey,
     blocks: blocks.map((block) =>
       block === first ? text(truncateAtWord(first.markdown, first.markdown.length - excess)) : block,
     ),
@@ -119,22 +120,22 @@ export async function renderRoundOutcomeImage(
   return createRoundImageBlock('round', picture, formatRunAltText(summary));
 }
 
-function getWinningOption({ carried }: RoundRecord): number {
-  return requireDefined(carried, 'the winning option of a played round');
+function getWinningOption({ winningOption }: RoundRecord): number {
+  return requireDefined(winningOption, 'the winning option of a played round');
 }
 
 function formatHeadline(round: RoundRecord): string {
   const { kind, options } = round.puzzle;
-  const { worth, text: optionText } = getElementOrThrow(options, getWinningOption(round));
+  const { credit, text: optionText } = getElementOrThrow(options, getWinningOption(round));
   const votes = getRoundVotes(round);
   if (votes.length === 0) return 'No one voted, but here is the answer';
-  if (kind === 'incident') return `Your change ${worth === 1 ? 'meets' : 'misses'} the target`;
-  if (kind === 'duel') return worth > 0 ? `Winning fault: ${optionText}` : 'No one caused an outage';
-  const correctVotes = votes.filter(({ option }) => option === round.carried);
+  if (kind === 'incident') return `Your change ${credit === 1 ? 'meets' : 'misses'} the target`;
+  if (kind === 'duel') return credit > 0 ? `Winning fault: ${optionText}` : 'No one caused an outage';
+  const correctVotes = votes.filter(({ option }) => option === round.winningOption);
   return `The answer is ${getOptionLetter(getWinningOption(round))} (${correctVotes.length} of ${votes.length} correct)`;
 }
 
-function formatPlayerNames(people: RoundRecord['plays']): string {
+function formatPlayerNames(people: RoundRecord['playerActions']): string {
   const names = people
     .filter(({ hidden }) => !hidden)
     .slice(0, DISPLAY_LIMITS.names)
@@ -149,14 +150,16 @@ function formatChoices(round: RoundRecord): string {
   const isDuel = round.puzzle.kind === 'duel';
   const relevantOptions = round.puzzle.options
     .map((option, i) => ({ ...option, i, voters: getRoundVotes(round).filter((vote) => vote.option === i) }))
-    .filter(({ voters, worth, i }) => voters.length > 0 || i === round.carried || (!isDuel && worth === 1))
-    .sort((a, b) => b.worth - a.worth);
+    .filter(
+      ({ voters, credit, i }) => voters.length > 0 || i === round.winningOption || (!isDuel && credit === 1),
+    )
+    .sort((a, b) => b.credit - a.credit);
   const lines = relevantOptions
     .slice(0, DISPLAY_LIMITS.options)
-    .map(({ text: optionText, outcome, worth, voters, i }) => {
+    .map(({ text: optionText, outcome, credit, voters, i }) => {
       const voterNames = voters.length > 0 ? formatPlayerNames(voters) : 'nobody';
       if (isDuel) return `**${voterNames}** · ${optionText}: ${outcome}`;
-      return `${worth === 1 ? '✓' : '✗'} **${getOptionLetter(i)}** · ${optionText} (**${voterNames}**)\n> ${outcome}\n`;
+      return `${credit === 1 ? '✓' : '✗'} **${getOptionLetter(i)}** · ${optionText} (**${voterNames}**)\n> ${outcome}\n`;
     });
   if (relevantOptions.length > lines.length)
     lines.push(`… and ${relevantOptions.length - lines.length} more that scored the same or lower.`);
@@ -165,23 +168,23 @@ function formatChoices(round: RoundRecord): string {
 
 /** Times are on the incident's clock, which advances by a minute for each piece of evidence. */
 function formatTimeline(round: RoundRecord): string {
-  const { asked, plays, puzzle, closes } = round;
+  const { requestedClues, playerActions, puzzle, closesAt } = round;
   const votes = getRoundVotes(round);
   const firstVotes = votes.filter((vote) => vote === votes.find(({ option }) => option === vote.option));
-  const winningVoteCount = votes.filter(({ option }) => option === round.carried).length;
+  const winningVoteCount = votes.filter(({ option }) => option === round.winningOption).length;
   const decision = `Option ${getOptionLetter(getWinningOption(round))} won with ${winningVoteCount} of ${formatCountWithNoun(votes.length, 'vote')}`;
   const steps = [
-    ...asked.map(({ clue, at }) => ({
+    ...requestedClues.map(({ clue, at }) => ({
       at,
       costMs: MINUTE_MS,
-      description: `${formatPlayerNames(plays.filter(({ did }) => did === `ask ${clue}`))} requested “${getElementOrThrow(requireDefined(puzzle.clues, 'the clues'), clue).title}”`,
+      description: `${formatPlayerNames(playerActions.filter(({ action }) => action === `ask ${clue}`))} requested “${getElementOrThrow(requireDefined(puzzle.clues, 'the clues'), clue).title}”`,
     })),
     ...firstVotes.map((vote) => ({
       at: vote.at,
       costMs: 0,
       description: `${formatPlayerNames([vote])} proposed option ${getOptionLetter(vote.option)}`,
     })),
-    { at: closes, costMs: 0, description: votes.length > 0 ? decision : 'Time ran out' },
+    { at: closesAt, costMs: 0, description: votes.length > 0 ? decision : 'Time ran out' },
   ].sort((a, b) => a.at - b.at);
   const lines = ['**Your timeline**', '`0:00` You were paged'];
   let penaltyMs = 0;

@@ -68,12 +68,12 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       .string()
       .optional()
       .describe('The scenario to run. Leave it out to see the list.')
-      .meta({ completes: true }),
+      .meta({ hasAutocomplete: true }),
     preset: z
       .string()
       .optional()
       .describe('The preset to run. Defaults to the first one.')
-      .meta({ completes: true }),
+      .meta({ hasAutocomplete: true }),
     seed: z.coerce
       .number()
       .int()
@@ -85,7 +85,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       .max(1000)
       .optional()
       .describe('Parameters to change, such as nodes=5 loss=0.1')
-      .meta({ rest: true }),
+      .meta({ takesRemainingTokens: true }),
     animate: z.boolean().optional().describe('Show the run as an animation'),
     against: z
       .string()
@@ -211,9 +211,9 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
         audience: runRequesterPolicy.audience,
         async check(interaction, context) {
           await runRequesterPolicy.check(interaction, context);
-          const { platform, space, direct } = context.place;
+          const { platform, workspaceId, isDirect } = context.channelRef;
           const { channel } = interaction.args;
-          if (direct && channel) await assertCanReadChannel({ platform, space, channel }, context);
+          if (isDirect && channel) await assertCanReadChannel({ platform, workspaceId, channel }, context);
         },
       },
       ackMode: 'reply',
@@ -281,8 +281,8 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       ackMode: 'private',
       async run(interaction, { scenarios, learning, learner, now, random, workers }) {
         const { id: scenario, topic } = scenarios.get(interaction.args.scenarioId);
-        const about = { scenario, preset: interaction.args.preset };
-        const item = await learning.startQuiz(learner, { about, topic, count: 5 }, now(), random);
+        const focusRun = { scenario, preset: interaction.args.preset };
+        const item = await learning.startQuiz(learner, { focusRun, topic, count: 5 }, now(), random);
         if (!item) throw new UserError(`There are no questions on this topic yet.`);
         return privateReply(...(await renderQuizItem(item, { workers })));
       },
@@ -359,8 +359,8 @@ async function shareRunWithChannel(
     footnote(`${escapeDisplayName(disambiguateName(originalContext.learner))} shared this run`),
     ...runReply.blocks,
   ];
-  const { platform, space, direct } = originalContext.place;
-  if (!direct || !channel) {
+  const { platform, workspaceId, isDirect } = originalContext.channelRef;
+  if (!isDirect || !channel) {
     // A second click is a new event and must not post again. An event that was interrupted by a restart still
     // has to post.
     const from = channel === undefined ? [] : [channel, thread];
@@ -373,19 +373,18 @@ async function shareRunWithChannel(
       view,
       ...from,
     ].join(':');
-    if (!originalContext.chatEvent.ends && (await originalContext.store.deliveries.isHandled(key)))
+    if (!originalContext.chatEvent.crashCount && (await originalContext.store.deliveries.isHandled(key)))
       throw new UserError('This run has already been shared in this channel.');
     await originalContext.store.deliveries.markHandled(key, originalContext.now());
     return { blocks };
   }
-  const origin = { platform, space, channel, ...(thread && { thread }) };
+  const origin = { platform, workspaceId, channel, ...(thread && { thread }) };
   const outbox = originalContext.outbox(platform);
   const postingProblem = await outbox?.checkCanPost(origin);
   if (!outbox || postingProblem)
     throw new UserError(`I can't post in that channel. ${postingProblem ?? 'Please try again in a moment.'}`);
   const dedupeKey = `s${runId}${stepOrRunId}${view}`.slice(0, 25);
-  if (!(await outbox.findByDedupeKey(origin, dedupeKey)))
-    await outbox.post(origin, { blocks, marker: dedupeKey });
+  if (!(await outbox.findByDedupeKey(origin, dedupeKey))) await outbox.post(origin, { blocks, dedupeKey });
   return privateReply(text(`The run was shared in ${formatChannelTag(channel)}.`));
 }
 

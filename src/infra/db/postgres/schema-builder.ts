@@ -19,7 +19,7 @@ import { COLUMN_CODECS, type JsonColumnOptions } from '../sql/encoding.ts';
 const TEXT_TYPE = 'text collate "C"';
 
 const boolean = customType<{ data: boolean }>({ dataType: () => 'smallint', ...COLUMN_CODECS.boolean });
-const id = () => bigint({ mode: 'number' }).generatedByDefaultAsIdentity().primaryKey();
+const id = (name = '') => bigint(name, { mode: 'number' }).generatedByDefaultAsIdentity().primaryKey();
 
 /** The builders that `defineTables` receives on Postgres. `sqlite/schema-builder.ts` mirrors them. */
 export const postgresSchemaBuilder = {
@@ -38,8 +38,8 @@ export const postgresSchemaBuilder = {
     customType<{ data: Value }>({ dataType: () => TEXT_TYPE, ...COLUMN_CODECS.json(upgrade) })(name),
   boolean,
   /** A required boolean that defaults to false. drizzle-kit does not encode defaults, and Postgres needs 0 here. */
-  flag: () =>
-    boolean()
+  flag: (name = '') =>
+    boolean(name)
       .notNull()
       .default(0 as never),
   primaryKey: (...columns: [PgColumn, ...PgColumn[]]) =>

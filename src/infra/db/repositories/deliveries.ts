@@ -2,6 +2,7 @@
 
 import { and, eq, inArray, isNull, lt, or, sql } from 'drizzle-orm';
 import type { ChatEvent, ChatUser } from '../../../chat/index.ts';
+import { upgradeChatEvent } from '../../../chat/legacy-events.ts';
 import { DAY_MS } from '../../../lib/durations.ts';
 import { toPlatformIdentity } from '../scope.ts';
 import {
@@ -55,25 +56,25 @@ export const deliveryTables = defineTables((schema) => {
     {
       key: text().primaryKey(),
       platform: text().$type<ChatUser['platform']>().notNull(),
-      /** Together with `platform` and `person`, this matches the key of `identities`. */
-      realm: text().notNull(),
-      person: text().notNull(),
+      /** Together with `platform` and `userId`, this matches the key of `identities`. */
+      userIdScope: text('realm').notNull(),
+      userId: text('person').notNull(),
       at: integer().notNull(),
-      incoming: json<ChatEvent>().notNull(),
+      event: json<ChatEvent>({ name: 'incoming', upgrade: upgradeChatEvent }).notNull(),
       /** The adapter's reply address. It may contain a short-lived token, so it must not be shown or exported. */
-      way: json<unknown>().notNull(),
+      replyContext: json<unknown>({ name: 'way' }).notNull(),
       /** The reply as JSON, once it is ready. */
-      answer: text(),
+      storedReply: text('answer'),
       /** The number of processes that died while they owned this event. */
-      ends: integer().notNull().default(0),
+      crashCount: integer('ends').notNull().default(0),
       conversation: text().notNull().default(''),
       /** The ID of the process that is handling the event. */
       owner: text().notNull().default(''),
       /** This is 1 once later events in the conversation no longer wait for this one. */
-      passed: integer().notNull().default(0),
+      isNonBlocking: integer('passed').notNull().default(0),
     },
     (t) => [
-      index('inbox_person').on(t.platform, t.realm, t.person),
+      index('inbox_person').on(t.platform, t.userIdScope, t.userId),
       index('inbox_conversation').on(t.conversation),
     ],
   );
@@ -114,14 +115,14 @@ export function createDeliveryRepository(database: Database) {
       .onConflictDoNothing(),
   );
   const selectAnswer = prepareQuery((db) =>
-    db.select({ answer: inbox.answer }).from(inbox).where(equalsPlaceholder(inbox.key)),
+    db.select({ storedReply: inbox.storedReply }).from(inbox).where(equalsPlaceholder(inbox.key)),
   );
   // The first answer wins, because a process that was presumed dead may still finish after its replacement.
   const saveAnswer = prepareQuery((db) =>
     db
       .update(inbox)
-      .set(placeholdersFor(inbox, 'answer'))
-      .where(and(equalsPlaceholder(inbox.key), isNull(inbox.answer))),
+      .set(placeholdersFor(inbox, 'storedReply'))
+      .where(and(equalsPlaceholder(inbox.key), isNull(inbox.storedReply))),
   );
   // A row gets its `rowid` under its conversation's lock, so all earlier rows of that conversation have committed. The
   // statement takes the lock itself, because a transaction would add round trips before every acknowledgment.
@@ -130,11 +131,11 @@ export function createDeliveryRepository(database: Database) {
       inbox,
       'key',
       'platform',
-      'realm',
-      'person',
+      'userIdScope',
+      'userId',
       'at',
-      'incoming',
-      'way',
+      'event',
+      'replyContext',
       'conversation',
       'owner',
     );
@@ -150,22 +151,22 @@ export function createDeliveryRepository(database: Database) {
   });
   const selectConversationQueue = prepareQuery((db) =>
     db
-      .select({ key: inbox.key, owner: inbox.owner, passed: inbox.passed, handledAt })
+      .select({ key: inbox.key, owner: inbox.owner, isNonBlocking: inbox.isNonBlocking, handledAt })
       .from(inbox)
       .where(equalsPlaceholder(inbox.conversation))
       .orderBy(sql`rowid`),
   );
   const deleteOwned = prepareQuery((db) => db.delete(inbox).where(isOwned));
   const markPassed = prepareQuery((db) =>
-    db.update(inbox).set({ passed: 1 }).where(equalsPlaceholder(inbox.key)),
+    db.update(inbox).set({ isNonBlocking: 1 }).where(equalsPlaceholder(inbox.key)),
   );
   const changeOwner = prepareQuery((db) =>
     db
       .update(inbox)
       .set({
         owner: placeholderFor(inbox.owner, 'newOwner'),
-        ends: sql`ends + ${placeholderFor(inbox.ends)}`,
-        passed: sql`passed | ${placeholderFor(inbox.passed)}`,
+        crashCount: sql`ends + ${placeholderFor(inbox.crashCount)}`,
+        isNonBlocking: sql`passed | ${placeholderFor(inbox.isNonBlocking)}`,
       })
       .where(isOwned)
       .returning(),
@@ -181,7 +182,7 @@ export function createDeliveryRepository(database: Database) {
 
   async function claim(db: DatabaseConnection, delivery: StoredChatDelivery): Promise<string[] | undefined> {
     const { key, owner, event, replyContext } = delivery;
-    const values = { ...delivery, ...toPlatformIdentity(event.person), incoming: event, way: replyContext };
+    const values = { ...delivery, ...toPlatformIdentity(event.user), event, replyContext };
     const [wasInserted, queue] = await pipelineQueries([
       hasRows(insertUnlessHandled(db, values)),
       selectConversationQueue(db, delivery),
@@ -243,14 +244,15 @@ export function createDeliveryRepository(database: Database) {
     /**
      * Marks a delivery as handled. The mark survives a process crash immediately, and a power failure shortly
      * afterward.
-     * @param answer The serialized reply, which is stored in the delivery's inbox row, if any, and deleted with
+     * @param storedReply The serialized reply, which is stored in the delivery's inbox row, if any, and deleted with
      *   it.
      */
-    async markHandled(key: string, at: number, answer?: string): Promise<void> {
-      if (answer === undefined) await database.write((db) => insertHandled(db, { key, at }), WITHOUT_FSYNC);
+    async markHandled(key: string, at: number, storedReply?: string): Promise<void> {
+      if (storedReply === undefined)
+        await database.write((db) => insertHandled(db, { key, at }), WITHOUT_FSYNC);
       else
         await database.transaction(
-          (tx) => pipelineQueries([saveAnswer(tx, { key, answer }), insertHandled(tx, { key, at })]),
+          (tx) => pipelineQueries([saveAnswer(tx, { key, storedReply }), insertHandled(tx, { key, at })]),
           WITHOUT_FSYNC,
         );
       if (handledCount++ % EVENTS_PER_CLEANUP === 0)
@@ -259,7 +261,7 @@ export function createDeliveryRepository(database: Database) {
     /** Returns the first reply that was passed to `markHandled`. */
     async getStoredReply(key: string): Promise<string | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectAnswer(db, { key })));
-      return row?.answer ?? undefined;
+      return row?.storedReply ?? undefined;
     },
     /**
      * Records that a process is stopping on purpose, so that its exit does not count as a crash against its
@@ -268,7 +270,7 @@ export function createDeliveryRepository(database: Database) {
     async recordCleanShutdown(owner: string): Promise<void> {
       // The process that takes over cannot tell a shutdown from a crash and always adds one, so this offsets it.
       await database.write((db) =>
-        db.update(inbox).set({ ends: sql`ends - 1` }).where(eq(inbox.owner, owner)),
+        db.update(inbox).set({ crashCount: sql`ends - 1` }).where(eq(inbox.owner, owner)),
       );
     },
     /** Removes the delivery from the inbox if this owner still holds it. It is as durable as `markHandled`. */
@@ -306,18 +308,18 @@ export function createDeliveryRepository(database: Database) {
         key,
         owner,
         newOwner,
-        ends: Number(reason === 'ended'),
-        passed: Number(reason === 'failed'),
+        crashCount: Number(reason === 'ended'),
+        isNonBlocking: Number(reason === 'failed'),
       };
       const row = await database.write((db) => fetchFirstRow(changeOwner(db, values)));
       if (!row) return undefined;
-      const { conversation, incoming, ends, way, at } = row;
+      const { conversation, event, crashCount, replyContext, at } = row;
       return {
         key,
         conversation,
         owner: newOwner,
-        event: { ...incoming, ends: Math.max(ends, 1) },
-        replyContext: way,
+        event: { ...event, crashCount: Math.max(crashCount, 1) },
+        replyContext,
         at,
       };
     },
@@ -326,7 +328,7 @@ export function createDeliveryRepository(database: Database) {
 }
 
 /** Returns the keys of the earlier events in a conversation that the given event has to wait for. */
-function listBlockingKeys(queue: readonly { key: string; passed: number }[], key: string): string[] {
+function listBlockingKeys(queue: readonly { key: string; isNonBlocking: number }[], key: string): string[] {
   const position = queue.findIndex((row) => row.key === key);
-  return queue.filter(({ passed }, index) => index < position && !passed).map((row) => row.key);
+  return queue.filter(({ isNonBlocking }, index) => index < position && !isNonBlocking).map((row) => row.key);
 }

@@ -5,11 +5,11 @@ import { type Database, defineTables, equalsPlaceholder, fetchFirstRow, prepareQ
 export const slackInstallationTables = defineTables(({ table, integer, text }) => ({
   /** The Slack workspaces that have installed the bot. `Installation` documents the columns. */
   installations: table('installations', {
-    space: text().primaryKey(),
+    workspaceId: text('space').primaryKey(),
     token: text().notNull(),
     keyId: text('key_id').notNull(),
-    botUser: text('bot_user').notNull(),
-    bot: text().notNull(),
+    botUserId: text('bot_user').notNull(),
+    botId: text('bot').notNull(),
     botName: text('bot_name').notNull(),
     scopes: text().notNull(),
     at: integer().notNull(),
@@ -19,20 +19,20 @@ export const slackInstallationTables = defineTables(({ table, integer, text }) =
 export function createSlackInstallationStore(database: Database): SlackInstallationStore {
   const { installations } = slackInstallationTables(database);
   const selectByWorkspace = prepareQuery((db) =>
-    db.select().from(installations).where(equalsPlaceholder(installations.space)),
+    db.select().from(installations).where(equalsPlaceholder(installations.workspaceId)),
   );
   // The encrypted token differs every time it is written, so it doubles as the row's version.
-  const isUnchanged = ({ space, token }: SlackInstallation) =>
-    and(eq(installations.space, space), eq(installations.token, token));
+  const isUnchanged = ({ workspaceId, token }: SlackInstallation) =>
+    and(eq(installations.workspaceId, workspaceId), eq(installations.token, token));
 
   return {
-    get: (space) => database.read((db) => fetchFirstRow(selectByWorkspace(db, { space }))),
+    get: (workspaceId) => database.read((db) => fetchFirstRow(selectByWorkspace(db, { workspaceId }))),
     async put(installation) {
       await database.write((db) =>
         db
           .insert(installations)
           .values(installation)
-          .onConflictDoUpdate({ target: installations.space, set: installation }),
+          .onConflictDoUpdate({ target: installations.workspaceId, set: installation }),
       );
     },
     async remove(installation) {
@@ -58,7 +58,7 @@ export function createSlackInstallationStore(database: Database): SlackInstallat
           .select()
           .from(installations)
           .where(eq(installations.keyId, keyId))
-          .orderBy(installations.space)
+          .orderBy(installations.workspaceId)
           .limit(limit)
           .offset(offset),
       ),

@@ -19,6 +19,7 @@ import {
   type SchemaBuilder,
   type Transaction,
 } from '../sql/index.ts';
+import { upgradePreferences } from './legacy-learners.ts';
 
 export interface Learner {
   readonly id: number;
@@ -28,36 +29,36 @@ export interface Learner {
   /** Whether the learner has opted out of leaderboards. */
   readonly hidden?: boolean;
   /** The local date of the learner's job interview, such as `2027-03-14`. */
-  readonly interview?: string;
+  readonly interviewDate?: string;
   /** Weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
   readonly easyDays?: readonly number[];
-  readonly rhythm?: StudyPreferences;
+  readonly preferences?: StudyPreferences;
 }
 
 /** When and how much a learner wants to study. A missing field means that the default applies. */
 export interface StudyPreferences {
   /** How many minutes after midnight still count as the previous day. */
-  readonly dayEnds?: number;
+  readonly dayEndMinute?: number;
   /** The maximum number of reviews per day. */
-  readonly limit?: number;
+  readonly maxDailyReviews?: number;
   /**
    * Rest schedules, oldest first. Each applies until the next begins, so a change neither repairs nor breaks
    * a past streak.
    */
-  readonly rests?: readonly StudyDaysOffSchedule[];
+  readonly daysOffSchedules?: readonly StudyDaysOffSchedule[];
   /** The id of the session after which the learner was offered a study plan. */
-  readonly offered?: number;
+  readonly planOfferedSessionId?: number;
   /**
    * Whether the learner wants direct messages about a channel's daily question: their own result, and a
    * reminder.
    */
-  readonly messages?: boolean;
+  readonly wantsDailyMessages?: boolean;
   readonly goal?: StudyGoal;
   /** When the learner has booked a solo mock interview for, in epoch milliseconds. */
   readonly soloMockAt?: number;
 }
 
-/** What the study plan is built from, together with `Learner.interview`. */
+/** What the study plan is built from, together with `Learner.interviewDate`. */
 export interface StudyGoal {
   /** The target level: 3 for SDE II, 4 for Senior and 5 for Principal. */
   readonly level: 3 | 4 | 5;
@@ -69,7 +70,7 @@ export interface StudyGoal {
 /** The days off that do not break a streak. */
 export interface StudyDaysOffSchedule {
   /** The learner's local date on which this schedule takes effect. */
-  readonly from: string;
+  readonly effectiveFrom: string;
   /** Weekdays from 1 (Monday) to 7 (Sunday). */
   readonly weekdays: readonly number[];
   /** Dates such as `2026-12-24`, or `12-25` for every year. */
@@ -90,13 +91,13 @@ export const learnerTables = defineTables(
       /** A hidden learner appears on no leaderboard and has no rows in `standings`. */
       hidden: flag(),
       /** The local date of the interview that the learner is preparing for. */
-      interview: text(),
+      interviewDate: text('interview'),
       /** The target recall of the former review plan. It is no longer read, but still appears in exports. */
       retention: real(),
       /** The weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
       easyDays: json<readonly number[]>().notNull().default(sql`'[]'`),
-      rhythm: json<StudyPreferences>(),
-      since: integer().notNull(),
+      preferences: json<StudyPreferences>({ name: 'rhythm', upgrade: upgradePreferences }),
+      createdAt: integer('since').notNull(),
     });
 
     /** Maps platform accounts to learners. A learner can have several accounts. */
@@ -104,14 +105,14 @@ export const learnerTables = defineTables(
       'identities',
       {
         platform: text().$type<ChatUser['platform']>().notNull(),
-        /** The scope in which `person` is unique. It is empty on Discord, whose user IDs are global. */
-        realm: text().notNull(),
-        person: text().notNull(),
+        /** The scope in which `userId` is unique. It is empty on Discord, whose user IDs are global. */
+        userIdScope: text('realm').notNull(),
+        userId: text('person').notNull(),
         learner: integer()
           .notNull()
           .references(() => learners.id, { onDelete: 'cascade' }),
       },
-      (t) => [primaryKey(t.platform, t.realm, t.person), index('identities_learner').on(t.learner)],
+      (t) => [primaryKey(t.platform, t.userIdScope, t.userId), index('identities_learner').on(t.learner)],
     );
 
     return { learners, identities };
@@ -150,21 +151,21 @@ export type LearnerRepository = ReturnType<typeof createLearnerRepository>;
 
 export function createLearnerRepository(database: Database) {
   const { learners, identities } = learnerTables(database);
-  const { platform, realm, person } = identities;
+  const { platform, userIdScope, userId } = identities;
 
   const selectByIdentity = prepareQuery((db) =>
     db
       .select(getTableColumns(learners))
       .from(identities)
       .innerJoin(learners, eq(learners.id, identities.learner))
-      .where(and(equalsPlaceholder(platform), equalsPlaceholder(realm), equalsPlaceholder(person))),
+      .where(and(equalsPlaceholder(platform), equalsPlaceholder(userIdScope), equalsPlaceholder(userId))),
   );
   const selectIdentities = prepareQuery((db) =>
     db
-      .select({ platform, realm, person })
+      .select({ platform, userIdScope, userId })
       .from(identities)
       .where(equalsPlaceholder(identities.learner))
-      .orderBy(platform, realm, person),
+      .orderBy(platform, userIdScope, userId),
   );
 
   const findByIdentity = (identity: PlatformIdentity) =>
@@ -174,7 +175,7 @@ export function createLearnerRepository(database: Database) {
 
   const create = (identity: PlatformIdentity, learner: typeof learners.$inferInsert) =>
     database.transaction(async (tx) => {
-      await acquireNamedLock(tx, `identity ${identity.platform} ${identity.realm} ${identity.person}`);
+      await acquireNamedLock(tx, `identity ${identity.platform} ${identity.userIdScope} ${identity.userId}`);
       const existing = await fetchFirstRow(selectByIdentity(tx, identity));
       if (existing) return existing;
       const row = await fetchFirstRowOrThrow(tx.insert(learners).values(learner).returning());
@@ -192,12 +193,12 @@ export function createLearnerRepository(database: Database) {
       const name = sanitizeDisplayName(user.name);
       const row =
         (await findByIdentity(identity)) ??
-        (await create(identity, { name, since: now, timezone: getTimeZone?.() }));
+        (await create(identity, { name, createdAt: now, timezone: getTimeZone?.() }));
       if (row.name !== name) await update(row.id, { name });
       return toLearner({ ...row, name });
     },
     /** Returns the user's learner without creating one. */
-    async find(user: Pick<ChatUser, 'platform' | 'space' | 'id'>): Promise<Learner | undefined> {
+    async find(user: Pick<ChatUser, 'platform' | 'workspaceId' | 'id'>): Promise<Learner | undefined> {
       const row = await findByIdentity(toPlatformIdentity(user));
       return row && toLearner(row);
     },
@@ -210,7 +211,7 @@ export function createLearnerRepository(database: Database) {
     async setStudyPlan(
       id: number,
       plan: {
-        readonly interview?: string | null;
+        readonly interviewDate?: string | null;
         readonly easyDays?: readonly number[];
       },
     ): Promise<void> {
@@ -223,7 +224,7 @@ export function createLearnerRepository(database: Database) {
         const defined = Object.fromEntries(
           Object.entries(changes).filter(([, value]) => value !== undefined),
         );
-        await updateLearner(tx, id, { rhythm: omitNulls({ ...row?.rhythm, ...defined }) });
+        await updateLearner(tx, id, { preferences: omitNulls({ ...row?.preferences, ...defined }) });
       }),
     /** Lists the platform accounts that are linked to a learner. */
     listIdentities: (learner: number): Promise<readonly PlatformIdentity[]> =>
@@ -231,5 +232,5 @@ export function createLearnerRepository(database: Database) {
   };
 }
 
-const toLearner = ({ since: _since, retention: _retention, ...row }: LearnerRow): Learner =>
+const toLearner = ({ createdAt: _since, retention: _retention, ...row }: LearnerRow): Learner =>
   omitNulls({ ...row, easyDays: row.easyDays.length > 0 ? row.easyDays : null });

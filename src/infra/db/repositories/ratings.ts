@@ -7,9 +7,9 @@ export interface FeedbackRating {
   readonly learner: number;
   readonly kind: 'exam' | 'interview' | 'exercise' | 'review';
   /** Identifies the rated activity. Rating it again replaces the earlier rating. */
-  readonly occasion: string;
+  readonly activityId: string;
   /** A description of the activity that contains no personal data. */
-  readonly what: string;
+  readonly description: string;
   /** The workspace, as returned by `getWorkspaceScope`. */
   readonly scope: string;
   /** From 1 to 5. */
@@ -27,13 +27,13 @@ export const ratingTables = defineTables((schema) => {
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       kind: text().$type<FeedbackRating['kind']>().notNull(),
-      occasion: text().notNull(),
-      what: text().notNull(),
+      activityId: text('occasion').notNull(),
+      description: text('what').notNull(),
       scope: text().notNull(),
       stars: integer().notNull(),
       at: integer().notNull(),
     },
-    (t) => [primaryKey(t.learner, t.kind, t.occasion), index('ratings_scope').on(t.scope, t.at)],
+    (t) => [primaryKey(t.learner, t.kind, t.activityId), index('ratings_scope').on(t.scope, t.at)],
   );
 
   return { ratings };
@@ -49,12 +49,16 @@ export function createRatingRepository(database: Database) {
         db
           .insert(ratings)
           .values(rating)
-          .onConflictDoUpdate({ target: [ratings.learner, ratings.kind, ratings.occasion], set: rating }),
+          .onConflictDoUpdate({ target: [ratings.learner, ratings.kind, ratings.activityId], set: rating }),
       );
     },
     listByLearner: (learner: number): Promise<readonly FeedbackRating[]> =>
       database.read((db) =>
-        db.select().from(ratings).where(eq(ratings.learner, learner)).orderBy(ratings.kind, ratings.occasion),
+        db
+          .select()
+          .from(ratings)
+          .where(eq(ratings.learner, learner))
+          .orderBy(ratings.kind, ratings.activityId),
       ),
     /** Lists a workspace's ratings, newest first. */
     listByScope: (scope: string, limit: number): Promise<readonly FeedbackRating[]> =>

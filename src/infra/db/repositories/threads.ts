@@ -6,7 +6,7 @@ import { defineLearnerForeignKey } from './learners.ts';
 export interface ThreadCommandBinding {
   readonly command: string;
   /** A string that the command uses to identify what the thread is about. */
-  readonly about: string;
+  readonly subject: string;
   /** The learner who opened the thread. Erasing that learner deletes this record. */
   readonly learner: number;
   readonly at: number;
@@ -20,10 +20,10 @@ export const threadTables = defineTables((schema) => {
     'threads',
     {
       /** The platform, workspace, channel and thread, separated by spaces. */
-      place: text().primaryKey(),
+      threadKey: text('place').primaryKey(),
       command: text().notNull(),
       /** The command's own identifier for the thread's subject. */
-      about: text().notNull(),
+      subject: text('about').notNull(),
       learner: defineLearnerForeignKey(schema).notNull(),
       at: integer().notNull(),
     },
@@ -41,9 +41,9 @@ export type ThreadBindingRepository = ReturnType<typeof createThreadBindingRepos
 
 export function createThreadBindingRepository(database: Database) {
   const { threads } = threadTables(database);
-  const { place: _place, ...ownerColumns } = getTableColumns(threads);
+  const { threadKey: _place, ...ownerColumns } = getTableColumns(threads);
   const selectOwner = prepareQuery((db) =>
-    db.select(ownerColumns).from(threads).where(equalsPlaceholder(threads.place)),
+    db.select(ownerColumns).from(threads).where(equalsPlaceholder(threads.threadKey)),
   );
 
   return {
@@ -52,35 +52,35 @@ export function createThreadBindingRepository(database: Database) {
       await database.write((db) =>
         db
           .insert(threads)
-          .values({ place: toThreadKey(thread), ...owner })
-          .onConflictDoUpdate({ target: threads.place, set: owner }),
+          .values({ threadKey: toThreadKey(thread), ...owner })
+          .onConflictDoUpdate({ target: threads.threadKey, set: owner }),
       );
     },
     getOwner: (thread: ChannelRef): Promise<ThreadCommandBinding | undefined> =>
-      database.read((db) => fetchFirstRow(selectOwner(db, { place: toThreadKey(thread) }))),
+      database.read((db) => fetchFirstRow(selectOwner(db, { threadKey: toThreadKey(thread) }))),
     /** Lists the platform's threads that were assigned at or after this time. */
     async listAssignedSince(platform: ChannelRef['platform'], at: number): Promise<readonly ChannelRef[]> {
       const rows = await database.read((db) =>
         db
-          .select({ key: threads.place })
+          .select({ key: threads.threadKey })
           .from(threads)
-          .where(and(like(threads.place, `${platform} %`), gte(threads.at, at)))
-          .orderBy(threads.at, threads.place),
+          .where(and(like(threads.threadKey, `${platform} %`), gte(threads.at, at)))
+          .orderBy(threads.at, threads.threadKey),
       );
       return rows.map(({ key }) => parseThreadKey(platform, key));
     },
     /** Stops any command from listening in the thread. */
     async release(thread: ChannelRef): Promise<void> {
-      await database.write((db) => db.delete(threads).where(eq(threads.place, toThreadKey(thread))));
+      await database.write((db) => db.delete(threads).where(eq(threads.threadKey, toThreadKey(thread))));
     },
   };
 }
 
 /** A space is a safe separator, because no platform's IDs contain one. */
-const toThreadKey = ({ platform, space, channel, thread }: ChannelRef): string =>
-  [platform, space, channel, ...(thread === undefined ? [] : [thread])].join(' ');
+const toThreadKey = ({ platform, workspaceId, channel, thread }: ChannelRef): string =>
+  [platform, workspaceId, channel, ...(thread === undefined ? [] : [thread])].join(' ');
 
 function parseThreadKey(platform: ChannelRef['platform'], key: string): ChannelRef {
-  const [, space = '', channel = '', thread] = key.split(' ');
-  return { platform, space, channel, ...(thread === undefined ? { direct: true } : { thread }) };
+  const [, workspaceId = '', channel = '', thread] = key.split(' ');
+  return { platform, workspaceId, channel, ...(thread === undefined ? { isDirect: true } : { thread }) };
 }

@@ -9,11 +9,11 @@ export const workspaceTables = defineTables(({ table, integer, text, primaryKey 
     'workspaces',
     {
       platform: text().$type<Platform>().notNull(),
-      space: text().notNull(),
+      workspaceId: text('space').notNull(),
       /** When the bot learned that it was removed, or null while it is a member. */
-      removed: integer(),
+      removedAt: integer('removed'),
     },
-    (t) => [primaryKey(t.platform, t.space)],
+    (t) => [primaryKey(t.platform, t.workspaceId)],
   ),
 }));
 
@@ -22,7 +22,7 @@ export type WorkspaceMembershipRepository = ReturnType<typeof createWorkspaceMem
 
 export function createWorkspaceMembershipRepository(database: Database) {
   const { workspaces } = workspaceTables(database);
-  const target = [workspaces.platform, workspaces.space];
+  const target = [workspaces.platform, workspaces.workspaceId];
   return {
     // A Discord shard has at most 2,500 servers, which fit in one statement on both engines.
     /** Records that the bot is a member, which stops the workspaces' data from expiring. */
@@ -31,27 +31,27 @@ export function createWorkspaceMembershipRepository(database: Database) {
       await database.write((db) =>
         db
           .insert(workspaces)
-          .values(added.map(({ platform, space }) => ({ platform, space })))
-          .onConflictDoUpdate({ target, set: { removed: null } }),
+          .values(added.map(({ platform, workspaceId }) => ({ platform, workspaceId })))
+          .onConflictDoUpdate({ target, set: { removedAt: null } }),
       );
     },
     /** Records a removal. If one is already recorded, its time is kept. */
-    async markRemoved({ platform, space }: WorkspaceIdentity, now: number): Promise<void> {
+    async markRemoved({ platform, workspaceId }: WorkspaceIdentity, now: number): Promise<void> {
       await database.write((db) =>
         db
           .insert(workspaces)
-          .values({ platform, space, removed: now })
-          .onConflictDoUpdate({ target, set: { removed: sql`coalesce(workspaces.removed, ${now})` } }),
+          .values({ platform, workspaceId, removedAt: now })
+          .onConflictDoUpdate({ target, set: { removedAt: sql`coalesce(workspaces.removed, ${now})` } }),
       );
     },
     /** Lists the platform's workspaces that had the bot when it last heard from them. */
     listJoined: (platform: WorkspaceIdentity['platform']): Promise<readonly WorkspaceIdentity[]> =>
       database.read((db) =>
         db
-          .select({ platform: workspaces.platform, space: workspaces.space })
+          .select({ platform: workspaces.platform, workspaceId: workspaces.workspaceId })
           .from(workspaces)
-          .where(and(eq(workspaces.platform, platform), isNull(workspaces.removed)))
-          .orderBy(workspaces.space),
+          .where(and(eq(workspaces.platform, platform), isNull(workspaces.removedAt)))
+          .orderBy(workspaces.workspaceId),
       ),
   };
 }

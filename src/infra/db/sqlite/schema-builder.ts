@@ -17,7 +17,7 @@ const boolean = customType<{ data: boolean }>({ dataType: () => 'integer', ...CO
 const builders = {
   dialect: 'sqlite',
   table: sqliteTable,
-  id: () => integer().primaryKey(),
+  id: (name = '') => integer(name).primaryKey(),
   permanentId: () => integer().primaryKey({ autoIncrement: true }),
   integer: customType<{ data: number }>({ dataType: () => 'integer', ...COLUMN_CODECS.integer }),
   real: customType<{ data: number }>({ dataType: () => 'real', ...COLUMN_CODECS.real }),
@@ -26,7 +26,7 @@ const builders = {
   json: <Value>({ name = '', upgrade }: JsonColumnOptions<Value> = {}) =>
     customType<{ data: Value }>({ dataType: () => 'text', ...COLUMN_CODECS.json(upgrade) })(name),
   boolean,
-  flag: () => boolean().notNull().default(false),
+  flag: (name = '') => boolean(name).notNull().default(false),
   primaryKey: (...columns: [SQLiteColumn, ...SQLiteColumn[]]) => primaryKey({ columns }),
   index,
   uniqueIndex,

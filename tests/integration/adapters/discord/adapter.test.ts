@@ -96,10 +96,10 @@ describe('Discord commands', () => {
   it('supports autocomplete, typed options and attachments', async () => {
     const sources: string[] = [];
     const { ana, bot, server } = await setUpDiscordTest({
-      complete: async ({ option: name, typed, sub }) =>
+      complete: async ({ option: name, partialValue, subcommand }) =>
         Array.from({ length: 40 }, (_, i) => ({
-          value: name === 'n' ? `${i}` : `${typed}${i}`,
-          label: `${sub ?? ''}${typed}${'x'.repeat(200)}${i}`,
+          value: name === 'n' ? `${i}` : `${partialValue}${i}`,
+          label: `${subcommand ?? ''}${partialValue}${'x'.repeat(200)}${i}`,
         })),
       handle: async (event) => {
         if (event.kind === 'command')
@@ -119,7 +119,7 @@ describe('Discord commands', () => {
     expect(sources).toEqual(['x.ts: let x = 1;']);
     expect(bot.received[0]).toMatchObject({
       name: 'tell',
-      sub: 'code',
+      subcommand: 'code',
       options: { to: server.person('Ben').id },
     });
   });
@@ -133,13 +133,18 @@ describe('Discord commands', () => {
     await mia.waitForMessages(containsText('answer to two'));
     await ana.command('/ask three', { direct: true });
     await ana.waitForMessages(containsText('answer to three'));
-    expect(bot.received.map((h) => [h.person.name, h.person.manages, h.place.space, h.place.direct])).toEqual(
-      [
-        ['Ana', false, server.guildId, undefined],
-        ['Mia', true, server.guildId, undefined],
-        ['Ana', true, server.world.direct(ana.id).id, true],
-      ],
-    );
+    expect(
+      bot.received.map((h) => [
+        h.user.name,
+        h.user.isManager,
+        h.channelRef.workspaceId,
+        h.channelRef.isDirect,
+      ]),
+    ).toEqual([
+      ['Ana', false, server.guildId, undefined],
+      ['Mia', true, server.guildId, undefined],
+      ['Ana', true, server.world.direct(ana.id).id, true],
+    ]);
   });
 });
 
@@ -233,10 +238,13 @@ describe('exactly-once replies on Discord despite network failures', () => {
   it('deduplicates a retried post by its nonce, separately for each channel', async () => {
     const { server, adapter, ana } = await setUpDiscordTest();
     server.fail({ method: 'POST', path: /\/messages$/, status: 502, afterwards: true });
-    await adapter.post(getMainDiscordChannel(server), { blocks: [text('good morning')], marker: 'daily-1' });
+    await adapter.post(getMainDiscordChannel(server), {
+      blocks: [text('good morning')],
+      dedupeKey: 'daily-1',
+    });
     const direct = await adapter.sendDirect(
-      { platform: 'discord', space: server.guildId, id: ana.id, name: 'Ana' },
-      { blocks: [text('good morning')], marker: 'daily-1' },
+      { platform: 'discord', workspaceId: server.guildId, id: ana.id, name: 'Ana' },
+      { blocks: [text('good morning')], dedupeKey: 'daily-1' },
     );
     expect(direct).toBeDefined();
     const seen = await ana.waitForMessages(containsText('good morning'));

@@ -31,7 +31,7 @@ describe('user-installed Discord app', () => {
         i.kind === 'command'
           ? {
               blocks: [text('here it is'), image, file, buttons({ action: 'more', label: 'More' })],
-              thread: { title: 'Go on', first: [text('below')] },
+              thread: { title: 'Go on', firstMessage: [text('below')] },
             }
           : reply(text('pressed there')),
     });
@@ -46,9 +46,9 @@ describe('user-installed Discord app', () => {
       await ana.press(answer, 'More');
       await ana.waitForMessages((s) => filterByText(s, 'pressed there').length > i);
     }
-    expect(bot.received.filter((h) => h.kind === 'command').map((h) => h.place)).toEqual([
-      { platform: 'discord', space: otherGuild.id, channel: channels[0]!.id, guest: true },
-      { platform: 'discord', space: channels[1]!.id, channel: channels[1]!.id, guest: true },
+    expect(bot.received.filter((h) => h.kind === 'command').map((h) => h.channelRef)).toEqual([
+      { platform: 'discord', workspaceId: otherGuild.id, channel: channels[0]!.id, isBotAbsent: true },
+      { platform: 'discord', workspaceId: channels[1]!.id, channel: channels[1]!.id, isBotAbsent: true },
     ]);
     expect(lines.filter((l) => /^(warn|error)/.test(l))).toEqual([]);
   });

@@ -20,8 +20,8 @@ describe('Discord mentions and direct messages', () => {
   it('receives only mentions and direct messages without the Message Content intent', async () => {
     const { ana, bot, server } = await setUpDiscordTest({
       handle: (i) => ({
-        blocks: [text(`heard ${i.kind === 'say' && i.text}`)],
-        thread: { title: 'A talk', first: [text('go on')] },
+        blocks: [text(`heard ${i.kind === 'message' && i.text}`)],
+        thread: { title: 'A talk', firstMessage: [text('go on')] },
       }),
     });
     await ana.writeMessage('hint, not to you');
@@ -33,10 +33,13 @@ describe('Discord mentions and direct messages', () => {
     await ana.direct('between us');
     await ana.waitForMessages(containsText('heard between us'));
     const directChannelId = server.world.direct(ana.id).id;
-    expect(bot.received.map((h) => [h.kind === 'say' && h.text, h.place])).toEqual([
+    expect(bot.received.map((h) => [h.kind === 'message' && h.text, h.channelRef])).toEqual([
       ['hint', getMainDiscordChannel(server)],
       ['more', { ...getMainDiscordChannel(server), thread }],
-      ['between us', { platform: 'discord', space: directChannelId, channel: directChannelId, direct: true }],
+      [
+        'between us',
+        { platform: 'discord', workspaceId: directChannelId, channel: directChannelId, isDirect: true },
+      ],
     ]);
   });
 
@@ -92,7 +95,10 @@ describe('Discord permissions and settings', () => {
 
   it('posts in the channel when it is not allowed to create a thread', async () => {
     const { ana, server, lines } = await setUpDiscordTest({
-      handle: () => ({ blocks: [text('under it')], thread: { title: 'T', first: [text('no thread')] } }),
+      handle: () => ({
+        blocks: [text('under it')],
+        thread: { title: 'T', firstMessage: [text('no thread')] },
+      }),
     });
     server.deny(CreatePublicThreads);
     await ana.command('/ask away');
@@ -136,7 +142,7 @@ describe('Discord permissions and settings', () => {
 
   it('never logs a secret', async () => {
     const { ana, server, lines } = await setUpDiscordTest({
-      handle: () => ({ blocks: [text('x')], thread: { title: 'T', first: [] } }),
+      handle: () => ({ blocks: [text('x')], thread: { title: 'T', firstMessage: [] } }),
     });
     server.fail({ method: 'PATCH', path: /original$/, status: 500, times: 9 });
     await ana.command('/ask away');

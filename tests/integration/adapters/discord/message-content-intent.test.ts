@@ -24,12 +24,14 @@ it('reads plain messages while it has the Message Content intent, then reconnect
     const { interviews } = site.store;
     const ana = server.person('Ana');
     await ana.command('/mock start problem=ticket-sales');
-    await expect.poll(async () => (await interviews.get(1))?.place.thread, POLL_OPTIONS).toBeDefined();
-    const { place } = (await interviews.get(1))!;
+    await expect.poll(async () => (await interviews.get(1))?.channelRef.thread, POLL_OPTIONS).toBeDefined();
+    const { channelRef } = (await interviews.get(1))!;
     const loadCandidateMessages = async () =>
-      (await interviews.getTranscript(1)).flatMap(({ by, words }) => (by === 'candidate' ? words : []));
+      (await interviews.getTranscript(1)).flatMap(({ speaker, text }) =>
+        speaker === 'candidate' ? text : [],
+      );
     await ana.writeMessage('Lunch, anybody?');
-    await ana.writeMessage('How many people come?', place.thread);
+    await ana.writeMessage('How many people come?', channelRef.thread);
     await expect.poll(loadCandidateMessages, POLL_OPTIONS).toEqual(['How many people come?']);
 
     server.world.messageContent = false;
@@ -37,12 +39,12 @@ it('reads plain messages while it has the Message Content intent, then reconnect
     await expect
       .poll(() => server.gateway.counts.identified === 2 && adapter.isReady(), POLL_OPTIONS)
       .toBe(true);
-    for (const words of ['Unread.', 'This too.']) await ana.writeMessage(words, place.thread);
-    await ana.mention('Are seats numbered?', place.thread);
+    for (const words of ['Unread.', 'This too.']) await ana.writeMessage(words, channelRef.thread);
+    await ana.mention('Are seats numbered?', channelRef.thread);
     await expect
       .poll(loadCandidateMessages, POLL_OPTIONS)
       .toEqual(['How many people come?', 'Are seats numbered?']);
-    await adapter.post(place, reply(text('Still here.')));
+    await adapter.post(channelRef, reply(text('Still here.')));
     const seen = await ana.waitForMessages((all) => all.some((m) => m.text.includes('Still here.')));
     expect(seen.filter((m) => m.text.includes("can't read this message"))).toHaveLength(1);
     expect(site.errors).toEqual([]);

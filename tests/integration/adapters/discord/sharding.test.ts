@@ -234,8 +234,8 @@ describe.skipIf(isPostgresUnavailable)(
       await expectShardCount(a, 1);
 
       const at = channelByShard[3]!;
-      const place = { platform: 'discord', space: at.guild!, channel: at.id } as const;
-      const posted = await adapter.post(place, { ...reply(text('from afar')), marker: 'm' });
+      const place = { platform: 'discord', workspaceId: at.guild!, channel: at.id } as const;
+      const posted = await adapter.post(place, { ...reply(text('from afar')), dedupeKey: 'm' });
       expect([await adapter.findByDedupeKey(place, 'm'), await adapter.checkCanPost(place)]).toEqual([
         posted,
         undefined,

@@ -186,7 +186,7 @@ describe('Slack adapter', () => {
 
   it('accepts a mention in threads, where Slack does not support slash commands', async () => {
     const bot = createScriptedSlackBot({
-      start: { blocks: [text('see below')], thread: { title: 'Mock', first: [text('ready?')] } },
+      start: { blocks: [text('see below')], thread: { title: 'Mock', firstMessage: [text('ready?')] } },
       quiz: { blocks: [text('a question')] },
     });
     chat = await startSlackOverSocket(bot);
@@ -204,9 +204,9 @@ describe('Slack adapter', () => {
     );
     expect(answer?.thread).toBe(thread);
     expect(bot.received.at(-1)).toMatchObject({
-      kind: 'say',
+      kind: 'message',
       text: 'quiz topic=consensus',
-      place: { thread },
+      channelRef: { thread },
     });
   });
 
@@ -219,19 +219,19 @@ describe('Slack adapter', () => {
     await waitUntilTrue(() => bot.received.length === 2);
     await chat.person('Ana').writeInThread('hello there');
     await waitUntilTrue(() => bot.received.length === 3);
-    expect(bot.received.map((h) => ({ ...h, id: undefined, place: undefined }))).toMatchObject([
+    expect(bot.received.map((h) => ({ ...h, id: undefined, channelRef: undefined }))).toMatchObject([
       {
         kind: 'command',
         name: 'daily',
-        line: 'post C0OTHER0001 at=09:00 <b>&amp;',
-        person: { name: 'Ana', manages: false },
+        argumentText: 'post C0OTHER0001 at=09:00 <b>&amp;',
+        user: { name: 'Ana', isManager: false },
         locale: 'en-US',
         timezone: 'Europe/Lisbon',
       },
-      { kind: 'command', name: 'help', line: '', person: { name: 'Admin', manages: true } },
-      { kind: 'say', text: 'hello there', person: { name: 'Ana', manages: true } },
+      { kind: 'command', name: 'help', argumentText: '', user: { name: 'Admin', isManager: true } },
+      { kind: 'message', text: 'hello there', user: { name: 'Ana', isManager: true } },
     ]);
-    expect(bot.received[2]?.place.direct).toBe(true);
+    expect(bot.received[2]?.channelRef.isDirect).toBe(true);
   });
 
   it('buffers a multiple selection until it is sent', async () => {
@@ -262,7 +262,7 @@ describe('Slack adapter', () => {
       createScriptedSlackBot({
         run: {
           blocks: [text('it ran'), createImageBlock('a story')],
-          thread: { title: 'More', first: [text('more')] },
+          thread: { title: 'More', firstMessage: [text('more')] },
         },
       }),
     );
@@ -279,7 +279,11 @@ describe('Slack adapter', () => {
     expect(privateMessage?.text).toMatch(
       /^I'm not a member of this conversation\. Only you can see this reply:\nit ran/,
     );
-    const toChannelRef = (channel: string) => ({ platform: 'slack' as const, space: 'T0QUORUM01', channel });
+    const toChannelRef = (channel: string) => ({
+      platform: 'slack' as const,
+      workspaceId: 'T0QUORUM01',
+      channel,
+    });
     expect(await chat.adapter.checkCanPost(toChannelRef('C0OTHER0001'))).toBeUndefined();
     expect(await chat.adapter.findByDedupeKey(toChannelRef('C0OTHER0001'), 'daily-1')).toBeUndefined();
     expect(await chat.adapter.checkCanPost(toChannelRef('G0SECRET001'))).toMatch(/can't see this channel/);
@@ -297,7 +301,7 @@ describe('Slack adapter', () => {
     const [notice] = await ana.waitForMessages(containsText('it ran'));
     expect(notice?.private).toBe(true);
     expect(notice?.text).toMatch(/^I am not in this channel\. Invite me with `\/invite @quorum`\..*it ran/s);
-    const place = { platform: 'slack' as const, space: 'T0QUORUM01', channel: 'C0OTHER0001' };
+    const place = { platform: 'slack' as const, workspaceId: 'T0QUORUM01', channel: 'C0OTHER0001' };
     expect(await chat.adapter.checkCanPost(place)).toMatch(/not in this channel/);
   });
 
@@ -312,7 +316,7 @@ describe('Slack adapter', () => {
     expect((await ana.waitForMessages(containsText('a question')))[0]?.private).toBe(true);
     expect(bot.received.at(-1)).toMatchObject({
       kind: 'press',
-      place: { direct: true, channel: expect.stringMatching(/^D/) },
+      channelRef: { isDirect: true, channel: expect.stringMatching(/^D/) },
     });
   });
 
@@ -348,8 +352,8 @@ describe('Slack adapter', () => {
 
   it('finds a message by its dedupe key among many others, even after an edit', async () => {
     chat = await startSlackOverSocket(createScriptedSlackBot({}));
-    const place = { platform: 'slack' as const, space: 'T0QUORUM01', channel: 'C0STUDY0001' };
-    const posted = await chat.adapter.post(place, { blocks: [text('question')], marker: 'daily-1' });
+    const place = { platform: 'slack' as const, workspaceId: 'T0QUORUM01', channel: 'C0STUDY0001' };
+    const posted = await chat.adapter.post(place, { blocks: [text('question')], dedupeKey: 'daily-1' });
     for (let i = 0; i < 450; i++)
       chat.server.world.add({
         channel: place.channel,
@@ -361,8 +365,10 @@ describe('Slack adapter', () => {
     await chat.adapter.edit(posted, { blocks: [text('closed')] });
     expect(await chat.adapter.findByDedupeKey(place, 'daily-1')).toEqual(posted);
     const ana = chat.person('Ana').user;
-    const person = { platform: 'slack' as const, space: place.space, id: ana.id, name: 'Ana' };
-    expect((await chat.adapter.sendDirect(person, { blocks: [text('psst')] }))?.place.direct).toBe(true);
+    const person = { platform: 'slack' as const, workspaceId: place.workspaceId, id: ana.id, name: 'Ana' };
+    expect((await chat.adapter.sendDirect(person, { blocks: [text('psst')] }))?.channelRef.isDirect).toBe(
+      true,
+    );
     expect(
       await chat.adapter.sendDirect({ ...person, id: 'U0NOBODY01' }, { blocks: [text('psst')] }),
     ).toBeUndefined();

@@ -34,13 +34,14 @@ beforeEach(async () => {
   workspaceStatus = new Map();
   whileRemoving = async () => {};
   bot = createScriptedSlackBot({
-    hi: ({ person }) => reply(text(`hello ${person.name}`), buttons({ action: 'form:open', label: 'Form' })),
+    hi: ({ user }) => reply(text(`hello ${user.name}`), buttons({ action: 'form:open', label: 'Form' })),
     run: reply(createImageBlock('a run'), text('it ran')),
     'form:sent': reply(text('handed in')),
   });
   const spaces: typeof bot.workspaces = {
-    onAdded: async ({ space }) => void workspaceStatus.set(space, 'added'),
-    onRemoved: ({ space }) => whileRemoving().then(() => void workspaceStatus.set(space, 'removed')),
+    onAdded: async ({ workspaceId }) => void workspaceStatus.set(workspaceId, 'added'),
+    onRemoved: ({ workspaceId }) =>
+      whileRemoving().then(() => void workspaceStatus.set(workspaceId, 'removed')),
     reconcile: async () => {},
   };
   site = await startDistributedSlackApp({ ...bot, workspaces: spaces }, store.installations);
@@ -175,7 +176,7 @@ describe('uninstalling the Slack app', () => {
 describe('encrypted Slack tokens', () => {
   it("cannot be decrypted when copied to another workspace's row", async () => {
     const [a, b] = [await site.installed('A'), await site.installed('B')];
-    await store.installations.put({ ...(await loadInstallation(a))!, space: b.team.id });
+    await store.installations.put({ ...(await loadInstallation(a))!, workspaceId: b.team.id });
     await expect(postTo(b)).rejects.toThrow('reinstalled');
     expect(a.messages).toEqual([]);
   });
@@ -184,7 +185,7 @@ describe('encrypted Slack tokens', () => {
     const world = await site.installed('A');
     const [row, keys] = [(await loadInstallation(world))!, createTokenKeyring(SECRET_KEY)];
     for (let i = 0; i < 250; i++)
-      await store.installations.put({ ...row, space: `T${i}`, ...keys.encrypt(`T${i}`, 'xoxb-1') });
+      await store.installations.put({ ...row, workspaceId: `T${i}`, ...keys.encrypt(`T${i}`, 'xoxb-1') });
     await expect(site.start({ secretKey: 'new' })).rejects.toThrow(
       /^SECRET_KEY .* 251 .*SECRET_KEY_FALLBACK/,
     );
@@ -226,7 +227,7 @@ describe('multiple Slack workspaces', () => {
     for (const person of people)
       expect((await person.waitForMessages(containsText('it ran')))[0]?.images).toHaveLength(1);
     expect(
-      Object.fromEntries(bot.received.map(({ person }) => [person.space, [person.name, person.manages]])),
+      Object.fromEntries(bot.received.map(({ user }) => [user.workspaceId, [user.name, user.isManager]])),
     ).toEqual({
       [a.team.id]: ['Admin', true],
       [b.team.id]: ['Plain', false],
@@ -265,7 +266,7 @@ describe('multiple Slack workspaces', () => {
     const message = host.add({ ...messageFields, user: host.user('Ana').id });
     await deliver([buildMentionEvent(message, { team: other.team, bot: other.bot, from: host.team })]);
     await visitor.waitForMessages(containsText('hello Ana'));
-    expect(bot.received.map(({ person }) => [person.space, person.manages])).toEqual(
+    expect(bot.received.map(({ user }) => [user.workspaceId, user.isManager])).toEqual(
       Array(3).fill([host.team.id, false]),
     );
     expect(other.messages).toEqual([]);
@@ -290,14 +291,14 @@ describe('multiple Slack workspaces', () => {
       });
       Object.assign(old, { ts: String(Number(old.ts) - 3600) });
     }
-    const place = getMainSlackChannel(world);
+    const channelRef = getMainSlackChannel(world);
     const incoming = {
-      kind: 'say',
+      kind: 'message',
       id: 'left',
       text: 'hi',
-      ends: 1,
-      place,
-      person: { ...place, id, name },
+      crashCount: 1,
+      channelRef,
+      user: { ...channelRef, id, name },
     } as const;
     const { adapter } = await site.start(
       {},

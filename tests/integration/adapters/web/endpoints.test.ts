@@ -25,7 +25,7 @@ const probeCommand: Command = {
     'probe/echo': {
       input: z.object({ text: z.string().max(5) }),
       policy: allowAll,
-      run: ({ text }, { person, eventKey }) => ({ text, name: person.name, eventKey }),
+      run: ({ text }, { user, eventKey }) => ({ text, name: user.name, eventKey }),
     },
     'probe/secret': {
       input: z.object({}),
@@ -66,8 +66,8 @@ beforeAll(async () => {
   app = await createTestApp('file::memory:', [probeCommand], Date.now);
   server = await startTestWebApp({
     bot: app.bot,
-    client: WEB_CLIENT_FOLDER,
-    store: app.store.page,
+    clientDirectory: WEB_CLIENT_FOLDER,
+    store: app.store.webChat,
     now: () => now,
   });
 });

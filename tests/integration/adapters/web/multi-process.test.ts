@@ -32,7 +32,7 @@ afterEach(() => {
 });
 
 async function startServer(overrides: TestWebAppOptions = {}) {
-  const page = await startTestWebApp({ bot, store: store.page, ...overrides });
+  const page = await startTestWebApp({ bot, store: store.webChat, ...overrides });
   onTestFinished(page.close);
   await page.resume();
   return page.url;
@@ -78,7 +78,7 @@ async function joinAs(url: string, name: string) {
       const before = bot.received.length;
       await post(`${url}/api/event`, createWriteEvent('/echo me'));
       await expect.poll(() => bot.received[before]).toBeDefined();
-      return bot.received[before]!.person;
+      return bot.received[before]!.user;
     },
     async openStream(urls: string[], reconnecting = false) {
       const stream = followEventStream(urls, cookie, reconnecting);
@@ -103,7 +103,7 @@ it('gives every stream the same events in order, whichever server it resumes on,
     .toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
   await expect.poll(reconnecting.entries).toEqual(steady.entries());
   // Simulate more events than the log retains.
-  await store.page.importMessages([]);
+  await store.webChat.importMessages([]);
   await expect.poll(() => steady.getEventData('hello').map(({ missed }) => missed)).toEqual([true, true]);
 });
 
@@ -111,7 +111,7 @@ it('passes plain text to the bot only while the sender is the only member', asyn
   const url = await startServer();
   const ana = await joinAs(url, 'Ana');
   await ana.post(`${url}/api/event`, createWriteEvent('where do I start?'));
-  await expect.poll(() => bot.received).toMatchObject([{ kind: 'say', text: 'where do I start?' }]);
+  await expect.poll(() => bot.received).toMatchObject([{ kind: 'message', text: 'where do I start?' }]);
   await joinAs(url, 'Ben');
   await ana.post(`${url}/api/event`, createWriteEvent('hi Ben'));
   await ana.getIdentity();
@@ -186,9 +186,9 @@ it('lets users join on a full disk and reports messages or replies that cannot b
   let remainingWrites = 1;
   const url = await startServer({
     store: {
-      ...store.page,
+      ...store.webChat,
       assignName: failWithFullDisk,
-      append: (draft) => (remainingWrites-- > 0 ? store.page.append(draft) : failWithFullDisk()),
+      append: (draft) => (remainingWrites-- > 0 ? store.webChat.append(draft) : failWithFullDisk()),
     },
   });
   const ana = await joinAs(url, 'Ana');
@@ -202,12 +202,12 @@ it('lets users join on a full disk and reports messages or replies that cannot b
 });
 
 it('makes everyone an administrator on localhost, but only appointed users on a shared instance', async () => {
-  expect((await (await joinAs(await startServer(), 'Ana')).getIdentity()).manages).toBe(true);
+  expect((await (await joinAs(await startServer(), 'Ana')).getIdentity()).isManager).toBe(true);
   const ben = await joinAs(await startServer({ token }), 'Ben');
-  expect((await ben.getIdentity()).manages).toBe(false);
+  expect((await ben.getIdentity()).isManager).toBe(false);
   for (const manages of [true, false]) {
-    await store.page.setAdministrator(ben.id, manages);
-    expect((await ben.getIdentity()).manages).toBe(manages);
+    await store.webChat.setAdministrator(ben.id, manages);
+    expect((await ben.getIdentity()).isManager).toBe(manages);
   }
 });
 

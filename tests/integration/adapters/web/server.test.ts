@@ -18,7 +18,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 type RunningServer = PlatformAdapter & { readonly url: string };
 const startServer = (overrides = {}) =>
-  startTestWebApp({ bot: createEchoBot(), client: WEB_CLIENT_FOLDER, ...overrides });
+  startTestWebApp({ bot: createEchoBot(), clientDirectory: WEB_CLIENT_FOLDER, ...overrides });
 
 /** Joins under the given name and returns a client that keeps its cookie. */
 async function joinAs(page: RunningServer, name: string, accessCookie?: string) {
@@ -313,7 +313,7 @@ describe('posted events', () => {
     const sources: (string | undefined)[] = [];
     const bot: Bot = {
       ...createEchoBot(),
-      handle: async ({ source }) => void sources.push(source),
+      handle: async ({ networkId }) => void sources.push(networkId),
     };
     // Proxied requests are accepted only when a token is configured.
     const page = await startServer({ bot, token: 'open-sesame' });

@@ -80,20 +80,22 @@ describe('/settings link', () => {
       ['discord:g1', 'one-vote', 0],
       ['discord:g1', 'longest-wait', 0],
     ]);
-    expect(log[1]!.before).toMatchObject({ reps: 1, lastReview: NOON });
+    expect(log[1]!.cardBefore).toMatchObject({ reps: 1, lastReview: NOON });
     const card = await site.store.cards.get(merged.id, 'one-vote');
     expect(card).toMatchObject({ reps: 2, lastReview: NOON + DAY_MS });
     expect(await site.store.cards.listByLearner(merged.id)).toHaveLength(2);
-    expect(await site.store.ranking.listTop({ scope: 'discord:g1', period: 'all' }, 9)).toEqual([]);
-    expect(await site.store.ranking.findRow({ scope: 'page:page', period: 'all' }, merged.id)).toMatchObject({
+    expect(await site.store.leaderboards.listTop({ scope: 'discord:g1', period: 'all' }, 9)).toEqual([]);
+    expect(
+      await site.store.leaderboards.findRow({ scope: 'page:page', period: 'all' }, merged.id),
+    ).toMatchObject({
       points: 20,
     });
     expect((await site.store.answers.listActivity(merged.id, 9)).map((d) => d.answers)).toEqual([2, 1]);
     // Undo restores the state that the merged log implies.
     await site.store.answers.undo(log[1]!.id, now);
     expect(await site.store.cards.get(merged.id, 'one-vote')).toMatchObject({ reps: 1, lastReview: NOON });
-    await site.store.ranking.rebuild();
-    expect(await site.store.ranking.countLearners({ scope: 'page:page', period: 'all' })).toBe(1);
+    await site.store.leaderboards.rebuild();
+    expect(await site.store.leaderboards.countLearners({ scope: 'page:page', period: 'all' })).toBe(1);
   });
 
   it('links a third identity and accepts each code only once', async () => {
@@ -137,6 +139,6 @@ describe('/settings link', () => {
     await dee.runCommand('/settings public=off');
     await dee.runCommand('/settings link');
     await ana.linkAccount(readLinkCode(dee));
-    expect(await site.store.ranking.countLearners({ scope: 'page:page', period: 'all' })).toBe(0);
+    expect(await site.store.leaderboards.countLearners({ scope: 'page:page', period: 'all' })).toBe(0);
   });
 });

@@ -36,7 +36,7 @@ beforeEach(async () => {
     // There is no adapter, as in an MCP server process, which does not serve the web app.
     () => undefined,
   );
-  page = await startTestWebApp({ bot: site.bot, store: site.store.page });
+  page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
 });
 afterEach(async () => {
   await page.close();
@@ -85,13 +85,13 @@ async function createActiveUser(id: string): Promise<TestUser> {
   await user.runCommand('/quiz clocks level=5 count=1');
   await user.fill('Answer', { words: `my secret thought, says ${id}` });
   await user.runCommand('/settings link');
-  await site.store.page.append({
+  await site.store.webChat.append({
     channel: 'general',
     from: { id, name: id },
     at: NOON,
     blocks: [{ kind: 'text', html: 'hello' }] as never,
   });
-  await site.store.page.append({
+  await site.store.webChat.append({
     channel: 'general',
     from: { id: 'quorum', name: 'Quorum' },
     to: id,
@@ -134,7 +134,7 @@ describe('/privacy export', () => {
       'sessions',
       'standings',
     ]);
-    expect(exported.tables.asks.at(-1).draft).toContain('my secret thought');
+    expect(exported.tables.sessionItems.at(-1).draft).toContain('my secret thought');
     expect(exported.tables.learners).toMatchObject([{ timezone: 'Europe/Lisbon', interview: '2027-03-14' }]);
     expect(exported.page).toHaveLength(2);
     expect(ana.file('.json')).not.toContain(BEN);
@@ -172,16 +172,18 @@ describe('/privacy erase', () => {
     await ana.press('Erase everything');
     expect(ana.replyText).toContain('Your data has been erased.');
     expect(await findTablesMentioning(id, [ANA, `personal ${id}`, 'says aaa'])).toEqual([]);
-    expect(await site.store.page.exportUserMessages(ANA)).toEqual([]);
-    expect(await site.store.page.exportUserMessages(BEN)).toHaveLength(2);
+    expect(await site.store.webChat.exportUserMessages(ANA)).toEqual([]);
+    expect(await site.store.webChat.exportUserMessages(BEN)).toHaveLength(2);
     expect(await ben.runCommand('/leaderboard all')).not.toContain(ANA);
     expect(site.charts.ranking.at(-1)?.subtitle).toContain('1 learner with points');
-    const remaining = { board: await site.store.ranking.listTop({ scope: 'page:page', period: 'all' }, 9) };
-    await site.store.ranking.rebuild();
-    expect(await site.store.ranking.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual(
+    const remaining = {
+      board: await site.store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9),
+    };
+    await site.store.leaderboards.rebuild();
+    expect(await site.store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual(
       remaining.board,
     );
-    expect(await site.store.ranking.countLearners({ scope: 'page:page', period: 'all' })).toBe(1);
+    expect(await site.store.leaderboards.countLearners({ scope: 'page:page', period: 'all' })).toBe(1);
     // A user who writes again starts as a new learner.
     await ana.runCommand('/settings');
     expect(ana.replyText).toContain('Time zone: **UTC**');
@@ -198,7 +200,7 @@ describe('/privacy erase', () => {
     await dee.runCommand('/privacy erase');
     await dee.press('Erase everything');
     expect(await findTablesMentioning(id, [ANA, 'Dee'])).toEqual([]);
-    expect(await site.store.page.exportUserMessages(ANA)).toEqual([]);
+    expect(await site.store.webChat.exportUserMessages(ANA)).toEqual([]);
   });
 });
 
@@ -208,12 +210,18 @@ it.each([
   ['slack', false],
 ] as const)('exports the files but not the tokens of pending events on %s', async (platform, exported) => {
   const store = await openStore('file::memory:');
-  const person = { platform, space: 's', id: 'a', name: 'Ana' };
-  const { id } = await store.learners.getOrCreate(person, 0);
+  const user = { platform, workspaceId: 's', id: 'a', name: 'Ana' };
+  const { id } = await store.learners.getOrCreate(user, 0);
   const way = { files: 'a file or its address', token: 'a token' };
   await storeOrphanedEvent(
     store,
-    { kind: 'say', id: '1', text: 'hello', person, place: { platform, space: 's', channel: 'c' } },
+    {
+      kind: 'message',
+      id: '1',
+      text: 'hello',
+      user,
+      channelRef: { platform, workspaceId: 's', channel: 'c' },
+    },
     way,
   );
   const { inbox } = await store.learners.exportData(id);

@@ -24,7 +24,7 @@ const outbox: Partial<Outbox> = {
   async sendDirect(person) {
     notifiedUserIds.push(person.id);
     return {
-      place: { platform: 'page', space: 'page', channel: `@${person.id}`, direct: true },
+      channelRef: { platform: 'page', workspaceId: 'page', channel: `@${person.id}`, isDirect: true },
       message: 'm',
     };
   },
@@ -150,9 +150,9 @@ describe('/settings', () => {
     expect(await ben.runCommand('/leaderboard all of=channel')).toContain('1. Ana, 20 points');
     ben.channel = 'elsewhere';
     expect(await ben.runCommand('/leaderboard all of=channel')).toContain('No one is on the leaderboard');
-    const directChannel = { platform: 'discord', space: 'd1', channel: 'd1', direct: true };
+    const directChannel = { platform: 'discord', workspaceId: 'd1', channel: 'd1', isDirect: true };
     expect(
-      await ben.sendEvent({ kind: 'command', name: 'leaderboard', line: '', place: directChannel }),
+      await ben.sendEvent({ kind: 'command', name: 'leaderboard', line: '', channelRef: directChannel }),
     ).toContain('Run this command in your study group’s server');
   });
 
@@ -160,11 +160,11 @@ describe('/settings', () => {
     const ana = createUser('Ana');
     await ana.runCommand('/settings interview=in 4 weeks');
     expect(await ana.learner()).toMatchObject({
-      interview: '2026-12-20',
-      rhythm: { goal: { level: 3, hoursPerWeek: 6, startedOn: '2026-11-22' } },
+      interviewDate: '2026-12-20',
+      preferences: { goal: { level: 3, hoursPerWeek: 6, startedOn: '2026-11-22' } },
     });
     await ana.runCommand('/settings interview=off');
-    expect((await ana.learner()).interview).toBeUndefined();
+    expect((await ana.learner()).interviewDate).toBeUndefined();
   });
 });
 

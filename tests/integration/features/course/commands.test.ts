@@ -91,7 +91,7 @@ describe('course commands', () => {
     expect(benOnDiscord.file('.json')).toContain('leader-election');
     const { id } = await ben.learner();
     await core.services.store.learners.erase(id);
-    expect(await core.services.store.readings.listByLearner(id)).toEqual([]);
+    expect(await core.services.store.pageViews.listByLearner(id)).toEqual([]);
   });
 
   it('navigates from the catalog to a run, its lesson, related lessons and the exercise', async () => {
@@ -162,7 +162,7 @@ describe('free-text questions', () => {
     ['/simulat raft', /Did you mean `simulate`/],
     ['/what is static stability', /control plane/],
   ])('responds appropriately to example %#', async (text, expectedReply) => {
-    expect(await createUser('Eve').sendEvent({ kind: 'say', text })).toMatch(expectedReply);
+    expect(await createUser('Eve').sendEvent({ kind: 'message', text })).toMatch(expectedReply);
   });
 
   it.each([
@@ -184,12 +184,12 @@ describe('free-text questions', () => {
   ])('offers an action for "%s"', async (text, action) => {
     // Each case has its own user, because an interview in progress hides its problem's model answer.
     const gus = createUser(`Gus ${now}`);
-    await gus.sendEvent({ kind: 'say', text });
+    await gus.sendEvent({ kind: 'message', text });
     expect(gus.buttons[0]?.action).toBe(action);
     const replyText = await gus.sendEvent({ kind: 'press', action });
     // A button that opens a form sends no reply.
     expect(replyText !== '' || core.bot.getAckMode(gus.lastEvent!).type === 'form').toBe(true);
-    expect(gus.reply?.refused).toBeUndefined();
+    expect(gus.reply?.isRejection).toBeUndefined();
   });
 
   it.each([
@@ -226,8 +226,8 @@ describe('course endpoints', () => {
       endpoint,
       input,
       id: `call-${now}`,
-      person: { platform: 'page', space: 'page', id: name, name },
-      place: { platform: 'page', space: 'page', channel: 'general' },
+      user: { platform: 'page', workspaceId: 'page', id: name, name },
+      channelRef: { platform: 'page', workspaceId: 'page', channel: 'general' },
     });
   async function call<Name extends keyof CourseApi>(
     name: string,
@@ -246,7 +246,9 @@ describe('course endpoints', () => {
     for (const { id, pages } of lessons) {
       const { sections, runs } = await call('Ida', 'learn/lesson', { id });
       expect(new Set(sections.map((section) => section.id)).size, id).toBe(pages.length);
-      const markdown = sections.map(({ above, below }) => `${above}\n${below}`).join('\n');
+      const markdown = sections
+        .map(({ beforeDiagram, afterDiagram }) => `${beforeDiagram}\n${afterDiagram}`)
+        .join('\n');
       expect(JSON.stringify(parseArticleToRichText(markdown)), id).not.toMatch(/```|\|---/);
       expect(
         runs.map(({ command }) => command),

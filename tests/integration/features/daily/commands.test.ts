@@ -125,9 +125,15 @@ class TestUser {
   }
   async sendEvent(eventFields: object): Promise<string> {
     const channel = this.direct ? `@${this.name}` : 'general';
-    const place = { ...createWebChannelRef(channel), ...(this.direct && { direct: true }) };
-    const person = { platform: 'page', space: 'page', id: this.name, name: this.name, manages: this.manages };
-    this.reply = await bot.handle({ id: `e${++eventCount}`, place, person, ...eventFields } as ChatEvent);
+    const channelRef = { ...createWebChannelRef(channel), ...(this.direct && { isDirect: true }) };
+    const user = {
+      platform: 'page',
+      workspaceId: 'page',
+      id: this.name,
+      name: this.name,
+      isManager: this.manages,
+    };
+    this.reply = await bot.handle({ id: `e${++eventCount}`, channelRef, user, ...eventFields } as ChatEvent);
     return toPlainText(this.reply?.blocks ?? []);
   }
   runCommand = (line: string) => {
@@ -140,8 +146,8 @@ class TestUser {
       kind: 'press',
       action,
       id: 'p',
-      place: createWebChannelRef('general'),
-      person: {},
+      channelRef: createWebChannelRef('general'),
+      user: {},
     } as ChatEvent);
     if (plan.type !== 'form') throw new Error('no form');
     return plan.form;
@@ -161,7 +167,7 @@ const findOptionAction = (optionText: string): string => {
   return listButtons(blocks).find((b) => b.label === optionLine?.charAt(2))!.action;
 };
 const loadReviewLog = async (name: string) => {
-  const learner = await store.learners.find({ platform: 'page', space: 'page', id: name });
+  const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: name });
   return store.answers.listByLearner(learner!.id);
 };
 const createManager = () => new TestUser('Bo', true);
@@ -171,20 +177,20 @@ describe('/daily', () => {
     await createManager().runCommand('/daily post at=13:00 timezone=UTC runs=0');
     platform.blockedChannels.set('general', 'I may not post here.');
     await tickAt(NOON + HOUR_MS);
-    const { question } = (await store.slots.findByDay(1, '2026-11-22'))!;
+    const { question } = (await store.dailyPosts.findByDay(1, '2026-11-22'))!;
     activeBank = createQuestionBank(bank.questions.filter((q) => q.id !== question));
     await restart();
     platform.blockedChannels.clear();
     await tickAt(NOON + 3 * HOUR_MS);
     await tickAt(NOON + 3 * HOUR_MS + MINUTE_MS);
-    expect(platform.posts.filter((p) => p.place.direct !== true)).toHaveLength(1);
-    expect((await store.slots.findByDay(1, '2026-11-22'))!.question).not.toBe(question);
+    expect(platform.posts.filter((p) => p.channelRef.isDirect !== true)).toHaveLength(1);
+    expect((await store.dailyPosts.findByDay(1, '2026-11-22'))!.question).not.toBe(question);
   });
 
   it('closes a withdrawn question with a notice and continues the next day', async () => {
     await createManager().runCommand('/daily post at=13:00 timezone=UTC runs=0');
     await tickAt(NOON + HOUR_MS);
-    const { id, question } = (await store.slots.findByDay(1, '2026-11-22'))!;
+    const { id, question } = (await store.dailyPosts.findByDay(1, '2026-11-22'))!;
     activeBank = createQuestionBank(bank.questions.filter((q) => q.id !== question));
     await restart();
     expect(await new TestUser('Ana').press(`daily:mine:${id}`)).toContain('This question was withdrawn');
@@ -246,7 +252,7 @@ describe('/daily', () => {
     expect(toPlainText(post.reply.blocks)).toContain(
       'Question of the day · consensus · level 2 · closes 2026-11-23 13:00 UTC',
     );
-    expect(post.reply.marker).toBe('d2026-11-22-1');
+    expect(post.reply.dedupeKey).toBe('d2026-11-22-1');
 
     const [ana, ben, cy] = [new TestUser('Ana'), new TestUser('Be*n'), new TestUser('Cy')];
     const right = findOptionAction('One');
@@ -264,12 +270,12 @@ describe('/daily', () => {
     const hidden = new TestUser('Hid');
     await hidden.press(right);
     await store.learners.setHidden(
-      (await store.learners.find({ platform: 'page', space: 'page', id: 'Hid' }))!.id,
+      (await store.learners.find({ platform: 'page', workspaceId: 'page', id: 'Hid' }))!.id,
       true,
     );
 
     await tickAt(NOON + DAY_MS + HOUR_MS);
-    expect(platform.posts.map(({ reply }) => reply.marker?.[0])).toEqual(['d', 'r', undefined, 'd']);
+    expect(platform.posts.map(({ reply }) => reply.dedupeKey?.[0])).toEqual(['d', 'r', undefined, 'd']);
     expect(toPlainText(getLastPost().reply.blocks)).toContain(
       'Previous question: 3 of 4 answered correctly.',
     );
@@ -277,7 +283,7 @@ describe('/daily', () => {
     expect(closed).toContain('level 2 · closed');
     expect(closed).toContain('A vote is a promise.');
     expect(closed).toContain('**3 of 4 answered correctly**: Ana, Be\\*n and 1 more.');
-    expect(post.edits.at(-1)!.marker).toBe(post.reply.marker);
+    expect(post.edits.at(-1)!.dedupeKey).toBe(post.reply.dedupeKey);
     expect(workers.charts.spread.at(-1)).toMatchObject({ people: 4, title: 'How people answered' });
     expect(workers.charts.spread.at(-1)?.rows.find((r) => r.right)).toMatchObject({ text: 'One', count: 3 });
 
@@ -298,7 +304,7 @@ describe('/daily', () => {
     expect(ownResult).toContain('(your answer) One');
     expect(await cy.press(wrong.replace(/\d+$/, '0'))).toContain('This question closed 2026-11-23 13:00 UTC');
     await store.learners.setHidden(
-      (await store.learners.find({ platform: 'page', space: 'page', id: 'Ana' }))!.id,
+      (await store.learners.find({ platform: 'page', workspaceId: 'page', id: 'Ana' }))!.id,
       true,
     );
     await tickAt(now + MINUTE_MS);
@@ -378,7 +384,7 @@ describe('/daily', () => {
     await restart();
     expect(platform.posts).toHaveLength(1);
     await tickAt(NOON + 3 * DAY_MS + HOUR_MS);
-    expect(platform.posts.map((p) => p.reply.marker?.slice(1, 11))).toEqual(['2026-11-22', '2026-11-25']);
+    expect(platform.posts.map((p) => p.reply.dedupeKey?.slice(1, 11))).toEqual(['2026-11-22', '2026-11-25']);
   });
 
   it('posts once per date when the clock jumps forward and back', async () => {
@@ -387,7 +393,7 @@ describe('/daily', () => {
     await tickAt(NOON + 400 * DAY_MS + HOUR_MS);
     await tickAt(NOON + 2 * HOUR_MS);
     await tickAt(NOON + DAY_MS + HOUR_MS);
-    expect(platform.posts.map((p) => p.reply.marker?.slice(1, 11))).toEqual([
+    expect(platform.posts.map((p) => p.reply.dedupeKey?.slice(1, 11))).toEqual([
       '2026-11-22',
       '2027-12-27',
       '2026-11-23',
@@ -413,17 +419,17 @@ describe('/daily', () => {
     expect(await bo.runCommand('/daily list')).toContain('⚠ The last post failed: In #general I lack');
     platform.blockedChannels.clear();
     for (let hour = 5; hour < 8; hour++) await tickAt(NOON + DAY_MS + hour * HOUR_MS);
-    const inChannel = platform.posts.filter((p) => p.place.channel === 'general');
-    expect(inChannel.map((p) => p.reply.marker?.slice(1, 11))).toEqual(['2026-11-22', '2026-11-23']);
+    const inChannel = platform.posts.filter((p) => p.channelRef.channel === 'general');
+    expect(inChannel.map((p) => p.reply.dedupeKey?.slice(1, 11))).toEqual(['2026-11-22', '2026-11-23']);
     expect(await bo.runCommand('/daily list')).not.toContain('⚠');
   });
 
   it('cannot be scheduled where the bot is only a guest', async () => {
     const mia = new TestUser('Mia', true);
-    const place = { platform: 'discord', space: 's1', channel: 'c1', guest: true };
-    expect(await mia.sendEvent({ kind: 'command', name: 'daily', line: 'post at=09:00', place })).toContain(
-      'until a server manager adds me',
-    );
+    const channelRef = { platform: 'discord', workspaceId: 's1', channel: 'c1', guest: true };
+    expect(
+      await mia.sendEvent({ kind: 'command', name: 'daily', line: 'post at=09:00', channelRef }),
+    ).toContain('until a server manager adds me');
     expect(await store.schedules.listByWorkspace('discord', 's1')).toEqual([]);
   });
 
@@ -515,7 +521,7 @@ describe('/daily', () => {
       /harder through the week · 50% generated from simulations · open for 8 h · skips 12-25, 2026-12-30\.\.2027-01-01 · paused until 2026-12-01/,
     );
     const schedules = await store.schedules.listByWorkspace('page', 'page');
-    expect(schedules.map((s) => s.place.channel)).toEqual(['quiet']);
+    expect(schedules.map((s) => s.channelRef.channel)).toEqual(['quiet']);
     expect(getFormValues('More options')).toEqual({
       off: '12-25, 2026-12-30..2027-01-01',
       close: '8 h',
@@ -551,7 +557,7 @@ describe('/daily', () => {
 });
 
 describe('personal schedules', () => {
-  const person = { platform: 'page', space: 'page', id: 'Ana', name: 'Ana' } as const;
+  const user = { platform: 'page', workspaceId: 'page', id: 'Ana', name: 'Ana' } as const;
   const getServices = () => ({ store, now: () => now, outbox: () => platform });
 
   it("send a private question at the learner's chosen time with the usual quiz buttons", async () => {
@@ -564,7 +570,7 @@ describe('personal schedules', () => {
     await restart();
     await tickAt(NOON + HOUR_MS + 5 * MINUTE_MS);
     expect(platform.posts).toHaveLength(1);
-    expect(getLastPost().place).toMatchObject({ channel: '@Ana', direct: true });
+    expect(getLastPost().channelRef).toMatchObject({ channel: '@Ana', isDirect: true });
     expect(toPlainText(getLastPost().reply.blocks)).toMatch(/^Your question of the day\nconsensus · level 2/);
     expect(await ana.press(findOptionAction('One'))).toContain('**Correct.**');
     expect(await loadReviewLog('Ana')).toHaveLength(1);
@@ -575,18 +581,18 @@ describe('personal schedules', () => {
   });
 
   it('remind about due reviews once a day, never at night and not after being dismissed', async () => {
-    const learner = await store.learners.getOrCreate(person, now);
-    const recipient = { learner, person, place: createWebChannelRef('general') };
-    expect(await startPersonalSchedule('reminder', { minute: 23 * 60 }, recipient, getServices())).toMatch(
-      /between 07:00 and 22:00/,
-    );
+    const learner = await store.learners.getOrCreate(user, now);
+    const recipient = { learner, user, channelRef: createWebChannelRef('general') };
+    expect(
+      await startPersonalSchedule('reminder', { minuteOfDay: 23 * 60 }, recipient, getServices()),
+    ).toMatch(/between 07:00 and 22:00/);
     platform.usersBlockingDms.add('Ana');
-    expect(await startPersonalSchedule('reminder', { minute: 19 * 60 }, recipient, getServices())).toMatch(
-      /can’t send you direct messages/,
-    );
+    expect(
+      await startPersonalSchedule('reminder', { minuteOfDay: 19 * 60 }, recipient, getServices()),
+    ).toMatch(/can’t send you direct messages/);
     platform.usersBlockingDms.clear();
     expect(
-      await startPersonalSchedule('reminder', { minute: 19 * 60 }, recipient, getServices()),
+      await startPersonalSchedule('reminder', { minuteOfDay: 19 * 60 }, recipient, getServices()),
     ).toMatchObject({
       kind: 'reminder',
     });
@@ -647,9 +653,12 @@ describe('questions generated from simulation runs', () => {
   it('can be daily questions, use the same run in every channel on a date and outlive their scenario', async () => {
     sims = await loadScenarios();
     await restart();
-    const choices = { topic: 'consistency', lowest: 3, highest: 3 };
+    const choices = { topic: 'consistency', minLevel: 3, maxLevel: 3 };
     for (const channel of ['raft', 'general']) {
-      const settings = createDailySchedule(channel, 13 * 60, 'UTC', now, { runs: 100, ...choices });
+      const settings = createDailySchedule(channel, 13 * 60, 'UTC', now, {
+        generatedPercent: 100,
+        ...choices,
+      });
       await store.schedules.save(settings, findNextUnclaimedOccurrence(settings, now, new Set())?.at);
     }
     await tickAt(NOON + HOUR_MS);

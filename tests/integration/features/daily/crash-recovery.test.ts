@@ -58,17 +58,17 @@ async function runWithCrashes(
   const settings = createDailySchedule('general', 150, ZONE, now);
   await store.schedules.save(settings, findNextUnclaimedOccurrence(settings, now, new Set())?.at);
   const ana = await store.learners.getOrCreate(
-    { platform: 'page', space: 'page', id: 'ana', name: 'Ana' },
+    { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' },
     now,
   );
-  await store.learners.updatePreferences(ana.id, { messages: true });
+  await store.learners.updatePreferences(ana.id, { wantsDailyMessages: true });
 
   const remainingCrashes = [...crashes];
   let incarnation = createCrashInjector(remainingCrashes.shift());
   const incarnations = [incarnation];
   const start = () =>
     createTestScheduler({
-      store: incarnation.store(store, ['schedules', 'slots', 'sessions', 'answers']),
+      store: incarnation.store(store, ['schedules', 'dailyPosts', 'practiceSessions', 'answers']),
       platform: incarnation.wrap(platform),
       bank,
       scenarios: sims,
@@ -97,34 +97,39 @@ async function runWithCrashes(
     now = localTimeToEpochMs(ZONE, day, 150)!;
     await advanceTo(now + 4 * DAILY_POST_LEASE_MS);
     if (day === DAYS[0]) {
-      const [slot] = [...(await Promise.all(DAYS.map((d) => store.slots.findByDay(1, d))))];
-      const given = { kind: 'choice', option: 0 };
-      await store.slots.saveAnswer({ slot: slot!.id, learner: ana.id, given, at: now, day: DAYS[0] }, now);
+      const [slot] = [...(await Promise.all(DAYS.map((d) => store.dailyPosts.findByDay(1, d))))];
+      const response = { kind: 'choice', option: 0 };
+      await store.dailyPosts.saveAnswer(
+        { postId: slot!.id, learner: ana.id, response, at: now, day: DAYS[0] },
+        now,
+      );
     }
   }
-  now = (await store.slots.findByDay(1, DAYS[1]))!.calls!;
+  now = (await store.dailyPosts.findByDay(1, DAYS[1]))!.reminderAt!;
   await advanceTo(now + DAILY_POST_LEASE_MS);
 
-  const description = `${name}: ${platform.posts.map((p) => `${new Date(p.at).toISOString()} ${p.reply.marker}`)}`;
-  const getPostsOfKind = (kind: string) => platform.posts.filter((p) => p.reply.marker?.startsWith(kind));
-  const getChannelsOfKind = (kind: string) => getPostsOfKind(kind).map((p) => p.place.channel);
+  const description = `${name}: ${platform.posts.map((p) => `${new Date(p.at).toISOString()} ${p.reply.dedupeKey}`)}`;
+  const getPostsOfKind = (kind: string) => platform.posts.filter((p) => p.reply.dedupeKey?.startsWith(kind));
+  const getChannelsOfKind = (kind: string) => getPostsOfKind(kind).map((p) => p.channelRef.channel);
   expect(getChannelsOfKind('r'), description).toEqual(['general', '@ana']);
   expect(
-    platform.posts.filter((p) => p.place.thread),
+    platform.posts.filter((p) => p.channelRef.thread),
     description,
   ).toHaveLength(1);
   expect(getChannelsOfKind('c'), description).toEqual(
     ['general', '@ana'].slice(0, crashes.length > 0 ? getChannelsOfKind('c').length : 2),
   );
   expect(
-    getPostsOfKind('d').map((p) => p.reply.marker?.slice(1, 11)),
+    getPostsOfKind('d').map((p) => p.reply.dedupeKey?.slice(1, 11)),
     description,
   ).toEqual(DAYS);
   const closed = platform.posts[0]!.edits.map((edit) => toPlainText(edit.blocks));
   expect(closed.at(-1), description).toContain('· closed');
   expect(getPostsOfKind('d')[1]!.edits, description).toEqual([]);
   expect(await store.answers.listByLearner(ana.id), description).toHaveLength(1);
-  expect((await store.slots.findByDay(1, DAYS[1]))?.message, description).toBe(getPostsOfKind('d')[1]!.id);
+  expect((await store.dailyPosts.findByDay(1, DAYS[1]))?.messageId, description).toBe(
+    getPostsOfKind('d')[1]!.id,
+  );
   await store.close();
   return incarnations[0]!.steps;
 }

@@ -19,16 +19,16 @@ async function setUpDueChannels(
 ) {
   const store = await openStore('file::memory:');
   onTestFinished(() => store.close());
-  for (const [i, space] of workspaces.entries())
+  for (const [i, workspaceId] of workspaces.entries())
     await store.schedules.save(
       createDailySchedule('', 720, 'UTC', TEST_NOON_MS, {
-        place: { platform: 'page', space, channel: `c${i}` },
+        channelRef: { platform: 'page', workspaceId, channel: `c${i}` },
       }),
       TEST_NOON_MS,
     );
   const platform = new FakePlatform(now);
   const post: Outbox['post'] = platform.post.bind(platform);
-  platform.post = (place, reply) => beforePost(place.space).then(() => post(place, reply));
+  platform.post = (place, reply) => beforePost(place.workspaceId).then(() => post(place, reply));
   return {
     platform,
     ...createTestScheduler({
@@ -52,7 +52,7 @@ it('does not let a large, throttled workspace delay the others', async () => {
     () => TEST_NOON_MS,
     async (space) => (space === 'large' ? throttle : undefined),
   );
-  Object.assign(platform, { pace: 1000, paceIn: 'space' });
+  Object.assign(platform, { maxPostsPerSecond: 1000, postLimitScope: 'workspace' });
   const tick = clock.tick();
   await expect.poll(() => platform.posts.length, { timeout: 30_000 }).toBe(2);
   release();

@@ -104,8 +104,8 @@ describe('out-of-order time', () => {
     );
     let eventCount = 0;
     sendEvent = (userName, eventFields) => {
-      const person = { platform: 'page', space: 'page', id: userName, name: userName };
-      return bot.handle({ id: `e${++eventCount}`, place: channel, person, ...eventFields } as ChatEvent);
+      const user = { platform: 'page', workspaceId: 'page', id: userName, name: userName };
+      return bot.handle({ id: `e${++eventCount}`, channelRef: channel, user, ...eventFields } as ChatEvent);
     };
   });
   afterEach(async () => {
@@ -122,19 +122,19 @@ describe('out-of-order time', () => {
   /** Answers the question in a private drill, independently of the daily post. */
   const answerQuestion = async (userName: string, right: boolean) => {
     const learner = await store.learners.getOrCreate(
-      { platform: 'page', space: 'page', id: userName, name: userName },
+      { platform: 'page', workspaceId: 'page', id: userName, name: userName },
       now,
     );
     const item = (await learning.startDrill(learner, [question.id], now))!;
     const option = question.kind === 'choice' ? question.options.findIndex((o) => o.right === right) : 0;
-    const answerContext = { learner, scope: 'page:page', event: `${userName} ${now}`, now };
+    const answerContext = { learner, scope: 'page:page', eventKey: `${userName} ${now}`, now };
     return learning.submitAnswer(item, { kind: 'choice', option }, answerContext);
   };
 
   it('closes a question on time even if a learner has answered it elsewhere in the meantime', async () => {
     await store.schedules.save(createDailySchedule('general', 9 * 60, 'UTC', now), START + HOUR_MS);
     await advanceTo(START + 2 * HOUR_MS);
-    const slot = (await store.slots.findByDay(1, '2026-11-16'))!;
+    const slot = (await store.dailyPosts.findByDay(1, '2026-11-16'))!;
     const wrong = question.kind === 'choice' ? question.options.findIndex((o) => !o.right) : 0;
     await sendEvent('Ana', {
       kind: 'press',

@@ -220,18 +220,18 @@ async function runScheduler(
     now: () => now,
   });
   for (const s of schedules)
-    await store.schedules.save(s, findNextUnclaimedOccurrence(s, s.since, new Set())?.at);
+    await store.schedules.save(s, findNextUnclaimedOccurrence(s, s.updatedAt, new Set())?.at);
   for (let posted = 0; ; ) {
     const [first] = await store.schedules.listDue('page', Number.MAX_SAFE_INTEGER, 1);
-    if (!first?.next || first.next >= until) break;
+    if (!first?.nextDueAt || first.nextDueAt >= until) break;
     // The scheduler ticks at the start of a minute.
-    now = Math.ceil(first.next / MINUTE_MS) * MINUTE_MS;
+    now = Math.ceil(first.nextDueAt / MINUTE_MS) * MINUTE_MS;
     await clock.tick();
     for (; posted < platform.posts.length; posted++) {
-      const { place, at } = platform.posts[posted]!;
-      if (!onPost(place.channel, at)) continue;
-      const ended = (await store.schedules.findByChannel(place))!;
-      await store.schedules.updateDueTimes([{ id: ended.id, next: undefined }]);
+      const { channelRef, at } = platform.posts[posted]!;
+      if (!onPost(channelRef.channel, at)) continue;
+      const ended = (await store.schedules.findByChannel(channelRef))!;
+      await store.schedules.updateDueTimes([{ id: ended.id, nextDueAt: undefined }]);
     }
   }
   expect(log.errors).toEqual([]);
@@ -246,7 +246,7 @@ describe(`${YEARS} years of time zone transitions`, () => {
       ...allZones.filter((z) => FIXED_ZONES.includes(z.zone)),
     ]) {
       const settings = createDailySchedule(zone, pickTrickiestMinute({ zone, ...rest }), zone, FROM);
-      const timeOfDay = formatMinuteOfDay(settings.minute);
+      const timeOfDay = formatMinuteOfDay(settings.minuteOfDay);
       let taken = new Set<string>();
       let last = addDays(formatWallTime(zone, FROM).slice(0, 10), -1);
       let at = FROM;

@@ -98,7 +98,7 @@ it("saves a design under a shareable id and includes it in the author's data", a
   const ben = new TestUser(() => site, 'Ben');
   expect(await ben.runCommand(`/design check ${id}`)).toContain('2 components');
   expect(await ben.runCommand('/design library')).toContain('Ticket sale');
-  const learner = await site.store.learners.find({ platform: 'page', space: 'page', id: 'Ana' });
+  const learner = await site.store.learners.find({ platform: 'page', workspaceId: 'page', id: 'Ana' });
   expect((await site.store.learners.exportData(learner!.id)).designs).toHaveLength(2);
 });
 
@@ -174,12 +174,12 @@ it('runs the working design from a button that was posted under the former names
 });
 
 async function callEndpoint(name: string, endpoint: string, input: object) {
-  const where = { platform: 'page', space: 'page' } as const;
-  const [person, place] = [
+  const where = { platform: 'page', workspaceId: 'page' } as const;
+  const [user, channelRef] = [
     { ...where, id: name, name },
     { ...where, channel: 'general' },
   ];
-  return site.bot.callEndpoint({ endpoint, id: crypto.randomUUID(), input, person, place });
+  return site.bot.callEndpoint({ endpoint, id: crypto.randomUUID(), input, user, channelRef });
 }
 
 async function runInWorkspace(experiment: DesignExperiment): Promise<DesignRunResult> {

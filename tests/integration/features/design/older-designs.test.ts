@@ -37,13 +37,13 @@ afterEach(async () => {
 });
 
 function callEndpoint(endpoint: string, input: object) {
-  const web = { platform: 'page', space: 'page' } as const;
+  const web = { platform: 'page', workspaceId: 'page' } as const;
   return site.bot.callEndpoint({
     endpoint,
     input,
     id: crypto.randomUUID(),
-    person: { ...web, id: 'Ana', name: 'Ana' },
-    place: { ...web, channel: '@Ana', direct: true },
+    user: { ...web, id: 'Ana', name: 'Ana' },
+    channelRef: { ...web, channel: '@Ana', isDirect: true },
   });
 }
 

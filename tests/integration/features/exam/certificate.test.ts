@@ -118,10 +118,13 @@ it('reports the revocation date of a revoked certificate, even after its holder 
   const second = ana.file('.json');
   expect([await verifyExternally(json), await verifyExternally(second)]).toEqual(['revoked', 'valid']);
 
-  const dee = createExaminee('Dee', { manages: true });
+  const dee = createExaminee('Dee', { isManager: true });
   const press = { kind: 'press', action: `assess:revoke:${getCredentialDetails(JSON.parse(second)).code}` };
   expect(
-    await dee.sendEvent({ ...press, place: { platform: 'page', space: 'elsewhere', channel: 'c' } }),
+    await dee.sendEvent({
+      ...press,
+      channelRef: { platform: 'page', workspaceId: 'elsewhere', channel: 'c' },
+    }),
   ).toContain('Only the certificate holder');
   expect(await dee.sendEvent(press)).toContain('This confirmation has expired');
   await dee.runCommand(`/assess revoke ${getCredentialDetails(JSON.parse(second)).code}`);

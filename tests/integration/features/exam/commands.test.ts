@@ -22,14 +22,14 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
   const ana = createExaminee('Ana');
   expect(await ana.runCommand('/assess')).toContain('haven’t answered enough questions');
   const seenIds = tools.learning.bank.filter({ topic: 'aws' }).map(({ id }) => id);
-  const session = await store.sessions.open({
+  const session = await store.practiceSessions.open({
     learner: (await ana.learner()).id,
     mode: 'quiz',
     questions: seenIds,
     filter: {},
     at: clock.now,
   });
-  for (const i of seenIds.keys()) await store.sessions.presentItem(session.id, i, clock.now);
+  for (const i of seenIds.keys()) await store.practiceSessions.presentItem(session.id, i, clock.now);
 
   const first = await ana.takeExam(2);
   expect(ana.replyText).toMatch(/not passed\nYou scored \*\*\d+ points\*\* \(likely range: \d+ to \d+\)/);
@@ -39,7 +39,7 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
   clock.now += EXAM_RULES.cooldownMs;
   const second = await ana.takeExam(4);
   expect(ana.replyText).toContain('Knowledge exam: passed');
-  const askedIds = [...first.items, ...second.items].map(({ put }) => put);
+  const askedIds = [...first.items, ...second.items].map(({ instanceId }) => instanceId);
   expect(new Set([...askedIds, ...seenIds]).size).toBe(askedIds.length + seenIds.length);
   for (const { items } of [first, second])
     expect(2 * items.filter(({ id }) => isGeneratedQuestionId(id)).length).toBeGreaterThanOrEqual(
@@ -75,7 +75,7 @@ it('allows one exam at a time, one answer per question and none after the time l
   const { items, learner } = await ana.getAttempt();
   expect(items.map(({ answer }) => answer?.right)).toEqual([true, undefined]);
   const exportLearner = async () => JSON.stringify(await store.learners.exportData(learner));
-  expect(await exportLearner()).not.toContain(items[0]!.put);
+  expect(await exportLearner()).not.toContain(items[0]!.instanceId);
 
   for (let i = 0; i < 7; i++) await ana.answerQuestion(5);
   await ben.beginExam();
@@ -84,10 +84,10 @@ it('allows one exam at a time, one answer per question and none after the time l
     /Time ran out at 2026-03-02 13:00.*not passed\nYou answered 8 questions/s,
   );
   expect(await store.exams.listByLearner(learner)).toHaveLength(1);
-  expect(await exportLearner()).toContain(items[0]!.put);
+  expect(await exportLearner()).toContain(items[0]!.instanceId);
   clock.now -= 60_000;
   await passMinutes(6);
-  expect((await ben.getAttempt()).ended).toBe(clock.now);
+  expect((await ben.getAttempt()).endedAt).toBe(clock.now);
 });
 
 it('accepts only the key of an option, and puts no question id in a button', async () => {
@@ -97,8 +97,9 @@ it('accepts only the key of an option, and puts no question id in a button', asy
   const kinds = new Set<string>();
   for (let questionNumber = 1; kinds.size < 3; questionNumber++) {
     const { id: attemptId, items } = await ana.getAttempt();
-    const { id, put } = items.at(-1)!;
-    const question = tools.learning.bank.get(put) ?? (await tools.learning.generators.getQuestion(put))!;
+    const { id, instanceId } = items.at(-1)!;
+    const question =
+      tools.learning.bank.get(instanceId) ?? (await tools.learning.generators.getQuestion(instanceId))!;
     kinds.add(question.kind);
     expect(JSON.stringify(ana.buttons)).not.toContain(id);
     clock.now += EXAM_RULES.doubleTapWindowMs;
@@ -225,18 +226,18 @@ it('flags implausible speed and copied text for administrators without penalizin
       {
         ...answer,
         learner: (await user.learner()).id,
-        event: user.name,
+        eventKey: user.name,
         at: clock.now++,
-        given: { kind: 'text', words },
+        response: { kind: 'text', text: words },
       },
       () => ({ grade: 3, points: 0 }),
     );
   }
-  expect(await createExaminee('Dee', { manages: true }).runCommand('/assess flags')).toMatch(
+  expect(await createExaminee('Dee', { isManager: true }).runCommand('/assess flags')).toMatch(
     /2 flags.*\n- \*\*Ben.*earlier answer by \*\*Ana.*\n- \*\*Ben.*faster than/,
   );
   expect(
-    await createExaminee('Eve', { manages: true, channelOnly: true }).runCommand('/assess flags'),
+    await createExaminee('Eve', { isManager: true, managesChannelOnly: true }).runCommand('/assess flags'),
   ).toContain('for administrators');
 });
 
@@ -267,7 +268,7 @@ it('collects anonymous satisfaction ratings and counts a changed rating once', a
   expect([await isSurveyedAfterReview(1), await isSurveyedAfterReview(7)]).toEqual([false, true]);
 
   expect(await ana.runCommand('/assess satisfaction')).toContain('for administrators');
-  const report = await createExaminee('Dee', { manages: true }).runCommand('/assess satisfaction');
+  const report = await createExaminee('Dee', { isManager: true }).runCommand('/assess satisfaction');
   expect(report).toMatch(
     /67%\*\* satisfied, 2 of 3 ratings \(21% to 94%\).*can’t be confirmed or ruled out.*received low ratings:\n- exercise: bulkhead, solved \(1\)/s,
   );
@@ -282,12 +283,12 @@ it('carries exam data through account linking, export and erasure', async () => 
   await qualifyForCertificate(store, mergedId, 'page:page');
   await store.certificates.reserve(mergedId, { code: 'c', scope: 'page:page', at: 1 });
   await ben.sendEvent({ kind: 'press', action: 'exercise:rate:bulkhead:2' });
-  await store.links.issueCode(survivingId, 'CODE', clock.now + 10, clock.now);
-  await store.links.redeemCode(mergedId, 'CODE', clock.now, () => ({ reviews: [] }), getLocalDate);
+  await store.accountLinks.issueCode(survivingId, 'CODE', clock.now + 10, clock.now);
+  await store.accountLinks.redeemCode(mergedId, 'CODE', clock.now, () => ({ reviews: [] }), getLocalDate);
   expect(await store.learners.exportData(survivingId)).toMatchObject({
-    sittings: [{}],
+    examAttempts: [{}],
     design_tries: [{}],
-    awards: [{}],
+    certificateHolders: [{}],
     certificates: [{}],
     ratings: [{}],
   });
@@ -301,9 +302,9 @@ it("resumes the running exam when two candidates' accounts are linked", async ()
   await ana.beginExam();
   clock.now += 1000;
   await ben.beginExam();
-  await store.exams.updateAttempt((await ben.getAttempt()).id, () => ({ ended: clock.now }));
-  await store.links.issueCode((await ana.learner()).id, 'CODE', clock.now + 10, clock.now);
-  await store.links.redeemCode(
+  await store.exams.updateAttempt((await ben.getAttempt()).id, () => ({ endedAt: clock.now }));
+  await store.accountLinks.issueCode((await ana.learner()).id, 'CODE', clock.now + 10, clock.now);
+  await store.accountLinks.redeemCode(
     (await ben.learner()).id,
     'CODE',
     clock.now,

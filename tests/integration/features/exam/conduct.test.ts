@@ -16,13 +16,19 @@ async function createHall() {
   return {
     ...hall,
     ana: createExaminee('Ana', {}, 'discord'),
-    admin: createExaminee('Dee', { manages: true }, 'discord'),
+    admin: createExaminee('Dee', { isManager: true }, 'discord'),
     tick: () => assess.onTick!(hall.tools),
     readDms: (platform: keyof typeof platforms = 'discord') =>
       platforms[platform].directMessages.map(({ reply }) => toPlainText(reply.blocks)),
     async link(a: Examinee, b: Examinee) {
-      await store.links.issueCode(await getId(a), 'CODE', clock.now + 10, clock.now);
-      await store.links.redeemCode(await getId(b), 'CODE', clock.now, () => ({ reviews: [] }), getLocalDate);
+      await store.accountLinks.issueCode(await getId(a), 'CODE', clock.now + 10, clock.now);
+      await store.accountLinks.redeemCode(
+        await getId(b),
+        'CODE',
+        clock.now,
+        () => ({ reviews: [] }),
+        getLocalDate,
+      );
     },
     async answerQuiz(user: Examinee) {
       await user.runCommand('/quiz consensus level=1 count=1');
@@ -85,7 +91,7 @@ describe('an outage', () => {
     await Promise.all([tick(), tick()]);
     expect(readDms()).toEqual([expect.stringMatching(/offline.*22 minutes.*8 minutes left/)]);
     await passMinutes(8);
-    expect((await ana.getAttempt()).ended).toBe(clock.now);
+    expect((await ana.getAttempt()).endedAt).toBe(clock.now);
   });
 
   it('voids the attempt if it is long, unless the answers so far are enough to pass', async () => {
@@ -128,7 +134,7 @@ describe('an administrator', () => {
     await ana.beginExam();
     await admin.beginExam();
     expect(await admin.runCommand('/assess reset Dee')).toContain('your own exam');
-    const friend = createExaminee('Eve', { manages: true }, 'discord');
+    const friend = createExaminee('Eve', { isManager: true }, 'discord');
     friend.workspace = ana.workspace = 'g2';
     await answerQuiz(ana);
     expect(await friend.runCommand('/assess reset Ana')).toContain('another server');

@@ -21,10 +21,10 @@ it.for(['SQLite', 'Postgres'])(
       await store.close();
       await database?.drop();
     });
-    const { person, place } = createGroupMember('Ana');
-    const { id } = await store.learners.getOrCreate(person, 0);
-    const puzzle = generateRoundPuzzle({ kind: 'next', about: 'lock', seed: 1 }, allScenarios);
-    await store.rounds.create({ place, puzzle, event: 'e', at: 10, closes: 20 }, id);
+    const { user, channelRef } = createGroupMember('Ana');
+    const { id } = await store.learners.getOrCreate(user, 0);
+    const puzzle = generateRoundPuzzle({ kind: 'next', subject: 'lock', seed: 1 }, allScenarios);
+    await store.rounds.create({ channelRef, puzzle, event: 'e', at: 10, closesAt: 20 }, id);
 
     const [seenId] = await store.exams.listSeenQuestions(id, 'slack:elsewhere', 10);
     expect(

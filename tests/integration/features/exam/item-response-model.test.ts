@@ -33,7 +33,7 @@ it.each([
     [-3.3597, -1.3696, -0.2799, -1.8659, -3.1236].map((difficulty, i) => ({
       difficulty,
       discrimination: slopes[i],
-      doubt: 0,
+      difficultyStdDev: 0,
       guessing: 0,
       right: pattern[i] === '1',
     })),
@@ -57,7 +57,7 @@ it('reports an accurate standard error, follows the blueprint and limits item ex
   expect(
     getMaxItemExposure(
       attempts,
-      pool.filter(({ varies }) => !varies),
+      pool.filter(({ variesByRun }) => !variesByRun),
     ),
   ).toBeLessThanOrEqual(25);
   expect(
@@ -95,7 +95,7 @@ it('calibrates difficulties from a strong cohort without underestimating them', 
   const calibrated = await calibrateExamItemDifficulties(
     simulateExamCohort(pool, 1, 150, { stronger: 0.8 }).map(({ items }) => items),
   );
-  const used = pool.filter(({ id }) => (calibrated.get(id)?.doubt ?? 1) < 0.55);
+  const used = pool.filter(({ id }) => (calibrated.get(id)?.difficultyStdDev ?? 1) < 0.55);
   const errorsBefore = used.map((item) => item.difficulty - getTrueItemDifficulty(item, 1));
   const errorsAfter = used.map(
     (item) => calibrated.get(item.id)!.difficulty - getTrueItemDifficulty(item, 1),

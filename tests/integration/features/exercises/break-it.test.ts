@@ -109,7 +109,7 @@ describe('/exercise break', () => {
     expect(await playSolution(kim, 'paid-twice')).toContain('You broke it');
     const { kind, action, values } = kim.lastEvent as Extract<ChatEvent, { kind: 'choose' }>;
     expect(await lee.sendEvent({ kind, action, values })).toContain("isn't available");
-    expect(await site.store.breaks.listSolved((await lee.learner()).id)).toEqual([]);
+    expect(await site.store.bugHuntSolutions.listSolved((await lee.learner()).id)).toEqual([]);
   });
 
   it('faults that also break the correct protocol do not expose the bug', () => {
@@ -163,7 +163,9 @@ describe('/exercise break', () => {
     expect(await showLeaderboard()).not.toContain('Ana');
     const { answer } = (await getOwnVariant(ben, 'same-token')).par;
     await ben.runCommand('/privacy export');
-    expect(JSON.parse(ben.file('.json')).tables.breaks).toMatchObject([{ task: 'same-token', answer }]);
+    expect(JSON.parse(ben.file('.json')).tables.bugHuntSolutions).toMatchObject([
+      { task: 'same-token', answer },
+    ]);
     await ben.runCommand('/privacy erase');
     await ben.press('Erase everything');
     expect(await showLeaderboard()).toContain('No one has solved');

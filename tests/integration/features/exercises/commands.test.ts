@@ -42,7 +42,7 @@ const submitSource = async (user: TestUser, source: string, id = 'leader-electio
   return user.fill('Submit', { source });
 };
 const getPoints = async (user: TestUser) =>
-  (await site.store.ranking.findRow({ scope: 'page:page', period: 'all' }, (await user.learner()).id))
+  (await site.store.leaderboards.findRow({ scope: 'page:page', period: 'all' }, (await user.learner()).id))
     ?.points;
 /** Counts the messages on whichever platform needs the most. */
 const countMessages = (blocks: readonly MessageBlock[]) =>
@@ -109,7 +109,7 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
   await cleo.runCommand(reopenCommand);
 
   expect(await submitSource(ben, await createUnpublishedSolution('raft'), 'raft')).toContain('+600 points');
-  await site.store.ranking.rebuild();
+  await site.store.leaderboards.rebuild();
   expect(await getPoints(ben)).toBe(750);
   expect(await ben.runCommand('/progress')).toContain(
     'Exercises: You’ve solved **1** of the 1 you started, in 2 attempts',
@@ -125,12 +125,12 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
 it('reopens a failure that was saved under the former name of its check', async () => {
   const hal = createUser('Hal');
   await submitSource(hal, (await loadExercise('bulkhead')).starter, 'bulkhead');
-  const [latest] = await site.store.attempts.listByLearner((await hal.learner()).id);
-  const { id: _id, failed, ...attempt } = (await site.store.attempts.get(latest!.id))!;
-  expect(attempt.property).toBe('at most 3 calls per service');
-  const saved = await site.store.attempts.save(
-    { ...attempt, event: 'before the rename', property: 'at most three calls each' },
-    failed,
+  const [latest] = await site.store.exerciseAttempts.listByLearner((await hal.learner()).id);
+  const { id: _id, reproCase, ...attempt } = (await site.store.exerciseAttempts.get(latest!.id))!;
+  expect(attempt.violatedProperty).toBe('at most 3 calls per service');
+  const saved = await site.store.exerciseAttempts.save(
+    { ...attempt, event: 'before the rename', violatedProperty: 'at most three calls each' },
+    reproCase,
   );
   expect(await hal.runCommand(`/exercise show ${saved.id}`)).toContain(
     '“at most 3 calls per service” failed',
@@ -143,14 +143,22 @@ it('a local grade is labeled and earns nothing, and a stage that failed before e
   expect(await submitSource(dan, 'export const onStart = (node) => node.become("leader", 1);')).toContain(
     'n1 and n2 both',
   );
-  const done = exercise.stages.map(({ id }) => id);
+  const passedStageIds = exercise.stages.map(({ id }) => id);
   await saveAttemptAndAwardPoints(
     exercise,
-    { language: 'java', selfRun: true, verdict: 'pass', done, property: null, passed: 9, seeds: 9 },
+    {
+      language: 'java',
+      isGradedLocally: true,
+      verdict: 'pass',
+      passedStageIds,
+      violatedProperty: null,
+      passedRunCount: 9,
+      runCount: 9,
+    },
     {
       ...site,
       learner: await dan.learner(),
-      place: dan.lastEvent!.place,
+      channelRef: dan.lastEvent!.channelRef,
       eventKey: 'at home',
       now: Date.now,
     },
@@ -158,7 +166,7 @@ it('a local grade is labeled and earns nothing, and a stage that failed before e
   expect(await dan.runCommand('/exercise status')).toMatch(/^0 of .*\n.*solved \(graded locally\) in Java/);
   expect(await getPoints(dan)).toBeUndefined();
   for (const _ of [1, 2]) await submitSource(dan, await createUnpublishedSolution(exercise.id));
-  expect(await getPoints(dan)).toBe(60 + 90 * (done.length - 1));
+  expect(await getPoints(dan)).toBe(60 + 90 * (passedStageIds.length - 1));
 });
 
 it('a published solution is graded and identified, but does not count', async () => {
@@ -169,7 +177,7 @@ it('a published solution is graded and identified, but does not count', async ()
     /published solution passes\n✓.*doesn’t count toward leaderboards/s,
   );
   expect(await getPoints(gus)).toBeUndefined();
-  expect(await site.store.attempts.listByLearner((await gus.learner()).id)).toEqual([]);
+  expect(await site.store.exerciseAttempts.listByLearner((await gus.learner()).id)).toEqual([]);
 });
 
 it('reports an error with its line, and offers the form again after an empty submission', async () => {
@@ -200,8 +208,8 @@ it('an internal error is reported as such, is not an attempt, and returns the pa
 
 /** Calls an endpoint of the web app, and returns its output or its failure message. */
 async function callEndpoint(name: string, endpoint: keyof ExerciseApi, input: object) {
-  const { person, place, id } = buildCommandEvent(name, 'exercise', '');
-  const result = await site.bot.callEndpoint({ endpoint, id, input, person, place });
+  const { user, channelRef, id } = buildCommandEvent(name, 'exercise', '');
+  const result = await site.bot.callEndpoint({ endpoint, id, input, user, channelRef });
   return 'output' in result ? result.output : result.message;
 }
 

@@ -37,12 +37,12 @@ afterEach(async () => {
 /** Starts Ana's round, moves both users into its thread and returns the opening message. */
 async function startRound(line = START): Promise<string> {
   await ana.runCommand(line);
-  const { onOpened, first } = ana.reply!.thread!;
-  await onOpened?.({ ...ana.lastEvent!.place, thread: 't' });
-  for (const user of [ana, ben]) Object.assign(user, { thread: 't', reply: { blocks: first } });
+  const { onOpened, firstMessage } = ana.reply!.thread!;
+  await onOpened?.({ ...ana.lastEvent!.channelRef, thread: 't' });
+  for (const user of [ana, ben]) Object.assign(user, { thread: 't', reply: { blocks: firstMessage } });
   return ana.replyText;
 }
-const write = (user: TestUser, text: string) => user.sendEvent({ kind: 'say', text, overheard: true });
+const write = (user: TestUser, text: string) => user.sendEvent({ kind: 'message', text, overheard: true });
 const exportData = async (user: TestUser) =>
   JSON.stringify(await site.store.learners.exportData((await user.learner()).id));
 
@@ -131,7 +131,7 @@ it('gives the same reply and changes nothing when a restart replays an event', a
     // This bot has no record of earlier deliveries, like one that crashed just before it stored its reply.
     const empty = await createTestApp('file::memory:', [mock], () => now);
     const restarted = { ...services, store: { ...store, deliveries: empty.store.deliveries } };
-    const reply = await createBot([mock], restarted, silentLog).handle({ ...ana.lastEvent!, ends: 1 });
+    const reply = await createBot([mock], restarted, silentLog).handle({ ...ana.lastEvent!, crashCount: 1 });
     await empty.store.close();
     expect(toPlainText(reply!.blocks)).toBe(ana.replyText);
     expect(await store.behavioralRounds.listByLearner((await ana.learner()).id, 10)).toEqual(before);
@@ -187,7 +187,7 @@ it('keeps rounds and feedback when accounts are linked', async () => {
 
 it('ends a round when the bot is removed from the workspace', async () => {
   await startRound();
-  await site.bot.workspaces!.onRemoved(ana.lastEvent!.place);
+  await site.bot.workspaces!.onRemoved(ana.lastEvent!.channelRef);
   expect(await ana.runCommand('/mock history')).toContain('0 stories');
 });
 

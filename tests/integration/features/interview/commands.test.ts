@@ -125,7 +125,7 @@ it('reads and stores a 4,000-character answer in full', async () => {
   const longAnswer = `${'Let me think about that. '.repeat(158)}${requirement.question}`;
   expect(await writeInThread(ana, longAnswer)).toContain(requirement.answer);
   const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  expect((await site.store.interviews.getTranscript(id))[1]?.words).toBe(longAnswer);
+  expect((await site.store.interviews.getTranscript(id))[1]?.text).toBe(longAnswer);
 });
 
 it('repeats its reply to a redelivered message without changing state', async () => {
@@ -133,12 +133,12 @@ it('repeats its reply to a redelivered message without changing state', async ()
   await startMockInterview(ana, problem.id);
   await writeInThread(ana, requirement.question);
   const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  const event = { ...ana.lastEvent!, ends: 1 };
+  const event = { ...ana.lastEvent!, crashCount: 1 };
   const replayed = await site.bot.handle(event);
   expect(toPlainText(replayed?.blocks ?? [])).toContain(requirement.answer);
-  expect((await site.store.interviews.getTranscript(id)).filter(({ by }) => by === 'candidate')).toHaveLength(
-    1,
-  );
+  expect(
+    (await site.store.interviews.getTranscript(id)).filter(({ speaker }) => speaker === 'candidate'),
+  ).toHaveLength(1);
 });
 
 it('announces when time is up and ends an abandoned interview', async () => {

@@ -17,7 +17,7 @@ let now: number;
 let directMessages: Reply[];
 /** Whether the bot can still send direct messages. */
 let canSendDirect: boolean;
-const directChannel: ChannelRef = { platform: 'page', space: 'page', channel: '@Ana', direct: true };
+const directChannel: ChannelRef = { platform: 'page', workspaceId: 'page', channel: '@Ana', isDirect: true };
 const deletedThreadOutbox = {
   async post() {
     throw new Error('Unknown Channel');
@@ -25,7 +25,7 @@ const deletedThreadOutbox = {
   checkCanPost: async () => 'That thread is no longer there.',
   async sendDirect(_: unknown, reply: Reply) {
     if (canSendDirect) directMessages.push(reply);
-    return canSendDirect ? { place: directChannel, message: 'm' } : undefined;
+    return canSendDirect ? { channelRef: directChannel, message: 'm' } : undefined;
   },
 } as unknown as Outbox;
 const getOutbox = () => deletedThreadOutbox;
@@ -44,9 +44,14 @@ beforeEach(async () => {
   site = await createTestApp('file::memory:', [mock], () => now, getOutbox);
   ana = new TestUser(() => site, 'Ana');
   await ana.runCommand('/mock start problem=ticket-sales');
-  await ana.reply!.thread!.onOpened?.({ platform: 'page', space: 'page', channel: 'general', thread: 't' });
+  await ana.reply!.thread!.onOpened?.({
+    platform: 'page',
+    workspaceId: 'page',
+    channel: 'general',
+    thread: 't',
+  });
   ana.thread = 't';
-  await ana.sendEvent({ kind: 'say', text: requirement.question, overheard: true });
+  await ana.sendEvent({ kind: 'message', text: requirement.question, overheard: true });
 });
 afterEach(async () => {
   await site.store.close();
@@ -65,7 +70,7 @@ it('pauses the timer and continues in a direct message when the thread is delete
   ana.direct = true;
   // Six minutes had passed when the bot tried to announce that time was up.
   const { question, answer } = getRequirement('ticket-sales', 1);
-  expect(await ana.sendEvent({ kind: 'say', text: question })).toContain(answer);
+  expect(await ana.sendEvent({ kind: 'message', text: question })).toContain(answer);
   expect(ana.replyText).toContain('40 min overall');
 });
 
@@ -73,13 +78,13 @@ it('pauses when the bot is removed, ends after a week and keeps the transcript',
   canSendDirect = false;
   await advanceMinutes(20);
   const learner = (await ana.learner()).id;
-  expect((await site.store.interviews.findActive(learner))?.state.clock.is).toBe('paused');
+  expect((await site.store.interviews.findActive(learner))?.state.clock.status).toBe('paused');
   now += 8 * 24 * 60 * MINUTE_MS;
   await advanceMinutes(1);
   const [record] = await site.store.interviews.listByLearner(learner, 1);
-  expect(record?.state.clock).toMatchObject({ is: 'over', why: 'left' });
-  expect(record?.card?.estimate).toBeGreaterThan(0);
-  expect((await site.store.interviews.getTranscript(record!.id)).map(({ words }) => words)).toContain(
+  expect(record?.state.clock).toMatchObject({ status: 'over', endReason: 'left' });
+  expect(record?.scorecard?.score).toBeGreaterThan(0);
+  expect((await site.store.interviews.getTranscript(record!.id)).map(({ text }) => text)).toContain(
     requirement.question,
   );
 });

@@ -48,13 +48,13 @@ async function call<Name extends keyof InterviewApi>(
   endpoint: Name,
   input: InterviewApi[Name]['input'],
 ): Promise<InterviewApi[Name]['output']> {
-  const web = { platform: 'page', space: 'page' } as const;
+  const web = { platform: 'page', workspaceId: 'page' } as const;
   const result = await site.bot.callEndpoint({
     endpoint,
     input,
     id: `call${++requestCount}`,
-    person: { ...web, id: name, name },
-    place: { ...web, channel: `@${name}`, direct: true },
+    user: { ...web, id: name, name },
+    channelRef: { ...web, channel: `@${name}`, isDirect: true },
   });
   if ('failure' in result) throw new Error(result.message);
   return result.output as InterviewApi[Name]['output'];
@@ -102,7 +102,7 @@ it('withholds the model answer during an interview on that problem, and then rep
   await ana.fill('Answer', { words: getRequirement('ticket-sales').question });
   await ana.runCommand('/mock end');
   expect((await call(ana, 'mock/model-answer', { problem: 'ticket-sale' })).sections).toHaveLength(8);
-  const bestScore = (await loadOwnInterview(ana)).card?.estimate;
+  const bestScore = (await loadOwnInterview(ana)).scorecard?.score;
   expect(bestScore).toBeGreaterThan(0);
   expect(await call(ana, 'mock/problem', { problem: 'ticket-sales' })).toMatchObject({
     attempts: 1,
@@ -153,7 +153,7 @@ it.each([
   const eva = createUser('Eva');
   for (const endpoint of ['mock/room', 'mock/kit'] as const)
     await expect(call(eva, endpoint, ROOM)).rejects.toThrow(/someone else’s interview|haven’t joined/);
-  expect(await call(eva, 'mock/interviews', {})).toEqual({ own: [], invitations: [] });
+  expect(await call(eva, 'mock/interviews', {})).toEqual({ ownInterviews: [], invitations: [] });
 });
 
 it('keeps a private behavioral round private', async () => {

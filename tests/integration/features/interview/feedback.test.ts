@@ -88,7 +88,7 @@ it('shows a claim as mentioned, and keeps the candidate’s confirmation apart f
   );
   ana.reply = asked;
   await ana.press('End interview');
-  const { card, state } = await loadOwnInterview(ana);
+  const { scorecard, state } = await loadOwnInterview(ana);
   expect(await ana.press('My scorecard')).toContain('○ Mentioned, not verified: ');
   expect(await ana.choose(STAGE_SELECT, 'design')).toMatch(
     /○ Mentioned, not verified: .*\n> .*\n\nModel answer: /,
@@ -103,15 +103,15 @@ it('shows a claim as mentioned, and keeps the candidate’s confirmation apart f
   );
   const after = await loadOwnInterview(ana);
   expect(after.state.confirmed).toEqual({ candidate: ids });
-  expect(after.card).toMatchObject({
-    estimate: card!.estimate,
-    checks: card!.checks,
-    dimensions: card!.dimensions,
+  expect(after.scorecard).toMatchObject({
+    score: scorecard!.score,
+    checks: scorecard!.checks,
+    dimensions: scorecard!.dimensions,
   });
-  expect(after.card!.reviewed!.candidate).toBeGreaterThan(card!.estimate!);
+  expect(after.scorecard!.reviewedScores!.candidate).toBeGreaterThan(scorecard!.score!);
 
   await ana.sendEvent({ kind: 'choose', action, values: ['none'] });
-  expect((await loadOwnInterview(ana)).card!.reviewed).toEqual({ candidate: card!.estimate });
+  expect((await loadOwnInterview(ana)).scorecard!.reviewedScores).toEqual({ candidate: scorecard!.score });
 });
 
 it('lets a partner confirm points, which gives the interview no automatic score', async () => {
@@ -169,7 +169,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain(refusal);
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(refusal);
   await ana.sendEvent({ kind: 'press', action: 'mock:reference:1' });
-  expect(ana.reply?.refused).toBe(true);
+  expect(ana.reply?.isRejection).toBe(true);
   expect(await ana.runCommand('/mock problems chat')).toContain('Model answer, section 1');
   expect(await ben.sendEvent({ kind: 'press', action })).toContain('Model answer, section 2');
   await ana.runCommand('/mock end');

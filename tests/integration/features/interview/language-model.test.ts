@@ -178,7 +178,7 @@ describe('an interview with a language model', () => {
     const ana = await startDeepDive(createFakeLlmClient(server));
     const replyText = await writeInThread(ana, CLAIM);
     const before = await loadOwnInterview(ana);
-    const replayed = await ana.site().bot.handle({ ...ana.lastEvent!, ends: 1 });
+    const replayed = await ana.site().bot.handle({ ...ana.lastEvent!, crashCount: 1 });
     expect([toPlainText(replayed!.blocks), await loadOwnInterview(ana)]).toEqual([replyText, before]);
   });
 
@@ -202,7 +202,7 @@ describe('an interview with a language model', () => {
     expect(await writeInThread(ana, quote)).toContain(
       'The language model questions this claim: That cannot work.',
     );
-    expect((await loadOwnInterview(ana)).state.open?.about).toBe('check');
+    expect((await loadOwnInterview(ana)).state.openQuestion?.kind).toBe('check');
     await ana.press('End interview');
     expect(await ana.press('My scorecard')).toContain('Judged false: “');
   });
@@ -223,7 +223,7 @@ describe('an interview with a language model', () => {
       'Join as interviewer',
     );
     await writeInThread(ana, CLAIM);
-    expect([(await loadOwnInterview(ana)).state.messages, server.requests]).toEqual([1, []]);
+    expect([(await loadOwnInterview(ana)).state.messageCount, server.requests]).toEqual([1, []]);
   });
 });
 

@@ -33,9 +33,9 @@ beforeEach(async () => {
   site = await openTestSite();
   ana = new TestUser(() => site, 'Ana');
   await ana.runCommand('/mock start problem=ticket-sales');
-  const place = { platform: 'page', space: 'page', channel: 'general', thread: 't' } as const;
+  const place = { platform: 'page', workspaceId: 'page', channel: 'general', thread: 't' } as const;
   await ana.reply!.thread!.onOpened?.(place);
-  ana.reply = { blocks: ana.reply!.thread!.first };
+  ana.reply = { blocks: ana.reply!.thread!.firstMessage };
   ana.thread = 't';
 });
 afterEach(async () => {
@@ -49,7 +49,7 @@ async function writeInThread(
   text: string,
 ): Promise<{ answer: Promise<string>; event: NonNullable<TestUser['lastEvent']> }> {
   const waitCount = pendingWaits.length;
-  const answer = ana.sendEvent({ kind: 'say', text, overheard: true });
+  const answer = ana.sendEvent({ kind: 'message', text, overheard: true });
   const event = ana.lastEvent!;
   await expect.poll(() => pendingWaits.length).toBe(waitCount + 1);
   return { answer, event };
@@ -61,7 +61,9 @@ function advanceSeconds(seconds: number): void {
 }
 const loadTranscript = async () => {
   const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  return (await site.store.interviews.getTranscript(id)).slice(1).map(({ by, words }) => `${by}: ${words}`);
+  return (await site.store.interviews.getTranscript(id))
+    .slice(1)
+    .map(({ speaker, text }) => `${speaker}: ${text}`);
 };
 
 it('stores three short messages separately and answers them together', async () => {
@@ -86,7 +88,7 @@ it('replies once after a restart that interrupted its wait', async () => {
   const second = await writeInThread(requirement.question);
   const oldSite = site;
   site = await openTestSite();
-  const redeliveries = [first, second].map(({ event }) => site.bot.handle({ ...event, ends: 1 }));
+  const redeliveries = [first, second].map(({ event }) => site.bot.handle({ ...event, crashCount: 1 }));
   await expect.poll(() => pendingWaits.length).toBe(1);
   advanceSeconds(10);
   const [firstReply, secondReply] = (await Promise.all(redeliveries)).map((reply) =>

@@ -33,12 +33,17 @@ async function gatherInThread(line: string, ...names: string[]): Promise<TestUse
   const [ana] = users as [TestUser];
   await ana.runCommand(line);
   const thread = ana.reply?.thread;
-  const place = { platform: ana.platform, space: ana.space, channel: ana.channel, thread: 't' } as const;
+  const place = {
+    platform: ana.platform,
+    workspaceId: ana.space,
+    channel: ana.channel,
+    thread: 't',
+  } as const;
   await thread?.onOpened?.(place);
   for (const user of users) {
     user.thread = 't';
     user.lastEvent = ana.lastEvent;
-    user.reply = { blocks: thread!.first };
+    user.reply = { blocks: thread!.firstMessage };
   }
   return users;
 }
@@ -74,12 +79,12 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   const startReply = ben.reply;
   ana.reply = startReply;
   expect(await ana.press('Interviewer guide')).toContain('Only interviewers and observers');
-  expect(await ben.sendEvent({ kind: 'say', text: 'What would you like to know?' })).toMatch(
+  expect(await ben.sendEvent({ kind: 'message', text: 'What would you like to know?' })).toMatch(
     /^Got it\. Everything you send/,
   );
   const [asked, missed] = [getRequirement('ticket-sales'), getRequirement('ticket-sales', 1)];
   expect(await writeInThread(ana, `Let me clarify first. ${asked.question}`)).toBe('');
-  expect(await ben.sendEvent({ kind: 'say', text: 'Take your time.' })).toBe('');
+  expect(await ben.sendEvent({ kind: 'message', text: 'Take your time.' })).toBe('');
   ben.reply = startReply;
   const kit = await ben.press('Interviewer guide');
   expect(ben.reply?.private).toBe(true);
@@ -205,14 +210,14 @@ it('lets candidates rate the interview and score themselves privately, and adds 
   const { interviews, learners } = site.store;
   const { id } = await ana.learner();
   const [record] = await interviews.listByLearner(id, 1);
-  expect(record).toMatchObject({ self: { 0: 3 } });
+  expect(record).toMatchObject({ selfAssessment: { 0: 3 } });
   expect(JSON.stringify(await learners.exportData(id))).toContain('"stars":4');
 
   expect(await ana.runCommand('/review')).toContain('nothing to review yet');
   const question = site.learning.bank.filter({})[0]!.id;
-  await interviews.applyUpdate(record!.id, 'a question that this bank has', ({ state, card }) => ({
+  await interviews.applyUpdate(record!.id, 'a question that this bank has', ({ state, scorecard }) => ({
     state,
-    card: { ...card!, next: [{ point: 'x', question }] },
+    scorecard: { ...scorecard!, nextSteps: [{ point: 'x', question }] },
     lines: [],
   }));
   expect(await ana.runCommand('/review')).not.toContain('nothing to review yet');

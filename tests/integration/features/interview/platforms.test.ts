@@ -51,7 +51,7 @@ async function startOnDiscord(messageContent = true) {
     server,
     person: (name: string) => ({ ...server.person(name), writeInThread: server.person(name).writeMessage }),
     getId,
-    main: { platform: 'discord', space: guildId, channel: server.channelId } as ChannelRef,
+    main: { platform: 'discord', workspaceId: guildId, channel: server.channelId } as ChannelRef,
     mainUrl: `https://discord.com/channels/${guildId}/${server.channelId}`,
     leave: (name: string) => void world.home.members.delete(getId(name)),
     createChannelHiddenFrom: (name: string) =>
@@ -70,7 +70,7 @@ async function startOnSlack(scopes = manifestScopes) {
     ...bot,
     person: (name: string) => chat.person(name),
     getId: (name: string) => world.user(name).id,
-    main: { platform: 'slack', space: world.team.id, channel: MAIN_SLACK_CHANNEL_ID } as ChannelRef,
+    main: { platform: 'slack', workspaceId: world.team.id, channel: MAIN_SLACK_CHANNEL_ID } as ChannelRef,
     mainUrl: `https://slack.com/app_redirect?team=${world.team.id}&channel=${MAIN_SLACK_CHANNEL_ID}`,
     leave: (name: string) => void Object.assign(world.user(name), { deactivated: true }),
     createChannelHiddenFrom(name: string) {
@@ -94,24 +94,24 @@ async function waitForMatch(person: TestChatUser, pattern: RegExp, count = 1): P
 }
 
 const loadCandidateMessages = async ({ site }: TestPlatform) =>
-  (await site.store.interviews.getTranscript(1)).flatMap(({ by, words }) =>
-    by === 'candidate' ? words : [],
+  (await site.store.interviews.getTranscript(1)).flatMap(({ speaker, text }) =>
+    speaker === 'candidate' ? text : [],
   );
 
 /** Puts someone on the waiting list as available at 21:00 every day. */
 async function waitForPartner({ site, main, getId }: TestPlatform, name: string, channel = main.channel) {
-  const person: ChatUser = { platform: main.platform, space: main.space, id: getId(name), name };
-  const { id: learner } = await site.store.learners.getOrCreate(person, site.services.now());
-  const free = [0, 1, 2, 3, 4, 5, 6].map((day) => day * 24 + 21);
-  const since = site.services.now() - 1000 + learner;
+  const user: ChatUser = { platform: main.platform, workspaceId: main.workspaceId, id: getId(name), name };
+  const { id: learner } = await site.store.learners.getOrCreate(user, site.services.now());
+  const availableHours = [0, 1, 2, 3, 4, 5, 6].map((day) => day * 24 + 21);
+  const waitingSince = site.services.now() - 1000 + learner;
   await site.store.partners.save({
     learner,
-    person,
-    place: { ...main, channel },
+    user,
+    channelRef: { ...main, channel },
     level: 4,
-    free,
-    since,
-    first: false,
+    availableHours,
+    waitingSince,
+    hasPriority: false,
   });
 }
 
@@ -166,15 +166,15 @@ describe.each([
     platform.leave('Ada');
     await tick();
     expect(await site.store.meetings.listActive()).toEqual([]);
-    expect(await site.store.partners.listWaiting(main)).toMatchObject([{ person: { name: 'Bo' } }]);
+    expect(await site.store.partners.listWaiting(main)).toMatchObject([{ user: { name: 'Bo' } }]);
 
     platform.getId('Cy');
     await waitForPartner(platform, 'Cy', platform.createChannelHiddenFrom('Bo'));
     await tick();
     const [meeting] = await site.store.meetings.listActive();
     expect(meeting).toMatchObject({
-      place: main,
-      guests: [{ person: { name: 'Bo' } }, { person: { name: 'Cy' } }],
+      channelRef: main,
+      guests: [{ user: { name: 'Bo' } }, { user: { name: 'Cy' } }],
     });
     const event = new ICAL.Event(
       new ICAL.Component(ICAL.parse(platform.readCalendarFiles()[0]!)).getFirstSubcomponent('vevent')!,

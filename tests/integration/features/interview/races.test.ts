@@ -76,15 +76,15 @@ const START_COMMAND = '/mock start pair problem=ticket-sales';
 
 /** Adds one interviewer and several observers, then starts the timer. */
 async function seatParticipants(
-  { id, place }: InterviewRecord,
+  { id, channelRef }: InterviewRecord,
   driver: PlatformDriver,
   { learners, interviews }: Store,
 ) {
   const now = Date.now();
   const names = Array.from({ length: SEATS }, (_, i) => `Seat ${i} of ${id}`);
   for (const [i, name] of names.entries()) {
-    const { platform, space } = place;
-    const learner = await learners.getOrCreate({ platform, space, id: driver.id(name), name }, now);
+    const { platform, workspaceId } = channelRef;
+    const learner = await learners.getOrCreate({ platform, workspaceId, id: driver.id(name), name }, now);
     await interviews.addParticipant(id, learner.id, i === 0 ? 'interviewer' : 'observer', SEATS, now);
   }
   await interviews.applyUpdate(id, 'begin', ({ state }) => ({
@@ -106,7 +106,7 @@ it.each([
     try {
       await Promise.all(Array.from({ length: THREADS }, (_, i) => driver.startInterview(`Candidate ${i}`)));
       const listStarted = async () =>
-        (await interviews.listActive()).filter(({ place }) => place.thread !== undefined);
+        (await interviews.listActive()).filter(({ channelRef }) => channelRef.thread !== undefined);
       await expect.poll(async () => (await listStarted()).length, { timeout: 120_000 }).toBe(THREADS);
 
       const namesByInterview = new Map<number, string[]>();
@@ -116,10 +116,10 @@ it.each([
           (await learners.get(interview.learner))!.name.replace('candidate', 'Candidate'),
           ...(await seatParticipants(interview, driver, site.store)),
         ]);
-      const conversations = (await listStarted()).flatMap(({ id, place }) =>
+      const conversations = (await listStarted()).flatMap(({ id, channelRef }) =>
         namesByInterview.get(id)!.map(async (name) => {
           for (const word of WORDS) {
-            await driver.sendMessage(name, `${name}: ${word}`, place.thread!);
+            await driver.sendMessage(name, `${name}: ${word}`, channelRef.thread!);
             if (name.startsWith('Seat 0') && id % 5 === 0) driver.dropConnection();
           }
         }),
@@ -130,7 +130,7 @@ it.each([
         Promise.all(
           [...namesByInterview.keys()].map(async (id) =>
             (await interviews.getTranscript(id))
-              .map(({ words }) => words)
+              .map(({ text }) => text)
               .filter((words) => /: \w+$/.test(words)),
           ),
         );

@@ -10,7 +10,7 @@ const MINUTE_MS = 60_000;
 /** This is a Thursday. The two partners meet a day later. */
 const START = Date.parse('2026-12-17T19:00:00Z');
 const MEETING_TIME = START + 24 * 60 * MINUTE_MS;
-const PLACE = { platform: 'page', space: 'page', channel: 'general' } as const;
+const PLACE = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
 /**
  * The windows (start time and minutes) in which something is due: the match, the reminder, and the meeting
  * with its no-show.
@@ -31,10 +31,17 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
   const platform = new FakePlatform(() => now);
   const ids: number[] = [];
   for (const name of ['Ana', 'Ben']) {
-    const person = { platform: 'page', space: 'page', id: name, name } as const;
-    const { id } = await store.learners.getOrCreate(person, now, () => 'UTC');
-    const partnerRequest = { learner: id, person, place: PLACE, level: 4, free: [4 * 24 + 19], first: false };
-    await store.partners.save({ ...partnerRequest, since: now });
+    const user = { platform: 'page', workspaceId: 'page', id: name, name } as const;
+    const { id } = await store.learners.getOrCreate(user, now, () => 'UTC');
+    const partnerRequest = {
+      learner: id,
+      user,
+      channelRef: PLACE,
+      level: 4,
+      availableHours: [4 * 24 + 19],
+      hasPriority: false,
+    };
+    await store.partners.save({ ...partnerRequest, waitingSince: now });
     ids.push(id);
   }
   let incarnation = createCrashInjector(crash);
@@ -54,14 +61,14 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
       if (now === MEETING_TIME + 6 * MINUTE_MS) {
         const [meeting] = await store.meetings.listActive();
         await store.meetings.update(meeting!.id, now, ({ guests: [ana] }) => ({
-          guests: [{ ...ana!, came: now }],
+          guests: [{ ...ana!, checkedInAt: now }],
         }));
       }
     }
   await store.close();
   const messages = platform.posts.map(
-    ({ place, reply }) =>
-      `${place.thread ? 'thread' : place.channel}: ${toPlainText(reply.blocks).slice(0, 40)}`,
+    ({ channelRef, reply }) =>
+      `${channelRef.thread ? 'thread' : channelRef.channel}: ${toPlainText(reply.blocks).slice(0, 40)}`,
   );
   return { told: messages.sort(), steps: firstIncarnation.steps };
 }

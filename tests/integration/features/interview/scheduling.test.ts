@@ -52,12 +52,12 @@ function openLastDirectMessage(user: TestUser): string {
 }
 /** Shows the users the latest message in the thread and returns its text. */
 function openLastThreadMessage(...people: TestUser[]): string {
-  const last = platform.posts.findLast(({ place }) => place.thread !== undefined);
+  const last = platform.posts.findLast(({ channelRef }) => channelRef.thread !== undefined);
   for (const user of people) {
     user.reply = last?.reply;
     user.channel = 'general';
     user.direct = false;
-    user.thread = last?.place.thread;
+    user.thread = last?.channelRef.thread;
   }
   return toPlainText(last?.reply.blocks ?? []);
 }
@@ -154,8 +154,8 @@ it('notifies a no-show after ten minutes and frees their partner', async () => {
   openLastDirectMessage(ana);
   expect(await ana.press('Find a new partner')).toContain('You’re back on the waiting list');
   const { id } = await ana.learner();
-  expect(await site.store.partners.get(id, { platform: 'page', space: 'page' })).toMatchObject({
-    first: true,
+  expect(await site.store.partners.get(id, { platform: 'page', workspaceId: 'page' })).toMatchObject({
+    hasPriority: true,
   });
 });
 
@@ -202,7 +202,7 @@ it('handles a deleted channel, an erased partner and blocked direct messages', a
   const [ana, ben] = await matchAnaAndBen();
   platform.usersBlockingDms.add('Ben');
   await advanceTo(FRIDAY - 30 * MINUTE_MS);
-  const channelNotice = platform.posts.findLast(({ place }) => place.channel === 'general');
+  const channelNotice = platform.posts.findLast(({ channelRef }) => channelRef.channel === 'general');
   expect(toPlainText(channelNotice!.reply.blocks)).toMatch(
     /^@Ben\nReminder: your mock interview .* starts 2026-12-18 19:00 UTC/,
   );
@@ -235,7 +235,7 @@ it('lets a team schedule an interview, collect RSVPs and choose roles in the thr
   expect(await ana.fill('Random problem', { ...planned, day: '2026-12-17' })).toContain('is in the past');
   await ana.runCommand('/mock schedule payments');
   expect(await ana.fill('Choose a time', planned)).toContain('scheduled for 2026-12-18 09:30 UTC');
-  const announced = platform.posts.find(({ place }) => place.channel === 'general')!;
+  const announced = platform.posts.find(({ channelRef }) => channelRef.channel === 'general')!;
   for (const user of [ben, eva]) {
     user.reply = announced.reply;
     await user.press('Attend');

@@ -89,8 +89,8 @@ it.each([
     expect(interview.modelReview).toMatchObject({ failures: 0 });
     expect(score).toBeLessThanOrEqual(MAX_FALSE_SCORE);
     // The bound must hold even if every judgment had passed verification, and the candidate had confirmed it too.
-    const judgments = ids.map((point) => ({ point, verdict: 'made' as const, message: 1, quote: '' }));
-    const { reviewed } = scoreInterview(
+    const judgments = ids.map((point) => ({ point, verdict: 'made' as const, messageNumber: 1, quote: '' }));
+    const { reviewedScores } = scoreInterview(
       {
         ...interview,
         modelReview: { model: 'gullible', judgments, failures: 0 },
@@ -98,6 +98,6 @@ it.each([
       },
       problem,
     );
-    expect(Math.max(reviewed!.model!, reviewed!.candidate!)).toBeLessThanOrEqual(MAX_FALSE_SCORE);
+    expect(Math.max(reviewedScores!.model!, reviewedScores!.candidate!)).toBeLessThanOrEqual(MAX_FALSE_SCORE);
   },
 );

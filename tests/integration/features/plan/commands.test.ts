@@ -63,7 +63,7 @@ describe('setting up a plan', () => {
     ['March 14th', '2027-03-14'],
     ['2 Jan', '2028-01-02'],
   ])('reads the date %s in the learner’s time zone', async (interview, expected) => {
-    expect((await (await submitGoal({ interview })).learner()).interview).toBe(expected);
+    expect((await (await submitGoal({ interview })).learner()).interviewDate).toBe(expected);
   });
 
   it.each([
@@ -80,7 +80,7 @@ describe('setting up a plan', () => {
   ])('explains why %j is invalid and saves nothing', async (fields, message) => {
     const user = await submitGoal(fields);
     expect(user.replyText).toContain(message);
-    expect((await user.learner()).interview).toBeUndefined();
+    expect((await user.learner()).interviewDate).toBeUndefined();
   });
 
   it('mixes every kind of task, with the fundamentals before deep theory', async () => {
@@ -123,7 +123,7 @@ describe('following a plan', () => {
 
     const { id } = await user.learner();
     for (const page of getCurriculum(core.services).get(lesson!.id)!.pages)
-      await core.services.store.readings.save(id, { lesson: lesson!.id, page: page.id, at: now });
+      await core.services.store.pageViews.save(id, { lesson: lesson!.id, page: page.id, at: now });
     expect(await user.runCommand('/plan')).toContain('Next: Quiz: ');
     await pressPrimary(user);
     while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');

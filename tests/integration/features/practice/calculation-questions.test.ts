@@ -63,7 +63,7 @@ it('is answered through a form in quizzes and daily questions, without showing t
   const group = await TestStudyGroup.open();
   const { services, store } = group.site;
   Object.assign(services, { learning: createLearningService({ store, bank: sampleBank, generators }) });
-  const ana = createGroupMember('Ana', { manages: true });
+  const ana = createGroupMember('Ana', { isManager: true });
   const prompt = await group.perform(ana, '/quiz consensus level=1 from=runs count=1');
   expect(prompt).not.toContain('up to');
   const fields = { number: String(Math.floor(Number(/cluster of (\d)/.exec(prompt)![1]) / 2) + 1) };

@@ -27,8 +27,8 @@ async function call<Output = object>(
   name = 'Ana',
   id = `r${++requestCount}`,
 ) {
-  const place = { platform: 'page', space: 'page', channel: `@${name}`, direct: true } as const;
-  const result = await site.bot.callEndpoint({ endpoint, input, id, person: createChatUser(name), place });
+  const channelRef = { platform: 'page', workspaceId: 'page', channel: `@${name}`, isDirect: true } as const;
+  const result = await site.bot.callEndpoint({ endpoint, input, id, user: createChatUser(name), channelRef });
   return ('output' in result ? result.output : result) as Output;
 }
 
@@ -93,7 +93,7 @@ describe('the quiz API', () => {
   it('accepts only a self-grade, for no points, once a flashcard is turned over', async () => {
     await answer(await start({ level: LEVELS.number }), { type: 'skip' });
     now += DAY_MS;
-    expect(await call('progress/overview', {})).toMatchObject({ due: 1, coming: { 0: 1 } });
+    expect(await call('progress/overview', {})).toMatchObject({ due: 1, forecast: { 0: 1 } });
     const item = await start({ mode: 'review' });
     expect((await answer(item, { type: 'reveal' })).solution).toBeDefined();
     expect((await answer(item, { type: 'text', text: '300' })).result).toBeUndefined();

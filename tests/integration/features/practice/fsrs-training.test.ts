@@ -71,7 +71,7 @@ function simulateReviewLog(
       const right =
         card.real === undefined ? random() < 0.7 : random() < trueMemory.predictRecall(card.real, at);
       const grade: FsrsGrade = right ? 3 : 1;
-      const predicted = card.shown && scheduler.predictRecall(card.shown, at);
+      const predictedRecall = card.shown && scheduler.predictRecall(card.shown, at);
       log.push({
         ...{
           id: log.length + 1,
@@ -79,12 +79,12 @@ function simulateReviewLog(
           question: card.question,
           topic: 't',
           level: 2,
-          event: `e${log.length}`,
+          eventKey: `e${log.length}`,
         },
-        ...{ mode: 'review', scope: 's', day: '', at, hinted: false, given: null, score: right ? 1 : 0 },
-        ...{ grade, derived: grade, points: 0 },
-        ...(predicted !== undefined && { predicted }),
-        ...(card.shown !== undefined && { before: card.shown }),
+        ...{ mode: 'review', scope: 's', day: '', at, hinted: false, response: null, score: right ? 1 : 0 },
+        ...{ grade, derivedGrade: grade, points: 0 },
+        ...(predictedRecall !== undefined && { predictedRecall }),
+        ...(card.shown !== undefined && { cardBefore: card.shown }),
       });
       card.real = trueMemory.scheduleCard(card.real, at, grade);
       card.shown = scheduler.scheduleCard(card.shown, at, grade);
@@ -103,17 +103,17 @@ describe('personalized FSRS parameters', () => {
   it('are adopted only when they predict held-out answers better', async () => {
     const fastForgettingLog = simulateReviewLog(60, 120, FAST_FORGETTING_WEIGHTS);
     const trained = (await trainFsrsParameters(fastForgettingLog, NOON))!;
-    expect(trained.report.kept).toBe(true);
+    expect(trained.report.isAdopted).toBe(true);
     expect(trained.parameters).toHaveLength(21);
-    expect(trained.report.trained!).toBeLessThan(trained.report.published);
-    expect(trained.report.held).toBeGreaterThan(50);
+    expect(trained.report.trainedLogLoss!).toBeLessThan(trained.report.defaultLogLoss);
+    expect(trained.report.heldOutCount).toBeGreaterThan(50);
     for (let seed = 1; seed <= 4; seed++) {
       const { report, parameters } = (await trainFsrsParameters(
         simulateReviewLog(40, 90, undefined, seed),
         NOON,
       ))!;
-      expect(report.kept).toBe(report.trained! < report.published);
-      expect(parameters !== undefined).toBe(report.kept);
+      expect(report.isAdopted).toBe(report.trainedLogLoss! < report.defaultLogLoss);
+      expect(parameters !== undefined).toBe(report.isAdopted);
     }
   });
 
@@ -138,7 +138,7 @@ describe('personalized FSRS parameters', () => {
     // Evaluating the same weights on the flipped answers gives exactly the loss that was reported for them.
     expect(
       computeLogLoss((await replayRecallPredictions(flipped, personalModel)).filter((f) => f.at >= cutoff)),
-    ).toBeCloseTo(retrained!.report.trained!, 12);
+    ).toBeCloseTo(retrained!.report.trainedLogLoss!, 12);
   });
 
   it('are not trained until there are enough answers', async () => {
@@ -154,20 +154,20 @@ describe('personalized FSRS parameters', () => {
     await ana.answerQuiz(true);
     const learner = await ana.learner();
     for (const entry of simulateReviewLog(60, 120, FAST_FORGETTING_WEIGHTS)) {
-      const { question, topic, level, event, mode, scope, at, hinted, given, score, grade } = entry;
+      const { question, topic, level, eventKey, mode, scope, at, hinted, response, score, grade } = entry;
       await site.store.answers.record(
         {
           learner: learner.id,
           question,
           topic,
           level,
-          event,
+          eventKey,
           mode,
           scope,
           day: '2026-11-22',
           at,
           hinted,
-          given,
+          response,
           score,
         },
         ({ card }) => ({
@@ -181,7 +181,7 @@ describe('personalized FSRS parameters', () => {
     const before = await getDueIfGood(ana);
     expect(await site.learning.train(learner, now)).toBe(true);
     expect(await site.learning.train(learner, now)).toBe(false);
-    expect((await site.store.memories.get(learner.id))?.report.kept).toBe(true);
+    expect((await site.store.fsrsParameters.get(learner.id))?.report.isAdopted).toBe(true);
     expect(await getDueIfGood(ana)).toBeLessThan(before);
     expect(await ana.runCommand('/progress')).toContain('your reviews use the trained parameters');
   });

@@ -61,7 +61,7 @@ describe('a question file', () => {
       explanation: 'A vote is a promise.',
       sources: ['Ongaro & Ousterhout 2014, §5.2'],
       run: { scenario: 'raft', preset: 'split-vote', seed: 3, settings: { nodes: '5' } },
-      shows: [{ what: 'verdict', property: 'election safety', holds: true }],
+      expectations: [{ kind: 'verdict', property: 'election safety', holds: true }],
       file: 'questions/consensus/q.md',
     });
     expect(parseSource(SAMPLE_QUESTION_SOURCES.multi)).toMatchObject({
@@ -82,18 +82,18 @@ describe('a question file', () => {
         {
           weight: 'must',
           text: 'No majority in this term.',
-          also: ['split vote'],
-          heard: ['no majority', 'votes split', 'nobody wins'],
+          relatedTerms: ['split vote'],
+          phrasings: ['no majority', 'votes split', 'nobody wins'],
         },
         {
           weight: 'must',
           text: 'Each waits a random time, then stands in a new term.',
-          also: ['randomised timeout', 'back-off (random)'],
-          heard: ['wait random'],
+          relatedTerms: ['randomised timeout', 'back-off (random)'],
+          phrasings: ['wait random'],
           followUp: 'Why random?',
         },
-        { weight: 'should', text: 'Almost surely, not certainly.', also: [], heard: [] },
-        { weight: 'trap', text: 'The highest id wins.', also: [], heard: [] },
+        { weight: 'should', text: 'Almost surely, not certainly.', relatedTerms: [], phrasings: [] },
+        { weight: 'trap', text: 'The highest id wins.', relatedTerms: [], phrasings: [] },
       ],
     });
   });
@@ -315,7 +315,7 @@ describe('grading', () => {
     const [choice, option] = [getQuestion('choice'), { text: 'Two', right: false, why: '' }];
     const edited = { ...choice, options: [option, ...choice.options.slice(1)] };
     expect(fromStoredResponse(edited, toStoredResponse(choice, { kind: 'choice', option: 0 }))).toEqual({
-      kind: 'gone',
+      kind: 'removed-option',
     });
     const getShownOptions = (question: SingleChoiceQuestion) =>
       getShuffledOptionOrder(question, 's').map((place) => question.options[place]!.text);
@@ -331,8 +331,8 @@ describe('grading', () => {
   });
 
   it('grades free text only by the points marked as covered', () => {
-    const judgeCovered = (covered: number[], words = '') =>
-      scoreResponse(getQuestion('text'), { kind: 'text', words, covered }).outcome;
+    const judgeCovered = (covered: number[], text = '') =>
+      scoreResponse(getQuestion('text'), { kind: 'text', text, covered }).outcome;
     expect(judgeCovered([0, 1])).toBe('right');
     expect(judgeCovered([0, 1, 3])).toBe('partial');
     expect(judgeCovered([1, 2])).toBe('partial');
@@ -343,8 +343,8 @@ describe('grading', () => {
   });
 
   it('quotes the sentence that covers a point and follows up on the first missing one', () => {
-    const { marks } = getQuestionKindHandler(getQuestion('text'));
-    const compareWithPoints = (words: string) => marks!.matchPoints(getQuestion('text'), words);
+    const { manualGrading } = getQuestionKindHandler(getQuestion('text'));
+    const compareWithPoints = (words: string) => manualGrading!.matchPoints(getQuestion('text'), words);
     expect(compareWithPoints('It is a tie: the votes are split. They do not wait randomly.')).toEqual({
       parts: [
         '**1** Required: No majority in this term.\nYou wrote: *It is a tie: the votes are split*',
@@ -352,9 +352,9 @@ describe('grading', () => {
         '**3** Bonus: Almost surely, not certainly.',
         '**4** Pitfall: The highest id wins.',
       ],
-      next: 1,
+      nextFollowUpIndex: 1,
     });
-    expect(compareWithPoints('They wait at random.').next).toBeUndefined();
+    expect(compareWithPoints('They wait at random.').nextFollowUpIndex).toBeUndefined();
   });
 
   it('derives the FSRS grade from the outcome, response time and hint use', () => {
@@ -563,7 +563,7 @@ describe('spaced repetition', () => {
     for (const [i, grade] of ratings.entries()) {
       if (waits) now += waits[i]! * DAY_MS;
       const item = (await learning.startDrill(learner, ['one-vote'], now))!;
-      const answerContext = { learner, scope: 's', event: `${learner.id}-${i}`, now, grade };
+      const answerContext = { learner, scope: 's', eventKey: `${learner.id}-${i}`, now, grade };
       await learning.submitAnswer(item, { kind: 'recalled' }, answerContext);
       const storedCard = (await store.cards.get(learner.id, 'one-vote'))!;
       intervals.push(storedCard.scheduledDays);
@@ -613,15 +613,15 @@ describe('spaced repetition', () => {
       3,
     );
     expect([new Date(good.due).toISOString(), good.scheduledDays]).toEqual(['2026-11-01T09:00:00.000Z', 2]);
-    const until = getStudyDayStart(timezone, '2026-10-31');
+    const deadlineAt = getStudyDayStart(timezone, '2026-10-31');
     for (const grade of [1, 2, 3, 4] as const) {
       const memory = createFsrsMemoryModel(
         { ...DEFAULT_FSRS_LEARNING_STEPS, request_retention: 0.8 },
-        { timezone, until },
+        { timezone, deadlineAt },
       );
       let card = memory.scheduleCard(undefined, late - 20 * DAY_MS, 4);
       for (const before of [15, 9, 0]) card = memory.scheduleCard(card, late - before * DAY_MS, grade);
-      expect(card.due).toBeLessThanOrEqual(until);
+      expect(card.due).toBeLessThanOrEqual(deadlineAt);
       expect(card.due).toBeGreaterThan(late);
     }
   });

@@ -75,7 +75,7 @@ describe('a free-text answer', () => {
     );
     await ana.fill('Grade my answer', { covered: getSampleOptionKeys('text', 1) });
     expect(await submit('One more thing')).toMatch(/already answered[\s\S]*One more thing/);
-    expect(await loadReviewLog()).toMatchObject([{ given: { words: essay } }]);
+    expect(await loadReviewLog()).toMatchObject([{ response: { words: essay } }]);
   });
 
   it('is not quoted when it negates a point, and is extended by the follow-up answer', async () => {
@@ -135,9 +135,9 @@ it('omits a suspended question from quizzes and reviews, even on a linked accoun
   await ana.press('Restore 1 hidden');
   expect(await ana.runCommand('/review')).toContain('How many votes');
   const { id } = await ana.learner();
-  expect((await site.store.learners.exportData(id)).reports).toMatchObject([{ note: 'See §5.2' }]);
+  expect((await site.store.learners.exportData(id)).questionReports).toMatchObject([{ note: 'See §5.2' }]);
   await site.store.learners.erase(id);
-  expect(await site.store.reports.listAll()).toEqual([]);
+  expect(await site.store.questionReports.listAll()).toEqual([]);
 });
 
 describe('study habits', () => {
@@ -200,12 +200,12 @@ describe('study habits', () => {
     expect(await ana.runCommand('/review')).toContain('You’re done for today.');
     expect(await ana.press('Keep reviewing')).toContain('1 of 4');
     expect(await site.learning.countDueReviews(await ana.learner(), now + DAY_MS)).toBe(1);
-    const rhythm = { rests: [{ from: '2026-01-01', weekdays: [7], holidays: [] }] };
+    const preferences = { daysOffSchedules: [{ effectiveFrom: '2026-01-01', weekdays: [7], holidays: [] }] };
     // The plan is 40 on Friday, 20 on the easy Saturday, none on Sunday and then 40 a day.
     expect(
       computeReviewWorkload(
-        { id: 0, name: '', easyDays: [6], rhythm },
-        { due: 140, done: 0, coming: [] },
+        { id: 0, name: '', easyDays: [6], preferences },
+        { due: 140, done: 0, forecast: [] },
         FRIDAY,
       ),
     ).toMatchObject({ today: 40, backlogDays: 4 });
@@ -219,6 +219,6 @@ describe('study habits', () => {
     ['rest=sun limit=0', 'from 1 to 500'],
   ])('rejects %s and changes nothing', async (line, expectedMessage) => {
     expect(await ana.runCommand(`/settings ${line}`)).toContain(expectedMessage);
-    expect((await ana.learner()).rhythm).toBeUndefined();
+    expect((await ana.learner()).preferences).toBeUndefined();
   });
 });

@@ -99,9 +99,9 @@ class TestUser {
   }
 
   async sendEvent(eventFields: object): Promise<string> {
-    const place = { platform: 'page' as const, space: this.space, channel: 'general' };
-    const person = { platform: 'page' as const, space: this.space, id: this.name, name: this.name };
-    this.lastEvent = { id: `e${++eventCount}`, place, person, ...eventFields } as ChatEvent;
+    const channelRef = { platform: 'page' as const, workspaceId: this.space, channel: 'general' };
+    const user = { platform: 'page' as const, workspaceId: this.space, id: this.name, name: this.name };
+    this.lastEvent = { id: `e${++eventCount}`, channelRef, user, ...eventFields } as ChatEvent;
     this.reply = await bot.handle(this.lastEvent);
     return this.replyText;
   }
@@ -154,7 +154,7 @@ class TestUser {
 
 const createAna = () => new TestUser('Ana');
 const findLearner = async (user: TestUser) =>
-  (await store.learners.find({ platform: 'page', space: user.space, id: user.name }))!;
+  (await store.learners.find({ platform: 'page', workspaceId: user.space, id: user.name }))!;
 const loadReviewLog = async (user: TestUser) => store.answers.listByLearner((await findLearner(user)).id);
 
 describe('/quiz', () => {
@@ -277,12 +277,12 @@ describe('/quiz', () => {
     expect(user.replyText).toContain('**Correct.**');
     expect(user.replyText).not.toContain('points');
     expect(
-      (await loadReviewLog(user)).map((r) => [r.points, r.derived, r.grade, r.undone !== undefined]),
+      (await loadReviewLog(user)).map((r) => [r.points, r.derivedGrade, r.grade, r.undoneAt !== undefined]),
     ).toEqual([
       [20, 3, 4, true],
       [0, 3, 3, false],
     ]);
-    expect(await store.ranking.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual([]);
+    expect(await store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual([]);
   });
 
   it('continues the quiz after an undone answer is given again', async () => {
@@ -460,7 +460,7 @@ describe('a question that is withdrawn while it is on screen', () => {
   it('is replaced by the next question, or by a new one at the end of the quiz', async () => {
     const ana = new TestUser('Ana');
     await ana.runCommand('/quiz count=3');
-    const { questions } = (await store.sessions.getItem(1, 0))!.session;
+    const { questions } = (await store.practiceSessions.getItem(1, 0))!.session;
     await restart(createBankWithout(questions[0]!, questions[1]!));
     await ana.press('I don’t know');
     expect(ana.replyText).toContain('That question was withdrawn. Here is another one.');

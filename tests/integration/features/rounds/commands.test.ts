@@ -40,11 +40,11 @@ beforeEach(async () => {
   posts = [];
   outbox = {
     platform: 'page',
-    post: async (place, reply) => ({ place, message: String(posts.push(reply) - 1) }),
+    post: async (channelRef, reply) => ({ channelRef, message: String(posts.push(reply) - 1) }),
     edit: async ({ message }, reply) => void posts.splice(Number(message), 1, reply),
-    async findByDedupeKey(place, marker) {
-      const index = posts.findIndex((post) => post.marker === marker);
-      return index < 0 ? undefined : { place, message: String(index) };
+    async findByDedupeKey(channelRef, marker) {
+      const index = posts.findIndex((post) => post.dedupeKey === marker);
+      return index < 0 ? undefined : { channelRef, message: String(index) };
     },
     sendDirect: async () => undefined,
     checkCanPost: async () => undefined,
@@ -67,7 +67,7 @@ const tapAction = (userName: string, action: string, ...values: string[]) =>
 const castVote = async (userName: string, worth: number, id = 1) =>
   tapAction(
     userName,
-    `vote:${id}:${(await tools.store.rounds.get(id))!.puzzle.options.findIndex((option) => option.worth === worth)}`,
+    `vote:${id}:${(await tools.store.rounds.get(id))!.puzzle.options.findIndex((option) => option.credit === worth)}`,
   );
 async function advanceSeconds(seconds: number) {
   for (let remaining = seconds; remaining > 0; remaining--)
@@ -75,7 +75,7 @@ async function advanceSeconds(seconds: number) {
 }
 const getChannelTexts = () => posts.map(({ blocks }) => toPlainText(blocks));
 const getLearnerId = async (userName: string) =>
-  (await tools.store.learners.find(buildCommandEvent(userName, '', '').person))!.id;
+  (await tools.store.learners.find(buildCommandEvent(userName, '', '').user))!.id;
 
 it('starts one round for two requests, reveals nothing for 60 s, rejects late votes and accumulates points', async () => {
   const startReplies = await Promise.all([
@@ -107,7 +107,7 @@ it('starts one round for two requests, reveals nothing for 60 s, rejects late vo
     await castVote(
       userName,
       1,
-      (await tools.store.rounds.listRecent(buildCommandEvent('', '', '').place, 1))[0]!.id,
+      (await tools.store.rounds.listRecent(buildCommandEvent('', '', '').channelRef, 1))[0]!.id,
     );
   await advanceSeconds(61);
   expect(getChannelTexts()[3]).toContain('1. Ana 200 · 2. Ben 100');
@@ -139,9 +139,10 @@ it('replays the replies to leaving and revealing after a restart', async () => {
   const replies = [await sendEvent(leaveEvent), await sendEvent(revealEvent)];
   await advanceSeconds(1);
   expect(replies[1]).toContain('Voting closed with 1 vote');
-  expect([await sendEvent({ ...leaveEvent, ends: 1 }), await sendEvent({ ...revealEvent, ends: 1 })]).toEqual(
-    replies,
-  );
+  expect([
+    await sendEvent({ ...leaveEvent, crashCount: 1 }),
+    await sendEvent({ ...revealEvent, crashCount: 1 }),
+  ]).toEqual(replies);
 });
 
 it('continues after a restart and does not repeat a post whose response was lost', async () => {
@@ -151,7 +152,7 @@ it('continues after a restart and does not repeat a post whose response was lost
   vi.clearAllTimers();
   await tools.store.close();
   await startServices();
-  expect(await sendEvent({ ...start, ends: 1 })).toContain('Your round has started');
+  expect(await sendEvent({ ...start, crashCount: 1 })).toContain('Your round has started');
   await castVote('Ben', 0);
   await advanceSeconds(300);
   expect(await castVote('Cy', 1)).toContain('wasn’t counted');
@@ -186,7 +187,7 @@ it('does not name players who leave, hide or are erased, and keeps the answer ou
   await runRoundCommand('Ana', 'start next raft');
   for (const userName of ['Ana', 'Ben', 'Cy', 'Dora', 'Eli']) await castVote(userName, 1);
   const exported = await learners.exportData(await getLearnerId('Ana'));
-  expect(exported.plays).toMatchObject([{ points: null }, { points: null }]);
+  expect(exported.playerActions).toMatchObject([{ points: null }, { points: null }]);
   expect(exported.rounds).toBeUndefined();
   await learners.erase(await getLearnerId('Ana'));
   await tapAction('Ben', 'leave:1');
@@ -222,7 +223,9 @@ it('explains why a round cannot start and leaves the channel free', async () => 
   expect(await runRoundCommand('Ana', 'start duel rafd')).toContain('Did you mean raft');
   expect(await runRoundCommand('Ana', 'start incident raft')).toContain('october-2025');
   const start = buildCommandEvent('Ana', 'round', 'start');
-  expect(await sendEvent({ ...start, place: { ...start.place, direct: true } })).toContain('in a channel');
+  expect(await sendEvent({ ...start, channelRef: { ...start.channelRef, isDirect: true } })).toContain(
+    'in a channel',
+  );
   const workingOutbox = { ...outbox };
   outbox.post = async () => {
     outbox.checkCanPost = async () => 'I lack Send Messages.';
@@ -259,7 +262,9 @@ it.each(['x', '_'])(
     for (let i = 0; i < 50; i++) await tapAction(buildName(i), `vote:1:${i % 4}`);
     await advanceSeconds(1);
     expect(
-      posts.map(({ blocks, marker }) => encodeDiscordReply(blocks, { extras: 'last', marker }).parts.length),
+      posts.map(
+        ({ blocks, dedupeKey }) => encodeDiscordReply(blocks, { extras: 'last', dedupeKey }).parts.length,
+      ),
     ).toEqual([1, 1, 1]);
   },
 );

@@ -23,7 +23,7 @@ it.each([...getIncidents().values()])(
         seconds: 30,
       }).targetResults)
         expect(verdict).toBe('met');
-    const expected = changes.map(({ holds }) => holds);
+    const expected = changes.map(({ meetsTarget }) => meetsTarget);
     expect(new Set(expected).size).toBe(2);
     for (let seed = 1; seed <= INCIDENT_SEED_COUNT; seed++) {
       const observed = [undefined, ...changes.keys()].map(
@@ -36,32 +36,32 @@ it.each([...getIncidents().values()])(
 
 it.each(['raft', 'lock', 'two-phase-commit'])(
   'offers mutants of %s of which only the right one fails, and the picture does not reveal it',
-  (about) => {
-    const { scene, options, prompt } = generateRoundPuzzle({ kind: 'rule', about, seed: 2 }, sims);
+  (subject) => {
+    const { scene, options, prompt } = generateRoundPuzzle({ kind: 'rule', subject, seed: 2 }, sims);
     const { runConfig } = scene as RunImageSpec;
-    const { mutants } = sims.get(about);
+    const { mutants } = sims.get(subject);
     const doesPropertyHold = (mutant?: string) =>
       sims
         .run({ ...runConfig, mutant })
         .verdicts.find((v) => v.property === mutants[runConfig.mutant!]!.breaks)!.holds;
     expect(doesPropertyHold()).toBe(true);
-    for (const { text, worth } of options)
+    for (const { text, credit } of options)
       expect(
         doesPropertyHold(
           Object.keys(mutants).find((name) => text.includes(mutants[name]!.description.slice(1))),
         ),
-      ).toBe(worth === 0);
+      ).toBe(credit === 0);
     expect(prompt + JSON.stringify(buildRoundImageView(scene, sims, {}))).not.toContain(runConfig.mutant);
   },
 );
 
 it('forks every duel option from one run, and attacking the leader wins against Raft', () => {
-  const { scene, options } = generateRoundPuzzle({ kind: 'duel', about: 'raft', seed: 1 }, sims);
+  const { scene, options } = generateRoundPuzzle({ kind: 'duel', subject: 'raft', seed: 1 }, sims);
   for (const option of options) {
     expect({ ...(option.scene as RunImageSpec).runConfig, interventions: [] }).toEqual(
       (scene as RunImageSpec).runConfig,
     );
-    if (option.worth === 1) expect(option.text).toContain('leader');
+    if (option.credit === 1) expect(option.text).toContain('leader');
   }
 });
 

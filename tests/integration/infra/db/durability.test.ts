@@ -68,9 +68,9 @@ it('keeps every acknowledged answer exactly once after kill -9', async () => {
       acknowledged.add(event);
 
     const store = await openStore(`file:${path}`);
-    const ana = (await store.learners.find({ platform: 'page', space: 'page', id: 'ana' }))!;
+    const ana = (await store.learners.find({ platform: 'page', workspaceId: 'page', id: 'ana' }))!;
     const log = await store.answers.listByLearner(ana.id);
-    const events = log.map((review) => review.event);
+    const events = log.map((review) => review.eventKey);
     expect(new Set(events).size).toBe(events.length);
     expect([...acknowledged].filter((event) => !events.includes(event))).toEqual([]);
 
@@ -79,7 +79,7 @@ it('keeps every acknowledged answer exactly once after kill -9', async () => {
     expect(days.reduce((sum, day) => sum + day.answers, 0)).toBe(log.length);
     expect((await store.cards.get(ana.id, 'one-vote'))?.reps).toBe(log.length);
     const earned = log.reduce((sum, review) => sum + review.points, 0);
-    const place = await store.ranking.findRow({ scope: 'page:page', period: 'all' }, ana.id);
+    const place = await store.leaderboards.findRow({ scope: 'page:page', period: 'all' }, ana.id);
     expect(place?.points ?? 0).toBe(earned);
     await store.close();
   }

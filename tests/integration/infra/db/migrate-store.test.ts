@@ -115,9 +115,9 @@ it('reports adjusted values and rejects a non-empty target, a changing source an
     db.exec("update asks set at = 1.5, draft = 'a' || char(0) where session = 1"),
   );
   const [{ url, query }, other] = [await postgres(), await postgres()];
-  expect((await copyStoreToDatabase(getFileUrl(), url)).filter(({ adjusted }) => adjusted)).toMatchObject([
-    { table: 'asks', adjusted: 2 },
-  ]);
+  expect(
+    (await copyStoreToDatabase(getFileUrl(), url)).filter(({ adjustedValueCount }) => adjustedValueCount),
+  ).toMatchObject([{ table: 'asks', adjustedValueCount: 2 }]);
   const rename = "update learners set name = name || '!'";
   const changeDuringCopy = (runQuery: typeof query) => (table: string) =>
     table === 'cards' && runQuery(rename);
@@ -164,6 +164,6 @@ it('migrates only a stopped bot, after which a pending question can still be ans
   await ana.press('I don’t know');
   await new TestUser(() => site, 'Ben').answerQuiz(true);
   expect(await site.store.answers.listByLearner(id)).toHaveLength(2);
-  expect(await site.store.ranking.countLearners({ scope: 'page:page', period: 'all' })).toBe(2);
+  expect(await site.store.leaderboards.countLearners({ scope: 'page:page', period: 'all' })).toBe(2);
   expect(site.errors).toEqual([]);
 });

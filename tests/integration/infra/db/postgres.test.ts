@@ -144,7 +144,7 @@ it('rebuilds standings that are missing, wrong or unearned', async () => {
     'update standings set learner = 2 where board = 1; update standings set points = 1 where board = 2',
   );
   expect(await loadStandings()).not.toEqual(earned);
-  await site.store.ranking.rebuild();
+  await site.store.leaderboards.rebuild();
   expect(await loadStandings()).toEqual(earned);
 });
 
@@ -168,7 +168,7 @@ it('survives a database crash, reports the outage and never reveals a password o
   const { id } = await ana.learner();
   const { answers } = site.store;
   const errorText = await answers
-    .record(createAnswer(id, 'x', { given: 'my own words', day: undefined }), createFixedDecider(1))
+    .record(createAnswer(id, 'x', { response: 'my own words', day: undefined }), createFixedDecider(1))
     .catch(inspect);
   expect(errorText).toContain('not-null');
   expect(errorText).not.toContain('my own words');

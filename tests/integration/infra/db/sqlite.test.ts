@@ -73,7 +73,15 @@ describe('opening a SQLite store', () => {
     db.close();
     const store = await openStore(`file:${path}`);
     expect(await store.ratings.listByLearner(1)).toEqual([
-      { learner: 1, kind: 'interview', occasion: '2', what: 'chat', scope: 'slack:T1', stars: 4, at: 5 },
+      {
+        learner: 1,
+        kind: 'interview',
+        activityId: '2',
+        description: 'chat',
+        scope: 'slack:T1',
+        stars: 4,
+        at: 5,
+      },
     ]);
     await store.close();
   });
@@ -91,11 +99,11 @@ describe('opening a SQLite store', () => {
     db.close();
     const store = await openStore(`file:${path}`);
     const board = { scope: 'page:page', period: 'all' };
-    expect(await store.ranking.listTop(board, 9)).toMatchObject([
+    expect(await store.leaderboards.listTop(board, 9)).toMatchObject([
       { name: 'Ana', points: 20, rank: 1 },
       { name: 'Ben', points: 20, rank: 1 },
     ]);
-    expect(await store.ranking.countLearners(board)).toBe(2);
+    expect(await store.leaderboards.countLearners(board)).toBe(2);
     // The older version stored UTC for every learner whose time zone was unknown.
     expect([await store.learners.get(1), await store.learners.get(2)]).toEqual([
       { id: 1, name: 'Ana', hidden: false, timezone: 'Europe/Lisbon' },
@@ -104,11 +112,11 @@ describe('opening a SQLite store', () => {
     expect(await store.answers.listByLearner(1)).toHaveLength(1);
     const scoredReview = { grade: 3 as const, card: createCardState(), points: 10 };
     await store.answers.record(createAnswer(2, 'e3', { question: 'other' }), () => scoredReview);
-    const topRows = await store.ranking.listTop(board, 9);
+    const topRows = await store.leaderboards.listTop(board, 9);
     expect(topRows).toMatchObject([{ name: 'Ben', points: 30 }, { name: 'Ana' }]);
-    expect(await store.ranking.findRow(board, 1)).toMatchObject({ rank: 2 });
-    await store.ranking.rebuild();
-    expect(await store.ranking.listTop(board, 9)).toEqual(topRows);
+    expect(await store.leaderboards.findRow(board, 1)).toMatchObject({ rank: 2 });
+    await store.leaderboards.rebuild();
+    expect(await store.leaderboards.listTop(board, 9)).toEqual(topRows);
     await store.close();
     const after = new Database(path);
     expect(after.pragma('foreign_key_check')).toEqual([]);

@@ -79,9 +79,9 @@ it.each([
 ])('redacts the sensitive content of error %#', (fail) => captureLoggedError(async () => fail()));
 
 it("redacts the user's message and name even when an error includes them without quotes", () => {
-  const place = { platform: 'page', space: 'page', channel: 'general' } as const;
+  const channelRef = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
   const line = runWithCurrentChatEvent(
-    { kind: 'say', id: '1', text: 'a canary', place, person: createChatUser('Canaryson') },
+    { kind: 'message', id: '1', text: 'a canary', channelRef, user: createChatUser('Canaryson') },
     () => captureLogRecord((log) => log.error({ err: new Error('no topic canary for Canaryson') }, 'failed')),
   );
   expect(line).toMatchObject({

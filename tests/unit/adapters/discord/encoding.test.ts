@@ -160,12 +160,12 @@ describe('encoding', () => {
       fc.property(
         fc.array(action, { minLength: 1, maxLength: 25 }),
         fc.option(fc.string({ minLength: 1, maxLength: 25, unit: 'grapheme-ascii' }), { nil: undefined }),
-        (actions, marker) => {
+        (actions, dedupeKey) => {
           const { parts, mainIndex } = encodeDiscordReply(
             [buttons(...actions.map((a) => ({ action: a, label: 'x' })))],
             {
               extras: 'last',
-              marker,
+              dedupeKey,
             },
           );
           const ids = parts.flatMap((p) =>
@@ -176,8 +176,10 @@ describe('encoding', () => {
           expect(new Set(ids).size).toBe(ids.length);
           expect(ids.every((id) => id.length <= DISCORD_LIMITS.customId)).toBe(true);
           expect(ids.map((id) => parseDiscordCustomId(id).action)).toEqual(actions);
-          const decodedKeys = ids.map((id) => parseDiscordCustomId(id).marker).filter((m) => m !== undefined);
-          expect(decodedKeys).toEqual(marker === undefined ? [] : [marker]);
+          const decodedKeys = ids
+            .map((id) => parseDiscordCustomId(id).dedupeKey)
+            .filter((m) => m !== undefined);
+          expect(decodedKeys).toEqual(dedupeKey === undefined ? [] : [dedupeKey]);
           expect(mainIndex).toBe(0);
         },
       ),
@@ -238,7 +240,10 @@ describe('a message with a dedupe key', () => {
     ['with words only', [text('q')]],
   ])('keeps its key after an edit (%s)', async (_, blocks) => {
     const { adapter, server } = await setUpDiscordTest();
-    const posted = await adapter.post(getMainDiscordChannel(server), { blocks, marker: 'daily-2026-11-22' });
+    const posted = await adapter.post(getMainDiscordChannel(server), {
+      blocks,
+      dedupeKey: 'daily-2026-11-22',
+    });
     await adapter.edit(posted, { blocks });
     expect(await adapter.findByDedupeKey(getMainDiscordChannel(server), 'daily-2026-11-22')).toEqual(posted);
     expect(await adapter.findByDedupeKey(getMainDiscordChannel(server), 'daily-2026-11-23')).toBeUndefined();
@@ -255,7 +260,7 @@ describe('a message with a dedupe key', () => {
           ...paragraphs.map((content) => text(content)),
           buttons({ action: 'daily:1', label: 'Answer' }),
         ],
-        marker: 'long',
+        dedupeKey: 'long',
       });
       const posted = await adapter.post(
         getMainDiscordChannel(server),

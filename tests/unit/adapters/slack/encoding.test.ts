@@ -50,7 +50,7 @@ const options = fc.uniqueArray(
 );
 const block: fc.Arbitrary<MessageBlock> = fc.oneof(
   fc.record({ kind: fc.constant('text' as const), markdown: textArbitrary }),
-  fc.record({ kind: fc.constant('aside' as const), markdown: textArbitrary }),
+  fc.record({ kind: fc.constant('footnote' as const), markdown: textArbitrary }),
   fc.record({ kind: fc.constant('heading' as const), text: textArbitrary }),
   fc.record({ kind: fc.constant('code' as const), source: textArbitrary }),
   fc.record({
@@ -94,7 +94,7 @@ describe('Slack blocks', () => {
   it('rewrite known commands to their Slack form and leave other text alone', () => {
     const markdown = '`/quiz`, `/quiz topic=aws`, `/quizzes`, `/payments`, `/quorum quiz`, /quiz';
     expect(
-      createSlackBlockEncoder(['quiz', 'daily'])([{ kind: 'aside', markdown }], () => undefined),
+      createSlackBlockEncoder(['quiz', 'daily'])([{ kind: 'footnote', markdown }], () => undefined),
     ).toMatchObject([
       {
         elements: [

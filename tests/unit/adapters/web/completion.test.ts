@@ -7,7 +7,7 @@ const createOption = (name: string, overrides: Partial<CommandOptionSpec> = {}):
   summary: name,
   type: 'string',
   required: false,
-  completes: false,
+  hasAutocomplete: false,
   ...overrides,
 });
 const commands: readonly CommandSpec[] = [
@@ -16,7 +16,7 @@ const commands: readonly CommandSpec[] = [
     summary: 'Run a protocol',
     options: [
       createOption('scenario', { required: true, choices: ['raft', 'cap', 'saga'] }),
-      createOption('preset', { completes: true }),
+      createOption('preset', { hasAutocomplete: true }),
       createOption('seed', { type: 'integer', min: 0 }),
       createOption('animate', { type: 'boolean' }),
     ],
@@ -26,7 +26,7 @@ const commands: readonly CommandSpec[] = [
     name: 'daily',
     summary: 'Every day',
     options: [],
-    verbs: [
+    subcommands: [
       { name: 'post', summary: 'Post', options: [createOption('channel', { type: 'channel' })] },
       { name: 'stop', summary: 'Stop', options: [] },
     ],

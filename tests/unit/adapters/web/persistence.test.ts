@@ -24,9 +24,9 @@ const LEGACY_DATABASE_SQL = `
 async function openEmptyStore() {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-earlier-'));
   const file = join(folder, 'q.db');
-  const { page, close } = await openStore(`file:${file}`);
+  const { webChat, close } = await openStore(`file:${file}`);
   onTestFinished(() => close().then(() => rmSync(folder, { recursive: true })));
-  return { folder, file, url: `file:${file}`, page };
+  return { folder, file, url: `file:${file}`, page: webChat };
 }
 
 it('imports the legacy web database, even after an interrupted first attempt', async () => {
@@ -35,12 +35,12 @@ it('imports the legacy web database, even after an interrupted first attempt', a
   writeFileSync(join(folder, 'page-secret'), SECRET);
   expect(
     await importAndDeleteLegacyWebFiles(url, { ...page, getOrCreateSecret: async () => 'another' }),
-  ).toBe('foreign');
+  ).toBe('other-installation');
   const addChannel = () => Promise.reject(Object.assign(new Error(), { code: 'SQLITE_FULL' }));
   await expect(importAndDeleteLegacyWebFiles(url, { ...page, addChannel })).rejects.toThrow(
     'the disk is full. No data was lost',
   );
-  expect(await importAndDeleteLegacyWebFiles(url, page)).toBe('taken');
+  expect(await importAndDeleteLegacyWebFiles(url, page)).toBe('imported');
   expect(readdirSync(folder).join()).not.toContain('page');
   expect([await page.getOrCreateSecret('new'), await page.listChannels()]).toEqual([SECRET, ['paxos']]);
   expect(await page.findByDedupeKey('paxos', undefined, 'day')).toMatchObject({
@@ -52,7 +52,7 @@ it('imports the legacy web database, even after an interrupted first attempt', a
   });
   expect(await page.exportUserMessages('ana')).toEqual([await page.findByIdempotencyKey('ana:1')]);
   expect(await page.get('below')).toMatchObject({ thread: 'root', to: 'ana', typed: 'hi' });
-  expect(await page.getFile('k')).toMatchObject({ to: 'ana', bytes: Buffer.from([0, 255]) });
+  expect(await page.getFile('k')).toMatchObject({ onlyUserId: 'ana', bytes: Buffer.from([0, 255]) });
   expect((await page.assignName('newcomer', 'Ana')).name).toBe('Ana (2)');
 });
 

@@ -45,7 +45,7 @@ describe('text handling in the web app', () => {
     const getImageUrl = (owner?: string, bytes = 'abc') => {
       const [block] = encodeWebBlocks(
         [{ kind: 'image', name: 'a.png', bytes: Buffer.from(bytes), mime: 'image/png', alt: '' }],
-        { secret, at: 0, to: owner },
+        { secret, at: 0, onlyUserId: owner },
       ).blocks;
       return block?.kind === 'image' ? block.url : '';
     };

@@ -7,9 +7,9 @@ import { createRubricPhraseMatcher } from '../../../../src/content/questions/mat
  * make the point.
  */
 function findMatchingQuote(wordings: string[], text: string, prompt = ''): string | undefined {
-  const { made, read } = createRubricPhraseMatcher([wordings], prompt);
-  const verdict = made(0, [read(text)]);
-  return verdict.made ? text.slice(verdict.quote.from, verdict.quote.to) : undefined;
+  const { matchPoint, read } = createRubricPhraseMatcher([wordings], prompt);
+  const verdict = matchPoint(0, [read(text)]);
+  return verdict.isMatch ? text.slice(verdict.quote.from, verdict.quote.to) : undefined;
 }
 
 describe('the rubric matcher', () => {

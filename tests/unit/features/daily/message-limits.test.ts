@@ -32,11 +32,11 @@ const dailyPost: DailyPost = {
   schedule: 1,
   day: '2026-11-22',
   at: 0,
-  closes: 1_795_348_800_000,
+  closesAt: 1_795_348_800_000,
   question: 'x',
-  lease: 0,
-  tries: 0,
-  message: 'm',
+  leaseExpiresAt: 0,
+  attemptCount: 0,
+  messageId: 'm',
 };
 
 const createResponse = (question: Question): LearnerResponse => {
@@ -48,25 +48,25 @@ const createResponse = (question: Question): LearnerResponse => {
     case 'order':
       return { kind: 'order', order: question.items.map((_, i) => i) };
     case 'number':
-      return { kind: 'number', value: question.answer.value, written: 'it' };
+      return { kind: 'number', value: question.answer.value, rawText: 'it' };
     case 'text':
-      return { kind: 'text', words: 'words '.repeat(300), covered: [] };
+      return { kind: 'text', text: 'words '.repeat(300), covered: [] };
   }
 };
 const createAnswers = (question: Question): DailyAnswerWithLearnerName[] =>
   Array.from({ length: 40 }, (_, i) => ({
-    slot: dailyPost.id,
+    postId: dailyPost.id,
     learner: i,
-    given: createResponse(question),
+    response: createResponse(question),
     at: 0,
     day: dailyPost.day,
-    changes: 0,
+    changeCount: 0,
     name: `A person with a rather long name ${i}`,
     hidden: i % 9 === 0,
   }));
 
 function expectSingleMessage(blocks: readonly MessageBlock[]): void {
-  const { parts } = encodeForDiscord(blocks, { extras: 'first', marker: 'd2026-11-22-12345678' });
+  const { parts } = encodeForDiscord(blocks, { extras: 'first', dedupeKey: 'd2026-11-22-12345678' });
   expect(parts).toHaveLength(1);
   expect(parts[0]!.body.content.length).toBeLessThanOrEqual(DISCORD_LIMITS.text);
   expect(packBlocksIntoSlackMessages(encodeForSlack(blocks, () => 'F1'))).toHaveLength(1);
@@ -77,7 +77,7 @@ describe('a daily question fits in one message on every platform, both open and 
   const scenarios = await loadScenarios();
   const workers = createFakeWorkers(scenarios);
   const services = { workers };
-  const previousResult = { slot: 1, tally: { answered: 40, right: 12 } };
+  const previousResult = { postId: 1, tally: { answered: 40, right: 12 } };
   it.each(bank.questions.map((question) => ({ id: question.id, question })))(
     'for the bank question $id',
     async ({ question }) => {

@@ -86,7 +86,7 @@ describe('schedule input and formatting', () => {
       tag: 'p',
       has: ['closes ', { tag: 'time', at: SUNDAY_NOON }, ', ', {}, {}],
     });
-    expect(toPlainText([{ kind: 'aside', markdown }])).toContain('closes 2026-11-22 12:00 UTC');
+    expect(toPlainText([{ kind: 'footnote', markdown }])).toContain('closes 2026-11-22 12:00 UTC');
   });
 });
 
@@ -105,7 +105,7 @@ describe('daily scheduling', () => {
   it('catches up once on the post for today, but not if it was due before the schedule existed', () => {
     expect(describeNextPost({})).toBe('2026-11-22 2026-11-22T09:00');
     expect(describeNextPost({}, SUNDAY_NOON, new Set(['2026-11-22']))).toBe('2026-11-23 2026-11-23T09:00');
-    expect(describeNextPost({ since: SUNDAY_NOON - HOUR_MS })).toBe('2026-11-23 2026-11-23T09:00');
+    expect(describeNextPost({ updatedAt: SUNDAY_NOON - HOUR_MS })).toBe('2026-11-23 2026-11-23T09:00');
   });
   it('respects weekdays, holidays and pauses', () => {
     expect(describeNextPost({ weekdays: [3] })).toBe('2026-11-25 2026-11-25T09:00');
@@ -114,7 +114,7 @@ describe('daily scheduling', () => {
     expect(describeNextPost({ weekdays: [] })).toBeUndefined();
   });
   it('still posts shortly after midnight if the post was due just before midnight', () => {
-    const late = { minute: 23 * 60 + 59 };
+    const late = { minuteOfDay: 23 * 60 + 59 };
     const midnight = Date.UTC(2026, 10, 23);
     expect(describeNextPost(late, midnight + 5 * MINUTE_MS)).toBe('2026-11-22 2026-11-22T23:59');
     expect(describeNextPost(late, midnight + HOUR_MS)).toBe('2026-11-23 2026-11-23T23:59');
@@ -123,7 +123,7 @@ describe('daily scheduling', () => {
     expect(computePostClosingTime(SUNDAY_NOON, undefined, SUNDAY_NOON + DAY_MS)).toBe(SUNDAY_NOON + DAY_MS);
     expect(computePostClosingTime(SUNDAY_NOON, 60, SUNDAY_NOON + DAY_MS)).toBe(SUNDAY_NOON + HOUR_MS);
     expect(computePostClosingTime(SUNDAY_NOON, undefined, undefined)).toBe(SUNDAY_NOON + 7 * DAY_MS);
-    const week = { weekdays: [1, 2, 3, 4, 5], lowest: 1, highest: 5 };
+    const week = { weekdays: [1, 2, 3, 4, 5], minLevel: 1, maxLevel: 5 };
     const days = [23, 24, 25, 26, 27].map((d) => getQuestionLevelForDay(`2026-11-${d}`, week));
     expect(days).toEqual([1, 2, 3, 4, 5]);
     expect(formatWeekdays([1, 2, 3, 4, 5])).toBe('Mon–Fri');
@@ -134,7 +134,7 @@ describe('daily scheduling', () => {
     const uses = new Map<string, number>();
     const order: string[] = [];
     for (let i = 0; i < 3 * questions.length; i++) {
-      const list = [...uses].map(([question, count]) => ({ question, count, last: '' }));
+      const list = [...uses].map(([question, count]) => ({ question, count, lastUsedOn: '' }));
       const { id } = rankQuestionsLeastUsedFirst(questions, list, (i % 5) + 1, `1 ${i}`)[0]!;
       uses.set(id, (uses.get(id) ?? 0) + 1);
       order.push(id);

@@ -134,13 +134,13 @@ describe('a round', () => {
     for (let i = 0; i < 10; i++) state = answer(state, 'No idea.');
     expect(getCurrentStory(state)).toMatchObject({
       phase: 'finished',
-      asked: ['situation', 'action', 'data', 'result', 'probe-0', 'reflection'],
+      askedFollowUps: ['situation', 'action', 'data', 'result', 'probe-0', 'reflection'],
     });
   });
 
   it('responds only to the last message of a burst', () => {
-    const first = apply(start(), { type: 'listen', text: SITUATION }, 'a').state;
-    const second = apply(first, { type: 'listen', text: STORY.slice(1).join(' ') }, 'b').state;
+    const first = apply(start(), { type: 'partial-answer', text: SITUATION }, 'a').state;
+    const second = apply(first, { type: 'partial-answer', text: STORY.slice(1).join(' ') }, 'b').state;
     expect(apply(second, { type: 'pause', messageKey: 'a' }).replyText).toBe('');
     expect(getCurrentStory(apply(second, { type: 'pause', messageKey: 'b' }).state).phase).toBe('probing');
   });

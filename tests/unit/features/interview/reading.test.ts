@@ -28,10 +28,13 @@ describe('matchRubricPoints', () => {
     );
 
   it('quotes the whole sentence that mentions a point', async () => {
-    const { mentions, touched } = await match(`Let me think.\n- ${REJECTION}\n- That is all.`, 'api');
+    const { mentions, possiblyCoveredPoints } = await match(
+      `Let me think.\n- ${REJECTION}\n- That is all.`,
+      'api',
+    );
     expect(mentions).toEqual([{ point: 'status-429', quote: REJECTION }]);
-    expect(touched).toContain('status-429');
-    expect(touched).not.toContain('fail-open');
+    expect(possiblyCoveredPoints).toContain('status-429');
+    expect(possiblyCoveredPoints).not.toContain('fail-open');
   });
 
   it.each([
@@ -53,8 +56,8 @@ describe('matchRubricPoints', () => {
   it('reads a terse reply in the light of the question', async () => {
     const reply = 'Just allow them.';
     const asked = matchRubricPoints(reply, problem, { stage: 'failure', askedPoint: 'fail-open' });
-    expect(asked.touched).toContain('fail-open');
-    expect((await match(reply, 'estimate')).touched).not.toContain('fail-open');
+    expect(asked.possiblyCoveredPoints).toContain('fail-open');
+    expect((await match(reply, 'estimate')).possiblyCoveredPoints).not.toContain('fail-open');
   });
 
   it('falls back to keywords, and says so, when the model gives no vectors', async () => {

@@ -25,10 +25,10 @@ const interview = recordCheck(createInterviewState({ problem: problem.id, level:
   outcome: 'right',
 });
 const card = scoreInterview(interview, problem);
-const solo = { candidate: 'Ana', title: problem.title, card };
+const solo = { candidate: 'Ana', title: problem.title, scorecard: card };
 
 /** Creates a panel of the maximum size in which each interviewer gives different ratings. */
-const createPanel = (name: (i: number) => string, because: string): InterviewParticipant[] =>
+const createPanel = (name: (i: number) => string, evidence: string): InterviewParticipant[] =>
   assignInterviewRoles(
     Array.from({ length: 5 }, (_, i) => ({ learner: i, name: name(i), role: 'interviewer', dimensions: [] })),
     2,
@@ -38,12 +38,12 @@ const createPanel = (name: (i: number) => string, because: string): InterviewPar
     );
     return {
       ...participant,
-      ballot: { levels, hire: i > 1, because, quotes: { 2: because }, at: 0 },
+      ballot: { levels, hire: i > 1, evidence, quotes: { 2: evidence }, at: 0 },
     } as InterviewParticipant;
   });
 
 it('describes the ratings, what supports them and who gave them', () => {
-  expect(buildScorecardAltTextLines(buildScorecardView({ ...solo, self: { 0: 4 } }))).toEqual([
+  expect(buildScorecardAltTextLines(buildScorecardView({ ...solo, selfAssessment: { 0: 4 } }))).toEqual([
     `${problem.title}: 5 out of 100`,
     'Ana · 1 of 16 checks passed',
     'Requirements: 2 of 4, 30–60% of the credit (self-assessment: 4). 1 of 2 checks passed',
@@ -52,8 +52,8 @@ it('describes the ratings, what supports them and who gave them', () => {
     'Depth: Not assessed',
     'Failure and operations: Not assessed',
   ]);
-  const seats = createPanel((i) => `P${i}`, 'a queue, since the database is slower');
-  const lines = buildScorecardAltTextLines(buildScorecardView({ ...solo, seats }));
+  const participants = createPanel((i) => `P${i}`, 'a queue, since the database is slower');
+  const lines = buildScorecardAltTextLines(buildScorecardView({ ...solo, participants }));
   expect(lines.slice(0, 2)).toEqual([
     'Hire, 3 to 2',
     expect.stringMatching(/P0 ✗ no hire.*P4 ✓ hire · agreed on \d of 5$/),
@@ -64,10 +64,10 @@ it('describes the ratings, what supports them and who gave them', () => {
 const hostileText = '\u202eX\u0000<b>&"😀\ud800 W'.repeat(90);
 it.each<[string, ScorecardViewInput]>([
   ['the bot’s own', solo],
-  ['of a whole panel', { ...solo, seats: createPanel((i) => `Interviewer ${i}`, 'words') }],
+  ['of a whole panel', { ...solo, participants: createPanel((i) => `Interviewer ${i}`, 'words') }],
   [
     'with names and quotes beyond all measure',
-    { ...solo, candidate: hostileText, seats: createPanel(() => hostileText, hostileText) },
+    { ...solo, candidate: hostileText, participants: createPanel(() => hostileText, hostileText) },
   ],
 ])('has no overlapping or clipped elements: %s', async (_, input) => {
   configureFonts();

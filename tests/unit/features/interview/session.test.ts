@@ -40,18 +40,18 @@ const MINUTE_MS = 60_000;
 
 const say = (message: string, found: Partial<MessageReading> = {}) =>
   ({
-    type: 'say',
+    type: 'answer',
     message,
-    reading: { method: 'keywords', mentions: [], touched: [], questions: [], ...found },
+    reading: { method: 'keywords', mentions: [], possiblyCoveredPoints: [], questions: [], ...found },
   }) as const;
 const mention = (message: string, ...ids: string[]) =>
-  say(message, { mentions: ids.map((point) => ({ point, quote: message })), touched: ids });
+  say(message, { mentions: ids.map((point) => ({ point, quote: message })), possiblyCoveredPoints: ids });
 const askForFact = (leadIn = '') =>
   say(`${leadIn}${requirement.question}`, {
     questions: [{ quote: requirement.question, facts: [requirement.factId] }],
   });
 const submitDesign = (outcome: 'right' | 'wrong' | 'undetermined'): InterviewMove => ({
-  type: 'draw',
+  type: 'submit-design',
   check: { designId: 'd1', text: 'a design', outcome, feedback: 'The load test ran.' },
 });
 const next: InterviewMove = { type: 'next' };
@@ -63,7 +63,7 @@ const answerRight = (interview: InterviewState) => findOptionLetter(interview, t
 const answerWrong = (interview: InterviewState) => findOptionLetter(interview, false);
 const pressRightOption = (interview: InterviewState): InterviewMove => ({
   ...say(answerRight(interview)),
-  questionNumber: interview.asked.length,
+  questionNumber: interview.askedQuestionKeys.length,
 });
 
 /** Applies the steps in order, one minute apart. */
@@ -71,7 +71,7 @@ function play(initial: InterviewState, ...steps: Step[]): InterviewTransition {
   return steps.reduce<InterviewTransition>(
     ({ interview }, step) => {
       const move = typeof step === 'function' ? step(interview) : step;
-      const now = interview.seen + MINUTE_MS;
+      const now = interview.lastSeenAt + MINUTE_MS;
       return applyInterviewMove(interview, problem, typeof move === 'string' ? say(move) : move, now);
     },
     { interview: initial, replyText: '' },
@@ -87,8 +87,8 @@ const startAt = (stage: InterviewStageId, level: InterviewLevel = 3) =>
 /** Returns an interview in which the stage's first check has just been asked. */
 const startAtCheck = (stage: InterviewStageId = 'dive') => play(startAt(stage), VAGUE_ANSWER).interview;
 
-const getOpenPoint = ({ open }: InterviewState) =>
-  findRubricPoint(problem, open && 'point' in open ? open.point : '')!;
+const getOpenPoint = ({ openQuestion }: InterviewState) =>
+  findRubricPoint(problem, openQuestion && 'point' in openQuestion ? openQuestion.point : '')!;
 
 /** Answers every question of the current stage, and returns the state after it. */
 function finishStage(initial: InterviewState, openAnswer: Step = VAGUE_ANSWER): InterviewState {
@@ -119,7 +119,7 @@ describe('clarifying questions', () => {
     expect(replyText).toBe(
       `${requirement.answer}\n\nLet’s get back to where we were.\n${formatOpenQuestion(before, problem)}`,
     );
-    expect(interview).toMatchObject({ open: before.open, checks: [] });
+    expect(interview).toMatchObject({ openQuestion: before.openQuestion, checks: [] });
   });
 
   it('are followed by the requirements that were not asked for, and by every figure', () => {
@@ -138,7 +138,7 @@ describe('a check', () => {
     const claim = `I would rely on ${points.map(({ term }) => term).join(' and ')}.`;
     const { interview, replyText } = play(startAt('dive'), mention(claim, ...points.map(({ id }) => id)));
     expect(replyText).toContain(`> ${claim}\n\n${getOpenPoint(interview).check!.question}`);
-    expect(scoreInterview(interview, problem).estimate).toBe(0);
+    expect(scoreInterview(interview, problem).score).toBe(0);
   });
 
   it('is not the one whose answer the candidate has just given', () => {
@@ -157,7 +157,7 @@ describe('a check', () => {
       (point) => point.weight === 'misconception' && point.stage !== 'clarify',
     )!;
     const { interview } = play(startAt(stage), mention('This is what I have always believed.', id));
-    expect(interview.open).toEqual({ about: 'check', point: id });
+    expect(interview.openQuestion).toEqual({ kind: 'check', point: id });
   });
 
   it.each([
@@ -201,7 +201,7 @@ describe('a check', () => {
 
   it('takes the button that was pressed over a message that is still waiting for its reply', () => {
     const before = startAtCheck();
-    const thought: InterviewMove = { ...say(`${answerWrong(before)}, or maybe not`), type: 'listen' };
+    const thought: InterviewMove = { ...say(`${answerWrong(before)}, or maybe not`), type: 'partial-answer' };
     expect(play(before, thought, pressRightOption).interview.checks).toMatchObject([{ outcome: 'right' }]);
   });
 
@@ -246,9 +246,9 @@ describe('the conversation', () => {
   it('follows up on a missing point, but not on one that may have been covered', () => {
     const ids = listExpectedPoints(problem, 'dive', 3).map(({ id }) => id);
     const listFollowUps = (answer: Step) =>
-      finishStage(startAt('dive'), answer).asked.filter((key) => key.startsWith('point:'));
+      finishStage(startAt('dive'), answer).askedQuestionKeys.filter((key) => key.startsWith('point:'));
     expect(listFollowUps(VAGUE_ANSWER)).not.toEqual([]);
-    expect(listFollowUps(say(VAGUE_ANSWER, { touched: ids }))).toEqual([]);
+    expect(listFollowUps(say(VAGUE_ANSWER, { possiblyCoveredPoints: ids }))).toEqual([]);
   });
 
   it('rephrases an opening question and a follow-up', () => {
@@ -260,7 +260,7 @@ describe('the conversation', () => {
   it('does not take a question about an option for an answer', () => {
     const before = startAtCheck();
     const { interview } = play(before, 'What do you mean by option B?');
-    expect(interview).toMatchObject({ open: before.open, checks: [] });
+    expect(interview).toMatchObject({ openQuestion: before.openQuestion, checks: [] });
   });
 
   it('comes back to a deferred check before the wrap-up, where only its own buttons answer it', () => {
@@ -278,32 +278,40 @@ describe('the conversation', () => {
     expect(play(interview, 'Can we come back to that?').replyText).toMatch(/^This one can’t wait/);
     const after = play(interview, pressRightOption, next).interview;
     expect(after.stage).toBe('wrap');
-    expect(after.checks.at(-1)).toMatchObject({ key: getQuestionKey(before.open!), outcome: 'right' });
+    expect(after.checks.at(-1)).toMatchObject({
+      key: getQuestionKey(before.openQuestion!),
+      outcome: 'right',
+    });
   });
 
   it('does not come back to a deferred design that has since been entered', () => {
     const deferred = play(startAt('design'), 'Let’s move on.', 'Can we come back to that?').interview;
-    expect(deferred.deferred).toEqual([{ stage: 'design', open: { about: 'design' } }]);
+    expect(deferred.deferred).toEqual([{ stage: 'design', openQuestion: { kind: 'design' } }]);
     expect(play(deferred, submitDesign('right'), next, next).interview.stage).toBe('wrap');
   });
 
   it('records pushback without changing the result or taking it for the next answer', () => {
     const before = play(
       startAtCheck(),
-      say(VAGUE_ANSWER, { touched: problem.rubric.points.map(({ id }) => id) }),
+      say(VAGUE_ANSWER, { possiblyCoveredPoints: problem.rubric.points.map(({ id }) => id) }),
       answerWrong,
     ).interview;
-    expect(before.open?.about).toBe('check');
+    expect(before.openQuestion?.kind).toBe('check');
     const { interview, replyText } = play(before, 'I disagree. The answer is B, because reads can be stale.');
     expect(replyText).toMatch(/^It’s fair to push back/);
-    expect(interview).toMatchObject({ open: before.open, checks: [{ outcome: 'wrong', isDisputed: true }] });
+    expect(interview).toMatchObject({
+      openQuestion: before.openQuestion,
+      checks: [{ outcome: 'wrong', isDisputed: true }],
+    });
   });
 
   it('accepts a different design or “I already said that” for a follow-up, but still wants a check answered', () => {
     const followUp = play(startAtCheck(), answerRight).interview;
     expect(play(followUp, 'I disagree with that approach.').replyText).toMatch(/^I can’t weigh an argument/);
     expect(play(followUp, 'I already said that.').replyText).toMatch(/^I may have missed it/);
-    expect(play(startAtCheck(), 'I already said that.').interview.open).toEqual(startAtCheck().open);
+    expect(play(startAtCheck(), 'I already said that.').interview.openQuestion).toEqual(
+      startAtCheck().openQuestion,
+    );
   });
 
   it.each([VAGUE_ANSWER, 'Skip.'])('ends when the behavioral question is answered with “%s”', (answer) => {
@@ -313,10 +321,10 @@ describe('the conversation', () => {
 
 it('asks more at a higher level, and only about points up to that level', () => {
   const [sde2, senior, principal] = INTERVIEW_LEVELS.map((level) => {
-    const { asked, checks } = finishStage(startAt('dive', level));
+    const { askedQuestionKeys, checks } = finishStage(startAt('dive', level));
     for (const { point } of checks)
       expect(findRubricPoint(problem, point!)!.level).toBeLessThanOrEqual(level);
-    return { checkCount: checks.length, hasTwist: asked.includes('twist') };
+    return { checkCount: checks.length, hasTwist: askedQuestionKeys.includes('twist') };
   });
   expect([sde2!.hasTwist, senior!.hasTwist, principal!.hasTwist]).toEqual([false, true, true]);
   expect(principal!.checkCount).toBeGreaterThan(sde2!.checkCount);
@@ -377,7 +385,7 @@ it('always replies, never repeats a graded check and keeps the score in range, w
   );
   const move = fc.oneof(
     { weight: 12, arbitrary: spoken },
-    spoken.map((one) => ({ ...one, type: 'listen' as const })),
+    spoken.map((one) => ({ ...one, type: 'partial-answer' as const })),
     fc.nat(30).map((questionNumber) => ({ ...say('A'), questionNumber })),
     fc.constantFrom(...(['right', 'wrong', 'undetermined'] as const).map(submitDesign)),
     fc.constantFrom(next, hint),
@@ -403,16 +411,23 @@ it('always replies, never repeats a graded check and keeps the score in range, w
           if (error instanceof InvalidInputError) continue;
           throw error;
         }
-        if (step.type === 'say' && !interview.by) expect(replyText.trim()).not.toBe('');
-        const openKey = interview.open && interview.open.about !== 'design' && getQuestionKey(interview.open);
+        if (step.type === 'answer' && !interview.format) expect(replyText.trim()).not.toBe('');
+        const openKey =
+          interview.openQuestion &&
+          interview.openQuestion.kind !== 'design' &&
+          getQuestionKey(interview.openQuestion);
         if (!isInterviewOver(interview))
           expect(interview.checks.map(({ key }) => key)).not.toContain(openKey);
         // Only a question that was put off may be asked again.
-        if (interview.asked.length > before.asked.length && /^(check|estimate):/.test(openKey || ''))
-          expect(before.asked.includes(openKey || '') && !interview.isRevisiting).toBe(false);
+        if (
+          interview.askedQuestionKeys.length > before.askedQuestionKeys.length &&
+          /^(check|estimate):/.test(openKey || '')
+        )
+          expect(before.askedQuestionKeys.includes(openKey || '') && !interview.isRevisiting).toBe(false);
       }
-      const { estimate = 0, reviewed } = scoreInterview(interview, problem);
-      for (const score of [estimate, reviewed?.model ?? 0]) expect(score >= 0 && score <= 100).toBe(true);
+      const { score: estimate = 0, reviewedScores } = scoreInterview(interview, problem);
+      for (const score of [estimate, reviewedScores?.model ?? 0])
+        expect(score >= 0 && score <= 100).toBe(true);
     }),
     { numRuns: chooseSweepSize({ quick: 50, full: 1000 }) },
   );

@@ -22,7 +22,7 @@ import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
  * Stepping through a run edits one message in place, so content that did not fit would be posted in pieces.
  */
 const expectSingleMessage = (blocks: readonly MessageBlock[]): void => {
-  const { parts } = encodeForDiscord(blocks, { extras: 'first', marker: 'r' });
+  const { parts } = encodeForDiscord(blocks, { extras: 'first', dedupeKey: 'r' });
   expect(parts).toHaveLength(1);
   expect(parts[0]!.body.content.length).toBeLessThanOrEqual(DISCORD_LIMITS.text);
   expect(packBlocksIntoSlackMessages(encodeForSlack(blocks, () => 'F1'))).toHaveLength(1);
@@ -51,7 +51,7 @@ describe('a run fits in one message on every platform', async () => {
     const context = {
       now: () => 0,
       scenarios,
-      chatEvent: { private: true, person: {}, place: { platform: 'slack', channel: 'C0STUDY0001' } },
+      chatEvent: { private: true, user: {}, channelRef: { platform: 'slack', channel: 'C0STUDY0001' } },
       store: { deliveries: { markHandled() {} }, runs: { save: async () => '9f3k2x7q' } },
       workers: new FakeWorkers()
         .stub(runTimelineImageJob, ({ runConfig, ...options }) => {

@@ -17,7 +17,7 @@ import {
 } from '../../../../src/lib/time/index.ts';
 
 const HOUR_MS = 3_600_000;
-const CHANNEL = { platform: 'page', space: 'page', channel: 'general' } as const;
+const CHANNEL = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
 const ZONES = ['Europe/Lisbon', 'America/New_York', 'Asia/Kolkata', 'Asia/Kathmandu', 'Australia/Lord_Howe'];
 
 it('matched partners are free at that local time, even in weeks with a daylight saving change', () => {
@@ -25,7 +25,7 @@ it('matched partners are free at that local time, even in weeks with a daylight 
   const partnerArbitrary = fc.record({
     zone: fc.constantFrom(...ZONES),
     level: fc.constantFrom(3, 4, 5),
-    given: fc.record({ workdays: hours, weekend: hours, off: fc.subarray([1, 2, 3, 4, 5, 6, 7]) }),
+    given: fc.record({ workdays: hours, weekend: hours, daysOff: fc.subarray([1, 2, 3, 4, 5, 6, 7]) }),
     waited: fc.nat(48),
   });
   // The range covers March 8 and 29, 2026, when New York skips 02:30 and Lisbon skips 01:30.
@@ -33,10 +33,19 @@ it('matched partners are free at that local time, even in weeks with a daylight 
   fc.assert(
     fc.property(fc.array(partnerArbitrary, { maxLength: 8 }), start, (people, now) => {
       const waiting = people.map(({ zone, level, given, waited }, i): PracticePartner => {
-        const person = { platform: 'page', space: 'page', id: `p${i}`, name: `P${i}` } as const;
-        const since = now - waited * HOUR_MS;
-        const free = toHoursOfWeek(given);
-        return { learner: i, person, place: CHANNEL, level, timezone: zone, free, since, first: false };
+        const user = { platform: 'page', workspaceId: 'page', id: `p${i}`, name: `P${i}` } as const;
+        const waitingSince = now - waited * HOUR_MS;
+        const availableHours = toHoursOfWeek(given);
+        return {
+          learner: i,
+          user,
+          channelRef: CHANNEL,
+          level,
+          timezone: zone,
+          availableHours,
+          waitingSince,
+          hasPriority: false,
+        };
       });
       const pairings = matchPracticePartners(
         waiting,
@@ -46,17 +55,19 @@ it('matched partners are free at that local time, even in weeks with a daylight 
       );
       const matched = pairings.flatMap(({ guests }) => guests.map(({ learner }) => learner));
       expect(new Set(matched).size).toBe(matched.length);
-      for (const { at, guests, day, minute, timezone } of pairings) {
+      for (const { at, guests, day, minuteOfDay, timezone } of pairings) {
         expect(at).toBeGreaterThanOrEqual(now + 12 * HOUR_MS);
         expect([formatIsoDate(toLocalTimeMs(timezone, at)), getLocalMinuteOfDay(timezone, at)]).toEqual([
           day,
-          minute,
+          minuteOfDay,
         ]);
         const partners = guests.map(({ learner }) => waiting[learner]!);
         expect(Math.abs(partners[0]!.level - partners[1]!.level)).toBeLessThanOrEqual(1);
-        for (const { timezone: zone, free } of partners) {
+        for (const { timezone: zone, availableHours } of partners) {
           const hour = Math.floor(getLocalMinuteOfDay(zone, at) / 60);
-          expect(free).toContain((getIsoWeekday(formatIsoDate(toLocalTimeMs(zone, at))) - 1) * 24 + hour);
+          expect(availableHours).toContain(
+            (getIsoWeekday(formatIsoDate(toLocalTimeMs(zone, at))) - 1) * 24 + hour,
+          );
         }
       }
     }),
@@ -64,7 +75,7 @@ it('matched partners are free at that local time, even in weeks with a daylight 
 });
 
 it('availability round-trips through its weekly representation', () => {
-  const given = { workdays: [18, 19], weekend: [9], off: [3, 7] };
+  const given = { workdays: [18, 19], weekend: [9], daysOff: [3, 7] };
   expect(toWeeklyAvailability(toHoursOfWeek(given))).toEqual(given);
 });
 
@@ -72,14 +83,14 @@ it('a calendar file follows RFC 5546, and a cancellation refers to the same even
   const [zoe, jose] = ['Zoë "🙂";\r\nSTATUS:X', 'José, Jr.'].map(
     (name, i): MeetingAttendee => ({
       learner: i,
-      person: { platform: 'page', space: 'page', id: `p${i}`, name },
-      host: false,
-      comes: true,
+      user: { platform: 'page', workspaceId: 'page', id: `p${i}`, name },
+      isHost: false,
+      isAttending: true,
     }),
   ) as [MeetingAttendee, MeetingAttendee];
   const meeting = {
     id: 7,
-    made: 1000,
+    createdAt: 1000,
     kind: 'pair',
     at: Date.UTC(2027, 2, 28, 18),
     revision: 0,
@@ -124,14 +135,14 @@ it('a calendar file follows RFC 5546, and a cancellation refers to the same even
     ['Zoë "🙂";\nSTATUS:X', 'José, Jr.'],
     1,
   ]);
-  expect(parseCalendar({ revision: 1, ended: 'cancelled' }, jose)).toEqual([
+  expect(parseCalendar({ revision: 1, endReason: 'cancelled' }, jose)).toEqual([
     'CANCEL',
     1,
     'CANCELLED',
     ['José, Jr.'],
     0,
   ]);
-  expect(parseCalendar({ revision: 1 }, { ...jose, comes: false })).toEqual([
+  expect(parseCalendar({ revision: 1 }, { ...jose, isAttending: false })).toEqual([
     'CANCEL',
     1,
     null,

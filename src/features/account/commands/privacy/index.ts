@@ -140,7 +140,7 @@ async function exportPersonalData(context: AccountContext): Promise<Reply> {
   ]);
   const webRecords = await Promise.all(
     webUserIds.map(async (id) =>
-      [(await store.page.getMember(id)) ?? [], await store.page.exportUserMessages(id)].flat(),
+      [(await store.webChat.getMember(id)) ?? [], await store.webChat.exportUserMessages(id)].flat(),
     ),
   );
   const conversation = webRecords.flat();
@@ -208,9 +208,9 @@ async function erasePersonalData(context: AccountContext): Promise<Reply> {
   const webUserIds = await listWebUserIds(context);
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
   // and can ask again.
-  for (const id of webUserIds) await store.page.deleteUserData(id);
+  for (const id of webUserIds) await store.webChat.deleteUserData(id);
   // Posts that name the learner must be marked for an update while we still know which ones they are.
-  await store.slots.invalidatePostsOfLearner(learner.id);
+  await store.dailyPosts.invalidatePostsOfLearner(learner.id);
   await store.learners.erase(learner.id, context.eventKey);
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
@@ -226,5 +226,5 @@ async function erasePersonalData(context: AccountContext): Promise<Reply> {
  */
 async function listWebUserIds({ store, learner }: AccountContext): Promise<readonly string[]> {
   const identities = await store.learners.listIdentities(learner.id);
-  return identities.filter(({ platform }) => platform === 'page').map(({ person }) => person);
+  return identities.filter(({ platform }) => platform === 'page').map(({ userId }) => userId);
 }

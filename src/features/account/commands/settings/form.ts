@@ -21,12 +21,12 @@ export function buildEditSettingsActionId(
   personal: Schedule | undefined,
 ): string {
   const formatScheduleTime = (schedule: Schedule | undefined) =>
-    schedule?.next === undefined ? '' : formatTimeOfDay(schedule.minute).replace(':', '');
+    schedule?.nextDueAt === undefined ? '' : formatTimeOfDay(schedule.minuteOfDay).replace(':', '');
   return settingsActions.edit.id({
     timezone: learner.timezone ?? 'UTC',
     reminderTime: formatScheduleTime(reminder),
     dailyTime: formatScheduleTime(personal),
-    interviewDate: learner.interview ?? '',
+    interviewDate: learner.interviewDate ?? '',
     easyDays: (learner.easyDays ?? []).join(''),
   });
 }

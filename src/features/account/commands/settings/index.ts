@@ -91,12 +91,12 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
           .string()
           .optional()
           .describe('Your city, or an IANA time zone such as Europe/Lisbon')
-          .meta({ completes: true, phrase: true }),
+          .meta({ hasAutocomplete: true, takesFollowingWords: true }),
         remind: z
           .string()
           .optional()
           .describe('Time of your review reminder, such as 08:30, or “off”')
-          .meta({ phrase: true }),
+          .meta({ takesFollowingWords: true }),
         public: z
           .boolean()
           .optional()
@@ -105,17 +105,17 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
           .string()
           .optional()
           .describe('Your interview date, such as 2027-03-14, or “off” to end your study plan')
-          .meta({ phrase: true }),
+          .meta({ takesFollowingWords: true }),
         easy: z
           .string()
           .optional()
           .describe('Days with half as many reviews, such as “sat sun”, or “off”')
-          .meta({ phrase: true }),
+          .meta({ takesFollowingWords: true }),
         daily: z
           .string()
           .optional()
           .describe('Time of your personal daily question, such as 09:00 or mon-fri 09:00, or “off”')
-          .meta({ phrase: true }),
+          .meta({ takesFollowingWords: true }),
         ...studyRoutineInputSchemas,
       }),
       run: (changes, context) => applySettingsChanges(changes, context),
@@ -162,7 +162,7 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'update',
       async run(_interaction, context) {
-        await context.store.reports.restore(context.learner.id);
+        await context.store.questionReports.restore(context.learner.id);
         return showSettings(context, ['Your hidden questions have been restored.']);
       },
     },
@@ -257,7 +257,7 @@ async function updatePersonalSchedule(
   zone: string | undefined,
   context: AccountContext,
 ): Promise<string | undefined> {
-  const { store, learner, person, place } = context;
+  const { store, learner, user, channelRef } = context;
   if (requested === 'off') {
     await stopPersonalSchedule(kind, learner, context);
     return undefined;
@@ -270,7 +270,7 @@ async function updatePersonalSchedule(
   const result = await startPersonalSchedule(
     kind,
     { ...base, ...requested, timezone },
-    { learner, person, place },
+    { learner, user, channelRef },
     context,
   );
   return typeof result === 'string' ? result : undefined;
@@ -282,9 +282,9 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
     store.schedules.findByOwner(learner.id, 'reminder'),
     store.schedules.findByOwner(learner.id, 'personal'),
     store.learners.listIdentities(learner.id),
-    store.reports.listSetAside(learner.id),
+    store.questionReports.listSetAside(learner.id),
   ]);
-  const dayEndMinute = learner.rhythm?.dayEnds;
+  const dayEndMinute = learner.preferences?.dayEndMinute;
   const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
   const lines = [
     learner.timezone === undefined
@@ -293,7 +293,7 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
     `Review reminder: **${formatScheduleTime(reminder)}**`,
     `Personal daily question: **${formatScheduleTime(personal)}**`,
     `Visible on leaderboards: **${learner.hidden ? 'no' : 'yes'}**\nMember number: **#${learner.id}** (shown if another member has a similar name)`,
-    `Interview date: **${learner.interview === undefined ? 'not set' : formatLongDate(learner.interview)}**${formatInterviewNote(learner, now())}`,
+    `Interview date: **${learner.interviewDate === undefined ? 'not set' : formatLongDate(learner.interviewDate)}**${formatInterviewNote(learner, now())}`,
     `Easy days: **${learner.easyDays === undefined ? 'none' : learner.easyDays.map((d) => WEEKDAY_NAMES[d - 1]).join(', ')}**`,
     ...describeStudyRoutine(learner, now()),
     `Linked platforms: **${[...new Set(platformNames)].join(', ')}**${identities.length > 1 ? ` (${identities.length} accounts share your progress)` : ''}`,
@@ -321,16 +321,16 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
 }
 
 function formatInterviewNote(learner: Learner, now: number): string {
-  if (learner.interview === undefined) return '';
-  const daysLeft = countDaysUntil(learner, learner.interview, now);
+  if (learner.interviewDate === undefined) return '';
+  const daysLeft = countDaysUntil(learner, learner.interviewDate, now);
   if (daysLeft > 0) return ' (see `/plan` for your study plan)';
   return daysLeft === 0 ? '. Good luck today!' : ' (this date has passed)';
 }
 
 const formatScheduleTime = (existing: Schedule | undefined): string =>
-  existing?.next === undefined
+  existing?.nextDueAt === undefined
     ? 'off'
-    : `${formatWeekdayPrefix(existing.weekdays)}${formatTimeOfDay(existing.minute)} (${existing.timezone})${existing.flagged === undefined ? '' : `. The last message failed: ${existing.flagged}`}`;
+    : `${formatWeekdayPrefix(existing.weekdays)}${formatTimeOfDay(existing.minuteOfDay)} (${existing.timezone})${existing.lastError === undefined ? '' : `. The last message failed: ${existing.lastError}`}`;
 
 const formatWeekdayPrefix = (weekdays: readonly number[]): string =>
   weekdays.length === ALL_DAYS_OF_WEEK.length ? '' : `${formatWeekdays(weekdays)} at `;

@@ -29,7 +29,7 @@ export const ACCOUNT_LINK_CODE_FORM: Form = {
 export async function issueAccountLinkCode({ store, learner, now }: AccountContext): Promise<Reply> {
   for (;;) {
     const code = [...randomBytes(CODE_LENGTH)].map((byte) => ALPHABET[byte % 32]).join('');
-    if (!(await store.links.issueCode(learner.id, code, now() + LINK_CODE_TTL_MS, now()))) continue;
+    if (!(await store.accountLinks.issueCode(learner.id, code, now() + LINK_CODE_TTL_MS, now()))) continue;
     const formattedCode = `${code.slice(0, 4)}-${code.slice(4)}`;
     return privateReply(
       text(
@@ -46,8 +46,8 @@ export async function issueAccountLinkCode({ store, learner, now }: AccountConte
 const REJECTION_MESSAGES: Readonly<Record<LinkCodeRejection, string>> = {
   unknown:
     'That code is invalid or has expired. Codes can be used once and expire after 10 minutes. To get a new one, select *Link account* in the settings of your other account.',
-  own: 'That code was created by this account. Enter it from your other account.',
-  guesses: 'You entered too many incorrect codes. Try again in an hour.',
+  'own-code': 'That code was created by this account. Enter it from your other account.',
+  'too-many-guesses': 'You entered too many incorrect codes. Try again in an hour.',
 };
 
 /** The warning names the code's owner, because someone may have talked the user into entering it. */
@@ -58,7 +58,7 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
     throw new UserError(
       `\`${input.trim().slice(0, 20)}\` is not a valid code. A code has ${CODE_LENGTH} letters and digits, such as \`7KQ2-M9XA\`. To get one, select *Link account* in the settings of your other account.`,
     );
-  const ownerId = await store.links.findCodeOwner(learner.id, code, now());
+  const ownerId = await store.accountLinks.findCodeOwner(learner.id, code, now());
   if (typeof ownerId === 'string') throw new UserError(REJECTION_MESSAGES[ownerId]);
   const owner = await store.learners.get(ownerId);
   if (!owner) throw new UserError(REJECTION_MESSAGES.unknown);
@@ -80,7 +80,7 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
 
 export async function redeemAccountLinkCode(code: string, context: AccountContext): Promise<Reply> {
   const { store, learner, learning, now } = context;
-  const result = await store.links.redeemCode(
+  const result = await store.accountLinks.redeemCode(
     learner.id,
     code,
     now(),
@@ -90,7 +90,7 @@ export async function redeemAccountLinkCode(code: string, context: AccountContex
   if (typeof result === 'string') throw new UserError(REJECTION_MESSAGES[result]);
   const mergedLearner = (await store.learners.get(result)) ?? learner;
   const answerCount = (await store.answers.listByLearner(result)).filter(
-    (r) => r.undone === undefined,
+    (r) => r.undoneAt === undefined,
   ).length;
   const { length } = await loadCurrentStreak(store, mergedLearner, now());
   return privateReply(

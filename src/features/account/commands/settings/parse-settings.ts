@@ -27,7 +27,9 @@ export interface LearnerSettingsInput {
   readonly limit?: string | undefined;
 }
 
-export type ScheduleTimeSetting = 'off' | { readonly minute: number; readonly weekdays?: readonly number[] };
+export type ScheduleTimeSetting =
+  | 'off'
+  | { readonly minuteOfDay: number; readonly weekdays?: readonly number[] };
 
 /**
  * Parses a value such as `08:30`, `mon-fri 08:30` or `off`.
@@ -38,12 +40,12 @@ export function parseScheduleTime(input: string): ScheduleTimeSetting {
   if (OFF_KEYWORD_PATTERN.test(trimmed)) return 'off';
   const [, days = '', time = trimmed] =
     /^(.*?)\s*(\d{1,2}(?:[:.h]\d{2})?\s*(?:am|pm|a\.m\.|p\.m\.)?|noon)$/i.exec(trimmed) ?? [];
-  const minute = parseTimeOfDay(time);
-  if (typeof minute === 'string') throw new UserError(`${minute} Use \`off\` to turn it off.`);
-  if (days.trim() === '') return { minute };
+  const minuteOfDay = parseTimeOfDay(time);
+  if (typeof minuteOfDay === 'string') throw new UserError(`${minuteOfDay} Use \`off\` to turn it off.`);
+  if (days.trim() === '') return { minuteOfDay };
   const weekdays = parseWeekdays(days);
   if (typeof weekdays === 'string') throw new UserError(weekdays);
-  return { minute, weekdays };
+  return { minuteOfDay, weekdays };
 }
 
 export function parseWeekdaySubset(input: string, dayDescription: string): readonly number[] {

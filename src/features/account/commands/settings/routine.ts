@@ -24,7 +24,7 @@ const ROUTINE_FIELDS = {
 } as const;
 
 const createOptionSchema = (name: keyof typeof ROUTINE_FIELDS) =>
-  z.string().optional().describe(ROUTINE_FIELDS[name].join('. ')).meta({ phrase: true });
+  z.string().optional().describe(ROUTINE_FIELDS[name].join('. ')).meta({ takesFollowingWords: true });
 export const studyRoutineInputSchemas = {
   ends: createOptionSchema('ends'),
   rest: createOptionSchema('rest'),
@@ -68,21 +68,25 @@ export function parseStudyRoutineChange(
   now: number,
 ): StudyPreferencesUpdate {
   const change = {
-    ...(ends !== undefined && { dayEnds: parseDayEndMinute(ends, learner) }),
-    ...(limit !== undefined && { limit: parseReviewLimit(limit) }),
+    ...(ends !== undefined && { dayEndMinute: parseDayEndMinute(ends, learner) }),
+    ...(limit !== undefined && { maxDailyReviews: parseReviewLimit(limit) }),
   };
   if (rest === undefined && holidays === undefined) return change;
-  const from = getLearnerStudyDate(learner, now);
-  const history = learner.rhythm?.rests ?? [];
+  const effectiveFrom = getLearnerStudyDate(learner, now);
+  const history = learner.preferences?.daysOffSchedules ?? [];
   const latest = {
-    from,
+    effectiveFrom,
     weekdays: rest === undefined ? (history.at(-1)?.weekdays ?? []) : parseWeekdaySubset(rest, 'a rest day'),
     holidays:
-      holidays === undefined ? (history.at(-1)?.holidays ?? []) : parseUpcomingHolidays(holidays, from),
+      holidays === undefined
+        ? (history.at(-1)?.holidays ?? [])
+        : parseUpcomingHolidays(holidays, effectiveFrom),
   };
   return {
     ...change,
-    rests: [...history.filter((one) => one.from < from), latest].slice(-MAX_REST_DAY_CHANGES),
+    daysOffSchedules: [...history.filter((one) => one.effectiveFrom < effectiveFrom), latest].slice(
+      -MAX_REST_DAY_CHANGES,
+    ),
   };
 }
 
@@ -124,7 +128,7 @@ function parseUpcomingHolidays(input: string, today: string): readonly string[] 
 
 export function describeStudyRoutine(learner: Learner, now: number): string[] {
   const today = getLearnerStudyDate(learner, now);
-  const { weekdays = [], holidays = [] } = learner.rhythm?.rests?.at(-1) ?? {};
+  const { weekdays = [], holidays = [] } = learner.preferences?.daysOffSchedules?.at(-1) ?? {};
   const daysOff = [formatWeekdays(weekdays), ...formatDateRanges(filterUpcomingDays(holidays, today))]
     .filter(Boolean)
     .join(', ');

@@ -43,7 +43,11 @@ const askCommand: Command<CourseServices> = defineCommand({
   readOnly: true,
   policy: allowAll,
   input: z.object({
-    question: z.string().optional().describe('Your question, or a term to look up').meta({ whole: true }),
+    question: z
+      .string()
+      .optional()
+      .describe('Your question, or a term to look up')
+      .meta({ takesWholeInput: true }),
   }),
   examples: [`/ask ${EXAMPLE}`],
   run: ({ question }, context) =>
@@ -119,7 +123,7 @@ async function answerQuestion(
     return privateReply(text(formatUnknownCommandReply(firstWord, names)));
   const {
     answers: [best, ...others],
-    unknown,
+    unknownWords: unknown,
     method,
     isLooseMatch,
   } = await search.ask(question, context.embeddings);

@@ -25,7 +25,7 @@ export async function offerAction(request: LearnerRequest, context: CourseContex
     case 'behavioral':
       return offer(
         'In a behavioral round, I ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would. To keep your stories private, ask me in a direct message.',
-        createStartInterviewButton(mock.behavioral.id(), 'Start now', context.place),
+        createStartInterviewButton(mock.behavioral.id(), 'Start now', context.channelRef),
       );
     case 'design':
       return offerProblem(request.problem, context);
@@ -59,25 +59,25 @@ const offerPlan = (daysUntilInterview: number | undefined): Reply =>
     { action: plan.today.id(), label: 'Today’s plan' },
   );
 
-const offerProblem = ({ id: problemId, title }: Problem, { place }: CourseContext): Reply =>
+const offerProblem = ({ id: problemId, title }: Problem, { channelRef }: CourseContext): Reply =>
   offer(
     `**${title}** is one of my interview problems. You can read the model answer, run its designs under load, or try it yourself first.`,
     { action: mock.section.id({ problemId, index: 0 }), label: 'Model answer' },
     { action: design.problem.id({ problemId }), label: 'Open in the design lab' },
     {
-      ...createStartInterviewButton(mock.solo.id({ problemId }), 'Mock interview', place),
+      ...createStartInterviewButton(mock.solo.id({ problemId }), 'Mock interview', channelRef),
       style: undefined,
     },
   );
 
-function offerMockInterview(subject: string, { place }: CourseContext): Reply {
+function offerMockInterview(subject: string, { channelRef }: CourseContext): Reply {
   const problem = findNamedProblem(subject);
   const introduction = problem
     ? `I can interview you on **${problem.title}**.`
     : `${admitNoMatch(subject, 'a problem')}I can pick a system design problem and interview you, or you can choose one from \`/mock problems\`.`;
   return offer(
     `${introduction} You’ll get a scorecard at the end.`,
-    createStartInterviewButton(mock.solo.id({ problemId: problem?.id }), 'Start now', place),
+    createStartInterviewButton(mock.solo.id({ problemId: problem?.id }), 'Start now', channelRef),
     { action: mock.pair.id(), label: 'Find a partner' },
   );
 }

@@ -68,7 +68,7 @@ export const courseEndpoints = defineEndpoints<CourseApi, CourseServices>({
       const lesson = requireLesson(lessonId, context);
       if (!lesson.pages.some(({ id }) => id === pageId))
         throw new UserError('That section no longer exists. Please reload the page.');
-      await context.store.readings.save(context.learner.id, {
+      await context.store.pageViews.save(context.learner.id, {
         lesson: lesson.id,
         page: pageId,
         at: context.now(),
@@ -90,7 +90,7 @@ function requireLesson(id: string, context: CourseContext): Lesson {
 async function loadReadingProgress(context: CourseContext): Promise<ReadingProgress> {
   const progress = await loadCourseProgress(context);
   const listReadSections = (lesson: Lesson) => {
-    const unread = getUnreadPages(lesson, progress.readings);
+    const unread = getUnreadPages(lesson, progress.pageViews);
     return getUnreadPages(lesson, []).flatMap((page) => (unread.includes(page) ? [] : page.id));
   };
   return {

@@ -49,7 +49,7 @@ const createPlanButton = (label: string): Button => ({ action: crossFeatureActio
 export async function buildCourseHome(context: CourseContext): Promise<MessageBlock[]> {
   const { learner, chatEvent, now } = context;
   const progress = await loadCourseProgress(context);
-  const { course, readings, cards, due } = progress;
+  const { course, pageViews, cards, dueCount } = progress;
   const plannedTask = await context.planAdvisor.recommendNextTask(learner, now());
   const step = plannedTask ?? recommendNextCourseStep(progress);
   const lastLesson = getLastOpenedLesson(progress);
@@ -57,16 +57,18 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
     ...(lastLesson
       ? [
           {
-            action: buildReadLessonActionId(lastLesson, getLastOpenedPage(lastLesson, readings)),
+            action: buildReadLessonActionId(lastLesson, getLastOpenedPage(lastLesson, pageViews)),
             label: 'Resume reading',
           },
         ]
       : []),
-    ...(due > 0 ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${due} due` }] : []),
+    ...(dueCount > 0
+      ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${dueCount} due` }]
+      : []),
     plannedTask ? createPlanButton('Today’s plan') : SET_UP_PLAN_BUTTON,
   ];
   const daysToInterview =
-    learner.interview === undefined ? 0 : countDaysUntil(learner, learner.interview, now());
+    learner.interviewDate === undefined ? 0 : countDaysUntil(learner, learner.interviewDate, now());
   const rows = course.topics.map((topic) => {
     const topicProgress = getTopicProgress(topic, progress);
     return `${formatProgressBar(topicProgress)} **${topic.title}** · ${formatProgressCounts(topicProgress)}`;
@@ -113,7 +115,7 @@ export async function buildTopicProgressBlocks(
   const progress = await loadCourseProgress(context);
   const { lessons, read, learned, questions } = getTopicProgress(topic, progress);
   const describeReadState = (lesson: Lesson) => {
-    const unreadCount = getUnreadPages(lesson, progress.readings).length;
+    const unreadCount = getUnreadPages(lesson, progress.pageViews).length;
     if (unreadCount === 0) return '✓ read';
     return unreadCount === getUnreadPages(lesson, []).length
       ? formatCountWithNoun(lesson.pages.length, 'page')
@@ -124,7 +126,7 @@ export async function buildTopicProgressBlocks(
       scenario?.summary ?? 'An introduction to the topic and how to discuss it in an interview.',
       160,
     );
-  const firstUnread = lessons.find((lesson) => getUnreadPages(lesson, progress.readings).length > 0);
+  const firstUnread = lessons.find((lesson) => getUnreadPages(lesson, progress.pageViews).length > 0);
   const createLessonButton = (lesson: Lesson): Button => ({
     action: buildReadLessonActionId(lesson),
     label: lesson.scenario?.title ?? 'Overview',

@@ -56,7 +56,7 @@ const learnCommand: Command<CourseServices> = defineCommand({
       .max(200)
       .optional()
       .describe('A topic or lesson to open (default: the course overview)')
-      .meta({ completes: true, whole: true }),
+      .meta({ hasAutocomplete: true, takesWholeInput: true }),
   }),
   examples: ['/learn', '/learn consensus', '/learn raft'],
   run: async ({ topic }, context) =>
@@ -101,7 +101,7 @@ const learnCommand: Command<CourseServices> = defineCommand({
     quiz: createViewHandler('private', async ({ args: { topicId: topic, lessonId } }, context) => {
       const item = await context.learning.startQuiz(
         context.learner,
-        { topic, count: 5, ...(lessonId && { about: { scenario: lessonId } }) },
+        { topic, count: 5, ...(lessonId && { focusRun: { scenario: lessonId } }) },
         context.now(),
         context.random,
       );
@@ -138,7 +138,7 @@ async function resolveLessonPage(
     lesson,
     page:
       requestedPage ??
-      getLastOpenedPage(lesson, await context.store.readings.listByLearner(context.learner.id)),
+      getLastOpenedPage(lesson, await context.store.pageViews.listByLearner(context.learner.id)),
   };
 }
 
@@ -176,13 +176,13 @@ async function showTopicOrLesson(input: string, context: CourseContext): Promise
  */
 async function startPlacementQuiz(context: CourseContext): Promise<MessageBlock[]> {
   const { store, learning, learner, now, random } = context;
-  const suspendedIds = await store.reports.listSetAside(learner.id);
+  const suspendedIds = await store.questionReports.listSetAside(learner.id);
   const questions = selectPlacementQuestions(await loadCourseProgress(context), random).filter(
     (id) => !suspendedIds.has(id),
   );
   if (questions.length === 0) return buildPlacementQuizResult(context);
-  const filter = { onward: { action: learnActions.placed.id(), label: 'See my results' } };
-  const { id } = await store.sessions.open({
+  const filter = { nextButton: { action: learnActions.placed.id(), label: 'See my results' } };
+  const { id } = await store.practiceSessions.open({
     learner: learner.id,
     mode: 'quiz',
     questions,

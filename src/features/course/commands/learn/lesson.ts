@@ -47,8 +47,8 @@ export async function renderAndBookmarkLessonPage(
   context: CourseContext,
   { runIndex, isAnswerShown = false }: LessonPageOptions = {},
 ): Promise<MessageBlock[]> {
-  const { store, learner, commands, place, now } = context;
-  await store.readings.save(learner.id, { lesson: lesson.id, page: page.id, at: now() });
+  const { store, learner, commands, channelRef, now } = context;
+  await store.pageViews.save(learner.id, { lesson: lesson.id, page: page.id, at: now() });
   const { markdown, diagram, design, selfCheck } = page;
   const commandLine = (runIndex === undefined ? undefined : page.runs[runIndex]) ?? diagram?.command;
   const shownDiagram = commandLine === diagram?.command ? diagram : undefined;
@@ -100,7 +100,7 @@ export async function renderAndBookmarkLessonPage(
     ...buildCommandButtons(
       page.markdown,
       commands.filter(({ name }) => name !== 'simulate'),
-      place.platform,
+      channelRef.platform,
     ),
   ];
 }

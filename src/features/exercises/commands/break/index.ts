@@ -51,7 +51,7 @@ export const breakItSubcommand: Subcommand<ExerciseServices> = defineSubcommand(
       .max(80)
       .optional()
       .describe('The puzzle to open. Leave this blank to list all puzzles.')
-      .meta({ completes: true, phrase: true }),
+      .meta({ hasAutocomplete: true, takesFollowingWords: true }),
   }),
   run: async ({ id }, context) => privateReply(...(await openTask(id, context))),
 });
@@ -128,14 +128,14 @@ async function handleMove(
   );
   const violation = findViolationCausedByMutant(game.task, game.run);
   if (!violation) return renderBreakItGame(game, atUs, context);
-  const score = { moves: game.moves.length, failsAtUs: violation.at };
-  await context.store.breaks.saveIfBetter({
-    moves: score.moves,
+  const score = { moveCount: game.moves.length, failsAtUs: violation.at };
+  await context.store.bugHuntSolutions.saveIfBetter({
+    moveCount: score.moveCount,
     failsAtUs: score.failsAtUs + getScoreOffsetUs(game.task),
     learner: context.learner.id,
-    scope: getWorkspaceScope(context.place),
+    scope: getWorkspaceScope(context.channelRef),
     task: game.task.id,
-    answer: formatBreakItMoves(game.moves),
+    encodedMoves: formatBreakItMoves(game.moves),
     at: context.now(),
   });
   return renderSolvedBreakItGame(game, violation.detail, score, context);

@@ -20,16 +20,17 @@ const MAX_ALT_TEXT_LENGTH = 950;
 
 /** Formats a time to the microsecond, which is the precision of the ranking. */
 const formatExactTime = (us: number) => `${(us / 1000).toLocaleString('en-US')} ms`;
-const formatScore = ({ moves, failsAtUs }: BugHuntSolutionScore) =>
-  `${formatCountWithNoun(moves, 'move')}, failure at ${formatExactTime(failsAtUs)}`;
+const formatScore = ({ moveCount, failsAtUs }: BugHuntSolutionScore) =>
+  `${formatCountWithNoun(moveCount, 'move')}, failure at ${formatExactTime(failsAtUs)}`;
+const formatPar = ({ par }: BreakItTask) => formatScore({ moveCount: par.moves, failsAtUs: par.failsAtUs });
 /** Failure times differ between variants, so a stored score is shown relative to par. */
-function formatStoredScore(task: BreakItTask, { moves, failsAtUs }: BugHuntSolutionScore): string {
+function formatStoredScore(task: BreakItTask, { moveCount, failsAtUs }: BugHuntSolutionScore): string {
   const delayUs = failsAtUs - getScoreOffsetUs(task) - task.par.failsAtUs;
   const timing =
     delayUs === 0
       ? 'at par time'
       : `${formatExactTime(Math.abs(delayUs))} ${delayUs > 0 ? 'after' : 'before'} par`;
-  return `${formatCountWithNoun(moves, 'move')}, failure ${timing}`;
+  return `${formatCountWithNoun(moveCount, 'move')}, failure ${timing}`;
 }
 const formatMoves = ({ moves }: BreakItGame) =>
   moves.map(({ title, atUs }, i) => `${i + 1}. At ${formatVirtualTime(atUs)}: ${title}`).join('\n');
@@ -40,7 +41,7 @@ export async function renderBreakItTaskList({
   learner,
 }: ExerciseContext): Promise<MessageBlock[]> {
   const tasks = listBreakItTasks(scenarios);
-  const solved = await store.breaks.listSolved(learner.id);
+  const solved = await store.bugHuntSolutions.listSolved(learner.id);
   const describeTask = (task: BreakItTask) => {
     const { id, level, par } = task;
     const ownBest = solved.find((solution) => solution.task === id);
@@ -103,7 +104,7 @@ export async function renderBreakItGame(
     },
     renderControls(game, current),
     footnote(
-      `Step to an event, then choose what happens right after it. Each fault or recovery uses one of your ${MAX_BREAK_IT_MOVES} moves. Par: ${formatScore(task.par)}.`,
+      `Step to an event, then choose what happens right after it. Each fault or recovery uses one of your ${MAX_BREAK_IT_MOVES} moves. Par: ${formatPar(task)}.`,
     ),
   ];
 }
@@ -159,7 +160,7 @@ export async function renderSolvedBreakItGame(
     }),
     label,
   });
-  const extraMoves = score.moves - task.par.moves;
+  const extraMoves = score.moveCount - task.par.moves;
   const delayUs = score.failsAtUs - task.par.failsAtUs;
   const improvement =
     extraMoves > 0
@@ -187,10 +188,10 @@ export async function renderSolvedBreakItGame(
 
 export async function renderBreakItLeaderboard(
   task: BreakItTask,
-  { store, place, learner }: ExerciseContext,
+  { store, channelRef, learner }: ExerciseContext,
 ): Promise<MessageBlock> {
-  const rows = await store.breaks.getLeaderboard(
-    getWorkspaceScope(place),
+  const rows = await store.bugHuntSolutions.getLeaderboard(
+    getWorkspaceScope(channelRef),
     task.id,
     LEADERBOARD_SIZE,
     learner.id,
@@ -203,7 +204,7 @@ export async function renderBreakItLeaderboard(
     [
       '**Leaderboard** (ranked by fewest moves, then earliest failure relative to par)',
       ...(lines.length > 0 ? lines : ['No one has solved this puzzle yet.']),
-      `Par (the best possible score in your version of the puzzle): ${formatScore(task.par)}`,
+      `Par (the best possible score in your version of the puzzle): ${formatPar(task)}`,
     ].join('\n'),
   );
 }

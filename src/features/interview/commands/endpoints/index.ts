@@ -43,8 +43,8 @@ const reuseButtonPolicy = (
 ): AuthorizationPolicy<InterviewServices, InterviewIdArgs> => ({
   audience: policy.audience,
   async check(args, context) {
-    const { place } = await loadInterview(args.interviewId, context);
-    await policy.check({ args }, enterOpenChannel(place, context));
+    const { channelRef } = await loadInterview(args.interviewId, context);
+    await policy.check({ args }, enterOpenChannel(channelRef, context));
   },
 });
 
@@ -72,8 +72,8 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     policy: {
       audience: roundRoomPolicy.audience,
       async check(args, context) {
-        const { place } = await loadRound({ args, values: [] }, context);
-        await roundRoomPolicy.check({ args, values: [] }, enterOpenChannel(place, context));
+        const { channelRef } = await loadRound({ args, values: [] }, context);
+        await roundRoomPolicy.check({ args, values: [] }, enterOpenChannel(channelRef, context));
       },
     },
     run: async (args, context) =>

@@ -27,17 +27,20 @@ export async function listInterviews(
     ...interviews.map(summarizeInterview),
     ...rounds.map((round) => summarizeBehavioralRound(round, now())),
   ];
-  return { own: own.sort((a, b) => b.startedAt - a.startedAt), invitations: await listInvitations(context) };
+  return {
+    ownInterviews: own.sort((a, b) => b.startedAt - a.startedAt),
+    invitations: await listInvitations(context),
+  };
 }
 
-const summarizeInterview = ({ id, state, card, at }: InterviewRecord): InterviewSummary => ({
+const summarizeInterview = ({ id, state, scorecard, at }: InterviewRecord): InterviewSummary => ({
   roomId: String(id),
   title: getProblemCatalog().find(state.problem)?.title ?? state.problem,
-  format: state.by ?? 'solo',
-  status: state.clock.is,
+  format: state.format ?? 'solo',
+  status: state.clock.status,
   startedAt: at,
-  progress: card ? formatScore(card) : INTERVIEW_STAGES[state.stage].title,
-  score: getVerifiedScore(card),
+  progress: scorecard ? formatScore(scorecard) : INTERVIEW_STAGES[state.stage].title,
+  score: getVerifiedScore(scorecard),
 });
 
 function summarizeBehavioralRound(round: BehavioralRound, now: number): InterviewSummary {
@@ -57,10 +60,10 @@ async function listInvitations(context: InterviewContext): Promise<InterviewInvi
   const { store, learner } = context;
   const invitations: InterviewInvitation[] = [];
   for (const record of await store.interviews.listActive()) {
-    if (!record.state.by || record.learner === learner.id) continue;
+    if (!record.state.format || record.learner === learner.id) continue;
     const { candidate, participants } = await loadInterviewDisplayNames(record, context);
     const hasJoined = participants.some((participant) => participant.learner === learner.id);
-    if (hasJoined || isOpenWebChannel(record.place))
+    if (hasJoined || isOpenWebChannel(record.channelRef))
       invitations.push({ ...summarizeInterview(record), candidate, hasJoined });
   }
   return invitations.reverse().slice(0, MAX_LISTED_INTERVIEWS);
@@ -68,13 +71,15 @@ async function listInvitations(context: InterviewContext): Promise<InterviewInvi
 
 export async function findRoomInThread({
   store,
-  place,
+  channelRef,
   learner,
 }: InterviewContext): Promise<{ roomId?: string }> {
-  const binding = await store.threads.getOwner(place);
+  const binding = await store.threads.getOwner(channelRef);
   if (binding?.command !== 'mock') return {};
-  const roundId = parseThreadSubject(binding.about);
+  const roundId = parseThreadSubject(binding.subject);
   if (roundId !== undefined) return { roomId: formatBehavioralRoomId(roundId) };
-  const record = await store.interviews.get(Number(binding.about));
-  return record && (record.state.by || record.learner === learner.id) ? { roomId: String(record.id) } : {};
+  const record = await store.interviews.get(Number(binding.subject));
+  return record && (record.state.format || record.learner === learner.id)
+    ? { roomId: String(record.id) }
+    : {};
 }

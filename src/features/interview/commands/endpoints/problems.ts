@@ -40,7 +40,7 @@ function summarizeProblem(problem: Problem, history: readonly InterviewRecord[])
   const { id, title, aliases, prompt, level, peakRate } = problem;
   // An old interview may refer to its problem by a former id.
   const interviews = history.filter(({ state }) => [id, ...aliases].includes(state.problem));
-  const scores = interviews.flatMap(({ card }) => getVerifiedScore(card) ?? []);
+  const scores = interviews.flatMap(({ scorecard }) => getVerifiedScore(scorecard) ?? []);
   return {
     id,
     title,

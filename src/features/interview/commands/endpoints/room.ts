@@ -38,24 +38,24 @@ export async function describeRoom(
   const starter =
     stageIndex < INTERVIEW_STAGE_IDS.indexOf('design')
       ? NEUTRAL_STARTER
-      : draftDesignFromComponents(state.parts ?? '', getReferenceDesign(problem, context));
+      : draftDesignFromComponents(state.componentCodes ?? '', getReferenceDesign(problem, context));
   const submission = describeSubmission(state);
   return {
     id,
     problemId: problem.id,
     title: problem.title,
     levelName: LEVEL_NAMES[state.level],
-    format: state.by ?? 'solo',
+    format: state.format ?? 'solo',
     role: people.find(({ learner }) => learner === context.learner.id)?.role ?? 'onlooker',
     people: people.map(({ name, role }) => ({ name, role })),
-    venue: describeVenue(record.place, context),
+    venue: describeVenue(record.channelRef, context),
     stages: INTERVIEW_STAGE_IDS.map((stage) => INTERVIEW_STAGES[stage].title),
     stageIndex,
     clock: {
-      status: state.clock.is,
+      status: state.clock.status,
       elapsedMs: getInterviewElapsedMs(state, context.now()),
-      stageEndMs: state.from + state.for,
-      totalMs: INTERVIEW_DURATION_MS + state.added,
+      stageEndMs: state.stageStartMs + state.stageDurationMs,
+      totalMs: INTERVIEW_DURATION_MS + state.extensionMs,
     },
     draft: draft ?? { text: submission?.text ?? starter, revision: 0 },
     starter,
@@ -73,22 +73,22 @@ function describeSubmission({ design, designSource, checks }: InterviewState): I
   };
 }
 
-function describeVenue(place: ChannelRef, { outbox }: InterviewContext): InterviewVenue {
-  const { platform, channel, thread } = place;
+function describeVenue(channelRef: ChannelRef, { outbox }: InterviewContext): InterviewVenue {
+  const { platform, channel, thread } = channelRef;
   return platform === 'page'
     ? { channel, thread }
-    : { platformName: PLATFORM_TRAITS[platform].name, url: outbox(platform)?.getChannelUrl?.(place) };
+    : { platformName: PLATFORM_TRAITS[platform].name, url: outbox(platform)?.getChannelUrl?.(channelRef) };
 }
 
 export function describeBehavioralRoom(
-  { state, place }: BehavioralRound,
+  { state, channelRef }: BehavioralRound,
   context: InterviewContext,
 ): BehavioralRoom {
   const getTitle = (number: number) =>
     findQuestion(state.stories.findLast((story) => story.number === number)?.questionId ?? '')?.principle
       .name ?? `Story ${number}`;
   return {
-    venue: describeVenue(place, context),
+    venue: describeVenue(channelRef, context),
     stages: Array.from({ length: STORIES_PER_ROUND }, (_, i) => getTitle(i + 1)),
     stageIndex: getCurrentStory(state).number - 1,
     isOver: isRoundOver(state, context.now()),
@@ -113,12 +113,12 @@ export async function submitDesign(
   context: InterviewContext,
 ): Promise<{ message: string }> {
   const { state } = await loadInterview(interviewId, context);
-  assertCanMove(state, 'draw');
+  assertCanMove(state, 'submit-design');
   // Chat offers its form only in these stages. An earlier load test would reveal the problem's traffic and SLOs.
   if (!DESIGN_STAGES.includes(state.stage))
     throw new UserError(
       `You can submit a design only in these sections: ${DESIGN_STAGES.map((stage) => INTERVIEW_STAGES[stage].title).join(', ')}.`,
     );
-  const { blocks } = await playMove(interviewId, { type: 'draw', text }, context);
-  return { message: toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'aside')) };
+  const { blocks } = await playMove(interviewId, { type: 'submit-design', text }, context);
+  return { message: toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'footnote')) };
 }

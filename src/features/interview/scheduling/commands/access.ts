@@ -30,7 +30,7 @@ const createMeetingPolicy = (
       !isAllowed(
         meeting,
         findOwnMeetingAttendee(meeting, context),
-        isRequestFromChannel(meeting.place, context),
+        isRequestFromChannel(meeting.channelRef, context),
       )
     )
       throw new UserError(`Only ${description} can do that. Use \`/mock pair\` to find your own partner.`);
@@ -44,7 +44,7 @@ export const meetingAttendeePolicy = createMeetingPolicy(
 
 const hostOrPartnerPolicy = createMeetingPolicy(
   'the two partners or the organizer',
-  ({ kind }, guest) => guest !== undefined && (kind === 'pair' || guest.host),
+  ({ kind }, guest) => guest !== undefined && (kind === 'pair' || guest.isHost),
 );
 
 /** A partner who has left the channel may still cancel, but a former member may not cancel a team's meeting. */
@@ -52,8 +52,8 @@ export const meetingHostOrPartnerPolicy: typeof hostOrPartnerPolicy = {
   audience: hostOrPartnerPolicy.audience,
   async check(interaction, context) {
     await hostOrPartnerPolicy.check(interaction, context);
-    const { kind, place } = await loadMeetingById(interaction, context);
-    if (kind === 'team') await assertCanReadChannel(place, context);
+    const { kind, channelRef } = await loadMeetingById(interaction, context);
+    if (kind === 'team') await assertCanReadChannel(channelRef, context);
   },
 };
 

@@ -15,9 +15,9 @@ import { findOwnMeetingAttendee, loadMeetingById } from './access.ts';
  * Checks that a meeting can still be changed.
  * @throws UserError if it has ended or was canceled.
  */
-export function assertMeetingNotOver({ stage, ended }: Meeting): void {
+export function assertMeetingNotOver({ stage, endReason }: Meeting): void {
   if (stage === 'over')
-    throw new UserError(ended === 'done' ? 'This session has ended.' : 'This session was canceled.');
+    throw new UserError(endReason === 'done' ? 'This session has ended.' : 'This session was canceled.');
 }
 
 /** Asks for confirmation first if withdrawing would cancel the meeting for others. */
@@ -28,7 +28,7 @@ export async function withdrawFromMeeting(
   const meeting = await loadMeetingById(interaction, context);
   assertMeetingNotOver(meeting);
   const guest = findOwnMeetingAttendee(meeting, context);
-  if (meeting.kind === 'team' && !guest?.host) return declineTeamMeeting(meeting, context);
+  if (meeting.kind === 'team' && !guest?.isHost) return declineTeamMeeting(meeting, context);
 
   const consequence =
     meeting.kind === 'pair'
@@ -51,14 +51,14 @@ export function changeAttendance(
   guest: MeetingAttendee,
   isAttending: boolean,
 ): MeetingChange {
-  const change = { guests: [{ ...guest, comes: isAttending, invited: false }] };
-  if (guest.comes === isAttending) return change;
+  const change = { guests: [{ ...guest, isAttending, invited: false }] };
+  if (guest.isAttending === isAttending) return change;
   // A calendar applies an update only if its revision is newer than that of the file it already has.
   const mayHaveFile = guests.includes(guest) && !guest.invited;
   return {
     ...change,
     revision: mayHaveFile ? revision + 1 : revision,
-    notices: [{ about: isAttending ? 'agreed' : 'withdrawn', to: guest.learner }],
+    notices: [{ kind: isAttending ? 'agreed' : 'withdrawn', recipient: guest.learner }],
   };
 }
 
@@ -82,7 +82,7 @@ export async function handleCancelMeeting(
     const guest = findOwnMeetingAttendee(meeting, context);
     if (!guest) return undefined;
     // This is the same interaction, redelivered after a restart.
-    if (meeting.ended === 'cancelled' && !guest.comes) return undefined;
+    if (meeting.endReason === 'cancelled' && !guest.isAttending) return undefined;
     assertMeetingNotOver(meeting);
     return cancelMeetingFor(meeting, guest);
   });

@@ -53,8 +53,9 @@ export async function showPracticePartnerStatus(context: InterviewContext): Prom
         context,
       ),
     );
-  const partner = await store.partners.get(learner.id, context.place);
-  if (partner?.since !== undefined) return privateReply(...(await buildWaitingBlocks(partner, context)));
+  const partner = await store.partners.get(learner.id, context.channelRef);
+  if (partner?.waitingSince !== undefined)
+    return privateReply(...(await buildWaitingBlocks(partner, context)));
   await requireMeetingChannel(context, '/mock pair');
   if (learner.timezone === undefined)
     return privateReply(text(PAIRING_INTRO), ...buildTimezonePrompt(now(), mockInterviewActions.zone.id()));
@@ -86,13 +87,13 @@ const matchesLearner =
 async function findUpcomingPairMeeting({
   store,
   learner,
-  place,
+  channelRef,
 }: InterviewContext): Promise<Meeting | undefined> {
   return (await store.meetings.listActiveByLearner(learner.id)).find(
     (one) =>
       one.kind === 'pair' &&
-      one.place.platform === place.platform &&
-      one.place.space === place.space &&
+      one.channelRef.platform === channelRef.platform &&
+      one.channelRef.workspaceId === channelRef.workspaceId &&
       (one.stage === 'agreed' || one.stage === 'reminded'),
   );
 }
@@ -101,15 +102,15 @@ async function buildWaitingBlocks(
   partner: PracticePartner,
   { store, now }: InterviewContext,
 ): Promise<MessageBlock[]> {
-  const { since = now(), free, level, timezone, place } = partner;
-  const otherCount = (await store.partners.listWaiting(place)).length - 1;
+  const { waitingSince = now(), availableHours, level, timezone, channelRef } = partner;
+  const otherCount = (await store.partners.listWaiting(channelRef)).length - 1;
   return [
     heading('Looking for a partner'),
     text(
       `${otherCount === 0 ? 'No one else is looking for a partner yet.' : `${otherCount} other ${otherCount === 1 ? 'person is' : 'people are'} looking, but no one matches your level and availability yet.`} I’ll message you as soon as I find a match. In the meantime, you can take a solo interview.`,
     ),
     text(
-      `Your available start times: **${formatAvailability(free)}** (${formatTimezoneCity(timezone)}). Level: **${formatLevel(level)}**.`,
+      `Your available start times: **${formatAvailability(availableHours)}** (${formatTimezoneCity(timezone)}). Level: **${formatLevel(level)}**.`,
     ),
     buttons(SOLO_BUTTON, createAvailabilityButton(partner, 'Edit availability'), {
       action: mockInterviewActions.unpair.id(),
@@ -117,7 +118,7 @@ async function buildWaitingBlocks(
       style: 'danger',
     }),
     footnote(
-      `You’ve been waiting since ${formatTimeTag(since)}. After one day, I’ll also consider partners one level above or below you.`,
+      `You’ve been waiting since ${formatTimeTag(waitingSince)}. After one day, I’ll also consider partners one level above or below you.`,
     ),
   ];
 }
@@ -131,14 +132,14 @@ function createAvailabilityButton(
   label: string,
   style?: 'primary',
 ): Button {
-  const { workdays, weekend, off } = toWeeklyAvailability(partner?.free ?? []);
+  const { workdays, weekend, daysOff } = toWeeklyAvailability(partner?.availableHours ?? []);
   const encodeHours = (hours: readonly number[]) =>
     hours.map((hour) => String.fromCharCode(97 + hour)).join('');
   return {
     action: mockInterviewActions.hours.id({
       workdayHours: encodeHours(workdays),
       weekendHours: encodeHours(weekend),
-      daysOff: off.join(''),
+      daysOff: daysOff.join(''),
       level: partner?.level ?? DEFAULT_LEVEL,
     }),
     label,
@@ -190,28 +191,28 @@ export async function handleJoinPartnerQueue(
   { fields }: ActionInteraction,
   context: InterviewContext,
 ): Promise<Reply> {
-  const place = await requireMeetingChannel(context, '/mock pair');
-  const { store, learner, person, now } = context;
+  const channelRef = await requireMeetingChannel(context, '/mock pair');
+  const { store, learner, user, now } = context;
   const readNumbers = (name: string) => [fields[name] ?? []].flat().map(Number);
-  const free = toHoursOfWeek({
+  const availableHours = toHoursOfWeek({
     workdays: readNumbers('workdays'),
     weekend: readNumbers('weekend'),
-    off: readNumbers('off'),
+    daysOff: readNumbers('off'),
   });
-  if (free.length === 0)
+  if (availableHours.length === 0)
     throw new UserError('Select at least one start time on a day when you’re available.');
   // A learner has one partner at a time. If a meeting is already planned, the form only updates their
   // availability.
   const since = (await findUpcomingPairMeeting(context)) ? undefined : now();
-  const existing = await store.partners.get(learner.id, place);
+  const existing = await store.partners.get(learner.id, channelRef);
   await store.partners.save({
     learner: learner.id,
-    person,
-    place,
-    free,
+    user,
+    channelRef,
+    availableHours,
     level: readNumbers('level')[0] ?? DEFAULT_LEVEL,
-    first: existing?.first ?? false,
-    ...(since !== undefined && { since: existing?.since ?? since }),
+    hasPriority: existing?.hasPriority ?? false,
+    ...(since !== undefined && { waitingSince: existing?.waitingSince ?? since }),
   });
   return matchAndReply(context);
 }
@@ -223,22 +224,22 @@ export async function handleFindNewPartner(
 ): Promise<Reply> {
   const { store, learner, now } = context;
   const meeting = await store.meetings.get(interaction.args.meetingId);
-  const existing = meeting && (await store.partners.get(learner.id, meeting.place));
+  const existing = meeting && (await store.partners.get(learner.id, meeting.channelRef));
   if (!existing)
     throw new UserError(
       'Your availability is no longer saved. Use `/mock pair` in a channel to set it again.',
     );
-  const channelContext = { ...context, place: existing.place };
+  const channelContext = { ...context, channelRef: existing.channelRef };
   // This button also appears in direct messages, which outlast the channel and the learner's membership.
-  const place = await requireMeetingChannel(channelContext, '/mock pair');
-  const access = await context.outbox(place.platform)?.getChannelAccess?.(existing.person, place);
+  const channelRef = await requireMeetingChannel(channelContext, '/mock pair');
+  const access = await context.outbox(channelRef.platform)?.getChannelAccess?.(existing.user, channelRef);
   if (access !== undefined && access !== 'granted')
     throw new UserError(
       'You no longer have access to the channel where you looked for a partner. Use `/mock pair` in another channel.',
     );
-  if (!(await findUpcomingPairMeeting(channelContext)) && existing.since === undefined)
-    await store.partners.save({ ...existing, since: now() });
-  await matchAndNotify(existing.place, context);
+  if (!(await findUpcomingPairMeeting(channelContext)) && existing.waitingSince === undefined)
+    await store.partners.save({ ...existing, waitingSince: now() });
+  await matchAndNotify(existing.channelRef, context);
   const matchText = await describeMatch(channelContext);
   return privateReply(
     text(
@@ -250,11 +251,11 @@ export async function handleFindNewPartner(
 }
 
 async function matchAndReply(context: InterviewContext): Promise<Reply> {
-  await matchAndNotify(context.place, context);
+  await matchAndNotify(context.channelRef, context);
   const matchText = await describeMatch(context);
   if (matchText !== undefined)
     return privateReply(text(matchText), footnote('Use `/mock pair` to see these details again.'));
-  const partner = await context.store.partners.get(context.learner.id, context.place);
+  const partner = await context.store.partners.get(context.learner.id, context.channelRef);
   return partner
     ? privateReply(...(await buildWaitingBlocks(partner, context)))
     : showPracticePartnerStatus(context);
@@ -275,11 +276,11 @@ async function matchAndNotify(workspace: WorkspaceIdentity, services: InterviewS
 }
 
 export async function handleLeavePartnerQueue(context: InterviewContext): Promise<Reply> {
-  const { store, learner, place } = context;
-  const partner = await store.partners.get(learner.id, place);
-  if (partner?.since === undefined)
+  const { store, learner, channelRef } = context;
+  const partner = await store.partners.get(learner.id, channelRef);
+  if (partner?.waitingSince === undefined)
     throw new UserError('You’re not on the waiting list. Use `/mock pair` to find a partner.');
-  const { since: _, ...rest } = partner;
+  const { waitingSince: _, ...rest } = partner;
   await store.partners.save(rest);
   return privateReply(
     text('You’ve left the waiting list. Your availability is saved, so you can rejoin with `/mock pair`.'),

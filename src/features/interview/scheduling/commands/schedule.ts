@@ -130,7 +130,7 @@ export function buildTeamScheduleForm(
         name: 'invited',
         label: 'People to invite',
         hint: 'They will be mentioned in the announcement. Anyone else in the channel can also attend.',
-        most: MAX_INVITEES,
+        maxSelected: MAX_INVITEES,
       },
     ],
   };
@@ -140,38 +140,39 @@ export async function handleTeamScheduleForm(
   interaction: ActionInteraction<MockInterviewActionArgs<'planned'>>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const place = await requireMeetingChannel(context, '/mock schedule');
+  const channelRef = await requireMeetingChannel(context, '/mock schedule');
   const { timezone, problemId: problem } = interaction.args;
-  const { store, learner, person, now, eventKey } = context;
+  const { store, learner, user, now, eventKey } = context;
   const day = getFormFieldValue(interaction, 'day');
-  const minute =
+  const minuteOfDay =
     Number(getFormFieldValue(interaction, 'hour')) * 60 + Number(getFormFieldValue(interaction, 'past'));
-  const isValid = resolveTimeZone(timezone) !== undefined && Number.isFinite(Date.parse(day) + minute);
-  const at = isValid ? localTimeToEpochMs(timezone, day, minute) : undefined;
+  const isValid = resolveTimeZone(timezone) !== undefined && Number.isFinite(Date.parse(day) + minuteOfDay);
+  const at = isValid ? localTimeToEpochMs(timezone, day, minuteOfDay) : undefined;
   if (at === undefined || Number.isNaN(at)) throw new UserError('Choose a day and an hour.');
   if (at <= now())
     throw new UserError(
-      `${formatMeetingDay(day)}, ${formatTimeOfDay(minute)} is in the past. Choose a future time.`,
+      `${formatMeetingDay(day)}, ${formatTimeOfDay(minuteOfDay)} is in the past. Choose a future time.`,
     );
   const invited = await resolveInvitees(context);
   const meeting = await store.meetings.create(
     {
       kind: 'team',
-      place,
+      channelRef,
       ...(getProblemCatalog().find(problem) && { problem }),
       day,
-      minute,
+      minuteOfDay,
       timezone,
       at,
-      made: now(),
-      guests: [{ learner: learner.id, person, host: true, comes: true }, ...invited],
+      createdAt: now(),
+      guests: [{ learner: learner.id, user, isHost: true, isAttending: true }, ...invited],
     },
     eventKey,
-    [{ about: 'announced' }, { about: 'agreed', to: learner.id }],
+    [{ kind: 'announced' }, { kind: 'agreed', recipient: learner.id }],
   );
   await deliverMeetingNotices(context, meeting.id).catch(() => undefined);
   const stored = await store.meetings.get(meeting.id);
-  if (stored?.ended === 'blocked') throw new UserError(`I can’t post the announcement here. ${stored.why}`);
+  if (stored?.endReason === 'cannot-post')
+    throw new UserError(`I can’t post the announcement here. ${stored.failureReason}`);
   return privateReply(
     text(`The interview is scheduled for ${formatTimeTag(at)}, and I announced it in the channel.`),
   );
@@ -179,18 +180,18 @@ export async function handleTeamScheduleForm(
 
 async function resolveInvitees({
   chatEvent,
-  place,
+  channelRef,
   learner,
   store,
   now,
 }: InterviewContext): Promise<MeetingAttendee[]> {
-  const people = (chatEvent.kind === 'submit' && chatEvent.people) || [];
+  const people = (chatEvent.kind === 'submit' && chatEvent.selectedUsers) || [];
   const guests: MeetingAttendee[] = [];
   for (const { id, name } of people.slice(0, MAX_INVITEES)) {
-    const person = { platform: place.platform, space: place.space, id, name };
-    const invitee = await store.learners.getOrCreate(person, now());
+    const user = { platform: channelRef.platform, workspaceId: channelRef.workspaceId, id, name };
+    const invitee = await store.learners.getOrCreate(user, now());
     if (invitee.id !== learner.id)
-      guests.push({ learner: invitee.id, person, host: false, comes: false, invited: true });
+      guests.push({ learner: invitee.id, user, isHost: false, isAttending: false, invited: true });
   }
   return guests;
 }
@@ -202,17 +203,17 @@ export async function handleMeetingRsvp(
 ): Promise<Reply> {
   const { id } = await loadMeetingById(interaction, context);
   const isAttending = interaction.args.answer === 'yes';
-  const { learner, person, now, store } = context;
+  const { learner, user, now, store } = context;
   const meeting = await store.meetings.update(id, now(), (stored) => {
     assertMeetingNotOver(stored);
     const guest = findOwnMeetingAttendee(stored, context) ?? {
       learner: learner.id,
-      person,
-      host: false,
-      comes: false,
+      user,
+      isHost: false,
+      isAttending: false,
     };
-    if (guest.comes === isAttending && !guest.invited) return undefined;
-    if (guest.host)
+    if (guest.isAttending === isAttending && !guest.invited) return undefined;
+    if (guest.isHost)
       throw new UserError(
         'You’re the organizer. To cancel the session, use the button in the direct message I sent you.',
       );

@@ -33,10 +33,12 @@ export async function handleMeetingCheckIn(
   const updated = await context.store.meetings.update(id, context.now(), (stored) => {
     const guest = findOwnMeetingAttendee(stored, context);
     assertMeetingNotOver(stored);
-    return guest && guest.came === undefined ? { guests: [{ ...guest, came: context.now() }] } : undefined;
+    return guest && guest.checkedInAt === undefined
+      ? { guests: [{ ...guest, checkedInAt: context.now() }] }
+      : undefined;
   });
   const meeting = requireDefined(updated, 'the meeting');
-  const missing = meeting.guests.filter(({ came }) => came === undefined);
+  const missing = meeting.guests.filter(({ checkedInAt }) => checkedInAt === undefined);
   if (missing.length > 0)
     return reply(
       text(
@@ -53,7 +55,7 @@ export async function swapPairInterviewRoles(
   const meeting = await loadMeetingById(interaction, context);
 
   assertMeetingNotOver(meeting);
-  if (meeting.rounds.length === 0)
+  if (meeting.interviewIds.length === 0)
     throw new UserError('The first interview hasn’t started yet. Press *Check in* first.');
   return reply(...(await startPairInterview(meeting, 1, context)));
 }
@@ -67,15 +69,15 @@ async function startPairInterview(
   index: 0 | 1,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
-  const { store, now, eventKey, place } = context;
+  const { store, now, eventKey, channelRef } = context;
   const [candidate, interviewer] = [meeting.guests[index], meeting.guests[1 - index]] as [
     MeetingAttendee,
     MeetingAttendee,
   ];
-  const existing = await store.interviews.get(meeting.rounds[index] ?? 0);
+  const existing = await store.interviews.get(meeting.interviewIds[index] ?? 0);
   if (existing && isInterviewOver(existing.state)) throw new UserError('This interview has already ended.');
   await assertThreadIsFree(candidate.learner, context);
-  const level = (await store.partners.get(candidate.learner, meeting.place))?.level;
+  const level = (await store.partners.get(candidate.learner, meeting.channelRef))?.level;
   const learner = { id: candidate.learner };
   const chosenProblem = await chooseInterviewProblem({ level }, { ...context, learner });
   const at = now();
@@ -86,14 +88,14 @@ async function startPairInterview(
     at,
   );
   const record = await store.interviews.create(
-    { learner: learner.id, place, state: interview, at },
+    { learner: learner.id, channelRef, state: interview, at },
     eventKey,
-    [{ by: 'interviewer', words: `${chosenProblem.prompt}\n\n${replyText}`, at }],
+    [{ speaker: 'interviewer', text: `${chosenProblem.prompt}\n\n${replyText}`, at }],
   );
   if (!record) {
     const active = await store.interviews.findActive(learner.id);
     // Both partners pressed the button at the same time, and the first press started the interview.
-    if (active && isSameConversation(active.place, place))
+    if (active && isSameConversation(active.channelRef, channelRef))
       return [footnote('The interview has already started.')];
     throw new UserError(
       `${formatMeetingAttendeeName(candidate, meeting)} has another interview in progress. They need to end it with \`/mock end\`, and then you can try again.`,
@@ -105,11 +107,11 @@ async function startPairInterview(
     assignInterviewRoles(await store.interviews.listParticipants(record.id), record.id),
   );
   await claimThread(record, context);
-  await store.meetings.update(meeting.id, at, ({ rounds }) =>
-    rounds.includes(record.id) ? undefined : { rounds: [...rounds, record.id] },
+  await store.meetings.update(meeting.id, at, ({ interviewIds }) =>
+    interviewIds.includes(record.id) ? undefined : { interviewIds: [...interviewIds, record.id] },
   );
   const problem = requireInterviewProblem(record);
-  const limit = place.thread === undefined ? NO_THREAD_LIMIT : await findListeningLimit(context);
+  const limit = channelRef.thread === undefined ? NO_THREAD_LIMIT : await findListeningLimit(context);
   return [
     text(
       `**${formatMeetingAttendeeName(candidate, meeting)}** is the candidate, and **${formatMeetingAttendeeName(interviewer, meeting)}** is the interviewer. The questions are in the *Interviewer guide*, which the candidate can’t open.`,
@@ -130,19 +132,19 @@ export async function advanceMeetingAfterInterview(
   { store, now }: InterviewContext,
 ): Promise<MessageBlock[]> {
   const record = await store.interviews.get(interviewId);
-  if (!record?.state.by || !isInterviewOver(record.state)) return [];
-  const meeting = (await store.meetings.listActiveByLearner(record.learner)).find(({ rounds }) =>
-    rounds.includes(interviewId),
+  if (!record?.state.format || !isInterviewOver(record.state)) return [];
+  const meeting = (await store.meetings.listActiveByLearner(record.learner)).find(({ interviewIds }) =>
+    interviewIds.includes(interviewId),
   );
   if (meeting?.kind !== 'pair') return [];
-  if (meeting.rounds.length === 1) {
+  if (meeting.interviewIds.length === 1) {
     await store.meetings.update(meeting.id, now(), ({ stage }) =>
-      stage === 'open' ? { stage: 'half' } : undefined,
+      stage === 'open' ? { stage: 'halftime' } : undefined,
     );
     return buildSwapRolesPrompt(meeting);
   }
   await store.meetings.update(meeting.id, now(), ({ stage }) =>
-    stage === 'over' ? undefined : { stage: 'over', ended: 'done' },
+    stage === 'over' ? undefined : { stage: 'over', endReason: 'done' },
   );
   return buildMeetingChannelNotice('over', meeting) ?? [];
 }
@@ -155,7 +157,10 @@ export async function handleVolunteerAsCandidate(
   const meeting = await loadMeetingById(interaction, context);
   assertMeetingNotOver(meeting);
   const { store, learner, now } = context;
-  if (meeting.rounds.length > 0 && (await store.interviews.findActive(learner.id))?.id !== meeting.rounds[0])
+  if (
+    meeting.interviewIds.length > 0 &&
+    (await store.interviews.findActive(learner.id))?.id !== meeting.interviewIds[0]
+  )
     throw new UserError(
       'This session already has a candidate. Press *Join as interviewer* or *Join as observer*.',
     );
@@ -166,8 +171,8 @@ export async function handleVolunteerAsCandidate(
   const record = await store.interviews.findActive(learner.id);
   // A private reply means that the volunteer is already in another interview, so none was started.
   if (record && !response.private)
-    await store.meetings.update(meeting.id, now(), ({ rounds }) =>
-      rounds.includes(record.id) ? undefined : { rounds: [...rounds, record.id] },
+    await store.meetings.update(meeting.id, now(), ({ interviewIds }) =>
+      interviewIds.includes(record.id) ? undefined : { interviewIds: [...interviewIds, record.id] },
     );
   return response;
 }

@@ -36,7 +36,11 @@ const leaderboardCommand: Command<PracticeServices> = defineCommand({
       .enum(LEADERBOARD_PERIODS)
       .default('week')
       .describe('The time period (a season is three months, and days start at 00:00 UTC)'),
-    topic: z.string().optional().describe('Filter by topic (default: all topics)').meta({ completes: true }),
+    topic: z
+      .string()
+      .optional()
+      .describe('Filter by topic (default: all topics)')
+      .meta({ hasAutocomplete: true }),
     of: z
       .enum(['all', 'channel'])
       .default('all')
@@ -76,24 +80,24 @@ async function loadLeaderboard(
   isChannelOnly: boolean,
   context: PracticeContext,
 ) {
-  const { store, learner, now, place } = context;
-  if (place.direct === true && place.space === place.channel)
+  const { store, learner, now, channelRef } = context;
+  if (channelRef.isDirect === true && channelRef.workspaceId === channelRef.channel)
     throw new UserError(
       'Leaderboards aren’t available in direct messages. Run this command in your study group’s server, or use `/progress` to see your own progress.',
     );
-  if (isChannelOnly && place.direct === true)
+  if (isChannelOnly && channelRef.isDirect === true)
     throw new UserError(
       'You can’t use `of=channel` in a direct message. Run the command in a channel, or omit `of`.',
     );
   const at = now();
   const scope = isChannelOnly
-    ? getChannelLeaderboardScope(getWorkspaceScope(place), place.channel)
-    : getWorkspaceScope(place);
+    ? getChannelLeaderboardScope(getWorkspaceScope(channelRef), channelRef.channel)
+    : getWorkspaceScope(channelRef);
   const board = { scope, period: getLeaderboardPeriodKey(period, at), topic };
   const [top, ownRow, size] = await Promise.all([
-    store.ranking.listTop(board, MAX_ROWS),
-    store.ranking.findRow(board, learner.id),
-    store.ranking.countLearners(board),
+    store.leaderboards.listTop(board, MAX_ROWS),
+    store.leaderboards.findRow(board, learner.id),
+    store.leaderboards.countLearners(board),
   ]);
   const boardLabel = `${PERIOD_TITLES[period]}${topic === undefined ? '' : ` in ${topic}`}${isChannelOnly ? ', this channel' : ''}`;
   const visibleRows =
@@ -109,7 +113,7 @@ async function loadLeaderboard(
         name: row.name,
         points: row.points,
         ...(days > 1 && { note: `${days}-day streak` }),
-        ...(row.learner === learner.id && { you: true }),
+        ...(row.learner === learner.id && { isViewer: true }),
       };
     }),
   );

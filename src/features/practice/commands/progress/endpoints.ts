@@ -13,10 +13,10 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
   'progress/overview': {
     input: z.object({}),
     policy: allowAll,
-    async run(_input, { learning, learner, place, now }) {
+    async run(_input, { learning, learner, channelRef, now }) {
       const at = now();
       const [progress, workload] = await Promise.all([
-        learning.getProgress(learner, getWorkspaceScope(place), at),
+        learning.getProgress(learner, getWorkspaceScope(channelRef), at),
         learning.getReviewLoad(learner, at),
       ]);
       const { topics, days, coming, weakest } = buildProgressChart(
@@ -36,7 +36,7 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
         seen: progress.seen,
         total: progress.total,
         due: workload.today,
-        coming,
+        forecast: coming,
         days,
         weakest,
         streak: { length: progress.streak.length, freezes: progress.streak.freezes },

@@ -68,11 +68,11 @@ const progressCommand: Command<PracticeServices> = defineCommandGroup({
       }),
       async run({ member }, context) {
         const { learning, now } = context;
-        if (member === undefined || member === context.person.id) return showOwnProgress(context);
+        if (member === undefined || member === context.user.id) return showOwnProgress(context);
         const other = await findMember(member, context);
         return privateReply(
           ...buildMemberProgressBlocks(
-            await learning.getProgress(other, getWorkspaceScope(context.place), now()),
+            await learning.getProgress(other, getWorkspaceScope(context.channelRef), now()),
             other,
           ),
         );
@@ -93,7 +93,7 @@ export default progressCommand;
 async function showOwnProgress(context: PracticeContext): Promise<Reply> {
   const { learning, learner, workers, now } = context;
   const at = now();
-  const progress = await learning.getProgress(learner, getWorkspaceScope(context.place), at);
+  const progress = await learning.getProgress(learner, getWorkspaceScope(context.channelRef), at);
   const exerciseBlocks = await buildExerciseSummary(context);
   if (progress.seen === 0)
     return privateReply(
@@ -151,12 +151,12 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
 
 /** Returns no blocks if the learner has not submitted an exercise. */
 async function buildExerciseSummary({
-  store: { attempts },
+  store: { exerciseAttempts },
   learner,
 }: PracticeContext): Promise<MessageBlock[]> {
   const [allAttempts, passed] = await Promise.all([
-    attempts.listByLearner(learner.id),
-    attempts.listPassed(learner.id),
+    exerciseAttempts.listByLearner(learner.id),
+    exerciseAttempts.listPassed(learner.id),
   ]);
   const startedCount = new Set(allAttempts.map(({ exercise }) => exercise)).size;
   const summary = `Exercises: You’ve solved **${passed.length}** of the ${startedCount} you started, in ${formatCountWithNoun(allAttempts.length, 'attempt')}. Use \`/exercise status\` for details.`;
@@ -165,7 +165,7 @@ async function buildExerciseSummary({
 
 async function showGroupProgress(context: PracticeContext): Promise<Reply> {
   const { learning, workers, now } = context;
-  const groupProgress = await learning.getGroupProgress(getWorkspaceScope(context.place), now());
+  const groupProgress = await learning.getGroupProgress(getWorkspaceScope(context.channelRef), now());
   if (groupProgress.members < MIN_GROUP_SIZE_FOR_PRIVACY)
     return privateReply(
       text(
@@ -199,15 +199,15 @@ const MAX_NAME_SEARCH_ROWS = 500;
 
 /** Resolves a member given as an id, a mention or, on platforms without ids to type, a name. */
 async function findMember(member: string, context: PracticeContext): Promise<Learner> {
-  const { store, person } = context;
+  const { store, user } = context;
   const id = /^<@!?([^>|]+)(?:\|[^>]*)?>$/.exec(member.trim())?.[1] ?? member.trim();
   const other =
-    (await store.learners.find({ platform: person.platform, space: person.space, id })) ??
+    (await store.learners.find({ platform: user.platform, workspaceId: user.workspaceId, id })) ??
     (await findMemberByName(id.replace(/^@/, ''), context));
   // A Discord account has the same id in every server, so the member must also be on this server's
   // leaderboard.
-  const board = { scope: getWorkspaceScope(context.place), period: 'all', topic: undefined };
-  if (other === undefined || other.hidden || !(await store.ranking.findRow(board, other.id)))
+  const board = { scope: getWorkspaceScope(context.channelRef), period: 'all', topic: undefined };
+  if (other === undefined || other.hidden || !(await store.leaderboards.findRow(board, other.id)))
     throw new UserError(
       'That member has no points here yet or keeps their progress private. Use `/leaderboard` to see who has points.',
     );
@@ -219,8 +219,8 @@ async function findMember(member: string, context: PracticeContext): Promise<Lea
  * @throws UserError if the name is ambiguous.
  */
 async function findMemberByName(name: string, context: PracticeContext): Promise<Learner | undefined> {
-  const scope = getWorkspaceScope(context.place);
-  const rows = await context.store.ranking.listTop(
+  const scope = getWorkspaceScope(context.channelRef);
+  const rows = await context.store.leaderboards.listTop(
     { scope, period: 'all', topic: undefined },
     MAX_NAME_SEARCH_ROWS,
   );

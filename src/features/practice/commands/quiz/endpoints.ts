@@ -50,7 +50,7 @@ async function requireOwnSessionItem(
   { sessionId, position }: QuizItemRef,
   { store, learner }: PracticeContext,
 ) {
-  const sessionItem = await store.sessions.getItem(sessionId, position);
+  const sessionItem = await store.practiceSessions.getItem(sessionId, position);
   if (sessionItem?.session.learner !== learner.id || sessionItem.session.mode === 'daily')
     throw new PermissionError('This question isn’t part of any of your quizzes.');
   return sessionItem;
@@ -108,7 +108,7 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
     async run({ response, ...ref }, context) {
       const loaded = await loadItem(ref, context);
       const item = loaded.review ? loaded : await applyResponse(loaded, response, context);
-      if (item.review && item.review.event !== context.eventKey)
+      if (item.review && item.review.eventKey !== context.eventKey)
         return buildQuestionView(item, context, ALREADY_ANSWERED_MESSAGE);
       return buildQuestionView(item, context, 'isSuspectedCollusion' in item ? COLLUSION_NOTICE : undefined);
     },
@@ -129,7 +129,7 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
     async run(ref, context) {
       const answered = requireAnsweredQuizItem(await loadItem(ref, context), context);
       const undone =
-        answered.review.undone === undefined
+        answered.review.undoneAt === undefined
           ? await context.learning.undo(answered, context.now())
           : answered;
       if (undone === 'stale') throw new UserError(SUPERSEDED_MESSAGE);
@@ -179,11 +179,11 @@ async function startSession(
   { mode = 'quiz', ...options }: QuizRequest,
   context: PracticeContext,
 ): Promise<QuizApi['quiz/start']['output']> {
-  const { learning, learner, now, place } = context;
+  const { learning, learner, now, channelRef } = context;
   if (mode === 'quiz')
     return { item: toQuizItemArgs(await startQuizOrThrow(quizOptionsSchema.parse(options), context)) };
   if (mode === 'weak') {
-    const { weakest } = await learning.getProgress(learner, getWorkspaceScope(place), now());
+    const { weakest } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
     const item = await learning.startDrill(
       learner,
       weakest.map(({ question }) => question.id),
@@ -230,18 +230,20 @@ async function applyResponse(
     return context.learning.saveDraft(item, REVEALED_FLASHCARD_DRAFT);
   if (response.type === 'covered' && item.sessionItem.draft !== undefined)
     return submit(parseAnswerGradingForm(item, { covered: response.keys }));
-  if (response.type === 'options' && kind.tap !== undefined) {
+  if (response.type === 'options' && kind.selectionMode !== undefined) {
     const keys = [...new Set(response.keys)];
-    const expectedCount = { one: 1, several: keys.length, each: item.displayOrder.length }[kind.tap];
+    const expectedCount = { one: 1, several: keys.length, each: item.displayOrder.length }[
+      kind.selectionMode
+    ];
     const parts = findOptionIndexes(question, keys);
     if (keys.length === expectedCount) return submit(parts && kind.createAnswer(parts));
   }
-  if (response.type === 'text' && kind.tap === undefined) {
+  if (response.type === 'text' && kind.selectionMode === undefined) {
     const answer = kind.parseInput(question, response.text);
     if (typeof answer === 'string') throw new UserError(answer);
-    if (!kind.marks) return submit(answer);
+    if (!kind.manualGrading) return submit(answer);
     assertDraftIsEditable(item);
-    return context.learning.saveDraft(item, kind.marks.getText(answer));
+    return context.learning.saveDraft(item, kind.manualGrading.getText(answer));
   }
   throw new UserError('That answer doesn’t fit this question. Please reload the page.');
 }

@@ -30,7 +30,7 @@ async function lookUpSessionItem(
 ): Promise<PracticeSessionItem | undefined> {
   const { sessionId, position } = interaction.args;
   if (!sessionItemCache.has(interaction))
-    sessionItemCache.set(interaction, await store.sessions.getItem(sessionId, position));
+    sessionItemCache.set(interaction, await store.practiceSessions.getItem(sessionId, position));
   return sessionItemCache.get(interaction);
 }
 
@@ -118,7 +118,7 @@ export async function submitAnswerAndShowResult(
   return showAnswerResult(
     answered,
     context,
-    answered.review.event === context.eventKey ? {} : { notice: ALREADY_ANSWERED_MESSAGE },
+    answered.review.eventKey === context.eventKey ? {} : { notice: ALREADY_ANSWERED_MESSAGE },
   );
 }
 
@@ -130,9 +130,9 @@ export const submitQuizResponse = (
 ): Promise<AnsweredQuizItem> =>
   context.learning.submitAnswer(item, response, {
     learner: context.learner,
-    scope: getWorkspaceScope(context.place),
-    ...(context.place.direct !== true && { channel: context.place.channel }),
-    event: context.eventKey,
+    scope: getWorkspaceScope(context.channelRef),
+    ...(context.channelRef.isDirect !== true && { channel: context.channelRef.channel }),
+    eventKey: context.eventKey,
     now: context.now(),
     ...(grade !== undefined && { grade }),
   });
@@ -185,10 +185,10 @@ export async function presentNextItem(
   { store, learning, learner, now }: PracticeContext,
 ): Promise<QuizItem | undefined> {
   for (let nextPosition = position + 1; nextPosition < session.questions.length; nextPosition++) {
-    const sessionItem = await store.sessions.presentItem(session.id, nextPosition, now());
+    const sessionItem = await store.practiceSessions.presentItem(session.id, nextPosition, now());
     const [following, suspendedIds] = await Promise.all([
       sessionItem && learning.loadItem(sessionItem, now()),
-      store.reports.listSetAside(learner.id),
+      store.questionReports.listSetAside(learner.id),
     ]);
     // Skip questions that were removed or set aside after the session began.
     if (following && !suspendedIds.has(following.question.id)) return following;

@@ -122,7 +122,7 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       const answered = requireAnsweredQuizItem(item, context);
       const undone = await context.learning.undo(answered, context.now());
       const current = undone === 'stale' ? answered : undone;
-      return undone === 'stale' && answered.review.undone === undefined
+      return undone === 'stale' && answered.review.undoneAt === undefined
         ? showAnswerResult(current, context, {
             notice: 'You’ve answered this question again since then. Undo your latest answer first.',
           })

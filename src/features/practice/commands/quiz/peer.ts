@@ -42,7 +42,9 @@ import {
 const sharedChannelPolicy: AuthorizationPolicy<PracticeServices, ActionInteraction<QuizItemArgs>> = {
   audience: 'members of the channel where the answer was shared',
   async check(interaction, context) {
-    if ((await requireSessionItem(interaction, context)).shared !== getChannelScope(context.place))
+    if (
+      (await requireSessionItem(interaction, context)).sharedChannel !== getChannelScope(context.channelRef)
+    )
       throw new UserError('That answer wasn’t shared with this channel.');
   },
 };
@@ -59,8 +61,8 @@ export const peerGradingHandlers = {
   judged: { policy: sharedChannelPolicy, ackMode: 'update', run: submitPeerMarks },
 } satisfies Partial<ActionHandlers<typeof quizActions, PracticeServices>>;
 
-const getChannelScope = (place: ChannelRef): string =>
-  getChannelLeaderboardScope(getWorkspaceScope(place), place.channel);
+const getChannelScope = (channelRef: ChannelRef): string =>
+  getChannelLeaderboardScope(getWorkspaceScope(channelRef), channelRef.channel);
 const formatNameNextTo = (
   subject: PracticeContext['learner'],
   { id, name }: PracticeContext['learner'],
@@ -72,14 +74,14 @@ async function requestPeerMarking(
   _interaction: ActionInteraction<QuizItemArgs>,
   context: PracticeContext,
 ): Promise<Reply> {
-  const { store, learner, place, outbox } = context;
+  const { store, learner, channelRef, outbox } = context;
   const { sessionItem } = item;
-  if (item.review || sessionItem.shared || sessionItem.draft === undefined)
+  if (item.review || sessionItem.sharedChannel || sessionItem.draft === undefined)
     return showQuizItem(item, context);
   const postingProblem =
-    place.direct || place.guest
+    channelRef.isDirect || channelRef.isBotAbsent
       ? 'This isn’t a channel that I belong to.'
-      : await outbox(place.platform)?.checkCanPost(place);
+      : await outbox(channelRef.platform)?.checkCanPost(channelRef);
   if (postingProblem)
     throw new UserError(
       `I can’t request a peer review here. ${postingProblem} Your answer is saved, and you can grade it yourself.`,
@@ -97,28 +99,28 @@ async function requestPeerMarking(
       style: 'primary',
     }),
   ]);
-  const shared = getChannelScope(place);
-  await store.sessions.shareDraft(sessionItem.session.id, sessionItem.position, shared);
-  return showQuizItem({ ...item, sessionItem: { ...sessionItem, shared } }, context);
+  const sharedChannel = getChannelScope(channelRef);
+  await store.practiceSessions.shareDraft(sessionItem.session.id, sessionItem.position, sharedChannel);
+  return showQuizItem({ ...item, sessionItem: { ...sessionItem, sharedChannel } }, context);
 }
 
 async function postOnce(
   { sessionItem }: QuizItem,
   keyPrefix: string,
-  { outbox, place, chatEvent }: PracticeContext,
+  { outbox, channelRef, chatEvent }: PracticeContext,
   blocks: MessageBlock[],
 ) {
-  const platformOutbox = outbox(place.platform);
+  const platformOutbox = outbox(channelRef.platform);
   const dedupeKey = `${keyPrefix}${sessionItem.session.id}-${sessionItem.position}`;
-  if (!chatEvent.ends || !(await platformOutbox?.findByDedupeKey(place, dedupeKey)))
-    await platformOutbox?.post(place, { blocks, marker: dedupeKey });
+  if (!chatEvent.crashCount || !(await platformOutbox?.findByDedupeKey(channelRef, dedupeKey)))
+    await platformOutbox?.post(channelRef, { blocks, dedupeKey });
 }
 
 async function loadSharedAnswer(interaction: ActionInteraction<QuizItemArgs>, context: PracticeContext) {
   const { session, position } = await requireSessionItem(interaction, context);
   const item = await context.learning.findItem(session.id, position, context.now());
   const writer = await context.store.learners.get(session.learner);
-  const marks = item && getQuestionKindHandler(item.question).marks;
+  const marks = item && getQuestionKindHandler(item.question).manualGrading;
   if (!marks || !writer) throw createQuestionNotFoundError();
   return { asked: item, writer, marks };
 }
@@ -156,7 +158,7 @@ async function submitPeerMarks(
   const response = parseAnswerGradingForm(item, interaction.fields);
   if (!response) throw new UserError(ANSWER_OPTIONS_CHANGED_MESSAGE);
   const { review, outcome } = await submitQuizResponse(item, response, { ...context, learner: writer });
-  if (review.event !== context.eventKey) throw new UserError(ALREADY_MARKED_MESSAGE);
+  if (review.eventKey !== context.eventKey) throw new UserError(ALREADY_MARKED_MESSAGE);
   const name = formatNameNextTo(writer, context.learner);
   await postOnce(item, 'm', context, [
     text(`**${formatNameNextTo(context.learner, writer)}** graded **${name}**’s answer.`),

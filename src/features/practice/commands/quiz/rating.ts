@@ -30,7 +30,7 @@ export const reviewSessionOwnerPolicy: AuthorizationPolicy<
 > = {
   audience: 'the person who did the review',
   async check(interaction, context) {
-    const { session } = (await context.store.sessions.getItem(interaction.args.sessionId, 0)) ?? {};
+    const { session } = (await context.store.practiceSessions.getItem(interaction.args.sessionId, 0)) ?? {};
     if (session?.learner !== context.learner.id || session.mode !== 'review')
       throw new UserError('This review belongs to someone else. Use `/review` to start your own.');
   },
@@ -40,9 +40,9 @@ export async function saveReviewSessionStarRating(
   interaction: ActionInteraction<ActionArgs<typeof quizActions.rate>>,
   context: PracticeContext,
 ): Promise<Reply> {
-  const occasion = (await findRecentRating(context))?.occasion ?? String(interaction.args.sessionId);
+  const activityId = (await findRecentRating(context))?.activityId ?? String(interaction.args.sessionId);
   return recordFeedbackRating(
-    { kind: 'review', occasion, what: 'a week of spaced repetition' },
+    { kind: 'review', activityId, description: 'a week of spaced repetition' },
     interaction.args.stars,
     context,
   );

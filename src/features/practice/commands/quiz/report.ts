@@ -77,7 +77,7 @@ export const questionReportHandlers = {
     return reply(text(confirmation), choices);
   }),
   back: createQuizItemHandler(async (item, _interaction, context) => {
-    await context.store.reports.restore(context.learner.id, item.question.id);
+    await context.store.questionReports.restore(context.learner.id, item.question.id);
     return showQuizItem(item, context);
   }),
   /** Reports a question that was posted to a whole channel. */
@@ -115,12 +115,12 @@ export async function saveQuestionReport(
     throw new UserError(
       `A note can have up to ${MAX_REPORT_NOTE_LENGTH} characters, but yours has ${note.length}.`,
     );
-  await store.reports.save(learner.id, {
+  await store.questionReports.save(learner.id, {
     question: questionId,
-    put: instanceId,
+    instanceId,
     reason,
     note,
-    aside: isSetAside,
+    isSetAside,
     at: now(),
   });
   const setAsideNote =

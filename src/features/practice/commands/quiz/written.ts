@@ -83,9 +83,9 @@ async function handleWrittenAnswer(
   { fields }: ActionInteraction,
   context: PracticeContext,
 ): Promise<Reply> {
-  const { marks } = getQuestionKindHandler(item.question);
+  const { manualGrading } = getQuestionKindHandler(item.question);
   const response = parseAnswerForm(item.question, fields);
-  if (!marks) {
+  if (!manualGrading) {
     if (typeof response === 'object') return submitAnswerAndShowResult(item, response, context);
     return item.review
       ? showAnswerResult(item, context, { notice: ALREADY_ANSWERED_MESSAGE })
@@ -94,10 +94,10 @@ async function handleWrittenAnswer(
   if (item.review) throw new UserError(ALREADY_ANSWERED_MESSAGE);
   assertDraftIsEditable(item);
   if (typeof response !== 'object') throw new UserError(response ?? ANSWER_OPTIONS_CHANGED_MESSAGE);
-  return showQuizItem(await context.learning.saveDraft(item, marks.getText(response)), context);
+  return showQuizItem(await context.learning.saveDraft(item, manualGrading.getText(response)), context);
 }
 
 export function assertDraftIsEditable(item: QuizItem): void {
-  if (item.sessionItem.shared)
+  if (item.sessionItem.sharedChannel)
     throw new UserError('You can’t edit your answer while it’s waiting for a peer review.');
 }

@@ -16,22 +16,20 @@ import { webChatTables } from './tables.ts';
 const EVICTION_TARGET_RATIO = 0.99;
 
 export function createWebChatFileMethods(database: Database): Pick<WebChatStore, 'putFile' | 'getFile'> {
-  const { pageFiles } = webChatTables(database);
+  const { webFiles } = webChatTables(database);
 
   const upsertFile = prepareQuery((db) =>
     db
-      .insert(pageFiles)
-      .values(placeholdersFor(pageFiles, 'key', 'reader', 'name', 'mime', 'at', 'size', 'bytes'))
-      .onConflictDoUpdate({ target: pageFiles.key, set: { at: getUpsertIncomingValue(pageFiles.at) } }),
+      .insert(webFiles)
+      .values(placeholdersFor(webFiles, 'key', 'onlyUserId', 'name', 'mime', 'at', 'size', 'bytes'))
+      .onConflictDoUpdate({ target: webFiles.key, set: { at: getUpsertIncomingValue(webFiles.at) } }),
   );
-  const selectFile = prepareQuery((db) =>
-    db.select().from(pageFiles).where(equalsPlaceholder(pageFiles.key)),
-  );
+  const selectFile = prepareQuery((db) => db.select().from(webFiles).where(equalsPlaceholder(webFiles.key)));
   const selectTotalSize = prepareQuery((db) =>
-    db.select({ totalBytes: sql`sum(${pageFiles.size})`.mapWith(Number) }).from(pageFiles),
+    db.select({ totalBytes: sql`sum(${webFiles.size})`.mapWith(Number) }).from(webFiles),
   );
   const isAmongOldest = sql`key in (
-    select key from (select key, sum(size) over (order by at desc, key desc) as size_with_newer from ${pageFiles}) sizes
+    select key from (select key, sum(size) over (order by at desc, key desc) as size_with_newer from ${webFiles}) sizes
     where size_with_newer > ${Math.round(WEB_RETENTION_LIMITS.bytes * EVICTION_TARGET_RATIO)})`;
 
   return {
@@ -42,21 +40,21 @@ export function createWebChatFileMethods(database: Database): Pick<WebChatStore,
           await acquireNamedLock(tx, 'page files');
           await upsertFile(tx, {
             ...file,
-            reader: file.to,
+            onlyUserId: file.onlyUserId,
             size,
             bytes: Buffer.from(buffer, byteOffset, size),
           });
           const { totalBytes } = await fetchFirstRowOrThrow(selectTotalSize(tx));
           if (totalBytes > WEB_RETENTION_LIMITS.bytes)
-            await tx.delete(pageFiles).where(and(ne(pageFiles.key, file.key), isAmongOldest));
+            await tx.delete(webFiles).where(and(ne(webFiles.key, file.key), isAmongOldest));
         },
         { withoutFsync: true },
       ),
     async getFile(key) {
       const row = await database.read((db) => fetchFirstRow(selectFile(db, { key })));
       if (!row) return undefined;
-      const { reader, size: _size, ...file } = row;
-      return { ...file, to: reader ?? undefined };
+      const { onlyUserId, size: _size, ...file } = row;
+      return { ...file, onlyUserId: onlyUserId ?? undefined };
     },
   };
 }

@@ -23,36 +23,49 @@ import {
 } from '../../sql/index.ts';
 import { webChatTables } from './tables.ts';
 
-type LogRow = RowOf<typeof webChatTables, 'pageLog'>;
-export type NewWebChangeLogEntry = Pick<LogRow, 'event' | 'data'> & Partial<Omit<LogRow, 'n' | 'tag'>>;
+type LogRow = RowOf<typeof webChatTables, 'webChangeLog'>;
+export type NewWebChangeLogEntry = Pick<LogRow, 'event' | 'data'> &
+  Partial<Omit<LogRow, 'sequence' | 'nonce'>>;
 
 /** An entry with this audience is shown to everyone and refers to nobody. */
-export const PUBLIC_AUDIENCE = { channel: null, reader: null, spared: null, author: null } as const;
+export const PUBLIC_AUDIENCE = { channel: null, onlyUserId: null, exceptUserId: null, author: null } as const;
 
 const ENTRIES_PER_TRUNCATION = WEB_RETENTION_LIMITS.entries / 10;
 
 const selectHead = prepareQuery((db) => {
-  const { pageLog } = webChatTables(db);
+  const { webChangeLog } = webChatTables(db);
   return db
-    .select({ n: pageLog.n, tag: pageLog.tag })
-    .from(pageLog)
-    .where(sql`${pageLog.n} = (select max(n) from ${pageLog})`);
+    .select({ sequence: webChangeLog.sequence, nonce: webChangeLog.nonce })
+    .from(webChangeLog)
+    .where(sql`${webChangeLog.sequence} = (select max(n) from ${webChangeLog})`);
 });
 
 const selectEntriesFrom = prepareQuery((db) => {
-  const { pageLog } = webChatTables(db);
+  const { webChangeLog } = webChatTables(db);
   return db
     .select()
-    .from(pageLog)
-    .where(gte(pageLog.n, placeholderFor(pageLog.n)))
-    .orderBy(pageLog.n);
+    .from(webChangeLog)
+    .where(gte(webChangeLog.sequence, placeholderFor(webChangeLog.sequence)))
+    .orderBy(webChangeLog.sequence);
 });
 
 const insertEntry = prepareQuery((db) => {
-  const { pageLog } = webChatTables(db);
+  const { webChangeLog } = webChatTables(db);
   return db
-    .insert(pageLog)
-    .values(placeholdersFor(pageLog, 'n', 'tag', 'event', 'channel', 'reader', 'spared', 'author', 'data'));
+    .insert(webChangeLog)
+    .values(
+      placeholdersFor(
+        webChangeLog,
+        'sequence',
+        'nonce',
+        'event',
+        'channel',
+        'onlyUserId',
+        'exceptUserId',
+        'author',
+        'data',
+      ),
+    );
 });
 
 const getHead = async (db: DatabaseConnection): Promise<ChangeLogPosition> =>
@@ -64,7 +77,7 @@ const getHead = async (db: DatabaseConnection): Promise<ChangeLogPosition> =>
  */
 export async function lockWebChangeLogAndGetHead(tx: Transaction): Promise<number> {
   const [, head] = await pipelineQueries([acquireNamedLock(tx, 'page log'), getHead(tx)]);
-  return head.n;
+  return head.sequence;
 }
 
 /** Appends entries after the one numbered `head`. The caller must hold the log's lock. */
@@ -73,29 +86,29 @@ export async function appendToWebChangeLog(
   head: number,
   entries: readonly NewWebChangeLogEntry[],
 ): Promise<void> {
-  const { pageLog } = webChatTables(tx);
+  const { webChangeLog } = webChatTables(tx);
   for (const [index, entry] of entries.entries()) {
-    const n = head + 1 + index;
-    await insertEntry(tx, { ...PUBLIC_AUDIENCE, ...entry, n, tag: randomUUID().slice(0, 8) });
-    if (n % ENTRIES_PER_TRUNCATION === 0)
-      await tx.delete(pageLog).where(lt(pageLog.n, n - WEB_RETENTION_LIMITS.entries));
+    const sequence = head + 1 + index;
+    await insertEntry(tx, { ...PUBLIC_AUDIENCE, ...entry, sequence, nonce: randomUUID().slice(0, 8) });
+    if (sequence % ENTRIES_PER_TRUNCATION === 0)
+      await tx.delete(webChangeLog).where(lt(webChangeLog.sequence, sequence - WEB_RETENTION_LIMITS.entries));
   }
 }
 
 /** Empties the log and continues it after `head`, so that browsers notice they have missed changes and reload. */
 export async function resetWebChangeLog(tx: Transaction, head: number): Promise<void> {
-  await tx.delete(webChatTables(tx).pageLog);
+  await tx.delete(webChatTables(tx).webChangeLog);
   await appendToWebChangeLog(tx, head, [{ event: 'blank', data: '' }]);
 }
 
-/** Returns the entry that shows a new or changed message to its audience, or only to `reader`. */
+/** Returns the entry that shows a new or changed message to its audience, or only to `onlyUserId`. */
 export const toWebChangeLogEntry = (
   message: StoredWebMessage,
-  reader = message.to,
+  onlyUserId = message.to,
 ): NewWebChangeLogEntry => ({
   event: 'message',
   channel: message.channel,
-  reader,
+  onlyUserId,
   author: message.from.id,
   data: JSON.stringify(message),
 });
@@ -105,16 +118,16 @@ export const createWebChangeLogMethods = (
 ): Pick<WebChatStore, 'getLogHead' | 'readLogSince'> => ({
   getLogHead: () => database.read(getHead),
   async readLogSince(position) {
-    const rows = await database.read((db) => selectEntriesFrom(db, { n: position.n }));
-    const lastSeen = position.n === 0 ? CHANGE_LOG_START : rows.shift();
-    if (lastSeen?.n !== position.n || lastSeen.tag !== position.tag) return undefined;
-    if (rows[0] && rows[0].n !== position.n + 1) return undefined;
-    return rows.map(({ n, tag, event, data, channel, reader, spared }) => ({
-      n,
-      tag,
+    const rows = await database.read((db) => selectEntriesFrom(db, { sequence: position.sequence }));
+    const lastSeen = position.sequence === 0 ? CHANGE_LOG_START : rows.shift();
+    if (lastSeen?.sequence !== position.sequence || lastSeen.nonce !== position.nonce) return undefined;
+    if (rows[0] && rows[0].sequence !== position.sequence + 1) return undefined;
+    return rows.map(({ sequence, nonce, event, data, channel, onlyUserId, exceptUserId }) => ({
+      sequence,
+      nonce,
       event,
       data,
-      audience: omitNulls({ channel, to: reader, not: spared }),
+      audience: omitNulls({ channel, to: onlyUserId, exceptUserId }),
     }));
   },
 });

@@ -29,23 +29,25 @@ export function createWebChatMemberMethods(
   | 'getOrCreateSecret'
   | 'replaceSecret'
 > {
-  const { pageMembers, pageSecret } = webChatTables(database);
-  const memberColumns = { id: pageMembers.id, name: pageMembers.name, manages: pageMembers.manages };
+  const { webMembers, webSecret } = webChatTables(database);
+  const memberColumns = {
+    id: webMembers.id,
+    name: webMembers.name,
+    isAdministrator: webMembers.isAdministrator,
+  };
 
   const selectMember = prepareQuery((db) =>
-    db.select(memberColumns).from(pageMembers).where(equalsPlaceholder(pageMembers.id)),
+    db.select(memberColumns).from(webMembers).where(equalsPlaceholder(webMembers.id)),
   );
   const selectLookalike = prepareQuery((db) =>
     db
-      .select({ id: pageMembers.id })
-      .from(pageMembers)
-      .where(
-        and(equalsPlaceholder(pageMembers.skeleton), ne(pageMembers.id, placeholderFor(pageMembers.id))),
-      ),
+      .select({ id: webMembers.id })
+      .from(webMembers)
+      .where(and(equalsPlaceholder(webMembers.skeleton), ne(webMembers.id, placeholderFor(webMembers.id)))),
   );
 
   const getSecret = async () =>
-    (await database.read((db) => fetchFirstRow(db.select().from(pageSecret))))?.secret;
+    (await database.read((db) => fetchFirstRow(db.select().from(webSecret))))?.secret;
 
   return {
     getSecret,
@@ -59,21 +61,23 @@ export function createWebChatMemberMethods(
           if (await hasRows(selectLookalike(tx, { id, ...naming }))) continue;
           return fetchFirstRowOrThrow(
             tx
-              .insert(pageMembers)
-              .values({ id, ...naming, manages: false })
-              .onConflictDoUpdate({ target: pageMembers.id, set: naming })
+              .insert(webMembers)
+              .values({ id, ...naming, isAdministrator: false })
+              .onConflictDoUpdate({ target: webMembers.id, set: naming })
               .returning(memberColumns),
           );
         }
       }),
     listMembers: () =>
-      database.read((db) => db.select(memberColumns).from(pageMembers).orderBy(pageMembers.name)),
-    async setAdministrator(id, manages) {
-      await database.write((db) => db.update(pageMembers).set({ manages }).where(eq(pageMembers.id, id)));
+      database.read((db) => db.select(memberColumns).from(webMembers).orderBy(webMembers.name)),
+    async setAdministrator(id, isAdministrator) {
+      await database.write((db) =>
+        db.update(webMembers).set({ isAdministrator }).where(eq(webMembers.id, id)),
+      );
     },
     async replaceSecret(expected, replacement) {
       await database.write((db) =>
-        db.update(pageSecret).set({ secret: replacement }).where(eq(pageSecret.secret, expected)),
+        db.update(webSecret).set({ secret: replacement }).where(eq(webSecret.secret, expected)),
       );
     },
     async getOrCreateSecret(candidate) {
@@ -81,8 +85,8 @@ export function createWebChatMemberMethods(
       const existing = await getSecret();
       if (existing !== undefined) return existing;
       return database.write(async (db) => {
-        await db.insert(pageSecret).values({ id: 1, secret: candidate }).onConflictDoNothing();
-        return (await fetchFirstRowOrThrow(db.select().from(pageSecret))).secret;
+        await db.insert(webSecret).values({ id: 1, secret: candidate }).onConflictDoNothing();
+        return (await fetchFirstRowOrThrow(db.select().from(webSecret))).secret;
       });
     },
   };

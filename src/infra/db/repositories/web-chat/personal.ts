@@ -19,27 +19,29 @@ import { webChatTables } from './tables.ts';
 export function createWebChatPersonalDataMethods(
   database: Database,
 ): Pick<WebChatStore, 'exportUserMessages' | 'deleteUserData'> {
-  const { pageFiles, pageLog, pageMembers, pageMessages } = webChatTables(database);
+  const { webFiles, webChangeLog, webMembers, webMessages } = webChatTables(database);
   const { deliveries } = deliveryTables(database);
 
-  const belongsTo = ({ author, reader, channel }: typeof pageMessages | typeof pageLog, user: string) =>
-    or(eq(author, user), eq(reader, user), eq(channel, getDirectMessageChannelName(user)));
+  const belongsTo = (
+    { author, onlyUserId, channel }: typeof webMessages | typeof webChangeLog,
+    user: string,
+  ) => or(eq(author, user), eq(onlyUserId, user), eq(channel, getDirectMessageChannelName(user)));
 
   /** Corrects the reply counts of threads that have lost messages, and returns their first messages. */
   function recountReplies(tx: Transaction) {
-    const replyCount = sql`(select count(*) from ${pageMessages} reply where reply.channel = ${pageMessages}.channel
-      and reply.thread = ${pageMessages}.id and reply.reader is not distinct from ${pageMessages}.reader)`;
+    const replyCount = sql`(select count(*) from ${webMessages} reply where reply.channel = ${webMessages}.channel
+      and reply.thread = ${webMessages}.id and reply.reader is not distinct from ${webMessages}.reader)`;
     return tx
-      .update(pageMessages)
-      .set({ replies: replyCount, rev: sql`${pageMessages.rev} + 1` })
-      .where(and(gt(pageMessages.replies, 0), ne(pageMessages.replies, replyCount)))
+      .update(webMessages)
+      .set({ replies: replyCount, rev: sql`${webMessages.rev} + 1` })
+      .where(and(gt(webMessages.replies, 0), ne(webMessages.replies, replyCount)))
       .returning();
   }
 
   return {
     async exportUserMessages(user) {
       const rows = await database.read((db) =>
-        db.select().from(pageMessages).where(belongsTo(pageMessages, user)).orderBy(pageMessages.seq),
+        db.select().from(webMessages).where(belongsTo(webMessages, user)).orderBy(webMessages.seq),
       );
       return rows.map(webMessageFromRow);
     },
@@ -47,23 +49,23 @@ export function createWebChatPersonalDataMethods(
       database.transaction(async (tx) => {
         const head = await lockWebChangeLogAndGetHead(tx);
         const deleted = await tx
-          .delete(pageMessages)
-          .where(belongsTo(pageMessages, user))
-          .returning({ id: pageMessages.id });
+          .delete(webMessages)
+          .where(belongsTo(webMessages, user))
+          .returning({ id: webMessages.id });
         // Public replies to the user's events stay, but lose the idempotency keys that contain the user's ID.
         await tx
-          .update(pageMessages)
-          .set({ once: null })
-          .where(like(pageMessages.once, `%:${user}:%`));
+          .update(webMessages)
+          .set({ idempotencyKey: null })
+          .where(like(webMessages.idempotencyKey, `%:${user}:%`));
         // The keys of handled events reveal when the user was active. Unlike `like`, a range can use the index.
         const keyPrefix = `page:${getWebEventIdPrefix(user)}`;
         await tx.delete(deliveries).where(between(deliveries.key, keyPrefix, `${keyPrefix}\u{10ffff}`));
-        await tx.delete(pageFiles).where(eq(pageFiles.reader, user));
-        await tx.delete(pageMembers).where(eq(pageMembers.id, user));
+        await tx.delete(webFiles).where(eq(webFiles.onlyUserId, user));
+        await tx.delete(webMembers).where(eq(webMembers.id, user));
         await tx
-          .update(pageLog)
+          .update(webChangeLog)
           .set({ event: 'blank', data: '', ...PUBLIC_AUDIENCE })
-          .where(or(belongsTo(pageLog, user), eq(pageLog.spared, user)));
+          .where(or(belongsTo(webChangeLog, user), eq(webChangeLog.exceptUserId, user)));
         const threadUpdates = (await recountReplies(tx)).map((row) =>
           toWebChangeLogEntry(webMessageFromRow(row)),
         );

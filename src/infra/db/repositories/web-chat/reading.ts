@@ -11,35 +11,35 @@ import {
 } from '../../sql/index.ts';
 import { webChatTables } from './tables.ts';
 
-export type WebMessageRow = RowOf<typeof webChatTables, 'pageMessages'>;
+export type WebMessageRow = RowOf<typeof webChatTables, 'webMessages'>;
 
 /** Selects messages, each with the number of replies that only the `viewer` can see below a public message. */
 function selectForViewer(db: DatabaseConnection) {
-  const { pageMessages } = webChatTables(db);
-  const privateReplies = sql`(select count(*) from ${pageMessages} reply
-    where reply.channel = ${pageMessages}.channel and reply.thread = ${pageMessages}.id
-      and reply.reader = ${placeholderFor(pageMessages.reader, 'viewer')} and ${pageMessages}.reader is null)`;
+  const { webMessages } = webChatTables(db);
+  const privateReplies = sql`(select count(*) from ${webMessages} reply
+    where reply.channel = ${webMessages}.channel and reply.thread = ${webMessages}.id
+      and reply.reader = ${placeholderFor(webMessages.onlyUserId, 'viewer')} and ${webMessages}.reader is null)`;
   return db
-    .select({ ...getTableColumns(pageMessages), privateReplies: privateReplies.mapWith(Number) })
-    .from(pageMessages);
+    .select({ ...getTableColumns(webMessages), privateReplies: privateReplies.mapWith(Number) })
+    .from(webMessages);
 }
 
 export const selectWebMessage = prepareQuery((db) =>
-  selectForViewer(db).where(equalsPlaceholder(webChatTables(db).pageMessages.id)),
+  selectForViewer(db).where(equalsPlaceholder(webChatTables(db).webMessages.id)),
 );
 
 export const selectWebMessageByIdempotencyKey = prepareQuery((db) => {
-  const { pageMessages } = webChatTables(db);
-  return db.select().from(pageMessages).where(equalsPlaceholder(pageMessages.once));
+  const { webMessages } = webChatTables(db);
+  return db.select().from(webMessages).where(equalsPlaceholder(webMessages.idempotencyKey));
 });
 
 export const selectWebChannels = prepareQuery((db) => {
-  const { pageChannels } = webChatTables(db);
-  return db.select().from(pageChannels).orderBy(pageChannels.position);
+  const { webChannels } = webChatTables(db);
+  return db.select().from(webChannels).orderBy(webChannels.position);
 });
 
 export function webMessageFromRow(row: WebMessageRow & { privateReplies?: number }): StoredWebMessage {
-  const { id, seq, rev, channel, thread, reader, replies, privateReplies = 0 } = row;
+  const { id, seq, rev, channel, thread, onlyUserId, replies, privateReplies = 0 } = row;
   const { title, ...content } = row.body;
   return {
     ...content,
@@ -48,7 +48,7 @@ export function webMessageFromRow(row: WebMessageRow & { privateReplies?: number
     rev,
     channel,
     ...(thread && { thread }),
-    ...(reader !== null && { to: reader }),
+    ...(onlyUserId !== null && { to: onlyUserId }),
     ...((title !== undefined || replies + privateReplies > 0) && {
       replies: { title, count: replies, ...(privateReplies > 0 && { own: privateReplies }) },
     }),
@@ -61,22 +61,22 @@ export function createWebChatReadMethods(
   WebChatStore,
   'get' | 'findByIdempotencyKey' | 'listRecentMessages' | 'findByDedupeKey' | 'listChannels'
 > {
-  const { pageMessages } = webChatTables(database);
-  const isInThread = and(equalsPlaceholder(pageMessages.channel), equalsPlaceholder(pageMessages.thread));
-  const isVisible = or(isNull(pageMessages.reader), equalsPlaceholder(pageMessages.reader, 'viewer'));
+  const { webMessages } = webChatTables(database);
+  const isInThread = and(equalsPlaceholder(webMessages.channel), equalsPlaceholder(webMessages.thread));
+  const isVisible = or(isNull(webMessages.onlyUserId), equalsPlaceholder(webMessages.onlyUserId, 'viewer'));
 
   const selectRecent = prepareQuery((db) =>
     selectForViewer(db)
-      .where(and(isInThread, lt(pageMessages.seq, placeholderFor(pageMessages.seq, 'before')), isVisible))
-      .orderBy(desc(pageMessages.seq))
+      .where(and(isInThread, lt(webMessages.seq, placeholderFor(webMessages.seq, 'before')), isVisible))
+      .orderBy(desc(webMessages.seq))
       .limit(sql.placeholder('limit')),
   );
   const selectByMarker = prepareQuery((db) =>
     db
       .select()
-      .from(pageMessages)
-      .where(and(isInThread, equalsPlaceholder(pageMessages.marker)))
-      .orderBy(desc(pageMessages.seq))
+      .from(webMessages)
+      .where(and(isInThread, equalsPlaceholder(webMessages.dedupeKey)))
+      .orderBy(desc(webMessages.seq))
       .limit(1),
   );
 
@@ -87,7 +87,8 @@ export function createWebChatReadMethods(
 
   return {
     get: (id, viewer) => findMessage((db) => selectWebMessage(db, { id, viewer })),
-    findByIdempotencyKey: (once) => findMessage((db) => selectWebMessageByIdempotencyKey(db, { once })),
+    findByIdempotencyKey: (idempotencyKey) =>
+      findMessage((db) => selectWebMessageByIdempotencyKey(db, { idempotencyKey })),
     async listRecentMessages({ channel, thread = '', viewer, before = Number.MAX_SAFE_INTEGER, limit }) {
       // One extra row reveals whether there are older messages.
       const rows = await database.read((db) =>
@@ -95,8 +96,8 @@ export function createWebChatReadMethods(
       );
       return { messages: rows.slice(0, limit).reverse().map(webMessageFromRow), more: rows.length > limit };
     },
-    findByDedupeKey: (channel, thread, marker) =>
-      findMessage((db) => selectByMarker(db, { channel, thread: thread ?? '', marker })),
+    findByDedupeKey: (channel, thread, dedupeKey) =>
+      findMessage((db) => selectByMarker(db, { channel, thread: thread ?? '', dedupeKey })),
     listChannels: async () => (await database.read(selectWebChannels)).map(({ name }) => name),
   };
 }

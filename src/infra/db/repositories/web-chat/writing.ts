@@ -30,31 +30,39 @@ import { webChatTables } from './tables.ts';
 export function createWebChatWriteMethods(
   database: Database,
 ): Pick<WebChatStore, 'append' | 'update' | 'addChannel' | 'importMessages'> {
-  const { pageChannels, pageLog, pageMessages } = webChatTables(database);
-  const mutableValues = placeholdersFor(pageMessages, 'rev', 'reader', 'marker', 'replies', 'body');
-  const fixedValues = placeholdersFor(pageMessages, 'seq', 'id', 'channel', 'thread', 'author', 'once');
+  const { webChannels, webChangeLog, webMessages } = webChatTables(database);
+  const mutableValues = placeholdersFor(webMessages, 'rev', 'onlyUserId', 'dedupeKey', 'replies', 'body');
+  const fixedValues = placeholdersFor(
+    webMessages,
+    'seq',
+    'id',
+    'channel',
+    'thread',
+    'author',
+    'idempotencyKey',
+  );
 
   const insertMessage = prepareQuery((db) =>
     db
-      .insert(pageMessages)
+      .insert(webMessages)
       .values({ ...fixedValues, ...mutableValues })
       .onConflictDoNothing(),
   );
   const updateMessage = prepareQuery((db) =>
-    db.update(pageMessages).set(mutableValues).where(equalsPlaceholder(pageMessages.seq)),
+    db.update(webMessages).set(mutableValues).where(equalsPlaceholder(webMessages.seq)),
   );
 
   /** Counts a new reply on its thread's first message, and returns the log entries that show the new count. */
   async function countReply(
     tx: Transaction,
-    { thread, reader }: WebMessageRow,
+    { thread, onlyUserId }: WebMessageRow,
   ): Promise<NewWebChangeLogEntry[]> {
-    const root = thread && (await fetchFirstRow(selectWebMessage(tx, { id: thread, viewer: reader })));
+    const root = thread && (await fetchFirstRow(selectWebMessage(tx, { id: thread, viewer: onlyUserId })));
     if (!root) return [];
     // Other users must not learn that a public thread has a private reply.
-    if (root.reader === null && reader !== null)
-      return [toWebChangeLogEntry(webMessageFromRow(root), reader)];
-    if (root.reader !== reader) return [];
+    if (root.onlyUserId === null && onlyUserId !== null)
+      return [toWebChangeLogEntry(webMessageFromRow(root), onlyUserId)];
+    if (root.onlyUserId !== onlyUserId) return [];
     const updated = { ...root, rev: root.rev + 1, replies: root.replies + 1 };
     await updateMessage(tx, updated);
     return [toWebChangeLogEntry(webMessageFromRow(updated))];
@@ -62,18 +70,18 @@ export function createWebChatWriteMethods(
 
   /** Deletes a channel's oldest messages beyond the limit, along with the replies to them. */
   async function trimChannel(tx: Transaction, channel: string): Promise<void> {
-    const isInChannel = eq(pageMessages.channel, channel);
+    const isInChannel = eq(webMessages.channel, channel);
     const newestToDelete = tx
-      .select({ seq: pageMessages.seq })
-      .from(pageMessages)
+      .select({ seq: webMessages.seq })
+      .from(webMessages)
       .where(isInChannel)
-      .orderBy(desc(pageMessages.seq))
+      .orderBy(desc(webMessages.seq))
       .limit(1)
       .offset(WEB_RETENTION_LIMITS.messages);
-    const deletion = tx.delete(pageMessages).where(and(isInChannel, lte(pageMessages.seq, newestToDelete)));
-    if (!(await hasRows(deletion.returning({ seq: pageMessages.seq })))) return;
-    const isOrphan = sql`not exists (select 1 from ${pageMessages} root where root.id = ${pageMessages}.thread)`;
-    await tx.delete(pageMessages).where(and(isInChannel, gt(pageMessages.thread, ''), isOrphan));
+    const deletion = tx.delete(webMessages).where(and(isInChannel, lte(webMessages.seq, newestToDelete)));
+    if (!(await hasRows(deletion.returning({ seq: webMessages.seq })))) return;
+    const isOrphan = sql`not exists (select 1 from ${webMessages} root where root.id = ${webMessages}.thread)`;
+    await tx.delete(webMessages).where(and(isInChannel, gt(webMessages.thread, ''), isOrphan));
   }
 
   return {
@@ -82,7 +90,7 @@ export function createWebChatWriteMethods(
         async (tx) => {
           const head = await lockWebChangeLogAndGetHead(tx);
           const existing = await fetchFirstRow(
-            selectWebMessageByIdempotencyKey(tx, { once: draft.once ?? '' }),
+            selectWebMessageByIdempotencyKey(tx, { idempotencyKey: draft.idempotencyKey ?? '' }),
           );
           if (existing) return webMessageFromRow(existing);
           const row = toRow(randomBytes(9).toString('base64url'), head + 1, draft);
@@ -95,7 +103,7 @@ export function createWebChatWriteMethods(
         },
         { withoutFsync: true },
       ),
-    update: (id, { blocks, title, to: newReader, marker }) =>
+    update: (id, { blocks, title, to: newReader, dedupeKey }) =>
       database.transaction(
         async (tx) => {
           const head = await lockWebChangeLogAndGetHead(tx);
@@ -110,23 +118,23 @@ export function createWebChatWriteMethods(
             ...old,
             body,
             rev: old.rev + 1,
-            reader: newReader ?? old.reader,
-            marker: marker ?? old.marker,
+            onlyUserId: newReader ?? old.onlyUserId,
+            dedupeKey: dedupeKey ?? old.dedupeKey,
           };
           await updateMessage(tx, row);
           const entries: NewWebChangeLogEntry[] = [];
-          if (row.reader !== old.reader) {
+          if (row.onlyUserId !== old.onlyUserId) {
             // The message has become private. Browsers that are catching up must not receive its earlier versions,
             // and those that already show it must remove it.
             await tx
-              .update(pageLog)
-              .set({ reader: row.reader })
-              .where(and(gte(pageLog.n, row.seq), like(pageLog.data, `%"id":"${id}"%`)));
+              .update(webChangeLog)
+              .set({ onlyUserId: row.onlyUserId })
+              .where(and(gte(webChangeLog.sequence, row.seq), like(webChangeLog.data, `%"id":"${id}"%`)));
             entries.push({
               event: 'gone',
               data: JSON.stringify({ ids: [id] }),
               channel: row.channel,
-              spared: row.reader,
+              exceptUserId: row.onlyUserId,
             });
           }
           const message = webMessageFromRow(row);
@@ -140,7 +148,7 @@ export function createWebChatWriteMethods(
         const head = await lockWebChangeLogAndGetHead(tx);
         const channels = await selectWebChannels(tx);
         if (channels.some((channel) => channel.name === name)) return;
-        await tx.insert(pageChannels).values({ name, position: channels.length });
+        await tx.insert(webChannels).values({ name, position: channels.length });
         await appendToWebChangeLog(tx, head, [{ event: 'channel', data: JSON.stringify({ name }) }]);
       }),
     importMessages: (messages) =>
@@ -159,8 +167,20 @@ export function createWebChatWriteMethods(
 }
 
 function toRow(id: string, seq: number, draft: WebMessageDraft & { edited?: boolean }): WebMessageRow {
-  const { channel, thread = '', to: reader = null, once = null, marker = null } = draft;
+  const { channel, thread = '', to: onlyUserId = null, idempotencyKey = null, dedupeKey = null } = draft;
   const { from, at, blocks, event, typed, title, edited } = draft;
   const body = { from, at, blocks, event, typed, title, edited };
-  return { id, seq, rev: 1, channel, thread, reader, author: from.id, once, marker, replies: 0, body };
+  return {
+    id,
+    seq,
+    rev: 1,
+    channel,
+    thread,
+    onlyUserId,
+    author: from.id,
+    idempotencyKey,
+    dedupeKey,
+    replies: 0,
+    body,
+  };
 }

@@ -1,0 +1,6 @@
+/** Converts the payloads that earlier versions stored with an unanswered event. */
+import { renameLegacyFields } from '../../src/lib/legacy-fields.ts';
+import type { StoredWebEventPayload } from './answer.ts';
+
+export const upgradeWebEventPayload = (stored: StoredWebEventPayload): StoredWebEventPayload =>
+  renameLegacyFields(stored, { own: 'userMessageId', unseen: 'isPrivate' });

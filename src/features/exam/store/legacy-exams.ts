@@ -1,0 +1,18 @@
+/** Converts the exam attempts that earlier versions stored. */
+import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
+import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
+import type { PresentedExamItem } from '../records.ts';
+
+function upgradeExamItem(stored: PresentedExamItem): PresentedExamItem {
+  const item = renameLegacyFields(stored, {
+    doubt: 'difficultyStdDev',
+    put: 'instanceId',
+    words: 'wordCount',
+  });
+  if (!item.answer) return item;
+  const answer = renameLegacyFields(item.answer, { given: 'response' });
+  return { ...item, answer: { ...answer, response: upgradeStoredResponse(answer.response) } };
+}
+
+export const upgradeExamItems = (stored: readonly PresentedExamItem[]): readonly PresentedExamItem[] =>
+  stored.map(upgradeExamItem);

@@ -1,0 +1,115 @@
+/** Converts the interviews and behavioral rounds that earlier versions stored. Current values stay as they are. */
+import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
+import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
+import type { RoundState } from '../behavioral/round.ts';
+import { createInterviewState, type InterviewState, type OpenQuestion } from '../interview.ts';
+import type { InterviewerBallot } from '../participants.ts';
+import type { Scorecard } from '../score.ts';
+
+const STATE_FIELDS = {
+  by: 'format',
+  from: 'stageStartMs',
+  for: 'stageDurationMs',
+  added: 'extensionMs',
+  seen: 'lastSeenAt',
+  away: 'downtimeMs',
+  called: 'announcedTimeLimit',
+  messages: 'messageCount',
+  burst: 'pendingMessages',
+  open: 'openQuestion',
+  asked: 'askedQuestionKeys',
+  touched: 'possiblyCoveredPoints',
+  preempted: 'preemptedPoints',
+  parts: 'componentCodes',
+  story: 'behavioralAnswer',
+};
+
+const upgradeQuestion = (stored: OpenQuestion) => renameLegacyFields(stored, { about: 'kind' });
+const upgradeQuote = <Quote extends object>(stored: Quote) =>
+  renameLegacyFields(stored, { message: 'messageNumber' });
+
+export function upgradeInterviewState(stored: InterviewState): InterviewState {
+  if ('lastSeenAt' in stored) return stored;
+  const renamed = renameLegacyFields<InterviewState>(stored, STATE_FIELDS);
+  const { clock, openQuestion, pendingMessages } = renamed;
+  const state = {
+    ...renamed,
+    clock: renameLegacyFields(clock, { is: 'status', used: 'elapsedMs', why: 'endReason' }),
+    ...(openQuestion && { openQuestion: upgradeQuestion(openQuestion) }),
+    ...(pendingMessages && {
+      pendingMessages: renameLegacyFields(pendingMessages, { words: 'text', last: 'lastEventKey' }),
+    }),
+  };
+  return 'made' in state ? upgradeKeywordEraState(state as KeywordEraState) : upgradeNestedFields(state);
+}
+
+function upgradeNestedFields(state: InterviewState): InterviewState {
+  const { deferred, mentions, modelReview, faultRun } = state;
+  const prediction = faultRun?.question && {
+    ...faultRun.question,
+    options: faultRun.question.options.map((option) => renameLegacyFields(option, { why: 'explanation' })),
+  };
+  return {
+    ...state,
+    deferred: deferred.map((stored) => {
+      const { stage, openQuestion } = renameLegacyFields(stored, STATE_FIELDS);
+      return { stage, ...(openQuestion && { openQuestion: upgradeQuestion(openQuestion) }) };
+    }),
+    mentions: mentions.map(upgradeQuote),
+    ...(modelReview && {
+      modelReview: { ...modelReview, judgments: modelReview.judgments.map(upgradeQuote) },
+    }),
+    ...(faultRun && prediction && { faultRun: { ...faultRun, question: prediction } }),
+  };
+}
+
+/** The state of an interview that began when points were identified by position and earned by keywords. */
+interface KeywordEraState extends Omit<InterviewState, 'level' | 'pendingMessages' | 'openQuestion'> {
+  readonly made: readonly { readonly point: string; readonly message: number; readonly quote: string }[];
+  readonly pendingMessages?: { readonly text: string; readonly lastEventKey: string; readonly at: number };
+  readonly openQuestion?: { readonly kind: string; readonly point?: string };
+}
+
+/** Points that were earned by keywords become mentions. */
+function upgradeKeywordEraState(stored: KeywordEraState): InterviewState {
+  const { made, pendingMessages, openQuestion, ...kept } = stored;
+  const problem = getProblemCatalog().find(stored.problem);
+  const findId = (position: string | undefined) =>
+    problem?.rubric.points.find(({ formerId }) => formerId !== undefined && formerId === position)?.id;
+  const mentions = made.flatMap(({ point: position, message, quote }) => {
+    const point = findId(position);
+    return point === undefined ? [] : [{ point, messageNumber: message, quote }];
+  });
+  const openPoint = findId(openQuestion?.point);
+  const openKind = openQuestion?.kind;
+  return {
+    ...createInterviewState(
+      { problem: stored.problem, level: problem?.level ?? 3, seed: 0 },
+      stored.lastSeenAt,
+    ),
+    ...kept,
+    mentions,
+    possiblyCoveredPoints: mentions.map(({ point }) => point),
+    hints: Object.fromEntries(
+      Object.entries(stored.hints).map(([position, count]) => [findId(position) ?? position, count]),
+    ),
+    uncheckedStages:
+      stored.clock.status === 'over'
+        ? INTERVIEW_STAGE_IDS
+        : INTERVIEW_STAGE_IDS.slice(0, Math.max(1, INTERVIEW_STAGE_IDS.indexOf(stored.stage))),
+    ...(pendingMessages && { pendingMessages: { ...pendingMessages, answers: [], isOnlyQuestions: false } }),
+    ...(openPoint !== undefined && { openQuestion: { kind: 'point', point: openPoint } }),
+    ...((openKind === 'principle' || openKind === 'twist') && { openQuestion: { kind: openKind } }),
+  };
+}
+
+export const upgradeScorecard = (stored: Scorecard): Scorecard =>
+  renameLegacyFields(stored, { estimate: 'score', reviewed: 'reviewedScores', next: 'nextSteps' });
+
+export const upgradeBallot = (stored: InterviewerBallot): InterviewerBallot =>
+  renameLegacyFields(stored, { because: 'evidence' });
+
+export const upgradeBehavioralState = (stored: RoundState): RoundState => ({
+  ...renameLegacyFields(stored, { handled: 'handledEvents' }),
+  stories: stored.stories.map((story) => renameLegacyFields(story, { asked: 'askedFollowUps' })),
+});

@@ -1,0 +1,18 @@
+import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
+
+/** Converts the `StudyPreferences` that earlier versions stored. */
+export function upgradePreferences<Preferences extends { readonly daysOffSchedules?: readonly object[] }>(
+  stored: Preferences,
+): Preferences {
+  const preferences = renameLegacyFields(stored, {
+    dayEnds: 'dayEndMinute',
+    limit: 'maxDailyReviews',
+    rests: 'daysOffSchedules',
+    offered: 'planOfferedSessionId',
+    messages: 'wantsDailyMessages',
+  });
+  const daysOffSchedules = preferences.daysOffSchedules?.map((schedule) =>
+    renameLegacyFields(schedule, { from: 'effectiveFrom' }),
+  );
+  return { ...preferences, ...(daysOffSchedules && { daysOffSchedules }) };
+}
