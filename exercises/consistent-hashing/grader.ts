@@ -1,10 +1,7 @@
 import { defineGrader } from '../../src/grader/exercise.ts';
-import {
-  CLIENT_MESSAGE_STYLES,
-  createNumberedActors,
-  createViolationHeadlineGetter,
-} from '../../src/grader/scenario-helpers.ts';
+import { createNumberedActors, createViolationHeadlineGetter } from '../../src/grader/scenario-helpers.ts';
 import { type ClientScript, callAndWait, createScriptedClient } from '../../src/grader/script.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { booleanParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import { parseDistribution, shuffleList } from '../../src/sim/random.ts';
@@ -93,7 +90,7 @@ export default defineGrader({
     presentation: {
       lanes: ['router'],
       states: {},
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('The routers agree and move only the keys that must move'),
     },
   }),

@@ -7,7 +7,6 @@ import {
 } from '../../src/grader/churn.ts';
 import { defineGrader } from '../../src/grader/exercise.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
@@ -17,6 +16,7 @@ import {
   planRollingReboots,
 } from '../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../src/grader/script.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { numberParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { pickRandom } from '../../src/sim/random.ts';
@@ -168,7 +168,7 @@ export default defineGrader({
     presentation: {
       lanes: ['server'],
       states: { has: { tone: 'secondary', legend: 'cart contents', verb: 'has' } },
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('All replicas converge to the same cart'),
     },
   }),

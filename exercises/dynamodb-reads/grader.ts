@@ -1,7 +1,6 @@
 import type { ChurnModel } from '../../src/grader/churn.ts';
 import { defineGrader } from '../../src/grader/exercise.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createExerciseNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
@@ -10,6 +9,7 @@ import {
 import { callAndWait, createScriptedClient, sleep } from '../../src/grader/script.ts';
 import { requireDefined } from '../../src/lib/invariants.ts';
 import { DYNAMODB_CAPACITY_LIMITS } from '../../src/sim/aws/dynamodb.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { booleanParam, intParam, numberParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
@@ -184,7 +184,7 @@ export default defineGrader({
       lanes: ['server', 'table'],
       states: { serving: { tone: 'quiet' }, throttling: { tone: 'warning' } },
       messages: {
-        ...CLIENT_MESSAGE_STYLES,
+        ...CLIENT_MESSAGE_STYLES.grouped,
         GetItem: { style: 'request', legend: 'read' },
         BatchGetItem: { style: 'request', legend: 'read' },
         Item: { style: 'data', legend: 'items' },

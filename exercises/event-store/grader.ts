@@ -7,6 +7,7 @@ import {
   defineCallerParams,
 } from '../../src/grader/patterns/callers.ts';
 import { createNumberedActors, planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
+import { latencyParam } from '../../src/sim/network-params.ts';
 import { distributionParam, intParam } from '../../src/sim/params.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import { EVENT_STORE_EXERCISE_RULES, EventStoreRuleMonitor } from './audit.ts';
@@ -41,7 +42,7 @@ export default defineRuleMonitorGrader({
       max: 2,
       unit: 'nodes',
     }),
-    latency: distributionParam({ description: 'one-way network latency', default: 'uniform:2:8' }),
+    latency: latencyParam('uniform:2:8'),
     fsync: distributionParam({ description: 'latency of a disk write', default: 'uniform:1:4' }),
   },
   presets: {

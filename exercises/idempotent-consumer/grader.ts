@@ -4,6 +4,7 @@ import { type ChurnFault, type ChurnModel, createCrashChurn } from '../../src/gr
 import { defineRuleMonitorGrader } from '../../src/grader/patterns/audit.ts';
 import { planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
 import { requireDefined } from '../../src/lib/invariants.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { IDEMPOTENT_CONSUMER_RULES, IdempotentConsumerRuleMonitor } from './audit.ts';
 import { paymentQueueProtocol, paymentTableProtocol } from './services.ts';
 
@@ -128,7 +129,7 @@ export default defineRuleMonitorGrader({
     { id: 'sender', role: 'producer' },
   ],
   durationMs: () => 600_000,
-  network: (p) => ({ latency: p.latency }),
+  network: getNetworkConfig,
   rules: IDEMPOTENT_CONSUMER_RULES,
   eventually: ['the queue is drained', 'poison messages are dead-lettered'],
   createAudit: (report, p) => new IdempotentConsumerRuleMonitor(report, p),

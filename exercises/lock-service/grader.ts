@@ -7,13 +7,13 @@ import {
 } from '../../src/grader/churn.ts';
 import { defineGrader } from '../../src/grader/exercise.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createExerciseNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
   defineNetworkAndDiskParams,
   planRollingReboots,
 } from '../../src/grader/scenario-helpers.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { booleanParam } from '../../src/sim/params.ts';
 import { defineScenario, type PlannedFault } from '../../src/sim/scenario.ts';
 import { lockClientProtocol } from './client.ts';
@@ -152,7 +152,7 @@ export default defineGrader({
         granted: { tone: 'warning' },
         counter: { tone: 'secondary' },
       },
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('The clients take turns holding the lock'),
     },
   }),

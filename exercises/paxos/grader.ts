@@ -7,7 +7,6 @@ import {
 import { defineGrader } from '../../src/grader/exercise.ts';
 import { createMajorityAvailableProperty } from '../../src/grader/properties.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
@@ -19,6 +18,7 @@ import {
 } from '../../src/grader/scenario-helpers.ts';
 import { type CompletedClientCall, createClientCallMonitor } from '../../src/grader/script.ts';
 import { createRetryingClient } from '../../src/sim/client.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { distributionParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { type CorrectnessProperty, defineScenario } from '../../src/sim/scenario.ts';
@@ -302,7 +302,7 @@ export default defineGrader({
         proposing: { tone: 'secondary' },
         chosen: { tone: 'strong' },
       },
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('One value is chosen for each key'),
     },
   }),

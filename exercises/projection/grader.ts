@@ -12,7 +12,8 @@ import {
   createOpenLoopCallers,
   defineCallerParams,
 } from '../../src/grader/patterns/callers.ts';
-import { defineFractionParam, planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
+import { planCrashAndRestart } from '../../src/grader/scenario-helpers.ts';
+import { DUPLICATE_PARAM, fractionParam, LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
 import { distributionParam, type ParamValues } from '../../src/sim/params.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import { MAX_PROJECTION_LAG_MS, PROJECTION_EXERCISE_RULES, ProjectionRuleMonitor } from './audit.ts';
@@ -20,11 +21,11 @@ import { accountLogProtocol, getLastLogPositionAt, PROJECTION_ACCOUNT_NAMES } fr
 
 const params = {
   ...defineCallerParams(80, 'uniform:20:140'),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:5:120' }),
-  loss: defineFractionParam('fraction of messages that are lost', 0),
-  duplicate: defineFractionParam('fraction of messages that are duplicated', 0.2),
+  latency: latencyParam('uniform:5:120'),
+  loss: LOSS_PARAM,
+  duplicate: fractionParam(DUPLICATE_PARAM.description, 0.2),
   fsync: distributionParam({ description: 'latency of a disk write', default: 'fixed:0' }),
-  writers: defineFractionParam('fraction of queries that require the latest position', 0),
+  writers: fractionParam('fraction of queries that require the latest position', 0),
 };
 
 /** The faults end early enough for the last queries to show whether the read model caught up within 4 s. */

@@ -7,7 +7,6 @@ import {
 import { defineGrader } from '../../src/grader/exercise.ts';
 import { createMajorityAvailableProperty, linearizableStoreProperty } from '../../src/grader/properties.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
@@ -26,6 +25,7 @@ import {
 import { KeyValuePutHistory } from '../../src/grader/write-history.ts';
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import { requireDefined } from '../../src/lib/invariants.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { intParam, type ParamValues } from '../../src/sim/params.ts';
 import { type CorrectnessProperty, defineScenario, type PlannedFault } from '../../src/sim/scenario.ts';
 
@@ -250,7 +250,7 @@ export default defineGrader({
     presentation: {
       lanes: ['server'],
       states: { holds: { tone: 'secondary', verb: 'stores' } },
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('Five replicas behave like a single copy'),
     },
   }),

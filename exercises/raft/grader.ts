@@ -10,8 +10,9 @@ import {
   oneLeaderPerTermProperty,
   stableLeaderProperty,
 } from '../../src/grader/properties.ts';
-import { CLIENT_MESSAGE_STYLES, createExerciseNetwork } from '../../src/grader/scenario-helpers.ts';
+import { createExerciseNetwork } from '../../src/grader/scenario-helpers.ts';
 import { createRetryingClient } from '../../src/sim/client.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { churn } from './churn.ts';
 import { raftDiagnoser } from './diagnosis.ts';
 import { params, type RaftExerciseParams } from './params.ts';
@@ -87,7 +88,7 @@ export default defineGrader({
         candidate: { tone: 'warning', legend: 'candidate' },
         leader: { tone: 'strong', legend: 'leader', staleLegend: 'stale leader' },
       },
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: getElectionHeadline,
     },
   }),

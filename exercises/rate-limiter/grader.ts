@@ -7,12 +7,10 @@ import {
   defineCallerParams,
 } from '../../src/grader/patterns/callers.ts';
 import { LATE_DEADLINE_TOLERANCE_US } from '../../src/grader/patterns/request-tracker.ts';
-import {
-  CLIENT_MESSAGE_STYLES,
-  createNumberedActors,
-  planNetworkPartition,
-} from '../../src/grader/scenario-helpers.ts';
-import { distributionParam, intParam, type ParamValues } from '../../src/sim/params.ts';
+import { createNumberedActors, planNetworkPartition } from '../../src/grader/scenario-helpers.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
+import { latencyParam } from '../../src/sim/network-params.ts';
+import { intParam, type ParamValues } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import {
@@ -26,7 +24,7 @@ const params = {
   ...defineCallerParams(50, 'exp:25'),
   gateways: intParam({ description: 'number of gateways', default: 1, min: 1, max: MAX_GATEWAYS }),
   maxCost: intParam({ description: 'highest cost of a request', default: 1, min: 1, max: 3, unit: 'tokens' }),
-  latency: distributionParam({ description: 'one-way latency between gateways', default: 'uniform:1:5' }),
+  latency: latencyParam('uniform:1:5', 'one-way latency between gateways'),
 };
 
 /** One customer sends most of the requests, so that the others usually stay within their limits. */
@@ -118,6 +116,6 @@ export default defineRuleMonitorGrader({
     shared: ['cluster'],
     outage: ['partition', 'partition-churn', 'partition-churn', 'partition-churn'],
   },
-  presentation: { states: {}, messages: CLIENT_MESSAGE_STYLES },
+  presentation: { states: {}, messages: CLIENT_MESSAGE_STYLES.grouped },
   getLookBackMs: () => 400,
 });

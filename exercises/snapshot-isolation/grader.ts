@@ -1,12 +1,13 @@
 import { type ChurnModel, createCrashChurn } from '../../src/grader/churn.ts';
 import { defineGrader } from '../../src/grader/exercise.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createExerciseNetwork,
   createNumberedActors,
   createViolationHeadlineGetter,
   planCrashAndRestart,
 } from '../../src/grader/scenario-helpers.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
+import { latencyParam } from '../../src/sim/network-params.ts';
 import { choiceParam, distributionParam, intParam } from '../../src/sim/params.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
 import {
@@ -133,10 +134,7 @@ export default defineGrader({
         max: 100,
         unit: 'ms',
       }),
-      latency: distributionParam({
-        description: 'one-way network latency',
-        default: `fixed:${MESSAGE_LATENCY_MS}`,
-      }),
+      latency: latencyParam(`fixed:${MESSAGE_LATENCY_MS}`),
       fsync: distributionParam({ description: 'latency of a disk write', default: 'fixed:1' }),
     },
     presets: {
@@ -163,7 +161,7 @@ export default defineGrader({
     presentation: {
       lanes: ['server'],
       states: {},
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('All checks passed'),
     },
   }),

@@ -14,12 +14,11 @@ import {
   defineCallerParams,
 } from '../../src/grader/patterns/callers.ts';
 import {
-  defineFractionParam,
   defineNetworkAndDiskParams,
   isNetworkReliableAndFast,
   planCrashAndRestart,
 } from '../../src/grader/scenario-helpers.ts';
-import { distributionParam } from '../../src/sim/params.ts';
+import { fractionParam, latencyParam } from '../../src/sim/network-params.ts';
 import { COMMIT_EXERCISE_RULES, CommitRuleMonitor, RESPONSE_DEADLINE_MS } from './audit.ts';
 import { PARTICIPANTS, participantProtocol } from './participant.ts';
 
@@ -73,8 +72,8 @@ export default defineRuleMonitorGrader({
   params: {
     ...defineCallerParams(3, 'uniform:10:90'),
     ...defineNetworkAndDiskParams(RUN_DURATION_MS),
-    latency: distributionParam({ description: 'one-way network latency', default: NORMAL_LATENCY }),
-    noRate: defineFractionParam('fraction of votes that are no'),
+    latency: latencyParam(NORMAL_LATENCY),
+    noRate: fractionParam('fraction of votes that are no'),
   },
   presets: {
     unanimous: {

@@ -13,7 +13,6 @@ import {
 } from '../../src/grader/churn.ts';
 import { defineGrader } from '../../src/grader/exercise.ts';
 import {
-  CLIENT_MESSAGE_STYLES,
   createFixedClientLatencyNetwork,
   createViolationHeadlineGetter,
   defineNetworkAndDiskParams,
@@ -24,6 +23,7 @@ import {
 } from '../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient } from '../../src/grader/script.ts';
 import { getOrThrow } from '../../src/lib/invariants.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { type CorrectnessProperty, defineScenario } from '../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
@@ -199,7 +199,7 @@ export default defineGrader({
     presentation: {
       lanes: ['server'],
       states: { at: { tone: 'secondary', legend: 'logical clock' } },
-      messages: CLIENT_MESSAGE_STYLES,
+      messages: CLIENT_MESSAGE_STYLES.grouped,
       headline: createViolationHeadlineGetter('The timestamps capture causal order'),
     },
   }),

@@ -1,3 +1,4 @@
+import { fractionParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -88,13 +89,7 @@ export const bulkheadParams = {
     min: 0,
     max: 10_000_000,
   }),
-  errors: numberParam({
-    description: 'fraction of calls that fail; a failed call also releases its permit',
-    unit: 'share',
-    default: 0.01,
-    min: 0,
-    max: 1,
-  }),
+  errors: fractionParam('fraction of calls that fail; a failed call also releases its permit', 0.01),
 };
 
 export type BulkheadParams = ParamValues<typeof bulkheadParams>;

@@ -1,3 +1,4 @@
+import { countMessages } from '../../src/sim/counters.ts';
 import { highlightLostOperations } from '../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { OUTCOME_METRIC_NAMES, PendingOperationTracker } from '../../src/sim/trace-queries.ts';
@@ -47,7 +48,7 @@ export const capMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'ms',
     description: 'time from the end of the last partition until the replicas converged, if they did',
   },
-  messages: { unit: 'messages', description: 'total messages sent' },
+  messages: { unit: 'messages', description: 'total messages sent', counter: countMessages() },
 };
 
 export function createCapMetricsCollector(params: CapParams): MetricsCollector<CapStates> {
@@ -56,7 +57,6 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
     ops_failed: 0,
     ops_unknown: 0,
     stale_reads: 0,
-    messages: 0,
   };
   const calls = new PendingOperationTracker();
   /** The acknowledged writes of each key, with their invocation and return times in µs. */
@@ -84,9 +84,6 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
       writeTracker.event(event);
       const call = calls.track(event);
       switch (event.kind) {
-        case 'send':
-          values.messages = (values.messages ?? 0) + 1;
-          break;
         case 'fault':
           if (event.fault === 'heal') {
             healedAt = event.at;

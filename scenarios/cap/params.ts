@@ -1,3 +1,4 @@
+import { fractionParam, LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
 import {
   choiceParam,
   distributionParam,
@@ -18,21 +19,12 @@ export const capParams = {
     choices: ['lww', 'siblings'],
     default: 'lww',
   }),
-  latency: distributionParam({
-    description: 'one-way network latency between replicas',
-    default: 'uniform:5:15',
-  }),
+  latency: latencyParam('uniform:5:15', 'one-way network latency between replicas'),
   near: distributionParam({
     description: 'one-way network latency between a client and its replica',
     default: 'uniform:1:3',
   }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  loss: LOSS_PARAM,
   sync: numberParam({
     description: 'anti-entropy interval in AP mode: how often a replica sends its data to the others',
     default: 120,
@@ -58,13 +50,7 @@ export const capParams = {
     description: 'client think time between operations',
     default: 'uniform:30:110',
   }),
-  writes: numberParam({
-    description: 'fraction of operations that are writes',
-    default: 0.5,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  writes: fractionParam('fraction of operations that are writes', 0.5),
   keys: intParam({ description: 'number of keys', default: 1, min: 1, max: 3, unit: 'keys' }),
   clientTimeout: numberParam({
     description: 'how long a client waits for a response before it times out',

@@ -1,3 +1,5 @@
+import { CLIENT_MESSAGE_STYLES, RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { describeDurationDistribution } from '../../src/sim/params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { describeNode } from './describe-node.ts';
@@ -81,8 +83,7 @@ export default defineScenario({
   },
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
+    ...getNetworkConfig(params),
     latencyByRole: { client: params.near },
   }),
   targets: {
@@ -108,13 +109,11 @@ export default defineScenario({
     },
     messages: {
       Query: { style: 'quiet', legend: 'version query' },
-      Version: { style: 'reply', legend: 'response' },
+      Version: RESPONSE_STYLE,
       Store: { style: 'data', legend: 'replication', noun: 'replicated write' },
-      Stored: { style: 'reply', legend: 'response' },
+      Stored: RESPONSE_STYLE,
       Share: { style: 'data', legend: 'replication', noun: 'sync message' },
-      Request: { style: 'request', legend: 'client request' },
-      Answer: { style: 'reply', legend: 'response' },
-      Refusal: { style: 'bad', legend: 'rejection' },
+      ...CLIENT_MESSAGE_STYLES.prominent,
     },
     headline: formatCapHeadline,
     headlineChecks: listCapHeadlineChecks,

@@ -1,3 +1,4 @@
+import { fractionParam, latencyParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -115,13 +116,7 @@ export const circuitBreakerParams = {
     max: 600_000,
     default: 3600,
   }),
-  degradedErrorRate: numberParam({
-    description: 'error rate of the dependency while it is degraded',
-    unit: 'share',
-    min: 0,
-    max: 1,
-    default: 0.95,
-  }),
+  degradedErrorRate: fractionParam('error rate of the dependency while it is degraded', 0.95),
   degradedService: distributionParam({
     description: 'service time of the dependency while it is degraded',
     default: 'uniform:10:30',
@@ -134,14 +129,11 @@ export const circuitBreakerParams = {
     max: 60_000,
     default: 0,
   }),
-  clientErrors: numberParam({
-    description: 'fraction of calls that are client errors, which do not count as dependency failures',
-    unit: 'share',
-    min: 0,
-    max: 1,
-    default: 0.03,
-  }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:1:3' }),
+  clientErrors: fractionParam(
+    'fraction of calls that are client errors, which do not count as dependency failures',
+    0.03,
+  ),
+  latency: latencyParam('uniform:1:3'),
   simSeconds: numberParam({ description: 'length of the run', unit: 's', min: 0.5, max: 600, default: 7 }),
 };
 export type CircuitBreakerParams = ParamValues<typeof circuitBreakerParams>;

@@ -1,4 +1,6 @@
 import { formatPercent } from '../../src/lib/format.ts';
+import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { circuitBreakerCalculations } from './calculations.ts';
@@ -116,7 +118,7 @@ export default defineScenario({
       ? 'The breaker and its metrics run inside `web`, so crashing it would leave nothing to observe. Crash or pause `payments` instead.'
       : undefined,
   durationMs: (params) => params.simSeconds * 1000,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   properties: circuitBreakerProperties,
   mutants: {
     'never-half-opens': {
@@ -217,7 +219,7 @@ export default defineScenario({
       healthy: { tone: 'quiet', legend: 'healthy' },
       degraded: { tone: 'accent', legend: 'degraded' },
     },
-    messages: { Call: { style: 'quiet', legend: 'request' }, Answer: { style: 'reply', legend: 'response' } },
+    messages: { Call: { style: 'quiet', legend: 'request' }, Answer: RESPONSE_STYLE },
     charts: [
       {
         title: 'calls',

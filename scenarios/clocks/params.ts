@@ -1,3 +1,4 @@
+import { fractionParam, LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -27,25 +28,16 @@ export const clocksParams = {
     max: 7,
     unit: 'nodes',
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:8:25' }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  latency: latencyParam('uniform:8:25'),
+  loss: LOSS_PARAM,
   think: distributionParam({
     description: 'time between a process’s events or a client’s operations, or the duration of a task',
     default: 'uniform:30:90',
   }),
-  local: numberParam({
-    description: 'for work=messages: fraction of a process’s events that are local and send no message',
-    default: 0.3,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  local: fractionParam(
+    'for work=messages: fraction of a process’s events that are local and send no message',
+    0.3,
+  ),
   maxAhead: numberParam({
     description:
       'for clock=hybrid: a message is rejected if its timestamp is more than this far ahead of the receiver’s wall clock',
@@ -65,13 +57,7 @@ export const clocksParams = {
     description: 'for work=register: one-way latency between a client and a replica',
     default: 'uniform:2:6',
   }),
-  reads: numberParam({
-    description: 'for work=register: fraction of operations that are reads',
-    default: 0.3,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  reads: fractionParam('for work=register: fraction of operations that are reads', 0.3),
   sync: numberParam({
     description: 'for work=register: interval at which a replica sends its value to the others',
     default: 250,

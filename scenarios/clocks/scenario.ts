@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { clocksCalculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
@@ -61,8 +62,7 @@ export default defineScenario({
   },
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
+    ...getNetworkConfig(params),
     latencyByRole: { client: params.near },
   }),
   targets: {

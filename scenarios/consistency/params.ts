@@ -1,3 +1,4 @@
+import { fractionParam, latencyParam } from '../../src/sim/network-params.ts';
 import {
   choiceParam,
   distributionParam,
@@ -42,13 +43,7 @@ export const consistencyParams = {
     max: 30,
   }),
   keys: intParam({ description: 'number of keys (with program=mixed)', default: 1, min: 1, max: 4 }),
-  writes: numberParam({
-    description: 'fraction of operations that are puts (with program=mixed)',
-    unit: 'share',
-    default: 0.4,
-    min: 0,
-    max: 1,
-  }),
+  writes: fractionParam('fraction of operations that are puts (with program=mixed)', 0.4),
   writers: intParam({
     description: 'number of clients that write (with program=mixed)',
     default: 6,
@@ -73,11 +68,7 @@ export const consistencyParams = {
     min: 1,
     max: 10_000,
   }),
-  latency: distributionParam({
-    description: 'one-way network latency between replicas',
-    default: 'uniform:5:15',
-    max: 10_000,
-  }),
+  latency: latencyParam('uniform:5:15', 'one-way network latency between replicas'),
   near: distributionParam({
     description: 'one-way network latency between a client and a replica',
     default: 'uniform:2:4',

@@ -1,3 +1,4 @@
+import { REQUEST_STYLE } from '../../src/sim/message-styles.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { consistencyMetrics, createConsistencyMetricsCollector } from './metrics.ts';
@@ -96,7 +97,7 @@ export default defineScenario({
       buffering: { tone: 'warning', legend: 'buffered write', verb: 'is buffering' },
     },
     messages: {
-      Request: { style: 'request', legend: 'request' },
+      Request: REQUEST_STYLE,
       Answer: { style: 'grant', legend: 'response' },
       Query: { style: 'quiet', legend: 'version query' },
       Newest: { style: 'reply', legend: 'replica reply' },

@@ -1,3 +1,4 @@
+import { latencyParam } from '../../src/sim/network-params.ts';
 import {
   choiceParam,
   distributionParam,
@@ -39,7 +40,7 @@ export const reshardingParams = {
   }),
   copy: intParam({ description: 'duration of the bulk copy', unit: 'ms', default: 250, min: 1, max: 5000 }),
   think: distributionParam({ description: 'a client’s pause between requests', default: 'uniform:40:110' }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:12:20' }),
+  latency: latencyParam('uniform:12:20'),
 };
 
 export type PlacementParams = ParamValues<typeof placementParams>;

@@ -1,3 +1,4 @@
+import { countMessages } from '../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
@@ -26,7 +27,11 @@ export const crdtMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'ms',
     description: 'time from the last update or the end of the last partition until the replicas converged',
   },
-  messages: { unit: 'messages', description: 'messages between replicas' },
+  messages: {
+    unit: 'messages',
+    description: 'messages between replicas',
+    counter: countMessages('State', 'Digest'),
+  },
   state_bytes: {
     title: 'state transferred',
     unit: 'bytes',
@@ -104,7 +109,6 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
       const replicas = world.listStates('replica').map(({ state }) => state);
       const values = replicas.map((state) => Number(CRDT_DEFINITIONS[params.type].value(state.data)));
       const updates = Object.keys(registry).map(Number);
-      const { sent } = world.traffic;
       return {
         updates: updates.length,
         ...(refused > 0 && { refused }),
@@ -112,7 +116,6 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
           lost: updates.filter((op) => !replicas.some((state) => state.appliedUpdateIds.includes(op))).length,
         }),
         ...(convergedAt !== undefined && { converged_ms: Math.max(0, convergedAt - lastChangeAt) / 1000 }),
-        messages: (sent.get('State') ?? 0) + (sent.get('Digest') ?? 0),
         state_bytes: bytes,
         ...(params.type === 'lww-register' && { overwritten: overwritten.size }),
         ...(params.type === 'or-set' && {

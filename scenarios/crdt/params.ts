@@ -1,3 +1,4 @@
+import { DUPLICATE_PARAM, fractionParam, LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -31,13 +32,7 @@ export const crdtParams = {
     description: 'client think time between operations',
     default: 'uniform:70:170',
   }),
-  reads: numberParam({
-    description: 'fraction of operations that are reads',
-    default: 0.2,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  reads: fractionParam('fraction of operations that are reads', 0.2),
   gossip: numberParam({
     description: 'mean gossip interval, with ±50% jitter; a replica contacts its peers round-robin',
     default: 40,
@@ -45,28 +40,13 @@ export const crdtParams = {
     max: 600_000,
     unit: 'ms',
   }),
-  latency: distributionParam({
-    description: 'one-way network latency between replicas',
-    default: 'uniform:5:20',
-  }),
+  latency: latencyParam('uniform:5:20', 'one-way network latency between replicas'),
   near: distributionParam({
     description: 'one-way network latency between a client and its replica',
     default: 'uniform:1:3',
   }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  loss: LOSS_PARAM,
+  duplicate: DUPLICATE_PARAM,
   floor: booleanParam({
     description:
       'whether a replica rejects a decrement that would make its local value negative (pn-counter)',

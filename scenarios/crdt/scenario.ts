@@ -1,3 +1,5 @@
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { crdtCalculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
@@ -40,9 +42,7 @@ export default defineScenario({
   ],
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
-    duplicate: params.duplicate,
+    ...getNetworkConfig(params),
     latencyByRole: { client: params.near },
   }),
   targets: {
@@ -65,9 +65,7 @@ export default defineScenario({
     messages: {
       State: { style: 'data', legend: 'gossip' },
       Digest: { style: 'quiet', legend: 'digest only' },
-      Request: { style: 'request', legend: 'client request' },
-      Answer: { style: 'reply', legend: 'response' },
-      Refusal: { style: 'bad', legend: 'rejection' },
+      ...CLIENT_MESSAGE_STYLES.prominent,
     },
     headline: formatCrdtHeadline,
     headlineChecks: listCrdtHeadlineChecks,

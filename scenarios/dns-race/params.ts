@@ -1,3 +1,4 @@
+import { latencyParam } from '../../src/sim/network-params.ts';
 import { booleanParam, distributionParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 
 const defineDuration = (what: string, defaultMs: number, min: number) =>
@@ -29,7 +30,7 @@ export const dnsRaceParams = {
   spareActive: booleanParam({ description: 'cleanup never deletes the active plan', default: false }),
   ttl: defineDuration('how long clients cache a DNS response, including an empty one', 5000, 500),
   operator: defineDuration('time for operators to repair an empty record', 15_000, 1000),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:80:160' }),
+  latency: latencyParam('uniform:80:160'),
   duration: defineDuration('length of the run', 50_000, 1000),
 };
 

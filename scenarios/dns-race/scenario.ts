@@ -1,4 +1,5 @@
 import { formatUsAsSeconds } from '../../src/lib/format.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import {
   defineScenario,
   NON_BYZANTINE_FAULTS,
@@ -118,7 +119,7 @@ export default defineScenario({
     { id: 'clients', role: 'clients' },
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   faultModel: NON_BYZANTINE_FAULTS,
   properties: {
     'DNS record is never empty': {

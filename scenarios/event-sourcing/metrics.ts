@@ -1,3 +1,4 @@
+import { countMessages } from '../../src/sim/counters.ts';
 import type { MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import type { AccountCommandResult, BalanceRead } from './client.ts';
@@ -13,6 +14,7 @@ export const eventSourcingMetrics = {
     title: 'version conflicts',
     unit: 'appends',
     description: 'appends rejected because the expected version was out of date',
+    counter: countMessages('Conflict'),
   },
   lowest_balance: { unit: '€', description: 'the lowest balance any account had after any event' },
   events_read: { unit: 'events', description: 'events that handlers read to rebuild account state' },
@@ -141,7 +143,6 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
       return {
         events_stored: log.length - initialEventCount,
         declined: [...results.values()].filter((t) => t.kind === 'Declined').length,
-        conflicts: world.traffic.sent.get('Conflict') ?? 0,
         ...(Number.isFinite(lowestBalanceCents) && { lowest_balance: lowestBalanceCents / 100 }),
         events_read: loads.reduce((n, l) => n + l.count, 0),
         ...(loads.length > 0 && { most_read: Math.max(...loads.map((l) => l.count)) }),

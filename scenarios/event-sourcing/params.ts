@@ -1,3 +1,4 @@
+import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   distributionParam,
@@ -52,13 +53,7 @@ export const eventSourcingParams = {
     description: 'whether the existing events use the old schema (v1)',
     default: false,
   }),
-  withdraw: numberParam({
-    description: 'fraction of commands that are withdrawals',
-    unit: 'share',
-    default: 0.5,
-    min: 0,
-    max: 1,
-  }),
+  withdraw: fractionParam('fraction of commands that are withdrawals', 0.5),
   amount: distributionParam({
     description: 'amount of each deposit or withdrawal, in whole euros',
     unit: '€',
@@ -163,22 +158,8 @@ export const eventSourcingParams = {
     min: 1,
     max: 1_000_000,
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:3:8', max: 2000 }),
+  ...createNetworkParams({ latency: 'uniform:3:8' }),
   disk: distributionParam({ description: 'latency of one durable write', default: 'uniform:2:5', max: 2000 }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.9,
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
 };
 
 export type EventSourcingParams = ParamValues<typeof eventSourcingParams>;

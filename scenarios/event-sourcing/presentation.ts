@@ -1,4 +1,5 @@
 import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { formatCentsAsEuros } from './domain.ts';
@@ -30,12 +31,12 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
   messages: {
     Command: { style: 'request', legend: 'request', noun: 'command' },
     Result: { style: 'reply', legend: 'response', noun: 'command result' },
-    Busy: { style: 'reply', legend: 'response' },
+    Busy: RESPONSE_STYLE,
     Get: { style: 'request', legend: 'request', noun: 'snapshot request' },
     Cached: { style: 'reply', legend: 'response', noun: 'snapshot response' },
     Put: { style: 'request', legend: 'request', noun: 'snapshot' },
     Read: { style: 'request', legend: 'request', noun: 'stream read' },
-    Stream: { style: 'reply', legend: 'response' },
+    Stream: RESPONSE_STYLE,
     Append: { style: 'request', legend: 'request', noun: 'append' },
     Appended: { style: 'reply', legend: 'response', noun: 'append acknowledgment' },
     Conflict: { style: 'bad', legend: 'version conflict' },
@@ -44,7 +45,7 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
     Query: { style: 'request', legend: 'request', noun: 'query' },
     View: { style: 'reply', legend: 'response', noun: 'query result' },
     Mail: { style: 'request', legend: 'request', noun: 'email request' },
-    Mailed: { style: 'reply', legend: 'response' },
+    Mailed: RESPONSE_STYLE,
   },
   charts: [
     {

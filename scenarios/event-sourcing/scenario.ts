@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { createEventSourcingMetricsCollector, eventSourcingMetrics } from './metrics.ts';
@@ -131,9 +132,7 @@ export default defineScenario({
   ],
   durationMs: getEventSourcingRunLengthMs,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
-    duplicate: params.duplicate,
+    ...getNetworkConfig(params),
     disk: params.disk,
   }),
   targets: {

@@ -1,4 +1,5 @@
-import { choiceParam, distributionParam, intParam, numberParam } from '../../src/sim/params.ts';
+import { createNetworkParams } from '../../src/sim/network-params.ts';
+import { choiceParam, intParam, numberParam } from '../../src/sim/params.ts';
 
 /** The node and network parameters that rumor spreading and SWIM share. */
 export const sharedGossipParams = {
@@ -15,21 +16,7 @@ export const sharedGossipParams = {
     min: 3,
     max: 60,
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:4:12', max: 10000 }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.9,
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
+  ...createNetworkParams({ latency: 'uniform:4:12' }),
   duration: numberParam({
     description: 'length of the run',
     unit: 'ms',

@@ -1,4 +1,5 @@
-import { choiceParam, distributionParam, intParam, numberParam } from '../../src/sim/params.ts';
+import { latencyParam } from '../../src/sim/network-params.ts';
+import { choiceParam, intParam, numberParam } from '../../src/sim/params.ts';
 import { US_PER_MS } from '../../src/sim/protocol.ts';
 
 /**
@@ -28,7 +29,7 @@ export const sharedParams = {
     min: 60,
     max: 60_000,
   }),
-  latency: distributionParam({ description: 'one-way network delay', default: 'uniform:8:12', max: 1000 }),
+  latency: latencyParam('uniform:8:12'),
   duration: numberParam({
     description: 'duration of the run',
     unit: 'ms',

@@ -1,4 +1,5 @@
 import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '../../src/sim/aws/kinesis.ts';
+import { latencyParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -70,11 +71,7 @@ export const kinesisStreamParams = {
     min: 0.1,
     max: 1_000_000,
   }),
-  latency: distributionParam({
-    description: KINESIS_ASSUMPTIONS.latency.rationale,
-    default: KINESIS_ASSUMPTIONS.latency.value,
-    max: 10_000,
-  }),
+  latency: latencyParam(KINESIS_ASSUMPTIONS.latency.value, KINESIS_ASSUMPTIONS.latency.rationale),
   readsPerSecond: defineKinesisQuotaParam('readsPerSecond', 1, 1000),
   maxRecords: defineKinesisQuotaParam('maxRecords', 1, 10_000),
   retentionPeriodHours: defineKinesisQuotaParam('retentionPeriodHours', 24, 8760),

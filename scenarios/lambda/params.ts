@@ -1,4 +1,5 @@
 import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '../../src/sim/aws/lambda.ts';
+import { fractionParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -105,13 +106,7 @@ export const lambdaFunctionParams = {
     min: 0,
     max: 1e10,
   }),
-  errors: numberParam({
-    description: 'fraction of asynchronous invocations that end in a function error',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
+  errors: fractionParam('fraction of asynchronous invocations that end in a function error'),
   poison: intParam({
     description: 'position of the poison event or record that always fails, or 0 for none',
     unit: '',

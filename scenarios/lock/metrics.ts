@@ -1,3 +1,4 @@
+import { countMessages } from '../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import { detectLockGrant, detectStorageWrite, LeaseHolderTracker } from './properties.ts';
@@ -13,6 +14,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
     title: 'requests rejected by fencing',
     unit: 'requests',
     description: 'requests that storage rejected because of a stale token',
+    counter: countMessages('Fenced'),
   },
   wait_ms: {
     title: 'mean lock wait time',
@@ -41,7 +43,6 @@ export function createLockMetricsCollector(): MetricsCollector<LockStates> {
   let overlapSinceUs: number | undefined;
   let freeSinceUs: number | undefined;
   let longestFreeUs = 0;
-  let refused = 0;
   let grants = 0;
   let updates = 0;
   let lostUpdates = 0;
@@ -58,7 +59,6 @@ export function createLockMetricsCollector(): MetricsCollector<LockStates> {
     }
   };
   return {
-    eventKinds: ['send'],
     changed(change, world) {
       const { role, node, after } = change;
       if (detectLockGrant(change)) grants++;
@@ -79,16 +79,11 @@ export function createLockMetricsCollector(): MetricsCollector<LockStates> {
       updateIntervals(world.now);
       return undefined;
     },
-    event(event) {
-      if (event.kind === 'send' && event.type === 'Fenced') refused++;
-      return undefined;
-    },
     end(world) {
       if (overlapSinceUs !== undefined) overlapUs += world.now - overlapSinceUs;
       if (freeSinceUs !== undefined) longestFreeUs = Math.max(longestFreeUs, world.now - freeSinceUs);
       return {
         overlap_ms: overlapUs / 1000,
-        writes_refused: refused,
         ...(waitsUs.length > 0 && { wait_ms: computeMean(waitsUs) / 1000 }),
         free_ms: longestFreeUs / 1000,
         grants,

@@ -1,3 +1,4 @@
+import { createNetworkParams } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -111,21 +112,7 @@ export const params = {
     default: 'uniform:100:180',
     max: 60000,
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:3:8', max: 10000 }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.9,
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
+  ...createNetworkParams({ latency: 'uniform:3:8' }),
   disk: distributionParam({ description: 'latency of a durable write', default: 'uniform:1:3', max: 10000 }),
   duration: numberParam({ description: 'length of the run', unit: 'ms', default: 600, min: 50, max: 60000 }),
 };

@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { createLockClientProtocol, DEFAULT_LOCK_CLIENT_RULES } from './client.ts';
 import { describeNode } from './describe-node.ts';
@@ -171,9 +172,7 @@ export default defineScenario({
   ],
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
-    duplicate: params.duplicate,
+    ...getNetworkConfig(params),
     disk: params.disk,
   }),
   targets: {

@@ -1,7 +1,7 @@
+import { defineMessageCountMetric } from '../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../src/sim/scenario.ts';
 import {
   computeMean,
-  defineMessageCountMetric,
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,
   OUTCOME_METRIC_NAMES,
@@ -21,20 +21,6 @@ import {
 } from './vote-history.ts';
 
 /** Maps each message type to the metric that counts it. */
-
-const METRIC_BY_MESSAGE_TYPE: Readonly<Record<string, string>> = {
-  Prepare: 'sent_prepare',
-  Promise: 'sent_promise',
-  Accept: 'sent_accept',
-  Accepted: 'sent_accepted',
-  Refused: 'sent_refused',
-  Chosen: 'sent_chosen',
-  Heartbeat: 'sent_heartbeat',
-  Missing: 'sent_missing',
-  Request: 'sent_client',
-  Answer: 'sent_client',
-  Refusal: 'sent_client',
-};
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   chosen_ms: {
@@ -59,16 +45,16 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   },
   ...KEY_VALUE_CLIENT_METRICS,
   messages: defineMessageCountMetric('total messages sent'),
-  messages_lost: defineMessageCountMetric('messages that were not delivered'),
-  sent_prepare: defineMessageCountMetric('Prepare'),
-  sent_promise: defineMessageCountMetric('Promise'),
-  sent_accept: defineMessageCountMetric('Accept'),
-  sent_accepted: defineMessageCountMetric('Accepted, sent to proposers and learners'),
-  sent_refused: defineMessageCountMetric('rejections of Prepare or Accept'),
-  sent_chosen: defineMessageCountMetric('Chosen'),
-  sent_heartbeat: defineMessageCountMetric('Heartbeat'),
-  sent_missing: defineMessageCountMetric('catch-up requests'),
-  sent_client: defineMessageCountMetric('client requests and responses'),
+  messages_lost: { unit: 'messages', description: 'messages that were not delivered' },
+  sent_prepare: defineMessageCountMetric('Prepare', 'Prepare'),
+  sent_promise: defineMessageCountMetric('Promise', 'Promise'),
+  sent_accept: defineMessageCountMetric('Accept', 'Accept'),
+  sent_accepted: defineMessageCountMetric('Accepted, sent to proposers and learners', 'Accepted'),
+  sent_refused: defineMessageCountMetric('rejections of Prepare or Accept', 'Refused'),
+  sent_chosen: defineMessageCountMetric('Chosen', 'Chosen'),
+  sent_heartbeat: defineMessageCountMetric('Heartbeat', 'Heartbeat'),
+  sent_missing: defineMessageCountMetric('catch-up requests', 'Missing'),
+  sent_client: defineMessageCountMetric('client requests and responses', 'Request', 'Answer', 'Refusal'),
 };
 
 export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollector<PaxosStates> {
@@ -128,10 +114,7 @@ export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollect
       return undefined;
     },
     event(event) {
-      if (event.kind === 'send') {
-        tally.add('messages');
-        tally.add(METRIC_BY_MESSAGE_TYPE[event.type] ?? 'messages');
-      } else if (event.kind === 'drop') tally.add('messages_lost');
+      if (event.kind === 'drop') tally.add('messages_lost');
       const call = calls.track(event);
       if (call && event.kind === 'return') {
         tally.add(OUTCOME_METRIC_NAMES[event.outcome]);

@@ -1,3 +1,4 @@
+import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -74,24 +75,10 @@ export const params = {
     max: 60_000,
     unit: 'ms',
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:8:14' }),
+  ...createNetworkParams({ latency: 'uniform:8:14' }),
   fsync: distributionParam({
     description: 'time for an acceptor to write a promise or an accepted value to disk',
     default: 'fixed:2',
-  }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
   }),
   catchUp: numberParam({
     description: 'how long a learner waits before requesting a missing value',
@@ -123,13 +110,7 @@ export const params = {
     description: 'for multi: client think time between operations',
     default: 'uniform:60:180',
   }),
-  writes: numberParam({
-    description: 'for multi: fraction of operations that are writes',
-    default: 0.6,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  writes: fractionParam('for multi: fraction of operations that are writes', 0.6),
   retry: numberParam({
     description: 'for multi: how long a client waits before retrying on another proposer',
     default: 120,

@@ -1,3 +1,5 @@
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { calculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
@@ -64,9 +66,7 @@ export default defineScenario({
   },
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
-    duplicate: params.duplicate,
+    ...getNetworkConfig(params),
     disk: params.fsync,
   }),
   targets: {
@@ -110,9 +110,7 @@ export default defineScenario({
       Chosen: { style: 'quiet', legend: 'other messages', noun: 'chosen value' },
       Missing: { style: 'quiet', legend: 'other messages', noun: 'catch-up request' },
       Heartbeat: { style: 'quiet', legend: 'other messages', noun: 'heartbeat' },
-      Request: { style: 'quiet', legend: 'other messages', noun: 'client request' },
-      Answer: { style: 'quiet', legend: 'other messages', noun: 'response' },
-      Refusal: { style: 'quiet', legend: 'other messages', noun: 'rejection' },
+      ...CLIENT_MESSAGE_STYLES.background,
     },
     headline: formatPaxosHeadline,
     span: findPaxosHighlightSpan,

@@ -1,28 +1,11 @@
+import { defineMessageCountMetric } from '../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
-import {
-  computeMean,
-  defineMessageCountMetric,
-  MetricCounters,
-  PendingOperationTracker,
-} from '../../src/sim/trace-queries.ts';
+import { computeMean, MetricCounters, PendingOperationTracker } from '../../src/sim/trace-queries.ts';
 import { matchEvent } from './facts.ts';
 import { ByzantineNodeTracker } from './monitors.ts';
 import type { PbftStates } from './roles.ts';
 
 /** Maps each message type to the metric that counts it. */
-
-const METRIC_BY_MESSAGE_TYPE: Readonly<Record<string, string>> = {
-  Request: 'sent_request',
-  PrePrepare: 'sent_pre_prepare',
-  Prepare: 'sent_prepare',
-  Commit: 'sent_commit',
-  Reply: 'sent_reply',
-  Checkpoint: 'sent_checkpoint',
-  ViewChange: 'sent_view_change',
-  NewView: 'sent_new_view',
-  Fetch: 'sent_state',
-  State: 'sent_state',
-};
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   request_ms: {
@@ -51,16 +34,19 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
       'PrePrepare, Prepare and Commit messages per request executed by all replicas; 2n(n-1) when there are no faults',
   },
   messages: defineMessageCountMetric('total messages sent'),
-  messages_lost: defineMessageCountMetric('messages that were not delivered'),
-  sent_request: defineMessageCountMetric('client requests, including retries and forwarded requests'),
-  sent_pre_prepare: defineMessageCountMetric('PrePrepare: n-1 per request'),
-  sent_prepare: defineMessageCountMetric('Prepare: (n-1)² per request'),
-  sent_commit: defineMessageCountMetric('Commit: n(n-1) per request'),
-  sent_reply: defineMessageCountMetric('Reply: n per request'),
-  sent_checkpoint: defineMessageCountMetric('Checkpoint'),
-  sent_view_change: defineMessageCountMetric('ViewChange'),
-  sent_new_view: defineMessageCountMetric('NewView'),
-  sent_state: defineMessageCountMetric('state transfer requests and responses'),
+  messages_lost: { unit: 'messages', description: 'messages that were not delivered' },
+  sent_request: defineMessageCountMetric(
+    'client requests, including retries and forwarded requests',
+    'Request',
+  ),
+  sent_pre_prepare: defineMessageCountMetric('PrePrepare: n-1 per request', 'PrePrepare'),
+  sent_prepare: defineMessageCountMetric('Prepare: (n-1)² per request', 'Prepare'),
+  sent_commit: defineMessageCountMetric('Commit: n(n-1) per request', 'Commit'),
+  sent_reply: defineMessageCountMetric('Reply: n per request', 'Reply'),
+  sent_checkpoint: defineMessageCountMetric('Checkpoint', 'Checkpoint'),
+  sent_view_change: defineMessageCountMetric('ViewChange', 'ViewChange'),
+  sent_new_view: defineMessageCountMetric('NewView', 'NewView'),
+  sent_state: defineMessageCountMetric('state transfer requests and responses', 'Fetch', 'State'),
 };
 
 export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
@@ -89,8 +75,6 @@ export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
     event(event) {
       byzantine.onEvent(event);
       if (event.kind === 'send') {
-        tally.add('messages');
-        tally.add(METRIC_BY_MESSAGE_TYPE[event.type] ?? 'messages');
         const seq = matchEvent(event, 'agreement message')?.seq;
         if (seq !== undefined) messagesBySeq.set(seq, (messagesBySeq.get(seq) ?? 0) + 1);
       } else if (event.kind === 'drop') tally.add('messages_lost');

@@ -1,3 +1,4 @@
+import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   distributionParam,
@@ -16,7 +17,7 @@ export const params = {
     unit: 'nodes',
   }),
   unsafe: booleanParam({ description: 'allow fewer than 3f + 1 replicas', default: false }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:5:11' }),
+  ...createNetworkParams({ latency: 'uniform:5:11' }),
   timeout: numberParam({
     description:
       'how long a backup waits for a request to execute before starting a view change (doubles with each attempt)',
@@ -32,20 +33,6 @@ export const params = {
     max: 1000,
     unit: 'requests',
   }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
   clients: intParam({
     description: 'number of clients, each with one request in flight at a time',
     default: 2,
@@ -57,13 +44,7 @@ export const params = {
     description: 'client think time between operations',
     default: 'uniform:40:120',
   }),
-  writes: numberParam({
-    description: 'fraction of operations that are writes',
-    default: 0.6,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  writes: fractionParam('fraction of operations that are writes', 0.6),
   retry: numberParam({
     description: 'how long a client waits before broadcasting its request to all replicas',
     default: 80,

@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { byzantineBehaviors } from './byzantine-behaviors.ts';
 import { describeNode } from './describe-node.ts';
@@ -54,7 +55,7 @@ export default defineScenario({
     ...Array.from({ length: params.clients }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency, loss: params.loss, duplicate: params.duplicate }),
+  network: getNetworkConfig,
   targets: {
     primary: findPrimary,
     backup: (world) => {

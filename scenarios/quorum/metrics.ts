@@ -1,3 +1,4 @@
+import { countMessages } from '../../src/sim/counters.ts';
 import { highlightLostOperations } from '../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { QuorumStaleReadTracker } from './history.ts';
@@ -41,9 +42,17 @@ export const quorumMetrics: Readonly<Record<string, MetricDefinition>> = {
     description:
       'acknowledged writes that are not stored on any replica or in any hint at the end of the run',
   },
-  repairs: { unit: 'messages', description: 'read repair messages sent to stale replicas' },
-  hints: { unit: 'messages', description: 'hinted writes sent to fallback nodes' },
-  messages: { unit: 'messages', description: 'total messages sent' },
+  repairs: {
+    unit: 'messages',
+    description: 'read repair messages sent to stale replicas',
+    counter: countMessages('Repair'),
+  },
+  hints: {
+    unit: 'messages',
+    description: 'hinted writes sent to fallback nodes',
+    counter: countMessages('Hint'),
+  },
+  messages: { unit: 'messages', description: 'total messages sent', counter: countMessages() },
 };
 
 export function createQuorumMetricsCollector(params: QuorumParams): MetricsCollector<QuorumStates> {
@@ -110,9 +119,6 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
           );
         values.lost_writes = lostValues.length;
       }
-      values.repairs = world.traffic.sent.get('Repair') ?? 0;
-      values.hints = world.traffic.sent.get('Hint') ?? 0;
-      values.messages = [...world.traffic.sent.values()].reduce((sum, count) => sum + count, 0);
       return values;
     },
   };

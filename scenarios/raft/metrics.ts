@@ -1,6 +1,6 @@
+import { defineMessageCountMetric } from '../../src/sim/counters.ts';
 import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import {
-  defineMessageCountMetric,
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,
   OUTCOME_METRIC_NAMES,
@@ -12,20 +12,6 @@ import { findHeadlineLogChangeKind, RaftLogChangeRecorder } from './presentation
 import type { RaftStates } from './roles.ts';
 
 /** Maps each message type to the metric that counts it. */
-
-const METRIC_BY_MESSAGE_TYPE: Readonly<Record<string, string>> = {
-  RequestVote: 'sent_request_vote',
-  RequestVoteResponse: 'sent_vote',
-  PreVote: 'sent_pre_vote',
-  PreVoteResponse: 'sent_pre_vote_answer',
-  AppendEntries: 'sent_append_entries',
-  Heartbeat: 'sent_heartbeat',
-  AppendEntriesResponse: 'sent_appended',
-  InstallSnapshot: 'sent_install_snapshot',
-  Request: 'sent_client',
-  Answer: 'sent_client',
-  Refusal: 'sent_client',
-};
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   leader_elected_ms: {
@@ -50,16 +36,19 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   },
   ...KEY_VALUE_CLIENT_METRICS,
   messages: defineMessageCountMetric('total messages sent'),
-  messages_lost: defineMessageCountMetric('messages that were not delivered'),
-  sent_request_vote: defineMessageCountMetric('RequestVote'),
-  sent_vote: defineMessageCountMetric('RequestVoteResponse'),
-  sent_pre_vote: defineMessageCountMetric('PreVote'),
-  sent_pre_vote_answer: defineMessageCountMetric('PreVoteResponse'),
-  sent_append_entries: defineMessageCountMetric('AppendEntries with entries'),
-  sent_heartbeat: defineMessageCountMetric('AppendEntries without entries'),
-  sent_appended: defineMessageCountMetric('responses to AppendEntries and InstallSnapshot'),
-  sent_install_snapshot: defineMessageCountMetric('InstallSnapshot'),
-  sent_client: defineMessageCountMetric('client requests and responses'),
+  messages_lost: { unit: 'messages', description: 'messages that were not delivered' },
+  sent_request_vote: defineMessageCountMetric('RequestVote', 'RequestVote'),
+  sent_vote: defineMessageCountMetric('RequestVoteResponse', 'RequestVoteResponse'),
+  sent_pre_vote: defineMessageCountMetric('PreVote', 'PreVote'),
+  sent_pre_vote_answer: defineMessageCountMetric('PreVoteResponse', 'PreVoteResponse'),
+  sent_append_entries: defineMessageCountMetric('AppendEntries with entries', 'AppendEntries'),
+  sent_heartbeat: defineMessageCountMetric('AppendEntries without entries', 'Heartbeat'),
+  sent_appended: defineMessageCountMetric(
+    'responses to AppendEntries and InstallSnapshot',
+    'AppendEntriesResponse',
+  ),
+  sent_install_snapshot: defineMessageCountMetric('InstallSnapshot', 'InstallSnapshot'),
+  sent_client: defineMessageCountMetric('client requests and responses', 'Request', 'Answer', 'Refusal'),
 };
 
 export function createRaftMetricsCollector(params: RaftParams): MetricsCollector<RaftStates> {
@@ -149,10 +138,6 @@ export function createRaftMetricsCollector(params: RaftParams): MetricsCollector
       return logChange && logRecorder.buildEvidence(logChange, world, run);
     },
     end(world) {
-      for (const [type, count] of world.traffic.sent) {
-        tally.add('messages', count);
-        tally.add(METRIC_BY_MESSAGE_TYPE[type] ?? 'messages_other', count);
-      }
       if (world.traffic.lost > 0) tally.add('messages_lost', world.traffic.lost);
       for (const [name, mean] of Object.entries(means))
         if (mean.count > 0) counts[`${name}_ms`] = mean.value / 1000;

@@ -1,3 +1,4 @@
+import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -27,7 +28,7 @@ export const params = {
     max: 60_000,
     unit: 'ms',
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:5:15' }),
+  ...createNetworkParams({ latency: 'uniform:5:15' }),
   voteDelay: distributionParam({
     description: 'time to write a vote to disk before responding',
     default: 'fixed:2',
@@ -35,20 +36,6 @@ export const params = {
   fsync: distributionParam({
     description: 'time to write log entries or a new term to disk',
     default: 'fixed:0.2',
-  }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
   }),
   preVote: booleanParam({
     description: 'a server checks that it could win an election before incrementing its term',
@@ -130,13 +117,7 @@ export const params = {
     max: 9,
     unit: 'clients',
   }),
-  writes: numberParam({
-    description: 'fraction of the other clients’ operations that are writes',
-    default: 0.5,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  writes: fractionParam('fraction of the other clients’ operations that are writes', 0.5),
   keys: intParam({ description: 'number of keys the clients use', default: 1, min: 1, max: 5, unit: 'keys' }),
   retry: numberParam({
     description: 'how long a client waits before retrying on another server',

@@ -1,3 +1,5 @@
+import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { calculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
@@ -76,9 +78,7 @@ export default defineScenario({
   ],
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
-    duplicate: params.duplicate,
+    ...getNetworkConfig(params),
     disk: params.fsync,
   }),
   targets: {
@@ -148,7 +148,7 @@ export default defineScenario({
       AppendEntriesResponse: { style: 'reply', legend: 'ack' },
       InstallSnapshot: { style: 'data', legend: 'snapshot' },
       Request: { style: 'quiet', legend: 'client request' },
-      Answer: { style: 'reply', legend: 'response' },
+      Answer: RESPONSE_STYLE,
       Refusal: { style: 'reply', legend: 'rejection' },
     },
     headline: formatRaftHeadline,

@@ -1,12 +1,17 @@
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { WINDOW_US } from './params.ts';
-import { matchEvent } from './protocol.ts';
+import { countEvents, matchEvent } from './protocol.ts';
 
 export const rateLimiterMetrics: Record<string, MetricDefinition> = {
-  sent: { unit: 'requests', description: 'requests that the client sent' },
+  sent: { unit: 'requests', description: 'requests that the client sent', counter: countEvents('request') },
   allowed: { title: 'allowed', unit: 'requests', description: 'requests that were allowed' },
-  rejected: { title: 'rejected', unit: 'requests', description: 'requests that were rejected' },
+  rejected: {
+    title: 'rejected',
+    unit: 'requests',
+    description: 'requests that were rejected',
+    counter: countEvents('reject'),
+  },
   peak: {
     title: 'busiest second',
     unit: 'requests',
@@ -35,16 +40,14 @@ export function findBusiestSecond(timesUs: readonly number[]): readonly number[]
 }
 
 export function createMetricsCollector(): MetricsCollector {
-  const counts = { sent: 0, rejected: 0, fallbacks: 0 };
+  let fallbacks = 0;
   const allowedAtUs: number[] = [];
   let maxDelayUs = 0;
   return {
     eventKinds: ['send'],
     event(event) {
-      const data = matchEvent(event, 'request', 'allow', 'reject');
-      if (data?.eventType === 'request') counts.sent++;
-      else if (data?.isFallback) counts.fallbacks++;
-      if (data?.eventType === 'reject') counts.rejected++;
+      const data = matchEvent(event, 'allow', 'reject');
+      if (data?.isFallback) fallbacks++;
       if (data?.eventType === 'allow') {
         allowedAtUs.push(data.at);
         maxDelayUs = Math.max(maxDelayUs, data.delayUs);
@@ -52,7 +55,7 @@ export function createMetricsCollector(): MetricsCollector {
       return undefined;
     },
     end: () => ({
-      ...counts,
+      fallbacks,
       allowed: allowedAtUs.length,
       peak: findBusiestSecond(allowedAtUs).length,
       ...(maxDelayUs > 0 && { max_delay_ms: maxDelayUs / 1000 }),

@@ -40,7 +40,7 @@ const eventHelpers = createScenarioEventHelpers<
   | { eventType: 'allow'; id: number; delayUs: number; isFallback: boolean }
   | { eventType: 'reject'; id: number; isFallback: boolean }
 >();
-export const { findEvents, matchEvent } = eventHelpers;
+export const { findEvents, countEvents, matchEvent } = eventHelpers;
 const { toEventData } = eventHelpers;
 
 type Message =

@@ -1,4 +1,5 @@
 import { RDS_ASSUMPTIONS, RDS_LIMITS } from '../../src/sim/aws/rds.ts';
+import { LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -60,18 +61,9 @@ export const rdsParams = {
     default: 'writer',
   }),
   simSeconds: numberParam({ description: 'duration of the run', unit: 's', default: 120, min: 5, max: 3600 }),
-  latency: distributionParam({
-    description: 'one-way latency between Availability Zones',
-    default: 'uniform:0.5:1.5',
-  }),
+  latency: latencyParam('uniform:0.5:1.5', 'one-way latency between Availability Zones'),
   disk: distributionParam({ description: 'latency of a durable disk write', default: 'uniform:0.5:1.5' }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.5,
-  }),
+  loss: LOSS_PARAM,
   apply: distributionParam({
     description:
       'time for a reader or read replica to apply one transaction; transactions are applied serially',

@@ -1,3 +1,5 @@
+import { REJECTION_STYLE } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import {
   defineScenario,
   type LiveSimulationState,
@@ -76,7 +78,7 @@ export default defineScenario({
     ...Array.from({ length: params.clients }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
   ],
   durationMs: (params) => params.simSeconds * 1000,
-  network: (params) => ({ latency: params.latency, loss: params.loss, disk: params.disk }),
+  network: (params) => ({ ...getNetworkConfig(params), disk: params.disk }),
   targets: {
     primary: findPrimary,
     copy(world) {
@@ -164,7 +166,7 @@ export default defineScenario({
         Position: 'log position',
         Promoted: 'promotion confirmation',
       }),
-      Refused: { style: 'bad', legend: 'rejected' },
+      Refused: REJECTION_STYLE,
     },
     charts: [
       {

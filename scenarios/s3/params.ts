@@ -1,3 +1,4 @@
+import { latencyParam } from '../../src/sim/network-params.ts';
 import {
   choiceParam,
   distributionParam,
@@ -33,10 +34,7 @@ export const s3ClientParams = {
     description: 'think time between a client’s operations',
     default: 'uniform:500:1000',
   }),
-  latency: distributionParam({
-    description: 'one-way network latency within a Region',
-    default: 'uniform:2:8',
-  }),
+  latency: latencyParam('uniform:2:8', 'one-way network latency within a Region'),
   clientTimeout: numberParam({
     description: 'how long a client waits for a response before timing out',
     default: 1000,

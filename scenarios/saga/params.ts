@@ -1,3 +1,4 @@
+import { createNetworkParams } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -39,21 +40,7 @@ export const params = {
     default: 'uniform:6:14',
     max: 10000,
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:4:10', max: 10000 }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.9,
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
+  ...createNetworkParams({ latency: 'uniform:4:10' }),
   timeout: numberParam({
     description: 'timeout before the first retry; it doubles with each retry',
     unit: 'ms',

@@ -1,4 +1,6 @@
 import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { REQUEST_STYLE, RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { CORRECT_CHOREOGRAPHY_RULES, createChoreographedServiceProtocol } from './choreography.ts';
@@ -107,7 +109,7 @@ export default defineScenario({
     ...Array.from({ length: params.orders }, (_, i) => ({ id: `c${i + 1}`, role: 'customer' })),
   ],
   durationMs: (params) => 10 + (params.orders - 1) * params.gap + params.deadline + 1500,
-  network: (params) => ({ latency: params.latency, loss: params.loss, duplicate: params.duplicate }),
+  network: getNetworkConfig,
   targets: {
     coordinator: (world) => world.actors[0]?.id,
     refunding: (world) => {
@@ -249,16 +251,16 @@ export default defineScenario({
       escalated: { tone: 'bad', legend: 'rejected or stuck', verb: 'has escalated' },
     },
     messages: {
-      Place: { style: 'request', legend: 'request' },
-      Accepted: { style: 'reply', legend: 'response' },
+      Place: REQUEST_STYLE,
+      Accepted: RESPONSE_STYLE,
       Ask: { style: 'request', legend: 'request', noun: 'status request' },
       Outcome: { style: 'reply', legend: 'response', noun: 'order result' },
-      Do: { style: 'request', legend: 'request' },
-      Done: { style: 'reply', legend: 'response' },
-      Refused: { style: 'reply', legend: 'response' },
-      Busy: { style: 'reply', legend: 'response' },
+      Do: REQUEST_STYLE,
+      Done: RESPONSE_STYLE,
+      Refused: RESPONSE_STYLE,
+      Busy: RESPONSE_STYLE,
       Undo: { style: 'decide', legend: 'compensation request' },
-      Undone: { style: 'reply', legend: 'response' },
+      Undone: RESPONSE_STYLE,
       Event: { style: 'data', legend: 'event' },
       Publish: { style: 'data', legend: 'event' },
       Stored: { style: 'reply', legend: 'response', noun: 'ack' },

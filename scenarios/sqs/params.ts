@@ -1,4 +1,5 @@
 import { SQS_ASSUMPTIONS, SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../src/sim/aws/sqs.ts';
+import { LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -167,18 +168,11 @@ export const sqsParams = {
     min: 100,
     max: 3_600_000,
   }),
-  latency: distributionParam({
-    description: `one-way network latency; ${SQS_ASSUMPTIONS.latency.rationale}`,
-    default: SQS_ASSUMPTIONS.latency.value,
-    max: 10_000,
-  }),
-  loss: numberParam({
-    description: 'fraction of network messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.5,
-  }),
+  latency: latencyParam(
+    SQS_ASSUMPTIONS.latency.value,
+    `one-way network latency; ${SQS_ASSUMPTIONS.latency.rationale}`,
+  ),
+  loss: LOSS_PARAM,
 };
 
 export type SqsParams = ParamValues<typeof sqsParams>;

@@ -1,3 +1,5 @@
+import { REJECTION_STYLE } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { findHighlightSpan, findLastActivityUs, formatHeadline } from './headline.ts';
@@ -35,7 +37,7 @@ export default defineScenario({
     { id: 'table', role: 'store' },
   ],
   durationMs: getRunLengthMs,
-  network: (params) => ({ latency: params.latency, loss: params.loss }),
+  network: getNetworkConfig,
   targets: {
     busy: (world) => world.listStates('consumer').find(({ state }) => state.job)?.id,
     crashed: (world) => listConsumers(world).find((id) => !world.isUp(id)),
@@ -86,7 +88,7 @@ export default defineScenario({
       Extend: { style: 'reply', legend: 'extend timeout' },
       Delete: { style: 'decide', legend: 'delete' },
       Deleted: { style: 'quiet', legend: 'poll or response', noun: 'delete response' },
-      Expired: { style: 'bad', legend: 'rejected' },
+      Expired: REJECTION_STYLE,
       Write: { style: 'grant', legend: 'side effect', noun: 'write' },
       Written: { style: 'quiet', legend: 'poll or response', noun: 'write response' },
     },

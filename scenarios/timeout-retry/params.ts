@@ -1,3 +1,4 @@
+import { fractionParam, latencyParam } from '../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -49,13 +50,7 @@ export const timeoutRetryParams = {
     max: 6,
     default: 1,
   }),
-  errors: numberParam({
-    description: 'fraction of attempts that return an error (with workload=service)',
-    unit: 'share',
-    min: 0,
-    max: 1,
-    default: 0,
-  }),
+  errors: fractionParam('fraction of attempts that return an error (with workload=service)'),
   timeout: intParam({
     description: 'timeout per attempt (with workload=service); 0 disables it',
     unit: 'ms',
@@ -63,13 +58,7 @@ export const timeoutRetryParams = {
     max: 600_000,
     default: 250,
   }),
-  budget: numberParam({
-    description: 'retry budget as a fraction of requests, enforced by a token bucket; 0 disables it',
-    unit: 'share',
-    min: 0,
-    max: 1,
-    default: 0,
-  }),
+  budget: fractionParam('retry budget as a fraction of requests, enforced by a token bucket; 0 disables it'),
   deadline: booleanParam({
     description: 'whether the caller’s deadline is propagated so that the service can drop expired requests',
     default: false,
@@ -104,7 +93,7 @@ export const timeoutRetryParams = {
     max: 1000,
     default: 3,
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:4:6' }),
+  latency: latencyParam('uniform:4:6'),
   simSeconds: numberParam({ description: 'length of the run', unit: 's', min: 0.1, max: 3600, default: 20 }),
 };
 export type TimeoutRetryParams = ParamValues<typeof timeoutRetryParams>;

@@ -1,5 +1,6 @@
 import { formatCountWithNoun, formatPercent, formatThousands } from '../../src/lib/format.ts';
 import { PERCENTILE_SERIES } from '../../src/sim/load.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { timeoutRetryCalculations } from './calculations.ts';
@@ -142,7 +143,7 @@ export default defineScenario({
       ? 'This run models the service and its callers inside one node, so an injected fault would have no effect. Change the slowdown with slowdown, triggerFrom, and triggerUntil, or change the callers with attempts and timeout.'
       : undefined,
   durationMs: (params) => params.simSeconds * 1000,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   properties: timeoutRetryProperties,
   mutants: {
     'blind-write': {

@@ -1,4 +1,5 @@
 import { getOrThrow } from '../../src/lib/invariants.ts';
+import { countMessages } from '../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector, StateChange } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import { InDoubtTracker } from './properties.ts';
@@ -26,6 +27,7 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
     title: 'protocol messages',
     unit: 'messages',
     description: 'commit protocol messages (4 per participant for a commit)',
+    counter: countMessages(...COMMIT_PROTOCOL_MESSAGE_TYPES),
   },
   forced_writes: {
     title: 'forced log writes',
@@ -34,18 +36,18 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   },
   committed: { unit: 'transactions', description: 'transactions committed' },
   aborted: { unit: 'transactions', description: 'transactions aborted' },
-  inquiries: { unit: 'messages', description: 'requests for the decision sent by in-doubt participants' },
+  inquiries: {
+    unit: 'messages',
+    description: 'requests for the decision sent by in-doubt participants',
+    counter: countMessages('Inquire'),
+  },
 };
 
 const FORCED_WRITE_STAGES = ['starting', 'committing', 'aborting', 'preparing'];
-const COUNTED_MESSAGE_TYPES: readonly string[] = COMMIT_PROTOCOL_MESSAGE_TYPES;
-
 export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates> {
   const doubts = new InDoubtTracker();
   let longestDoubtUs = 0;
   let forcedWrites = 0;
-  let messages = 0;
-  let inquiries = 0;
   let longestReadUs = 0;
   const startedAtUs = new Map<string, number>();
   const decidedAtUs = new Map<string, number>();
@@ -66,7 +68,7 @@ export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates>
     return {};
   };
   return {
-    eventKinds: ['send', 'invoke', 'return'],
+    eventKinds: ['invoke', 'return'],
     changed(change, world) {
       const { node, before, after } = change;
       for (const doubt of doubts.onStateChange(change, world.now))
@@ -84,10 +86,7 @@ export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates>
       return undefined;
     },
     event(event) {
-      if (event.kind === 'send') {
-        if (COUNTED_MESSAGE_TYPES.includes(event.type)) messages++;
-        if (event.type === 'Inquire') inquiries++;
-      } else if (event.kind === 'invoke' && event.f === 'get') readStartsUs.set(event.op, event.at);
+      if (event.kind === 'invoke' && event.f === 'get') readStartsUs.set(event.op, event.at);
       else if (event.kind === 'return' && readStartsUs.has(event.op)) {
         longestReadUs = Math.max(longestReadUs, event.at - getOrThrow(readStartsUs, event.op));
         readStartsUs.delete(event.op);
@@ -109,11 +108,9 @@ export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates>
           decided_ms: computeMean(times) / 1000,
         }),
         ...(longestReadUs > 0 && { read_ms: longestReadUs / 1000 }),
-        messages,
         forced_writes: forcedWrites,
         committed: countOutcomes('committed'),
         aborted: countOutcomes('aborted'),
-        inquiries,
       };
     },
   };

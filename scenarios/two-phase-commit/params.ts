@@ -1,3 +1,4 @@
+import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -41,13 +42,7 @@ export const params = {
     min: 0,
     max: 8,
   }),
-  noRate: numberParam({
-    description: 'fraction of votes that are no',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
+  noRate: fractionParam('fraction of votes that are no'),
   presume: choiceParam({
     description:
       'what the coordinator presumes when it has no record: abort (aborts need no forced write) or nothing (every decision is forced to disk and acknowledged)',
@@ -87,21 +82,7 @@ export const params = {
     min: 1,
     max: 60000,
   }),
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:4:9', max: 10000 }),
-  loss: numberParam({
-    description: 'fraction of messages that are lost',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 0.9,
-  }),
-  duplicate: numberParam({
-    description: 'fraction of messages that are delivered twice',
-    unit: 'share',
-    default: 0,
-    min: 0,
-    max: 1,
-  }),
+  ...createNetworkParams({ latency: 'uniform:4:9' }),
   disk: distributionParam({
     description: 'latency of a forced log write',
     default: 'uniform:3:6',

@@ -1,3 +1,5 @@
+import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { CORRECT_COMMIT_PARTICIPANT_RULES, type TransactionBranchStage } from './branches.ts';
 import { calculations } from './calculations.ts';
@@ -124,9 +126,7 @@ export default defineScenario({
   ],
   durationMs: (params) => params.duration,
   network: (params) => ({
-    latency: params.latency,
-    loss: params.loss,
-    duplicate: params.duplicate,
+    ...getNetworkConfig(params),
     disk: params.disk,
   }),
   targets: {
@@ -297,9 +297,7 @@ export default defineScenario({
       Ack: { style: 'quiet', legend: 'other messages', noun: 'ack' },
       Inquire: { style: 'quiet', legend: 'other messages', noun: 'decision request' },
       Unsure: { style: 'quiet', legend: 'other messages', noun: 'in-doubt response' },
-      Request: { style: 'quiet', legend: 'other messages', noun: 'client request' },
-      Answer: { style: 'quiet', legend: 'other messages', noun: 'response' },
-      Refusal: { style: 'quiet', legend: 'other messages', noun: 'rejection' },
+      ...CLIENT_MESSAGE_STYLES.background,
     },
     headline: formatHeadline,
     span: findHighlightSpan,

@@ -1,23 +1,19 @@
 import { getElementOrThrow } from '../lib/invariants.ts';
 import { truncate } from '../lib/text.ts';
+import { createNetworkParams, getNetworkConfig } from '../sim/network-params.ts';
 import { distributionParam, numberParam, type ParamValues } from '../sim/params.ts';
 import { parseDistribution } from '../sim/random.ts';
 import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '../sim/scenario.ts';
 
 /**
- * Defines a parameter between 0 and 1. This file has what the exercises' scenarios share: network parameters,
- * fault schedules and the presentation of failures.
+ * This file has what the exercises' scenarios share: network and disk parameters, fault
+ * schedules and the presentation of failures.
  */
-
-export const defineFractionParam = (what: string, defaultValue = 0) =>
-  numberParam({ description: what, default: defaultValue, min: 0, max: 1, unit: 'share' });
 
 /** Defines the network and disk parameters for a run of the given default length. */
 export const defineNetworkAndDiskParams = (durationMs: number, fsync = 'uniform:1:4') => ({
-  latency: distributionParam({ description: 'one-way network latency', default: 'uniform:5:15' }),
+  ...createNetworkParams({ latency: 'uniform:5:15' }),
   fsync: distributionParam({ description: 'latency of a disk write', default: fsync }),
-  loss: defineFractionParam('fraction of messages that are lost'),
-  duplicate: defineFractionParam('fraction of messages that are duplicated'),
   duration: numberParam({
     description: 'duration of the run',
     default: durationMs,
@@ -36,9 +32,7 @@ interface NetworkParams
     Partial<Omit<NetworkAndDiskParams, 'latency'>> {}
 
 export const createExerciseNetwork = (params: NetworkParams): NetworkConfig => ({
-  latency: params.latency,
-  loss: params.loss,
-  duplicate: params.duplicate,
+  ...getNetworkConfig(params),
   disk: params.fsync,
 });
 
@@ -95,12 +89,6 @@ export const planNetworkPartition = (
   { at: atMs, fault: 'partition', groups: [nodes, ['@rest']] },
   { at: atMs + durationMs, fault: 'heal' },
 ];
-
-export const CLIENT_MESSAGE_STYLES = {
-  Request: { style: 'reply', legend: 'client' },
-  Answer: { style: 'reply', legend: 'client' },
-  Refusal: { style: 'reply', legend: 'client' },
-} as const;
 
 /** Formats a value from a submission as JSON, truncated to fit into a sentence. */
 export function formatSubmissionValue(value: unknown): string {

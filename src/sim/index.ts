@@ -4,6 +4,7 @@
  *
  *   protocol.ts     Handlers return effects as data, and the kernel performs them.
  *   scenario.ts     A protocol with its properties, mutants, and presentation (also `scenario-group.ts`).
+ *   *                   Scenarios share `network-params.ts`, `counters.ts`, `message-styles.ts` and `client.ts`.
  *   run-types.ts    The run config, which `run-config.ts` parses and `run.ts` executes.
  *   kernel.ts       The event loop.
  *   trace.ts        The events of a run, queried by `trace-queries.ts` and described by `summary.ts`.

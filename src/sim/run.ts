@@ -2,6 +2,7 @@
 
 import { requireDefined } from '../lib/invariants.ts';
 import { suggestSettingToShortenRun } from './budget.ts';
+import { createCounterCollector } from './counters.ts';
 import { type RunInspector, SimulationKernel } from './kernel.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import { parseDistribution } from './random.ts';
@@ -75,6 +76,11 @@ export function* simulateIncrementally(
   const collector: MetricsCollector | undefined = scenario.createMetricsCollector?.(params);
   const monitors: AttachedPropertyMonitor[] = [...properties];
   if (collector?.changed || collector?.event) monitors.push({ monitor: collector, violation: undefined });
+  const activeMetrics = scenario.listActiveMetrics?.(params);
+  const counters = createCounterCollector(
+    Object.entries(scenario.metrics).filter(([name]) => activeMetrics?.includes(name) ?? true),
+  );
+  monitors.push({ monitor: counters, violation: undefined });
   if (options.observer) monitors.push({ monitor: options.observer, violation: undefined });
   const kernel = new SimulationKernel({
     scenario,
@@ -128,7 +134,7 @@ export function* simulateIncrementally(
     events,
     verdicts,
     observedProperties,
-    metrics: normalizeMetrics(scenario, collector?.end(kernel) ?? {}),
+    metrics: normalizeMetrics(scenario, { ...counters.end(kernel), ...collector?.end(kernel) }),
     actors,
     ...(truncationReason !== undefined && {
       truncationReason: suggestedSetting ? `${truncationReason}; try ${suggestedSetting}` : truncationReason,

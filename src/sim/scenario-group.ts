@@ -83,6 +83,7 @@ export function mergeVariantsIntoScenario(info: GroupInfo, variants: readonly Sc
     ),
     mutants: mergeMutants(variants),
     metrics: mergeField('metric', (variant) => variant.metrics),
+    listActiveMetrics: (params) => Object.keys(selectVariant(params).metrics),
     createMetricsCollector: (params) => selectVariant(params).createMetricsCollector(params),
     presentation: {
       lanes: mergeOrderedLists(variants.map((variant) => variant.presentation.lanes)),

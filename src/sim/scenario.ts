@@ -184,6 +184,16 @@ export interface MetricDefinition {
   readonly title?: string;
   readonly unit: string;
   readonly description: string;
+  /** Has the simulator compute the metric, instead of the scenario's collector. */
+  readonly counter?: MetricCounter;
+}
+
+/** What a metric counts. Create one with `countMessages`, or with a scenario's `countEvents`. */
+export interface MetricCounter {
+  /** An empty list stands for all types. */
+  readonly messageTypes?: readonly string[];
+  matchesEvent?(event: TraceEvent): boolean;
+  readonly isOmittedIfZero?: boolean;
 }
 
 interface RunWarning {
@@ -307,6 +317,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S
   readonly title: string;
   /** A one-line description for lists. */
   readonly summary: string;
+  /** The id of a topic, which is the name of a folder in `questions/`. */
   readonly topic: string;
   readonly sources: readonly string[];
   readonly params: P;
@@ -358,6 +369,8 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S
     readonly values?: Readonly<Record<string, CurrentNameByFormerName>>;
   };
   readonly metrics: Readonly<Record<string, MetricDefinition>>;
+  /** Returns the names of the metrics that a run with these values can have. By default, it can have all of them. */
+  listActiveMetrics?(params: ParamValues<P>): readonly string[];
   createMetricsCollector?(params: ParamValues<P>): MetricsCollector<S>;
   /**
    * The results that a learner should see as a failure even if every check passes, most serious first. The

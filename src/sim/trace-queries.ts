@@ -17,7 +17,7 @@ import { checkSequentialConsistency } from './histories/sequential.ts';
 import { checkSessionGuarantee, type SessionGuarantee } from './histories/sessions.ts';
 import { addTraceNote, type ProtocolEffect } from './protocol.ts';
 import type { PropertyVerdict } from './run-types.ts';
-import type { MetricDefinition, PropertyMonitor } from './scenario.ts';
+import type { MetricCounter, MetricDefinition, PropertyMonitor } from './scenario.ts';
 import type { FaultName, TraceEvent, TraceEventData, TraceEventOfKind } from './trace.ts';
 
 interface Trace {
@@ -199,6 +199,10 @@ export const createScenarioEventHelpers = <F extends TraceEventData>() => {
     /** Type-checks data that is attached to a message or a state label. */
     toEventData: (data: F): F => data,
     matchEvent,
+    /** Makes a metric count the events of the given types. */
+    countEvents: (...types: readonly F['eventType'][]): MetricCounter => ({
+      matchesEvent: (event) => matchEvent(event, ...types) !== undefined,
+    }),
     /** Returns the run's events of the given types, in order. */
     findEvents: <D extends F['eventType']>(run: Trace, ...types: readonly D[]) =>
       run.events.flatMap((event) => matchEvent(event, ...types) ?? []),
@@ -207,12 +211,6 @@ export const createScenarioEventHelpers = <F extends TraceEventData>() => {
 
 /** Returns the arithmetic mean, or 0 for an empty list. */
 export const computeMean = (values: readonly number[]): number => sum(values) / Math.max(1, values.length);
-
-/** Defines a metric that counts messages. */
-export const defineMessageCountMetric = (description: string): MetricDefinition => ({
-  unit: 'messages',
-  description,
-});
 
 /** A set of named counters. A counter that was never incremented is absent. */
 export class MetricCounters {

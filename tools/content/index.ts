@@ -10,9 +10,11 @@
  * - `coverage.ts`: there are enough questions in each category.
  * - `concepts.ts`: the commonly asked concepts are taught.
  * - `lessons.ts` and `glossary.ts`: a lesson is complete, its diagrams run, and it teaches its terms.
+ * - `lessons.ts` also checks that every scenario and lesson has a known topic.
  * - `problems.ts`: a problem in the catalog is complete, and its links exist.
  * - `report.ts`: formats the results.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
@@ -38,7 +40,7 @@ import { findQuestionFormatProblems } from './format.ts';
 import { findGlossaryProblems } from './glossary.ts';
 import { crossValidateGuesser } from './guesser.ts';
 import { findQuestionLedgerProblems, QUESTION_LEDGER_PATH, updateQuestionLedger } from './ledger.ts';
-import { findLessonProblems } from './lessons.ts';
+import { findLessonProblems, findUnknownTopics } from './lessons.ts';
 import { checkProblemCatalog } from './problems.ts';
 import { findQuestionProofProblems, hasSimulationProof, runQuestionProof } from './proofs.ts';
 import {
@@ -150,6 +152,7 @@ async function checkCourse(bank: QuestionBank, lessonIds?: readonly string[]) {
       `Glossary: ${entries.length} terms`,
     ],
     problems: [
+      ...findUnknownTopics(curriculum, context.scenarios, bank),
       ...lessons.flatMap((lesson) => findLessonProblems(lesson, context)),
       ...entries.flatMap((entry) => findGlossaryProblems(entry, glossary, curriculum)),
     ],

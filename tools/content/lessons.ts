@@ -1,8 +1,11 @@
 /** Enforces the rules that `docs/contributing/lessons.md` explains to authors. */
+
 import type { Command } from '../../src/bot/command.ts';
-import type { Lesson } from '../../src/content/lessons/curriculum.ts';
+import type { Curriculum, Lesson } from '../../src/content/lessons/curriculum.ts';
 import type { LessonPage } from '../../src/content/lessons/pages.ts';
+import type { QuestionBank } from '../../src/content/questions/bank.ts';
 import { buildQuestionDesignRunConfig } from '../../src/design/examples/question-runs.ts';
+
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
 import { chooseRunsToCompare } from '../../src/sim/compare.ts';
 import { resolveMarks } from '../../src/sim/marks.ts';
@@ -91,4 +94,22 @@ function findRunProblems({ runs, diagram }: LessonPage, context: SimulationConte
       return `\`${command}\`: ${error instanceof Error ? error.message : error}`;
     }
   });
+}
+
+/** Finds scenarios and lessons whose topic doesn't exist. Learners would see its id as a heading of its own. */
+export function findUnknownTopics(
+  curriculum: Curriculum,
+  scenarios: ScenarioRegistry,
+  bank: QuestionBank,
+): string[] {
+  const validTopics = bank.topics.map(({ id }) => id);
+  const topicsByFile = [
+    ...scenarios.ids.map((id) => [`scenarios/${id}/scenario.ts`, scenarios.get(id).topic] as const),
+    ...curriculum.lessons
+      .filter(({ isFundamental }) => isFundamental)
+      .map(({ id, topic }) => [`lessons/${id}.md`, topic.id] as const),
+  ];
+  return topicsByFile
+    .filter(([, topic]) => !validTopics.includes(topic))
+    .map(([file, topic]) => `${file}: unknown topic \`${topic}\`. Use one of ${validTopics.join(', ')}.`);
 }

@@ -8,7 +8,7 @@ import type {
 } from '../../../src/sim/scenario.ts';
 import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import type { SingleKeyParams } from '../params.ts';
-import { hasWriter, matchEvent, OLD_PRICE, usesLeases } from './messages.ts';
+import { countEvents, hasWriter, matchEvent, OLD_PRICE, usesLeases } from './messages.ts';
 import type { SingleKeyStates } from './roles.ts';
 
 /** An upper bound on the four messages between granting a lease and filling the cache. */
@@ -82,6 +82,7 @@ export const singleKeyMetrics: Record<string, MetricDefinition> = {
     title: 'database queries',
     unit: 'queries',
     description: 'queries that reached the database',
+    counter: countEvents('query'),
   },
   mean_latency_ms: { title: 'mean read latency', unit: 'ms', description: 'mean latency of answered reads' },
   expired_answers: { unit: 'reads', description: 'reads answered with an expired entry during its refresh' },
@@ -90,29 +91,31 @@ export const singleKeyMetrics: Record<string, MetricDefinition> = {
     unit: 'reads',
     description: 'reads that started after the database commit but returned the old value',
   },
-  rejected_fills: { unit: 'fills', description: 'cache fills rejected because their lease was not valid' },
+  rejected_fills: {
+    unit: 'fills',
+    description: 'cache fills rejected because their lease was not valid',
+    counter: countEvents('reject'),
+  },
 };
 
 export function createSingleKeyMetricsCollector(params: SingleKeyParams): MetricsCollector<SingleKeyStates> {
-  const counts = { db_queries: 0, expired_answers: 0, rejected_fills: 0 };
+  let expiredAnswers = 0;
   const latenciesMs: number[] = [];
   let staleReads = 0;
   let committedAt = Number.POSITIVE_INFINITY;
   return {
     eventKinds: ['note'],
     event(event) {
-      if (matchEvent(event, 'query')) counts.db_queries++;
-      if (matchEvent(event, 'reject')) counts.rejected_fills++;
       if (matchEvent(event, 'commit')) committedAt = Math.min(committedAt, event.at);
       const answer = matchEvent(event, 'answer');
       if (!answer) return undefined;
       latenciesMs.push(answer.latencyUs / US_PER_MS);
-      if (answer.isExpired) counts.expired_answers++;
+      if (answer.isExpired) expiredAnswers++;
       if (answer.price === OLD_PRICE && answer.at - answer.latencyUs > committedAt) staleReads++;
       return undefined;
     },
     end: () => ({
-      ...counts,
+      expired_answers: expiredAnswers,
       ...(latenciesMs.length > 0 && { mean_latency_ms: computeMean(latenciesMs) }),
       ...(hasWriter(params) && { stale_reads: staleReads }),
     }),

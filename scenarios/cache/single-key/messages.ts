@@ -29,7 +29,7 @@ type CacheEventData =
   | { readonly eventType: 'delete' }
   | { readonly eventType: 'expire' }
   | { readonly eventType: 'expire-lease' };
-export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<CacheEventData>();
+export const { logEvent, findEvents, countEvents, matchEvent } = createScenarioEventHelpers<CacheEventData>();
 
 export const CACHE_NODE_ID = 'cache';
 export const DATABASE_NODE_ID = 'db';

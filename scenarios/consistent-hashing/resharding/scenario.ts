@@ -1,4 +1,5 @@
 import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { US_PER_MS } from '../../../src/sim/protocol.ts';
 import type { MetricsCollector, QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
@@ -121,7 +122,7 @@ export const reshardingVariant = defineVariant({
     { id: 'c2', role: 'client' },
   ],
   durationMs: ({ copy }) => COPY_STARTS_AT_MS + copy + 400,
-  network: ({ latency }) => ({ latency }),
+  network: getNetworkConfig,
   properties: {
     linearizable: {
       kind: 'always',

@@ -1,4 +1,5 @@
 import { DYNAMODB_CAPACITY_LIMITS } from '../../../src/sim/aws/dynamodb.ts';
+import { fractionParam } from '../../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -39,13 +40,7 @@ export const tableCapacityParams = {
     min: 0,
     max: 1e9,
   }),
-  writeShare: numberParam({
-    description: 'fraction of requests that are writes',
-    unit: 'share',
-    default: 1,
-    min: 0,
-    max: 1,
-  }),
+  writeShare: fractionParam('fraction of requests that are writes', 1),
   reads: choiceParam({
     description:
       'read type; eventually consistent reads cost half as much as strong reads, and transactional reads cost double',

@@ -1,13 +1,14 @@
 import { formatUsAsMs } from '../../../src/lib/format.ts';
+import { REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
 import { getCompletedOperations } from '../../../src/sim/trace-queries.ts';
 
 /** This file has the timeline styles and helpers that the DynamoDB replication scenarios share. */
 
 export const dynamoDbApiMessageStyles = {
-  Request: { style: 'request', legend: 'request' },
-  Answer: { style: 'reply', legend: 'response' },
-  Refusal: { style: 'bad', legend: 'rejected' },
+  Request: REQUEST_STYLE,
+  Answer: RESPONSE_STYLE,
+  Refusal: REJECTION_STYLE,
 } as const satisfies ScenarioDisplayConfig<never>['messages'];
 
 /** Crops the idle end of the run from the timeline. Properties are still checked over the whole run. */

@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { findHighestNumberedNode } from '../fault-targets.ts';
 import { createRumorMetricsCollector, rumorMetrics } from './metrics.ts';
@@ -60,7 +61,7 @@ export const rumorScenarioVariant = defineVariant({
     { id: 'c1', role: 'writer' },
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency, loss: params.loss, duplicate: params.duplicate }),
+  network: getNetworkConfig,
   targets: {
     last: findHighestNumberedNode,
     /** Resolves the fault target `@ignorant` to the nodes that do not have the item. */

@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { findHighestNumberedNode } from '../fault-targets.ts';
 import { DEFAULT_SWIM_RULES } from './membership.ts';
@@ -66,7 +67,7 @@ export const swimScenarioVariant = defineVariant({
   roles: swimRoles,
   actors: (params) => Array.from({ length: params.nodes }, (_, i) => ({ id: `n${i + 1}`, role: 'member' })),
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency, loss: params.loss, duplicate: params.duplicate }),
+  network: getNetworkConfig,
   targets: { last: findHighestNumberedNode },
   properties: swimProperties,
   mutants: {

@@ -1,7 +1,7 @@
 import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell } from '../../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { GroupAudit } from './audit.ts';
-import { matchEvent, type TopicRecord } from './protocol.ts';
+import { countEvents, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';
 
 export const groupMetrics: Record<string, MetricDefinition> = {
@@ -20,30 +20,29 @@ export const groupMetrics: Record<string, MetricDefinition> = {
     unit: 'records',
     description: 'records processed after a newer one with the same key',
   },
-  partitions_revoked: { unit: 'partitions', description: 'partitions that a live consumer had to give up' },
-  commits_rejected: { unit: 'requests', description: 'commits from a consumer that had lost the partition' },
+  partitions_revoked: {
+    unit: 'partitions',
+    description: 'partitions that a live consumer had to give up',
+    counter: countEvents('revoke'),
+  },
+  commits_rejected: {
+    unit: 'requests',
+    description: 'commits from a consumer that had lost the partition',
+    counter: countEvents('reject commit'),
+  },
 };
 
 export function createGroupMetricsCollector(): MetricsCollector<ConsumerGroupStates> {
   const audit = new GroupAudit();
-  let revoked = 0;
-  let rejected = 0;
   return {
     eventKinds: ['note'],
     changed: (change) => void audit.observeState(change),
-    event(event) {
-      audit.observeEvent(event);
-      if (matchEvent(event, 'revoke')) revoked++;
-      if (matchEvent(event, 'reject commit')) rejected++;
-      return undefined;
-    },
+    event: (event) => void audit.observeEvent(event),
     end: (world) => ({
       records_processed: audit.processors.size,
       records_reprocessed: [...audit.processors.values()].filter((consumers) => consumers.length > 1).length,
       records_skipped: audit.listSkipped(world).length,
       records_reordered: audit.reordered.length,
-      partitions_revoked: revoked,
-      commits_rejected: rejected,
     }),
     evidence(world) {
       const skipped = audit.listSkipped(world);

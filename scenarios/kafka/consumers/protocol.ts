@@ -78,4 +78,4 @@ type GroupEvent =
     }
   | { readonly eventType: 'reject commit'; readonly member: string };
 
-export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<GroupEvent>();
+export const { logEvent, findEvents, countEvents, matchEvent } = createScenarioEventHelpers<GroupEvent>();

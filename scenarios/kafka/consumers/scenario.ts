@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { rejectSlowDisk } from '../params.ts';
 import { createClusterProtocol } from './cluster.ts';
@@ -80,7 +81,7 @@ export const consumersVariant = defineVariant({
     ...Array.from({ length: params.consumers }, (_, i) => ({ id: `c${i + 1}`, role: 'consumer' })),
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   rejectFault: rejectSlowDisk,
   properties: groupProperties,
   mutants: {

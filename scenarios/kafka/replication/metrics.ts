@@ -4,7 +4,7 @@ import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenar
 import { PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import { PartitionAudit } from './audit.ts';
 import type { ReplicationParams } from './params.ts';
-import { type LogEntry, matchEvent } from './protocol.ts';
+import { countEvents, type LogEntry, matchEvent } from './protocol.ts';
 import type { ReplicationStates } from './roles.ts';
 
 export const replicationMetrics: Record<string, MetricDefinition> = {
@@ -23,7 +23,11 @@ export const replicationMetrics: Record<string, MetricDefinition> = {
     unit: 'records',
     description: 'extra copies in the leader’s log',
   },
-  writes_rejected: { unit: 'requests', description: 'writes rejected because the ISR was too small' },
+  writes_rejected: {
+    unit: 'requests',
+    description: 'writes rejected because the ISR was too small',
+    counter: countEvents('reject'),
+  },
   offline_ms: { unit: 'ms', description: 'time for which no replica could be elected leader' },
   slowest_write_ms: {
     title: 'slowest write',
@@ -60,7 +64,6 @@ export function createReplicationMetricsCollector(
   let offlineSinceUs: number | undefined;
   let offlineUs = 0;
   let slowestUs = 0;
-  let rejected = 0;
   // With acks=0, a record that was sent just before the end may still be on its way.
   const listLost = (nowUs: number) =>
     audit
@@ -79,8 +82,7 @@ export function createReplicationMetricsCollector(
         completedAtUs.push(event.at);
         slowestUs = Math.max(slowestUs, event.at - call.at);
       }
-      const found = matchEvent(event, 'reject', 'go offline', 'elect');
-      if (found?.eventType === 'reject') rejected++;
+      const found = matchEvent(event, 'go offline', 'elect');
       if (found?.eventType === 'go offline') offlineSinceUs = event.at;
       if (found?.eventType === 'elect') {
         offlineUs += event.at - (offlineSinceUs ?? event.at);
@@ -94,7 +96,6 @@ export function createReplicationMetricsCollector(
       records_written: audit.completed,
       records_lost: listLost(now).length,
       records_duplicated: audit.listDuplicates().length,
-      writes_rejected: rejected,
       offline_ms: Math.round((offlineUs + now - (offlineSinceUs ?? now)) / US_PER_MS),
       slowest_write_ms: Math.round(slowestUs / US_PER_MS),
     }),

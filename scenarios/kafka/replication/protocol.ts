@@ -89,7 +89,7 @@ type ReplicationEvent =
   | { readonly eventType: 'retry'; readonly record: number }
   | { readonly eventType: 'deduplicate'; readonly record: number };
 
-export const { logEvent, toEventData, findEvents, matchEvent } =
+export const { logEvent, toEventData, findEvents, countEvents, matchEvent } =
   createScenarioEventHelpers<ReplicationEvent>();
 
 /** Formats record numbers as `r3, r4`. */

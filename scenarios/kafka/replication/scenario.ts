@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { rejectSlowDisk } from '../params.ts';
 import { createBrokerProtocol } from './broker.ts';
@@ -108,7 +109,7 @@ export const replicationVariant = defineVariant({
     { id: CONTROLLER_ID, role: 'controller' },
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   targets: {
     leader: (world) => world.getState('controller')?.metadata.leader ?? undefined,
   },

@@ -1,4 +1,5 @@
 import { formatThousands } from '../../../src/lib/format.ts';
+import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
 import type { MetricChartDefinition, ScenarioDisplayConfig } from '../../../src/sim/scenario.ts';
 import { estimateKinesisRecordCount } from '../params.ts';
 import {
@@ -77,7 +78,7 @@ export const kinesisLoadPresentation: ScenarioDisplayConfig<KinesisLoadParams> =
   },
   messages: {
     PutRecords: { style: 'decide', legend: 'PutRecords' },
-    PutRecordsResult: { style: 'reply', legend: 'response' },
+    PutRecordsResult: RESPONSE_STYLE,
     PartialFailure: { style: 'bad', legend: 'throttled' },
     ...kinesisPollingMessageStyles,
     Subscribe: { style: 'quiet', legend: 'request', noun: 'SubscribeToShard' },

@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createKinesisLoadMetricsCollector, kinesisLoadMetrics } from './metrics.ts';
 import {
@@ -95,7 +96,7 @@ export const kinesisLoadVariant = defineVariant({
   roles: kinesisLoadRoles,
   actors: listActors,
   durationMs: (params) => params.simSeconds * 1000,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   rejectFault: () =>
     'This run aggregates records and assumes that the stream never fails, so you cannot inject faults. Change the load with arrivals=burst:600:5:10, or use the worker-crash-lease preset to fail a worker.',
   properties: kinesisLoadProperties,

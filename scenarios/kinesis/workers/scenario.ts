@@ -1,3 +1,5 @@
+import { REJECTION_STYLE, RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { iteratorAgeChart, kinesisPollingMessageStyles, openShardCountChart } from '../presentation.ts';
 import { DEFAULT_RESHARDING_RULES } from '../shards.ts';
@@ -99,7 +101,7 @@ export const kclWorkersVariant = defineVariant({
     ...Array.from({ length: params.workers }, (_, i) => ({ id: `w${i + 1}`, role: 'worker' })),
   ],
   durationMs: (params) => params.simSeconds * 1000,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   targets: {
     /** Selects a worker that is between two checkpoints, with its batch partly processed. */
     processing: (world) =>
@@ -186,17 +188,17 @@ export const kclWorkersVariant = defineVariant({
     messages: {
       ...kinesisPollingMessageStyles,
       PutRecord: { style: 'quiet', legend: 'request', noun: 'PutRecord' },
-      Stored: { style: 'reply', legend: 'response' },
+      Stored: RESPONSE_STYLE,
       ListShards: { style: 'quiet', legend: 'request', noun: 'ListShards' },
-      Shards: { style: 'reply', legend: 'response' },
+      Shards: RESPONSE_STYLE,
       Scan: { style: 'quiet', legend: 'request', noun: 'lease table scan' },
-      Rows: { style: 'reply', legend: 'response' },
+      Rows: RESPONSE_STYLE,
       Create: { style: 'decide', legend: 'lease acquisition', noun: 'lease creation' },
       Take: { style: 'decide', legend: 'lease acquisition' },
       Renew: { style: 'quiet', legend: 'request', noun: 'lease renewal' },
       Checkpoint: { style: 'grant', legend: 'checkpoint' },
-      Written: { style: 'reply', legend: 'response' },
-      Refused: { style: 'bad', legend: 'rejected' },
+      Written: RESPONSE_STYLE,
+      Refused: REJECTION_STYLE,
     },
     charts: [iteratorAgeChart, openShardCountChart],
     headline: formatKclHeadline,

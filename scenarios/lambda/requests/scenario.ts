@@ -1,4 +1,5 @@
 import { PERCENTILE_SERIES } from '../../../src/sim/load.ts';
+import { REQUEST_STYLE, RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createInvocationMetricsCollector, invocationMetrics, invocationProperties } from '../invocations.ts';
 import { estimateLambdaRequestCount, lambdaFunctionParams, validateLambdaFunctionParams } from '../params.ts';
@@ -161,8 +162,8 @@ export const syncInvocationVariant = defineVariant({
       ready: { tone: 'quiet', legend: '' },
     },
     messages: {
-      Invoke: { style: 'request', legend: 'request' },
-      Result: { style: 'reply', legend: 'response' },
+      Invoke: REQUEST_STYLE,
+      Result: RESPONSE_STYLE,
     },
     charts: [
       {

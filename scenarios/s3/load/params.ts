@@ -1,4 +1,5 @@
 import { S3_ASSUMPTIONS, S3_LIMITS } from '../../../src/sim/aws/s3.ts';
+import { fractionParam } from '../../../src/sim/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -19,13 +20,7 @@ export const bucketLoadParams = {
     description: 'arrival pattern and rate of requests, excluding retries (workload=load)',
     default: 'poisson:7500',
   }),
-  reads: numberParam({
-    description: 'fraction of requests that are reads (workload=load)',
-    default: 0,
-    min: 0,
-    max: 1,
-    unit: 'share',
-  }),
+  reads: fractionParam('fraction of requests that are reads (workload=load)'),
   writeLimit: numberParam({
     description: 'maximum writes per second for one partition (workload=load)',
     default: S3_LIMITS.writeLimit.value,

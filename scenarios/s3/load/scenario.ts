@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.ts';
 import { bucketLoadParams, validateBucketLoadParams } from './params.ts';
@@ -23,7 +24,7 @@ export const bucketLoadScenario = defineVariant({
   roles: bucketLoadRoles,
   actors: () => [{ id: 'bucket', role: 'bucket' }],
   durationMs: (params) => params.simSeconds * 1000,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   rejectFault: () =>
     'This run models the bucket and its clients as a single node, so you cannot inject faults. Change the load with arrivals or keys, or use the strong-today preset to fail a front end.',
   properties: bucketLoadProperties,

@@ -8,4 +8,5 @@ type MultipartEventData =
   /** The lifecycle rule aborted an upload and freed `mib` MiB of parts. */
   | { readonly eventType: 'abort'; readonly mib: number };
 
-export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<MultipartEventData>();
+export const { logEvent, findEvents, countEvents, matchEvent } =
+  createScenarioEventHelpers<MultipartEventData>();

@@ -1,6 +1,7 @@
+import { countMessages } from '../../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { getIncompleteUploadMib, UPLOAD_OBJECT_KEYS } from './bucket.ts';
-import { matchEvent } from './facts.ts';
+import { countEvents } from './facts.ts';
 import type { MultipartStates } from './roles.ts';
 
 export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
@@ -9,10 +10,16 @@ export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'ms',
     description: 'time from the start of the first upload until its object was readable',
   },
-  parts_repeated: { title: 'parts retried', unit: 'parts', description: 'parts retried' },
+  parts_repeated: {
+    title: 'parts retried',
+    unit: 'parts',
+    description: 'parts retried',
+    counter: countEvents('retry part'),
+  },
   invalid_parts: {
     unit: 'responses',
     description: '400 InvalidPart responses, caused by completing an upload before all its parts were stored',
+    counter: countMessages('Invalid'),
   },
   billed_mib_s: {
     unit: 'MiB × s',
@@ -24,8 +31,6 @@ export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
 export function createMultipartMetricsCollector(): MetricsCollector<MultipartStates> {
   let startedAt: number | undefined;
   let visibleAfterUs: number | undefined;
-  let repeated = 0;
-  let invalid = 0;
   let billedMibSeconds = 0;
   let lastChangeAt = 0;
   let billedMib = 0;
@@ -35,7 +40,7 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
     billedMib = nextBilledMib;
   };
   return {
-    eventKinds: ['invoke', 'note', 'send'],
+    eventKinds: ['invoke'],
     changed({ role, after }, world) {
       if (role !== 'vault' || !after) return undefined;
       accrueCost(world.now, getIncompleteUploadMib(after));
@@ -46,8 +51,6 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
     event(event) {
       if (event.kind === 'invoke' && event.f === 'upload' && event.key === UPLOAD_OBJECT_KEYS[0])
         startedAt = event.at;
-      else if (matchEvent(event, 'retry part')) repeated++;
-      else if (event.kind === 'send' && event.type === 'Invalid') invalid++;
       return undefined;
     },
     end(world) {
@@ -55,8 +58,6 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
       const state = world.getState('vault');
       return {
         ...(visibleAfterUs !== undefined && { visible_ms: visibleAfterUs / 1000 }),
-        parts_repeated: repeated,
-        invalid_parts: invalid,
         billed_mib_s: billedMibSeconds,
         ...(state && { aborted: state.aborted }),
       };

@@ -1,3 +1,4 @@
+import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
 import type { DistributionSampler } from '../../../src/sim/protocol.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
@@ -103,14 +104,14 @@ export const multipartUploadScenario = defineVariant({
     },
     messages: {
       Get: { style: 'quiet', legend: 'read' },
-      Found: { style: 'reply', legend: 'response' },
+      Found: RESPONSE_STYLE,
       Create: { style: 'request', legend: 'request', noun: 'CreateMultipartUpload' },
-      Created: { style: 'reply', legend: 'response' },
+      Created: RESPONSE_STYLE,
       Part: { style: 'data', legend: 'part' },
-      PartDone: { style: 'reply', legend: 'response' },
+      PartDone: RESPONSE_STYLE,
       PartFailed: { style: 'bad', legend: 'error' },
       Complete: { style: 'request', legend: 'request', noun: 'CompleteMultipartUpload' },
-      Completed: { style: 'reply', legend: 'response' },
+      Completed: RESPONSE_STYLE,
       Invalid: { style: 'bad', legend: 'error' },
       NoUpload: { style: 'bad', legend: 'error' },
     },

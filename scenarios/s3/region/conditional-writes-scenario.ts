@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
@@ -49,7 +50,7 @@ export const conditionalWritesScenario = defineVariant({
     ...createNumberedNodes(params.clients, 'c', 'reader'),
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   properties: conditionalWriteProperties,
   mutants: {
     'condition-ignored': {

@@ -26,7 +26,7 @@ type S3RegionEventData =
   /** A front end forwarded a write to the index. `precondition` is its precondition. */
   | { readonly eventType: 'store'; readonly precondition: WritePrecondition };
 
-export const { logEvent, toEventData, findEvents, matchEvent } =
+export const { logEvent, toEventData, findEvents, countEvents, matchEvent } =
   createScenarioEventHelpers<S3RegionEventData>();
 
 /** Updates a node's timeline lane to show the objects that it has. */

@@ -3,7 +3,7 @@ import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '..
 import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
 import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import { classifyReadAnomaly, findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
-import { matchEvent } from './facts.ts';
+import { countEvents } from './facts.ts';
 import type { ConditionalWriteStates } from './roles.ts';
 
 /** The metrics of the scenario in which clients read and write objects in one Region. */
@@ -28,7 +28,11 @@ export const readConsistencyMetrics = {
     description: 'LIST requests that missed a key, or returned an old version or a deleted key',
   },
   deleted_reads: { unit: 'reads', description: 'GET or HEAD requests that returned a deleted object' },
-  stale_copies: { unit: 'entries', description: 'stale cache entries that the witness detected' },
+  stale_copies: {
+    unit: 'entries',
+    description: 'stale cache entries that the witness detected',
+    counter: countEvents('stale cache'),
+  },
   read_ms: {
     title: 'mean read latency',
     unit: 'ms',
@@ -98,13 +102,11 @@ class ResponseStats {
 export function createReadConsistencyMetricsCollector(): MetricsCollector {
   const history = new S3KeyOperationRecorder();
   const responses = new ResponseStats();
-  let staleCopies = 0;
   return {
-    eventKinds: ['invoke', 'return', 'note'],
+    eventKinds: ['invoke', 'return'],
     event(event) {
       history.observe(event);
       responses.observe(event);
-      if (matchEvent(event, 'stale cache')) staleCopies++;
       return undefined;
     },
     end() {
@@ -125,7 +127,6 @@ export function createReadConsistencyMetricsCollector(): MetricsCollector {
         false_404: anomalies.missing,
         deleted_reads: anomalies.deleted,
         wrong_lists: wrongListings.size,
-        stale_copies: staleCopies,
       };
     },
   };

@@ -1,3 +1,4 @@
+import { getNetworkConfig } from '../../../src/sim/network-params.ts';
 import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
@@ -45,7 +46,7 @@ export const readConsistencyScenario = defineVariant({
     ...createNumberedNodes(params.clients, 'c', 'client'),
   ],
   durationMs: (params) => params.duration,
-  network: (params) => ({ latency: params.latency }),
+  network: getNetworkConfig,
   properties: readConsistencyProperties,
   mutants: {
     'skips-witness-check': {

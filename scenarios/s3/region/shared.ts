@@ -1,3 +1,4 @@
+import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
 import type { ScenarioDisplayConfig } from '../../../src/sim/scenario.ts';
 import { CORRECT_S3_FRONT_END_RULES, createS3FrontEndProtocol } from './front-end.ts';
 import { createMetadataIndexProtocol } from './metadata.ts';
@@ -17,18 +18,18 @@ export const s3RegionStateStyles: ScenarioDisplayConfig<never>['states'] = {
 export const s3RegionMessageStyles: ScenarioDisplayConfig<never>['messages'] = {
   Read: { style: 'quiet', legend: 'read' },
   Write: { style: 'request', legend: 'write' },
-  Reply: { style: 'reply', legend: 'response' },
+  Reply: RESPONSE_STYLE,
   Refused: { style: 'bad', legend: 'rejected (412 or 409)', noun: '412 or 409' },
   Load: { style: 'quiet', legend: 'read' },
-  Loaded: { style: 'reply', legend: 'response' },
+  Loaded: RESPONSE_STYLE,
   List: { style: 'quiet', legend: 'read' },
-  Listed: { style: 'reply', legend: 'response' },
+  Listed: RESPONSE_STYLE,
   Store: { style: 'request', legend: 'write' },
-  Stored: { style: 'reply', legend: 'response' },
+  Stored: RESPONSE_STYLE,
   Check: { style: 'grant', legend: 'witness request', noun: 'freshness check' },
-  Checked: { style: 'reply', legend: 'response' },
+  Checked: RESPONSE_STYLE,
   Wrote: { style: 'grant', legend: 'witness request', noun: 'write notification' },
-  Noted: { style: 'reply', legend: 'response' },
+  Noted: RESPONSE_STYLE,
   Hello: { style: 'grant', legend: 'witness request', noun: 'witness registration' },
   Changed: { style: 'data', legend: 'async update' },
 };

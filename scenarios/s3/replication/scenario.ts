@@ -1,3 +1,4 @@
+import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
 import { parseDistribution } from '../../../src/sim/random.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
@@ -98,10 +99,10 @@ export const crossRegionReplicationScenario = defineVariant({
     messages: {
       Put: { style: 'request', legend: 'write' },
       Get: { style: 'quiet', legend: 'read' },
-      Done: { style: 'reply', legend: 'response' },
-      Found: { style: 'reply', legend: 'response' },
+      Done: RESPONSE_STYLE,
+      Found: RESPONSE_STYLE,
       Copy: { style: 'data', legend: 'replication' },
-      Copied: { style: 'reply', legend: 'response' },
+      Copied: RESPONSE_STYLE,
     },
     charts: [
       {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { fractionParam } from '../../sim/network-params.ts';
 import { distributionParam, numberParam, type ParamValues } from '../../sim/params.ts';
 import {
   addTraceNote,
@@ -11,7 +12,6 @@ import {
 } from '../../sim/protocol.ts';
 import { createScenarioEventHelpers } from '../../sim/trace-queries.ts';
 import type { ChurnModel } from '../churn.ts';
-import { defineFractionParam } from '../scenario-helpers.ts';
 import { withMessageValidation } from '../service.ts';
 
 /** `invalid` is a client error (like HTTP 4xx), and `error` is a server error (like HTTP 5xx). */
@@ -29,15 +29,15 @@ const defineTimeParam = (what: string, timeMs: number) =>
 
 export const downstreamServiceParams = {
   service: distributionParam({ description: 'latency of a call', default: 'uniform:20:60' }),
-  invalid: defineFractionParam('fraction of requests that are invalid'),
+  invalid: fractionParam('fraction of requests that are invalid'),
   sickFrom: defineTimeParam('when the dependency becomes degraded', 0),
   sickUntil: defineTimeParam('when the dependency recovers', 60_000),
-  errors: defineFractionParam('fraction of calls that fail while the dependency is degraded'),
-  hangs: defineFractionParam('fraction of calls that hang while the dependency is degraded'),
-  slow: defineFractionParam('fraction of calls that are slow while the dependency is degraded'),
+  errors: fractionParam('fraction of calls that fail while the dependency is degraded'),
+  hangs: fractionParam('fraction of calls that hang while the dependency is degraded'),
+  slow: fractionParam('fraction of calls that are slow while the dependency is degraded'),
   slowService: distributionParam({ description: 'latency of a slow call', default: 'uniform:350:600' }),
   flapping: defineTimeParam('mean time between random changes of health, or 0 for a single outage', 0),
-  duplicates: defineFractionParam('fraction of results that are sent twice'),
+  duplicates: fractionParam('fraction of results that are sent twice'),
 };
 type DependencyParams = ParamValues<typeof downstreamServiceParams>;
 

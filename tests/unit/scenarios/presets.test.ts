@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import exampleScenario from '../../../docs/example-scenario/scenario.ts';
 import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
@@ -17,10 +18,12 @@ import { replayGoldenFile } from '../../support/golden.ts';
 // These checks run each preset once or twice. The sweeps over many seeds are in tests/integration/scenarios.
 const simulations = await loadScenarios();
 const scenarios = simulations.ids.map((id) => simulations.get(id));
-const presets = scenarios.flatMap((scenario) =>
+// The contributor guide's example has no lesson or golden files, but it must run like any other scenario.
+const runnableScenarios = [...scenarios, exampleScenario];
+const presets = runnableScenarios.flatMap((scenario) =>
   Object.entries(scenario.presets).map(([name, preset]) => ({ scenario, id: scenario.id, name, preset })),
 );
-const mutants = scenarios.flatMap((scenario) =>
+const mutants = runnableScenarios.flatMap((scenario) =>
   Object.entries(scenario.mutants).map(([name, mutant]) => ({
     scenario,
     id: scenario.id,
@@ -39,12 +42,19 @@ describe('scenarios', () => {
         createComparisonBaseConfig(scenario, undefined, name, {}),
         name,
       );
-      const holds = [baseline, against].map(
+      const [holdsWithoutMutant, holdsWithMutant] = [baseline, against].map(
         (config) =>
           simulate(scenario, config, { traceLimit: 0 }).verdicts.find((v) => v.property === mutant.breaks)
             ?.holds,
       );
-      expect(holds).toEqual([true, false]);
+      if (!holdsWithoutMutant)
+        expect.fail(
+          `"${mutant.breaks}" must hold for the correct protocol in the run that tests the mutant ${name}, but it ${holdsWithoutMutant === false ? 'failed' : 'was not checked'}.`,
+        );
+      if (holdsWithMutant !== false)
+        expect.fail(
+          `The mutant ${name} was not caught: "${mutant.breaks}" still holds. Fix the property's monitor, or give the mutant a preset and settings that expose its bug.`,
+        );
       const { mutant: removed, ...rest } = against;
       expect([removed, rest]).toEqual([name, baseline]);
     },
@@ -83,6 +93,9 @@ describe('scenarios', () => {
     expect(Object.keys(scenario.mutants).length).toBeGreaterThan(0);
     expect(curriculum.get(scenario.id)?.scenario).toBe(scenario);
     expect(() => validateAndResolveRunConfig(scenario, createRunConfig(scenario))).not.toThrow();
+    // A counter for a misspelled message type would always be zero.
+    for (const type of Object.values(scenario.metrics).flatMap(({ counter }) => counter?.messageTypes ?? []))
+      expect(Object.keys(scenario.presentation.messages)).toContain(type);
     for (const mutant of Object.values(scenario.mutants))
       for (const role of Object.keys(mutant.roles)) expect(Object.keys(scenario.roles)).toContain(role);
   });

@@ -1,3 +1,4 @@
+import { REJECTION_STYLE } from '../../../../src/sim/message-styles.ts';
 import { defineVariant } from '../../../../src/sim/scenario-group.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
@@ -112,7 +113,7 @@ export const dynamoDbTransactionsScenario = defineVariant({
       ...dynamoDbApiMessageStyles,
       Prepare: { style: 'request', legend: 'request', noun: 'prepare' },
       Prepared: { style: 'grant', legend: 'vote', noun: 'vote' },
-      Refused: { style: 'bad', legend: 'rejected' },
+      Refused: REJECTION_STYLE,
       Commit: { style: 'decide', legend: 'commit or cancel', noun: 'commit' },
       Cancel: { style: 'decide', legend: 'commit or cancel', noun: 'cancel' },
       Ended: { style: 'reply', legend: 'response', noun: 'acknowledgment' },

@@ -1,0 +1,83 @@
+/**
+ * A minimal scenario to start from. A sender retries a deposit until it is acknowledged, so the bank may receive it
+ * twice and must apply it only once. The tests run this file like any other scenario.
+ */
+import { countMessages } from '../../src/sim/counters.ts';
+import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
+import { createNetworkParams, getNetworkConfig } from '../../src/sim/network-params.ts';
+import { type Protocol, send, setTimer } from '../../src/sim/protocol.ts';
+import { defineScenario } from '../../src/sim/scenario.ts';
+
+type Message = { readonly type: 'Deposit'; readonly id: number } | { readonly type: 'Ack' };
+
+const RETRY_US = 30_000;
+
+const sendDeposit = () => [send<Message>('bank', { type: 'Deposit', id: 1 }), setTimer('retry', RETRY_US)];
+
+// The type arguments are the state, all messages, the timers, the parameters and the messages that this role receives.
+const senderProtocol: Protocol<{ readonly isAcked: boolean }, Message, 'retry', unknown, 'Ack'> = {
+  start: () => [{ isAcked: false }, ...sendDeposit()],
+  onMessage: { Ack: () => [{ isAcked: true }] },
+  onTimer: { retry: (state) => (state.isAcked ? [state] : [state, ...sendDeposit()]) },
+};
+
+const createBankProtocol = (rules: {
+  readonly deduplicates: boolean;
+}): Protocol<{ readonly applied: readonly number[] }, Message, never, unknown, 'Deposit'> => ({
+  start: () => [{ applied: [] }],
+  onMessage: {
+    Deposit: (state, { id }, from) => [
+      rules.deduplicates && state.applied.includes(id) ? state : { applied: [...state.applied, id] },
+      send(from, { type: 'Ack' }),
+    ],
+  },
+  onTimer: {},
+});
+
+export default defineScenario({
+  id: 'example-scenario',
+  title: 'At-least-once delivery',
+  summary: 'A retry delivers a deposit twice, and the bank applies it once.',
+  topic: 'patterns',
+  sources: ['Helland, Idempotence Is Not a Medical Condition, ACM Queue 2012'],
+  params: createNetworkParams({ latency: 'uniform:20:25' }),
+  presets: { retry: { title: 'An early retry', description: 'The sender retries before the ack arrives.' } },
+  roles: { sender: senderProtocol, bank: createBankProtocol({ deduplicates: true }) },
+  actors: () => [
+    { id: 'sender', role: 'sender' },
+    { id: 'bank', role: 'bank' },
+  ],
+  durationMs: () => 120,
+  network: getNetworkConfig,
+  properties: {
+    'applied once': {
+      kind: 'always',
+      description: 'The bank applies a deposit at most once.',
+      monitor: () => ({
+        // Once the role is known, `after` has the bank's state type, so a misspelled field doesn't compile.
+        changed: ({ role, after }) =>
+          role === 'bank' && after && after.applied.length > 1 ? 'the deposit is applied twice' : undefined,
+      }),
+    },
+  },
+  mutants: {
+    'no-deduplication': {
+      description: 'the bank applies every copy',
+      breaks: 'applied once',
+      roles: { bank: createBankProtocol({ deduplicates: false }) },
+    },
+  },
+  metrics: {
+    deposits: {
+      unit: 'messages',
+      description: 'deposits sent, including retries',
+      counter: countMessages('Deposit'),
+    },
+  },
+  presentation: {
+    lanes: ['sender', 'bank'],
+    states: {},
+    messages: { Deposit: { style: 'data', legend: 'deposit' }, Ack: RESPONSE_STYLE },
+    headline: ({ metrics }) => `Copies of the deposit sent: ${metrics.deposits}`,
+  },
+});
