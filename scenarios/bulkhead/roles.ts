@@ -1,4 +1,6 @@
+import { describeNodesByRole } from '../../src/sim/node-description.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
+import { CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
 import { createBulkheadProtocol, dependencyHealthDisplayProtocol } from './protocol.ts';
 import { CORRECT_BULKHEAD_RULES } from './service.ts';
 
@@ -8,3 +10,18 @@ export const bulkheadRoles = {
 };
 
 export type BulkheadStates = StatesByRole<typeof bulkheadRoles>;
+
+/** What the live simulator shows about each node. */
+export const describeNode = describeNodesByRole<BulkheadStates>({
+  service: ({ service }) => ({
+    fields: {
+      'Catalog calls in flight': service.countInFlight(CATALOG_DEPENDENCY_INDEX),
+      'Reports calls in flight': service.countInFlight(REPORTS_DEPENDENCY_INDEX),
+      'Queued calls':
+        service.countQueued(CATALOG_DEPENDENCY_INDEX) + service.countQueued(REPORTS_DEPENDENCY_INDEX),
+      'Catalog pool size': service.permits,
+      'Catalog calls rejected': service.rejected,
+    },
+  }),
+  dependency: ({ slow }) => ({ fields: { Slow: slow } }),
+});

@@ -7,11 +7,10 @@ import {
   type SimulationRun,
 } from '../../src/sim/scenario.ts';
 import { bulkheadCalculations } from './calculations.ts';
-import { describeNode } from './describe-node.ts';
 import { type BulkheadParams, bulkheadParams, estimateBulkheadCallCount } from './params.ts';
 import { createBulkheadProtocol } from './protocol.ts';
 import { bulkheadQuestionGenerators } from './question-generators.ts';
-import { type BulkheadStates, bulkheadRoles } from './roles.ts';
+import { type BulkheadStates, bulkheadRoles, describeNode } from './roles.ts';
 import { CORRECT_BULKHEAD_RULES } from './service.ts';
 
 const MAX_CALLS = 20_000_000;

@@ -1,4 +1,5 @@
-import { createRetryingClient } from '../../src/sim/client.ts';
+import { createRetryingClient, describeRetryingClient } from '../../src/sim/client.ts';
+import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
@@ -41,3 +42,21 @@ export const capRoles = {
 };
 
 export type CapStates = StatesByRole<typeof capRoles>;
+
+/** What the live simulator shows about each node. */
+export const describeNode = describeNodesByRole<CapStates>({
+  quorum: ({ data, rounds, isRefusing }) => ({
+    fields: {
+      Data: listAssignments(data, ({ value, count }) => `${value} (version ${count})`),
+      'Waiting for a quorum': rounds.length,
+      'Rejecting requests': isRefusing,
+    },
+  }),
+  eventual: ({ data }) => ({
+    fields: {
+      Data: listAssignments(data, (versions) => versions.map(({ value }) => value).join(' | ')),
+      'Keys with siblings': Object.keys(data).filter((key) => (data[key]?.length ?? 0) > 1),
+    },
+  }),
+  client: describeRetryingClient,
+});

@@ -2,14 +2,13 @@ import { CLIENT_MESSAGE_STYLES, RESPONSE_STYLE } from '../../src/sim/message-sty
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { describeDurationDistribution } from '../../src/sim/params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { describeNode } from './describe-node.ts';
 import { capMetrics, createCapMetricsCollector } from './metrics.ts';
 import { capMutants } from './mutants.ts';
 import { capParams } from './params.ts';
 import { findCapHighlightSpan, formatCapHeadline, listCapHeadlineChecks } from './presentation.ts';
 import { capProperties } from './properties.ts';
 import { capQuestionGenerators } from './question-generators.ts';
-import { capRoles } from './roles.ts';
+import { capRoles, describeNode } from './roles.ts';
 
 const PARTITION_AND_HEAL = [
   { at: 350, fault: 'partition', groups: [['n1', 'n2'], ['@rest']] },

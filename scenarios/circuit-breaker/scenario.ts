@@ -3,13 +3,11 @@ import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type MetricsCollector, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
-import { circuitBreakerCalculations } from './calculations.ts';
-import { describeNode } from './describe-node.ts';
 import { type CircuitBreakerParams, circuitBreakerParams, MAX_SIMULATED_CALLS } from './params.ts';
 import { circuitBreakerProperties } from './properties.ts';
 import { CORRECT_BREAKER_RULES, createBreakerCallerProtocol } from './protocol.ts';
-import { circuitBreakerQuestionGenerators } from './question-generators.ts';
-import { type CircuitBreakerStates, circuitBreakerRoles } from './roles.ts';
+import { circuitBreakerCalculations, circuitBreakerQuestionGenerators } from './question-generators.ts';
+import { type CircuitBreakerStates, circuitBreakerRoles, describeNode } from './roles.ts';
 
 export default defineScenario({
   id: 'circuit-breaker',

@@ -1,9 +1,8 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { CorrectnessProperty } from '../../src/sim/scenario.ts';
-import { WallClockReconstructor } from './oracle.ts';
+import { listNonClientNodes, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import type { ClocksStates } from './roles.ts';
-import { listNonClientNodes } from './states.ts';
 
 export const isLeaseWorkload = (params: ClocksParams) => params.work === 'lease';
 

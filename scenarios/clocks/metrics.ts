@@ -1,11 +1,15 @@
 import { highlightLostOperations } from '../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { PendingOperationTracker } from '../../src/sim/trace-queries.ts';
-import { HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
+import {
+  CAUSALITY_EVENT_KINDS,
+  HappensBeforeOracle,
+  listNonClientNodes,
+  WallClockReconstructor,
+} from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { createLostWriteMonitor } from './register-properties.ts';
 import type { ClocksStates } from './roles.ts';
-import { CAUSALITY_EVENT_KINDS, listNonClientNodes } from './states.ts';
 import { isTimestampBefore } from './timestamps.ts';
 
 export const clocksMetrics: Readonly<Record<string, MetricDefinition>> = {

@@ -1,4 +1,5 @@
 import { requireDefined } from '../../src/lib/invariants.ts';
+import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import type { ResolvedFault, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 import { matchEvent } from './facts.ts';
 import { LOCAL_EVENT_LABEL, RECEIVE_EVENT_LABEL, REFUSED_EVENT_LABEL, SEND_EVENT_LABEL } from './process.ts';
@@ -164,3 +165,9 @@ export class WallClockReconstructor {
     return this.#maxSkewUs;
   }
 }
+
+/** The kinds of trace event that the happens-before oracle needs. */
+export const CAUSALITY_EVENT_KINDS = ['send', 'deliver', 'drop', 'fault', 'state'] as const;
+
+export const listNonClientNodes = (world: Pick<LiveSimulationState, 'actors'>): string[] =>
+  world.actors.filter((a) => a.role !== 'client').map((a) => a.id);

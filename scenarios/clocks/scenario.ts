@@ -1,7 +1,6 @@
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { clocksCalculations } from './calculations.ts';
-import { describeNode } from './describe-node.ts';
 import { clocksMetrics, createClocksMetricsCollector } from './metrics.ts';
 import { clocksMutants } from './mutants.ts';
 import { type ClocksParams, clocksParams, validateClocksParams } from './params.ts';
@@ -16,7 +15,7 @@ import { LOCAL_EVENT_LABEL, RECEIVE_EVENT_LABEL, REFUSED_EVENT_LABEL, SEND_EVENT
 import { clocksProperties } from './properties.ts';
 import { clocksQuestionGenerators } from './question-generators.ts';
 import { COMMIT_WAIT_LABEL, LOST_WRITE_LABEL, WINNING_WRITE_LABEL } from './register.ts';
-import { clocksRoles } from './roles.ts';
+import { clocksRoles, describeNode } from './roles.ts';
 
 export default defineScenario({
   id: 'clocks',

@@ -1,10 +1,15 @@
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenario.ts';
-import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
+import {
+  CAUSALITY_EVENT_KINDS,
+  type CausalEvent,
+  HappensBeforeOracle,
+  listNonClientNodes,
+  WallClockReconstructor,
+} from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import type { TimestampingProcessState } from './process.ts';
 import type { ClocksStates } from './roles.ts';
-import { CAUSALITY_EVENT_KINDS, listNonClientNodes } from './states.ts';
 import { isTimestampBefore } from './timestamps.ts';
 
 const describeEvent = (event: CausalEvent) =>

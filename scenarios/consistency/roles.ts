@@ -1,7 +1,15 @@
+import {
+  describeList,
+  describeNodesByRole,
+  formatAssignment,
+  listAssignments,
+  type NodeDescription,
+} from '../../src/sim/node-description.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { sessionClientProtocol } from './client.ts';
+import { type SessionClientState, sessionClientProtocol } from './client.ts';
 import { createLazyReplicaProtocol } from './lazy-replica.ts';
 import { createMajorityReplicaProtocol } from './majority-replica.ts';
+import type { VersionedKeyValueStore } from './protocol.ts';
 import { createSequencedReplicaProtocol } from './sequenced-replica.ts';
 
 export const consistencyRoles = {
@@ -13,3 +21,38 @@ export const consistencyRoles = {
 };
 
 export type ConsistencyStates = StatesByRole<typeof consistencyRoles>;
+
+/** What the live simulator shows about each node. */
+const listVersions = (store: VersionedKeyValueStore) =>
+  listAssignments(store, ({ value, stamp }) => `${value} (version ${stamp.count})`);
+
+const describeClient = ({ op, progress }: SessionClientState): NodeDescription => ({
+  fields: {
+    Request: op && `${op.operation.f} ${op.operation.key}`,
+    'Last values seen': listAssignments(progress.lastValueByKey),
+  },
+});
+
+export const describeNode = describeNodesByRole<ConsistencyStates>({
+  majority: ({ disk, rounds }) => ({
+    fields: { Data: listVersions(disk.store), 'Waiting for a quorum': rounds.length },
+  }),
+  ordered: ({ log, pendingPuts, blockedGets }) => ({
+    fields: {
+      'Log length': log.length,
+      'Pending writes': pendingPuts.length,
+      'Blocked reads': blockedGets.length,
+    },
+    log: describeList({ title: 'Log' }, log, ({ key, value }) => ({ label: formatAssignment(key, value) })),
+  }),
+  mailed: ({ disk, blockedRequests }) => ({
+    fields: {
+      Data: listVersions(disk.store),
+      'Version vector': listAssignments(disk.applied),
+      'Deferred writes': disk.deferredWrites.length,
+      'Blocked requests': blockedRequests.length,
+    },
+  }),
+  client: describeClient,
+  visitor: describeClient,
+});

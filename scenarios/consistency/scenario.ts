@@ -1,6 +1,5 @@
 import { REQUEST_STYLE } from '../../src/sim/message-styles.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { describeNode } from './describe-node.ts';
 import { consistencyMetrics, createConsistencyMetricsCollector } from './metrics.ts';
 import { consistencyMutants } from './mutants.ts';
 import {
@@ -18,7 +17,7 @@ import { consistencyPresets } from './presets.ts';
 import { consistencyProperties } from './properties.ts';
 import { REPLICA_CONTENTS_LABEL } from './protocol.ts';
 import { consistencyQuestionGenerators } from './question-generators.ts';
-import { type ConsistencyStates, consistencyRoles } from './roles.ts';
+import { type ConsistencyStates, consistencyRoles, describeNode } from './roles.ts';
 
 const ROLE_BY_LEVEL: Readonly<Partial<Record<StoreConsistencyLevel, string>>> = {
   linearizable: 'majority',

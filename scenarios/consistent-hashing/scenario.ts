@@ -1,8 +1,29 @@
+import { describeRetryingClient } from '../../src/sim/client.ts';
+import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
 import { NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
-import { describeNode } from './describe-node.ts';
+import type { PlacementStates } from './placement/protocol.ts';
 import { placementVariant } from './placement/scenario.ts';
+import type { ReshardingStates } from './resharding/protocol.ts';
 import { reshardingVariant } from './resharding/scenario.ts';
+
+/** What the live simulator shows about each node. */
+const describeNode = describeNodesByRole<PlacementStates & ReshardingStates>({
+  cluster: ({ before, after, coldKeys }) => ({
+    fields: {
+      Servers: (after ?? before).servers,
+      Keys: before.owners.length,
+      'Keys not cached yet': coldKeys.size,
+    },
+  }),
+  oldOwner: ({ phase, isServing, data }) => ({
+    fields: { Phase: phase, Serving: isServing, Data: listAssignments(data) },
+  }),
+  newOwner: ({ isServing, data }) => ({
+    fields: { Serving: isServing, Data: listAssignments(data) },
+  }),
+  client: describeRetryingClient,
+});
 
 export default mergeVariantsIntoScenario(
   {

@@ -1,7 +1,9 @@
-import { createRetryingClient } from '../../src/sim/client.ts';
+import { createRetryingClient, describeRetryingClient } from '../../src/sim/client.ts';
+import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
+import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import { createCrdtReplicaProtocol } from './protocol.ts';
 
@@ -43,3 +45,22 @@ function chooseUpdate(ctx: NodeContext<CrdtParams>, op: number) {
 export const crdtRoles = { replica: createCrdtReplicaProtocol(), client: clientProtocol };
 
 export type CrdtStates = StatesByRole<typeof crdtRoles>;
+
+/** What the live simulator shows about each node. */
+export const describeNode = describeNodesByRole<CrdtStates, CrdtParams>({
+  replica: ({ data, versions }, { type }) => ({
+    fields: {
+      Value: CRDT_DEFINITIONS[type].value(data),
+      'Version vector': listAssignments(versions),
+      ...('inc' in data && {
+        Increments: listAssignments(data.inc),
+        Decrements: data.dec && listAssignments(data.dec),
+      }),
+      ...('adds' in data && {
+        'Tagged elements': listAssignments(data.adds),
+        Tombstones: Object.keys(data.gone),
+      }),
+    },
+  }),
+  client: describeRetryingClient,
+});

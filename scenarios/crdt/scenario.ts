@@ -2,7 +2,6 @@ import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { crdtCalculations } from './calculations.ts';
-import { describeNode } from './describe-node.ts';
 import { crdtMetrics, createCrdtMetricsCollector } from './metrics.ts';
 import { crdtMutants } from './mutants.ts';
 import { type CrdtParams, crdtParams, validateCrdtParams } from './params.ts';
@@ -16,7 +15,7 @@ import { crdtPresets } from './presets.ts';
 import { crdtProperties } from './properties.ts';
 import { EMPTY_REPLICA_LABEL, LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 import { crdtQuestionGenerators } from './question-generators.ts';
-import { crdtRoles } from './roles.ts';
+import { crdtRoles, describeNode } from './roles.ts';
 
 export default defineScenario({
   id: 'crdt',

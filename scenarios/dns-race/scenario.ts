@@ -1,5 +1,6 @@
 import { formatUsAsSeconds } from '../../src/lib/format.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
+import { describeNodesByRole } from '../../src/sim/node-description.ts';
 import {
   defineScenario,
   NON_BYZANTINE_FAULTS,
@@ -7,7 +8,6 @@ import {
   type SimulationRun,
 } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
-import { describeNode } from './describe-node.ts';
 import { dnsRaceParams } from './params.ts';
 import {
   createDnsServiceProtocol,
@@ -19,6 +19,17 @@ import {
   matchEvent,
   PLANNER_NODE_ID,
 } from './protocol.ts';
+
+/** What the live simulator shows about each node. */
+const describeNode = describeNodesByRole<DnsRaceStates>({
+  planner: ({ plan }) => ({ fields: { 'Latest plan': plan } }),
+  enactor: ({ plan, applied }) => ({
+    fields: { 'Current plan': plan ?? null, Applied: plan === undefined ? undefined : applied === true },
+  }),
+  dns: ({ plan, empty }) => ({
+    fields: { 'Active plan': plan, 'Record is empty': empty },
+  }),
+});
 
 /** With this seed, a cleanup directly follows the delayed write. */
 const RACE_SEED = 1;

@@ -1,8 +1,38 @@
+import { describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
 import { NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
-import { describeNode } from './describe-node.ts';
+import type { RumorStates } from './rumor/protocol.ts';
 import { rumorScenarioVariant } from './rumor/scenario.ts';
+import type { SwimMemberState, SwimPeerStatus } from './swim/membership.ts';
+import type { SwimStates } from './swim/protocol.ts';
 import { swimScenarioVariant } from './swim/scenario.ts';
+
+/** What the live simulator shows about each node. */
+function describeMember({ incarnation, view, probe }: SwimMemberState): NodeDescription {
+  const listPeers = (status: SwimPeerStatus['status']) =>
+    Object.keys(view).filter((peer) => view[peer]?.status === status);
+  return {
+    fields: {
+      Incarnation: incarnation,
+      Suspected: listPeers('suspect'),
+      Dead: listPeers('dead'),
+      Alive: listPeers('alive'),
+      Probing: probe?.target ?? null,
+    },
+  };
+}
+
+const describeNode = describeNodesByRole<RumorStates & SwimStates>({
+  node: ({ item, isInfective }) => ({
+    fields: {
+      Value: item && (item.value ?? 'deleted (death certificate)'),
+      Version: item?.version,
+      Spreading: isInfective,
+    },
+  }),
+  writer: ({ writes }) => ({ fields: { Writes: writes } }),
+  member: describeMember,
+});
 
 export default mergeVariantsIntoScenario(
   {

@@ -1,3 +1,4 @@
+import { describeNodesByRole } from '../../src/sim/node-description.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { createLockClientProtocol } from './client.ts';
 import { createLockServerProtocol } from './server.ts';
@@ -10,3 +11,33 @@ export const lockRoles = {
 };
 
 export type LockStates = StatesByRole<typeof lockRoles>;
+
+/** What the live simulator shows about each node. */
+export const describeNode = describeNodesByRole<LockStates>({
+  server: ({ role, leader, disk: { promised, accepted } }) => ({
+    fields: {
+      Role: role.kind,
+      'Lock holder': accepted.lock.holder,
+      'Fencing token': accepted.lock.token || null,
+      Leader: leader,
+      'Promised ballot': promised,
+      Waiting: role.kind === 'leader' ? role.waiting.map(({ from }) => from) : undefined,
+    },
+  }),
+  client: ({ lease, update, completedUpdates }) => ({
+    fields: {
+      'Believes it holds the lock': lease !== null,
+      'Fencing token': lease?.token ?? update?.token ?? null,
+      Update: update?.step ?? null,
+      'Updates completed': completedUpdates,
+    },
+  }),
+  storage: ({ disk }) => ({
+    fields: {
+      Value: disk.value,
+      Version: disk.version,
+      'Highest token': disk.highestToken,
+      'Last writer': disk.lastWrite?.client ?? null,
+    },
+  }),
+});

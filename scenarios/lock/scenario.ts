@@ -1,7 +1,6 @@
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { createLockClientProtocol, DEFAULT_LOCK_CLIENT_RULES } from './client.ts';
-import { describeNode } from './describe-node.ts';
 import { createLockMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';
 import { findLockHighlightSpan, formatLockAssumptionsFooter, formatLockHeadline } from './presentation.ts';
@@ -9,7 +8,7 @@ import { properties } from './properties.ts';
 import { STORAGE_NODE_ID } from './protocol.ts';
 import { lockQuestionGenerators } from './question-generators.ts';
 import { DEFAULT_LOCK_SERVER_RULES } from './register.ts';
-import { type LockStates, lockRoles } from './roles.ts';
+import { describeNode, type LockStates, lockRoles } from './roles.ts';
 import { createLockServerProtocol } from './server.ts';
 import { createFencedStorageProtocol, DEFAULT_FENCED_STORAGE_RULES } from './storage.ts';
 

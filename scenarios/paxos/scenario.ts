@@ -1,7 +1,6 @@
 import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { calculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { createPaxosMetricsCollector, metrics } from './metrics.ts';
 import { mutants } from './mutants.ts';
@@ -15,7 +14,7 @@ import {
 import { presets } from './presets.ts';
 import { properties } from './properties.ts';
 import { type PaxosStates, paxosRoles } from './protocol.ts';
-import { paxosQuestionGenerators } from './question-generators.ts';
+import { calculations, paxosQuestionGenerators } from './question-generators.ts';
 
 /** Returns the leader with the highest ballot. */
 function findLeader(world: LiveSimulationState<PaxosStates>): string | undefined {

@@ -1,6 +1,7 @@
+import { describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { createQuorumCoordinatorProtocol } from './coordinator.ts';
-import { createQuorumReplicaProtocol } from './replica.ts';
+import { createQuorumReplicaProtocol, type QuorumReplicaState } from './replica.ts';
 
 export const quorumRoles = {
   client: createQuorumCoordinatorProtocol(),
@@ -9,3 +10,28 @@ export const quorumRoles = {
 };
 
 export type QuorumStates = StatesByRole<typeof quorumRoles>;
+
+/** What the live simulator shows about each node. */
+const describeReplica = ({ disk: { version, hints } }: QuorumReplicaState): NodeDescription => ({
+  fields: {
+    Value: version.value,
+    Timestamp: version.stamp,
+    'Written by': version.by || null,
+    'Hints for': hints.length > 0 ? hints.map(({ home }) => home) : undefined,
+  },
+});
+
+const STAGE_NAMES = { ask: 'reading timestamps', store: 'writing', read: 'reading', back: 'writing back' };
+
+export const describeNode = describeNodesByRole<QuorumStates>({
+  replica: describeReplica,
+  standin: describeReplica,
+  client: ({ op }) => ({
+    fields: {
+      Request: op && (op.f === 'write' ? `write ${op.value}` : 'read'),
+      Phase: op ? STAGE_NAMES[op.stage] : undefined,
+      Replies: op?.replies.length,
+      'Acknowledged by': op?.acks,
+    },
+  }),
+});

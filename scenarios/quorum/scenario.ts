@@ -2,7 +2,6 @@ import type { DistributionSampler } from '../../src/sim/protocol.ts';
 import { parseDistribution } from '../../src/sim/random.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { quorumCalculations } from './calculations.ts';
-import { describeNode } from './describe-node.ts';
 import { createQuorumMetricsCollector, quorumMetrics } from './metrics.ts';
 import { quorumMutants } from './mutants.ts';
 import { FIRST_OPERATION_AT_MS, type QuorumParams, quorumParams, validateQuorumParams } from './params.ts';
@@ -16,7 +15,7 @@ import {
 import { quorumPresets } from './presets.ts';
 import { quorumProperties } from './properties.ts';
 import { quorumQuestionGenerators } from './question-generators.ts';
-import { quorumRoles } from './roles.ts';
+import { describeNode, quorumRoles } from './roles.ts';
 
 /**
  * Returns the latency that only one draw in a million exceeds, so that a run outlasts its slowest message.

@@ -1,7 +1,6 @@
 import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { calculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { findEvents } from './facts.ts';
 import { createRaftMetricsCollector, metrics } from './metrics.ts';
@@ -10,7 +9,7 @@ import { params } from './params.ts';
 import { findRaftHighlightSpan, formatRaftAssumptionsFooter, formatRaftHeadline } from './presentation.ts';
 import { presets } from './presets.ts';
 import { properties } from './properties.ts';
-import { raftQuestionGenerators } from './question-generators.ts';
+import { calculations, raftQuestionGenerators } from './question-generators.ts';
 import { type RaftStates, raftRoles } from './roles.ts';
 import { getMinElectionTimeoutUs, type RaftServerState } from './server.ts';
 

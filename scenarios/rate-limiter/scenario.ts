@@ -1,12 +1,44 @@
+import { describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
 import { parseDistribution } from '../../src/sim/random.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
-import { describeNode } from './describe-node.ts';
+import { type LimiterSettings, type LimiterState, MICROTOKENS_PER_TOKEN } from './algorithms.ts';
 import { createMetricsCollector, rateLimiterMetrics } from './metrics.ts';
-import { MAX_REQUESTS_PER_SECOND, rateLimiterParams } from './params.ts';
+import { MAX_REQUESTS_PER_SECOND, type RateLimiterParams, rateLimiterParams } from './params.ts';
 import { rateLimiterPresentation } from './presentation.ts';
 import { rateLimiterProperties } from './properties.ts';
-import { createLimiterRoles, rateLimiterRoles } from './protocol.ts';
+import { createLimiterRoles, type RateLimiterStates, rateLimiterRoles } from './protocol.ts';
 import { rateLimiterCalculations, rateLimiterQuestionGenerators } from './question-generators.ts';
+
+/** What the live simulator shows about each node. */
+/** A limiter is updated only when a request arrives, so its state is as of the latest one. */
+function describeLimiter(
+  limiter: LimiterState,
+  { algorithm, capacity }: LimiterSettings,
+): NodeDescription['fields'] {
+  const spentTokens = limiter.spentMicrotokens / MICROTOKENS_PER_TOKEN;
+  switch (algorithm) {
+    case 'token-bucket':
+      return { 'Tokens after the last request': capacity - spentTokens };
+    case 'leaky-bucket':
+      return { 'Bucket level after the last request': spentTokens };
+    case 'fixed-window':
+      return { 'Window count': limiter.windowCount };
+    case 'sliding-counter':
+      return { 'Window count': limiter.windowCount, 'Previous window count': limiter.previousWindowCount };
+    case 'sliding-log':
+      return { 'Timestamps in the log': limiter.logUs.length };
+  }
+}
+
+const describeNode = describeNodesByRole<RateLimiterStates, RateLimiterParams>({
+  gateway: ({ limiter, pendingIds, isFallingBack }, params) => ({
+    fields:
+      params.counters === 'shared'
+        ? { 'Waiting for the store': pendingIds.length, 'Falling back': isFallingBack }
+        : describeLimiter(limiter, params),
+  }),
+  store: (limiter, params) => ({ fields: describeLimiter(limiter, params) }),
+});
 
 const BOUNDARY_BURSTS = { traffic: '1@100+20@800+20@1100', simSeconds: 2.2 };
 const THREE_GATEWAYS = { algorithm: 'sliding-log', gateways: 3, traffic: 'poisson:40', simSeconds: 2 };

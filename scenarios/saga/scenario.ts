@@ -4,7 +4,6 @@ import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { CORRECT_CHOREOGRAPHY_RULES, createChoreographedServiceProtocol } from './choreography.ts';
-import { describeNode } from './describe-node.ts';
 import { findEvents } from './facts.ts';
 import { CORRECT_SAGA_LEDGER_RULES } from './ledger.ts';
 import { metrics } from './metrics.ts';
@@ -13,7 +12,7 @@ import { params, type SagaParams } from './params.ts';
 import { RESERVE_STOCK_STEP, SAGA_SERVICES, SAGA_STEPS } from './plan.ts';
 import { createMetricsCollector, properties } from './properties.ts';
 import { questionGenerators } from './question-generators.ts';
-import { sagaRoles } from './roles.ts';
+import { describeNode, sagaRoles } from './roles.ts';
 import { createOrchestratedServiceProtocol } from './service.ts';
 
 export default defineScenario({

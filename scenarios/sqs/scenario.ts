@@ -1,7 +1,6 @@
 import { REJECTION_STYLE } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { describeNode } from './describe-node.ts';
 import { findHighlightSpan, findLastActivityUs, formatHeadline } from './headline.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import { createMetricsCollector, sqsMetrics } from './metrics.ts';
@@ -10,7 +9,7 @@ import { getRunLengthMs, isFairQueue, sqsParams, validateSqsParams } from './par
 import { sqsPresets } from './presets.ts';
 import { sqsProperties } from './properties.ts';
 import { questionGenerators } from './question-generators.ts';
-import { type SqsStates, sqsRoles } from './roles.ts';
+import { describeNode, type SqsStates, sqsRoles } from './roles.ts';
 
 const listConsumers = (world: LiveSimulationState<SqsStates>) =>
   world.actors.filter((a) => a.role === 'consumer').map((a) => a.id);

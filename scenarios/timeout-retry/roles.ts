@@ -1,3 +1,4 @@
+import { describeNodesByRole } from '../../src/sim/node-description.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
 import { createContendedRowProtocol, createContendingClientProtocol } from './contention.ts';
 import { CORRECT_RETRY_RULES, createRetryLoadProtocol, slowdownIndicatorProtocol } from './service.ts';
@@ -10,3 +11,29 @@ export const timeoutRetryRoles = {
 };
 
 export type TimeoutRetryStates = StatesByRole<typeof timeoutRetryRoles>;
+
+/** What the live simulator shows about each node. */
+export const describeNode = describeNodesByRole<TimeoutRetryStates>({
+  service: ({ model }) => ({
+    fields: {
+      'Active attempts': model.activeAttempts,
+      'Queue depth': model.queued,
+      Requests: model.arrivals,
+      Attempts: model.attempts,
+      Succeeded: model.ok,
+      Failed: model.failed,
+      'Wasted attempts': model.wasted,
+    },
+  }),
+  backend: ({ slow }) => ({ fields: { Slow: slow } }),
+  table: ({ version, conflicts }) => ({
+    fields: { Version: version, Conflicts: conflicts },
+  }),
+  client: ({ attempt, lastBackoffMs, done, gaveUp }) => ({
+    fields: {
+      Status: gaveUp ? 'gave up' : done ? 'done' : 'trying',
+      Attempts: attempt,
+      'Last backoff': `${Math.round(lastBackoffMs)} ms`,
+    },
+  }),
+});

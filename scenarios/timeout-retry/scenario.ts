@@ -5,7 +5,6 @@ import { defineScenario, type MetricsCollector, type SimulationRun } from '../..
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { timeoutRetryCalculations } from './calculations.ts';
 import { createContendedRowProtocol } from './contention.ts';
-import { describeNode } from './describe-node.ts';
 import { timeoutRetryMetrics } from './metrics.ts';
 import {
   getMaxAttemptsPerRequest,
@@ -16,7 +15,7 @@ import {
 } from './params.ts';
 import { getRetryLoadModel, timeoutRetryProperties } from './properties.ts';
 import { timeoutRetryQuestionGenerators } from './question-generators.ts';
-import { type TimeoutRetryStates, timeoutRetryRoles } from './roles.ts';
+import { describeNode, type TimeoutRetryStates, timeoutRetryRoles } from './roles.ts';
 import { CORRECT_RETRY_RULES, createRetryLoadProtocol } from './service.ts';
 
 export default defineScenario({

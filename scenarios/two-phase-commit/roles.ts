@@ -1,7 +1,46 @@
+import { createRetryingClient, describeRetryingClient } from '../../src/sim/client.ts';
+import { describeList, describeNodesByRole, type NodeLogEntry } from '../../src/sim/node-description.ts';
+import type { NodeContext } from '../../src/sim/protocol.ts';
 import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { rowReaderClient, transactionClient } from './clients.ts';
+import { pickRoundRobin } from '../../src/sim/selection.ts';
 import { createCommitCoordinatorProtocol } from './coordinator.ts';
+import type { TwoPhaseCommitParams } from './params.ts';
 import { createCommitParticipantProtocol } from './participant.ts';
+import { COORDINATOR_NODE_ID } from './protocol.ts';
+
+const getClientIndex = (ctx: NodeContext<TwoPhaseCommitParams>) => Number(ctx.nodeId.slice(1)) - 1;
+
+/**
+ * Starts transactions `a1`, `a2` and so on (`b1`, `b2` for the second client). It never retries, because a
+ * retry would be a second transaction, so a timeout leaves the outcome unknown.
+ */
+const transactionClient = createRetryingClient<TwoPhaseCommitParams>({
+  servers: () => [COORDINATOR_NODE_ID],
+  thinkTime: (params) => params.think,
+  retryMs: (params) => params.clientTimeout,
+  timeoutMs: (params) => params.clientTimeout,
+  failover: 'up',
+  nextOperation(ctx, transactionIndex) {
+    if (transactionIndex >= ctx.params.transactions) return undefined;
+    return { f: 'transfer', key: `${'abcd'[getClientIndex(ctx)]}${transactionIndex + 1}`, value: null };
+  },
+});
+
+function getHomeParticipant(ctx: NodeContext<TwoPhaseCommitParams>): string {
+  const participants = ctx.nodesWithRole('participant');
+  return pickRoundRobin(participants, getClientIndex(ctx) + 1);
+}
+
+/** Reads the row at one participant. The read blocks while a transaction holds the lock. */
+const rowReaderClient = createRetryingClient<TwoPhaseCommitParams>({
+  servers: (ctx) => ctx.nodesWithRole('participant'),
+  preferredServer: getHomeParticipant,
+  thinkTime: (params) => params.readEvery,
+  retryMs: (params) => params.clientTimeout,
+  timeoutMs: (params) => params.clientTimeout,
+  failover: 'up',
+  nextOperation: (ctx) => ({ f: 'get', key: getHomeParticipant(ctx), value: null }),
+});
 
 export const twoPhaseCommitRoles = {
   coordinator: createCommitCoordinatorProtocol(),
@@ -11,3 +50,46 @@ export const twoPhaseCommitRoles = {
 };
 
 export type TwoPhaseCommitStates = StatesByRole<typeof twoPhaseCommitRoles>;
+
+/** What the live simulator shows about each node. */
+const RECORD_STATUSES = {
+  started: 'uncommitted',
+  prepared: 'uncommitted',
+  committed: 'committed',
+  aborted: 'rejected',
+} as const;
+
+const describeRecord = (transaction: string, status: keyof typeof RECORD_STATUSES): NodeLogEntry => ({
+  label: `${transaction} ${status}`,
+  status: RECORD_STATUSES[status],
+});
+
+export const describeNode = describeNodesByRole<TwoPhaseCommitStates>({
+  coordinator({ log, transactions }) {
+    const [id, latest] = Object.entries(transactions).at(-1) ?? [];
+    return {
+      fields: {
+        'Latest transaction': id ?? null,
+        Phase: latest?.phase,
+        'Responses from': latest?.responded,
+        'Voted no': latest?.votedNo,
+      },
+      log: describeList({ title: 'Log' }, Object.entries(log.records), ([transaction, status]) =>
+        describeRecord(transaction, status),
+      ),
+    };
+  },
+  participant: ({ disk, lockHolder, waiting }) => ({
+    fields: {
+      Balance: disk.balance,
+      'Lock holder': lockHolder,
+      'In doubt': Object.keys(disk.records).filter((id) => disk.records[id]?.status === 'prepared'),
+      'Waiting for the lock': waiting.length,
+    },
+    log: describeList({ title: 'Log' }, Object.entries(disk.records), ([transaction, { status }]) =>
+      describeRecord(transaction, status),
+    ),
+  }),
+  application: describeRetryingClient,
+  reader: describeRetryingClient,
+});

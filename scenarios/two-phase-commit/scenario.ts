@@ -2,17 +2,15 @@ import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { CORRECT_COMMIT_PARTICIPANT_RULES, type TransactionBranchStage } from './branches.ts';
-import { calculations } from './calculations.ts';
 import { CORRECT_COMMIT_COORDINATOR_RULES, createCommitCoordinatorProtocol } from './coordinator.ts';
-import { describeNode } from './describe-node.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';
 import { createCommitParticipantProtocol } from './participant.ts';
 import { findHighlightSpan, findVisibleWindow, formatFooter, formatHeadline } from './presentation.ts';
 import { properties } from './properties.ts';
 import { COORDINATOR_NODE_ID } from './protocol.ts';
-import { questionGenerators } from './question-generators.ts';
-import { type TwoPhaseCommitStates, twoPhaseCommitRoles } from './roles.ts';
+import { calculations, questionGenerators } from './question-generators.ts';
+import { describeNode, type TwoPhaseCommitStates, twoPhaseCommitRoles } from './roles.ts';
 
 const listBranchesInStage = (
   world: LiveSimulationState<TwoPhaseCommitStates>,

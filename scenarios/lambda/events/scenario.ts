@@ -1,12 +1,76 @@
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
+import { collectInvocationMetrics, invocationMetrics } from '../invocations.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
-import { findAsyncInvocationHighlightSpan, formatAsyncInvocationHeadline } from './headline.ts';
-import { asyncInvocationMetrics, createAsyncLambdaMetricsCollector } from './metrics.ts';
-import { asyncInvocationParams } from './params.ts';
+import { findFirstSpanInState } from '../state-span.ts';
+import { findEvents } from './facts.ts';
+import { type AsyncInvocationParams, asyncInvocationParams } from './params.ts';
 import { asyncInvocationProperties } from './properties.ts';
 import { asyncLambdaQuestionGenerators } from './question-generators.ts';
 import { createAsyncEventQueueProtocol, DEFAULT_ASYNC_EVENT_QUEUE_RULES } from './queue.ts';
-import { asyncInvocationRoles } from './roles.ts';
+import { type AsyncInvocationStates, asyncInvocationRoles } from './roles.ts';
+
+const asyncInvocationMetrics: Readonly<Record<string, MetricDefinition>> = {
+  ...invocationMetrics,
+  events_done: {
+    title: 'successful events',
+    unit: 'events',
+    description: 'events that eventually succeeded',
+  },
+  events_dead: {
+    title: 'events dead-lettered',
+    unit: 'events',
+    description: 'events in the dead-letter queue',
+  },
+  events_lost: {
+    title: 'events lost',
+    unit: 'events',
+    description: 'events discarded without a dead-letter queue to receive them',
+  },
+  events_waiting: { unit: 'events', description: 'events still waiting to be invoked' },
+  runs: { unit: 'invocations', description: 'total invocations, including retries' },
+};
+
+const createAsyncLambdaMetricsCollector = (): MetricsCollector<AsyncInvocationStates> => ({
+  end(world) {
+    const events = world.getState('queue')?.events ?? [];
+    const count = (outcome: string) => events.filter((e) => e.outcome === outcome).length;
+    return {
+      ...collectInvocationMetrics(world),
+      events_done: count('done'),
+      events_dead: count('dead'),
+      events_lost: count('lost'),
+      events_waiting: count('waiting'),
+      runs: events.reduce((n, e) => n + e.attempts, 0),
+    };
+  },
+});
+
+function formatAsyncInvocationHeadline(run: SimulationRun<AsyncInvocationParams>): string {
+  const getMetric = (name: string) => run.metrics[name] ?? 0;
+  const failedCount = getMetric('events_dead') + getMetric('events_lost');
+  return failedCount > 0
+    ? `${failedCount} event${failedCount === 1 ? '' : 's'} ${run.params.deadLetters ? 'dead-lettered' : 'lost'} after ${run.params.retries + 1} attempts; ${getMetric('events_done')} succeeded`
+    : `${getMetric('events_done')} events succeeded in ${getMetric('runs')} invocations`;
+}
+
+/**
+ * Returns the throttling period if there is one, or else the lifetime of the first event that exhausted its
+ * retries.
+ */
+function findAsyncInvocationHighlightSpan(run: SimulationRun<AsyncInvocationParams>) {
+  if (getEventsOfKind(run, 'state').some((e) => e.state === 'throttling'))
+    return findFirstSpanInState(run, 'throttling', 'of throttling');
+  const [end] = findEvents(run, 'give up');
+  if (end)
+    return {
+      from: end.arrivedAt,
+      to: end.at,
+      label: `${Math.round((end.at - end.arrivedAt) / 1e6)} s until e${end.event} is ${run.params.deadLetters ? 'dead-lettered' : 'lost'}`,
+    };
+  return undefined;
+}
 
 /** Asynchronous invocation: Lambda queues events and retries them. */
 export const asyncInvocationVariant = defineVariant({

@@ -1,16 +1,69 @@
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
-import { findBlockedShardSpan, formatEventSourceMappingHeadline } from './headline.ts';
-import { createStreamLambdaMetricsCollector, eventSourceMappingMetrics } from './metrics.ts';
-import { eventSourceMappingParams } from './params.ts';
+import { findFirstSpanInState } from '../state-span.ts';
+import { type EventSourceMappingParams, eventSourceMappingParams } from './params.ts';
 import { eventSourceMappingProperties } from './properties.ts';
-import { eventSourceMappingRoles } from './roles.ts';
+import { type EventSourceMappingStates, eventSourceMappingRoles } from './roles.ts';
 import {
   createShardPollerProtocol,
   createStreamLambdaProtocol,
   DEFAULT_SHARD_POLLER_RULES,
   DEFAULT_STREAM_LAMBDA_RULES,
 } from './stream.ts';
+
+const eventSourceMappingMetrics: Readonly<Record<string, MetricDefinition>> = {
+  records: { unit: 'records', description: 'records written to the stream' },
+  behind: { unit: 'records', description: 'records not yet processed or discarded' },
+  bad_shard_age_s: {
+    title: 'iterator age of the blocked shard',
+    unit: 's',
+    description: 'peak iterator age of the shard with the poison record',
+  },
+  other_shards_age_s: {
+    title: 'iterator age of other shards',
+    unit: 's',
+    description: 'peak iterator age of the other shards',
+  },
+  discarded: {
+    title: 'records discarded',
+    unit: 'records',
+    description:
+      'discarded records reported to the on-failure destination (SQS and SNS get only batch metadata; S3 gets the full invocation record)',
+  },
+};
+
+function createStreamLambdaMetricsCollector(): MetricsCollector<EventSourceMappingStates> {
+  const ages = new Map<string, number>();
+  return {
+    event(e) {
+      if (e.kind === 'sample' && e.series.startsWith('age '))
+        ages.set(e.series, Math.max(ages.get(e.series) ?? 0, e.value));
+      return undefined;
+    },
+    end(world) {
+      const shards = world.listStates('shard').map(({ state }) => state);
+      const others = [...ages].filter(([name]) => name !== 'age shard1').map(([, age]) => age);
+      return {
+        records: shards.reduce((n, s) => n + s.arrivalTimesUs.length, 0),
+        behind: shards.reduce((n, s) => n + s.arrivalTimesUs.length - s.checkpoint, 0),
+        bad_shard_age_s: ages.get('age shard1') ?? 0,
+        other_shards_age_s: Math.max(0, ...others),
+        discarded: world.getState('dlq')?.items.length ?? 0,
+      };
+    },
+  };
+}
+
+function formatEventSourceMappingHeadline(run: SimulationRun<EventSourceMappingParams>): string {
+  const getMetric = (name: string) => run.metrics[name] ?? 0;
+  return getMetric('discarded') > 0
+    ? `Poison record discarded after shard1 fell ${getMetric('bad_shard_age_s').toFixed(0)} s behind`
+    : `Iterator age reaches ${getMetric('bad_shard_age_s').toFixed(0)} s on shard1 and ${getMetric('other_shards_age_s').toFixed(0)} s on other shards`;
+}
+
+const findBlockedShardSpan = (run: SimulationRun<EventSourceMappingParams>) =>
+  findFirstSpanInState(run, 'blocked', 'blocked');
 
 /** A stream event source mapping, in which one record that always fails blocks its shard. */
 export const eventSourceMappingVariant = defineVariant({

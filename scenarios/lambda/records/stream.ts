@@ -11,9 +11,16 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
+import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
-import { logEvent } from './facts.ts';
 import type { EventSourceMappingParams } from './params.ts';
+
+/** Structured data that the event source mapping attaches to trace events. */
+type EventData =
+  /** The records numbered `from` through `to` were discarded. */
+  { readonly eventType: 'discard'; readonly from: number; readonly to: number };
+
+export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
 
 /**
  * An event source mapping for Kinesis or DynamoDB Streams processes one batch per shard at a time, in order.

@@ -3,7 +3,6 @@ import { REQUEST_STYLE, RESPONSE_STYLE } from '../../../src/sim/message-styles.t
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createInvocationMetricsCollector, invocationMetrics, invocationProperties } from '../invocations.ts';
 import { estimateLambdaRequestCount, lambdaFunctionParams, validateLambdaFunctionParams } from '../params.ts';
-import { lambdaCalculations } from './calculations.ts';
 import { countDrawnLambdaEnvironments, createLambdaMutantProtocols } from './frontend.ts';
 import {
   findSyncInvocationHighlightSpan,
@@ -11,7 +10,7 @@ import {
   formatSyncInvocationHeadline,
 } from './headline.ts';
 import { canDrawEveryLambdaMessage } from './lanes.ts';
-import { syncLambdaQuestionGenerators } from './question-generators.ts';
+import { lambdaCalculations, syncLambdaQuestionGenerators } from './question-generators.ts';
 import { lambdaRequestRoles } from './roles.ts';
 
 const MAX_REQUESTS = 20_000_000;

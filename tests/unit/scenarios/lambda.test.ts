@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents as findStreamEvents } from '../../../scenarios/lambda/records/facts.ts';
+import { findEvents as findStreamEvents } from '../../../scenarios/lambda/records/stream.ts';
 import { findEvents } from '../../../scenarios/lambda/requests/facts.ts';
 import lambda from '../../../scenarios/lambda/scenario.ts';
 import { LAMBDA_LIMITS } from '../../../src/sim/aws/lambda.ts';

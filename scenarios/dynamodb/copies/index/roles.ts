@@ -1,6 +1,24 @@
 import type { StatesByRole } from '../../../../src/sim/scenario.ts';
-import { orderAppProtocol } from './apps.ts';
+import { pickRandomElement } from '../../../../src/sim/selection.ts';
+import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from '../app.ts';
+import type { GsiParams } from './params.ts';
 import { createBaseTableProtocol, createGsiProtocol } from './protocol.ts';
+
+/** The statuses that an order goes through, in order. */
+export const ORDER_STATUSES = ['placed', 'paid', 'packed', 'shipped', 'delivered'];
+
+/**
+ * `app1` advances one order through its statuses in the table, while the other applications query the index.
+ */
+const orderAppProtocol = createDynamoDbAppProtocol<GsiParams>({
+  planNext(ctx, startedCount) {
+    if (ctx.nodeId !== 'app1')
+      return createPlannedDynamoDbOperation('query', pickRandomElement(ctx, ORDER_STATUSES));
+    const status = ORDER_STATUSES[startedCount];
+    return status === undefined ? undefined : createPlannedDynamoDbOperation('put', 'o1', status);
+  },
+  chooseServers: (ctx, { operation: { f } }) => ctx.nodesWithRole(f === 'query' ? 'gsi' : 'base'),
+});
 
 export const gsiRoles = {
   base: createBaseTableProtocol(),

@@ -1,4 +1,11 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts';
+import type { SimulationRun } from '../../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../../src/sim/scenario-group.ts';
+import {
+  getCompletedOperations,
+  getFaultEvents,
+  getViolationHeadline,
+} from '../../../../src/sim/trace-queries.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   CROSS_REGION_TIMINGS,
@@ -8,14 +15,55 @@ import {
   regionStateStyles,
 } from '../global-tables.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
-import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
+import {
+  dynamoDbApiMessageStyles,
+  findStalestReadSpan,
+  getTimeWindowWithoutIdleEnd,
+} from '../presentation.ts';
+import { findEvents } from './facts.ts';
 import { createMrecMetricsCollector } from './metrics.ts';
 import { mrecParams } from './params.ts';
-import { findMrecHighlightSpan, formatMrecHeadline } from './presentation.ts';
 import { mrecProperties } from './properties.ts';
 import { CORRECT_MREC_RULES, createMrecRegionProtocol } from './protocol.ts';
 import { mrecQuestionGenerators } from './question-generators.ts';
 import { mrecRoles } from './roles.ts';
+
+const VIOLATION_HEADLINES = {
+  'cross-Region convergence': 'The Regions never converge',
+  'read-your-writes within a Region': 'Read-your-writes violated within a Region',
+};
+
+function formatMrecHeadline(run: SimulationRun): string {
+  const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
+  if (violationHeadline) return violationHeadline;
+  const { lost_updates = 0, newer_lost = 0, stale_strong_reads = 0 } = run.metrics;
+  if (getFaultEvents(run, 'clock').length > 0 && newer_lost > 0)
+    return `Clock skew: ${formatCountWithNoun(newer_lost, 'newer write')} overwritten by older data`;
+  if (lost_updates > 0)
+    return `Last writer wins: ${formatCountWithNoun(lost_updates, 'acknowledged write')} silently lost`;
+  return stale_strong_reads > 0
+    ? `Always available, but replication lag causes ${formatCountWithNoun(stale_strong_reads, 'stale read')}`
+    : 'Always available, with no write conflicts in this run';
+}
+
+/** Finds the acknowledged write that survived the longest before a concurrent write replaced it. */
+function findLostWriteSpan(run: SimulationRun) {
+  // Only the writes that the headline counts are candidates.
+  const lostOps = run.evidence && 'ops' in run.evidence ? run.evidence.ops : [];
+  const puts = getCompletedOperations(run).filter(
+    ({ call, end }) => lostOps.includes(call.op) && end.outcome === 'ok',
+  );
+  const spans = findEvents(run, 'overwrite').flatMap((overwrite) => {
+    const put = puts.find(({ call, end }) => call.op === overwrite.lost && end.at < overwrite.at);
+    if (!put) return [];
+    const label = `acknowledged x=${put.call.value} is lost after ${formatUsAsMs(overwrite.at - put.end.at)}`;
+    return [{ from: put.end.at, to: overwrite.at, label }];
+  });
+  return spans.sort((a, b) => b.to - b.from - (a.to - a.from))[0];
+}
+
+const findMrecHighlightSpan = (run: SimulationRun) =>
+  findLostWriteSpan(run) ?? findStalestReadSpan(run, 'get');
 
 /**
  * Shows a global table with multi-Region eventual consistency: Regions respond on their own and converge

@@ -1,21 +1,88 @@
+import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts';
+import type { MetricsCollector, SimulationRun } from '../../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../../src/sim/scenario-group.ts';
+import {
+  getCompletedOperations,
+  getFaultEvents,
+  getViolationHeadline,
+} from '../../../../src/sim/trace-queries.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   CROSS_REGION_TIMINGS,
+  findLostWrites,
   GLOBAL_TABLE_REGIONS,
   globalTableMetrics,
   globalTableParams,
   oregonPartitionAndHealFaults,
+  RegionsByWriteTracker,
   regionStateStyles,
+  ZEROED_GLOBAL_TABLE_METRICS,
 } from '../global-tables.ts';
+import { AppOperationStats, StaleReadTracker } from '../metrics.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
-import { createMrscMetricsCollector } from './metrics.ts';
-import { findFirstWriteSpan, formatMrscHeadline } from './presentation.ts';
-import { mrscProperties } from './properties.ts';
+import { AcknowledgedPutTracker } from '../properties.ts';
+import { matchEvent } from './facts.ts';
+import { listSurvivingMrscWrites, listWritesInRegion, mrscProperties } from './properties.ts';
 import { createMrscRegionProtocol } from './protocol.ts';
-import { mrscRoles } from './roles.ts';
+import { type MrscStates, mrscRoles } from './roles.ts';
 import { CORRECT_MRSC_RULES } from './state.ts';
+
+function createMrscMetricsCollector(): MetricsCollector<MrscStates> {
+  const operationStats = new AppOperationStats(ZEROED_GLOBAL_TABLE_METRICS);
+  const reads = new StaleReadTracker();
+  const puts = new AcknowledgedPutTracker();
+  const locations = new RegionsByWriteTracker();
+  return {
+    eventKinds: ['invoke', 'return', 'note'],
+    changed({ role, node, after }) {
+      if (role === 'strong' && after) locations.recordStored(listWritesInRegion(after), node);
+      return undefined;
+    },
+    event(event) {
+      const acknowledged = puts.observe(event);
+      if (acknowledged !== undefined && locations.getRegions(acknowledged).length < 2)
+        operationStats.add('not_in_two_regions');
+      if (matchEvent(event, 'cancel')) operationStats.add('conflicts');
+      const operation = operationStats.observe(event);
+      if (operation && reads.observeAndCheckStale(operation)) operationStats.add('stale_strong_reads');
+      return undefined;
+    },
+    end: (world) => ({
+      ...operationStats.getMetrics(),
+      lost_updates: findLostWrites(puts, listSurvivingMrscWrites(world)).length,
+      ...reads.getMetrics(),
+    }),
+  };
+}
+
+const VIOLATION_HEADLINES = {
+  'strong reads are linearizable': 'Stale read: a strong read returns an overwritten value',
+  'read-your-writes within a Region': 'Read-your-writes violated within a Region',
+  'acknowledged writes are in two Regions': 'An acknowledged write exists in only one Region',
+  'no acknowledged write is lost': 'An acknowledged write is lost',
+};
+
+function formatMrscHeadline(run: SimulationRun): string {
+  const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
+  if (violationHeadline) return violationHeadline;
+  const { failed = 0, unknown = 0, write_ms = 0, conflicts = 0 } = run.metrics;
+  return getFaultEvents(run, 'partition', 'crash', 'cut').length > 0
+    ? `Strong consistency: no data lost, but ${formatCountWithNoun(failed + unknown, 'operation')} failed`
+    : `Strong consistency: writes take ${Math.round(write_ms)} ms, with ${formatCountWithNoun(conflicts, 'conflict')}`;
+}
+
+/** Finds the period that the first successful write spent waiting for a second Region. */
+function findFirstWriteSpan(run: SimulationRun) {
+  const write = getCompletedOperations(run).find(({ call, end }) => call.f === 'put' && end.outcome === 'ok');
+  return (
+    write && {
+      from: write.call.at,
+      to: write.end.at,
+      label: `${formatUsAsMs(write.end.at - write.call.at)} to reach two Regions`,
+    }
+  );
+}
 
 /** Shows a global table with multi-Region strong consistency: Regions agree before they respond. */
 export const mrscGlobalTableScenario = defineVariant({
