@@ -1,6 +1,7 @@
 /** Compares this checkout with an earlier commit. It uses only the command line, so the two can differ in any internal way. */
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
@@ -14,6 +15,8 @@ const RENAMED_LABELS: Readonly<Record<string, Readonly<Record<string, string>>>>
     Appended: 'AppendEntriesResponse',
   },
 };
+
+const RENAMED_NAMES = readRenamedNames();
 
 /** Arguments of `simulate`. Each workload takes about a second. */
 const SPEED_WORKLOADS: Readonly<Record<string, string>> = {
@@ -31,29 +34,55 @@ const EXIT_BAD_INPUT = 2;
 type Subcommand = 'simulate' | 'design';
 
 /**
- * Checks out `ref`, counts the commands whose output is unchanged, and measures the simulator's speed relative to it.
+ * Counts the commands whose output is the same as the baseline's, and measures the simulator's speed relative to it.
  * Each command whose output has changed is listed on stderr.
  *
- * @throws Error if `ref` can't be checked out and built.
+ * @param baseline A commit, or the folder of a checkout that is already built.
+ * @throws Error if the commit can't be checked out and built.
  */
-export function compareWithCommit(ref: string): Promise<BenchmarkResult[]> {
-  return withCheckout(ref, async (baseline) => [
-    ...(await compareAllOutputs(baseline)),
-    ...(await compareSpeed(baseline)),
-  ]);
+export function compareWithBaseline(
+  baseline: string,
+  { isPresetsOnly }: { readonly isPresetsOnly: boolean },
+): Promise<BenchmarkResult[]> {
+  const compare = async (root: string) => [
+    ...(await comparePresets(root)),
+    ...(isPresetsOnly ? [] : [...(await compareOtherOutputs(root)), ...(await compareSpeed(root))]),
+  ];
+  return existsSync(join(baseline, 'package.json'))
+    ? compare(resolve(baseline))
+    : withCheckout(baseline, compare);
 }
 
-async function compareAllOutputs(baseline: string): Promise<BenchmarkResult[]> {
-  const [list] = await runBatch(baseline, 'simulate', ['--list --format json']);
-  const scenarios: { id: string; presets: { name: string }[] }[] = JSON.parse(list?.output ?? '');
-  const presets = scenarios.flatMap(({ id, presets }) => presets.map(({ name }) => `${id} --preset ${name}`));
-  const descriptions = scenarios.map(({ id }) => `${id} --describe`);
+/** Returns the arguments of `simulate` that describe each of the checkout's scenarios. */
+async function listDescribeCommands(root: string): Promise<string[]> {
+  const [list] = await runBatch(root, 'simulate', ['--list --format json']);
+  const scenarios: { id: string }[] = JSON.parse(list?.output ?? '');
+  return scenarios.map(({ id }) => `${id} --describe`);
+}
+
+/** The JSON has a run's trace, verdicts and metrics, the text has its summary, and the SVG is its diagram. */
+async function comparePresets(baseline: string): Promise<BenchmarkResult[]> {
+  const commands = (await listDescribeCommands(baseline)).map((command) => `${command} --format json`);
+  const scenarios: { id: string; presets: string[]; mutants: { name: string }[] }[] = (
+    await runBatch(baseline, 'simulate', commands)
+  ).map(({ output }) => JSON.parse(output));
+  const cases = {
+    presets: scenarios.flatMap(({ id, presets }) => presets.map((name) => `${id} --preset ${name}`)),
+    mutants: scenarios.flatMap(({ id, mutants }) => mutants.map(({ name }) => `${id} --against ${name}`)),
+  };
+  const rows: BenchmarkResult[] = [];
+  for (const [subject, args] of Object.entries(cases))
+    for (const format of ['json', 'text', 'svg'] as const)
+      rows.push(await compareOutputs(baseline, subject, 'simulate', args, format));
+  return rows;
+}
+
+async function compareOtherOutputs(baseline: string): Promise<BenchmarkResult[]> {
+  const descriptions = await listDescribeCommands(baseline);
   const [library] = await runBatch(baseline, 'design', ['--list']);
   // Every commit accepts `holds`, whereas older ones would silently run the first design for `working`.
   const designs = (library?.output.match(/^\S+/gm) ?? []).flatMap((id) => [`run ${id}`, `run ${id}:holds`]);
   return [
-    await compareOutputs(baseline, 'presets', 'simulate', presets, 'json'),
-    await compareOutputs(baseline, 'presets', 'simulate', presets, 'svg'),
     await compareOutputs(baseline, 'scenario descriptions', 'simulate', descriptions, 'json'),
     await compareOutputs(baseline, 'reference designs', 'design', designs, 'json'),
   ];
@@ -64,7 +93,7 @@ async function compareOutputs(
   subject: string,
   subcommand: Subcommand,
   cases: readonly string[],
-  format: 'json' | 'svg',
+  format: 'json' | 'text' | 'svg',
 ): Promise<BenchmarkResult> {
   const name = `${subject} with the same ${format.toUpperCase()}`;
   process.stderr.write(`${name} …\n`);
@@ -93,8 +122,41 @@ function isSameResult(command: string, before?: BatchResult, after?: BatchResult
       (text, [oldLabel, newLabel]) => text.replaceAll(newLabel, oldLabel),
       output,
     );
+  if (before.exitCode !== after.exitCode) return false;
+  const [oldOutput, newOutput] = [restoreOldLabels(before.output), restoreOldLabels(after.output)];
+  return command.endsWith('--format json')
+    ? isSameJson(JSON.parse(oldOutput), JSON.parse(newOutput))
+    : oldOutput === newOutput;
+}
+
+/** Compares JSON values, allowing for the renamed fields and event types that the changelog lists. */
+function isSameJson(before: unknown, after: unknown, field?: string): boolean {
+  if (!isObject(before) || !isObject(after))
+    return before === after || (field === 'eventType' && RENAMED_NAMES.has(`${before} → ${after}`));
+  const newKeys = Object.keys(after);
   return (
-    before.exitCode === after.exitCode && restoreOldLabels(before.output) === restoreOldLabels(after.output)
+    Object.keys(before).length === newKeys.length &&
+    Object.entries(before).every(([oldKey, value]) => {
+      const key =
+        oldKey in after ? oldKey : newKeys.find((newKey) => RENAMED_NAMES.has(`${oldKey} → ${newKey}`));
+      return key !== undefined && isSameJson(value, after[key], key);
+    })
+  );
+}
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null;
+
+/** Reads the changelog's table of renamed JSON fields as `old → new`. A row may list several names in each column. */
+function readRenamedNames(): Set<string> {
+  const changelog = readFileSync(join(PROJECT_ROOT, 'CHANGELOG.md'), 'utf8');
+  const table = changelog.split('### Renamed JSON fields')[1]?.split('\n#')[0] ?? '';
+  const listNames = (cell = '') => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name);
+  return new Set(
+    table.split('\n').flatMap((row) => {
+      const [, oldNames, newNames] = row.split('|');
+      return listNames(oldNames).map((name, index) => `${name} → ${listNames(newNames)[index]}`);
+    }),
   );
 }
 

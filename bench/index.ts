@@ -78,10 +78,14 @@ program
   .description(
     "Compares the simulator's output and speed, and the design lab's output, with an earlier commit.",
   )
-  .argument('[ref]', 'the baseline commit', '1566209')
-  .action(async (ref) => {
-    const { compareWithCommit } = await import('./compare.ts');
-    reportAndExit(await compareWithCommit(ref), program.opts().json);
+  .argument('[baseline]', 'a commit, or the folder of a built checkout', '1566209')
+  .option('--presets', 'compare only the output of presets and mutants')
+  .action(async (baseline, { presets }) => {
+    const { compareWithBaseline } = await import('./compare.ts');
+    reportAndExit(
+      await compareWithBaseline(baseline, { isPresetsOnly: presets === true }),
+      program.opts().json,
+    );
   });
 
 program

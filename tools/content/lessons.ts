@@ -5,7 +5,6 @@ import type { Curriculum, Lesson } from '../../src/content/lessons/curriculum.ts
 import type { LessonPage } from '../../src/content/lessons/pages.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
 import { buildQuestionDesignRunConfig } from '../../src/design/examples/question-runs.ts';
-
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
 import { chooseRunsToCompare } from '../../src/sim/compare.ts';
 import { resolveMarks } from '../../src/sim/marks.ts';
