@@ -174,7 +174,7 @@ export const interview: UserFlow = async (episode, rng) => {
     episode.expectStored(
       user,
       `“${content}”`,
-      ({ utterances = [] }) => utterances.filter((u) => u.words === content).length,
+      ({ transcriptLines = [] }) => transcriptLines.filter((u) => u.text === content).length,
       1,
       max,
     );
@@ -253,7 +253,7 @@ export const round: UserFlow = async (episode) => {
     episode.expectStored(
       user,
       'votes',
-      ({ plays = [] }) => plays.filter(({ did }) => did === 'vote').length,
+      ({ playerActions = [] }) => playerActions.filter(({ action }) => action === 'vote').length,
       isCounted ? 1 : 0,
       1,
     );
@@ -290,7 +290,11 @@ async function answerDaily(episode: Episode): Promise<void> {
       act,
       createMatcher('an answer is kept', /^(?:Your answer|Your new answer):.*as a review/s, user),
     );
-    episode.expectStored(user, 'answers to questions of the day', ({ replies = [] }) => replies.length);
+    episode.expectStored(
+      user,
+      'answers to questions of the day',
+      ({ dailyAnswers = [] }) => dailyAnswers.length,
+    );
     episode.transcript.push(text.split('as a review.')[1]!);
   }
 }

@@ -42,15 +42,18 @@ export async function qualifyForCertificate(store: Store, learner: number, scope
   const { id } = await store.exams.startAttempt({ learner, scope, at: 1 }, noLimit);
   const item = {
     id: 'old',
-    put: 'old',
+    instanceId: 'old',
     topic: 'aws',
     level: 3,
-    words: 1,
+    wordCount: 1,
     at: 1,
     difficulty: 0,
-    doubt: 0,
+    difficultyStdDev: 0,
     guessing: 0,
   };
-  const items = Array(EXAM_RULES.minAnswers).fill({ ...item, answer: { given: {}, right: true, at: 9000 } });
+  const items = Array(EXAM_RULES.minAnswers).fill({
+    ...item,
+    answer: { response: {}, right: true, at: 9000 },
+  });
   await store.exams.updateAttempt(id, () => ({ items, endedAt: 9000 }));
 }

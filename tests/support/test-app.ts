@@ -138,7 +138,7 @@ export class TestUser {
 
   runCommand = (line: string) => {
     const [name = '', ...rest] = line.slice(1).split(' ');
-    return this.sendEvent({ kind: 'command', name, line: rest.join(' ') });
+    return this.sendEvent({ kind: 'command', name, argumentText: rest.join(' ') });
   };
 
   button(label: string): Button {

@@ -207,7 +207,7 @@ it('denies a command to users without permission however it is invoked, and says
     for (const user of [bystander, otherChannelManager, directMessageUser])
       for (const input of [
         line,
-        { kind: 'command', name, line: rest.join(' ') },
+        { kind: 'command', name, argumentText: rest.join(' ') },
         { kind: 'press', action: `type:${line}` },
       ])
         expect(await group.attempt(user, input), line).toMatchObject({ isRejection: true, private: true });

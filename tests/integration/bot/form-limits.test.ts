@@ -56,7 +56,7 @@ const createForm = (value?: string): Form => ({
   fields: [{ kind: 'paragraph', name: 'note', label: 'Note', maxLength: 1500, value }],
 });
 const createSubmission = (note: string) =>
-  ({ kind: 'submit', fields: { note }, place: { platform: 'slack' } }) as unknown as Extract<
+  ({ kind: 'submit', fields: { note }, channelRef: { platform: 'slack' } }) as unknown as Extract<
     ChatEvent,
     { kind: 'submit' }
   >;

@@ -65,7 +65,8 @@ describe('/settings', () => {
     "starts from the platform's time zone %s and keeps a zone that the user has set",
     async (timezone, initialZone) => {
       const ana = createUser('Ana');
-      const requestSettings = () => ana.sendEvent({ kind: 'command', name: 'settings', line: '', timezone });
+      const requestSettings = () =>
+        ana.sendEvent({ kind: 'command', name: 'settings', argumentText: '', timezone });
       expect(await requestSettings()).toContain(`Time zone: **${initialZone}**`);
       await ana.runCommand('/settings timezone=UTC');
       expect(await requestSettings()).toContain('Time zone: **UTC**');
@@ -152,7 +153,12 @@ describe('/settings', () => {
     expect(await ben.runCommand('/leaderboard all of=channel')).toContain('No one is on the leaderboard');
     const directChannel = { platform: 'discord', workspaceId: 'd1', channel: 'd1', isDirect: true };
     expect(
-      await ben.sendEvent({ kind: 'command', name: 'leaderboard', line: '', channelRef: directChannel }),
+      await ben.sendEvent({
+        kind: 'command',
+        name: 'leaderboard',
+        argumentText: '',
+        channelRef: directChannel,
+      }),
     ).toContain('Run this command in your study group’s server');
   });
 

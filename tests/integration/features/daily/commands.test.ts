@@ -138,7 +138,7 @@ class TestUser {
   }
   runCommand = (line: string) => {
     const [name = '', ...rest] = line.slice(1).split(' ');
-    return this.sendEvent({ kind: 'command', name, line: rest.join(' ') });
+    return this.sendEvent({ kind: 'command', name, argumentText: rest.join(' ') });
   };
   press = (action: string) => this.sendEvent({ kind: 'press', action });
   form(action: string): Form {
@@ -428,7 +428,7 @@ describe('/daily', () => {
     const mia = new TestUser('Mia', true);
     const channelRef = { platform: 'discord', workspaceId: 's1', channel: 'c1', guest: true };
     expect(
-      await mia.sendEvent({ kind: 'command', name: 'daily', line: 'post at=09:00', channelRef }),
+      await mia.sendEvent({ kind: 'command', name: 'daily', argumentText: 'post at=09:00', channelRef }),
     ).toContain('until a server manager adds me');
     expect(await store.schedules.listByWorkspace('discord', 's1')).toEqual([]);
   });

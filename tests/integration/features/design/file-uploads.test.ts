@@ -92,7 +92,7 @@ it('compares an uploaded file with the latest design or with a named one', async
     ana.sendEvent({
       kind: 'command',
       name: 'design',
-      line,
+      argumentText: line,
       files: createUpload('shop.txt', createDesignText('Today')),
     });
   expect(await compare('compare')).toContain('Yesterday vs. Today');

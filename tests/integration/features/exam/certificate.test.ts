@@ -49,7 +49,7 @@ async function awardCertificate() {
       stranger.sendEvent({
         kind: 'command',
         name: 'assess',
-        line: 'verify',
+        argumentText: 'verify',
         files: { file: [{ name, size: 0, read: async () => Buffer.from(content) }] },
       }),
   };
