@@ -4,9 +4,7 @@ import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
 import { applyDesignSettingOverrides } from '../design/edit/variants.ts';
 import { loadDesignLibrary } from '../design/examples/library.ts';
-import { formatCostLine } from '../design/model/cost.ts';
 import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
-import { formatDollars } from '../design/model/format.ts';
 import type { DesignRunConfig } from '../design/model/run-config.ts';
 import { formatDesign } from '../design/text/format.ts';
 import { getDesignHelp } from '../design/text/help-topics.ts';
@@ -15,13 +13,11 @@ import { formatDesignAsMermaid } from '../design/text/mermaid/write.ts';
 import {
   type DesignLabRequest,
   type DesignReport,
-  describeFixedTargets,
   formatDesignIssue,
   parseAndCheckDesign,
 } from '../design/verdict/evaluate.ts';
 import { parseDesignFault } from '../design/verdict/fault-input.ts';
-import { formatDesignFix } from '../design/verdict/fixes.ts';
-import { formatTargetResult } from '../design/verdict/targets.ts';
+import { describeDesignReport, formatFixLine, formatTargetLine } from '../design/verdict/report-text.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
 import { formatTitledHeadline } from '../sim/summary.ts';
@@ -210,21 +206,18 @@ function checkDesign(text: string, { format, out }: Options): void {
 }
 
 function formatReport(report: DesignReport): string {
+  const { load, targets, cost, fixSummary, fixes, warnings } = describeDesignReport(report);
   return [
     formatTitledHeadline(report),
-    report.load,
+    load,
     '',
-    ...report.targets.map(formatTargetResult),
-    ...report.cost.lines.map((line) => `  ${formatCostLine(line)} (${line.source}, ${line.accessedOn})`),
-    `  ${formatDollars(report.cost.dollars)} per month. ${report.cost.note}`,
-    ...(report.testedChangeCount > 0
-      ? [
-          '',
-          `Tested ${formatCountWithNoun(report.testedChangeCount, 'change')}. ${report.fixes.length > 0 ? `These meet ${describeFixedTargets(report)}:` : 'None of them meets all SLOs.'}`,
-          ...report.fixes.map((fix) => `  ${formatDesignFix(fix)}`),
-        ]
-      : []),
-    ...report.warnings,
+    ...targets.map(formatTargetLine),
+    ...cost.lines.map((line) => `  ${line}`),
+    `  ${cost.total} per month. ${cost.note}`,
+    ...cost.sources.map(({ source, accessedOn }) => `  Source: ${source}, ${accessedOn}`),
+    ...(fixSummary === undefined ? [] : ['', fixSummary]),
+    ...fixes.map((fix) => `  ${formatFixLine(fix)}`),
+    ...warnings,
     ...[...report.problems, ...report.diagnostics].map(formatDesignIssue),
     ...report.defaultedSettings.map((line) => `Defaults for ${line}`),
   ].join('\n');

@@ -41,14 +41,14 @@ export const isImportedDiagram = ({ components }: Design): boolean =>
  *
  * @throws InvalidInputError if no text can describe the goal, for example because it has too many components.
  */
-export function rewriteDesignText(text: string, goal: Design): RewrittenDesign {
+export function rewriteDesignText(text: string, desired: Design): RewrittenDesign {
   const attempts: RewrittenDesign[] = [];
   let refusal: string | undefined;
   const attempt = (candidate: string, isReformatted = false): Design | undefined => {
     const { design, diagnostics } =
-      goal.components.length > 0 ? parseDesign(candidate) : { design: goal, diagnostics: [] };
+      desired.components.length > 0 ? parseDesign(candidate) : { design: desired, diagnostics: [] };
     if (design)
-      attempts.push({ text: candidate, isReformatted, sideEffects: findDesignDifferences(goal, design) });
+      attempts.push({ text: candidate, isReformatted, sideEffects: findDesignDifferences(desired, design) });
     else refusal = diagnostics[0]?.message;
     return design;
   };
@@ -63,14 +63,16 @@ export function rewriteDesignText(text: string, goal: Design): RewrittenDesign {
       : undefined;
   if (current) {
     const edit = (spelledOut?: ReadonlySet<string>) =>
-      spliceStatements(text, statements, planChanges({ statements, current, goal, spelledOut }));
+      spliceStatements(text, statements, planChanges({ statements, current, desired, spelledOut }));
     const result = attempt(edit());
     if (!findExact()) {
-      const misread = goal.components.filter((one) => !isSameComponent(one, findComponent(result, one.name)));
+      const misread = desired.components.filter(
+        (one) => !isSameComponent(one, findComponent(result, one.name)),
+      );
       attempt(edit(new Set(misread.map(({ name }) => name))));
     }
   }
-  if (!findExact()) attempt(formatDesign(goal), true);
+  if (!findExact()) attempt(formatDesign(desired), true);
   const [best] = attempts.toSorted(
     (a, b) => countDifferences(a.sideEffects) - countDifferences(b.sideEffects),
   );
@@ -87,7 +89,7 @@ const isSameComponent = (a: DesignComponent, b: DesignComponent | undefined): bo
 interface RewriteContext {
   readonly statements: readonly DesignStatement[];
   readonly current: Design;
-  readonly goal: Design;
+  readonly desired: Design;
   /** If it is set, changed calls and these components are written out in full instead of phrase by phrase. */
   readonly spelledOut: ReadonlySet<string> | undefined;
 }
@@ -113,10 +115,10 @@ function planChanges(context: RewriteContext): StatementChanges {
 }
 
 function planComponentChanges(
-  { statements, current, goal, spelledOut }: RewriteContext,
+  { statements, current, desired, spelledOut }: RewriteContext,
   changes: StatementChanges,
 ) {
-  const isRemoved = (name: string) => findComponent(current, name) && !findComponent(goal, name);
+  const isRemoved = (name: string) => findComponent(current, name) && !findComponent(desired, name);
   statements.forEach((statement, i) => {
     if (statement.kind === 'component' && isRemoved(statement.name)) changes.replacements.set(i + 1, '');
     if (statement.kind === 'placement' && statement.members.some(isRemoved)) {
@@ -127,7 +129,7 @@ function planComponentChanges(
   const definitionLines = current.components.flatMap(({ line = 0 }) =>
     statements[line - 1]?.kind === 'component' ? line : [],
   );
-  for (const component of goal.components) {
+  for (const component of desired.components) {
     const old = findComponent(current, component.name);
     const definition = formatComponentDefinition(component);
     const isSpelledOut = spelledOut?.has(component.name);
@@ -153,17 +155,17 @@ function planComponentChanges(
 }
 
 function planCallChanges(
-  { statements, current, goal, spelledOut }: RewriteContext,
+  { statements, current, desired, spelledOut }: RewriteContext,
   changes: StatementChanges,
 ) {
   const hasSameEnds = (a: DesignCall, b: DesignCall) => a.from === b.from && a.to === b.to;
   const isUnchanged = (old: DesignCall, call: DesignCall) =>
-    hasSameEnds(old, call) && formatCallPhrases(current, old) === formatCallPhrases(goal, call);
+    hasSameEnds(old, call) && formatCallPhrases(current, old) === formatCallPhrases(desired, call);
   // Unchanged calls are paired first, because two components can have several calls between them.
   const paired = new Set<DesignCall>();
   const origins = new Map<DesignCall, DesignCall>();
   for (const matches of [isUnchanged, hasSameEnds])
-    for (const call of goal.calls) {
+    for (const call of desired.calls) {
       const old = !origins.has(call) && current.calls.find((one) => !paired.has(one) && matches(one, call));
       if (!old) continue;
       paired.add(old);
@@ -173,7 +175,7 @@ function planCallChanges(
   // A new call belongs to the statement of the call before it, because calls are made in the order written.
   const lastDefinition = statements.findLastIndex(({ kind }) => kind === 'component') + 1;
   let previousLine = current.calls[0]?.line ?? (lastDefinition || statements.length);
-  const callsByLine = Map.groupBy(goal.calls, (call) => {
+  const callsByLine = Map.groupBy(desired.calls, (call) => {
     previousLine = origins.get(call)?.line ?? previousLine;
     return previousLine;
   });
@@ -182,14 +184,14 @@ function planCallChanges(
     const calls = callsByLine.get(line) ?? [];
     const format = (some: readonly DesignCall[]) =>
       formatCallChains(
-        goal,
+        desired,
         some.map((call) => ({ ...call, line })),
       ).map(({ text }) => text);
     const changed = oldCalls.filter((old, i) => !calls[i] || !isUnchanged(old, calls[i]));
     const [old, call] = [oldCalls.at(-1), calls[oldCalls.length - 1]];
     // Phrases after the colon apply to the last arrow only.
     if (old && call && changed[0] === old && hasSameEnds(old, call) && !spelledOut) {
-      const [before, after] = [formatCallPhrases(current, old), formatCallPhrases(goal, call)];
+      const [before, after] = [formatCallPhrases(current, old), formatCallPhrases(desired, call)];
       const { raw } = getElementOrThrow(statements, line - 1);
       changes.replacements.set(line, editPhrases(raw, before, after, parseCallSettingPhrase));
     } else if (changed.length > 0) {
@@ -200,8 +202,8 @@ function planCallChanges(
   }
 }
 
-function planTargetChanges({ statements, current, goal }: RewriteContext, changes: StatementChanges) {
-  const [before, after] = [current.targets.map(formatDesignTarget), goal.targets.map(formatDesignTarget)];
+function planTargetChanges({ statements, current, desired }: RewriteContext, changes: StatementChanges) {
+  const [before, after] = [current.targets.map(formatDesignTarget), desired.targets.map(formatDesignTarget)];
   const [removed, added] = [subtractItems(before, after), subtractItems(after, before)];
   const lines = new Set(current.targets.map(({ line = 0 }) => line));
   for (const line of lines) {

@@ -21,9 +21,9 @@ export class Autoscaler {
   readonly component: number;
   readonly #kernel: DesignEngineKernel;
   readonly #fleet: ScalableFleet;
-  readonly #recommendations: number[] = [];
+  readonly #recommendedCounts: number[] = [];
   #startingCount = 0;
-  #previousBusyArea = 0;
+  #previousBusySlotTimeUs = 0;
   #lastReadyAtUs = 0;
   #isShortOfInstances = false;
 
@@ -56,15 +56,15 @@ export class Autoscaler {
         kernel.status[i] = INSTANCE_DOWN;
     }
     const busyInstances =
-      (busyArea - this.#previousBusyArea) /
+      (busyArea - this.#previousBusySlotTimeUs) /
       AUTOSCALING.intervalUs /
       (cores ? 1 : kernel.concurrency[component]!);
-    this.#previousBusyArea = busyArea;
+    this.#previousBusySlotTimeUs = busyArea;
     const ratio = upCount > 0 ? busyInstances / upCount / autoscaling!.targetUtilization : 1;
     const needed = Math.abs(ratio - 1) <= AUTOSCALING.tolerance ? upCount : Math.ceil(upCount * ratio);
     const recommended = Math.min(autoscaling!.maxInstances, Math.max(minInstances, needed));
     this.#isShortOfInstances = needed > upCount || upCount === 0;
-    const recommendations = this.#recommendations;
+    const recommendations = this.#recommendedCounts;
     recommendations.push(recommended);
     if (recommendations.length > AUTOSCALING.stabilizationSamples) recommendations.shift();
     // Instances that are still starting count as well, so the same load does not trigger scaling twice.

@@ -37,7 +37,7 @@ export class DesignCallCounters {
   readonly firstAttempts: Float64Array;
   readonly retries: Float64Array;
   readonly hedges: Float64Array;
-  readonly ok: Float64Array;
+  readonly succeeded: Float64Array;
   readonly timedOut: Float64Array;
   readonly failed: Float64Array;
   readonly rejected: Float64Array;
@@ -47,7 +47,7 @@ export class DesignCallCounters {
     this.firstAttempts = createCounter('firstAttempts');
     this.retries = createCounter('retries');
     this.hedges = createCounter('hedges');
-    this.ok = createCounter('ok');
+    this.succeeded = createCounter('succeeded');
     this.timedOut = createCounter('timedOut');
     this.failed = createCounter('failed');
     this.rejected = createCounter('rejected');
@@ -157,13 +157,15 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     const { visits } = this;
     const generation = visits.generation[caller];
     const needed = Math.min(fanOut, this.plan.calls[callIndex]!.call.requiredResponses ?? fanOut);
-    visits.gatherCall[caller] = callIndex;
+    visits.scatterGatherCall[caller] = callIndex;
     visits.neededResponses[caller] = needed;
     visits.tolerableFailures[caller] = fanOut - needed;
     // An immediate rejection can end the call, and with it the caller, before the rest has been sent.
     for (
       let round = 0;
-      round < fanOut && visits.generation[caller] === generation && visits.gatherCall[caller] === callIndex;
+      round < fanOut &&
+      visits.generation[caller] === generation &&
+      visits.scatterGatherCall[caller] === callIndex;
       round++
     )
       this.#sendRound(caller, callIndex, round);
@@ -175,7 +177,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     const caller = visits.caller[attempt]!;
     if (caller < 0 || visits.generation[caller] !== visits.callerGeneration[attempt]) return false;
     const callIndex = visits.call[attempt]!;
-    return this.#fanOut[callIndex] === 0 || visits.gatherCall[caller] === callIndex;
+    return this.#fanOut[callIndex] === 0 || visits.scatterGatherCall[caller] === callIndex;
   }
 
   /** Continues a call after one of its repetitions has succeeded. */
@@ -183,7 +185,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     const { visits } = this;
     if (this.#fanOut[callIndex]! > 0) {
       if (--visits.neededResponses[caller]! > 0) return;
-      visits.gatherCall[caller] = -1;
+      visits.scatterGatherCall[caller] = -1;
     } else if (round + 1 < this.#times[callIndex]!) {
       this.#sendRound(caller, callIndex, round + 1);
       return;
@@ -195,7 +197,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
   #failRound(caller: number, callIndex: number, outcome: number): void {
     if (this.#fanOut[callIndex]! > 0) {
       if (this.visits.tolerableFailures[caller]!-- > 0) return;
-      this.visits.gatherCall[caller] = -1;
+      this.visits.scatterGatherCall[caller] = -1;
     }
     this.onCallFailed(caller, callIndex, outcome);
   }
@@ -214,11 +216,11 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     visits.callerGeneration[attempt] = visits.generation[caller]!;
     visits.call[attempt] = callIndex;
     visits.priorAttempts[attempt] = priorAttempts;
-    visits.round[attempt] = round;
+    visits.completedRepetitions[attempt] = round;
     const operation = visits.operation[caller]!;
     visits.operation[attempt] = operation === OPERATION_UNSPECIFIED ? this.#operation[callIndex]! : operation;
     visits.priorityRank[attempt] = visits.priorityRank[caller]!;
-    visits.step[attempt] = this.#entryStep[callIndex]!;
+    visits.nextCall[attempt] = this.#entryStep[callIndex]!;
     return attempt;
   }
 
@@ -259,7 +261,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       const roundTripUs = this.#regionLatencies?.getRoundTripUs(attempt) ?? 0;
       if (roundTripUs > 0) {
         visits.state[attempt] = VISIT_IN_TRANSIT;
-        visits.failure[attempt] = outcome;
+        visits.firstFailure[attempt] = outcome;
         // Calls that the visit no longer waits for must not be able to end it a second time.
         visits.pendingCalls[attempt] = 2 ** 30;
         this.events.push(this.now + roundTripUs, RESPONSE_ARRIVAL_EVENT, attempt);
@@ -295,17 +297,18 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       visits.caller[sibling] = SUPERSEDED;
     }
     const priorAttempts = visits.priorAttempts[attempt]!;
-    const round = visits.round[attempt]!;
+    const round = visits.completedRepetitions[attempt]!;
     const key = visits.key[attempt]!;
     const resourceId = visits.resourceId[attempt]!;
-    const cache = visits.cache[attempt]! >= 0 ? visits.cache[attempt]! : visits.component[attempt]!;
+    const cache =
+      visits.missedCache[attempt]! >= 0 ? visits.missedCache[attempt]! : visits.component[attempt]!;
     this.#release(attempt);
     if (outcome > OUTCOME_CACHE_MISS) {
       this.counts.failed[callIndex]!++;
       this.#retry(caller, callIndex, priorAttempts, round, outcome, resourceId);
       return;
     }
-    this.counts.ok[callIndex]!++;
+    this.counts.succeeded[callIndex]!++;
     this.onCallAnswered(caller, callIndex, outcome === OUTCOME_CACHE_MISS, key, cache);
     this.#completeRound(caller, callIndex, round);
   }
@@ -364,7 +367,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
           caller,
           callIndex,
           visits.priorAttempts[attempt]!,
-          visits.round[attempt]!,
+          visits.completedRepetitions[attempt]!,
           OUTCOME_TIMED_OUT,
           visits.resourceId[attempt]!,
         )
@@ -389,7 +392,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
         caller,
         callIndex,
         visits.priorAttempts[attempt]!,
-        visits.round[attempt]!,
+        visits.completedRepetitions[attempt]!,
       );
       visits.resourceId[hedgedAttempt] = visits.resourceId[attempt]!;
       visits.hedgeSibling[attempt] = hedgedAttempt;

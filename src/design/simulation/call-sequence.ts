@@ -79,7 +79,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
     const { visits } = this;
     const component = visits.component[visit]!;
     const end = this.firstCall[component + 1]!;
-    let callIndex = visits.step[visit]!;
+    let callIndex = visits.nextCall[visit]!;
     const firstRoute = this.#firstRoute[component]!;
     while (callIndex < firstRoute) {
       if (callIndex + 1 < firstRoute && this.#isParallel[callIndex + 1] === 1) {
@@ -95,13 +95,13 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
         this.#sendAsync(visit, callIndex++);
         continue;
       }
-      visits.step[visit] = callIndex + 1;
+      visits.nextCall[visit] = callIndex + 1;
       visits.pendingCalls[visit] = 1;
       this.send(visit, callIndex);
       return;
     }
     const route = callIndex < end ? this.#chooseCall(visit, callIndex, end) : -1;
-    if (route < 0) this.#finish(visit, visits.failure[visit]!);
+    if (route < 0) this.#finish(visit, visits.firstFailure[visit]!);
     else this.sendSingleCall(visit, route);
   }
 
@@ -119,7 +119,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
 
   /** Checks a call's conditions. A request without a class, such as a message, makes the calls of both classes. */
   #appliesTo(visit: number, callIndex: number): boolean {
-    if (this.#onMiss[callIndex] === 1 && this.visits.cache[visit]! < 0) return false;
+    if (this.#onMiss[callIndex] === 1 && this.visits.missedCache[visit]! < 0) return false;
     if (this.#isReplication[callIndex] === 1) {
       // Reads are not replicated, and a replicated write is not sent back.
       const { operation, call } = this.visits;
@@ -172,7 +172,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
         if (this.#async[callIndex] === 1) this.#sendAsync(visit, callIndex);
         else awaited.push(callIndex);
       }
-    visits.step[visit] = after;
+    visits.nextCall[visit] = after;
     visits.pendingCalls[visit] = awaited.length;
     // The visit may end as soon as the last call is sent, so its state is updated first.
     for (const callIndex of awaited) this.send(visit, callIndex);
@@ -185,7 +185,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
     const backgroundVisit = visits.allocate(visits.component[visit]!, this.now);
     visits.state[backgroundVisit] = VISIT_IN_BACKGROUND;
     visits.instance[backgroundVisit] = visits.instance[visit]!;
-    visits.cache[backgroundVisit] = visits.cache[visit]!;
+    visits.missedCache[backgroundVisit] = visits.missedCache[visit]!;
     visits.key[backgroundVisit] = visits.key[visit]!;
     visits.operation[backgroundVisit] = visits.operation[visit]!;
     visits.call[backgroundVisit] = callIndex;
@@ -200,7 +200,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
 
   /** Makes one call, after which the visit makes no others. */
   protected sendSingleCall(visit: number, callIndex: number): void {
-    this.visits.step[visit] = this.firstCall[this.visits.component[visit]! + 1]!;
+    this.visits.nextCall[visit] = this.firstCall[this.visits.component[visit]! + 1]!;
     this.visits.pendingCalls[visit] = 1;
     this.send(visit, callIndex);
   }
@@ -219,7 +219,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
     const { visits } = this;
     if (!isMiss) {
       if (this.#onMiss[callIndex] === 1 && visits.key[visit]! >= 0)
-        this.caches[visits.cache[visit]!]!.put(visits.key[visit]!, this.now);
+        this.caches[visits.missedCache[visit]!]!.put(visits.key[visit]!, this.now);
       return;
     }
     const passesMissOn =
@@ -229,20 +229,23 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
       return;
     }
     visits.key[visit] = key;
-    visits.cache[visit] = cache;
-    if (this.#hasCacheFallback[callIndex] === 0) visits.failure[visit] = OUTCOME_CACHE_MISS;
+    visits.missedCache[visit] = cache;
+    if (this.#hasCacheFallback[callIndex] === 0) visits.firstFailure[visit] = OUTCOME_CACHE_MISS;
   }
 
   protected onCallFailed(visit: number, callIndex: number, outcome: number): void {
     const { visits } = this;
-    if (this.#hasCacheFallback[callIndex] === 1) visits.cache[visit] = this.plan.calls[callIndex]!.to;
-    else if (visits.failure[visit]! <= OUTCOME_CACHE_MISS && !this.plan.calls[callIndex]!.call.isOptional) {
+    if (this.#hasCacheFallback[callIndex] === 1) visits.missedCache[visit] = this.plan.calls[callIndex]!.to;
+    else if (
+      visits.firstFailure[visit]! <= OUTCOME_CACHE_MISS &&
+      !this.plan.calls[callIndex]!.call.isOptional
+    ) {
       const canPropagate =
         visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM ||
         this.#isProxy[visits.component[visit]!] === 1 ||
         (outcome === OUTCOME_THROTTLED &&
           this.plan.stations[this.plan.calls[callIndex]!.to]!.throttlesOnPurpose);
-      visits.failure[visit] =
+      visits.firstFailure[visit] =
         canPropagate && (outcome < OUTCOME_TIMED_OUT || visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM)
           ? outcome
           : OUTCOME_ERROR;
@@ -253,7 +256,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
   protected onCallSettled(visit: number): void {
     const { visits } = this;
     if (--visits.pendingCalls[visit]! > 0) return;
-    if (visits.failure[visit]! > OUTCOME_CACHE_MISS) this.#finish(visit, visits.failure[visit]!);
+    if (visits.firstFailure[visit]! > OUTCOME_CACHE_MISS) this.#finish(visit, visits.firstFailure[visit]!);
     else this.proceed(visit);
   }
 }

@@ -32,19 +32,19 @@ export function listDataTransferRates(design: Design, run: DesignRunMetrics): re
     const kilobytes = new Map<AwsPriceId, number>();
     const bill = (price: AwsPriceId, amount: number) =>
       kilobytes.set(price, (kilobytes.get(price) ?? 0) + amount);
-    for (const { from, ok } of run.calls.filter(({ to }) => to === name)) {
+    for (const { from, succeeded } of run.calls.filter(({ to }) => to === name)) {
       const caller = getDesignComponent(design, from);
       const client = findRequestingClient(design, caller);
       const responseKB = (client && readSizeSetting(client)) || sizes.getResponseKB(callee);
       if (isDns(callee) || componentKinds[callee.kind].isThirdParty) continue;
-      if (callee.kind === 'balancer') bill(BALANCER_DATA_PRICE, ok * responseKB);
-      if (callee.kind === 'cdn') bill('cloudfront.data', ok * responseKB);
-      else if (client) bill('transfer.internet', ok * responseKB);
+      if (callee.kind === 'balancer') bill(BALANCER_DATA_PRICE, succeeded * responseKB);
+      if (callee.kind === 'cdn') bill('cloudfront.data', succeeded * responseKB);
+      else if (client) bill('transfer.internet', succeeded * responseKB);
       else if (caller.kind !== 'cdn') {
         const payloadKB = sizes.getPayloadKB(caller, callee);
-        if (crossesRegions(caller, callee)) bill('transfer.regions', ok * payloadKB);
+        if (crossesRegions(caller, callee)) bill('transfer.regions', succeeded * payloadKB);
         else if (!sizes.getStation(caller).isManaged && !sizes.getStation(callee).isManaged)
-          bill('transfer.zones', ok * payloadKB * getCrossZoneShare(caller, callee));
+          bill('transfer.zones', succeeded * payloadKB * getCrossZoneShare(caller, callee));
       }
     }
     return [...kilobytes].map(([price, total]) => ({
@@ -140,7 +140,7 @@ class PayloadSizes {
     if (ownKB > 0 && !component.defaultedSettings.includes(sizeSetting)) return ownKB;
     const received = this.#run.calls
       .filter(({ from }, i) => from === component.name && !getElementOrThrow(this.#design.calls, i).async)
-      .map(({ to, ok }) => ({ callee: getDesignComponent(this.#design, to), count: ok }))
+      .map(({ to, succeeded }) => ({ callee: getDesignComponent(this.#design, to), count: succeeded }))
       .map(({ callee, count }) => ({ callee, count, kilobytes: this.getResponseKB(callee) }));
     const responses = Math.max(1, metrics?.completed ?? 0);
     if (component.kind === 'cdn' || this.getStation(component).isProxy)

@@ -29,14 +29,14 @@ export const RESPONSE_ARRIVAL_EVENT = 15;
  */
 export class DesignEventQueue {
   #size = 0;
-  #hasHole = false;
+  #isRootVacant = false;
   #times = new Float64Array(1024);
   #events = new Int32Array(1024);
 
   push(timeUs: number, kind: number, subject: number): void {
     const event = subject * 16 + kind;
-    if (this.#hasHole) {
-      this.#hasHole = false;
+    if (this.#isRootVacant) {
+      this.#isRootVacant = false;
       this.#siftDown(timeUs, event);
       return;
     }
@@ -58,8 +58,8 @@ export class DesignEventQueue {
 
   /** Returns the time of the next event, or `Infinity` if there is none. */
   peekTime(): number {
-    if (this.#hasHole) {
-      this.#hasHole = false;
+    if (this.#isRootVacant) {
+      this.#isRootVacant = false;
       const last = --this.#size;
       if (last > 0) this.#siftDown(this.#times[last]!, this.#events[last]!);
     }
@@ -68,7 +68,7 @@ export class DesignEventQueue {
 
   /** Removes the event that `peekTime` reported and returns it encoded as subject × 16 + type. */
   pop(): number {
-    this.#hasHole = true;
+    this.#isRootVacant = true;
     return this.#events[0]!;
   }
 

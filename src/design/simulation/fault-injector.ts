@@ -55,7 +55,7 @@ export function findFailedInstances(
 export class DesignFaultInjector {
   readonly #kernel: DesignEngineKernel;
   readonly #fleet: InstanceFleet;
-  readonly #active = new Set<FaultEffect>();
+  readonly #activeFaults = new Set<FaultEffect>();
 
   constructor(kernel: DesignEngineKernel, fleet: InstanceFleet, faults: readonly DesignFault[]) {
     this.#kernel = kernel;
@@ -64,11 +64,11 @@ export class DesignFaultInjector {
       const startFault = this.#prepare(effect, durationMs === Number.POSITIVE_INFINITY);
       kernel.schedule(atMs * 1000, () => {
         const endFault = startFault();
-        this.#active.add(effect);
+        this.#activeFaults.add(effect);
         this.#applyActiveFaults();
         if (durationMs < Number.POSITIVE_INFINITY)
           kernel.schedule((atMs + durationMs) * 1000, () => {
-            this.#active.delete(effect);
+            this.#activeFaults.delete(effect);
             this.#applyActiveFaults();
             endFault();
           });
@@ -152,7 +152,7 @@ export class DesignFaultInjector {
     kernel.slowdownFactors.fill(1);
     for (const [c, station] of kernel.plan.stations.entries()) kernel.errorRates[c] = station.errorRate ?? 0;
     const traffic = kernel.clients.map(() => 1);
-    for (const effect of this.#active) {
+    for (const effect of this.#activeFaults) {
       if (effect.kind === 'slow')
         kernel.slowdownFactors[kernel.plan.findComponent(effect.component)]! *= effect.factor;
       if (effect.kind === 'errors') {

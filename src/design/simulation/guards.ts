@@ -21,7 +21,7 @@ export class CallResilienceGuards {
   readonly #budget: number | undefined;
   #tokens = MAX_RETRY_TOKENS;
   /** The outcomes of recent calls, where 1 means a failure. */
-  readonly #window = new Uint8Array(WINDOW_SIZE);
+  readonly #recentOutcomes = new Uint8Array(WINDOW_SIZE);
   #callCount = 0;
   #failures = 0;
   /** The time until which the breaker is open, or 0 while it is closed. */
@@ -70,9 +70,9 @@ export class CallResilienceGuards {
       return;
     }
     const index = this.#callCount % WINDOW_SIZE;
-    if (this.#callCount >= WINDOW_SIZE) this.#failures -= this.#window[index]!;
-    this.#window[index] = hasFailed ? 1 : 0;
-    this.#failures += this.#window[index]!;
+    if (this.#callCount >= WINDOW_SIZE) this.#failures -= this.#recentOutcomes[index]!;
+    this.#recentOutcomes[index] = hasFailed ? 1 : 0;
+    this.#failures += this.#recentOutcomes[index]!;
     this.#callCount++;
     const sampleSize = Math.min(this.#callCount, WINDOW_SIZE);
     if (sampleSize < MIN_CALLS || this.#failures < this.#failureThreshold * sampleSize) return;

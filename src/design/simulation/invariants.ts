@@ -64,7 +64,7 @@ export function assertEngineInvariants(kernel: DesignEngineKernel): void {
         kernel.handled[component]! +
         kernel.deadLettered[component]! +
         kernel.expired[component]! +
-        kernel.destroyed[component]! +
+        kernel.lostWithBroker[component]! +
         kernel.countWaitingMessages(component) +
         kernel.inFlight[component]!;
       const concurrentReads = kernel.findConcurrentlyReadShard(component);

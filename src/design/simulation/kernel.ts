@@ -128,7 +128,7 @@ export class DesignEngineKernel extends EngineStreamLayer {
           this.sendHedges(subject);
           break;
         case RESPONSE_ARRIVAL_EVENT:
-          this.receiveResponse(subject, this.visits.failure[subject]!);
+          this.receiveResponse(subject, this.visits.firstFailure[subject]!);
           break;
         case RETRY_DUE_EVENT:
           this.sendRetry(subject);
@@ -189,7 +189,7 @@ export class DesignEngineKernel extends EngineStreamLayer {
     const { visits } = this;
     const component = this.clients[client]!;
     const visit = visits.allocate(component, this.now);
-    visits.step[visit] = this.firstCall[component]!;
+    visits.nextCall[visit] = this.firstCall[component]!;
     this.requestClasses[client]?.classify(visits, visit);
     this.sent[client]!++;
     const timeoutUs = this.#clientTimeouts.timeoutUs[client]!;

@@ -38,8 +38,8 @@ const MIN_SATURATED_INTERVALS = 3;
 /** Turns the kernel's monotonic counters into metrics by taking differences between snapshots. */
 export class DesignMetricsCollector {
   readonly #kernel: DesignEngineKernel;
-  readonly #start: CounterSnapshot;
-  #last: CounterSnapshot;
+  readonly #firstSnapshot: CounterSnapshot;
+  #lastSnapshot: CounterSnapshot;
   readonly sampleTimesMs: number[] = [];
   readonly #series: readonly Series[];
   /** Flags the components whose instances all get the same load, because no key or partition picks them. */
@@ -51,8 +51,8 @@ export class DesignMetricsCollector {
   /** Create the collector when the warm-up ends. */
   constructor(kernel: DesignEngineKernel) {
     this.#kernel = kernel;
-    this.#start = new CounterSnapshot(kernel);
-    this.#last = this.#start;
+    this.#firstSnapshot = new CounterSnapshot(kernel);
+    this.#lastSnapshot = this.#firstSnapshot;
     const { stations } = kernel.plan;
     this.#isBalanced = stations.map(
       ({ createKeyRouter, createCache }, component) =>
@@ -86,7 +86,7 @@ export class DesignMetricsCollector {
     for (const [component, series] of this.#series.entries()) {
       const { utilization, waiting, cpu, hottestRowUtilization } = this.#getLoad(
         component,
-        this.#last,
+        this.#lastSnapshot,
         snapshot,
       );
       const saturated = this.#saturatedIntervals[component]!;
@@ -96,7 +96,7 @@ export class DesignMetricsCollector {
       series.waiting.push(waiting);
       const countOutcome = (outcome: number) =>
         snapshot.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]! -
-        this.#last.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
+        this.#lastSnapshot.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
       series.failed.push(
         countOutcome(OUTCOME_ERROR) + countOutcome(OUTCOME_REFUSED) + countOutcome(OUTCOME_THROTTLED),
       );
@@ -104,7 +104,7 @@ export class DesignMetricsCollector {
       for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++)
         instanceCount += kernel.status[i]!;
       series.instances.push(instanceCount);
-      series.billableUsage.push(this.#getUsage(component, this.#last, snapshot, [instanceCount]));
+      series.billableUsage.push(this.#getUsage(component, this.#lastSnapshot, snapshot, [instanceCount]));
       if (kernel.storesMessages[component] === 1) {
         const age = kernel.getOldestAgeUs(component);
         series.oldestAgeMs.push(age / 1000);
@@ -116,14 +116,14 @@ export class DesignMetricsCollector {
       const countAnswered = (m: CounterSnapshot) =>
         m.outcomes[i * OUTCOME_ARRAY_STRIDE + OUTCOME_OK]! +
         m.outcomes[i * OUTCOME_ARRAY_STRIDE + OUTCOME_CACHE_MISS]!;
-      clientSeries.sent.push(snapshot.sent[i]! - this.#last.sent[i]!);
-      clientSeries.succeeded.push(countAnswered(snapshot) - countAnswered(this.#last));
+      clientSeries.sent.push(snapshot.sent[i]! - this.#lastSnapshot.sent[i]!);
+      clientSeries.succeeded.push(countAnswered(snapshot) - countAnswered(this.#lastSnapshot));
       const { p50, p99 } = kernel.intervalLatencies.summarize(i);
       clientSeries.p50.push(p50);
       clientSeries.p99.push(p99);
       kernel.intervalLatencies.clear(i);
     }
-    this.#last = snapshot;
+    this.#lastSnapshot = snapshot;
   }
 
   getClientMetrics(): DesignClientMetrics[] {
@@ -156,11 +156,11 @@ export class DesignMetricsCollector {
       if (station.workload) return [];
       const countOutcome = (outcome: number) =>
         current.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]! -
-        this.#start.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
-      const { utilization, waiting, ...resources } = this.#getLoad(component, this.#start, current);
+        this.#firstSnapshot.outcomeCounts[component * OUTCOME_ARRAY_STRIDE + outcome]!;
+      const { utilization, waiting, ...resources } = this.#getLoad(component, this.#firstSnapshot, current);
       const saturated = this.#saturatedIntervals[component]!;
-      const requestCount = current.arrived[component]! - this.#start.arrived[component]!;
-      const lookups = current.lookups[component]! - this.#start.lookups[component]!;
+      const requestCount = current.arrived[component]! - this.#firstSnapshot.arrived[component]!;
+      const lookups = current.lookups[component]! - this.#firstSnapshot.lookups[component]!;
       return {
         name: kernel.plan.design.components[component]!.name,
         requestCount,
@@ -169,7 +169,7 @@ export class DesignMetricsCollector {
         throttled: countOutcome(OUTCOME_THROTTLED),
         errors: countOutcome(OUTCOME_ERROR),
         completedAfterTimeout:
-          current.completedAfterTimeout[component]! - this.#start.completedAfterTimeout[component]!,
+          current.completedAfterTimeout[component]! - this.#firstSnapshot.completedAfterTimeout[component]!,
         utilization,
         ...resources,
         ...(Math.max(saturated.cpu, saturated.rowLock) >= MIN_SATURATED_INTERVALS && {
@@ -182,19 +182,21 @@ export class DesignMetricsCollector {
             ...(kernel.workSchedulers[component] ? this.#series[component]!.waiting.map(Math.round) : []),
           ),
         },
-        waited: current.waited[component]! - this.#start.waited[component]!,
+        waited: current.waited[component]! - this.#firstSnapshot.waited[component]!,
         latency: kernel.latencies.summarize(component),
         ...(station.createCache && {
           hitRate:
-            lookups > 0 ? (current.hitCount[component]! - this.#start.hitCount[component]!) / lookups : 0,
+            lookups > 0
+              ? (current.hitCount[component]! - this.#firstSnapshot.hitCount[component]!) / lookups
+              : 0,
         }),
         ...(station.messageStorage && {
           messages: {
             maxAgeMs: kernel.maxAgeUs[component]! / 1000,
             retention: station.messageStorage.retention,
-            lost: kernel.expired[component]! + kernel.destroyed[component]!,
+            lost: kernel.expired[component]! + kernel.lostWithBroker[component]!,
             consumerLag: this.#getConsumerLag(component),
-            ...(kernel.hasRiskedRecords(component) && { wereAtRisk: true }),
+            ...(kernel.couldHaveLostRecords(component) && { couldHaveLostRecords: true }),
             ...(station.streamJob && { windowMs: station.streamJob.windowMs }),
             deadLettered: kernel.deadLettered[component]!,
             remaining: kernel.countWaitingMessages(component) + kernel.inFlight[component]!,
@@ -202,12 +204,19 @@ export class DesignMetricsCollector {
         }),
         ...(kernel.replicationModels[component] && {
           replicas: {
-            reads: kernel.replicationModels[component].reads - this.#start.replicaReads[component]![0],
-            stale: kernel.replicationModels[component].stale - this.#start.replicaReads[component]![1],
+            reads:
+              kernel.replicationModels[component].reads - this.#firstSnapshot.replicaReads[component]![0],
+            stale:
+              kernel.replicationModels[component].stale - this.#firstSnapshot.replicaReads[component]![1],
           },
         }),
         series: this.#series[component]!,
-        billableUsage: this.#getUsage(component, this.#start, current, this.#series[component]!.instances),
+        billableUsage: this.#getUsage(
+          component,
+          this.#firstSnapshot,
+          current,
+          this.#series[component]!.instances,
+        ),
       };
     });
   }
@@ -232,7 +241,7 @@ export class DesignMetricsCollector {
     instances: readonly number[],
   ): Record<string, number> {
     const kernel = this.#kernel;
-    const { gigabytes, transitions, messageStorage } = kernel.plan.stations[component]!;
+    const { memoryGigabytes, transitions, messageStorage } = kernel.plan.stations[component]!;
     const requestCount = current.arrived[component]! - from.arrived[component]!;
     const used: Record<string, number> = {
       requests: requestCount,
@@ -242,9 +251,9 @@ export class DesignMetricsCollector {
       used[name] = units - from.billableUsage[component]![name]!;
     if (transitions) used.transitions = requestCount * transitions;
     if (messageStorage) used.receives = current.receives[component]! - from.receives[component]!;
-    if (gigabytes) {
+    if (memoryGigabytes) {
       const i = kernel.firstInstance[component]!;
-      used['GB-seconds'] = ((current.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!) / 1e6) * gigabytes;
+      used['GB-seconds'] = ((current.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!) / 1e6) * memoryGigabytes;
     }
     return used;
   }
@@ -254,7 +263,7 @@ export class DesignMetricsCollector {
     const current = new CounterSnapshot(kernel);
     const rows = kernel.plan.calls.map(({ call, designIndex }, callIndex) => {
       const getDelta = (name: keyof DesignEngineKernel['counts']) =>
-        current.counts[name][callIndex]! - this.#start.counts[name][callIndex]!;
+        current.counts[name][callIndex]! - this.#firstSnapshot.counts[name][callIndex]!;
       return {
         designIndex,
         row: {
@@ -263,7 +272,7 @@ export class DesignMetricsCollector {
           firstAttempts: getDelta('firstAttempts'),
           retries: getDelta('retries'),
           hedges: getDelta('hedges'),
-          ok: getDelta('ok'),
+          succeeded: getDelta('succeeded'),
           timedOut: getDelta('timedOut'),
           failed: getDelta('failed'),
           rejected: getDelta('rejected'),

@@ -39,7 +39,7 @@ export interface SamplingMetrics {
 
 export interface WriteMetrics {
   /** The number of writes that were followed. If it is 0, the run says nothing about durability. */
-  readonly tracked: number;
+  readonly trackedCount: number;
   /** The largest loss comes first. Expired and dead-lettered messages are in their queue's metrics. */
   readonly losses: readonly WriteLoss[];
   /** The caches that hold the only copy of some writes. */
@@ -148,7 +148,7 @@ export interface DesignComponentMetrics {
     readonly deadLettered: number;
     readonly remaining: number;
     /** A broker failed while it could hold the only copy of a record, so a run without losses was lucky. */
-    readonly wereAtRisk?: boolean;
+    readonly couldHaveLostRecords?: boolean;
     /** There is one entry per consumer group or subscription. */
     readonly consumerLag: readonly ConsumerLagMetrics[];
     /** For a stream processor, the aggregation window, which delays its results in addition to `maxAgeMs`. */
@@ -197,7 +197,7 @@ export interface DesignCallMetrics {
   readonly firstAttempts: number;
   readonly retries: number;
   readonly hedges: number;
-  readonly ok: number;
+  readonly succeeded: number;
   readonly timedOut: number;
   readonly failed: number;
   /**

@@ -40,7 +40,7 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   readonly deadLettered: Float64Array;
   readonly expired: Float64Array;
   /** The acknowledged messages that were lost with a broker before they were processed. */
-  readonly destroyed: Float64Array;
+  readonly lostWithBroker: Float64Array;
   /** The accepted messages, counted once for each subscription that should get them. */
   readonly accepted: Float64Array;
   /** The greatest age at which a message was delivered since this value was last reset. */
@@ -79,7 +79,7 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
     this.accepted = new Float64Array(n);
     this.maxAgeUs = new Float64Array(n);
     this.inFlight = new Int32Array(n);
-    this.destroyed = new Float64Array(n);
+    this.lostWithBroker = new Float64Array(n);
     this.maxLagUs = new Float64Array(plan.calls.length);
     const keys = plan.calls.map(({ from, designIndex }, callIndex) =>
       plan.stations[from]!.messageStorage === undefined

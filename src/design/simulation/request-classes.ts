@@ -20,7 +20,7 @@ export class RequestClasses {
   /** These are indexed by `OPERATION_READ` and `OPERATION_WRITE`. */
   readonly #priorityRanks: readonly number[];
   readonly #sent = new Float64Array(2);
-  readonly #answered = new Float64Array(2);
+  readonly #succeeded = new Float64Array(2);
   readonly #latencies = new LatencyHistograms(2);
 
   private constructor(readShare: number | undefined, priorityRanks: readonly number[], rng: () => number) {
@@ -53,14 +53,14 @@ export class RequestClasses {
     if (operation === OPERATION_UNSPECIFIED) return;
     this.#sent[operation]!++;
     if (outcome > OUTCOME_CACHE_MISS) return;
-    this.#answered[operation]!++;
+    this.#succeeded[operation]!++;
     this.#latencies.add(operation, latencyUs);
   }
 
   getMetrics(): Pick<DesignClientMetrics, 'reads' | 'writes'> {
     const summarize = (operation: number): RequestClassMetrics => ({
       sent: this.#sent[operation]!,
-      succeeded: this.#answered[operation]!,
+      succeeded: this.#succeeded[operation]!,
       latency: this.#latencies.summarize(operation),
     });
     return this.#readShare === undefined

@@ -205,7 +205,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
         visits.operation[visit] = rng() < router.readShare ? OPERATION_READ : OPERATION_WRITE;
       let key = router.keySpace.drawKey(rng);
       if (this.plan.calls[visits.call[visit]!]!.fanOut > 0)
-        key = router.keySpace.moveToPartition(key, visits.round[visit]!);
+        key = router.keySpace.moveToPartition(key, visits.completedRepetitions[visit]!);
       visits.resourceId[visit] = key * 2 + visits.operation[visit]!;
     }
     const resourceId = visits.resourceId[visit]!;

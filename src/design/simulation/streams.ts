@@ -72,7 +72,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     const shard = visit < 0 ? 0 : this.visits.resourceId[visit]!;
     const { from } = this.plan.calls[callIndex]!;
     if (this.#clusters[from]?.isWriteLost(shard, this.now)) {
-      this.destroyed[from]!++;
+      this.lostWithBroker[from]!++;
       return;
     }
     const lane = first + shard;
@@ -214,8 +214,8 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
   }
 
   /** Checks whether a broker has failed at a time when that could lose acknowledged records. */
-  hasRiskedRecords(component: number): boolean {
-    return this.#clusters[component]?.hasRiskedRecords === true;
+  couldHaveLostRecords(component: number): boolean {
+    return this.#clusters[component]?.couldHaveLostRecords === true;
   }
 
   override killInstances(component: number, instances: readonly number[]): void {
@@ -244,7 +244,10 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     for (const first of this.#firstLane.subarray(this.firstCall[component], this.firstCall[component + 1])) {
       if (first < 0) continue;
       const lane = first + partition;
-      this.destroyed[component]! += this.#lanes[lane]!.removeSince(sinceUs, this.#recordsInFlight[lane]!);
+      this.lostWithBroker[component]! += this.#lanes[lane]!.removeSince(
+        sinceUs,
+        this.#recordsInFlight[lane]!,
+      );
     }
   }
 

@@ -14,7 +14,7 @@ export class TimeoutRingBuffers {
   readonly #entries: Int32Array<ArrayBuffer>[];
   readonly #head: Int32Array;
   readonly #size: Int32Array;
-  readonly #armed: Uint8Array;
+  readonly #isTimerScheduled: Uint8Array;
 
   constructor(visits: ComponentVisitTable, timeoutsUs: readonly number[]) {
     this.#visits = visits;
@@ -22,7 +22,7 @@ export class TimeoutRingBuffers {
     this.#entries = timeoutsUs.map(() => new Int32Array(64));
     this.#head = new Int32Array(timeoutsUs.length);
     this.#size = new Int32Array(timeoutsUs.length);
-    this.#armed = new Uint8Array(timeoutsUs.length);
+    this.#isTimerScheduled = new Uint8Array(timeoutsUs.length);
   }
 
   /**
@@ -37,8 +37,8 @@ export class TimeoutRingBuffers {
     entries[index] = visit;
     entries[index + 1] = this.#visits.generation[visit]!;
     this.#size[ring] = size + 1;
-    if (this.#armed[ring] === 1) return false;
-    this.#armed[ring] = 1;
+    if (this.#isTimerScheduled[ring] === 1) return false;
+    this.#isTimerScheduled[ring] = 1;
     return true;
   }
 
@@ -67,7 +67,7 @@ export class TimeoutRingBuffers {
    */
   getNextDeadline(ring: number): number {
     if (this.#size[ring] === 0) {
-      this.#armed[ring] = 0;
+      this.#isTimerScheduled[ring] = 0;
       return Number.POSITIVE_INFINITY;
     }
     const entries = this.#entries[ring]!;

@@ -43,7 +43,7 @@ export class WriteLedger {
   /** The asynchronous writes in progress, by background visit. */
   readonly #inProgress = new Map<number, DeferredWrite>();
   /** The number of writes that each instance holds. */
-  readonly #heldCounts: Float64Array;
+  readonly #writesPerInstance: Float64Array;
   /** For each component, how far its asynchronous copies are behind, or 0 if it has none. */
   readonly #lagUs: Float64Array;
   /** The times of the writes that asynchronous copies have not received yet, by instance. */
@@ -60,7 +60,7 @@ export class WriteLedger {
     );
     this.isStoring = Uint8Array.from(calls, ({ call }) => Number(isStoringCall(design, call)));
     this.hasAsyncWrites = this.isAsyncWrite.includes(1);
-    this.#heldCounts = new Float64Array(plan.firstInstance[stations.length]!);
+    this.#writesPerInstance = new Float64Array(plan.firstInstance[stations.length]!);
     this.#lagUs = Float64Array.from(stations, (station, c) => {
       const replication = calls.find(
         ({ from, isReplication, call }) => from === c && isReplication && call.async,
@@ -126,7 +126,7 @@ export class WriteLedger {
     const instance = visits.instance[visit]!;
     if (visits.operation[visit] === OPERATION_READ || instance < 0) return;
     this.#storedCount++;
-    this.#heldCounts[instance]!++;
+    this.#writesPerInstance[instance]!++;
     const lagUs = this.#lagUs[visits.component[visit]!]!;
     if (lagUs === 0) return;
     let times = this.#unreplicated.get(instance);
@@ -149,8 +149,13 @@ export class WriteLedger {
   loseStoredData(component: number, instances: readonly number[], nowUs: number): void {
     const cause = this.#isVolatile(component) ? 'only-in-cache' : 'only-copy';
     for (const i of instances) {
-      this.#addLoss({ cause, component: this.#getName(component) }, this.#heldCounts[i]!, -Infinity, nowUs);
-      this.#heldCounts[i] = 0;
+      this.#addLoss(
+        { cause, component: this.#getName(component) },
+        this.#writesPerInstance[i]!,
+        -Infinity,
+        nowUs,
+      );
+      this.#writesPerInstance[i] = 0;
     }
   }
 
@@ -172,7 +177,7 @@ export class WriteLedger {
         cutoffUs,
         nowUs,
       );
-      this.#heldCounts[i]! -= times.size;
+      this.#writesPerInstance[i]! -= times.size;
       this.#unreplicated.delete(i);
     }
   }
@@ -204,9 +209,9 @@ export class WriteLedger {
   getMetrics(): WriteMetrics {
     const { stations, firstInstance } = this.#plan;
     const holdsWrites = (c: number) =>
-      this.#heldCounts.subarray(firstInstance[c], firstInstance[c + 1]).some((count) => count > 0);
+      this.#writesPerInstance.subarray(firstInstance[c], firstInstance[c + 1]).some((count) => count > 0);
     return {
-      tracked: Math.max(this.#storedCount, this.startedCount),
+      trackedCount: Math.max(this.#storedCount, this.startedCount),
       losses: [...this.#losses.values()]
         .map(({ cause, component, count, spanMs }) => ({ cause, component, count, spanMs }))
         .sort((a, b) => b.count - a.count),

@@ -36,7 +36,9 @@ export function inferTrafficSettings(design: DesignParts): {
     const inferences = listInferences(design, component);
     for (const { message } of inferences)
       diagnostics.push({ line: component.line ?? 1, kind: 'assumed', message });
-    const values = Object.fromEntries(inferences.flatMap(({ entry }) => (entry ? [entry] : [])));
+    const values = Object.fromEntries(
+      inferences.flatMap(({ inferredSetting }) => (inferredSetting ? [inferredSetting] : [])),
+    );
     return {
       ...component,
       settings: { ...component.settings, ...values },
@@ -70,7 +72,7 @@ export function inferCallClasses(
 
 interface Inference {
   readonly message: string;
-  readonly entry?: readonly [setting: string, value: DesignSettingValue];
+  readonly inferredSetting?: readonly [setting: string, value: DesignSettingValue];
 }
 
 const hasUnusedConnections = (design: DesignParts, { kind, name, settings }: DesignComponent): boolean =>
@@ -102,7 +104,7 @@ function inferRate(component: DesignComponent): readonly Inference[] {
     return [
       {
         message: `\`${component.name}\` sends ${formatRequestRate(rate)}, based on ${derived.basis}.`,
-        entry: [
+        inferredSetting: [
           'requestRate',
           client.settings.requestRate.param.parse(`poisson:${rate}`, 'the request rate'),
         ],
@@ -130,7 +132,7 @@ function inferMix(
   return [
     {
       message: `\`${component.name}\` is assumed to send \`${DEFAULT_MIX}\`, because the design treats reads and writes differently.`,
-      entry: ['reads', client.settings.reads.param.parse(DEFAULT_MIX, 'the share of reads')],
+      inferredSetting: ['reads', client.settings.reads.param.parse(DEFAULT_MIX, 'the share of reads')],
     },
   ];
 }
@@ -160,7 +162,7 @@ function inferConnections(design: DesignParts, { name, settings }: DesignCompone
     : [
         {
           message: `\`${name}\` holds ${total.toLocaleString('en-US')} connections from its clients.`,
-          entry: ['connections', total],
+          inferredSetting: ['connections', total],
         },
       ];
 }

@@ -123,7 +123,7 @@ export function normalizeRunForBilling(design: Design, run: DesignRunMetrics): D
   });
   const calls = run.calls.map((call) => {
     const factor = successScales.get(call.to) ?? successScales.get(call.from) ?? 1;
-    return { ...call, firstAttempts: call.ok * factor, ok: call.ok * factor };
+    return { ...call, firstAttempts: call.succeeded * factor, succeeded: call.succeeded * factor };
   });
   return { ...run, components, calls };
 }

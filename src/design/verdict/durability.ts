@@ -59,10 +59,10 @@ export function findDurabilityDoubt(
   { writes, components }: DesignRunMetrics,
   scope?: string,
 ): string | undefined {
-  const exposed = components.find(({ messages }) => messages?.wereAtRisk);
+  const exposed = components.find(({ messages }) => messages?.couldHaveLostRecords);
   if (exposed !== undefined)
     return `a broker of \`${exposed.name}\` failed while it could hold the only copy of a record, and none was lost only by chance`;
-  if (writes.tracked === 0) return 'no write reached a database, table, bucket or queue';
+  if (writes.trackedCount === 0) return 'no write reached a database, table, bucket or queue';
   const cache = writes.cachesWithOnlyCopy.find((name) => scope === undefined || name === scope);
   return cache && `writes are held only in the cache \`${cache}\`, which loses them when an instance fails`;
 }

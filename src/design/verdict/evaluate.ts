@@ -140,10 +140,6 @@ export function formatDesignIssue(issue: DesignStaticCheckIssue | DesignDiagnost
   return `${issue.line === undefined ? '' : `Line ${issue.line}: `}${truncateAtWord(issue.message, MAX_ISSUE_LENGTH)}${suggestion}`;
 }
 
-/** Says which SLOs the suggested fixes meet. A fix cannot settle an SLO that is undetermined for another reason. */
-export const describeFixedTargets = ({ targets }: Pick<DesignReport, 'targets'>): string =>
-  targets.some(({ verdict }) => verdict === 'undetermined') ? 'all SLOs that can be judged' : 'all SLOs';
-
 /** The maximum number of problems and diagnostics in one reply. */
 export const MAX_REPORTED_DESIGN_ISSUES = 8;
 

@@ -1,7 +1,6 @@
 import { sumBy } from 'es-toolkit/math';
 import { AWS_PRICES } from '../../sim/aws/prices.ts';
 import { isFailureTarget } from '../model/design.ts';
-import { formatDollars } from '../model/format.ts';
 import { formatDesign } from '../text/format.ts';
 import { parseDesign } from '../text/parse.ts';
 import { proposeDesignChanges } from './remedies/index.ts';
@@ -32,15 +31,6 @@ export interface DesignFixSearchResult {
   readonly fixes: readonly DesignFix[];
   /** The number of candidate changes that were simulated. */
   readonly testedChangeCount: number;
-}
-
-/** Returns text such as `orders: 0 → 2 replicas (+$232 per month). Trade-off: replica reads lag behind writes.` */
-export const formatDesignFix = (fix: DesignFix): string =>
-  `${fix.description} (${formatFixCost(fix)}). Trade-off: ${fix.tradeOff}.`;
-
-export function formatFixCost({ extraDollars }: DesignFix): string {
-  const dollars = formatDollars(Math.round(Math.abs(extraDollars)));
-  return Math.abs(extraDollars) < 1 ? 'same cost' : `${extraDollars > 0 ? '+' : '−'}${dollars} per month`;
 }
 
 /** Each suggested fix gets its own button. */

@@ -32,7 +32,7 @@ function listShortageProbabilities(count: number, needed: number, downShare: num
 
 /** The share of requests that fail because nothing can serve them, and that fail unless they are retried. */
 interface FailureShares {
-  readonly lasting: number;
+  readonly sustained: number;
   readonly transient: number;
 }
 
@@ -52,22 +52,22 @@ function estimateUnavailability(
     run.components.find(({ name }) => name === getElementOrThrow(plan.design.components, c).name);
   const estimateOwn = (c: number): FailureShares => {
     const rates = ratesByComponent[c];
-    if (rates === undefined) return { lasting: 0, transient: 0 };
+    if (rates === undefined) return { sustained: 0, transient: 0 };
     const { primary, quorum, instances = 1 } = getElementOrThrow(plan.stations, c);
-    if (primary !== undefined) return { lasting: computeDownShare(rates, primary.failover), transient: 0 };
+    if (primary !== undefined) return { sustained: computeDownShare(rates, primary.failover), transient: 0 };
     const downShare = computeDownShare(rates);
     if (quorum !== undefined) {
       const { copies, readReplies, writeReplies, readShare } = quorum;
       const withoutQuorum = (replies: number) => sum(listShortageProbabilities(copies, replies, downShare));
       return {
-        lasting: readShare * withoutQuorum(readReplies) + (1 - readShare) * withoutQuorum(writeReplies),
+        sustained: readShare * withoutQuorum(readReplies) + (1 - readShare) * withoutQuorum(writeReplies),
         transient: 0,
       };
     }
     // With too few instances for the load, the excess is shed.
     const needed = Math.max(1e-6, instances * (findMetrics(c)?.utilization ?? 0));
     return {
-      lasting: sum(
+      sustained: sum(
         listShortageProbabilities(instances, needed, downShare).map((p, up) => p * (1 - up / needed)),
       ),
       transient: instances > 1 ? computeDownShare(rates, getElementOrThrow(plan.detectionDelaysMs, c)) : 0,
@@ -76,7 +76,7 @@ function estimateUnavailability(
   const estimate = (c: number): FailureShares => {
     const earlier = known.get(c);
     if (earlier !== undefined) return earlier;
-    known.set(c, { lasting: 0, transient: 0 });
+    known.set(c, { sustained: 0, transient: 0 });
     const own = estimateOwn(c);
     const visits = findMetrics(c)?.requestCount ?? 0;
     const callees = (isRouter(plan, c) ? listCallIndexes(plan, c) : listRequiredCalls(plan, c)).map(
@@ -84,28 +84,28 @@ function estimateUnavailability(
         const { to, call, designIndex } = getElementOrThrow(plan.calls, callIndex);
         const share =
           visits > 0 ? getElementOrThrow(run.calls, designIndex).firstAttempts / visits : call.share;
-        const { lasting, transient } = estimate(to);
-        return { share, lasting, transient: transient ** (1 + call.retries.maxRetries) };
+        const { sustained, transient } = estimate(to);
+        return { share, sustained, transient: transient ** (1 + call.retries.maxRetries) };
       },
     );
     const transient = own.transient + sum(callees.map((one) => one.share * one.transient));
-    const lasting = sum(callees.map((one) => Math.min(1, one.share) * one.lasting));
+    const sustained = sum(callees.map((one) => Math.min(1, one.share) * one.sustained));
     // A router is exposed to an endpoint's outage only until it reroutes, unless all endpoints are down.
     const { balancing, routing } = getElementOrThrow(plan.stations, c);
     const exposure = Math.min(
       1,
       ((balancing?.detectionDelayMs ?? 0) + (routing?.ttlMs ?? 0) / 2) / shortestRepairMs,
     );
-    const rerouted = lasting * exposure + callees.reduce((product, one) => product * one.lasting, 1);
+    const rerouted = sustained * exposure + callees.reduce((product, one) => product * one.sustained, 1);
     const shares = {
-      lasting: Math.min(1, own.lasting + (isRouter(plan, c) ? Math.min(lasting, rerouted) : lasting)),
+      sustained: Math.min(1, own.sustained + (isRouter(plan, c) ? Math.min(sustained, rerouted) : sustained)),
       transient: Math.min(1, transient),
     };
     known.set(c, shares);
     return shares;
   };
-  const { lasting, transient } = estimate(client);
-  return Math.min(1, lasting + transient);
+  const { sustained, transient } = estimate(client);
+  return Math.min(1, sustained + transient);
 }
 
 /**

@@ -231,10 +231,10 @@ function findLastingOutage({ design, runs: [run], targetResults }: MultiSeedDesi
       availability.every(({ isMetAsSimulated }) => isMetAsSimulated));
   if (!isAvailable || run.abortReason !== undefined)
     return `availability was ${formatFractionAsPercent(successRate)}`;
-  for (const [i, { from, to, firstAttempts, ok }] of run.calls.entries())
+  for (const [i, { from, to, firstAttempts, succeeded }] of run.calls.entries())
     if (
       getElementOrThrow(design.calls, i).async &&
-      ok < firstAttempts / 2 &&
+      succeeded < firstAttempts / 2 &&
       !isReplicationCall(design, getElementOrThrow(design.calls, i))
     )
       return `background work from ${from} to ${to} kept failing`;

@@ -61,12 +61,6 @@ export type DesignTargetReport = Pick<
  */
 type DesignTargetVerdict = 'met' | 'missed' | 'undetermined';
 
-const VERDICT_SYMBOLS = { met: '✓', missed: '✗', undetermined: '?' } as const;
-
-/** Returns text such as `✗ Availability SLO (99%): 79% of requests succeeded`. */
-export const formatTargetResult = ({ verdict, description, observed, reason }: DesignTargetReport): string =>
-  `${VERDICT_SYMBOLS[verdict]} ${description}: ${observed}${reason === undefined ? '' : `. Undetermined because ${reason}.`}`;
-
 /** Whether a target was met in one run, and a description of the measured value. */
 export interface TargetCheck {
   readonly isMet: boolean;

@@ -1,5 +1,5 @@
-import { isDeepStrictEqual } from 'node:util';
 import { clamp } from 'es-toolkit/math';
+import { isEqual } from 'es-toolkit/predicate';
 import type { NonEmptyArray } from '../../lib/invariants.ts';
 import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '../model/cost.ts';
 import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
@@ -79,9 +79,7 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
   const { seed, seeds = TRIAL_SEED_COUNT, shouldAbort, awaitsRecoveryFrom } = options;
   const { faults: injected = [] } = options;
   // A caller may pass on the faults of an earlier trial, which already include those that the design states.
-  const stated = (design.faults ?? []).filter(
-    (fault) => !injected.some((one) => isDeepStrictEqual(one, fault)),
-  );
+  const stated = (design.faults ?? []).filter((fault) => !injected.some((one) => isEqual(one, fault)));
   const faults = [...stated, ...injected];
   let seconds = options.seconds ?? chooseSimulationSeconds(design, faults);
   // The warm-up is shortened so that no fault ends before measuring starts.

@@ -1,4 +1,5 @@
 /** The design workspace's JSON API. This file has only types, so that the browser can import it. */
+import type { DesignReportText } from '../../design/verdict/report-text.ts';
 
 export type DesignApi = {
   /** Opens a saved or reference design by any id that chat accepts, such as `chat:working`. */
@@ -32,30 +33,11 @@ export type DesignExperiment =
   /** Uses the seed and the faults of a saved design. */
   | { readonly type: 'replay'; readonly id: string };
 
-type DesignTargetStatus = 'met' | 'missed' | 'undetermined';
-
-/** A run's results, formatted for display. Sentences may contain inline code in backticks. */
-export interface DesignRunResult {
+/** A run's results. A load test has no verdict. */
+export interface DesignRunResult extends DesignReportText {
   /** The id of the saved design, which anyone can open. */
   readonly id: string;
-  readonly headline: string;
-  /** It is absent for a load test and for a design without SLOs. */
-  readonly verdict?: { readonly status: DesignTargetStatus; readonly label: string };
   readonly faults: readonly string[];
-  /** The load, duration and seeds. */
-  readonly load: string;
-  readonly targets: readonly {
-    readonly label: string;
-    readonly status: DesignTargetStatus;
-    readonly detail: string;
-  }[];
-  readonly clients: readonly Readonly<Record<'name' | 'throughput' | 'p50' | 'p99' | 'errorRate', string>>[];
-  readonly cost: { readonly total: string; readonly lines: readonly string[]; readonly note: string };
-  /** It is absent if there was no search for fixes. */
-  readonly fixSummary?: string;
-  /** `text` is the whole design with the fix applied. */
-  readonly fixes: readonly Readonly<Record<'change' | 'cost' | 'tradeOff' | 'text', string>>[];
-  readonly warnings: readonly string[];
   readonly diagram: DesignDiagramResult;
 }
 

@@ -236,13 +236,13 @@ const formatCounts = (counts: Readonly<Record<string, number>>): string =>
 const formatCallStats = ({
   to,
   firstAttempts,
-  ok,
+  succeeded,
   retries,
   timedOut,
   failed,
   rejected,
 }: DesignCallMetrics): string =>
-  `to ${to}: ${formatCounts({ calls: firstAttempts, retries, succeeded: ok, 'timed out': timedOut, failed, 'rejected locally': rejected })}`;
+  `to ${to}: ${formatCounts({ calls: firstAttempts, retries, succeeded, 'timed out': timedOut, failed, 'rejected locally': rejected })}`;
 
 const formatComponentStats = ({
   requestCount,

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
-import { findDesignFixes, formatDesignFix } from '../../../src/design/verdict/fixes.ts';
+import { findDesignFixes } from '../../../src/design/verdict/fixes.ts';
 import { proposeDesignChanges } from '../../../src/design/verdict/remedies/index.ts';
+import { describeFix, formatFixLine } from '../../../src/design/verdict/report-text.ts';
 import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
 
 const OPTIONS = { seed: 1, seeds: 1, seconds: 20 };
 const runTrial = (text: string) => runTrialForAllTargets(parseRunnableDesign(text).design, OPTIONS);
 const findFixes = (text: string) =>
-  findDesignFixes(runTrial(text), OPTIONS).fixes.map(formatDesignFix).join('\n');
+  findDesignFixes(runTrial(text), OPTIONS).fixes.map(describeFix).map(formatFixLine).join('\n');
 /** Lists what would be tried, so that a wrong remedy is caught even where it happens not to work. */
 const listProposals = (text: string) =>
   proposeDesignChanges(runTrial(text))
@@ -92,5 +93,7 @@ it('sends asynchronous writes through a queue when their database can go down', 
     faults: [{ atMs: 5000, durationMs: 5000, effect: { kind: 'kill', component: 'orders' } }],
   } as const;
   const { fixes } = findDesignFixes(runTrialForAllTargets(design, options), options);
-  expect(fixes.map(formatDesignFix)[0]).toMatch(/^send writes to orders through a durable queue/);
+  expect(fixes.map(describeFix).map(formatFixLine)[0]).toMatch(
+    /^send writes to orders through a durable queue/,
+  );
 });

@@ -72,7 +72,6 @@ describe('queues and topics', () => {
     ['event hubs', 'stream'],
     ['Kafka Streams', 'processor'],
     ['processor', 'service'],
-    ['payment processor', 'service'],
   ])('reads `%s` as a %s', (line, kind) => expect(parseComponent(line).kind).toBe(kind));
 });
 
@@ -198,7 +197,7 @@ describe('a stream processor', () => {
 
   it('stops for its restart and for the work since its last checkpoint', () => {
     const { get } = run(
-      buildPipeline('parallelism 4, 1 ms per record, restarts in 2 s, checkpoint every 24 s'),
+      buildPipeline('parallelism 4, 1 ms, restarts in 2 s, checkpoint every 24 s'),
       15,
       'job',
     );

@@ -5,8 +5,8 @@ import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { formatDesignTarget, parseDesignTarget } from '../../../src/design/text/targets.ts';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
+import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
 import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
-import { formatTargetResult } from '../../../src/design/verdict/targets.ts';
 
 function parse(text: string) {
   const { design, diagnostics } = parseRunnableDesign(

@@ -59,8 +59,8 @@ const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
   'limiter keys': { keyLimit: 1 },
   'websocket maxConnections': { connections: 200_000 },
   'websocket handshakes': { connections: 50_000 },
-  'gateway response': { queue: 0 },
-  'service response': { queue: 0 },
+  'gateway responseSize': { queue: 0 },
+  'service responseSize': { queue: 0 },
   'cache failover': { replicas: 1 },
   'cassandra readConsistency': { instances: 7, replicationFactor: 7 },
   'cassandra writeConsistency': { instances: 7, replicationFactor: 7 },
@@ -75,7 +75,7 @@ const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
   'service mttr': { mtbf: 10_000 },
   'database mttr': { mtbf: 10_000 },
   'cache mttr': { mtbf: 10_000, instances: 3 },
-  'service upTo': { startupTime: 1000 },
+  'service maxInstances': { startupTime: 1000 },
   'queue brokers': { capacity: 40 },
   'topic brokers': { capacity: 40 },
   'dynamodb isNew': { capacity: 'on-demand', itemSize: 100, writeShare: 1 },
@@ -169,7 +169,7 @@ function buildDesignAround(kind: ComponentKindId, settings: RawSettings): Design
 
 /** These client settings act through the parser or against other clients, so they are tested as text. */
 const WRITTEN_CLIENT_SETTINGS: Readonly<Record<string, readonly [string, string]>> = {
-  users: ['10k DAU', '20k DAU'],
+  dailyActiveUsers: ['10k DAU', '20k DAU'],
   requestsPerUserPerDay: ['10k DAU', '10k DAU, 30 requests per user per day'],
   priority: ['20/s', '20/s, high priority'],
   prioritizedClass: ['20/s, 50% reads', '20/s, 50% reads, prioritize writes'],

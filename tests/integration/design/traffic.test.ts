@@ -231,12 +231,12 @@ describe('pushes and WebSocket gateways', () => {
     );
     expect(clients[0]!.sent / 1000).toBeCloseTo(1, 0);
     expect(clients[1]!.sent).toBe(0);
-    expect(calls[2]!.ok / clients[0]!.sent).toBeCloseTo(1, 1);
+    expect(calls[2]!.succeeded / clients[0]!.sent).toBeCloseTo(1, 1);
   });
 
   it('passes each message to the backend once and pushes it once', () => {
     const { users, calls } = run(buildChat('12 instances'));
-    for (const call of calls) expect(call.ok / users.sent).toBeCloseTo(1, 1);
+    for (const call of calls) expect(call.succeeded / users.sent).toBeCloseTo(1, 1);
   });
 
   it('gives no verdict if nothing holds the connections of a client', () => {

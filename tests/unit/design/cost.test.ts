@@ -63,8 +63,14 @@ it('gives each line a description, quantity, source and date, and labels the tot
     { component: 'cdn', price: 'cloudfront.data', quantity: 20_000 },
   ]);
   expect(lines).toMatchObject([
-    { what: expect.stringContaining('CloudFront'), quantity: 10_240, unit: 'GB', per: 1, on: '2026-10-20' },
-    { source: 'AWS price list, AmazonCloudFront', quantity: 9760, price: 0.08, on: '2025-11-28' },
+    {
+      description: expect.stringContaining('CloudFront'),
+      quantity: 10_240,
+      unit: 'GB',
+      perQuantity: 1,
+      accessedOn: '2026-10-20',
+    },
+    { source: 'AWS price list, AmazonCloudFront', quantity: 9760, price: 0.08, accessedOn: '2025-11-28' },
   ]);
   expect(note).toMatch(/^This estimate .*excludes free tiers, Savings Plans, discounts and taxes/);
 });

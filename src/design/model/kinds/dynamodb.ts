@@ -179,8 +179,8 @@ class TableGate implements AdmissionGate {
   readonly #keys: KeyDistribution;
   readonly #rng: () => number;
   readonly #writeShare: number;
-  readonly #units: readonly [number, number];
-  #second = 0;
+  readonly #unitsPerRequest: readonly [number, number];
+  #currentSecond = 0;
 
   constructor(
     { capacity, reads, writes, writeShare, itemSize, keys, quota }: TableSettings,
@@ -193,13 +193,13 @@ class TableGate implements AdmissionGate {
     const partitionsNeeded =
       Math.max(reads, isOnDemand ? warmReads.value : 0) / partitionReads.value +
       Math.max(writes, isOnDemand ? warmWrites.value : 0) / partitionWrites.value;
-    this.#units = [
+    this.#unitsPerRequest = [
       computeDynamoDbReadUnits(itemSize, 'eventual'),
       computeDynamoDbWriteUnits(itemSize, 'standard'),
     ];
     const { reads: readRate = 0, writes: writeRate = 0, unclassified = 0 } = usual ?? {};
-    const grownReads = 2 * (readRate + unclassified * (1 - writeShare)) * this.#units[0];
-    const grownWrites = 2 * (writeRate + unclassified * writeShare) * this.#units[1];
+    const grownReads = 2 * (readRate + unclassified * (1 - writeShare)) * this.#unitsPerRequest[0];
+    const grownWrites = 2 * (writeRate + unclassified * writeShare) * this.#unitsPerRequest[1];
     const grownPartitions = grownReads / partitionReads.value + grownWrites / partitionWrites.value;
     const unitQuota = quota || Math.max(tableQuota.value, grownReads, grownWrites);
     const count = Math.min(
@@ -233,7 +233,7 @@ class TableGate implements AdmissionGate {
   }
 
   admit(nowUs: number, previousResourceId: number, requested: number): number {
-    for (const second = Math.floor(nowUs / 1e6); this.#second < second; this.#second++)
+    for (const second = Math.floor(nowUs / 1e6); this.#currentSecond < second; this.#currentSecond++)
       this.#admission.tick();
     const partition =
       previousResourceId >= 0 ? previousResourceId >> 1 : this.#sampleKey(this.#rng) % this.#partitionCount;
@@ -247,7 +247,7 @@ class TableGate implements AdmissionGate {
       ? DYNAMODB_WRITE
       : DYNAMODB_READ;
     this.resourceId = partition * 2 + operation;
-    const units = this.#units[operation];
+    const units = this.#unitsPerRequest[operation];
     if (this.#admission.getThrottleReason(partition, operation, units) !== undefined)
       return -OUTCOME_THROTTLED;
     this.#admission.take(partition, operation, units);
@@ -260,14 +260,15 @@ class TableGate implements AdmissionGate {
   leave(): void {}
 
   #bill(operation: number): void {
-    this.billableUsage[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] += this.#units[operation]!;
+    this.billableUsage[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] +=
+      this.#unitsPerRequest[operation]!;
   }
 
   describeLimits(): GateLimits {
     const count = this.#partitionCount;
     const shares = sumSharesByPartition(this.#keys.shares(countEvenlySpreadKeys(count)), count);
     return {
-      byOperation: this.#units.map((units, operation) => ({
+      byOperation: this.#unitsPerRequest.map((units, operation) => ({
         shares,
         getPartitionLimit: () => this.#partitionLimits[operation]! / units,
         sharedLimits: [{ perSecond: this.#capacity[operation]! / units }],

@@ -90,7 +90,7 @@ export default defineComponentKind({
     createGate: (_, sampleWeight) =>
       new EnvironmentPoolGate(settings.concurrency, settings.coldStart, sampleWeight),
     pollIntervalMs: LAMBDA_LIMITS.pollEvery.value,
-    gigabytes: settings.memory / 1024,
+    memoryGigabytes: settings.memory / 1024,
   }),
 });
 

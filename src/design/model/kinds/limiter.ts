@@ -167,7 +167,7 @@ class PerKeyRateLimitGate implements AdmissionGate {
   readonly billableUsage = {};
   readonly usedCapacity: Float64Array;
   readonly #spec: PerKeyLimitSpec;
-  readonly #total: RateLimitGate;
+  readonly #overallLimit: RateLimitGate;
   /** A bucket starts full, so it is created only when its key first appears. */
   readonly #buckets = new Map<number, TokenBucket>();
   readonly #sampleKey: () => number;
@@ -175,8 +175,8 @@ class PerKeyRateLimitGate implements AdmissionGate {
   constructor(spec: PerKeyLimitSpec, rng: () => number) {
     const sampler = spec.keys.start(spec.keyCount);
     this.#spec = spec;
-    this.#total = new RateLimitGate(spec.totalPerSecond);
-    this.usedCapacity = this.#total.usedCapacity;
+    this.#overallLimit = new RateLimitGate(spec.totalPerSecond);
+    this.usedCapacity = this.#overallLimit.usedCapacity;
     this.#sampleKey = () => sampler(rng);
   }
 
@@ -187,7 +187,7 @@ class PerKeyRateLimitGate implements AdmissionGate {
       bucket = new TokenBucket(this.#spec.burst, this.#spec.perSecond / 1e6);
       this.#buckets.set(this.resourceId, bucket);
     }
-    return bucket.take(nowUs) ? this.#total.admit(nowUs) : -OUTCOME_THROTTLED;
+    return bucket.take(nowUs) ? this.#overallLimit.admit(nowUs) : -OUTCOME_THROTTLED;
   }
 
   leave(): void {}

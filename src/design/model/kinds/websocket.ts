@@ -153,7 +153,7 @@ class ConnectionGate implements AdmissionGate {
   readonly #spec: ConnectionGateSpec;
   readonly #rng: () => number;
   #instances: number;
-  #connected: number;
+  #openConnections: number;
   #updatedAtUs = 0;
   #usedSeconds = 0;
 
@@ -161,20 +161,22 @@ class ConnectionGate implements AdmissionGate {
     this.#spec = spec;
     this.#rng = rng;
     this.#instances = spec.instances;
-    this.#connected = Math.min(spec.demand, spec.instances * spec.capacityPerInstance);
+    this.#openConnections = Math.min(spec.demand, spec.instances * spec.capacityPerInstance);
   }
 
   admit(nowUs: number): number {
     this.#advance(nowUs);
     const { demand } = this.#spec;
-    return this.#connected >= demand || this.#rng() * demand < this.#connected ? 0 : -OUTCOME_REFUSED;
+    return this.#openConnections >= demand || this.#rng() * demand < this.#openConnections
+      ? 0
+      : -OUTCOME_REFUSED;
   }
 
   leave(): void {}
 
   onInstanceDown(nowUs: number): void {
     this.#advance(nowUs);
-    this.#connected -= this.#connected / this.#instances;
+    this.#openConnections -= this.#openConnections / this.#instances;
     this.#instances--;
   }
 
@@ -188,12 +190,12 @@ class ConnectionGate implements AdmissionGate {
     const seconds = (nowUs - this.#updatedAtUs) / 1e6;
     const capacity = this.#instances * capacityPerInstance;
     this.#updatedAtUs = nowUs;
-    this.#connected = Math.min(
+    this.#openConnections = Math.min(
       demand,
       capacity,
-      this.#connected + seconds * handshakesPerSecond * this.#instances,
+      this.#openConnections + seconds * handshakesPerSecond * this.#instances,
     );
-    if (capacity > 0) this.#usedSeconds += (seconds * this.#connected) / capacity;
+    if (capacity > 0) this.#usedSeconds += (seconds * this.#openConnections) / capacity;
     this.usedCapacity[0] = this.#usedSeconds;
   }
 }

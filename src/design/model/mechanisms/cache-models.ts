@@ -154,19 +154,19 @@ export class LruCacheModel extends CacheModelBase implements CacheModel {
    * A circular doubly linked list of the entries. The last index is a sentinel between the newest and the
    * oldest entry.
    */
-  readonly #newer: Int32Array;
-  readonly #older: Int32Array;
-  readonly #anchor: number;
+  readonly #newerEntry: Int32Array;
+  readonly #olderEntry: Int32Array;
+  readonly #sentinel: number;
 
   constructor(entries: number, keySettings: CacheKeySettings, rng: () => number, sampleWeight = 1) {
     super(keySettings, rng, Math.min(sampleWeight, Math.ceil(entries / MIN_LRU_ENTRIES)));
     const entryCount = this.storedAtUs.length;
     this.#capacity = Math.min(Math.round(entries / this.keysPerEntry), entryCount);
-    this.#anchor = entryCount;
-    this.#newer = new Int32Array(entryCount + 1).fill(-1);
-    this.#older = new Int32Array(entryCount + 1).fill(-1);
-    this.#newer[this.#anchor] = this.#anchor;
-    this.#older[this.#anchor] = this.#anchor;
+    this.#sentinel = entryCount;
+    this.#newerEntry = new Int32Array(entryCount + 1).fill(-1);
+    this.#olderEntry = new Int32Array(entryCount + 1).fill(-1);
+    this.#newerEntry[this.#sentinel] = this.#sentinel;
+    this.#olderEntry[this.#sentinel] = this.#sentinel;
     this.warm(this.#capacity);
     for (let key = this.#capacity - 1; key >= 0; key--) this.#markNewest(key);
     this.#size = this.#capacity;
@@ -175,7 +175,7 @@ export class LruCacheModel extends CacheModelBase implements CacheModel {
   has(key: number, nowUs: number): boolean {
     const entry = this.toEntry(key);
     this.lookups++;
-    if (this.#older[entry]! < 0) return false;
+    if (this.#olderEntry[entry]! < 0) return false;
     if (!this.isFresh(entry, nowUs)) return false;
     this.#unlink(entry);
     this.#markNewest(entry);
@@ -187,25 +187,25 @@ export class LruCacheModel extends CacheModelBase implements CacheModel {
     const entry = this.toEntry(key);
     this.storedAtUs[entry] = nowUs;
     if (this.#capacity === 0) return;
-    if (this.#older[entry]! >= 0) this.#unlink(entry);
-    else if (this.#size === this.#capacity) this.#unlink(this.#newer[this.#anchor]!);
+    if (this.#olderEntry[entry]! >= 0) this.#unlink(entry);
+    else if (this.#size === this.#capacity) this.#unlink(this.#newerEntry[this.#sentinel]!);
     else this.#size++;
     this.#markNewest(entry);
   }
 
   #unlink(key: number): void {
-    const newer = this.#newer[key]!;
-    const older = this.#older[key]!;
-    this.#older[newer] = older;
-    this.#newer[older] = newer;
-    this.#older[key] = -1;
+    const newer = this.#newerEntry[key]!;
+    const older = this.#olderEntry[key]!;
+    this.#olderEntry[newer] = older;
+    this.#newerEntry[older] = newer;
+    this.#olderEntry[key] = -1;
   }
 
   #markNewest(key: number): void {
-    const newest = this.#older[this.#anchor]!;
-    this.#older[this.#anchor] = key;
-    this.#newer[key] = this.#anchor;
-    this.#older[key] = newest;
-    this.#newer[newest] = key;
+    const newest = this.#olderEntry[this.#sentinel]!;
+    this.#olderEntry[this.#sentinel] = key;
+    this.#newerEntry[key] = this.#sentinel;
+    this.#olderEntry[key] = newest;
+    this.#newerEntry[newest] = key;
   }
 }

@@ -92,7 +92,7 @@ export interface QueueingStationSpec {
   /** The default retry policy for calls that do not specify one. */
   readonly retries?: { readonly maxRetries: number; readonly backoff: number };
   /** These two fields feed the cost estimate: the memory per slot and the state transitions per request. */
-  readonly gigabytes?: number;
+  readonly memoryGigabytes?: number;
   readonly transitions?: number;
   /** The component is a managed multi-zone service, so it survives the loss of a zone. */
   readonly isManaged?: boolean;

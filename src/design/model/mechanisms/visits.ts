@@ -27,15 +27,15 @@ export class ComponentVisitTable {
   /** The number of earlier attempts of that call. */
   priorAttempts = new Int32Array(1024);
   /** The number of completed repetitions of a call that is made several times per request. */
-  round = new Int32Array(1024);
+  completedRepetitions = new Int32Array(1024);
   /** Links an attempt and its hedged request to each other. */
   hedgeSibling = new Int32Array(1024);
   /** The index of the next call to make. */
-  step = new Int32Array(1024);
+  nextCall = new Int32Array(1024);
   /** The number of calls that the visit is waiting for. */
   pendingCalls = new Int32Array(1024);
   /** The outcome of the first failed call, or `OUTCOME_OK`. */
-  failure = new Int32Array(1024);
+  firstFailure = new Int32Array(1024);
   /** The requested key or the key that missed the cache, or -1 for none. */
   key = new Int32Array(1024);
   /** One of the `OPERATION_` constants. A call inherits it from its caller. */
@@ -43,12 +43,12 @@ export class ComponentVisitTable {
   /** The position of the request's priority in `CompiledDesign.priorities`. A call inherits it from its caller. */
   priorityRank = new Int32Array(1024);
   /** The scatter-gather call whose responses the visit is collecting, or -1 for none. */
-  gatherCall = new Int32Array(1024);
+  scatterGatherCall = new Int32Array(1024);
   /** How many more responses that call needs, and how many more failures it can tolerate. */
   neededResponses = new Int32Array(1024);
   tolerableFailures = new Int32Array(1024);
   /** The cache component that missed or failed, or -1 for none. */
-  cache = new Int32Array(1024);
+  missedCache = new Int32Array(1024);
   /** The resource id from the component's admission gate (see `gates.ts`). */
   resourceId = new Int32Array(1024);
   /** The caller instance whose guards count this call as in flight, or -1 for none. */
@@ -82,11 +82,11 @@ export class ComponentVisitTable {
     this.caller[visit] = NONE;
     this.instance[visit] = NONE;
     this.pendingCalls[visit] = 0;
-    this.failure[visit] = 0;
+    this.firstFailure[visit] = 0;
     this.key[visit] = NONE;
     this.operation[visit] = OPERATION_UNSPECIFIED;
     this.priorityRank[visit] = this.#normalPriorityRank;
-    this.cache[visit] = NONE;
+    this.missedCache[visit] = NONE;
     this.hedgeSibling[visit] = NONE;
     this.resourceId[visit] = NONE;
     this.state[visit] = VISIT_FOR_CLIENT_REQUEST;
@@ -132,18 +132,18 @@ export class ComponentVisitTable {
     this.callerGeneration = growInts(this.callerGeneration);
     this.call = growInts(this.call);
     this.priorAttempts = growInts(this.priorAttempts);
-    this.round = growInts(this.round);
+    this.completedRepetitions = growInts(this.completedRepetitions);
     this.hedgeSibling = growInts(this.hedgeSibling);
-    this.step = growInts(this.step);
+    this.nextCall = growInts(this.nextCall);
     this.pendingCalls = growInts(this.pendingCalls);
-    this.failure = growInts(this.failure);
+    this.firstFailure = growInts(this.firstFailure);
     this.key = growInts(this.key);
     this.operation = growInts(this.operation);
     this.priorityRank = growInts(this.priorityRank);
-    this.gatherCall = growInts(this.gatherCall);
+    this.scatterGatherCall = growInts(this.scatterGatherCall);
     this.neededResponses = growInts(this.neededResponses);
     this.tolerableFailures = growInts(this.tolerableFailures);
-    this.cache = growInts(this.cache);
+    this.missedCache = growInts(this.missedCache);
     this.resourceId = growInts(this.resourceId);
     this.guardedInstance = growInts(this.guardedInstance);
     this.state = growInts(this.state);

@@ -16,12 +16,12 @@ export type LoadVerdict = 'stable' | 'borderline' | 'overloaded';
  * second one keeps noise from making a full queue look shorter.
  */
 export class FluidQueue {
-  #level = 0;
+  #fillLevel = 0;
   #updatedAtUs = 0;
   #lastAddedUs = -1;
   #drainPerUs = Number.POSITIVE_INFINITY;
   #requestsPerSample = 1;
-  #allowance = 0;
+  #noiseAllowance = 0;
   #limit = 0;
   #verdict: LoadVerdict = 'stable';
   #hasFilled = false;
@@ -39,47 +39,48 @@ export class FluidQueue {
   ): void {
     this.#drain(nowUs);
     const allowance = NOISE_ALLOWANCE * requestsPerSample;
-    if (this.#level > this.#allowance) this.#level += allowance - this.#allowance;
+    if (this.#fillLevel > this.#noiseAllowance) this.#fillLevel += allowance - this.#noiseAllowance;
     this.#drainPerUs = drainPerUs;
     this.#requestsPerSample = requestsPerSample;
-    this.#allowance = allowance;
+    this.#noiseAllowance = allowance;
     this.#limit = limit;
     this.#verdict = verdict;
     // An instance with few samples would take too long to use up an allowance, so a clear overload skips both.
     if (verdict !== 'overloaded') this.#hasFilled = false;
-    else if (!this.#hasFilled && this.#level >= allowance + limit) {
+    else if (!this.#hasFilled && this.#fillLevel >= allowance + limit) {
       this.#hasFilled = true;
-      this.#level = 2 * allowance + limit;
-    } else this.#level = Math.max(this.#level, allowance);
+      this.#fillLevel = 2 * allowance + limit;
+    } else this.#fillLevel = Math.max(this.#fillLevel, allowance);
   }
 
   /** Returns the number of requests that are waiting. */
   getBacklog(nowUs: number): number {
     this.#drain(nowUs);
-    return Math.min(this.#limit, Math.max(0, this.#level - this.#allowance));
+    return Math.min(this.#limit, Math.max(0, this.#fillLevel - this.#noiseAllowance));
   }
 
   /** Adds a sampled request, or returns false if the queue is full. */
   tryAdd(nowUs: number): boolean {
     this.#drain(nowUs);
     // The parallel calls of one request go to different instances, so they do not fill the queue for each other.
-    if (this.#level >= 2 * this.#allowance + this.#limit && nowUs !== this.#lastAddedUs) return false;
+    if (this.#fillLevel >= 2 * this.#noiseAllowance + this.#limit && nowUs !== this.#lastAddedUs)
+      return false;
     this.#lastAddedUs = nowUs;
-    const isNoise = this.#verdict === 'stable' && this.#level <= this.#allowance;
-    this.#level += this.#requestsPerSample;
-    if (isNoise) this.#level = Math.min(this.#level, this.#allowance);
+    const isNoise = this.#verdict === 'stable' && this.#fillLevel <= this.#noiseAllowance;
+    this.#fillLevel += this.#requestsPerSample;
+    if (isNoise) this.#fillLevel = Math.min(this.#fillLevel, this.#noiseAllowance);
     return true;
   }
 
   /** Starts with the backlog of another queue, whose instances were regrouped. */
   inherit(other: FluidQueue, nowUs: number): void {
-    this.#level = other.getBacklog(nowUs);
+    this.#fillLevel = other.getBacklog(nowUs);
     this.#updatedAtUs = nowUs;
   }
 
   #drain(nowUs: number): void {
     if (nowUs === this.#updatedAtUs) return;
-    this.#level = Math.max(0, this.#level - (nowUs - this.#updatedAtUs) * this.#drainPerUs);
+    this.#fillLevel = Math.max(0, this.#fillLevel - (nowUs - this.#updatedAtUs) * this.#drainPerUs);
     this.#updatedAtUs = nowUs;
   }
 }

@@ -129,10 +129,20 @@ export function extrapolateMetrics(run: DesignRunMetrics, weight: number): Desig
       billableUsage: scaleUsage(component.billableUsage),
     })),
     calls: run.calls.map((call) =>
-      scale(call, 'firstAttempts', 'retries', 'hedges', 'ok', 'timedOut', 'failed', 'rejected', 'duplicates'),
+      scale(
+        call,
+        'firstAttempts',
+        'retries',
+        'hedges',
+        'succeeded',
+        'timedOut',
+        'failed',
+        'rejected',
+        'duplicates',
+      ),
     ),
     writes: {
-      ...scale(run.writes, 'tracked'),
+      ...scale(run.writes, 'trackedCount'),
       losses: run.writes.losses.map((loss) => scale(loss, 'count')),
     },
   };

@@ -25,10 +25,10 @@ export interface ComponentLoad {
   /** The mean time for which a request occupies a core, its row and a slot, not counting waits for them. */
   readonly cpuUs: number;
   readonly workUs: number;
-  readonly holdUs: number;
+  readonly timeInSlotUs: number;
   /** The squared coefficients of variation of the work and of the time in a slot. */
   readonly workVariability: number;
-  readonly holdVariability: number;
+  readonly timeInSlotVariability: number;
   readonly balancing: LoadBalancingPolicy;
   readonly onlyConsumesMessages: boolean;
 }
@@ -59,7 +59,7 @@ export class InstanceGroup {
   utilization = 0;
   slotVerdict: LoadVerdict = 'stable';
   /** The mean time in a slot, including waits for a core or a lock. */
-  holdUs = 0;
+  timeInSlotUs = 0;
   /** These describe one instance during the current tick. */
   busySlots = 0;
   waitingForSlot = 0;
@@ -72,7 +72,7 @@ export class InstanceGroup {
   #bottleneck: 'slots' | 'cpu' | 'lock' = 'slots';
   #capacityPerUs = Number.POSITIVE_INFINITY;
   /** The part of the backlog that fits into the slots. */
-  #innerLimit = 0;
+  #maxBacklogInSlots = 0;
   #slotWait = NO_WAIT;
   #cpuWait = NO_WAIT;
   #refusalProbability = 0;
@@ -98,17 +98,18 @@ export class InstanceGroup {
     const { concurrency: slots = Number.POSITIVE_INFINITY, cpu, maxQueueDelayMs } = this.#station;
     const perUs = load.readsPerUs * this.shares.perRead + load.writesPerUs * this.shares.perWrite;
     const hotWriteShare = perUs > 0 ? (load.writesPerUs * this.shares.hottestRow) / perUs : 0;
-    const slotCapacity = slots / load.holdUs;
+    const slotCapacity = slots / load.timeInSlotUs;
     const cpuCapacity = cpu ? cpu.cores / load.cpuUs : Number.POSITIVE_INFINITY;
     const lockCapacity = 1 / (hotWriteShare * load.workUs);
     const capacity = Math.min(slotCapacity, cpuCapacity, lockCapacity);
     this.#bottleneck = capacity === slotCapacity ? 'slots' : capacity === cpuCapacity ? 'cpu' : 'lock';
     this.#capacityPerUs = capacity;
-    this.#innerLimit = this.#bottleneck === 'slots' ? 0 : Math.max(0, slots - capacity * load.holdUs);
+    this.#maxBacklogInSlots =
+      this.#bottleneck === 'slots' ? 0 : Math.max(0, slots - capacity * load.timeInSlotUs);
     this.#workVariability = load.workVariability;
     // Only some requests need the hot row, so the time that a request spends holding it varies even more.
     this.#drainVariability = {
-      slots: load.holdVariability,
+      slots: load.timeInSlotVariability,
       cpu: load.workVariability,
       lock: (1 + load.workVariability) / hotWriteShare - 1,
     }[this.#bottleneck];
@@ -119,7 +120,7 @@ export class InstanceGroup {
       this.#station.queueLimit ?? Number.POSITIVE_INFINITY,
       maxQueueDelayMs ? maxQueueDelayMs * 1000 * capacity : Number.POSITIVE_INFINITY,
     );
-    const limit = this.#innerLimit + (ownsWaitQueue ? queueLimit : 0);
+    const limit = this.#maxBacklogInSlots + (ownsWaitQueue ? queueLimit : 0);
     this.queue.configure(nowUs, capacity, this.#weight / this.size, limit, verdict);
 
     const backlog = this.queue.getBacklog(nowUs);
@@ -139,9 +140,9 @@ export class InstanceGroup {
             serviceVariability: load.workVariability,
           });
     const meanCpuWaitUs = this.#cpuWait.probability * this.#cpuWait.meanUs;
-    this.waitingForCpuOrLock = Math.min(backlog, this.#innerLimit) + throughput * meanCpuWaitUs;
-    this.holdUs = load.holdUs + (throughput > 0 ? this.waitingForCpuOrLock / throughput : 0);
-    this.busySlots = Math.min(slots, throughput * this.holdUs);
+    this.waitingForCpuOrLock = Math.min(backlog, this.#maxBacklogInSlots) + throughput * meanCpuWaitUs;
+    this.timeInSlotUs = load.timeInSlotUs + (throughput > 0 ? this.waitingForCpuOrLock / throughput : 0);
+    this.busySlots = Math.min(slots, throughput * this.timeInSlotUs);
     this.#slotWait =
       backlog > 0 || verdict === 'overloaded' || load.onlyConsumesMessages
         ? NO_WAIT
@@ -149,12 +150,16 @@ export class InstanceGroup {
             ...identical,
             servers: slots,
             utilization: this.busySlots / slots,
-            meanServiceUs: this.holdUs,
-            serviceVariability: load.holdVariability,
+            meanServiceUs: this.timeInSlotUs,
+            serviceVariability: load.timeInSlotVariability,
           });
-    this.#refusalProbability = computeRefusalProbability(this.#slotWait, this.holdUs / slots, queueLimit);
+    this.#refusalProbability = computeRefusalProbability(
+      this.#slotWait,
+      this.timeInSlotUs / slots,
+      queueLimit,
+    );
     this.waitingForSlot =
-      Math.max(0, backlog - this.#innerLimit) +
+      Math.max(0, backlog - this.#maxBacklogInSlots) +
       Math.min(queueLimit, throughput * this.#slotWait.probability * this.#slotWait.meanUs);
   }
 
@@ -164,7 +169,7 @@ export class InstanceGroup {
   }
 
   drawSlotWaitUs(nowUs: number): number {
-    const backlog = this.queue.getBacklog(nowUs) - this.#innerLimit;
+    const backlog = this.queue.getBacklog(nowUs) - this.#maxBacklogInSlots;
     if (backlog > 0) return this.#drawDrainTimeUs(backlog);
     if (this.#slotWait.probability === 0) return 0;
     const maxWaitUs = (this.#station.queueLimit ?? Number.POSITIVE_INFINITY) / this.#capacityPerUs;
@@ -188,7 +193,7 @@ export class InstanceGroup {
   }
 
   #getInnerBacklog(nowUs: number): number {
-    return Math.min(this.#innerLimit, this.queue.getBacklog(nowUs));
+    return Math.min(this.#maxBacklogInSlots, this.queue.getBacklog(nowUs));
   }
 
   #drawDrainTimeUs(requests: number): number {

@@ -90,7 +90,7 @@ class Throttle {
   readonly #firstAttempts = new RateEstimator();
   readonly #retries = new RateEstimator();
   /** For each partition, the share of its requests that is admitted, and its share of all retries. */
-  readonly #admitted: Float64Array;
+  readonly #admittedShares: Float64Array;
   #retryShares: Float64Array;
   /** The tokens left in each shared limit's bucket. */
   readonly #tokens: Float64Array;
@@ -105,7 +105,7 @@ class Throttle {
     this.#limits = limits;
     this.#weight = weight;
     this.#rng = rng;
-    this.#admitted = new Float64Array(shares.length).fill(1);
+    this.#admittedShares = new Float64Array(shares.length).fill(1);
     this.#retryShares = shares;
     this.#tokens = Float64Array.from(sharedLimits, ({ burst = 0 }) => burst);
     const sharedLoads = this.#sumBySharedLimit(shares).map((share, n) => share / sharedLimits[n]!.perSecond);
@@ -117,7 +117,7 @@ class Throttle {
 
   tryAdmit(partition: number, isRetry: boolean): boolean {
     (isRetry ? this.#retries : this.#firstAttempts).count++;
-    return !this.#isThrottling || this.#rng() < this.#admitted[partition]!;
+    return !this.#isThrottling || this.#rng() < this.#admittedShares[partition]!;
   }
 
   refresh(elapsedUs: number): void {
@@ -147,12 +147,12 @@ class Throttle {
     let borderlineShare = 0;
     for (const [p, demand] of demands.entries()) {
       const sharedShare = Math.min(1, ...this.#listSharedLimits(p).map((n) => sharedAdmitted[n]!));
-      this.#admitted[p] = demand > 0 ? (passed[p]! / demand) * sharedShare : 1;
+      this.#admittedShares[p] = demand > 0 ? (passed[p]! / demand) * sharedShare : 1;
       if (Math.abs(demand / this.#getLimit(p) - 1) < margin) borderlineShare += shares[p]!;
     }
     this.isBorderline = borderlineShare >= MIN_BORDERLINE_SHARE;
     // Retries return to the partitions that throttled them.
-    const throttled = demands.map((demand, p) => demand * (1 - this.#admitted[p]!));
+    const throttled = demands.map((demand, p) => demand * (1 - this.#admittedShares[p]!));
     const totalThrottled = throttled.reduce((sum, rate) => sum + rate, 0);
     this.#isThrottling = totalThrottled > 0;
     this.#retryShares = this.#isThrottling ? throttled.map((rate) => rate / totalThrottled) : shares;

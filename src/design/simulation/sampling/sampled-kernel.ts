@@ -48,7 +48,7 @@ export class SampledKernel extends DesignEngineKernel {
   readonly #componentByInstance: Int32Array;
   readonly #loadReadAtUs: Float64Array;
   /** The registered instances of each component that are down, which attract load-aware balancing. */
-  readonly #deadListedCounts: Int32Array;
+  readonly #deadRegisteredCounts: Int32Array;
 
   constructor(plan: CompiledDesign, seed: number, resolutionUs: number) {
     super(plan, seed, resolutionUs);
@@ -59,7 +59,7 @@ export class SampledKernel extends DesignEngineKernel {
     for (const [component, first] of this.firstInstance.entries())
       this.#componentByInstance.fill(component, first);
     this.#loadReadAtUs = new Float64Array(this.status.length);
-    this.#deadListedCounts = new Int32Array(componentCount);
+    this.#deadRegisteredCounts = new Int32Array(componentCount);
     this.#stations = plan.stations.map((spec, c) => (spec.workload ? undefined : this.#createStation(c)));
     this.#pacers = plan.calls.map(({ from }, callIndex) => {
       const shares =
@@ -121,7 +121,7 @@ export class SampledKernel extends DesignEngineKernel {
       });
     }
     const live = listed.filter((i) => this.status[i] === INSTANCE_UP);
-    this.#deadListedCounts[component] = listed.length - live.length;
+    this.#deadRegisteredCounts[component] = listed.length - live.length;
     const byKey = listed.length > 1 ? this.caches[component]?.getInstanceShares(listed.length) : undefined;
     // Only requests that reach a live instance are counted, so the shares of those instances add up to 1.
     const even = { perRead: 1 / live.length, perWrite: 1 / live.length, hottestRow: 0 };
@@ -141,7 +141,7 @@ export class SampledKernel extends DesignEngineKernel {
       this.#refresh(component, station);
     }
     for (const [subscription, pacer] of this.#pacers.entries())
-      pacer?.endTick(this.#stations[this.plan.calls[subscription]!.to]?.holdUs ?? 0);
+      pacer?.endTick(this.#stations[this.plan.calls[subscription]!.to]?.timeInSlotUs ?? 0);
     this.schedule(this.now + TICK_US, () => this.#tick());
   }
 
@@ -207,7 +207,7 @@ export class SampledKernel extends DesignEngineKernel {
     // Among live instances, the choice does not matter, because they share one pool.
     return super.chooseInstance(
       component,
-      this.#deadListedCounts[component] ? balancing : 'round-robin',
+      this.#deadRegisteredCounts[component] ? balancing : 'round-robin',
       key,
     );
   }
@@ -340,7 +340,7 @@ export class SampledKernel extends DesignEngineKernel {
 
   protected override releaseSlot(visit: number, component: number): void {
     const station = this.#stations[component]!;
-    station.downstream.add(this.now - this.visits.workEndsAtUs[visit]!);
+    station.downstreamTime.add(this.now - this.visits.workEndsAtUs[visit]!);
     if (station.pool === undefined) return;
     station.pool.setBusy(this.now, station.pool.busySlots - 1);
     this.#fillSlots(component, station);

@@ -36,7 +36,7 @@ export class SampledStation {
   readonly reads = new RateEstimator();
   readonly writes = new RateEstimator();
   /** The time that requests spend in a slot after their own work, waiting for their calls. */
-  readonly downstream = new DurationEstimator();
+  readonly downstreamTime = new DurationEstimator();
   readonly cores: CoreModel | undefined;
   readonly locks: LockModel | undefined;
   /** Set this when an instance starts, stops or changes its share, so that the next tick regroups them. */
@@ -53,7 +53,7 @@ export class SampledStation {
   #groupByInstance: readonly (InstanceGroup | undefined)[] = [];
   #liveCount = 0;
   #workUs = 0;
-  #innerWaitUs = 0;
+  #cpuAndLockWaitUs = 0;
   #hottestRowBusyUs = 0;
   #updatedAtUs = 0;
 
@@ -75,8 +75,8 @@ export class SampledStation {
   }
 
   /** The mean time from the start of a request's work until it leaves, at the busiest instances. */
-  get holdUs(): number {
-    return this.#groups[0]?.holdUs ?? 0;
+  get timeInSlotUs(): number {
+    return this.#groups[0]?.timeInSlotUs ?? 0;
   }
 
   /** The number of sampled requests that may wait for the pool. It can be fractional. */
@@ -111,7 +111,7 @@ export class SampledStation {
   endTick(): void {
     this.reads.update();
     this.writes.update();
-    this.downstream.update();
+    this.downstreamTime.update();
     if (this.#groups.some(({ utilization }) => isBorderline(utilization))) this.borderlineUs += TICK_US;
   }
 
@@ -128,30 +128,31 @@ export class SampledStation {
     this.pool?.configure(
       nowUs,
       (this.#source.spec.concurrency! * this.#liveCount) / this.#weight,
-      this.holdUs,
+      this.timeInSlotUs,
       this.#groups.length === 1 ? this.#groups[0]!.slotVerdict : 'borderline',
     );
   }
 
   #estimateLoad(slowdown: number): ComponentLoad {
-    const { reads, writes, downstream } = this;
+    const { reads, writes, downstreamTime } = this;
     const { spec, balancing, onlyConsumesMessages } = this.#source;
     const serviceUs = (spec.serviceTime?.mean ?? 0) * slowdown * 1000;
     const cpuUs = spec.cpu?.timeMs === undefined ? serviceUs : spec.cpu.timeMs * slowdown * 1000;
     const workUs = Math.max(serviceUs, cpuUs);
-    const holdUs = workUs + downstream.value;
+    const timeInSlotUs = workUs + downstreamTime.value;
     const rate = reads.value + writes.value;
     const rateError = Math.hypot(reads.standardError, writes.standardError) / rate;
     return {
       readsPerUs: reads.value * this.#weight,
       writesPerUs: writes.value * this.#weight,
-      relativeError: rate > 0 ? Math.hypot(rateError, downstream.standardError / holdUs) : 0,
+      relativeError: rate > 0 ? Math.hypot(rateError, downstreamTime.standardError / timeInSlotUs) : 0,
       cpuUs,
       workUs,
-      holdUs,
+      timeInSlotUs,
       workVariability: this.#workVariability,
       // We assume that the time in downstream calls is about as variable as an exponential distribution.
-      holdVariability: (this.#workVariability * workUs ** 2 + downstream.value ** 2) / holdUs ** 2 || 0,
+      timeInSlotVariability:
+        (this.#workVariability * workUs ** 2 + downstreamTime.value ** 2) / timeInSlotUs ** 2 || 0,
       balancing,
       onlyConsumesMessages,
     };
@@ -195,7 +196,7 @@ export class SampledStation {
     if (elapsedUs === 0) return;
     let rowUtilization = 0;
     for (const group of this.#groups) {
-      this.#innerWaitUs += group.size * group.waitingForCpuOrLock * elapsedUs;
+      this.#cpuAndLockWaitUs += group.size * group.waitingForCpuOrLock * elapsedUs;
       rowUtilization = Math.max(rowUtilization, group.rowUtilization);
     }
     this.#hottestRowBusyUs += rowUtilization * elapsedUs;
@@ -217,7 +218,7 @@ export class SampledStation {
         readAtUs[instance] = nowUs;
         return busyUs[instance]!;
       },
-      getTotalWaitUs: () => this.#innerWaitUs,
+      getTotalWaitUs: () => this.#cpuAndLockWaitUs,
       clear: () => {},
     };
   }
@@ -239,7 +240,7 @@ export class SampledStation {
         this.#accumulate(nowUs);
         return this.#hottestRowBusyUs;
       },
-      getTotalWaitUs: () => (this.cores === undefined ? this.#innerWaitUs : 0),
+      getTotalWaitUs: () => (this.cores === undefined ? this.#cpuAndLockWaitUs : 0),
       clear: () => {},
     };
   }

@@ -19,9 +19,9 @@ export class SlotPool {
   readonly #delayEnds = new DesignEventQueue();
   #slots = Number.POSITIVE_INFINITY;
   /** The extra slots on loan. It is negative after the pool has used more than its share. */
-  #credit = Number.POSITIVE_INFINITY;
-  #maxCredit = Number.POSITIVE_INFINITY;
-  #holdUs = TICK_US;
+  #borrowableSlots = Number.POSITIVE_INFINITY;
+  #maxBorrowableSlots = Number.POSITIVE_INFINITY;
+  #timeInSlotUs = TICK_US;
   #updatedAtUs = 0;
   #verdict: LoadVerdict = 'stable';
 
@@ -29,12 +29,16 @@ export class SlotPool {
   configure(nowUs: number, slots: number, holdUs: number, verdict: LoadVerdict): void {
     this.#accrue(nowUs);
     this.#slots = slots;
-    this.#holdUs = Math.max(1, holdUs);
+    this.#timeInSlotUs = Math.max(1, holdUs);
     // An idle pool may be woken only by the next tick, so it can save a tick's worth of requests as well.
-    const perTick = Math.min(1, slots) * (TICK_US / this.#holdUs);
-    this.#maxCredit = NOISE_ALLOWANCE + 3 * Math.sqrt(slots) + Math.min(perTick, 10 * NOISE_ALLOWANCE);
+    const perTick = Math.min(1, slots) * (TICK_US / this.#timeInSlotUs);
+    this.#maxBorrowableSlots =
+      NOISE_ALLOWANCE + 3 * Math.sqrt(slots) + Math.min(perTick, 10 * NOISE_ALLOWANCE);
     const hasBecomeOverloaded = verdict === 'overloaded' && this.#verdict !== 'overloaded';
-    this.#credit = Math.min(this.#credit, hasBecomeOverloaded ? 0 : this.#maxCredit);
+    this.#borrowableSlots = Math.min(
+      this.#borrowableSlots,
+      hasBecomeOverloaded ? 0 : this.#maxBorrowableSlots,
+    );
     this.#verdict = verdict;
   }
 
@@ -45,7 +49,7 @@ export class SlotPool {
 
   countFreeSlots(nowUs: number): number {
     this.#accrue(nowUs);
-    return this.#slots > 0 ? Math.ceil(this.#slots + this.#credit - this.#countInUse()) : 0;
+    return this.#slots > 0 ? Math.ceil(this.#slots + this.#borrowableSlots - this.#countInUse()) : 0;
   }
 
   /** Sets the number of slots in use. */
@@ -71,11 +75,12 @@ export class SlotPool {
     for (; this.#delayedCount > 0 && this.#delayEnds.peekTime() <= nowUs; this.#delayedCount--)
       this.#delayEnds.pop();
     const credit =
-      this.#credit + ((this.#slots - this.#countInUse()) * (nowUs - this.#updatedAtUs)) / this.#holdUs;
+      this.#borrowableSlots +
+      ((this.#slots - this.#countInUse()) * (nowUs - this.#updatedAtUs)) / this.#timeInSlotUs;
     // Debt is limited so that a sudden slowdown, during which the hold time is underestimated, is forgotten.
-    this.#credit = Math.max(
-      -Math.max(1, this.#slots / 4, this.#maxCredit / 4),
-      Math.min(this.#maxCredit, credit),
+    this.#borrowableSlots = Math.max(
+      -Math.max(1, this.#slots / 4, this.#maxBorrowableSlots / 4),
+      Math.min(this.#maxBorrowableSlots, credit),
     );
     this.#updatedAtUs = nowUs;
   }

@@ -24,7 +24,7 @@ export interface Diagnosis {
   /** It is absent if the design is merely slow, or if it failed for a reason other than load. */
   readonly overload?: Overload;
   /** The bottleneck and the callers that failed because of it. */
-  readonly failing: ReadonlySet<string>;
+  readonly failingComponents: ReadonlySet<string>;
   /** Returns the requests per second that a component would receive on average if nothing upstream failed. */
   getDemand(name: string): number;
   /** Returns the calls per second that would be made on average if nothing upstream failed. */
@@ -56,10 +56,10 @@ export function diagnoseTrial(trial: MultiSeedDesignTrial): Diagnosis {
   const analysis = findRootCauseBottleneck(design, run);
   const demand = createDemandModel(design, run);
   const peakFactor = measurePeakFactor(run);
-  const failing = new Set(
+  const failingComponents = new Set(
     analysis ? [analysis.bottleneck, ...analysis.affected].map(({ name }) => name) : [],
   );
-  const diagnosis = { trial, design, run, failing, peakFactor, ...demand };
+  const diagnosis = { trial, design, run, failingComponents, peakFactor, ...demand };
   const metrics = analysis
     ? run.components.find(({ name }) => name === analysis.bottleneck.name)
     : run.components

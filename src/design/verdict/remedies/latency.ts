@@ -33,9 +33,9 @@ export const parallelizeCalls: Remedy = ({ design, overload }) =>
     });
 
 /** Cuts the tail latency of the slowest dependency (Dean and Barroso, "The Tail at Scale", 2013). */
-export const hedgeSlowReads: Remedy = ({ design, run, failing }) => {
+export const hedgeSlowReads: Remedy = ({ design, run, failingComponents }) => {
   // Hedged requests would add to an overload.
-  if (failing.size > 0 || !design.targets.some(({ kind }) => kind === 'latency')) return [];
+  if (failingComponents.size > 0 || !design.targets.some(({ kind }) => kind === 'latency')) return [];
   const [slowest] = computeOwnLatencyByComponent(design, run);
   const metrics = run.components.find(({ name }) => name === slowest?.name);
   if (metrics === undefined) return [];

@@ -8,11 +8,13 @@ import { joinNames, type Remedy } from './remedy.ts';
 const RETRY_BUDGET = 0.1;
 
 /** Stops a retry storm by capping the retries of every call that makes more than the budget allows. */
-export const addRetryBudget: Remedy = ({ design, run, failing }) => {
+export const addRetryBudget: Remedy = ({ design, run, failingComponents }) => {
   const calls = design.calls.filter((call, i) => {
     const { retries = 0, firstAttempts = 0 } = run.calls[i] ?? {};
     return (
-      failing.has(call.to) && call.retries.budget === undefined && retries > RETRY_BUDGET * firstAttempts
+      failingComponents.has(call.to) &&
+      call.retries.budget === undefined &&
+      retries > RETRY_BUDGET * firstAttempts
     );
   });
   const [first] = calls;
@@ -31,9 +33,12 @@ export const addRetryBudget: Remedy = ({ design, run, failing }) => {
 };
 
 /** Keeps a failing dependency from tying up the callers that failed with it. */
-export const addCircuitBreaker: Remedy = ({ design, failing }) =>
+export const addCircuitBreaker: Remedy = ({ design, failingComponents }) =>
   design.calls
-    .filter((call) => failing.has(call.from) && failing.has(call.to) && call.breaker === undefined)
+    .filter(
+      (call) =>
+        failingComponents.has(call.from) && failingComponents.has(call.to) && call.breaker === undefined,
+    )
     .map((call) => [
       {
         description: `${call.from} → ${call.to}: add a circuit breaker`,

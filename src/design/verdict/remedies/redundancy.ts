@@ -133,12 +133,12 @@ export const replicateCache: Remedy = (diagnosis) => [
 
 /** Hides transient failures, whether from a fault or from a component's own error rate. */
 export const addRetries: Remedy = (diagnosis) => {
-  const { design, run, failing } = diagnosis;
+  const { design, run, failingComponents } = diagnosis;
   const exposed = listExposedComponents(diagnosis);
   const isUnreliable = (name: string) =>
     exposed.some((component) => component.name === name) ||
     // Retries would make an overload worse.
-    (failing.size === 0 &&
+    (failingComponents.size === 0 &&
       Number(getDesignComponent(design, name).settings.errors) > 0 &&
       run.components.some((c) => c.name === name && c.errors > 0));
   const calls = design.calls.filter(

@@ -2,17 +2,20 @@
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
+import type { DesignRunView } from '../../../design/diagram/view/types.ts';
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
+import type { DesignReport } from '../../../design/verdict/evaluate.ts';
+import { describeDesignReport } from '../../../design/verdict/report-text.ts';
+import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
-import type { DesignApi, DesignExperiment } from '../api.ts';
+import type { ComponentResult, DesignApi, DesignDiagramResult, DesignExperiment } from '../api.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { designViewJob, parseFaultJob } from '../jobs.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import { findDesignById, replaceDesign, requireSavedDesign } from './resolve-design.ts';
 import { MAX_DESIGN_TITLE_LENGTH } from './run-reply.ts';
-import { buildDesignRunResult } from './run-result.ts';
 
 const MAX_LISTED_RUNS = 50;
 const shortText = z.string().max(200);
@@ -78,10 +81,8 @@ export const designEndpoints = defineEndpoints<DesignApi, DesignServices>({
         id: await saveDesign(runConfig, context, { isCurrent: true }),
         faults: runConfig.faults.map(describeDesignFault),
         // A load test ends with a run that is overloaded on purpose, so its verdict says nothing about the design.
-        ...buildDesignRunResult(
-          experiment.type === 'load-test' ? { ...report, verdict: undefined } : report,
-          view,
-        ),
+        ...describeDesignReport(experiment.type === 'load-test' ? { ...report, verdict: undefined } : report),
+        diagram: buildDiagramResult(report, view),
       };
     },
   },
@@ -97,4 +98,36 @@ async function buildRunConfig(
   const runConfig = createDesignRunConfig(text);
   if (experiment.type !== 'fault') return runConfig;
   return { ...runConfig, faults: [await context.workers.run(parseFaultJob, { ...experiment, text })] };
+}
+
+function buildDiagramResult(
+  report: DesignReport,
+  { subtitle, boxes, arrows }: Pick<DesignRunView, 'subtitle' | 'boxes' | 'arrows'>,
+): DesignDiagramResult {
+  const describeComponent = (name: string, utilization?: number): ComponentResult => {
+    // The view of a large design collapses its healthy components, so they have no box.
+    const box = boxes.find((one) => one.name === name && one.kind !== 'collapsed');
+    return {
+      name,
+      metric:
+        box?.keyMetric ?? (utilization === undefined ? '' : `${Math.round(utilization * 100)}% utilization`),
+      utilization,
+      role: box?.role,
+      down: box?.down,
+    };
+  };
+  return {
+    caption: subtitle,
+    components: [
+      ...report.clients.map(({ name }) => describeComponent(name)),
+      ...report.components.map(({ name, utilization }) => describeComponent(name, utilization)),
+    ],
+    failingCalls: arrows
+      .filter(({ isFailing }) => isFailing)
+      .map(({ from, to, label }) => ({
+        from: getElementOrThrow(boxes, from).name,
+        to: getElementOrThrow(boxes, to).name,
+        label,
+      })),
+  };
 }

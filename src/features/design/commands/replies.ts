@@ -10,10 +10,9 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCostLine } from '../../../design/model/cost.ts';
-import { formatDollars } from '../../../design/model/format.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { formatDesignIssue } from '../../../design/verdict/evaluate.ts';
+import { describeDesignReport } from '../../../design/verdict/report-text.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
@@ -80,9 +79,9 @@ export async function replyWithDesignComparison(
       ),
       buildDesignImageBlock(upper.title, result),
       text(hasSameTitle ? '**Before**' : `**${upper.title}**`),
-      ...buildTargetAndCostBlocks(upper),
+      ...buildTargetAndCostBlocks(describeDesignReport(upper)),
       text(hasSameTitle ? '**After**' : `**${lower.title}**`),
-      ...buildTargetAndCostBlocks(lower),
+      ...buildTargetAndCostBlocks(describeDesignReport(lower)),
       ...buildInterpretationBlocks(lowerId, lowerReview, 'open', 'The second design was interpreted as'),
       buttons(
         { action: designActions.open.id({ designId: upperId }), label: 'Open first design' },
@@ -172,19 +171,15 @@ export async function replyWithCostEstimate(
   runConfig: DesignRunConfig,
   { workers }: DesignContext,
 ): Promise<Reply> {
-  const { title, cost } = (await workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: false }))
-    .reports[0];
-  const sources = new Set(
-    cost.lines.map(({ source, url, accessedOn }) => `[${source}](${url}), ${accessedOn}`),
-  );
+  const result = await workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: false });
+  const [report] = result.reports;
+  const { cost } = describeDesignReport(report);
   return privateReply(
-    heading(
-      `${truncateAtWord(title, MAX_DESIGN_TITLE_LENGTH)}: about ${formatDollars(cost.dollars)} per month`,
-    ),
+    heading(`${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: about ${cost.total} per month`),
     createListBlock('cost.txt', 'Monthly cost estimate', [
-      ...cost.lines.map((line) => `• ${formatCostLine(line)}`),
+      ...cost.lines.map((line) => `• ${line}`),
       cost.note,
-      ...sources,
+      ...cost.sources.map(({ source, url, accessedOn }) => `[${source}](${url}), ${accessedOn}`),
     ]),
   );
 }

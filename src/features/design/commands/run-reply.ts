@@ -1,4 +1,3 @@
-import { sumBy } from 'es-toolkit/math';
 import {
   type Button,
   buttons,
@@ -9,17 +8,18 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
-import { formatDollars } from '../../../design/model/format.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import {
   type DesignReport,
-  describeFixedTargets,
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
 } from '../../../design/verdict/evaluate.ts';
-import { formatDesignFix } from '../../../design/verdict/fixes.ts';
-import { formatTargetResult } from '../../../design/verdict/targets.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import {
+  type DesignReportText,
+  describeDesignReport,
+  formatFixLine,
+  formatTargetLine,
+} from '../../../design/verdict/report-text.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
@@ -45,80 +45,48 @@ export async function buildDesignRunReply(
   context: DesignContext,
 ): Promise<Reply> {
   const [report] = result.reports;
+  const reportText = describeDesignReport(report);
+  const { verdict, headline, fixSummary, warnings, load } = reportText;
   const id = await saveDesign(runConfig, context, { isCurrent: true });
   const fixes = await Promise.all(
-    report.fixes.map(async (fix) => ({
+    reportText.fixes.map(async (fix) => ({
       ...fix,
       id: await saveDesign({ ...runConfig, text: fix.text }, context),
     })),
+  );
+  const fixButtons = fixes.map(
+    (fix, i): Button => ({
+      action: designActions.beside.id({ designId: id, otherDesignId: fix.id }),
+      label: truncateAtWord(`${i + 1}. ${fix.change}`, 75),
+    }),
   );
   const review = await reviewSavedDesign(id, runConfig, context);
   // A problem's working design needs no interpreting, and its explanation takes up that room in a Discord message.
   const isWorkingDesign = context.designs.references.some(({ working }) => working.text === runConfig.text);
   return {
     blocks: [
-      heading(
-        `${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: ${report.verdict?.description ?? 'results'}`,
-      ),
+      heading(`${truncateAtWord(report.title, MAX_DESIGN_TITLE_LENGTH)}: ${verdict?.label ?? 'results'}`),
       buildDesignImageBlock(report.title, result),
-      text([...runConfig.faults.map(describeDesignFault), `${report.headline}.`].join('\n')),
-      ...buildTargetAndCostBlocks(report),
-      ...(fixes.length > 0
-        ? [
-            text(
-              `${describeFixSearch(report)}\n${fixes.map((fix, i) => `${i + 1}. ${formatDesignFix(fix)}`).join('\n')}`,
-            ),
-            buttons(
-              ...fixes.map(
-                (fix, i): Button => ({
-                  action: designActions.beside.id({ designId: id, otherDesignId: fix.id }),
-                  label: truncateAtWord(`${i + 1}. ${fix.description}`, 75),
-                }),
-              ),
-            ),
-          ]
-        : report.testedChangeCount > 0
-          ? [text(describeFixSearch(report))]
-          : []),
+      text([...runConfig.faults.map(describeDesignFault), headline].join('\n')),
+      ...buildTargetAndCostBlocks(reportText),
+      ...(fixSummary === undefined
+        ? []
+        : [text([fixSummary, ...fixes.map((fix, i) => `${i + 1}. ${formatFixLine(fix)}`)].join('\n'))]),
+      ...(fixButtons.length > 0 ? [buttons(...fixButtons)] : []),
       ...buildReferenceExplanationBlocks(runConfig, context.designs),
-      ...(report.warnings.length > 0
-        ? [text(report.warnings.map((warning) => `⚠ ${warning}`).join('\n'))]
-        : []),
+      ...(warnings.length > 0 ? [text(warnings.map((warning) => `⚠ ${warning}`).join('\n'))] : []),
       ...buildDesignWarningBlocks(report),
       ...(isWorkingDesign ? [] : buildInterpretationBlocks(id, review, 'open')),
-      footnote(`${report.load} · Share this design with \`/design run ${id}\``),
+      footnote(`${load} · Share this design with \`/design run ${id}\``),
       buildFollowUpButtons(id, runConfig),
     ],
   };
 }
 
-/** Introduces the suggested fixes, or explains why a search found none. */
-export function describeFixSearch(report: DesignReport): string {
-  const tested = `I tested ${formatCountWithNoun(report.testedChangeCount, 'change')}`;
-  if (report.fixes.length > 0)
-    return `${tested}. ${report.fixes.length === 1 ? 'This change' : 'Each of these changes'} meets ${describeFixedTargets(report)}:`;
-  return report.isFixSearchIncomplete
-    ? 'I ran out of time before finding a change that meets all SLOs. Edit the design to try your own.'
-    : `${tested}, but could not meet all SLOs. Look for work that could be done asynchronously and for repeated reads that could be cached.`;
-}
-
-export function buildTargetAndCostBlocks({ targets: results, cost }: DesignReport): MessageBlock[] {
-  const lines = results.map(formatTargetResult);
-  // Each tier of a price has its own line, so the tiers are added up.
-  const [mostExpensive] = cost.lines
-    .map(({ component, description }) => ({
-      component,
-      what: description,
-      dollars: sumBy(
-        cost.lines.filter((line) => line.component === component && line.description === description),
-        (line) => line.dollars,
-      ),
-    }))
-    .sort((a, b) => b.dollars - a.dollars);
-  if (mostExpensive)
-    lines.push(
-      `Estimated cost: **${formatDollars(cost.dollars)}** per month. The largest item is ${formatDollars(mostExpensive.dollars)} for ${mostExpensive.component} (${mostExpensive.what}).`,
-    );
+export function buildTargetAndCostBlocks({ targets, cost }: DesignReportText): MessageBlock[] {
+  const lines = targets.map(formatTargetLine);
+  if (cost.largestItem !== undefined)
+    lines.push(`Estimated cost: **${cost.total}** per month. The largest item is ${cost.largestItem}.`);
   return lines.length > 0 ? [text(lines.join('\n'))] : [];
 }
 

@@ -21,7 +21,7 @@ import {
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { formatTargetResult } from '../../../design/verdict/targets.ts';
+import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { formatApproximateDuration } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';

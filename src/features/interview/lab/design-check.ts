@@ -7,7 +7,7 @@ import {
   formatDesignIssue,
   MAX_REPORTED_DESIGN_ISSUES,
 } from '../../../design/verdict/evaluate.ts';
-import { formatTargetResult } from '../../../design/verdict/targets.ts';
+import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { formatThousands } from '../../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';

@@ -8,7 +8,7 @@ import { buildTextIfNotEmpty, buttons, type MessageBlock } from '../../../chat/i
 import type { Problem } from '../../../content/problems/index.ts';
 import { questionGenerationJob } from '../../../content/questions/index.ts';
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
-import { formatTargetResult } from '../../../design/verdict/targets.ts';
+import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
 import { createDesignRunConfig, designJob, saveDesign } from '../../design/index.ts';
