@@ -1,4 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
@@ -23,9 +24,13 @@ function canRunOnPostgres(file: string): boolean {
   );
 }
 
-/** Whether a test has a sweep, of which `npm test` runs only a sample. */
+/** Whether a test file or one of the shared suites that it imports has a sweep, of which `npm test` runs only a sample. */
 function hasSweep(file: string): boolean {
-  return readFileSync(file, 'utf8').includes('support/sweep.ts');
+  const source = readFileSync(file, 'utf8');
+  const sharedSuites = source.match(/(?<=from ')(?:\.\/|[./]+\/contracts\/)[\w-]+\.ts/g) ?? [];
+  return (
+    source.includes('support/sweep.ts') || sharedSuites.some((path) => hasSweep(join(dirname(file), path)))
+  );
 }
 
 /** The modes that run some of the test files again with different settings. */

@@ -14,6 +14,7 @@ import {
   type StoreUnderTest,
   TEST_NOON_MS,
 } from '../support/store.ts';
+import { chooseSweepSize } from '../support/sweep.ts';
 
 /**
  * Defines the store tests for one learner's data: study plan, FSRS parameters, account links, export and
@@ -201,7 +202,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
             }
           },
         ),
-        { numRuns: 20 },
+        { numRuns: chooseSweepSize({ quick: 5, full: 20 }) },
       );
     });
 

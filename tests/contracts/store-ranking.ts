@@ -11,6 +11,7 @@ import {
   type StoreUnderTest,
   TEST_NOON_MS,
 } from '../support/store.ts';
+import { chooseSweepSize } from '../support/sweep.ts';
 
 /** Defines the store tests for leaderboards, which must always agree with the answer log. */
 export function describeRankingContract(subject: StoreUnderTest, getFixture: () => StoreFixture): void {
@@ -109,7 +110,7 @@ export function describeRankingContract(subject: StoreUnderTest, getFixture: () 
             await freshFixture.close();
           }
         }),
-        { numRuns: 25 },
+        { numRuns: chooseSweepSize({ quick: 5, full: 25 }) },
       );
     });
   });

@@ -1,9 +1,9 @@
 /**
  * A sweep repeats one check over many seeds or inputs. `npm test` runs a fixed sample of each sweep, and
- * `npm run test:full` runs every test file that imports this module again, with whole sweeps. Both must pass the same
+ * `npm run test:full` reruns every test file that depends on this module, with whole sweeps. Both must pass the same
  * assertions.
  */
-const IS_FULL = process.env.TEST_SWEEPS === 'full';
+export const IS_FULL_SWEEP = process.env.TEST_SWEEPS === 'full';
 
 /** Chooses how many seeds, samples or years a sweep covers. */
 export const chooseSweepSize = ({
@@ -12,7 +12,7 @@ export const chooseSweepSize = ({
 }: {
   readonly quick: number;
   readonly full: number;
-}): number => (IS_FULL ? full : quick);
+}): number => (IS_FULL_SWEEP ? full : quick);
 
 /**
  * Chooses the cases that a sweep covers: all of them in `npm run test:full`, and otherwise `quickCount` evenly spaced
@@ -22,6 +22,6 @@ export const chooseSweepSize = ({
  * it.each(sampleSweep(lessons, 5))('$id fits in a message', (lesson) => {});
  */
 export function sampleSweep<Case>(cases: readonly Case[], quickCount: number): readonly Case[] {
-  if (IS_FULL || cases.length <= quickCount) return cases;
+  if (IS_FULL_SWEEP || cases.length <= quickCount) return cases;
   return Array.from({ length: quickCount }, (_, i) => cases[Math.floor((i * cases.length) / quickCount)]!);
 }

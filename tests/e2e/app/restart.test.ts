@@ -12,6 +12,7 @@ import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
 
 /**
@@ -44,11 +45,15 @@ const SIMULATE_COMMAND = 'simulate raft preset=leader-crash seed=7';
 const countRunMessages = (seen: readonly VisibleMessage[]) =>
   seen.filter((m) => m.buttons.includes('Step ▶')).length;
 
-it.each([
+const KILL_MOMENTS = [
+  ['kill -9 while it is shown', 'SIGKILL', 500],
   ['kill -9 at once', 'SIGKILL', 0],
   ['kill -9 while it is drawn', 'SIGKILL', 100],
-  ['kill -9 while it is shown', 'SIGKILL', 500],
   ['kill -9 while Slack looks at it', 'SIGKILL', 1600],
+] as const;
+
+it.each([
+  ...sampleSweep(KILL_MOMENTS, 1),
   ['being asked to stop', 'SIGTERM', 20],
   // A Discord interaction token expires after 15 minutes, so the answer arrives as a separate message.
   ['kill -9 and a long pause', 'SIGKILL', 0, 'late'],

@@ -15,7 +15,7 @@ import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
 /**
@@ -155,9 +155,8 @@ const LARGEST_DESIGNS = [
   { id: 'notifications', component: 'notifier', call: 'systems -> notifier' },
   { id: 'news-feed', component: 'feed', call: 'readers -> feed' },
 ];
-const DESIGN_COUNT = chooseSweepSize({ quick: 1, full: LARGEST_DESIGNS.length });
 const CASES = Object.keys(userFactories).flatMap((platform) =>
-  LARGEST_DESIGNS.slice(0, DESIGN_COUNT).map((design) => ({
+  sampleSweep(LARGEST_DESIGNS, 1).map((design) => ({
     platform,
     ...design,
   })),

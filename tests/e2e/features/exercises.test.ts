@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { createAppCore } from '../../../src/app/create-core.ts';
-import { createBot } from '../../../src/bot/index.ts';
 import { getBreakItTask, getLearnerBreakItVariant } from '../../../src/grader/break-tasks.ts';
+import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { createUpload, type VisibleMessage } from '../../contracts/adapter.ts';
 import {
   createCachingGradingApp,
@@ -10,7 +9,6 @@ import {
   type GradingTestApp,
   getBuggyRaftSource,
 } from '../../support/grading.ts';
-import { silentLog } from '../../support/log.ts';
 import { platformStarters } from '../../support/platforms.ts';
 
 /**
@@ -18,14 +16,10 @@ import { platformStarters } from '../../support/platforms.ts';
  * platforms' limits.
  */
 let site: GradingTestApp;
-let core: Awaited<ReturnType<typeof createAppCore>>;
 beforeAll(async () => {
-  core = await createAppCore('file::memory:', silentLog, { now: Date.now, outbox: () => undefined });
   site = await createCachingGradingApp();
 });
 afterAll(async () => {
-  await core.services.workers.close();
-  await core.services.store.close();
   await site.close();
   expect(site.errors).toEqual([]);
 });
@@ -87,11 +81,10 @@ it.each(Object.keys(platformStarters))(
 
 /** Creates learners until the next new one will get the puzzle's first variant, whose events the test names. */
 async function reserveFirstVariant(taskId: string): Promise<void> {
-  const { scenarios, store } = core.services;
-  const task = getBreakItTask(scenarios, taskId);
+  const task = getBreakItTask(await loadScenarios(), taskId);
   for (;;) {
     const user = { platform: 'page', workspaceId: 'page', id: randomUUID(), name: 'Someone' } as const;
-    const { id } = await store.learners.getOrCreate(user, 0);
+    const { id } = await site.store.learners.getOrCreate(user, 0);
     if (getLearnerBreakItVariant(task, id + 1).runConfig.seed === task.runConfig.seed) return;
   }
 }
@@ -100,9 +93,7 @@ it.each(Object.keys(platformStarters))(
   'exposes a hidden bug and injects further faults into its run on %s',
   async (platform) => {
     await reserveFirstVariant('late-write');
-    const platformChat = await platformStarters[platform]!(
-      createBot(core.commands, core.services, silentLog),
-    );
+    const platformChat = await platformStarters[platform]!(site.bot);
     onTestFinished(() => platformChat.close());
     const ana = platformChat.person('Ana');
     const waitForText = async (pattern: RegExp, imageCount = 1) => {

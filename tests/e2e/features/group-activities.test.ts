@@ -12,6 +12,7 @@ import { createLearningService } from '../../../src/features/practice/learning.t
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createDailySchedule, createRecordingLog, FakePlatform } from '../../support/daily.ts';
 import { platformStarters } from '../../support/platforms.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../support/web-driver.ts';
 import { createFakeWorkers } from '../../support/workers.ts';
 
@@ -147,7 +148,7 @@ it.each([
   },
 );
 
-describe('ten newcomers to a busy channel', () => {
+describe('newcomers to a busy channel', () => {
   const NAMES = ['Cy', 'Di', 'Ed', 'Flo', 'Gil', 'Hal', 'Ida', 'Jo', 'Kim', 'Lu'];
 
   it.each(['Discord', 'Slack'])(
@@ -156,7 +157,7 @@ describe('ten newcomers to a busy channel', () => {
       const platformChat = await platformStarters[platform]!(bot);
       onTestFinished(() => platformChat.close());
       for (const name of ['Ana', 'Ben']) await platformChat.person(name).command('/simulate');
-      for (const [i, name] of NAMES.entries()) {
+      for (const [i, name] of sampleSweep(NAMES, 5).entries()) {
         const user = platformChat.person(name);
         await user.command(['/daily list', '/learn', '/quiz', '/review', '/help'][i % 5]!);
         const isWelcome = (m: VisibleMessage) => m.private && m.text.includes('Welcome!');
@@ -179,7 +180,7 @@ describe('ten newcomers to a busy channel', () => {
     await openUserPage(browser.browser, url, 'Zed');
     for (let i = 0; i < 3; i++)
       await sendComposerMessage(existingUser, 'We have been talking for a while.\n\n'.repeat(15));
-    for (const name of NAMES) {
+    for (const name of sampleSweep(NAMES, 2)) {
       const page = await openUserPage(browser.browser, url, name);
       await page.getByText('We have been talking').last().waitFor();
       const title = page.getByRole('heading', { name: `Welcome, ${name}` });

@@ -4,7 +4,7 @@ import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 let app: GradingTestApp;
 beforeAll(async () => {
@@ -18,15 +18,9 @@ afterAll(async () => {
 /** Each platform formats Markdown differently, so only the words are compared. */
 const toLetters = (text: string): string => text.replace(/&(?:amp|lt|gt);|\P{L}/gu, '');
 
-const PLATFORMS = Object.keys(platformStarters);
-const LESSONS = ['raft', 'cap', 'dynamodb'];
-const LESSONS_PER_PLATFORM = chooseSweepSize({ quick: 1, full: LESSONS.length });
+const lessons = sampleSweep(['raft', 'cap', 'dynamodb'], 1);
 
-describe.each(PLATFORMS)('on %s', (platform) => {
-  // Each platform starts with a different lesson, so that even the quick sweep reads all of them.
-  const first = PLATFORMS.indexOf(platform);
-  const lessons = [...LESSONS, ...LESSONS].slice(first, first + LESSONS_PER_PLATFORM);
-
+describe.each(Object.keys(platformStarters))('on %s', (platform) => {
   it(`shows every page with its diagram and self-check: ${lessons.join(', ')}`, async () => {
     const chat = await platformStarters[platform]!(app.bot);
     onTestFinished(() => chat.close());

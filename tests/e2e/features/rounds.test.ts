@@ -2,6 +2,7 @@ import { PermissionFlagsBits } from 'discord.js';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { startOnAllPlatforms } from '../../support/all-platforms.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
 /** Tests every kind of round in a browser and through the Discord and Slack clients. */
@@ -42,7 +43,10 @@ const kinds = [
   },
 ];
 
-it.each(['Discord', 'Slack', 'the web app'].flatMap((on) => kinds.map((kind) => ({ on, ...kind }))))(
+const cases = ['Discord', 'Slack', 'the web app'].flatMap((on) => kinds.map((kind) => ({ on, ...kind })));
+
+// This sample still has every kind and every platform.
+it.each(sampleSweep(cases, kinds.length))(
   'plays a round of kind $kind on $on',
   async ({ on, kind, about, ends }) => {
     const [ana, ben] = [chats[on]!.person('Ana'), chats[on]!.person('Ben')];

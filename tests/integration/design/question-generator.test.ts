@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { generateReferenceDesignQuestion } from '../../../src/design/examples/generated-questions.ts';
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+
+
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+
 
 const { references, get } = loadDesignLibrary();
 const parseCount = (text: string) => Number.parseInt(text.replaceAll(',', ''), 10);
@@ -9,7 +12,7 @@ const parseCount = (text: string) => Number.parseInt(text.replaceAll(',', ''), 1
 /** Seed 3 asks for a number of consumers, which takes many runs and has its own test below. */
 const SEEDS = [1, 2, 4, 3, 5, 6].slice(0, chooseSweepSize({ quick: 2, full: 6 }));
 
-it.each(references)('$id yields questions with exactly one correct choice', (reference) => {
+it.each(sampleSweep(references, 5))('$id yields questions with exactly one correct choice', (reference) => {
   const questions = SEEDS.flatMap((seed) => generateReferenceDesignQuestion(reference, seed) ?? []);
   expect(questions.length).toBeGreaterThan(0);
   for (const { prompt, choices } of questions) {
@@ -23,7 +26,9 @@ it.each(references)('$id yields questions with exactly one correct choice', (ref
 
 it('varies the design by seed and is deterministic for the same seed', () => {
   const reference = get('ticket-sales');
-  const questions = Array.from({ length: 12 }, (_, seed) => generateReferenceDesignQuestion(reference, seed));
+  const questions = Array.from({ length: chooseSweepSize({ quick: 6, full: 12 }) }, (_, seed) =>
+    generateReferenceDesignQuestion(reference, seed),
+  );
   expect(new Set(questions.map((one) => one?.prompt)).size).toBeGreaterThan(3);
   expect(new Set(questions.map((one) => one?.choices.find((c) => c.isCorrect)?.text)).size).toBeGreaterThan(
     1,
@@ -34,6 +39,7 @@ it('varies the design by seed and is deterministic for the same seed', () => {
 it('generates consumer-count questions whose answers agree with Little’s law', () => {
   const reference = get('web-crawler');
   const questions = [3, 6, 9, 12, 15, 18]
+    .slice(0, chooseSweepSize({ quick: 3, full: 6 }))
     .flatMap((seed) => generateReferenceDesignQuestion(reference, seed) ?? [])
     .filter(({ prompt }) => prompt.includes('lowest consumer concurrency'));
   expect(

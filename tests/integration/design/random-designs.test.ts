@@ -4,6 +4,7 @@ import { type ComponentKindId, componentKinds } from '../../../src/design/model/
 import { startDesignSimulation } from '../../../src/design/simulation/index.ts';
 import { createRandomStream } from '../../../src/sim/random.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 /**
  * These settings push a component to its limits within seconds. Each applies only to the kinds that have it.
@@ -89,7 +90,7 @@ function generateRandomDesign(seed: number) {
 it.each([1, 4])(
   'random designs and faults never violate an invariant or produce an invalid metric, with 1 request in %i simulated',
   (sampleWeight) => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= chooseSweepSize({ quick: 15, full: 60 }); seed++) {
       const { design: randomDesign, faults } = generateRandomDesign(seed);
       const run = startDesignSimulation(randomDesign, {
         seed,

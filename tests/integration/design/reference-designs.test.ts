@@ -4,7 +4,7 @@ import type { Design } from '../../../src/design/model/design.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { sumPeakRates } from '../../../src/design/verdict/changing-traffic.ts';
 import { getTotalRequestRate, runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 const { references } = loadDesignLibrary();
 
@@ -22,12 +22,15 @@ const evaluateTargets = (design: Design) =>
     ({ description, verdict, observed, reason }) => ({ description, verdict, observed, reason }),
   );
 
-describe.each(references)('the designs of $id', ({ peakRate, problem, first, working }) => {
-  it('miss an SLO at first and then meet them all', () => {
+it.each(sampleSweep(references, 5))(
+  'the designs of $id miss an SLO at first and then meet them all',
+  ({ first, working }) => {
     expect(evaluateTargets(first.design).map(({ verdict }) => verdict)).toContain('missed');
     expect(evaluateTargets(working.design).filter(({ verdict }) => verdict !== 'met')).toEqual([]);
-  });
+  },
+);
 
+describe.each(references)('the designs of $id', ({ peakRate, problem, first, working }) => {
   it('run at the peak load that the model answer estimates', () => {
     expect([first, working].map(({ design }) => sumPeakRates(design))).toEqual([peakRate, peakRate]);
     expect(problem.modelAnswer.Estimates).toContain(peakRate.toLocaleString('en-US'));

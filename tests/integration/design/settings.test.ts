@@ -12,6 +12,7 @@ import { formatSettingPhrase } from '../../../src/design/text/phrases.ts';
 import { runStaticDesignChecks } from '../../../src/design/verdict/static-checks.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 type RawSettings = Readonly<Record<string, string | number>>;
 
@@ -188,7 +189,7 @@ it & others -> ws -> slow`).design!,
     expect(first).not.toBe(second);
   });
 
-  it.each(Object.keys(componentKinds) as ComponentKindId[])('on a %s', (kind) => {
+  it.each(sampleSweep(Object.keys(componentKinds) as ComponentKindId[], 4))('on a %s', (kind) => {
     const killedComponent = [
       'kafka',
       'processor',

@@ -5,6 +5,7 @@ import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 /** Returns what `observe` sees in the sandbox and in the native engine. */
 async function observeOnBothEngines<T>(id: string, source: string, observe: (judge: SubmissionJudge) => T) {
@@ -20,7 +21,7 @@ async function observeOnBothEngines<T>(id: string, source: string, observe: (jud
 }
 
 describe('the sandbox and the native engine', () => {
-  it.each(listExerciseIds())('produce the same trace for %s', async (id) => {
+  it.each(sampleSweep(listExerciseIds(), 4))('produce the same trace for %s', async (id) => {
     const { reference, stages } = await loadExercise(id);
     const [sandboxed, native] = await observeOnBothEngines(id, reference, (judge) =>
       JSON.stringify(judge.run(judge.createRunConfig(stages.at(-1)!.id, 1), true).events),

@@ -5,6 +5,7 @@ import {
   testCorrectSolutions,
   testIncorrectSolutions,
 } from '../../../src/grader/self-test.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 async function expectAllProven(rows: AsyncIterable<GraderSelfTestResult>): Promise<number> {
   const all: GraderSelfTestResult[] = [];
@@ -14,7 +15,7 @@ async function expectAllProven(rows: AsyncIterable<GraderSelfTestResult>): Promi
 }
 
 // For a thorough test of the correct solutions, run `npm run -s grade -- --table --seeds 1000`.
-describe.each(listExerciseIds())('%s', (id) => {
+describe.each(sampleSweep(listExerciseIds(), 6))('%s', (id) => {
   it('rejects the starter and two trivial solutions, and catches at least four mutants with the expected property', async () => {
     expect(await expectAllProven(testIncorrectSolutions(id, { direct: true }))).toBeGreaterThanOrEqual(7);
   });

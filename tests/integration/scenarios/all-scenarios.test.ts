@@ -5,13 +5,13 @@ import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 /**
  * Every scenario keeps its guarantees over many seeds, with and without random faults. `npm run soak` runs the same checks
  * over 1,000 seeds.
  */
-const SEEDS = chooseSweepSize({ quick: 5, full: 25 });
+const SEEDS = chooseSweepSize({ quick: 3, full: 25 });
 /**
  * A long run of a service under load contains thousands of requests, so fewer seeds give the same coverage.
  */
@@ -22,7 +22,12 @@ const QUESTIONS_PER_GENERATOR = chooseSweepSize({ quick: 6, full: 10 });
 const simulations = await loadScenarios();
 const scenarios = simulations.ids.map((id) => simulations.get(id));
 const presets = scenarios.flatMap((scenario) =>
-  Object.entries(scenario.presets).map(([name, preset]) => ({ scenario, id: scenario.id, name, preset })),
+  sampleSweep(Object.entries(scenario.presets), 3).map(([name, preset]) => ({
+    scenario,
+    id: scenario.id,
+    name,
+    preset,
+  })),
 );
 const getSeedCount = (scenario: Scenario, preset: string) =>
   validateAndResolveRunConfig(scenario, createRunConfig(scenario, preset)).endUs < LONG_RUN_THRESHOLD_US
@@ -68,7 +73,7 @@ describe('scenarios', () => {
 
   it.each(
     scenarios.flatMap((scenario) =>
-      (scenario.questionGenerators ?? []).map((generator) => ({
+      sampleSweep(scenario.questionGenerators ?? [], 1).map((generator) => ({
         scenario,
         id: scenario.id,
         name: generator.id,

@@ -62,7 +62,7 @@ describe('a crash at any point loses no event, applies none twice, and violates 
   });
 
   it('tolerates random faults from its fault model, with several streams, snapshots, replays, and slow disks', () => {
-    const seeds = chooseSweepSize({ quick: 60, full: 300 });
+    const seeds = chooseSweepSize({ quick: 20, full: 300 });
     const rng = createRandomStream(7, 'event sourcing');
     const pick = (...list: readonly string[]): string => list[Math.floor(rng() * list.length)] as string;
     function* generateRandomConfigs(): Generator<RunConfig> {

@@ -4,7 +4,7 @@ import gossip from '../../../scenarios/gossip/scenario.ts';
 import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 const RUNS = chooseSweepSize({ quick: 40, full: 150 });
 const COMPARISON_RUNS = chooseSweepSize({ quick: 20, full: 80 });
@@ -15,23 +15,33 @@ const measureMean = (preset: string, settings: Record<string, string>, metric: s
 
 describe('rumor spreading matches theory', () => {
   // The additive constant lies between −1.1 and 2.8 (Doerr & Künnemann 2014). For these sizes it is about 1.
-  it.each([8, 16, 32, 60])('push reaches %d nodes in log2 n + ln n rounds (Pittel 1987), within 1.2', (n) => {
-    const rounds = measureMean('spread', { nodes: `${n}`, duration: '4000' }, 'rounds');
-    expect(Math.abs(rounds - estimatePushGossipRounds(n))).toBeLessThan(1.2);
-  });
+  it.each(sampleSweep([8, 16, 32, 60], 2))(
+    'push reaches %d nodes in log2 n + ln n rounds (Pittel 1987), within 1.2',
+    (n) => {
+      const rounds = measureMean('spread', { nodes: `${n}`, duration: '4000' }, 'rounds');
+      expect(Math.abs(rounds - estimatePushGossipRounds(n))).toBeLessThan(1.2);
+    },
+  );
 
-  it.each([8, 32, 60])('with %d nodes, pull is faster than push and push-pull is fastest', (n) => {
-    const measureRounds = (exchange: string) =>
-      measureMean('spread', { nodes: `${n}`, exchange, duration: '4000' }, 'rounds', COMPARISON_RUNS);
-    const [push, pull, pushPull] = [measureRounds('push'), measureRounds('pull'), measureRounds('push-pull')];
-    expect(pull).toBeLessThan(push);
-    expect(pushPull).toBeLessThan(pull);
-    // Push-pull takes log3 n + O(log log n) rounds (Karp et al. 2000).
-    expect(pushPull - Math.log(n) / Math.log(3)).toBeLessThan(2);
-  });
+  it.each(sampleSweep([8, 32, 60], 2))(
+    'with %d nodes, pull is faster than push and push-pull is fastest',
+    (n) => {
+      const measureRounds = (exchange: string) =>
+        measureMean('spread', { nodes: `${n}`, exchange, duration: '4000' }, 'rounds', COMPARISON_RUNS);
+      const [push, pull, pushPull] = [
+        measureRounds('push'),
+        measureRounds('pull'),
+        measureRounds('push-pull'),
+      ];
+      expect(pull).toBeLessThan(push);
+      expect(pushPull).toBeLessThan(pull);
+      // Push-pull takes log3 n + O(log log n) rounds (Karp et al. 2000).
+      expect(pushPull - Math.log(n) / Math.log(3)).toBeLessThan(2);
+    },
+  );
 
   // The share s of nodes that never learn the rumor solves s = exp(−(k+1)(1−s)) (Demers et al. 1987, §1.4).
-  it.each([1, 2, 3])(
+  it.each(sampleSweep([1, 2, 3], 1))(
     'losing interest with probability 1/%d leaves the predicted residue, within 0.03',
     (k) => {
       let s = 0.1;
@@ -48,7 +58,7 @@ describe('rumor spreading matches theory', () => {
 
 describe('SWIM', () => {
   it('detection time and per-node load do not grow with the group size', () => {
-    const measurements = [6, 20, 40].map((n) => ({
+    const measurements = sampleSweep([6, 20, 40], 2).map((n) => ({
       detected: measureMean('failure-suspicion', { nodes: `${n}` }, 'detected_ms', 15),
       load: measureMean('failure-suspicion', { nodes: `${n}` }, 'messages_per_node', 4),
     }));

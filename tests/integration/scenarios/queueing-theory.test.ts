@@ -11,6 +11,7 @@ import {
   computeTokenBucketBurstSeconds,
   solveMmckQueue,
 } from '../../../src/sim/theory.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const roundTo = (value: number, digits = 6) => Number(value.toFixed(digits));
 
@@ -69,7 +70,7 @@ describe('closed-form formulas', () => {
 });
 
 describe('simulation agrees with theory', () => {
-  it.each(QUEUEING_THEORY_CASES)('$name', (testCase) => {
+  it.each(sampleSweep(QUEUEING_THEORY_CASES, 5))('$name', (testCase) => {
     const row = compareWithTheory(testCase);
     expect(row, `${row.simulated} simulated, ${row.theory} expected`).toMatchObject({ agrees: true });
   });

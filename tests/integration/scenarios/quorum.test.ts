@@ -4,6 +4,7 @@ import { exploreStateSpace } from '../../../src/sim/explore.ts';
 import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 /**
  * An independent implementation of the WARS model that does not use the simulator. A write commits at the
@@ -98,51 +99,63 @@ const disk = mix(0.38, pareto(1.05, 1.51), exp(5.464));
 const diskText = 'mix:0.38*pareto:1.05:1.51+0.62*exp:5.464';
 
 describe('P(fresh) at t after the commit', () => {
-  it.each([
-    {
-      n: 3,
-      r: 1,
-      w: 1,
-      t: 0,
-      draws: [exp(20), exp(4), exp(4), exp(4)],
-      legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
-    },
-    {
-      n: 3,
-      r: 1,
-      w: 1,
-      t: 12,
-      draws: [exp(20), exp(4), exp(4), exp(4)],
-      legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
-    },
-    {
-      n: 3,
-      r: 2,
-      w: 1,
-      t: 3,
-      draws: [exp(20), exp(2), exp(6), exp(1)],
-      legs: ['exp:20', 'exp:2', 'exp:6', 'exp:1'],
-    },
-    {
-      n: 5,
-      r: 1,
-      w: 3,
-      t: 0,
-      draws: [uniform(5, 60), exp(3), uniform(1, 9), exp(5)],
-      legs: ['uniform:5:60', 'exp:3', 'uniform:1:9', 'exp:5'],
-    },
-    {
-      n: 5,
-      r: 2,
-      w: 2,
-      t: 2,
-      draws: [pareto(2, 1.5), uniform(0, 2), exp(2), exp(2)],
-      legs: ['pareto:2:1.5', 'uniform:0:2', 'exp:2', 'exp:2'],
-    },
-    { n: 3, r: 1, w: 1, t: 0, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
-    { n: 3, r: 1, w: 1, t: 10, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
-    { n: 3, r: 1, w: 2, t: 1, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
-  ] as const)('n=$n r=$r w=$w t=$t, W $legs.0', ({ draws, ...model }) => {
+  it.each(
+    sampleSweep(
+      [
+        {
+          n: 3,
+          r: 1,
+          w: 1,
+          t: 0,
+          draws: [exp(20), exp(4), exp(4), exp(4)],
+          legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
+        },
+        {
+          n: 3,
+          r: 1,
+          w: 1,
+          t: 12,
+          draws: [exp(20), exp(4), exp(4), exp(4)],
+          legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
+        },
+        {
+          n: 3,
+          r: 2,
+          w: 1,
+          t: 3,
+          draws: [exp(20), exp(2), exp(6), exp(1)],
+          legs: ['exp:20', 'exp:2', 'exp:6', 'exp:1'],
+        },
+        {
+          n: 5,
+          r: 1,
+          w: 3,
+          t: 0,
+          draws: [uniform(5, 60), exp(3), uniform(1, 9), exp(5)],
+          legs: ['uniform:5:60', 'exp:3', 'uniform:1:9', 'exp:5'],
+        },
+        {
+          n: 5,
+          r: 2,
+          w: 2,
+          t: 2,
+          draws: [pareto(2, 1.5), uniform(0, 2), exp(2), exp(2)],
+          legs: ['pareto:2:1.5', 'uniform:0:2', 'exp:2', 'exp:2'],
+        },
+        { n: 3, r: 1, w: 1, t: 0, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
+        {
+          n: 3,
+          r: 1,
+          w: 1,
+          t: 10,
+          draws: [disk, ssd, ssd, ssd],
+          legs: [diskText, ssdText, ssdText, ssdText],
+        },
+        { n: 3, r: 1, w: 2, t: 1, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
+      ] as const,
+      2,
+    ),
+  )('n=$n r=$r w=$w t=$t, W $legs.0', ({ draws, ...model }) => {
     const expected = estimateByMonteCarlo({ ...model, legs: draws }, 40_000);
     const result = simulateModel(model);
     expect(Math.abs(result.fresh!.mean - expected.fresh)).toBeLessThan(TOLERANCE);

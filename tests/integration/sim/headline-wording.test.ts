@@ -4,6 +4,7 @@ import type { ProtocolEffect } from '../../../src/sim/protocol.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { AnyProtocol, Scenario } from '../../../src/sim/scenario.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 /**
  * Rewording a protocol's notes, message labels, and state labels must not change its headlines, metrics,
@@ -76,11 +77,11 @@ describe.each(scenarios.ids)('%s with reworded text', (id) => {
       seen: observedProperties,
     };
   };
-  it.each(Object.keys(scenario.presets))('%s', (preset) => {
-    for (const seed of [1, 2, 3])
+  it.each(sampleSweep(Object.keys(scenario.presets), 2))('%s', (preset) => {
+    for (const seed of sampleSweep([1, 2, 3], 1))
       expect(getResults(rewordedScenario, preset, seed)).toEqual(getResults(scenario, preset, seed));
   });
-  it.each((scenario.questionGenerators ?? []).map((generator) => generator.id))(
+  it.each(sampleSweep(scenario.questionGenerators ?? [], 1).map((generator) => generator.id))(
     'the generator %s',
     (name) => {
       const generateQuestion = (subject: Scenario, seed: number) => {

@@ -7,6 +7,7 @@ import { type ComponentKindId, componentKinds } from '../../../src/design/model/
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const parse = (text: string): Design => requireDefined(parseDesign(text).design, text);
 
@@ -113,7 +114,10 @@ it('refuses a short text that multiplies into too many calls', () => {
 });
 
 describe('on the reference designs', () => {
-  const texts = loadDesignLibrary().references.flatMap(({ first, working }) => [first.text, working.text]);
+  const texts = sampleSweep(loadDesignLibrary().references, 4).flatMap(({ first, working }) => [
+    first.text,
+    working.text,
+  ]);
 
   /** Returns an edit of each type, the names of the components that it is about, and a check of its effect. */
   function listCases(design: Design, pick: number): [DesignEdit, string[], (after: Design) => unknown][] {

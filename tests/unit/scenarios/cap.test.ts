@@ -4,13 +4,14 @@ import scenario from '../../../scenarios/cap/scenario.ts';
 import { simulateSeeds as simulateMany } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 /**
  * These tests are specific to CAP. The checks shared by all scenarios are in presets.test.ts and
  * all-scenarios.test.ts.
  */
 
-const SEEDS = 200;
+const SEEDS = chooseSweepSize({ quick: 50, full: 200 });
 const simulateSeeds = (preset: string, settings: Record<string, string> = {}, runs = SEEDS) =>
   simulateMany(scenario, { ...createRunConfig(scenario, preset), seed: 1001, settings }, runs);
 const findVerdict = (runs: ReturnType<typeof simulateSeeds>, property: string) =>

@@ -9,6 +9,7 @@ import { generateRandomFaults } from '../../../src/sim/fuzz.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { RunConfig, SimulationRun } from '../../../src/sim/scenario.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 const runPreset = (preset: string, overrides: Partial<RunConfig> = {}) =>
   simulate(consistency, createRunConfig(consistency, preset, overrides));
@@ -62,7 +63,7 @@ describe('the hierarchy of consistency models', () => {
     const verdictPatterns = new Set<string>();
     for (const preset of ['linearizable', 'sequential', 'causal', 'read-your-writes', 'monotonic-reads'])
       for (const level of CONSISTENCY_LEVELS)
-        for (let seed = 1; seed <= 14; seed++) {
+        for (let seed = 1; seed <= chooseSweepSize({ quick: 4, full: 14 }); seed++) {
           const roaming: Record<string, string> =
             seed % 4 < 2 && preset !== 'monotonic-reads'
               ? { roaming: 'all', keys: '2', operations: '8' }
@@ -124,7 +125,7 @@ describe('the cost of consistency', () => {
 
 it('two concurrent puts at one coordinator never share a timestamp', () => {
   const settings = { operations: '12', keys: '2', roaming: 'all', think: 'uniform:1:15' };
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= chooseSweepSize({ quick: 15, full: 60 }); seed++) {
     const config = createRunConfig(consistency, 'linearizable', { seed, settings });
     const run = simulate(consistency, {
       ...config,

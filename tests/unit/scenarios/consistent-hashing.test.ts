@@ -7,6 +7,7 @@ import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import { computeMean } from '../../../src/sim/trace-queries.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));
@@ -28,10 +29,15 @@ describe('consistent hashing agrees with real implementations', () => {
   });
 
   // The second case needs more keys, so that their own randomness doesn't add to the imbalance.
-  it.each([
-    { vnodes: '1', keys: '1000', seeds: 200, expected: 2.96, tolerance: 0.2 },
-    { vnodes: '160', keys: '30000', seeds: 20, expected: 1.13, tolerance: 0.03 },
-  ])(
+  it.each(
+    sampleSweep(
+      [
+        { vnodes: '1', keys: '1000', seeds: 200, expected: 2.96, tolerance: 0.2 },
+        { vnodes: '160', keys: '30000', seeds: 20, expected: 1.13, tolerance: 0.03 },
+      ],
+      1,
+    ),
+  )(
     'loads the busiest of 10 servers with $vnodes points to $expected times the mean, as hashring 3.2.0 does',
     ({ seeds, expected, tolerance, ...set }) => {
       expect(

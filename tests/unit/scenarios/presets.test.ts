@@ -14,6 +14,7 @@ import {
 } from '../../../src/sim/run-config.ts';
 import { summarizeRun } from '../../../src/sim/summary.ts';
 import { replayGoldenFile } from '../../support/golden.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 // These checks run each preset once or twice. The sweeps over many seeds are in tests/integration/scenarios.
 const simulations = await loadScenarios();
@@ -24,7 +25,7 @@ const presets = runnableScenarios.flatMap((scenario) =>
   Object.entries(scenario.presets).map(([name, preset]) => ({ scenario, id: scenario.id, name, preset })),
 );
 const mutants = runnableScenarios.flatMap((scenario) =>
-  Object.entries(scenario.mutants).map(([name, mutant]) => ({
+  sampleSweep(Object.entries(scenario.mutants), 2).map(([name, mutant]) => ({
     scenario,
     id: scenario.id,
     name,

@@ -4,13 +4,17 @@ import scenario from '../../../scenarios/rds/scenario.ts';
 import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 /** These tests are specific to RDS. The checks shared by all scenarios are in all-scenarios.test.ts. */
 
 const runOnce = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, { ...createRunConfig(scenario, preset, { seed }), settings }, { traceLimit: 0 });
-const runManySeeds = (preset: string, settings: Record<string, string> = {}, runs = 20) =>
-  simulateSeeds(scenario, { ...createRunConfig(scenario, preset), seed: 1001, settings }, runs);
+const runManySeeds = (
+  preset: string,
+  settings: Record<string, string> = {},
+  runs = chooseSweepSize({ quick: 8, full: 20 }),
+) => simulateSeeds(scenario, { ...createRunConfig(scenario, preset), seed: 1001, settings }, runs);
 const listViolations = (run: ReturnType<typeof runOnce>) =>
   run.verdicts.filter((v) => v.isGuaranteed && !v.holds);
 
@@ -60,7 +64,7 @@ describe('analytical results', () => {
 it('no acknowledged commit is lost, whenever the writer crashes', () => {
   // Crash around the commit group sent at 14 s, which is shipped and acknowledged within a few ms.
   for (const preset of ['multi-az-failover', 'cluster-failover', 'aurora'])
-    for (let at = 13_998; at <= 14_012; at += 0.5)
+    for (let at = 13_998; at <= 14_012; at += chooseSweepSize({ quick: 2, full: 0.5 }))
       for (const latency of ['uniform:0.5:1.5', 'uniform:1:4']) {
         const faults = `crash:db1:${at},restart:db1:70000`;
         const run = runOnce(preset, { faults, latency, tick: '2000', simSeconds: '100' });

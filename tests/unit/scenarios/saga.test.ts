@@ -5,6 +5,7 @@ import { createRandomStream } from '../../../src/sim/random.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { InjectedFault, RunConfig, SimulationRun } from '../../../src/sim/scenario.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const describeRun = (run: SimulationRun) =>
@@ -60,8 +61,9 @@ describe('every crash point', () => {
   it('two crashes, slow disks and a lossy, reordering network', () => {
     const rng = createRandomStream(11, 'double crashes');
     const pick = <T>(list: readonly T[]): T => list[Math.floor(rng() * list.length)] as T;
+    const seeds = chooseSweepSize({ quick: 80, full: 400 });
     function* generateConfigs(): Generator<RunConfig> {
-      for (let seed = 1; seed <= 400; seed++) {
+      for (let seed = 1; seed <= seeds; seed++) {
         const style = pick(['orchestrated', 'choreographed']);
         const nodes = ['stock', 'payment', 'shipping', style === 'orchestrated' ? 'orchestrator' : 'orders'];
         const slow: InjectedFault = { atUs: 0, fault: 'slow-disk', nodes: [pick(nodes)], delay: 'exp:4' };
@@ -91,7 +93,7 @@ describe('every crash point', () => {
         });
       }
     }
-    expect(expectNoViolations(generateConfigs())).toBe(400);
+    expect(expectNoViolations(generateConfigs())).toBe(seeds);
   });
 });
 

@@ -16,7 +16,7 @@ import { recognizeRequest } from '../../../../src/features/course/requests.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { validateAndResolveRunConfig } from '../../../../src/sim/run-config.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../../support/sweep.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 
@@ -118,7 +118,7 @@ describe('course commands', () => {
     const withoutPixels = new TestUser(() => ({ bot, store }) as TestApp, 'Dev', 'discord');
     let pageCount = 0;
     const course = getCurriculum(core.services);
-    for (const lesson of course.lessons) {
+    for (const lesson of sampleSweep(course.lessons, 8)) {
       for (const { id } of lesson.pages) {
         const dev = pageCount++ % pagesPerDrawnDiagram === 0 ? withPixels : withoutPixels;
         expect(await dev.sendEvent({ kind: 'press', action: `learn:read:${lesson.id}:${id}` })).toContain(

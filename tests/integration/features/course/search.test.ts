@@ -4,13 +4,18 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readSearchQueries } from '../../../../bench/lesson-search.ts';
 import { UsageError } from '../../../../src/cli/command-line.ts';
-import { getLessonSearch } from '../../../../src/features/course/index.ts';
+import { getCurriculum, getGlossary, getLessonSearch } from '../../../../src/features/course/course.ts';
+import { createLessonSearch } from '../../../../src/features/course/search.ts';
+import type { EmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
 import { loadCourseContent, measureAskAccuracy, readAskCases } from '../../../../tools/eval/ask.ts';
 import {
   getRealModel,
   isModelUnavailable,
   MODEL_REQUIRED_MESSAGE,
 } from '../../../support/embedding-model.ts';
+import { IS_FULL_SWEEP } from '../../../support/sweep.ts';
+
+const WHOLE_COURSE_MESSAGE = 'embeds the whole course: `npm run test:full`';
 
 const content = await loadCourseContent();
 const search = await getLessonSearch(content);
@@ -50,8 +55,37 @@ describe('lesson search', () => {
     expect([result.method, result.answers[0]?.passage.lesson.id]).toEqual(['keywords', 'raft']);
   });
 
+  it('searches a sample of the lessons by meaning, given the model', async ({ skip }) => {
+    skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
+    const realModel = await getRealModel();
+    // Without the name of the corpus, the sample doesn't replace the saved vectors of the whole course.
+    const model: EmbeddingModel = { name: realModel.name, embed: (texts) => realModel.embed(texts) };
+    const course = getCurriculum(content);
+    const lessons = course.lessons.filter(({ id }) => id === 'bulkhead' || id === 'saga');
+    const sample = await createLessonSearch(
+      { ...course, lessons },
+      content.learning.bank,
+      getGlossary(content),
+    );
+    const question = 'undo the earlier steps when a payment fails';
+    // A call that times out on a busy machine keeps the vectors that it finished, and the next one continues.
+    await expect
+      .poll(
+        async () => {
+          await sample.prepare(model);
+          return sample.ask(question, model);
+        },
+        { timeout: 300_000 },
+      )
+      .toMatchObject({ method: 'meaning and keywords' });
+    const { answers } = await sample.ask(question, model);
+    expect(answers[0]?.passage.lesson.id).toBe('saga');
+    expect((await sample.ask('my printer is offline', model)).answers).toEqual([]);
+  });
+
   it('declines off-topic questions that share words with a lesson, given the model', async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
+    skip(!IS_FULL_SWEEP, WHOLE_COURSE_MESSAGE);
     const offTopic = ['where do I start?', 'regex for an email address', 'my printer is offline'];
     const cases = [
       ...readSearchQueries('open'),
@@ -64,6 +98,7 @@ describe('lesson search', () => {
 
   it('admits that a match is loose, given the model', async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
+    skip(!IS_FULL_SWEEP, WHOLE_COURSE_MESSAGE);
     const model = await getRealModel();
     await search.prepare(model);
     expect((await search.ask('glacier vs standard storage class', model)).isLooseMatch).toBe(true);

@@ -18,6 +18,7 @@ import {
 } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 /**
  * Crashes the bot at every step of posting and closing, both before and after the step takes effect, and
@@ -140,7 +141,7 @@ describe('daily question crash recovery', () => {
     expect(steps).toBeGreaterThan(30);
     const crashSteps = Array.from({ length: steps }, (_, at) => at);
     for (const after of [false, true])
-      for (const at of crashSteps) {
+      for (const at of sampleSweep(crashSteps, 8)) {
         const secondCrash = at % 3 === 0 ? [{ at: (at * 5) % 17, after: !after }] : [];
         await runWithCrashes(
           `${at}${after ? 'after' : 'before'}`,

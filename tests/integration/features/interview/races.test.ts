@@ -12,7 +12,7 @@ import { startSlackOverSocket } from '../../../support/slack/start.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 import { createTestApp } from '../../../support/test-app.ts';
 
-const THREADS = chooseSweepSize({ quick: 5, full: 20 });
+const THREADS = chooseSweepSize({ quick: 2, full: 20 });
 /** The number of participants besides the candidate. */
 const SEATS = 4;
 const WORDS = ['one', 'two', 'three', 'four'];

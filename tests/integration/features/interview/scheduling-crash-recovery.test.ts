@@ -5,6 +5,7 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 const MINUTE_MS = 60_000;
 /** This is a Thursday. The two partners meet a day later. */
@@ -76,7 +77,8 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
 it('sends every notification exactly once, whichever step the process crashes at', async () => {
   const baseline = await runWithCrash();
   expect(baseline.told).toHaveLength(8);
-  for (let at = 0; at < baseline.steps; at++)
+  const crashSteps = Array.from({ length: baseline.steps }, (_, at) => at);
+  for (const at of sampleSweep(crashSteps, 6))
     for (const after of [false, true])
       expect(
         (await runWithCrash({ at, after })).told,

@@ -14,14 +14,14 @@ import {
 import { scoreInterview } from '../../../../src/features/interview/score.ts';
 import { getProblem } from '../../../support/interviews.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 const MIN_STRONG_SCORE = 75;
 const MAX_FALSE_SCORE = 35;
 
 const { problems } = getProblemCatalog();
 
-it.each(problems.slice(0, chooseSweepSize({ quick: 3, full: problems.length })).map(({ id }) => id))(
+it.each(sampleSweep(problems, 1).map(({ id }) => id))(
   'passes a candidate who knows every answer and fails a confidently wrong one at every level of %s',
   async (id) => {
     for (const level of INTERVIEW_LEVELS) {

@@ -10,10 +10,11 @@ import type { RunImageSpec } from '../../../../src/features/rounds/puzzle.ts';
 import { buildRoundImageView } from '../../../../src/features/rounds/scene.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import type { TraceEvent } from '../../../../src/sim/trace.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 const sims = await loadScenarios();
 
-it.each([...getIncidents().values()])(
+it.each(sampleSweep([...getIncidents().values()], 3))(
   'incident $id and its changes behave as its file declares',
   ({ id, design, changes }) => {
     if (design)

@@ -108,7 +108,7 @@ it('the register sweep agrees with the search when it cannot track every configu
 it('rounding timestamps to a coarse clock keeps a valid history linearizable', () => {
   for (const model of ['register', 'queue', 'map'] as const)
     for (const values of [undefined, 5])
-      for (let seed = 0; seed < chooseSweepSize({ quick: 5, full: 20 }); seed++) {
+      for (let seed = 0; seed < chooseSweepSize({ quick: 1, full: 20 }); seed++) {
         const ops = generateSyntheticHistory({ model, count: 200, processes: 10, keys: 3, seed, values }).map(
           (op) => ({
             ...op,

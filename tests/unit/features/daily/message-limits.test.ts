@@ -21,6 +21,7 @@ import type { DailyPost } from '../../../../src/features/daily/store/daily-posts
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
 import { generateRunQuestion } from '../../../../src/sim/question-generation.ts';
 import { createRandomStream } from '../../../../src/sim/random.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 
 /**
@@ -78,7 +79,7 @@ describe('a daily question fits in one message on every platform, both open and 
   const workers = createFakeWorkers(scenarios);
   const services = { workers };
   const previousResult = { postId: 1, tally: { answered: 40, right: 12 } };
-  it.each(bank.questions.map((question) => ({ id: question.id, question })))(
+  it.each(sampleSweep(bank.questions, 60).map((question) => ({ id: question.id, question })))(
     'for the bank question $id',
     async ({ question }) => {
       expectSingleMessage(await buildDailyPostBlocks(dailyPost, question, previousResult, services));
@@ -99,7 +100,7 @@ describe('a daily question fits in one message on every platform, both open and 
   const generators = createQuestionGeneratorRegistry(scenarios, async (scenario, id, seed) =>
     generateRunQuestion(scenarios.get(scenario), id, seed),
   );
-  it.each(generators.all)('for the generated question $id', async ({ id }) => {
+  it.each(sampleSweep(generators.all, 8))('for the generated question $id', async ({ id }) => {
     const questionId = await generators.createInstanceId(id, createRandomStream(7, id));
     const question = questionId === undefined ? undefined : await generators.getQuestion(questionId);
     expect(['choice', 'number']).toContain(question?.kind);

@@ -6,6 +6,7 @@ import {
 } from '../../../../src/features/interview/reading/estimates.ts';
 import { findQuantities } from '../../../../src/features/interview/reading/quantities.ts';
 import { requireDefined } from '../../../../src/lib/invariants.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 const { problems } = getProblemCatalog();
 const getProblem = (id: string) =>
@@ -150,7 +151,7 @@ describe('checkEstimateAnswer', () => {
   });
 });
 
-describe.each(problems)('the estimates of $id', (problem) => {
+describe.each(sampleSweep(problems, 6))('the estimates of $id', (problem) => {
   const { figures } = problem.factSheet;
 
   it.each(problem.rubric.points.flatMap((point) => point.estimates))('grades the $name', (estimate) => {

@@ -16,6 +16,7 @@ import { chooseRunsToCompare } from '../../../../src/sim/compare.ts';
 import { createRunConfig } from '../../../../src/sim/run-config.ts';
 import type { RunConfig, SimulationRun } from '../../../../src/sim/scenario.ts';
 import { type RunSummary, summarizeRun } from '../../../../src/sim/summary.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 
 /**
@@ -31,7 +32,7 @@ const expectSingleMessage = (blocks: readonly MessageBlock[]): void => {
 describe('a run fits in one message on every platform', async () => {
   const scenarios = await loadScenarios();
   const presetCases = scenarios.ids.flatMap((id) =>
-    Object.keys(scenarios.get(id).presets).map((preset) => ({ id, preset })),
+    sampleSweep(Object.keys(scenarios.get(id).presets), 1).map((preset) => ({ id, preset })),
   );
 
   /** The most recent run is cached because consecutive views show the same one. */
@@ -84,7 +85,7 @@ describe('a run fits in one message on every platform', async () => {
     expectSingleMessage((await showRunComparison({ runConfig: config, against: config }, context)).blocks);
   });
 
-  it.each(scenarios.ids)('for %s compared with a mutant', async (id) => {
+  it.each(sampleSweep(scenarios.ids, 5))('for %s compared with a mutant', async (id) => {
     const scenario = scenarios.get(id);
     // Choose the mutant with the longest description.
     const [mutant] = Object.entries(scenario.mutants).sort(

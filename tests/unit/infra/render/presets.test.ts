@@ -5,6 +5,7 @@ import { MAX_LEGEND_ENTRIES, selectLegendEntries } from '../../../../src/infra/r
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
 import { createRunConfig } from '../../../../src/sim/run-config.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 const scenarios = await loadScenarios();
 
@@ -15,7 +16,7 @@ describe.each(scenarios.ids)('the diagrams of %s', (id) => {
     for (const { metric } of scenario.warnings ?? []) expect(Object.keys(scenario.metrics)).toContain(metric);
   });
 
-  it.each(Object.keys(scenario.presets))('are readable and honest for %s', (preset) => {
+  it.each(sampleSweep(Object.keys(scenario.presets), 2))('are readable and honest for %s', (preset) => {
     const run = scenarios.run(createRunConfig(scenario, preset));
     const view = buildTimelineView(run);
     const legend = selectLegendEntries(view.legend);

@@ -105,7 +105,7 @@ function canExplain(
 describe.each(TRANSACTION_MODELS)('checkTransactions on generated %s histories', (model) => {
   it('never contradicts brute force, and agrees with it exactly when version orders are known', () => {
     const levelCounts = new Set<number>();
-    for (let seed = 0; seed < chooseSweepSize({ quick: 1000, full: 40_000 }); seed++) {
+    for (let seed = 0; seed < chooseSweepSize({ quick: 400, full: 40_000 }); seed++) {
       const { history, orders } = generateHistory(model, seed);
       const inferred = checkTransactions(history, { model, isolation: 'strict-serializable' });
       const known = checkTransactions(history, {
