@@ -89,6 +89,16 @@ program
   });
 
 program
+  .command('test-time')
+  .description('Runs `npm test` in another checkout and in this one, and compares their CPU time.')
+  .argument('<folder>', 'the other checkout, with its packages installed')
+  .argument('[tests...]', 'the test files or folders to run (default: all)')
+  .action(async (folder, tests) => {
+    const { compareTestTime } = await import('./test-time.ts');
+    reportAndExit(await compareTestTime(folder, tests), program.opts().json);
+  });
+
+program
   .command('similarity')
   .description('Compares solutions with the published ones. The exit status is 1 if one counts as a copy.')
   .argument('<exercise>', 'the exercise, such as raft')
