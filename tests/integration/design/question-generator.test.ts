@@ -2,9 +2,7 @@ import { expect, it } from 'vitest';
 import { generateReferenceDesignQuestion } from '../../../src/design/examples/generated-questions.ts';
 import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 
-
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
-
 
 const { references, get } = loadDesignLibrary();
 const parseCount = (text: string) => Number.parseInt(text.replaceAll(',', ''), 10);
