@@ -1,4 +1,4 @@
-import { matchEvent as matchQueueEvent } from '../../scenarios/sqs/facts.ts';
+import { matchEvent as matchQueueEvent } from '../../scenarios/sqs/event-data.ts';
 import type { SqsParams } from '../../scenarios/sqs/params.ts';
 import type {
   ExerciseRuleMonitor,

@@ -8,7 +8,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { type BulkheadParams, CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
 import { type BulkheadRules, BulkheadService } from './service.ts';
 

@@ -1,6 +1,6 @@
 import { formatUsAsSeconds } from '../../src/lib/format.ts';
 import type { QuestionGenerator } from '../../src/sim/scenario.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { BulkheadParams } from './params.ts';
 
 /** Asks what happens to a healthy dependency when another one in the same pool becomes slow. */

@@ -18,7 +18,7 @@ import {
   setTimer,
 } from '../../src/sim/protocol.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
-import { logEvent, setReplicaDataLabel } from './facts.ts';
+import { logEvent, setReplicaDataLabel } from './event-data.ts';
 import type { CapParams } from './params.ts';
 
 /**

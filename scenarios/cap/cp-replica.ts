@@ -19,7 +19,7 @@ import {
   send,
 } from '../../src/sim/protocol.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
-import { setReplicaDataLabel } from './facts.ts';
+import { setReplicaDataLabel } from './event-data.ts';
 import type { CapParams } from './params.ts';
 
 /**

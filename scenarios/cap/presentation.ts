@@ -1,7 +1,7 @@
 import { formatCountWithNoun } from '../../src/lib/format.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import type { CapParams } from './params.ts';
 
 type CapRun = SimulationRun<CapParams>;

@@ -1,7 +1,7 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import type { CapParams } from './params.ts';
 
 /** Asks what a client on the minority side of a partitioned CP register is told. */

@@ -10,7 +10,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { toEventData } from './facts.ts';
+import { toEventData } from './event-data.ts';
 import {
   applyNtpOffset,
   computeNtpOffset,

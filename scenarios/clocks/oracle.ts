@@ -1,7 +1,7 @@
 import { requireDefined } from '../../src/lib/invariants.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import type { ResolvedFault, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { LOCAL_EVENT_LABEL, RECEIVE_EVENT_LABEL, REFUSED_EVENT_LABEL, SEND_EVENT_LABEL } from './process.ts';
 import type { ClockTimestamp } from './timestamps.ts';
 

@@ -3,7 +3,7 @@ import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { REFUSED_EVENT_LABEL } from './process.ts';
 import { COMMIT_WAIT_LABEL } from './register.ts';

@@ -9,7 +9,7 @@ import {
   setTimer,
 } from '../../src/sim/protocol.ts';
 import { pickRandomElement } from '../../src/sim/selection.ts';
-import { toEventData } from './facts.ts';
+import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import {
   CLOCK_ALGORITHMS,

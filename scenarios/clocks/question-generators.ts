@@ -3,7 +3,7 @@ import { getElementOrThrow, getOrThrow, requireDefined } from '../../src/lib/inv
 import { pickRandom } from '../../src/sim/random.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { RECEIVE_EVENT_LABEL } from './process.ts';

@@ -11,7 +11,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { toEventData } from './facts.ts';
+import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { getLocalClockInputs } from './process.ts';
 import {

@@ -11,7 +11,7 @@ import {
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { type ConsistencyParams, doesClientSwitchReplicas } from './params.ts';
 import {
   type DependencyVector,

@@ -10,7 +10,7 @@ import {
 } from '../../src/sim/protocol.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
 import { mergeDependencyVectors } from './client.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 import {
   type DependencyVector,

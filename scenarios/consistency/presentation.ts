@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getEventsOfKind } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 
 type ConsistencyRun = SimulationRun<ConsistencyParams>;

@@ -1,7 +1,7 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 
 const doesPropertyHold = (run: SimulationRun<ConsistencyParams>, property: string) =>

@@ -9,7 +9,7 @@ import {
 } from '../../src/sim/protocol.ts';
 import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
 import type { OperationValue } from '../../src/sim/trace.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 import {
   type SessionRequest,

@@ -1,7 +1,7 @@
 import { formatCountWithNoun } from '../../src/lib/format.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { getDisplayedCrdtValue } from './facts.ts';
+import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 

@@ -29,7 +29,7 @@ import {
   hasSeenCrdtUpdateId,
   joinVersionVectors,
 } from './data-types.ts';
-import { toEventData } from './facts.ts';
+import { toEventData } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 
 /**

@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { QuestionGenerator } from '../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { getDisplayedCrdtValue } from './facts.ts';
+import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 import { extractCrdtUpdatesAndMerges, type TracedCrdtUpdate } from './replay.ts';

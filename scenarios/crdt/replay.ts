@@ -1,6 +1,6 @@
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getDisplayedCrdtValue } from './facts.ts';
+import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 

@@ -19,7 +19,7 @@ import {
   type UncommittedAccountEvent,
   upcastEvent,
 } from './domain.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';
 import {
   type AccountCommandMessage,

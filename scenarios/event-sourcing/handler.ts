@@ -17,7 +17,7 @@ import {
   formatStreamVersion,
   upcastEvent,
 } from './domain.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   type ActiveAccountCommand,
   beginAccountCommand,

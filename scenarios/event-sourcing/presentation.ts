@@ -3,7 +3,7 @@ import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
 import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { formatCentsAsEuros } from './domain.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';
 import { BALANCE_PROJECTION_NODE } from './protocol.ts';
 

@@ -8,7 +8,7 @@ import {
   setTimer,
 } from '../../src/sim/protocol.ts';
 import { createInitialEventLog, formatStreamVersion, type StoredAccountEvent } from './domain.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';
 import {
   applyEventToBalanceView,

@@ -1,5 +1,5 @@
 import { type NodeContext, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import { convertDriftedToTimerDelayUs, type LockMessage, type LockRecord } from './protocol.ts';
 import {

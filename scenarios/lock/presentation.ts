@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { getLeaseDriftMarginFraction, type LockParams } from './params.ts';
 
 /** Derives a run's headline and highlights from its trace. */

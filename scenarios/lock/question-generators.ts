@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import { findLongestHoldOverlap, listLockHoldIntervals } from './presentation.ts';
 

@@ -9,7 +9,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import {
   type AcceptedLockChange,

@@ -1,5 +1,5 @@
 import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import type { LockMessage, MessageToFencedStorage } from './protocol.ts';
 

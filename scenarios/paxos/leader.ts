@@ -14,7 +14,7 @@ import {
   setTimer,
 } from '../../src/sim/protocol.ts';
 import { allocateBallot, INITIAL_BALLOT_RESERVATION, persistPaxosStateBeforeEffects } from './disk.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   EMPTY_PAXOS_REPLICA,
   getHighestChosenSlot,

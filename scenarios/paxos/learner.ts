@@ -1,7 +1,7 @@
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
 import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { getPhase2QuorumSize } from './params.ts';
 import {
   EMPTY_PAXOS_REPLICA,

@@ -4,7 +4,7 @@ import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { formatSlotList } from './leader.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';
 

@@ -1,7 +1,7 @@
 import { requireDefined } from '../../src/lib/invariants.ts';
 import { addTraceNote, cancelTimer, saveToDisk, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
 import { allocateBallot, INITIAL_BALLOT_RESERVATION, persistPaxosStateBeforeEffects } from './disk.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { PaxosRules } from './rules.ts';
 import {
   type BallotReservation,

@@ -1,7 +1,7 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { NumericQuestionGenerator, QuestionGenerator } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { PaxosParams } from './params.ts';
 import { findAdoptedProposal } from './presentation.ts';
 

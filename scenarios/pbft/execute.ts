@@ -5,7 +5,7 @@ import {
   buildStableCheckpoint,
   takeAndMulticastCheckpoint,
 } from './checkpoint.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { getPbftQuorumSize } from './params.ts';
 import {
   computeStateDigest,

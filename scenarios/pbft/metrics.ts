@@ -1,7 +1,7 @@
 import { defineMessageCountMetric } from '../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean, MetricCounters, PendingOperationTracker } from '../../src/sim/trace-queries.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { ByzantineNodeTracker } from './monitors.ts';
 import type { PbftStates } from './roles.ts';
 

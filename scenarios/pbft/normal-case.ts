@@ -1,6 +1,6 @@
 import { addTraceNote, send } from '../../src/sim/protocol.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import { executeCommittedRequests, sendPbftReply, startViewChangeTimerIfNeeded } from './execute.ts';
-import { logEvent, toEventData } from './facts.ts';
 import { createSimulatedSignature, isValidSimulatedSignature } from './signatures.ts';
 import {
   computePbftRequestDigest,

@@ -3,7 +3,7 @@ import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import { getPbftQuorumSize, type PbftParams } from './params.ts';
 
 /** Derives a run's headline and highlights from its trace. */

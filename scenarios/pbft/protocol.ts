@@ -1,7 +1,7 @@
 import { saveToDisk, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
 import { handlePbftCheckpoint, handleStateTransferRequest } from './checkpoint.ts';
+import { toEventData } from './event-data.ts';
 import { installTransferredState } from './execute.ts';
-import { toEventData } from './facts.ts';
 import {
   handlePbftClientRequest,
   handlePbftCommit,

@@ -1,7 +1,7 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import { getPbftQuorumSize, type PbftParams } from './params.ts';
 
 type Sent = TraceEventOfKind<'send'>;

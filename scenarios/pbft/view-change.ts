@@ -2,8 +2,8 @@ import { formatCountWithNoun } from '../../src/lib/format.ts';
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
 import { adoptCheckpointAndTrimLog, requestStateTransfer } from './checkpoint.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import { startViewChangeTimerIfNeeded } from './execute.ts';
-import { logEvent, toEventData } from './facts.ts';
 import {
   acceptPrePrepareAndSendPrepare,
   advancePbftAgreementPhase,

@@ -13,7 +13,7 @@ import {
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
 import { pickRoundRobin } from '../../src/sim/selection.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   type CompletedQuorumRead,
   createQuorumOperation,

@@ -3,7 +3,7 @@ import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { DistributionSampler } from '../../src/sim/protocol.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { doQuorumsOverlap, type QuorumParams } from './params.ts';
 
 const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {

@@ -6,7 +6,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { broadcastAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import {

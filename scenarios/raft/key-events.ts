@@ -3,7 +3,7 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
 
 type RaftRun = SimulationRun<RaftParams>;

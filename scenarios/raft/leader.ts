@@ -3,7 +3,7 @@
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { type OperationRequest, sendRejection, sendResponse } from '../../src/sim/client.ts';
 import { addTraceNote, setTimer } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { RaftCommand } from './log.ts';
 import {
   applyCommittedEntries,

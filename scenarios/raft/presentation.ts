@@ -9,7 +9,7 @@ import {
 import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { LiveSimulationState, SimulationRun } from '../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import {
   findFailedPreVote,
   findFirstReadAfterElection,

@@ -1,7 +1,7 @@
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import type { NumericQuestionGenerator, QuestionGenerator } from '../../src/sim/scenario.ts';
 import { getCompletedOperations, getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
 import { getElectionHistory } from './presentation.ts';
 

@@ -3,7 +3,7 @@
 import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { sendResponse } from '../../src/sim/client.ts';
 import { addTraceNote, scheduleUncancelableTimer, send, setTimer } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { applyRaftCommand, type RaftCommand, type RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftRules } from './rules.ts';
 import {

@@ -2,7 +2,7 @@ import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
 import { describeNode } from './describe-node.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { createRaftMetricsCollector, metrics } from './metrics.ts';
 import { mutants } from './mutants.ts';
 import { params } from './params.ts';

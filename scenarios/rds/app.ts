@@ -22,7 +22,7 @@ import {
   markConnectionVerified,
   NO_DB_CONNECTION,
 } from './driver.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import { getCallerTimeoutMs, type RdsParams } from './params.ts';
 import {
   RDS_PROXY_NODE,

@@ -7,7 +7,7 @@ import {
   setTimer,
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   type DbInstanceDurableState,
   type DbInstanceEffects,

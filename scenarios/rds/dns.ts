@@ -1,5 +1,5 @@
 import { type Protocol, saveToDisk, send, setStateLabel } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { listReadReplicas, listWriterCandidates, type RdsParams } from './params.ts';
 import type { RdsEndpoints, RdsMessage } from './protocol.ts';
 

@@ -2,7 +2,7 @@ import { formatCountWithNoun, formatUsAsSeconds } from '../../src/lib/format.ts'
 import { RDS_LIMITS } from '../../src/sim/aws/rds.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import { getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { listAuroraStorageNodes, type RdsParams } from './params.ts';
 
 const getMetric = (run: SimulationRun<RdsParams>, name: string) => run.metrics[name] ?? 0;

@@ -9,7 +9,7 @@ import {
   setTimer,
   US_PER_MS,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   type DbInstanceEffects,
   type DbInstanceHandlerResult,

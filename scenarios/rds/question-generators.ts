@@ -2,7 +2,7 @@ import { formatUsAsSeconds } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import { getReplicaLagAt, listLongestOutagePerApp } from './headline.ts';
 import type { RdsParams } from './params.ts';
 

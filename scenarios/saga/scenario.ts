@@ -4,7 +4,7 @@ import { getNetworkConfig } from '../../src/sim/network-params.ts';
 import { defineScenario, NON_BYZANTINE_FAULTS, type SimulationRun } from '../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
 import { CORRECT_CHOREOGRAPHY_RULES, createChoreographedServiceProtocol } from './choreography.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { CORRECT_SAGA_LEDGER_RULES } from './ledger.ts';
 import { metrics } from './metrics.ts';
 import { CORRECT_SAGA_ORCHESTRATOR_RULES, createSagaOrchestratorProtocol } from './orchestrator.ts';

@@ -8,7 +8,7 @@ import {
   send,
   setStateLabel,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   compensateSagaStep,
   EMPTY_SAGA_LEDGER,

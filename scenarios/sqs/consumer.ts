@@ -9,7 +9,7 @@ import {
   setTimer,
 } from '../../src/sim/protocol.ts';
 import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import type { SqsMessageBody, SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
 

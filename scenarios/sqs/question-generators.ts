@@ -1,6 +1,6 @@
 import type { QuestionGenerator } from '../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import type { SqsParams } from './params.ts';
 

@@ -11,7 +11,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../src/sim/protocol.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import { selectFairQueueCandidates, updateNoisyTenants } from './fair.ts';
 import type { SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';
 import { isFairQueue, MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';

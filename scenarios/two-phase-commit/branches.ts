@@ -6,7 +6,7 @@ import {
   send,
   setStateLabel,
 } from '../../src/sim/protocol.ts';
-import { type TransactionBranchStatus, toEventData } from './facts.ts';
+import { type TransactionBranchStatus, toEventData } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COORDINATOR_NODE_ID, forceLogWrite, skipLogWrite, type TwoPhaseCommitMessage } from './protocol.ts';
 

@@ -17,7 +17,7 @@ import {
   send,
   setStateLabel,
 } from '../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import {
   forceLogWrite,

@@ -28,7 +28,7 @@ import {
   startBranchCommit,
   type TransactionBranch,
 } from './branches.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import {
   COORDINATOR_NODE_ID,

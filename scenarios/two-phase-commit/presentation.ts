@@ -3,7 +3,7 @@ import { describeDurationDistribution } from '../../src/sim/params.ts';
 import type { SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
 import { getEventsOfKind, getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
 

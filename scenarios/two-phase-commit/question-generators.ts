@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../src/lib/format.ts';
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import type { NumericQuestionGenerator, QuestionGenerator } from '../../src/sim/scenario.ts';
 import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { listStateEvents } from './presentation.ts';
 import { COORDINATOR_NODE_ID } from './protocol.ts';

@@ -1,4 +1,4 @@
-/** Converts run configs that earlier versions stored. Each function leaves a current value as it is. */
+/** Converts run configs that earlier versions stored. Each upgrade leaves a current value as it is. */
 import { renameLegacyFields } from '../lib/legacy-fields.ts';
 import type { FaultOption } from './fault-options.ts';
 import type { InjectedFault, RunConfig } from './run-types.ts';
@@ -8,6 +8,12 @@ const upgradeInjectedFault = (stored: InjectedFault) => renameLegacyFields(store
 export const upgradeRunConfig = (stored: RunConfig): RunConfig => ({
   ...renameLegacyFields(stored, { set: 'settings', twin: 'mutant' }),
   interventions: stored.interventions.map(upgradeInjectedFault),
+});
+
+/** The inverse of `upgradeRunConfig`. */
+export const toLegacyRunConfig = (config: RunConfig): object => ({
+  ...renameLegacyFields(config, { settings: 'set', mutant: 'twin' }),
+  interventions: config.interventions.map((fault) => renameLegacyFields(fault, { behavior: 'behaviour' })),
 });
 
 /** Converts an object that has a run config in its `runConfig` field. */

@@ -5,7 +5,7 @@ import type {
   SimulationRun,
   StateStyle,
 } from '../../../src/sim/scenario.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';
 

@@ -12,7 +12,7 @@ import {
   setTimer,
 } from '../../../src/sim/protocol.ts';
 import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { AWS_THROTTLING_REASON_NAMES, type ThrottlingReason } from './request-stats.ts';
 import { DynamoDbTableModel, getInitialPartitionCount, type TableCapacityRules } from './table-model.ts';

@@ -1,7 +1,7 @@
 import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
 import { computeMean } from '../../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';
 

@@ -12,7 +12,7 @@ import {
 } from '../../../src/sim/protocol.ts';
 import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import { getFirstNodeIdWithRole, pickRandomElement } from '../../../src/sim/selection.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { RumorMessage, VersionedRumorValue } from './messages.ts';
 import type { RumorParams } from './params.ts';
 

@@ -8,7 +8,7 @@ import {
   send,
   setStateLabel,
 } from '../../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { isNewerMembershipUpdate, type SwimMembershipUpdate, type SwimMessage } from './messages.ts';
 import type { SwimParams } from './params.ts';
 

@@ -3,7 +3,7 @@ import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { describeDurationDistribution } from '../../../src/sim/params.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { getFaultEvents, getViolationHeadline } from '../../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { SwimParams } from './params.ts';
 
 const VIOLATION_HEADLINES = {

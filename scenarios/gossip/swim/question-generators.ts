@@ -1,7 +1,7 @@
 import { formatUsAsMs } from '../../../src/lib/format.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { SwimParams } from './params.ts';
 
 /** Asks what a member does after a probe fails. */

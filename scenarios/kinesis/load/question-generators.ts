@@ -1,6 +1,6 @@
 import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { KinesisLoadParams } from './params.ts';
 
 /** Asks how splitting a hot shard changes the throughput of its hot key. */

@@ -11,7 +11,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import {
   getChartSampleIntervalUs,

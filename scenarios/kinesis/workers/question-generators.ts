@@ -2,7 +2,7 @@ import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { KclParams } from './params.ts';
 
 /** Asks where the next lease owner resumes after the previous one crashes in the middle of a batch. */

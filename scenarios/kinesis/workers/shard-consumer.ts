@@ -5,7 +5,7 @@ import {
   scheduleUncancelableTimer,
   send,
 } from '../../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { KclLease, KclMessage, LeaseWriteKind } from './messages.ts';
 import type { KclParams } from './params.ts';
 import {

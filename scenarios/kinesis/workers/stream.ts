@@ -20,7 +20,7 @@ import {
   type ReshardingRules,
   splitShard,
 } from '../shards.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import type { KclMessage, KinesisRecord, ShardLineage } from './messages.ts';
 import type { KclParams } from './params.ts';
 

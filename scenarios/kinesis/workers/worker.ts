@@ -7,7 +7,7 @@ import {
   setStateLabel,
   setTimer,
 } from '../../../src/sim/protocol.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { requestAvailableLeases, requestChildLeaseCreation, updateCachedLeaseRow } from './lease-taker.ts';
 import type { KclMessage } from './messages.ts';
 import type { KclParams } from './params.ts';

@@ -1,7 +1,7 @@
 import { formatPercent, formatUsAsSeconds } from '../../../src/lib/format.ts';
 import { requireDefined } from '../../../src/lib/invariants.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { AsyncInvocationParams } from './params.ts';
 
 /** Asks when Lambda stops retrying an asynchronous event that always fails. */

@@ -11,7 +11,7 @@ import {
   setTimer,
 } from '../../../src/sim/protocol.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { AsyncInvocationParams } from './params.ts';
 
 /**

@@ -4,7 +4,7 @@ import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
 import { collectInvocationMetrics, invocationMetrics } from '../invocations.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { type AsyncInvocationParams, asyncInvocationParams } from './params.ts';
 import { asyncInvocationProperties } from './properties.ts';
 import { asyncLambdaQuestionGenerators } from './question-generators.ts';

@@ -20,7 +20,7 @@ import { LambdaInvocationAuditor } from '../audit.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 
 /** The rules of the Lambda service. Each mutant changes one of them. */
 export interface LambdaServiceRules extends LambdaEnvironmentPoolRules {

@@ -19,7 +19,7 @@ import { LambdaInvocationAuditor } from '../audit.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import { createLambdaFleetProtocol, type LambdaServiceRules } from './fleet.ts';
 import { MAX_DRAWN_LAMBDA_ENVIRONMENTS } from './lanes.ts';
 

@@ -1,7 +1,7 @@
 import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { NumericQuestionGenerator, QuestionGenerator } from '../../../src/sim/scenario.ts';
 import type { LambdaFunctionParams } from '../params.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 
 /** Asks whether a request from this run gets a cold start. */
 const coldStartQuestion: QuestionGenerator<LambdaFunctionParams> = {

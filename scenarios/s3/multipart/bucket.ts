@@ -12,7 +12,7 @@ import {
   setStateLabel,
 } from '../../../src/sim/protocol.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { countUploadParts, type MultipartParams } from './params.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { countMessages } from '../../../src/sim/counters.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { getIncompleteUploadMib, UPLOAD_OBJECT_KEYS } from './bucket.ts';
-import { countEvents } from './facts.ts';
+import { countEvents } from './event-data.ts';
 import type { MultipartStates } from './roles.ts';
 
 export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {

@@ -2,7 +2,7 @@ import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../../src/sim/trace.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { formatConfiguredObjectSize, sumPartsMib } from './bucket.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { countUploadParts, type MultipartParams } from './params.ts';
 import type { MultipartStates } from './roles.ts';
 

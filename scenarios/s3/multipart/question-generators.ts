@@ -1,7 +1,7 @@
 import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
 import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { MultipartParams } from './params.ts';
 
 /** Asks what happens to the parts that an uploader stored before it crashed. */

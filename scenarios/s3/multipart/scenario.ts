@@ -6,7 +6,7 @@ import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { CORRECT_MULTIPART_RULES, createMultipartBucketProtocol } from './bucket.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { createMultipartMetricsCollector, multipartMetrics } from './metrics.ts';
 import { type MultipartParams, multipartParams, validateMultipartParams } from './params.ts';
 import { multipartProperties } from './properties.ts';

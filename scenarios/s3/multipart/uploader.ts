@@ -20,7 +20,7 @@ import {
   type MultipartUploadMessage,
   UPLOAD_OBJECT_KEYS,
 } from './bucket.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import { countUploadParts, type MultipartParams } from './params.ts';
 
 /**

@@ -12,7 +12,7 @@ import {
 import { pickRandomElement, pickRoundRobin } from '../../../src/sim/selection.ts';
 import type { OperationValue } from '../../../src/sim/trace.ts';
 import { S3_OBJECT_KEYS } from '../values.ts';
-import { toEventData } from './facts.ts';
+import { toEventData } from './event-data.ts';
 import type { S3ReadRequest, S3RegionMessage, S3WriteRequest } from './messages.ts';
 import type { S3RegionParams } from './params.ts';
 

@@ -8,7 +8,7 @@ import {
   send,
 } from '../../../src/sim/protocol.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
-import { logEvent, setStoredObjectsLabel, toEventData } from './facts.ts';
+import { logEvent, setStoredObjectsLabel, toEventData } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,
   formatObjectListing,

@@ -9,7 +9,7 @@ import {
   setStateLabel,
 } from '../../../src/sim/protocol.ts';
 import type { OperationValue } from '../../../src/sim/trace.ts';
-import { setStoredObjectsLabel } from './facts.ts';
+import { setStoredObjectsLabel } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,
   type CacheFreshnessVerdict,

@@ -3,7 +3,7 @@ import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '..
 import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
 import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import { classifyReadAnomaly, findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
-import { countEvents } from './facts.ts';
+import { countEvents } from './event-data.ts';
 import type { ConditionalWriteStates } from './roles.ts';
 
 /** The metrics of the scenario in which clients read and write objects in one Region. */

@@ -3,7 +3,7 @@ import type { SimulationRun } from '../../../src/sim/scenario.ts';
 import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
 import { findWriteMissedByRead, getReturnTimeUs, S3KeyOperationRecorder } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { S3RegionParams } from './params.ts';
 
 /** Summarizes how many reads returned stale or wrong results. */

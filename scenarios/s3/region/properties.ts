@@ -7,7 +7,7 @@ import {
   type S3KeyOperation,
   S3KeyOperationRecorder,
 } from '../history.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { formatObjectVersions } from './messages.ts';
 import type { S3RegionParams } from './params.ts';
 import type { S3RegionStates } from './roles.ts';

@@ -1,6 +1,6 @@
 import { formatUsAsSeconds } from '../../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
-import { findEvents, matchEvent } from './facts.ts';
+import { findEvents, matchEvent } from './event-data.ts';
 import type { S3RegionParams } from './params.ts';
 
 /** Returns the objects, such as `a=2`, that a node's timeline lane last showed before the given time. */

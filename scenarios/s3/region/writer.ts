@@ -13,7 +13,7 @@ import {
 } from '../../../src/sim/protocol.ts';
 import { pickRandomElement } from '../../../src/sim/selection.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
-import { logEvent, toEventData } from './facts.ts';
+import { logEvent, toEventData } from './event-data.ts';
 import { type S3RegionMessage, SHARED_LOG_OBJECT_KEY, type WritePrecondition } from './messages.ts';
 import type { S3RegionParams } from './params.ts';
 

@@ -6,7 +6,7 @@ import type {
 } from '../../../src/sim/scenario.ts';
 import { createS3LinearizabilityMonitor } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import type { S3ReplicationParams } from './params.ts';
 import { REPLICA_REGION, type S3ObjectVersion, type S3ReplicationStates, SOURCE_REGION } from './protocol.ts';
 /** Tracks the versions that the source Region had not yet replicated when it failed. */

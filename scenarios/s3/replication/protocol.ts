@@ -18,7 +18,7 @@ import {
 import type { StatesByRole } from '../../../src/sim/scenario.ts';
 import type { OperationValue } from '../../../src/sim/trace.ts';
 import { formatRoundedDuration, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from '../values.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { S3ReplicationParams } from './params.ts';
 
 /**

@@ -7,7 +7,7 @@ import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { formatRoundedDuration } from '../values.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { createS3ReplicationMetricsCollector, s3ReplicationMetrics } from './metrics.ts';
 import { type S3ReplicationParams, s3ReplicationParams } from './params.ts';
 import { s3ReplicationProperties } from './properties.ts';

@@ -40,7 +40,7 @@ export function buildProgressChart(
       note: seenCount === 0 ? 'not started' : `${seenCount} of ${total} seen`,
     })),
     days: [...days, { day: today, count: answersToday, ...(frozen.has(today) && { frozen: true }) }],
-    coming: workload.forecast,
+    forecast: workload.forecast,
     weakest: progress.weakest.map((weak) => ({
       text: getPromptExcerpt(weak.question.prompt),
       note: formatWeakPointNote(weak),

@@ -121,7 +121,7 @@ describe('a database created by 1566209', () => {
   });
 
   it.each([
-    { user: 'learner', action: 'simulate:step:7tfaj3s:9:', shows: 'simulate:fault:' },
+    { user: 'learner', action: 'simulate:step:7tfaj3s:9:', shows: 'simulate:fault:7tfaj3s:9' },
     { user: 'learner', action: 'design:text:', shows: 'flowchart' },
     {
       user: 'learner',

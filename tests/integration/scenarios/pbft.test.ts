@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/pbft/facts.ts';
+import { findEvents } from '../../../scenarios/pbft/event-data.ts';
 import pbft from '../../../scenarios/pbft/scenario.ts';
 import { computeSimulatedDigest, createSimulatedSignature } from '../../../scenarios/pbft/signatures.ts';
 import {

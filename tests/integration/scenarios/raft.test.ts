@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/raft/facts.ts';
+import { findEvents } from '../../../scenarios/raft/event-data.ts';
 import scenario from '../../../scenarios/raft/scenario.ts';
 import { exploreStateSpace } from '../../../src/sim/explore.ts';
 import { simulateSeeds } from '../../../src/sim/multi-seed.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/cap/facts.ts';
+import { findEvents } from '../../../scenarios/cap/event-data.ts';
 import scenario from '../../../scenarios/cap/scenario.ts';
 import { simulateSeeds as simulateMany } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';

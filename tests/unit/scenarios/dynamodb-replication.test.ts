@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/dynamodb/copies/replicas/facts.ts';
+import { findEvents } from '../../../scenarios/dynamodb/copies/replicas/event-data.ts';
 import type { DynamoDbTransactionStates } from '../../../scenarios/dynamodb/copies/transactions/roles.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
 import { extractOperationHistory } from '../../../src/sim/history.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findEvents as findStreamEvents } from '../../../scenarios/lambda/records/stream.ts';
-import { findEvents } from '../../../scenarios/lambda/requests/facts.ts';
+import { findEvents } from '../../../scenarios/lambda/requests/event-data.ts';
 import lambda from '../../../scenarios/lambda/scenario.ts';
 import { LAMBDA_LIMITS } from '../../../src/sim/aws/lambda.ts';
 import { simulate } from '../../../src/sim/run.ts';

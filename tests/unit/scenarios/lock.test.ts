@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/lock/facts.ts';
+import { findEvents } from '../../../scenarios/lock/event-data.ts';
 import { getLeaseDriftMarginFraction } from '../../../scenarios/lock/params.ts';
 import { findLongestHoldOverlap } from '../../../scenarios/lock/presentation.ts';
 import lock from '../../../scenarios/lock/scenario.ts';
@@ -79,7 +79,7 @@ describe('a deposed leader that renews leases from memory', () => {
     expect(runs.filter((run) => hasFailed(run, 'no overlapping leases')).length).toBeGreaterThan(20);
     for (const run of [runPreset(), ...runs]) {
       expect(run.verdicts.find((v) => v.property === 'no lost updates')).toMatchObject({
-        promised: true,
+        isGuaranteed: true,
         holds: true,
       });
       expect(listViolations(run, true)).toEqual([]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/rds/facts.ts';
+import { findEvents } from '../../../scenarios/rds/event-data.ts';
 import scenario from '../../../scenarios/rds/scenario.ts';
 import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
 import { simulate } from '../../../src/sim/run.ts';

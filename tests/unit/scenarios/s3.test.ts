@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findEvents } from '../../../scenarios/s3/region/facts.ts';
+import { findEvents } from '../../../scenarios/s3/region/event-data.ts';
 import s3 from '../../../scenarios/s3/scenario.ts';
 import { S3BucketKeySpace } from '../../../src/sim/aws/keyspace.ts';
 import { simulate } from '../../../src/sim/run.ts';

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import pbft from '../../../scenarios/pbft/scenario.ts';
-import { upgradeFaultOption, upgradeRunConfigField } from '../../../src/sim/legacy-run-config.ts';
+import {
+  toLegacyRunConfig,
+  upgradeFaultOption,
+  upgradeRunConfigField,
+} from '../../../src/sim/legacy-run-config.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 
 const STORED_FAULT = '{"atUs":5000,"fault":"byzantine","nodes":["r0"],"behaviour":"silent"}';
@@ -14,6 +18,10 @@ const runConfig = createRunConfig(pbft, 'lying-successor', {
 it('converts a run config that was stored under the former field names', () => {
   const stored = JSON.parse(`{"until":9,"recipe":${STORED_CONFIG}}`);
   expect(upgradeRunConfigField(stored)).toStrictEqual({ until: 9, runConfig });
+});
+
+it('restores the former field names, from which run IDs are derived', () => {
+  expect(toLegacyRunConfig(runConfig)).toStrictEqual(JSON.parse(STORED_CONFIG));
 });
 
 it('leaves a current run config as it is', () => {

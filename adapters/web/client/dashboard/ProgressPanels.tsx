@@ -65,7 +65,7 @@ export function ReviewsPanel({ progress: { forecast } }: ProgressProps) {
       ) : (
         <Chart
           name="due"
-          data={{ coming: forecast }}
+          data={{ forecast }}
           label={`Reviews due in the next ${forecast.length} days`}
           heightPx={120}
           // The chart counts days from 1.

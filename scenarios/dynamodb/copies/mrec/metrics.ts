@@ -4,7 +4,7 @@ import { getFaultEvents } from '../../../../src/sim/trace-queries.ts';
 import { findLostWrites, RegionsByWriteTracker, ZEROED_GLOBAL_TABLE_METRICS } from '../global-tables.ts';
 import { AppOperationStats, ReplicationLagTracker, StaleReadTracker } from '../metrics.ts';
 import { AcknowledgedPutTracker } from '../properties.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { listSurvivingMrecWrites } from './properties.ts';
 import type { MrecStates } from './roles.ts';
 

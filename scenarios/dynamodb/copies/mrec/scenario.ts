@@ -20,7 +20,7 @@ import {
   findStalestReadSpan,
   getTimeWindowWithoutIdleEnd,
 } from '../presentation.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { createMrecMetricsCollector } from './metrics.ts';
 import { mrecParams } from './params.ts';
 import { mrecProperties } from './properties.ts';

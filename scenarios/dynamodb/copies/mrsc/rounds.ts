@@ -6,7 +6,7 @@ import {
   US_PER_MS,
 } from '../../../../src/sim/protocol.ts';
 import { type DynamoDbRequest, sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   clearWriteInProgress,
   getPaxosRegister,

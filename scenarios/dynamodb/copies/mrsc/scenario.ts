@@ -22,7 +22,7 @@ import { AppOperationStats, StaleReadTracker } from '../metrics.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
 import { AcknowledgedPutTracker } from '../properties.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { listSurvivingMrscWrites, listWritesInRegion, mrscProperties } from './properties.ts';
 import { createMrscRegionProtocol } from './protocol.ts';
 import { type MrscStates, mrscRoles } from './roles.ts';

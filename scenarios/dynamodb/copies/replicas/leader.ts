@@ -1,6 +1,6 @@
 import { cancelTimer, send, setTimer, US_PER_MS } from '../../../../src/sim/protocol.ts';
 import { sendDynamoDbResponse } from '../messages.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';
 import {
   type DynamoDbReplicaEffects,

@@ -2,7 +2,7 @@ import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts
 import type { SimulationRun } from '../../../../src/sim/scenario.ts';
 import { getFaultEvents, getViolationHeadline } from '../../../../src/sim/trace-queries.ts';
 import { findStalestReadSpan } from '../presentation.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';
 
 /** The headline to show for each property if it is violated. */

@@ -2,7 +2,7 @@ import { formatUsAsMs } from '../../../../src/lib/format.ts';
 import { pickRandom } from '../../../../src/sim/random.ts';
 import type { QuestionGenerator } from '../../../../src/sim/scenario.ts';
 import { getCompletedOperations, getFaultEvents } from '../../../../src/sim/trace-queries.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';
 import { findLeaderFailoverPeriod } from './presentation.ts';
 

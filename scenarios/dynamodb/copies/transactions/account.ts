@@ -12,7 +12,7 @@ import {
   sendDynamoDbResponse,
   withAttemptIfNew,
 } from '../messages.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   type DynamoDbTransactionMessage,
   isEarlierTimestamp,

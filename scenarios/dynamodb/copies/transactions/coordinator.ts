@@ -19,7 +19,7 @@ import {
   splitMultiItemKey,
   withAttemptIfNew,
 } from '../messages.ts';
-import { logEvent } from './facts.ts';
+import { logEvent } from './event-data.ts';
 import {
   type DynamoDbTransactionMessage,
   getTransferBalanceChanges,

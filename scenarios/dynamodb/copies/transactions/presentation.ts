@@ -6,7 +6,7 @@ import {
   getViolationHeadline,
 } from '../../../../src/sim/trace-queries.ts';
 import { getTimeWindowWithoutIdleEnd } from '../presentation.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';
 
 const VIOLATION_HEADLINES = {

@@ -1,7 +1,7 @@
 import { getElementOrThrow } from '../../../../src/lib/invariants.ts';
 import type { CorrectnessProperty } from '../../../../src/sim/scenario.ts';
 import { createSettledEndOfRunMonitor } from '../properties.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';
 import type { DynamoDbTransactionStates } from './roles.ts';
 

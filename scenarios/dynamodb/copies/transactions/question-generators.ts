@@ -1,6 +1,6 @@
 import { pickRandom } from '../../../../src/sim/random.ts';
 import type { QuestionGenerator } from '../../../../src/sim/scenario.ts';
-import { findEvents } from './facts.ts';
+import { findEvents } from './event-data.ts';
 import type { DynamoDbTransactionParams } from './params.ts';
 
 /** Asks what happens to a transaction that needs an item that is prepared for another one. */

@@ -12,7 +12,7 @@ import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles } from '../presentation.ts';
 import { CORRECT_ACCOUNT_RULES, createAccountItemProtocol } from './account.ts';
 import { CORRECT_COORDINATOR_RULES, createTransactionCoordinatorProtocol } from './coordinator.ts';
-import { matchEvent } from './facts.ts';
+import { matchEvent } from './event-data.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams, dynamoDbTransactionParams } from './params.ts';
 import {
   findTransactionHighlightSpan,

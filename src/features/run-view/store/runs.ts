@@ -9,14 +9,13 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeRunConfig } from '../../../sim/legacy-run-config.ts';
+import { toLegacyRunConfig, upgradeRunConfig } from '../../../sim/legacy-run-config.ts';
 import type { RunConfig } from '../../../sim/scenario.ts';
 
 export const runConfigTables = defineTables(({ table, integer, text, json }) => ({
   /** The configuration of each simulation run that a message refers to. */
   runs: table('runs', {
     id: text().primaryKey(),
-    /** The configuration as canonical JSON. */
     runConfig: json<RunConfig>({ name: 'recipe', upgrade: upgradeRunConfig }).notNull(),
     at: integer().notNull(),
   }),
@@ -25,6 +24,9 @@ export const runConfigTables = defineTables(({ table, integer, text, json }) => 
 const MAX_CACHED_CHARACTERS = 2 ** 19;
 
 export type RunConfigRepository = ReturnType<typeof createRunConfigRepository>;
+
+/** IDs are hashes of the original field names, so that renaming a field doesn't give a saved run a second ID. */
+const toHashedJson = (config: RunConfig): string => toCanonicalJson(toLegacyRunConfig(config));
 
 export function createRunConfigRepository(database: Database) {
   const { runs } = runConfigTables(database);
@@ -47,16 +49,16 @@ export function createRunConfigRepository(database: Database) {
   return {
     /** Saves a run config and returns its short id. The same config always gets the same id. */
     async save(config: RunConfig, at: number): Promise<string> {
-      const json = toCanonicalJson(config);
+      const json = toHashedJson(config);
       // No lock is needed, because the primary key decides between two runs that want the same ID.
       const tryInsert = async (id: string) => {
         const [, stored] = await database.write((db) =>
           pipelineQueries([
-            insertRun(db, { id, runConfig: JSON.parse(json), at }),
+            insertRun(db, { id, runConfig: config, at }),
             fetchFirstRow(selectRun(db, { id })),
           ]),
         );
-        return stored && toCanonicalJson(stored.config);
+        return stored && toHashedJson(stored.config);
       };
       const id = idsByJson.get(json) ?? (await findUniqueContentHashId(json, tryInsert));
       idsByJson.set(json, id);

@@ -32,7 +32,7 @@ const specs: Readonly<Record<keyof ChartViews, TopLevelSpec>> = {
 export interface WebChartViews {
   readonly topics: Pick<LearnerProgressView, 'topics'>;
   readonly calendar: Pick<LearnerProgressView, 'days'>;
-  readonly due: Pick<LearnerProgressView, 'coming'>;
+  readonly due: Pick<LearnerProgressView, 'forecast'>;
   readonly ranking: Pick<LeaderboardChartView, 'rows'>;
 }
 

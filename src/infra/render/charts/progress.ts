@@ -14,7 +14,7 @@ export interface LearnerProgressView extends LearnerGroupRecallView {
   /** The dates that have answers or a streak freeze. The last entry is always today. */
   readonly days: readonly { readonly day: string; readonly count: number; readonly frozen?: boolean }[];
   /** The number of cards due now and on each of the following days. */
-  readonly coming: readonly number[];
+  readonly forecast: readonly number[];
 }
 
 /** How well a group remembers each topic. */
@@ -119,9 +119,9 @@ export const calendarPanel: ChartPanel = {
 
 export const dueCardsPanel: ChartPanel = {
   title: createHeading(
-    "(extent(view.coming)[1] > 0 ? 'Due' : 'Nothing due') + ' in the next ' + length(view.coming) + ' days'",
+    "(extent(view.forecast)[1] > 0 ? 'Due' : 'Nothing due') + ' in the next ' + length(view.forecast) + ' days'",
   ),
-  data: { name: 'coming' },
+  data: { name: 'forecast' },
   width: 554,
   height: 120,
   transform: [{ window: [{ op: 'row_number', as: 'day' }] }],
@@ -131,7 +131,7 @@ export const dueCardsPanel: ChartPanel = {
       type: 'ordinal',
       axis: {
         labelExpr:
-          "datum.value == 1 ? 'now' : datum.value % 7 == 1 || datum.value == length(view.coming) ? '+' + (datum.value - 1) : ''",
+          "datum.value == 1 ? 'now' : datum.value % 7 == 1 || datum.value == length(view.forecast) ? '+' + (datum.value - 1) : ''",
       },
     },
     y: { field: 'data', type: 'quantitative', stack: null, axis: null },

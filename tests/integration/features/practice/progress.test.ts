@@ -53,7 +53,7 @@ describe('/progress', () => {
       { day: '2026-11-22', count: 2 },
       { day: '2026-11-23', count: 0 },
     ]);
-    expect(view.coming).toEqual([1, 1, ...Array(12).fill(0)]);
+    expect(view.forecast).toEqual([1, 1, ...Array(12).fill(0)]);
     expect(view.weakest).toMatchObject([{ note: 'not learned yet' }]);
     expect(ana.replyText).toContain('Reviews due now and on each of the next 13 days: 1, 1, 0');
     expect(ana.replyText).toContain('how accurate this estimate is after you complete 20 reviews');

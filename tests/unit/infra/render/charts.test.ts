@@ -46,7 +46,7 @@ const views: { [K in keyof ChartViews]: Record<string, ChartViews[K]> } = {
       ...titles,
       topics: [],
       days: [{ day: getDateDaysAgo(0), count: 0 }],
-      coming: [0],
+      forecast: [0],
       weakest: [],
     },
     'too much of everything': {
@@ -57,7 +57,7 @@ const views: { [K in keyof ChartViews]: Record<string, ChartViews[K]> } = {
         ...(i > 0 && { share: i / 11 }),
       })),
       days: createList(400, (i) => ({ day: getDateDaysAgo(399 - i), count: i, frozen: i % 9 === 0 })),
-      coming: createList(14, (i) => i * 1e6),
+      forecast: createList(14, (i) => i * 1e6),
       weakest: createList(5, () => weakCard),
     },
   },

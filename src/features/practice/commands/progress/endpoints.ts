@@ -19,7 +19,7 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
         learning.getProgress(learner, getWorkspaceScope(channelRef), at),
         learning.getReviewLoad(learner, at),
       ]);
-      const { topics, days, coming, weakest } = buildProgressChart(
+      const { topics, days, forecast, weakest } = buildProgressChart(
         progress,
         workload,
         getLearnerStudyDate(learner, at),
@@ -36,7 +36,7 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
         seen: progress.seen,
         total: progress.total,
         due: workload.today,
-        forecast: coming,
+        forecast,
         days,
         weakest,
         streak: { length: progress.streak.length, freezes: progress.streak.freezes },
