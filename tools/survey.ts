@@ -30,7 +30,7 @@ function getMemorizableAnswer(question: RunBasedQuestion): string {
   const { options } = question;
   const maskNumbers = (optionText: string) => optionText.replace(/\d[\d.,]*/g, '#');
   const right = requireDefined(
-    options.find((option) => option.right),
+    options.find((option) => option.isCorrect),
     'the correct option',
   ).text;
   return options.filter(({ text }) => maskNumbers(text) === maskNumbers(right)).length > 1

@@ -30,7 +30,9 @@ export function chooseAnswerButton({ text, buttons }: PostedBotMessage): string 
   return [right, 'A', 'I don’t know', 'Show answer'].find((label) => label && buttons.includes(label))!;
 }
 const CORRECT_CHOICES = new Set(
-  choiceQuestions.flatMap(({ options }) => options.filter((o) => o.right).map((o) => keepLetters(o.text))),
+  choiceQuestions.flatMap(({ options }) =>
+    options.filter((o) => o.isCorrect).map((o) => keepLetters(o.text)),
+  ),
 );
 
 /**

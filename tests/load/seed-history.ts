@@ -32,7 +32,7 @@ export async function seedAnswerHistory(
       const drillItem = (await learning.startDrill(learner, [id], now))!;
       await learning.submitAnswer(
         drillItem,
-        { kind: 'choice', option: options.findIndex(({ right }) => right) },
+        { kind: 'choice', option: options.findIndex(({ isCorrect }) => isCorrect) },
         {
           learner,
           scope: `${person.platform}:${person.workspaceId}`,

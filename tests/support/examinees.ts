@@ -133,7 +133,7 @@ class Examinee extends TestUser {
       (await this.site().services.learning.generators.getQuestion(item.instanceId))!;
     if (question.kind === 'number') return this.fill('Answer', { number: String(question.answer.value) });
     const options = getOptionKeys(question).filter(
-      (_, i) => 'options' in question && question.options[i]!.right,
+      (_, i) => 'options' in question && question.options[i]!.isCorrect,
     );
     if (question.kind === 'multi') return this.fill('Answer', { options });
     return this.press(this.buttons.find(({ action }) => action.endsWith(options[0]!))!.label);

@@ -26,7 +26,7 @@ export const [allCommands, allScenarios] = await Promise.all([
 const choice = sampleBank.get('one-vote')!;
 /** The key of the correct answer to the level 2 question. */
 export const CORRECT_CHOICE_KEY = getOptionKeys(choice).find(
-  (_, i) => 'options' in choice && choice.options[i]!.right,
+  (_, i) => 'options' in choice && choice.options[i]!.isCorrect,
 );
 
 const GENERAL: ChannelRef = { platform: 'slack', workspaceId: 'T1', channel: 'general' };

@@ -15,7 +15,7 @@ export interface MultipleChoiceItem {
   readonly prompt: string;
   /** The preset and mutant names of the question's run, or an empty string if it has no run. */
   readonly run: string;
-  readonly options: readonly { readonly text: string; readonly right: boolean }[];
+  readonly options: readonly { readonly text: string; readonly isCorrect: boolean }[];
 }
 
 export const toMultipleChoiceItems = (questions: readonly Question[]): MultipleChoiceItem[] =>
@@ -23,7 +23,7 @@ export const toMultipleChoiceItems = (questions: readonly Question[]): MultipleC
     if (!('options' in question)) return [];
     const { id, kind, prompt, options, run: runReference } = question;
     const run = `${runReference?.preset ?? ''} ${runReference?.mutant ?? ''}`.trim();
-    return [{ id, kind, prompt, run, options: options.map(({ text, right }) => ({ text, right })) }];
+    return [{ id, kind, prompt, run, options: options.map(({ text, isCorrect }) => ({ text, isCorrect })) }];
   });
 
 const CUE_PATTERNS: Readonly<Record<string, RegExp>> = {

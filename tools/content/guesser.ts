@@ -36,7 +36,7 @@ interface TrainingRow {
 }
 
 export const countCorrectOptions = ({ options }: MultipleChoiceItem): number =>
-  options.filter((option) => option.right).length;
+  options.filter((option) => option.isCorrect).length;
 const rateOptions = ({ cues }: TrainingRow, weights: Float64Array): number[] =>
   cues.map((optionCues) => sumBy(optionCues, (cue) => weights[cue]!));
 
@@ -80,7 +80,7 @@ function fitWeights(rows: readonly TrainingRow[], size: number): Float64Array {
       const odds = rateOptions(row, weights).map(Math.exp);
       const total = sum(odds);
       row.cues.forEach((optionCues, i) => {
-        const error = (row.item.options[i]!.right ? 1 / row.correctCount : 0) - odds[i]! / total;
+        const error = (row.item.options[i]!.isCorrect ? 1 / row.correctCount : 0) - odds[i]! / total;
         for (const cue of optionCues) gradient[cue]! += error;
       });
     }
@@ -93,14 +93,14 @@ function fitWeights(rows: readonly TrainingRow[], size: number): Float64Array {
 function ranksCorrectOptionsFirst(row: TrainingRow, weights: Float64Array, repeat: number): boolean {
   const ratings = rateOptions(row, weights);
   return row.item.options
-    .map(({ text, right }, i) => ({
-      right,
+    .map(({ text, isCorrect }, i) => ({
+      isCorrect,
       rating: ratings[i]!,
       tieBreaker: createRandomStream(repeat, row.item.id + text)(),
     }))
     .sort((a, b) => b.rating - a.rating || a.tieBreaker - b.tieBreaker)
     .slice(0, row.correctCount)
-    .every(({ right }) => right);
+    .every(({ isCorrect }) => isCorrect);
 }
 
 function findMode(values: readonly number[]): number | undefined {
@@ -151,7 +151,7 @@ export function findRevealingCues(items: readonly MultipleChoiceItem[]): Reveali
         above: [],
         below: [],
       };
-      const [right, expected] = [marked.filter((option) => option.right).length, marked.length * share];
+      const [right, expected] = [marked.filter((option) => option.isCorrect).length, marked.length * share];
       stats.options += marked.length;
       stats.right += right;
       stats.expected += expected;

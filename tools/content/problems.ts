@@ -95,8 +95,8 @@ const listKeyedQuestions = ({ id, rubric }: Problem): MultipleChoiceItem[] =>
           prompt: check.question,
           run: '',
           options: [
-            { text: check.correct, right: true },
-            ...check.wrong.map(({ option }) => ({ text: option, right: false })),
+            { text: check.correct, isCorrect: true },
+            ...check.wrong.map(({ option }) => ({ text: option, isCorrect: false })),
           ],
         }
       : [],

@@ -17,15 +17,7 @@ export const sampleGeneratedQuestions = (scenarios: ScenarioRegistry): MultipleC
       for (let seed = 1; seed <= MAX_SEEDS; seed++) {
         const question = generateRunQuestion(scenarios.get(scenario), id, seed);
         if (question)
-          return [
-            {
-              id,
-              kind: 'choice',
-              prompt: question.prompt,
-              run: '',
-              options: question.choices.map(({ text, isCorrect }) => ({ text, right: isCorrect })),
-            },
-          ];
+          return [{ id, kind: 'choice', prompt: question.prompt, run: '', options: question.choices }];
       }
       return [];
     }),

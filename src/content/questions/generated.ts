@@ -147,14 +147,7 @@ function toQuestion({ id, scenario }: QuestionGeneratorInfo, generated: Generate
   const { topic, level, prompt, choices, answer, explanation, sources, moment } = generated;
   return {
     ...(answer === undefined
-      ? {
-          kind: 'choice',
-          options: choices.map(({ text, isCorrect, explanation }) => ({
-            text,
-            right: isCorrect,
-            why: explanation,
-          })),
-        }
+      ? { kind: 'choice', options: choices }
       : { kind: 'number', answer: parseExpectedNumericAnswer(answer) }),
     id,
     topic,

@@ -7,9 +7,9 @@ import { type AnswerDistributionRow, OPTION_LETTERS, type PartFeedback } from '.
 
 export interface ChoiceOption {
   readonly text: string;
-  readonly right: boolean;
+  readonly isCorrect: boolean;
   /** Why the option is right, or the misconception behind it. */
-  readonly why: string;
+  readonly explanation: string;
 }
 
 export interface ChoiceOptionList {
@@ -32,16 +32,16 @@ export function parseChoiceOptions(
   const options = items.map(({ text: source, marker, line: lineNumber }) => {
     const separatorIndex = source.indexOf(' :: ');
     const text = (separatorIndex < 0 ? source : source.slice(0, separatorIndex)).trim();
-    const why = separatorIndex < 0 ? '' : source.slice(separatorIndex + 4).trim();
-    if (text === '' || why === '')
+    const explanation = separatorIndex < 0 ? '' : source.slice(separatorIndex + 4).trim();
+    if (text === '' || explanation === '')
       throw new ContentFileError(
         file,
         lineNumber,
         'each option needs an explanation after ` :: ` that says why it is correct or incorrect',
       );
-    return { text, right: marker === 'x', why };
+    return { text, isCorrect: marker === 'x', explanation };
   });
-  const correctCount = options.filter((o) => o.right).length;
+  const correctCount = options.filter((o) => o.isCorrect).length;
   if (!hasValidCounts(options.length, correctCount))
     throw new ContentFileError(
       file,
@@ -61,10 +61,11 @@ export const getOptionTexts = ({ options }: ChoiceOptionList): readonly string[]
 
 /** Formats an option with its letter and its explanation. */
 export const formatOptionFeedback = (
-  { text, right, why }: ChoiceOption,
+  { text, isCorrect, explanation }: ChoiceOption,
   position: number,
   annotation = '',
-): string => `${right ? '✓' : '✗'} **${OPTION_LETTERS[position]}**${annotation} ${text}\n> ${why}`;
+): string =>
+  `${isCorrect ? '✓' : '✗'} **${OPTION_LETTERS[position]}**${annotation} ${text}\n> ${explanation}`;
 
 export const getOptionVerdicts = (
   { options }: ChoiceOptionList,
@@ -72,14 +73,14 @@ export const getOptionVerdicts = (
   displayOrder: readonly number[],
 ): PartFeedback[] =>
   displayOrder.map((part) => {
-    const { right, why: explanation } = getElementOrThrow(options, part);
+    const { isCorrect, explanation } = getElementOrThrow(options, part);
     if (!chosen.includes(part))
       return {
         part,
         explanation,
-        ...(right && { verdict: 'missed', label: 'Correct answer, not selected' }),
+        ...(isCorrect && { verdict: 'missed', label: 'Correct answer, not selected' }),
       };
-    return right
+    return isCorrect
       ? { part, explanation, verdict: 'right', label: 'Your answer, correct' }
       : { part, explanation, verdict: 'wrong', label: 'Your answer, incorrect' };
   });
@@ -88,13 +89,13 @@ export function formatRightAndWrongOptions({ options }: ChoiceOptionList, displa
   const formatOptions = (isCorrect: boolean) =>
     displayOrder.flatMap((optionIndex, i) => {
       const option = getElementOrThrow(options, optionIndex);
-      return option.right === isCorrect ? [formatOptionFeedback(option, i)] : [];
+      return option.isCorrect === isCorrect ? [formatOptionFeedback(option, i)] : [];
     });
   return { right: formatOptions(true), wrong: formatOptions(false) };
 }
 
 export const formatCorrectOptions = ({ options }: ChoiceOptionList): readonly string[] =>
-  options.filter((o) => o.right).map((o) => `${o.text} (${o.why})`);
+  options.filter((o) => o.isCorrect).map((o) => `${o.text} (${o.explanation})`);
 
 /** Counts how many people chose each option. `selections` has one entry per person. */
 export const countOptionSelections = (
@@ -106,5 +107,5 @@ export const countOptionSelections = (
     mark: OPTION_LETTERS.charAt(i),
     text: stripMarkdown(getElementOrThrow(options, optionIndex).text),
     count: selections.filter((selection) => selection.includes(optionIndex)).length,
-    right: getElementOrThrow(options, optionIndex).right,
+    right: getElementOrThrow(options, optionIndex).isCorrect,
   }));

@@ -64,7 +64,7 @@ function createExaminee(person: TestChatUser, platform: string, store: Store) {
     else if (question?.kind === 'multi')
       await submitForm(shown, 'Answer', {
         options: getOptionKeys(question)
-          .filter((_, i) => question.options[i]!.right)
+          .filter((_, i) => question.options[i]!.isCorrect)
           .join(),
       });
     else if (!shown.buttons.includes('A')) await submitForm(shown, 'Answer', { number: '12' });

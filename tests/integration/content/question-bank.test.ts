@@ -129,7 +129,7 @@ describe('answer guesser', () => {
   const randomizeKeys = (seed: number) =>
     choices.map((item) => {
       const key = Math.floor(createRandomStream(seed, `key ${item.id}`)() * item.options.length);
-      return { ...item, options: item.options.map(({ text }, i) => ({ text, right: i === key })) };
+      return { ...item, options: item.options.map(({ text }, i) => ({ text, isCorrect: i === key })) };
     });
 
   it('beats a guessable bank and names the cues it used', () => {
@@ -149,7 +149,7 @@ describe('answer guesser', () => {
     const named = randomizeKeys(1).map((item) => ({
       ...item,
       run: item.options
-        .find((o) => o.right)!
+        .find((o) => o.isCorrect)!
         .text.split(' ')
         .at(-1)!,
     }));
@@ -163,7 +163,7 @@ describe('blind review', () => {
     toMultipleChoiceItems(choiceQuestions)
       .map(({ options }, n) => {
         const letters = getBlindOptionOrder(choiceQuestions[n]!)
-          .map((place, i) => (options[place]!.right === right ? OPTION_LETTERS[i] : ''))
+          .map((place, i) => (options[place]!.isCorrect === right ? OPTION_LETTERS[i] : ''))
           .join('');
         return `${getBlindReviewLabel(choiceQuestions[n]!)} ${right ? letters : letters[0]}`;
       })

@@ -53,7 +53,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
   hasLetters: true,
   thinkingSecondsPerLevel: 8,
   getHint({ options }, displayOrder) {
-    const position = displayOrder.findIndex((option) => !getElementOrThrow(options, option).right);
+    const position = displayOrder.findIndex((option) => !getElementOrThrow(options, option).isCorrect);
     return {
       text: `The answer is not **${OPTION_LETTERS[position]}**.`,
       ruledOut: getElementOrThrow(displayOrder, position),
@@ -61,7 +61,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
   },
   selectionMode: 'one',
   createAnswer: (parts) => ({ kind: 'choice', option: getElementOrThrow(parts, 0) }),
-  score: ({ options }, { option }) => (options[option]?.right ? CORRECT_SCORE : INCORRECT_SCORE),
+  score: ({ options }, { option }) => (options[option]?.isCorrect ? CORRECT_SCORE : INCORRECT_SCORE),
   remapParts(_question, answer, mapPart) {
     const option = mapPart(answer.option);
     return option === undefined ? undefined : { ...answer, option };
@@ -74,7 +74,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
       const [option, isChosen] = [getElementOrThrow(options, optionIndex), answer?.option === optionIndex];
       return {
         text: formatOptionFeedback(option, i, isChosen ? ' (your answer)' : ''),
-        isEssential: option.right || isChosen,
+        isEssential: option.isCorrect || isChosen,
       };
     }),
   getPartFeedback: (question, answer, displayOrder) =>

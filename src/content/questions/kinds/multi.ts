@@ -48,7 +48,7 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
   hasLetters: true,
   thinkingSecondsPerLevel: 10,
   getHint({ options }) {
-    const correctCount = options.filter((o) => o.right).length;
+    const correctCount = options.filter((o) => o.isCorrect).length;
     return {
       text: correctCount === 1 ? 'Only one option is correct.' : `**${correctCount}** options are correct.`,
     };
@@ -56,7 +56,7 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
   selectionMode: 'several',
   createAnswer: (options) => ({ kind: 'multi', options }),
   score: ({ options }, answer) =>
-    options.every((option, i) => option.right === answer.options.includes(i))
+    options.every((option, i) => option.isCorrect === answer.options.includes(i))
       ? CORRECT_SCORE
       : INCORRECT_SCORE,
   remapParts(_question, answer, mapPart) {
@@ -74,9 +74,12 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
     displayOrder.map((optionIndex, i) => {
       const option = getElementOrThrow(options, optionIndex);
       const isChosen = answer?.options.includes(optionIndex) ?? false;
-      const annotation = isChosen ? ' (your answer)' : option.right && answer ? ' (missed)' : '';
+      const annotation = isChosen ? ' (your answer)' : option.isCorrect && answer ? ' (missed)' : '';
       // Every option that was wrongly chosen or wrongly skipped is essential feedback.
-      return { text: formatOptionFeedback(option, i, annotation), isEssential: option.right !== isChosen };
+      return {
+        text: formatOptionFeedback(option, i, annotation),
+        isEssential: option.isCorrect !== isChosen,
+      };
     }),
   getPartFeedback: (question, answer, displayOrder) =>
     getOptionVerdicts(question, answer?.options ?? [], displayOrder),

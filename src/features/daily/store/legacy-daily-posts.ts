@@ -5,6 +5,15 @@ import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
 import { upgradeRunConfigField } from '../../../sim/legacy-run-config.ts';
 
 export function upgradeGeneratedQuestion(stored: unknown): unknown {
-  const question = renameLegacyFields(stored as Question, { shows: 'expectations' });
+  const renamed = renameLegacyFields(stored as Question, { shows: 'expectations' });
+  const question =
+    renamed.kind === 'choice'
+      ? {
+          ...renamed,
+          options: renamed.options.map((option) =>
+            renameLegacyFields(option, { right: 'isCorrect', why: 'explanation' }),
+          ),
+        }
+      : renamed;
   return question.moment ? { ...question, moment: upgradeRunConfigField(question.moment) } : question;
 }

@@ -126,7 +126,7 @@ describe('out-of-order time', () => {
       now,
     );
     const item = (await learning.startDrill(learner, [question.id], now))!;
-    const option = question.kind === 'choice' ? question.options.findIndex((o) => o.right === right) : 0;
+    const option = question.kind === 'choice' ? question.options.findIndex((o) => o.isCorrect === right) : 0;
     const answerContext = { learner, scope: 'page:page', eventKey: `${userName} ${now}`, now };
     return learning.submitAnswer(item, { kind: 'choice', option }, answerContext);
   };
@@ -135,7 +135,7 @@ describe('out-of-order time', () => {
     await store.schedules.save(createDailySchedule('general', 9 * 60, 'UTC', now), START + HOUR_MS);
     await advanceTo(START + 2 * HOUR_MS);
     const slot = (await store.dailyPosts.findByDay(1, '2026-11-16'))!;
-    const wrong = question.kind === 'choice' ? question.options.findIndex((o) => !o.right) : 0;
+    const wrong = question.kind === 'choice' ? question.options.findIndex((o) => !o.isCorrect) : 0;
     await sendEvent('Ana', {
       kind: 'press',
       action: `daily:answer:${slot.id}:${getOptionKeys(question)[wrong]}`,

@@ -164,7 +164,7 @@ describe('/exercise break', () => {
     const { answer } = (await getOwnVariant(ben, 'same-token')).par;
     await ben.runCommand('/privacy export');
     expect(JSON.parse(ben.file('.json')).tables.bugHuntSolutions).toMatchObject([
-      { task: 'same-token', answer },
+      { task: 'same-token', encodedMoves: answer },
     ]);
     await ben.runCommand('/privacy erase');
     await ben.press('Erase everything');

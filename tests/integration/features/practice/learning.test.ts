@@ -50,12 +50,16 @@ describe('a question file', () => {
       kind: 'choice',
       prompt: 'How many votes does a server give in one term?\n\n- a list in the prompt\n- is no choice',
       options: [
-        { text: 'One', right: true, why: 'The vote is remembered on disk.' },
-        { text: 'One for each candidate', right: false, why: 'Then two could win the same term.' },
+        { text: 'One', isCorrect: true, explanation: 'The vote is remembered on disk.' },
+        {
+          text: 'One for each candidate',
+          isCorrect: false,
+          explanation: 'Then two could win the same term.',
+        },
         {
           text: 'As many as it likes, until a leader is known',
-          right: false,
-          why: 'A restart would forget, and the majority would mean nothing.',
+          isCorrect: false,
+          explanation: 'A restart would forget, and the majority would mean nothing.',
         },
       ],
       explanation: 'A vote is a promise.',
@@ -312,7 +316,7 @@ describe('grading', () => {
       // Older answers were stored by position rather than by text.
       expect(fromStoredResponse(question, given)).toEqual(given);
     }
-    const [choice, option] = [getQuestion('choice'), { text: 'Two', right: false, why: '' }];
+    const [choice, option] = [getQuestion('choice'), { text: 'Two', isCorrect: false, explanation: '' }];
     const edited = { ...choice, options: [option, ...choice.options.slice(1)] };
     expect(fromStoredResponse(edited, toStoredResponse(choice, { kind: 'choice', option: 0 }))).toEqual({
       kind: 'removed-option',
@@ -472,7 +476,7 @@ describe('grading', () => {
       const question = getQuestion(kind);
       const hint = getQuestionKindHandler(question).getHint(question, getShuffledOptionOrder(question, 'x'));
       expect(hint.text).not.toBe('');
-      if (question.kind === 'choice') expect(question.options[hint.ruledOut!]?.right).toBe(false);
+      if (question.kind === 'choice') expect(question.options[hint.ruledOut!]?.isCorrect).toBe(false);
       if (question.kind === 'number') expect(hint.text).toBe('The answer is between 100 and 1000 ms.');
     }
   });
