@@ -24,14 +24,16 @@ const SLOW_BUDGET_MS = 1500;
 
 /**
  * @param filter Limits the run to the targets whose names match.
+ * @param onBlock Receives each measurement at once, because a whole run takes minutes.
  * @returns Every measurement, the forms that were never reached, and the internal errors that inputs caused.
  */
-export async function fuzzBot(filter = /./) {
+export async function fuzzBot(filter: RegExp, onBlock: (block: Block) => void) {
   const { app, webAppUrl, errors, close } = await startBot();
   const blocks: Block[] = [];
   const measure: Measure = async (target, input, send) => {
     const { result, blockMs } = await measureLongestBlock(send);
     blocks.push({ target, input, blockMs });
+    onBlock({ target, input, blockMs });
     return result;
   };
   try {
