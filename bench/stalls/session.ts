@@ -153,5 +153,6 @@ export const fillForm = ({ fields }: Form): Record<string, FormField['value']> =
 function inventValue(field: FormField): FormField['value'] {
   if ('options' in field) return field.options.slice(0, 1).map(({ value }) => value);
   if (field.kind === 'paragraph') return field.required ? SAMPLE_ANSWER : '';
-  return field.required ? '1' : '';
+  if (!field.required) return '';
+  return /date/i.test(field.label) ? 'in 4 weeks' : '1';
 }

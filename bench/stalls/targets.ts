@@ -167,7 +167,7 @@ export async function exploreTargets(app: FuzzedBot, take: StepRunner) {
     let outcome: Outcome = { buttons: [] };
     for (const step of steps) {
       outcome = await take(session, step);
-      if (state && outcome.refusal) console.log(`${step} does not lead to ${state}: ${outcome.refusal}`);
+      if (state && outcome.refusal) throw new Error(`${step} does not lead to ${state}: ${outcome.refusal}`);
     }
     const inState = ({ name, ...target }: FuzzTarget) => ({ ...target, name: `${name} in ${state}` });
     for (const action of outcome.buttons) {

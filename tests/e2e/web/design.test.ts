@@ -154,3 +154,18 @@ it('ignores damaged saved values, and deletes only the user’s own drafts on re
   await page.getByRole('button', { name: 'Add a channel' }).waitFor();
   await page.context().close();
 });
+
+it('holds back a large design that someone else shared, until the reader asks for it', async () => {
+  const author = await workspace.openPage('Eve', '/designs');
+  const services = Array.from({ length: 41 }, (_, i) => `s${i}: service\nusers -> s${i}`);
+  const text = ['users: client, 1/s', ...services].join('\n');
+  const response = await author.request.post('/api/call/design/run', {
+    data: { id: 'request-1', input: { text, experiment: { type: 'run' } } },
+  });
+  const page = await workspace.openPage('Fay', `/designs/${(await response.json()).id}`);
+  await page.getByText('could freeze this page').waitFor();
+  expect(await findEditor(page).inputValue()).toBe(text);
+  await click(page, 'Open anyway');
+  await findNode(page, 's40').waitFor();
+  await Promise.all([author, page].map((one) => one.context().close()));
+});
