@@ -58,8 +58,7 @@ async function fuzzTarget(target: FuzzTarget, app: FuzzedBot, measure: Measure, 
   let session: FuzzSession | undefined;
   let length = target.maxLength;
   for (const input of length === 0 ? [NO_TEXT] : COSTLY_INPUTS) {
-    const current = session ?? new FuzzSession(app);
-    if (!session) for (const step of target.steps) await current.take(step);
+    const current: FuzzSession = session ?? (await reachTarget(target, app));
     const send = () => {
       const text = input.build(length);
       return measure(target.name, input.name, () => target.send(current, text));
@@ -81,6 +80,17 @@ async function fuzzTarget(target: FuzzTarget, app: FuzzedBot, measure: Measure, 
       await measure(`${target.name}, then ${name}`, input.name, () => current.take(name));
     }
   }
+}
+
+const MAX_TRIES = 100;
+
+async function reachTarget({ name, steps, button }: FuzzTarget, app: FuzzedBot): Promise<FuzzSession> {
+  for (let tries = 0; tries < MAX_TRIES; tries++) {
+    const session = new FuzzSession(app);
+    for (const step of steps) await session.take(step);
+    if (button === undefined || session.findButton(button)) return session;
+  }
+  throw new Error(`${steps.join(', ')} does not lead to ${name}.`);
 }
 
 /** These run stock content or repeat the simulation that the target has just run, which takes long and adds nothing. */

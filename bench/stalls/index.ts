@@ -11,9 +11,12 @@ const MAX_ACK_MS = 1000;
 const LISTED_TARGETS = 10;
 
 export async function benchmarkMainThreadBlocks(): Promise<BenchmarkResult[]> {
-  const { blocks, targetCount, unreachedForms, errors } = await fuzzBot(new RegExp(process.env.FUZZ_TARGETS ?? '.'), ({ target, input, blockMs }) => {
-if (blockMs > MAX_BLOCK_MS) process.stderr.write(`${target} (${input}): ${Math.round(blockMs)} ms\n`);
-});
+  const { blocks, targetCount, unreachedForms, errors } = await fuzzBot(
+    new RegExp(process.env.FUZZ_TARGETS ?? '.'),
+    ({ target, input, blockMs }) => {
+      if (blockMs > MAX_BLOCK_MS) process.stderr.write(`${target} (${input}): ${Math.round(blockMs)} ms\n`);
+    },
+  );
   for (const error of new Set(errors)) process.stderr.write(`${error}\n`);
   const worstByTarget = blocks
     .toSorted((a, b) => b.blockMs - a.blockMs)

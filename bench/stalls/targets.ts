@@ -12,6 +12,8 @@ export interface FuzzTarget {
   readonly name: string;
   /** The steps that lead to the state in which the text is processed. */
   readonly steps: readonly Step[];
+  /** The button that those steps must have shown. Some questions are drawn by chance, so they may need repeating. */
+  readonly button?: string;
   /** The most characters that a platform delivers here. The bot may turn out to accept fewer. It is 0 if there is no text. */
   readonly maxLength: number;
   send(session: FuzzSession, text: string): Promise<Outcome>;
@@ -47,7 +49,7 @@ const DEEP_STATES: Readonly<Record<string, readonly Step[]>> = {
   'feedback on a story': ['/mock start behavioral', 'Pat: mock:star-join', 'mock:star-answer', '/mock end'],
   'a study plan': ['/plan setup', 'plan:setup'],
   'a daily question': ['/daily post at=09:00 topic=networking level=5 runs=0', '/daily now'],
-  'a numeric question': ['/quiz storage level=3 from=bank'],
+  'a numeric question': ['/quiz networking level=3 from=bank'],
   'a written question': ['/quiz networking level=5 from=bank'],
   'a draft answer': ['/quiz networking level=5 from=bank', 'quiz:write'],
   'a shared answer': ['/quiz networking level=5 from=bank', 'quiz:write', 'quiz:share', 'Pat: quiz:read'],
@@ -200,6 +202,7 @@ const createThreadTarget = (steps: readonly Step[]): FuzzTarget => ({
 function listFormTargets(button: string, { fields }: Form, steps: readonly Step[]): FuzzTarget[] {
   return fields.map((field) => ({
     name: `${button} ${field.name}`,
+    button,
     steps,
     maxLength: field.kind === 'file' ? field.accepts.largest : MAX_FORM_FIELD_LENGTH,
     async send(session, text) {
@@ -243,7 +246,7 @@ function listEndpointTargets(
   return commands.flatMap(({ endpoints = {} }) =>
     Object.entries(endpoints).flatMap(([endpoint, { input }]) => {
       const schema = z.toJSONSchema(input, { io: 'input', unrepresentable: 'any' }) as JsonSchema;
-      if (knownArgs && !schema.required?.some((name) => name in knownArgs)) return [];
+      if (knownArgs && !schema.required?.some((name) => name.endsWith('Id') && name in knownArgs)) return [];
       const slots = listTextSlots(schema);
       if (slots.length === 0)
         slots.push({ path: '', maxLength: 0, build: (_, args) => buildSample(schema, args) });

@@ -38,8 +38,8 @@ type ParsableOption = CommandOptionSpec & {
   readonly takesWholeInput: boolean;
 };
 
-/** The limit of an option whose schema has none. It is the most that Discord allows. */
-const DEFAULT_MAX_OPTION_LENGTH = 6000;
+/** The limit of an option whose schema has none. At this length, even a parser that takes quadratic time is fast. */
+const DEFAULT_MAX_OPTION_LENGTH = 1000;
 
 const cache = new WeakMap<CommandInputSchema, readonly ParsableOption[]>();
 

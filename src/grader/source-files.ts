@@ -3,6 +3,7 @@
  * `//// FILE: src/log.ts` starts each file. It can therefore be uploaded, pasted, stored and replayed like a single
  * file. Every engine reports lines of the bundle, which are converted to a file and a line only for display.
  */
+import { formatThousands } from '../lib/format.ts';
 import { SubmittedProgramError } from './program.ts';
 
 export interface SourceFile {
@@ -14,6 +15,8 @@ export interface SourceFile {
 /** java/quorum/Compile.java has the same pattern. */
 const FILE_HEADER = /^\/\/\/\/ FILE: ([^\r\n]{1,200})\r?$/;
 export const MAX_SOURCE_FILES = 100;
+/** Showing where an error is takes time for each line, on the thread that answers everyone. */
+const MAX_SOURCE_LINES = 20_000;
 
 /** Joins files into a bundle. In TypeScript, the first file is the one that exports the handlers. */
 export const bundleSourceFiles = (files: readonly SourceFile[]): string =>
@@ -37,8 +40,10 @@ export function splitSourceFiles(source: string): (SourceFile & { readonly lineO
   return files.map(({ lines, ...file }) => ({ ...file, text: lines.join('\n') }));
 }
 
-/** @throws SubmittedProgramError if a bundle has too many files, or the same path twice. */
+/** @throws SubmittedProgramError if a bundle has too many lines or files, or the same path twice. */
 export function validateSourceFiles(source: string): void {
+  if (source.split('\n', MAX_SOURCE_LINES + 1).length > MAX_SOURCE_LINES)
+    throw new SubmittedProgramError(`A solution can have up to ${formatThousands(MAX_SOURCE_LINES)} lines.`);
   const files = splitSourceFiles(source).slice(1);
   if (files.length > MAX_SOURCE_FILES)
     throw new SubmittedProgramError(

@@ -28,7 +28,9 @@ it('limits options and fields that declare no limit, even in a list or in a form
   const long = 'a'.repeat(50_000);
   const send = async (event: object) =>
     toPlainText((await group.attempt(eve, event))?.blocks.slice(0, 1) ?? []);
-  expect(await send({ kind: 'command', name: 'ask', options: { question: long } })).toContain('up to 6,000');
+  expect(await send({ kind: 'command', name: 'simulate', options: { scenario: long } })).toContain(
+    'up to 1,000',
+  );
   for (const question of [long, [long]])
     expect(await send({ kind: 'submit', action: 'ask:here', fields: { question } })).toContain('up to 4,000');
 });

@@ -1,5 +1,6 @@
 /** Computes and renders a learner's progress on the exercises. */
 
+import { setImmediate } from 'node:timers/promises';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
 import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
@@ -41,8 +42,11 @@ export async function loadExerciseProgress(
 /** Returns the learner's progress on every exercise, easiest first. */
 export async function loadAllProgress(context: ExerciseContext) {
   const all: CodingExercise[] = [];
-  // On first use, loading them all at once would block the main thread.
-  for (const id of listExerciseIds()) all.push(await loadExercise(id));
+  for (const id of listExerciseIds()) {
+    all.push(await loadExercise(id));
+    // On first use, loading them all without a break would block the main thread.
+    await setImmediate();
+  }
   return loadExerciseProgress(
     all.sort((a, b) => a.level - b.level),
     context,

@@ -27,6 +27,7 @@ import type { CourseContext, CourseServices } from '../../services.ts';
 import { offerAction } from './offers.ts';
 
 const EXAMPLE = 'can a Raft leader return stale data?';
+const MAX_PASTED_LENGTH = 20_000;
 const ALL_TOPICS_BUTTON: Button = { action: learnActions.home.id(), label: 'All topics' };
 
 /**
