@@ -1,5 +1,6 @@
 import { getProblemCatalog } from '../content/problems/index.ts';
 import { getGlossary } from '../features/course/index.ts';
+import { listBreakItTasks } from '../grader/break-tasks.ts';
 import { findCityTimeZones } from '../lib/time/index.ts';
 import type { AppServices } from './services.ts';
 
@@ -9,6 +10,7 @@ import type { AppServices } from './services.ts';
  */
 export function preloadContent(services: AppServices): void {
   getGlossary(services);
+  listBreakItTasks(services.scenarios);
   findCityTimeZones('Lisbon');
   // The first rubric takes twice as long as the others, because it also compiles their parser.
   void getProblemCatalog().problems[0]?.rubric;

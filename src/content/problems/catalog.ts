@@ -1,6 +1,7 @@
 /** Discovers and loads the problems in `problems/`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import type { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { findClosestMatch, splitIntoLowercaseWords } from '../../lib/text.ts';
@@ -106,6 +107,14 @@ export function loadProblemCatalog(folder = join(projectRoot, 'problems')): Prob
         ?.id;
     },
   };
+}
+
+/** Returns a problem's rubric. Other requests run before and after each file that its first use has to parse. */
+export async function loadRubric(problem: Problem): Promise<Problem['rubric']> {
+  await setImmediate();
+  void problem.factSheet;
+  await setImmediate();
+  return setImmediate(problem.rubric);
 }
 
 function memoize<T>(compute: () => T): () => T {

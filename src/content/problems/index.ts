@@ -8,7 +8,7 @@
  * 4. `model-answer.ts` parses the written answer.
  */
 
-export { getProblemCatalog, loadProblemCatalog, type ProblemCatalog } from './catalog.ts';
+export { getProblemCatalog, loadProblemCatalog, loadRubric, type ProblemCatalog } from './catalog.ts';
 export type { Figure, QuantityUnit } from './fact-sheet.ts';
 export { evaluateFormula, listFormulaFigures } from './formula.ts';
 export { MODEL_ANSWER_SECTIONS, type ModelAnswerSection, splitSections } from './model-answer.ts';

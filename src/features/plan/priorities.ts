@@ -1,8 +1,8 @@
 /** Ranks lessons and problems by what the content says about itself, so new content needs no entry here. */
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import {
   getProblemCatalog,
   type LearningResourceRef,
+  loadRubric,
   type RubricPoint,
 } from '../../content/problems/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
@@ -21,13 +21,10 @@ const FIRST_LESSON_PRIORITY = 5;
 
 let rubricPoints: Promise<RubricPoint[]> | undefined;
 
-/** Parsing every rubric at once would hold up other requests, so this yields after each one. */
+/** Parsing every rubric at once would hold up other requests, so they are loaded one by one. */
 async function loadRubricPoints(): Promise<RubricPoint[]> {
   const points: RubricPoint[] = [];
-  for (const problem of getProblemCatalog().problems) {
-    points.push(...problem.rubric.points);
-    await yieldToEventLoop();
-  }
+  for (const problem of getProblemCatalog().problems) points.push(...(await loadRubric(problem)).points);
   return points;
 }
 

@@ -11,7 +11,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
-import { getProblemCatalog, INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { getProblemCatalog, INTERVIEW_LEVELS, loadRubric } from '../../../content/problems/index.ts';
 import { createInterviewState } from '../interview.ts';
 import { INTERVIEW_FORMATS } from '../participants.ts';
 import { warmUpMatching } from '../reading/index.ts';
@@ -64,9 +64,10 @@ export async function startInterview(
     [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${opening}`, at: now }],
   );
   if (!record) return buildAlreadyRunningReply(context);
-  warmUpMatching(problem, context);
   // The next request in this thread can be handled before `onOpened` is called.
   await claimThread(record, context);
+  await loadRubric(problem);
+  warmUpMatching(problem, context);
   const buildOpening = (openingLimit: ListeningLimit | undefined) =>
     buildOpeningBlocks(record, problem, opening, openingLimit, now, context);
   return {

@@ -44,8 +44,10 @@ const askCommand: Command<CourseServices> = defineCommand({
   readOnly: true,
   policy: allowAll,
   input: z.object({
+    // `answerQuestion` has a lower limit, with advice on how to meet it.
     question: z
       .string()
+      .max(MAX_PASTED_LENGTH)
       .optional()
       .describe('Your question, or a term to look up')
       .meta({ takesWholeInput: true }),
