@@ -63,12 +63,15 @@ async function listDescribeCommands(root: string): Promise<string[]> {
 /** The JSON has a run's trace, verdicts and metrics, the text has its summary, and the SVG is its diagram. */
 async function comparePresets(baseline: string): Promise<BenchmarkResult[]> {
   const commands = (await listDescribeCommands(baseline)).map((command) => `${command} --format json`);
-  const scenarios: { id: string; presets: string[]; mutants: { name: string }[] }[] = (
-    await runBatch(baseline, 'simulate', commands)
-  ).map(({ output }) => JSON.parse(output));
+  // Older commits list their mutants as `twins`.
+  const scenarios: ({ id: string; presets: string[] } & Partial<
+    Record<'mutants' | 'twins', { name: string }[]>
+  >)[] = (await runBatch(baseline, 'simulate', commands)).map(({ output }) => JSON.parse(output));
   const cases = {
     presets: scenarios.flatMap(({ id, presets }) => presets.map((name) => `${id} --preset ${name}`)),
-    mutants: scenarios.flatMap(({ id, mutants }) => mutants.map(({ name }) => `${id} --against ${name}`)),
+    mutants: scenarios.flatMap(({ id, twins = [], mutants = twins }) =>
+      mutants.map(({ name }) => `${id} --against ${name}`),
+    ),
   };
   const rows: BenchmarkResult[] = [];
   for (const [subject, args] of Object.entries(cases))

@@ -19,7 +19,7 @@ type EventLogMessage =
  * Each stream's balance at every version from 0. An event's amount is the difference between two consecutive
  * balances.
  */
-export type BalanceHistoryByStream = Readonly<Record<string, number[]>>;
+type BalanceHistoryByStream = Readonly<Record<string, number[]>>;
 
 /** @throws Error if the stream does not exist. The message schemas admit only existing streams. */
 export const getStreamBalances = (streams: BalanceHistoryByStream, stream: string): number[] =>

@@ -86,7 +86,7 @@ function generateShards(ctx: NodeContext<{ readonly split: boolean }>): StreamSh
 const shard = z.enum(['s1', 's2', 's3']);
 const countSchema = z.int().min(0);
 
-export const shardStreamProtocol = withMessageValidation(
+const shardStreamProtocol = withMessageValidation(
   {
     start: (ctx) => [generateShards(ctx), setStateLabel('stream')],
     onMessage: {
@@ -115,7 +115,7 @@ export const shardStreamProtocol = withMessageValidation(
   { GetRecords: z.object({ shard, after: countSchema }) },
 );
 
-export const recordSinkProtocol = withMessageValidation(
+const recordSinkProtocol = withMessageValidation(
   {
     start: () => [null],
     onMessage: {
@@ -158,7 +158,7 @@ const createUnownedLeases = (split: boolean): LeaseTableState => ({
 });
 const leaseWriteSchema = z.object({ shard, counter: countSchema });
 
-export const shardLeaseTableProtocol = withMessageValidation(
+const shardLeaseTableProtocol = withMessageValidation(
   {
     ...baseLeaseTable,
     start: (ctx, disk) => baseLeaseTable.start(ctx, disk ?? createUnownedLeases(ctx.params.split)),

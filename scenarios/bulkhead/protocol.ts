@@ -25,7 +25,7 @@ import { type BulkheadRules, BulkheadService } from './service.ts';
  */
 const SAMPLES_PER_RUN = 160;
 
-export interface BulkheadServiceState {
+interface BulkheadServiceState {
   readonly service: BulkheadService;
   readonly sliceUs: number;
   readonly status: string;

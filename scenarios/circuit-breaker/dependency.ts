@@ -14,7 +14,7 @@ import type { CircuitBreakerMessage } from './protocol.ts';
  * call that has started runs to completion even if its caller has timed out. During an outage, calls fail,
  * are slow, or both.
  */
-export interface FlakyDependencyState {
+interface FlakyDependencyState {
   readonly isDegraded: boolean;
   readonly activeCalls: number;
   readonly queue: readonly { readonly id: number; readonly from: string }[];

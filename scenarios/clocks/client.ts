@@ -18,7 +18,7 @@ import { type ClockTimestamp, formatClockTimestamp, isTimestampBefore } from './
  * highest timestamp it has seen with its next write. With Lamport and hybrid clocks, this orders its writes
  * after everything it has seen, whichever replica accepts them.
  */
-export interface LwwClientState {
+interface LwwClientState {
   readonly highestStamp: ClockTimestamp | null;
   /** The id of the operation in progress. */
   readonly op: number | null;

@@ -53,7 +53,7 @@ export const ntpServerProtocol: Protocol<null, ClocksLeaseMessage, never, Clocks
   onTimer: {},
 };
 
-export interface LeaseServerState {
+interface LeaseServerState {
   /** The number of the latest grant, starting at 1. */
   readonly grant: number;
   readonly holder: string | null;
@@ -118,7 +118,7 @@ export const leaseServerProtocol: Protocol<
   },
 };
 
-export interface LeaseHolderState {
+interface LeaseHolderState {
   readonly correction: NtpCorrection;
   /** The wall-clock time (t0, in µs) at which the outstanding NTP poll was sent. */
   readonly pollSentAt: number | null;

@@ -61,7 +61,7 @@ interface PendingCommit {
   readonly since: number;
 }
 
-export interface LwwReplicaState {
+interface LwwReplicaState {
   readonly current: LwwVersion | null;
   /** The latest timestamp that this replica has issued or received. */
   readonly stamp: ClockTimestamp;

@@ -62,14 +62,13 @@ const publishPlan = (
   setTimer('plan', params.planEvery * US_PER_MS),
 ];
 
-export const dnsPlannerProtocol: Protocol<{ plan: number }, DnsRaceMessage, 'plan', DnsRaceParams, 'Fetch'> =
-  {
-    start: (ctx, disk) => publishPlan(((disk as number | undefined) ?? 1) + 1, ctx),
-    onMessage: { Fetch: (state, _, from) => [state, send(from, { type: 'Plan', plan: state.plan })] },
-    onTimer: { plan: ({ plan }, ctx) => publishPlan(plan + 1, ctx) },
-  };
+const dnsPlannerProtocol: Protocol<{ plan: number }, DnsRaceMessage, 'plan', DnsRaceParams, 'Fetch'> = {
+  start: (ctx, disk) => publishPlan(((disk as number | undefined) ?? 1) + 1, ctx),
+  onMessage: { Fetch: (state, _, from) => [state, send(from, { type: 'Plan', plan: state.plan })] },
+  onTimer: { plan: ({ plan }, ctx) => publishPlan(plan + 1, ctx) },
+};
 
-export interface EnactorState {
+interface EnactorState {
   /** The plan that this Enactor is applying. */
   readonly plan?: number;
   /** Set once the write is acknowledged. The Enactor deletes old plans only after that. */
@@ -81,7 +80,7 @@ export interface EnactorState {
 const scheduleFetch = (ctx: NodeContext<DnsRaceParams>) =>
   setTimer('fetch', Math.max(100 * US_PER_MS, ctx.sampleUs(ctx.params.rest)));
 
-export const dnsEnactorProtocol: Protocol<
+const dnsEnactorProtocol: Protocol<
   EnactorState,
   DnsRaceMessage,
   'fetch' | 'write' | 'clean',
@@ -238,7 +237,7 @@ export const createDnsServiceProtocol = (
 /** Clients are split into groups whose cached DNS answers expire one after another. */
 const CLIENT_GROUP_COUNT = 10;
 
-export const dnsClientsProtocol: Protocol<
+const dnsClientsProtocol: Protocol<
   { nextGroup: number; failingGroups: readonly number[] },
   DnsRaceMessage,
   'expire',

@@ -25,7 +25,7 @@ import { type AccountCommandMessage, BALANCE_PROJECTION_NODE, type BalanceQueryM
  * A client sends a command, reads the balance, and pauses. It retries a command with the same id, on a
  * different handler each time, until it learns the outcome.
  */
-export interface AccountClientState {
+interface AccountClientState {
   /** The number of commands started so far. It is persisted because command ids include it. */
   readonly commandCount: number;
   readonly pending: PendingRequest | null;

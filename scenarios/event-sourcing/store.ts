@@ -197,7 +197,7 @@ export function createEventStoreProtocol(
 /**
  * The snapshot cache is kept in memory only. Losing it slows commands down but does not affect correctness.
  */
-export interface SnapshotCacheState {
+interface SnapshotCacheState {
   readonly snapshots: Readonly<Record<string, AccountAggregate>>;
 }
 

@@ -18,7 +18,7 @@ import { DATABASE_ID, type IsolationMessage, logEvent } from './protocol.ts';
 import { formatResult, type Statement, type StatementResult } from './sql.ts';
 import { getNextStatement, shouldRetry } from './workloads.ts';
 
-export interface ClientState {
+interface ClientState {
   /** Counted from 1. */
   readonly attempt: number;
   /** The results of this attempt's statements. */

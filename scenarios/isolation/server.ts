@@ -25,7 +25,7 @@ import { DEADLOCK_TIMEOUT_MS, type IsolationParams } from './params.ts';
 import { type IsolationMessage, logEvent, toEventData } from './protocol.ts';
 import type { SqlState, StatementResult } from './sql.ts';
 
-export interface ServerState {
+interface ServerState {
   readonly db: Database;
   /** Why each closed connection was closed, by transaction. */
   readonly closeReasons: Readonly<Record<string, SqlState>>;

@@ -7,7 +7,7 @@ import {
 } from '../../src/sim/protocol.ts';
 import type { LambdaFunctionParams } from './params.ts';
 
-export interface DeadLetterQueueState {
+interface DeadLetterQueueState {
   readonly items: readonly string[];
 }
 

@@ -19,7 +19,7 @@ interface FencedStorageDisk {
   } | null;
 }
 
-export interface FencedStorageState {
+interface FencedStorageState {
   readonly disk: FencedStorageDisk;
 }
 

@@ -35,7 +35,7 @@ export const createPaxosRoleProtocols = (rules: PaxosRules = DEFAULT_PAXOS_RULES
   learner: createPaxosLearner(rules),
 });
 
-export const paxosClientProtocol = createRetryingClient<PaxosParams>({
+const paxosClientProtocol = createRetryingClient<PaxosParams>({
   servers: (ctx) => ctx.nodesWithRole('leader'),
   preferredServer: (ctx) => getFirstNodeIdWithRole(ctx, 'leader'),
   thinkTime: (params) => params.think,

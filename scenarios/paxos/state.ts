@@ -143,11 +143,7 @@ export interface PaxosAcceptanceTally {
   readonly acceptedBy: readonly string[];
 }
 
-export type PaxosNodeState =
-  | PaxosAcceptorState
-  | PaxosProposerState
-  | MultiPaxosLeaderState
-  | PaxosLearnerState;
+type PaxosNodeState = PaxosAcceptorState | PaxosProposerState | MultiPaxosLeaderState | PaxosLearnerState;
 export type PaxosContext = NodeContext<PaxosParams>;
 export type PaxosRoleProtocol<
   S extends PaxosNodeState,

@@ -23,7 +23,7 @@ import {
  * A client sends to the primary, retries to all replicas, and accepts a result after f + 1 matching replies
  * (§4.1).
  */
-export interface PbftClientState {
+interface PbftClientState {
   /** The latest view that the client knows of. */
   readonly view: number;
   readonly pending: PendingRequest | null;

@@ -88,7 +88,7 @@ function changeRecentCount(state: ClientState, series: RecentSeries, change: 1 |
   ] as const;
 }
 
-export const clientProtocol: RoleProtocol<ClientState, 'send' | 'expire', 'Allowed' | 'Rejected'> = {
+const clientProtocol: RoleProtocol<ClientState, 'send' | 'expire', 'Allowed' | 'Rejected'> = {
   start(ctx) {
     const drawGapUs = ctx.params.traffic.start(createRandomStream(ctx.randomInt(0, 2 ** 31 - 1), 'arrivals'));
     const state = { nextId: 1, recent: { sent: 0, allowed: 0 }, drawGapUs };
@@ -126,7 +126,7 @@ function sampleLimiter(limiter: LimiterState, ctx: Context, rules: RateLimiterRu
 }
 
 /** The store keeps its count in memory, so a crash resets it. */
-export const createStoreProtocol = (
+const createStoreProtocol = (
   rules: RateLimiterRules,
 ): RoleProtocol<LimiterState, never, 'Check' | 'Get' | 'Set'> => ({
   start: () => [UNUSED_LIMITER],
@@ -141,7 +141,7 @@ export const createStoreProtocol = (
   onTimer: {},
 });
 
-export interface GatewayState {
+interface GatewayState {
   /** With shared counters, only the local fallback uses this. */
   readonly limiter: LimiterState;
   /** The requests that are waiting for the store. */
@@ -194,7 +194,7 @@ const divideLimit = ({ algorithm, limit, capacity, gateways }: RateLimiterParams
   capacity: Math.max(1, capacity / gateways),
 });
 
-export function createGatewayProtocol(
+function createGatewayProtocol(
   rules: RateLimiterRules,
 ): RoleProtocol<GatewayState, GatewayTimer, 'Request' | 'Decision' | 'Value'> {
   const decideLocally = (state: GatewayState, id: number, settings: LimiterSettings, ctx: Context) => {

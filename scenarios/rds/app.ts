@@ -36,7 +36,7 @@ import {
  * An application server under load. All commits within one tick travel as one group, as in a group commit.
  * Without a connection, requests fail immediately. A new connection is probed with a single group first.
  */
-export interface AppServerState {
+interface AppServerState {
   /**
    * The number of transactions arriving in each tick. They are drawn up front, so they do not depend on how
    * the database behaves.

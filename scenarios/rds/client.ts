@@ -25,7 +25,7 @@ import type { RdsMessage, RdsNodeContext, RdsNodeStep } from './protocol.ts';
  * A client writes its own row and reads it back, one operation at a time. The consistency checks use the
  * resulting history.
  */
-export interface DbClientState {
+interface DbClientState {
   readonly operationCount: number;
   readonly writer: DbDriverConnection;
   readonly reader: DbDriverConnection;

@@ -20,7 +20,7 @@ import type { RdsMessage, RdsNodeContext, RdsNodeEffects, RdsNodeStep } from './
  *   Who   proxy → instance  Asks whether the instance accepts writes.
  *   Role  instance → proxy  Answers that question.
  */
-export interface RdsProxyState {
+interface RdsProxyState {
   readonly writer: string | null;
   /** Requests forwarded to the writer and not answered yet. */
   readonly inFlight: readonly ProxiedRequest[];

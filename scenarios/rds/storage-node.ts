@@ -17,7 +17,7 @@ interface AuroraStorageDisk {
   readonly generation: number;
   readonly log: WriteAheadLog;
 }
-export interface AuroraStorageState {
+interface AuroraStorageState {
   readonly disk: AuroraStorageDisk;
 }
 

@@ -49,7 +49,7 @@ const publish = (outbox: Outbox): ProtocolEffect<SagaBrokerMessage, never>[] =>
   outbox.map((e) => send('broker', { type: 'Publish', event: e }, e.name));
 
 /** The order service accepts orders and listens for the events that end them. */
-export interface OrderServiceState {
+interface OrderServiceState {
   readonly orders: Readonly<
     Record<string, { readonly customer: string; readonly result: SagaResult | undefined }>
   >;
@@ -135,7 +135,7 @@ function showOrdersState(state: OrderServiceState, changedId?: string): Protocol
 }
 
 /** The broker stores every event's id and the deliveries that are not acknowledged yet. */
-export interface SagaBrokerState {
+interface SagaBrokerState {
   readonly stored: Readonly<Record<string, true>>;
   readonly pending: readonly { readonly event: SagaDomainEvent; readonly to: string }[];
 }
@@ -189,7 +189,7 @@ export const sagaBrokerProtocol: Protocol<
 const deliver = (pending: SagaBrokerState['pending']): ProtocolEffect<SagaBrokerMessage, never>[] =>
   pending.map((p) => send(p.to, { type: 'Event', event: p.event }, p.event.name));
 
-export interface ChoreographedServiceState {
+interface ChoreographedServiceState {
   readonly ledger: SagaLedger;
   readonly outbox: Outbox;
 }

@@ -54,7 +54,7 @@ interface SagaInstance {
   readonly lockWaits: number;
 }
 
-export interface SagaOrchestratorState {
+interface SagaOrchestratorState {
   readonly sagas: Readonly<Record<string, SagaInstance>>;
 }
 

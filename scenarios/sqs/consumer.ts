@@ -17,7 +17,7 @@ import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
  * A consumer polls, processes the message, writes its side effect, and only then deletes it. If the consumer
  * crashes, the queue makes the message visible again.
  */
-export interface SqsConsumerState {
+interface SqsConsumerState {
   readonly phase: 'polling' | 'working' | 'writing' | 'deleting';
   /** Identifies the latest poll. Responses to earlier polls are ignored. */
   readonly serial: number;

@@ -30,7 +30,7 @@ export type ContendedRowMessage =
   | { readonly type: 'Written' }
   | { readonly type: 'Conflict' };
 
-export interface ContendedRowState {
+interface ContendedRowState {
   readonly version: number;
   readonly count: number;
   readonly written: number;
@@ -70,7 +70,7 @@ const sampleWriteTotals = ({ written, conflicts }: ContendedRowState) => [
   recordSample('conflicts', conflicts),
 ];
 
-export interface ContendingClientState {
+interface ContendingClientState {
   readonly op: number;
   /** The number of attempts started so far. */
   readonly attempt: number;

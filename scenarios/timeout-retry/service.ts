@@ -105,7 +105,7 @@ class RetryLoadModel {
 
 type Timer = 'arrive' | 'done' | 'timeout' | 'retry' | 'timeSlice';
 type Effects = ProtocolEffect<never, Timer>[];
-export interface RetryLoadState {
+interface RetryLoadState {
   readonly model: RetryLoadModel;
   readonly status: string;
 }

@@ -16,7 +16,7 @@ export const BATCH_US = 400_000;
 export const WARMUP_BATCHES = BATCH_COUNT / 3;
 export const SCAN_READS_PER_USER_READ = 4;
 
-export interface EvictionState {
+interface EvictionState {
   /** The caches are mutated in place, because copying them for every batch would be slow. */
   readonly caches: Readonly<Record<Policy, KeyCache>>;
   /** The hit ratio of user reads in each batch so far. */

@@ -10,7 +10,7 @@ import {
 import type { SingleKeyParams } from '../params.ts';
 import { type CacheMessage, logEvent, OLD_PRICE, usesLeases } from './messages.ts';
 
-export interface CacheState {
+interface CacheState {
   readonly entry?: { readonly price: number; readonly isExpired: boolean };
   /** The only token with which the key can be filled. */
   readonly lease?: number;

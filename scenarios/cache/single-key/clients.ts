@@ -33,7 +33,7 @@ interface PendingRead {
   readonly waitsFor?: 'query' | 'timer' | 'cache';
 }
 
-export interface AppState {
+interface AppState {
   /** The reads that have not been answered. */
   readonly reads: readonly PendingRead[];
   readonly hasPendingStall: boolean;
@@ -157,7 +157,7 @@ export const appProtocol: Protocol<
   },
 };
 
-export interface WriterState {
+interface WriterState {
   /** The id of the write in progress. */
   readonly op?: number;
 }

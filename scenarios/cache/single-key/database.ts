@@ -10,7 +10,7 @@ import {
 import type { SingleKeyParams } from '../params.ts';
 import { type CacheMessage, hasWriter, logEvent, NEW_PRICE, OLD_PRICE } from './messages.ts';
 
-export interface DatabaseState {
+interface DatabaseState {
   readonly price: number;
   readonly runningQueries: number;
 }

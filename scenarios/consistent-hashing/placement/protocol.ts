@@ -41,7 +41,7 @@ export interface Assignment {
   readonly sectors: readonly string[];
 }
 
-export interface ClusterState {
+interface ClusterState {
   /** Changes the hash function with the seed, so that each seed has a different ring. */
   readonly salt: number;
   readonly before: Assignment;

@@ -58,7 +58,7 @@ const { logEvent, ...eventQueries } = createScenarioEventHelpers<
 export const { findEvents, matchEvent } = eventQueries;
 
 /** A server's whole state is durable. */
-export interface ShardState {
+interface ShardState {
   readonly isServing: boolean;
   readonly data: Data;
   readonly lastWrites: LastWrites;
@@ -91,7 +91,7 @@ function handleRequest<S extends ShardState>(
   return [state, saveToDisk(state), sendResponse(client, serial, state.data[key] ?? null)];
 }
 
-export interface OldOwnerState extends ShardState {
+interface OldOwnerState extends ShardState {
   readonly phase: 'owner' | 'copying' | 'handing off' | 'moved';
   readonly snapshot: Data;
 }
@@ -193,7 +193,7 @@ export function createOldOwnerProtocol(
   };
 }
 
-export const newOwnerProtocol: Protocol<
+const newOwnerProtocol: Protocol<
   ShardState,
   ReshardingMessage,
   never,
@@ -244,7 +244,7 @@ const retryingClient = createRetryingClient<ReshardingParams>({
   },
 });
 
-export const shardClientProtocol: Protocol<
+const shardClientProtocol: Protocol<
   RetryingClientState,
   ReshardingMessage,
   RetryingClientTimer,

@@ -48,7 +48,7 @@ export const CORRECT_CAPACITY_RULES: TableCapacityRules = {
 /** A chart has at most this many points, which are a whole number of seconds apart. */
 const MAX_SAMPLES_PER_RUN = 160;
 
-export interface TableCapacityState {
+interface TableCapacityState {
   readonly table: DynamoDbTableModel;
   readonly sliceUs: number;
   readonly status: string;
@@ -389,7 +389,7 @@ function trackBurstUsage(state: TableCapacityState, table: DynamoDbTableModel, p
 }
 
 /** Displays a partition or an index on the timeline. It only mirrors the status that the table sends it. */
-export const partitionStatusDisplayProtocol: Protocol<
+const partitionStatusDisplayProtocol: Protocol<
   { readonly exists: boolean; readonly contents: string },
   PartitionStatusMessage,
   never,

@@ -16,7 +16,7 @@ import { logEvent } from './event-data.ts';
 import type { RumorMessage, VersionedRumorValue } from './messages.ts';
 import type { RumorParams } from './params.ts';
 
-export interface RumorNodeState {
+interface RumorNodeState {
   readonly item: VersionedRumorValue | null;
   /** Whether the node is still spreading the rumor ("infective" in Demers et al.). */
   readonly isInfective: boolean;
@@ -192,13 +192,13 @@ export function createRumorNodeProtocol(
   };
 }
 
-export interface RumorWriterState {
+interface RumorWriterState {
   readonly writes: number;
   readonly pendingOp: number | null;
 }
 
 /** The client writes a value at the first node and may later overwrite or delete it. */
-export const rumorWriterProtocol: Protocol<RumorWriterState, RumorMessage, 'write', RumorParams, 'Done'> = {
+const rumorWriterProtocol: Protocol<RumorWriterState, RumorMessage, 'write', RumorParams, 'Done'> = {
   start: (ctx) => [{ writes: 0, pendingOp: null }, setTimer('write', ctx.params.interval * 600)],
   onMessage: {
     Done(state, { op }) {

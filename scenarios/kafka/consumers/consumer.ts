@@ -19,7 +19,7 @@ import {
   type TopicRecord,
 } from './protocol.ts';
 
-export interface ConsumerState {
+interface ConsumerState {
   readonly session: number;
   /** The newest assignment, which takes effect between batches, as it does inside Kafka's `poll()`. */
   readonly assignment: Assignment | null;

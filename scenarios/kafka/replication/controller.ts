@@ -20,7 +20,7 @@ import {
   type ReplicationRules,
 } from './protocol.ts';
 
-export interface ControllerState {
+interface ControllerState {
   readonly metadata: PartitionMetadata;
   /** When each live broker's session expires, in µs. A fenced broker has no entry. */
   readonly sessions: Readonly<Record<string, number>>;

@@ -18,7 +18,7 @@ import {
   type ReplicationMessage,
 } from './protocol.ts';
 
-export interface ProducerState {
+interface ProducerState {
   readonly metadata: PartitionMetadata;
   /** The number of records that the application has been told were written. */
   readonly completed: number;

@@ -14,7 +14,7 @@ import type { KclMessage } from './messages.ts';
 import type { KclParams } from './params.ts';
 
 /** The producer keeps its records in order by sending one at a time and retrying it until it is stored. */
-export interface OrderedProducerState {
+interface OrderedProducerState {
   readonly plan: readonly { readonly at: number; readonly key: string; readonly keyOrdinal: number }[];
   readonly storedCount: number;
   readonly isAwaitingResponse: boolean;

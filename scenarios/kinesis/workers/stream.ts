@@ -36,7 +36,7 @@ interface RecordedShard extends KinesisShardInfo {
   readonly calls: number;
 }
 
-export interface KclSourceStreamState {
+interface KclSourceStreamState {
   readonly shards: readonly RecordedShard[];
   readonly wasResharded: boolean;
 }

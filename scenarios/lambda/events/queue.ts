@@ -41,7 +41,7 @@ export interface QueuedAsyncEvent {
   readonly attempts: number;
 }
 
-export interface AsyncEventQueueState {
+interface AsyncEventQueueState {
   readonly samplers: InvocationRandomSamplers;
   readonly events: readonly QueuedAsyncEvent[];
 }

@@ -20,7 +20,9 @@ type EventData =
   /** The records numbered `from` through `to` were discarded. */
   { readonly eventType: 'discard'; readonly from: number; readonly to: number };
 
-export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
+const eventHelpers = createScenarioEventHelpers<EventData>();
+const { logEvent } = eventHelpers;
+export const { findEvents } = eventHelpers;
 
 /**
  * An event source mapping for Kinesis or DynamoDB Streams processes one batch per shard at a time, in order.
@@ -42,7 +44,7 @@ export type EventSourceMappingMessage =
   | { readonly type: 'Failed'; readonly from: number; readonly to: number }
   | { readonly type: 'Discard'; readonly shard: string; readonly from: number; readonly to: number };
 
-export interface ShardPollerState {
+interface ShardPollerState {
   readonly samplers: InvocationRandomSamplers;
   /** The arrival time of each record. Record numbers start at 1, so record n is at index n - 1. */
   readonly arrivalTimesUs: readonly number[];

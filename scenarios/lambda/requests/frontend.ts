@@ -230,7 +230,7 @@ export function createLambdaFrontendProtocol(
  * An execution environment runs INIT once, handles one request at a time, and stays frozen until it is shut
  * down.
  */
-export interface ExecutionEnvironmentState {
+interface ExecutionEnvironmentState {
   readonly phase: 'none' | 'init' | 'running' | 'idle';
   readonly request: number;
   readonly workUs: number;

@@ -176,7 +176,7 @@ export class BucketLoadModel {
   }
 }
 
-export interface BucketLoadState {
+interface BucketLoadState {
   readonly load: BucketLoadModel;
   readonly status: string;
 }

@@ -65,7 +65,7 @@ interface MultipartUpload {
   readonly parts: readonly StoredUploadPart[];
 }
 
-export interface MultipartBucketState {
+interface MultipartBucketState {
   readonly uploads: readonly MultipartUpload[];
   /** The parts of each completed object, in byte order. */
   readonly objects: Readonly<Record<string, readonly StoredUploadPart[]>>;

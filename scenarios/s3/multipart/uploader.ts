@@ -27,7 +27,7 @@ import { countUploadParts, type MultipartParams } from './params.ts';
  * Uploads one object. It sends several parts in parallel, retries each until it is stored, and then completes
  * the upload.
  */
-export interface MultipartUploaderState {
+interface MultipartUploaderState {
   readonly op: number | null;
   readonly upload: number | null;
   /** Parts 1 through this number have been sent at least once. */

@@ -22,7 +22,7 @@ import type { S3RegionParams } from './params.ts';
  * request to a random front end. Requests are never retried, so a write that times out has an unknown
  * outcome.
  */
-export interface S3ClientState {
+interface S3ClientState {
   readonly startedCount: number;
   /** The number of puts so far, which is also the value of the latest one. */
   readonly putCount: number;

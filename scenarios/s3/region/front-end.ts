@@ -29,7 +29,7 @@ import type { S3RegionParams } from './params.ts';
  * Under strong consistency, it first asks the witness whether the cached version is the latest. If it is not,
  * or if the witness does not respond, the front end reads from the persistence tier.
  */
-export interface S3FrontEndState {
+interface S3FrontEndState {
   readonly cache: ObjectMetadataByKey;
   /** The keys that an eventually consistent LIST returns, as learned from change notices. */
   readonly listing: ObjectMetadataByKey;

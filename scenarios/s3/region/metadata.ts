@@ -28,7 +28,7 @@ import type { S3RegionParams } from './params.ts';
  * Availability Zones. It assigns each write the next version of its key, registers it with the witness, and
  * only then makes it readable.
  */
-export interface MetadataIndexState {
+interface MetadataIndexState {
   readonly objects: ObjectMetadataByKey;
   /** The writes that the witness has not acknowledged yet. */
   readonly pending: readonly PendingWrite[];

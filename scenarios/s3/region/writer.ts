@@ -22,7 +22,7 @@ import type { S3RegionParams } from './params.ts';
  * line, and puts it back on the condition that it is unchanged. After a 412 or a 409, it reads again and
  * retries. After a timeout, it also checks whether its line is already there.
  */
-export interface ConditionalWriterState {
+interface ConditionalWriterState {
   /** The number of updates that have finished, successfully or not. */
   readonly finishedUpdates: number;
   readonly op: number | null;

@@ -51,7 +51,7 @@ export interface S3ObjectVersion {
   readonly writtenAt: number;
 }
 
-export interface ReplicatedBucketState {
+interface ReplicatedBucketState {
   readonly current: Readonly<Record<string, S3ObjectVersion>>;
   /** The versions written here that the replica has not confirmed yet. */
   readonly queue: readonly S3ObjectVersion[];
@@ -289,7 +289,7 @@ const formatObjects = (current: ReplicatedBucketState['current']): string =>
  * The first client writes to the source Region and fails over to the replica Region after a timeout. The
  * second client reads from the replica Region.
  */
-export interface RegionFailoverClientState {
+interface RegionFailoverClientState {
   readonly startedCount: number;
   readonly region: string;
   readonly op: { readonly id: number; readonly f: 'put' | 'get' } | null;
@@ -297,7 +297,7 @@ export interface RegionFailoverClientState {
 
 type ClientTimer = 'think' | 'responseTimeout';
 
-export const regionFailoverClientProtocol: Protocol<
+const regionFailoverClientProtocol: Protocol<
   RegionFailoverClientState,
   S3ReplicationMessage,
   ClientTimer,

@@ -47,7 +47,7 @@ interface VersionedItem {
   readonly value: OperationValue;
 }
 
-export interface BaseTableState {
+interface BaseTableState {
   readonly items: Readonly<Record<string, VersionedItem>>;
   /** The versions of each item that the index has not confirmed, with their write times in µs. */
   readonly outbox: Readonly<Record<string, readonly (VersionedItem & { readonly at: number })[]>>;

@@ -48,7 +48,7 @@ interface MrecItemVersion {
   readonly predecessors: readonly number[];
 }
 
-export interface MrecRegionState {
+interface MrecRegionState {
   readonly items: Readonly<Record<string, MrecItemVersion>>;
   /** The versions that other Regions have not confirmed yet. */
   readonly outbox: readonly Shipment[];

@@ -25,7 +25,7 @@ import type { DynamoDbTransactionParams } from './params.ts';
  * An item that holds an account balance and takes part in transactions. Its node stands for a replicated
  * partition.
  */
-export interface AccountItemState {
+interface AccountItemState {
   readonly balance: number;
   readonly openingBalance: number;
   /** The number of writes applied to the item. */

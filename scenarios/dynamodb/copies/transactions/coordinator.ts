@@ -31,7 +31,7 @@ import type { DynamoDbTransactionParams } from './params.ts';
  * A transaction coordinator that keeps its ledger on disk. In DynamoDB, all coordinators share one replicated
  * ledger table.
  */
-export interface TransactionCoordinatorState {
+interface TransactionCoordinatorState {
   readonly ledger: Readonly<Record<string, TransactionLedgerEntry>>;
   /** The latest timestamp assigned to a transaction. No timestamp is assigned twice. */
   readonly lastTimestampUs: number;
