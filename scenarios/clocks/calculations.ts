@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { NumericQuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
@@ -5,7 +6,6 @@ import { type CausalEvent, HappensBeforeOracle } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { formatClockTimestamp } from './timestamps.ts';
 
-const sum = (slots: readonly number[]) => slots.reduce((a, b) => a + b, 0);
 const happensBefore = (a: CausalEvent, b: CausalEvent) => (b.causalPast.get(a.node) ?? 0) >= a.index;
 const VECTOR_CLOCK_PREAMBLE = 'Vector clocks start at 0 and count every local event, send and receive.';
 

@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import { requireDefined } from '../../src/lib/invariants.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import type { ResolvedFault, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
@@ -103,7 +104,7 @@ export class HappensBeforeOracle {
     for (const [other, count] of senderPast ?? []) past.set(other, Math.max(past.get(other) ?? 0, count));
     const index = (past.get(node) ?? 0) + 1;
     past.set(node, index);
-    const predecessorCount = [...past.values()].reduce((sum, n) => sum + n, 0) - 1;
+    const predecessorCount = sum([...past.values()]) - 1;
     this.#orderedPairs += predecessorCount;
     this.#eventCount++;
     const causalEvent = { node, kind, index, at, text, stamp, causalPast: new Map(past) };

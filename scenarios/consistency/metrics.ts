@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import type { ConsistencyParams } from './params.ts';
@@ -94,9 +95,10 @@ export function createConsistencyMetricsCollector(
       return undefined;
     },
     end(world) {
-      const traffic = [...world.traffic.sent]
-        .filter(([type]) => type !== 'Request' && type !== 'Answer')
-        .reduce((sum, [, count]) => sum + count, 0);
+      const traffic = sumBy(
+        [...world.traffic.sent].filter(([type]) => type !== 'Request' && type !== 'Answer'),
+        ([, count]) => count,
+      );
       return {
         ...(latenciesMs.put.length > 0 && { put_ms: computeMean(latenciesMs.put) }),
         ...(latenciesMs.get.length > 0 && {

@@ -1,10 +1,9 @@
+import { sum } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { NumericQuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { CrdtParams } from './params.ts';
 import { extractCrdtUpdatesAndMerges } from './replay.ts';
-
-const sum = (slots: readonly number[]) => slots.reduce((a, b) => a + b, 0);
 
 /**
  * Picks a merge in which the two sides share some updates and each has some of its own. `getSlots` sums the

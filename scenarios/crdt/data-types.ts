@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import type { CrdtParams } from './params.ts';
 
 /**
@@ -81,7 +82,7 @@ export function joinVersionVectors(a: CrdtVersionVector, b: CrdtVersionVector): 
 }
 
 type Slots = Readonly<Record<string, number>>;
-const sum = (slots: Slots = {}) => Object.values(slots).reduce((total, n) => total + n, 0);
+const sumSlots = (slots: Slots = {}) => sum(Object.values(slots));
 const incrementSlot = (slots: Slots = {}, by: string, n: number): Slots => ({
   ...slots,
   [by]: (slots[by] ?? 0) + n,
@@ -102,7 +103,7 @@ const gCounter: CrdtDefinition<CrdtCounterState> = {
   delta: (data, base, current) => ({
     inc: filterEntries(data.inc, (by) => (current[by] ?? 0) > (base[by] ?? 0)),
   }),
-  value: (data) => String(sum(data.inc)),
+  value: (data) => String(sumSlots(data.inc)),
   observableState: (data) => toSortedEntries(data.inc),
 };
 
@@ -120,7 +121,7 @@ const pnCounter: CrdtDefinition<CrdtCounterState> = {
     const isMissing = (by: string) => (current[by] ?? 0) > (base[by] ?? 0);
     return { inc: filterEntries(data.inc, isMissing), dec: filterEntries(data.dec ?? {}, isMissing) };
   },
-  value: (data) => String(sum(data.inc) - sum(data.dec)),
+  value: (data) => String(sumSlots(data.inc) - sumSlots(data.dec)),
   observableState: (data) => [toSortedEntries(data.inc), toSortedEntries(data.dec)],
 };
 

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { requireDefined } from '../../src/lib/invariants.ts';
 import type {
   CorrectnessProperty,
@@ -123,7 +124,7 @@ const nothingInvented: CorrectnessProperty<CrdtParams, CrdtStates> = {
         return value === 'nothing' || updates.some((u) => u.arg === value)
           ? undefined
           : `${node} has the value ${value}, which was never written`;
-      const totalIncrements = updates.reduce((total, u) => total + (u.f === 'inc' ? Number(u.arg) : 0), 0);
+      const totalIncrements = sumBy(updates, (u) => (u.f === 'inc' ? Number(u.arg) : 0));
       return Number(value) > totalIncrements
         ? `${node} has the value ${value}, but all increments add up to only ${totalIncrements}`
         : undefined;

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import {
   type OperationRejection,
   type OperationRequest,
@@ -118,7 +119,7 @@ export const MERGED_STATE_LABEL = 'merged';
  * Returns the serialized size of a message. Callers leave out the fields that only the property checks use.
  */
 const countBytes = (...parts: readonly unknown[]) =>
-  parts.reduce<number>((total, part) => total + JSON.stringify(part ?? null).length, 0);
+  sumBy(parts, (part) => JSON.stringify(part ?? null).length);
 
 export function createCrdtReplicaProtocol(
   rules: CrdtReplicaRules = CRDT_REPLICA_RULES,

@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { QuestionGenerator } from '../../src/sim/scenario.ts';
@@ -21,8 +22,7 @@ function normalizeChoices(list: readonly Choice[]): readonly Choice[] {
   return unique.toSorted((a, b) => (a.text < b.text ? -1 : 1));
 }
 
-const sumSlots = (slots: ReadonlyMap<string, number>) =>
-  [...slots.values()].reduce((total, n) => total + n, 0);
+const sumSlots = (slots: ReadonlyMap<string, number>) => sum([...slots.values()]);
 
 const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
   id: 'crdt-merged-count',

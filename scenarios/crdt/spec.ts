@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { CrdtTypeName, LwwRegisterState } from './data-types.ts';
 import type { AppliedCrdtUpdate } from './protocol.ts';
 
@@ -20,9 +21,7 @@ export function computeExpectedCrdtValue(
   switch (type) {
     case 'g-counter':
     case 'pn-counter':
-      return String(
-        updates.reduce((total, update) => total + (update.f === 'inc' ? 1 : -1) * Number(update.arg), 0),
-      );
+      return String(sumBy(updates, (update) => (update.f === 'inc' ? 1 : -1) * Number(update.arg)));
     case 'or-set': {
       // Add wins: an add counts unless a remove of the same element had observed it.
       const removes = updates.filter((update) => update.f === 'remove');

@@ -1,3 +1,4 @@
+import { sum, sumBy } from 'es-toolkit/math';
 import { countMessages } from '../../src/sim/counters.ts';
 import type { MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
@@ -144,14 +145,14 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
         events_stored: log.length - initialEventCount,
         declined: [...results.values()].filter((t) => t.kind === 'Declined').length,
         ...(Number.isFinite(lowestBalanceCents) && { lowest_balance: lowestBalanceCents / 100 }),
-        events_read: loads.reduce((n, l) => n + l.count, 0),
+        events_read: sumBy(loads, (l) => l.count),
         ...(loads.length > 0 && { most_read: Math.max(...loads.map((l) => l.count)) }),
         ...(tails.length > 0 && { tail_read: Math.max(...tails) }),
         ...(latenciesMs.length > 0 && { command_ms: computeMean(latenciesMs) }),
         ...(lags.length > 0 && { lag_ms: computeMean(lags) }),
         most_behind: maxLagEvents,
         stale_reads: [...reads.values()].filter((r) => r.version < r.requiredVersion).length,
-        delivered_again: [...duplicateCounts.values()].reduce((a, b) => a + b, 0),
+        delivered_again: sum([...duplicateCounts.values()]),
         replayed,
         old_events: log.filter((event) => event.schema === 1).length,
         ...(world.actors.some((a) => a.id === MAIL_PROVIDER_NODE) && {

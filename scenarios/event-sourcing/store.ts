@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../../src/lib/format.ts';
 import {
   addTraceNote,
@@ -75,7 +76,7 @@ const showStoreStatus = (log: readonly StoredAccountEvent[]): ProtocolEffect<nev
 const sampleStoredBalance = (log: readonly StoredAccountEvent[]): ProtocolEffect<never, never>[] => [
   recordSample(
     'event store',
-    getStreamEvents(log, 'A').reduce((sum, e) => sum + getBalanceDeltaCents(upcastEvent(e)), 0) / 100,
+    sumBy(getStreamEvents(log, 'A'), (e) => getBalanceDeltaCents(upcastEvent(e))) / 100,
   ),
 ];
 

@@ -1,5 +1,6 @@
 /** The applications that the clients run. Each is correct if its transactions run one at a time. */
 
+import { sumBy } from 'es-toolkit/math';
 import type { IsolationLevel } from './database.ts';
 import type { Assignments, Predicate, Row, Statement, StatementResult } from './sql.ts';
 
@@ -54,7 +55,7 @@ const readNumber = (result: StatementResult | undefined, column: string) =>
   Number(result?.rows?.[0]?.[column]);
 const countRows = (result: StatementResult | undefined) => result?.rows?.length ?? 0;
 const sumColumn = (rows: StatementResult['rows'], column: string) =>
-  (rows ?? []).reduce((sum, row) => sum + Number(row[column]), 0);
+  sumBy(rows ?? [], (row) => Number(row[column]));
 const countCommits = ({ results }: CommittedState) => Object.keys(results).length;
 
 const TV = { id: 'tv' };

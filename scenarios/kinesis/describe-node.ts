@@ -1,5 +1,6 @@
 /** What the live simulator shows about each node. */
 
+import { sumBy } from 'es-toolkit/math';
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import {
   describeNodesByRole,
@@ -24,7 +25,7 @@ const describeProducers = ({ producers }: ProducerFleetState): NodeDescription =
 const describeStream = ({ store }: KinesisStreamState): NodeDescription => ({
   fields: {
     'Open shards': store.openShards.length,
-    'Throttled records': store.shards.reduce((sum, { counters }) => sum + counters.totalThrottled, 0),
+    'Throttled records': sumBy(store.shards, ({ counters }) => counters.totalThrottled),
     'Throttled reads': store.throttledReads,
   },
 });

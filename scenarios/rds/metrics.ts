@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { getOrThrow } from '../../src/lib/invariants.ts';
 import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '../../src/sim/evidence.ts';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
@@ -130,7 +131,7 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<R
         longestOutageUs.set(node, Math.max(longestOutageUs.get(node) ?? 0, world.now - at));
       const outagesUs = [...longestOutageUs.values()];
       const sumTotals = (name: 'committed' | 'refused' | 'unknown') =>
-        [...totals.values()].reduce((n, t) => n + t[name], 0);
+        sumBy([...totals.values()], (t) => t[name]);
       const survivingOps = new Set(newest.log.map((r) => r.op));
       let lost = 0;
       for (const [op, n] of acked) if (!survivingOps.has(op)) lost += n;

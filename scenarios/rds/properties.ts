@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun } from '../../src/lib/format.ts';
 import { getElementOrThrow, isNonEmpty } from '../../src/lib/invariants.ts';
 import type {
@@ -42,7 +43,7 @@ function findMissingCommits(seen: AcknowledgedLog, log: WriteAheadLog): WriteAhe
   });
 }
 
-const sumTransactions = (log: WriteAheadLog): number => log.reduce((n, r) => n + r.transactionCount, 0);
+const sumTransactions = (log: WriteAheadLog): number => sumBy(log, (r) => r.transactionCount);
 
 const noLostCommits: CorrectnessProperty<RdsParams, RdsStates> = {
   kind: 'always',

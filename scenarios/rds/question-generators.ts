@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { formatUsAsSeconds } from '../../src/lib/format.ts';
 import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
 import type { TraceEventOfKind } from '../../src/sim/trace.ts';
@@ -39,11 +40,12 @@ const standbyDataLossQuestion: QuestionGenerator<RdsParams> = {
     const [open] = findEvents(run, 'accept writes');
     if (!crash || !open || run.metrics.lost_commits !== 0) return undefined;
     const groups = listAcknowledgedGroups(run, crash.at);
-    const total = groups.reduce((n, g) => n + g.n, 0);
+    const total = sumBy(groups, (g) => g.n);
     const last = groups.at(-1)?.n ?? 0;
-    const recent = groups
-      .filter((g) => g.at > crash.at - run.params.heartbeat * 1000)
-      .reduce((n, g) => n + g.n, 0);
+    const recent = sumBy(
+      groups.filter((g) => g.at > crash.at - run.params.heartbeat * 1000),
+      (g) => g.n,
+    );
     if (new Set([0, total, last, recent]).size < 4) return undefined;
     return {
       until: crash.at + 4_000_000,

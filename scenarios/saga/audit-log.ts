@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { StateChange } from '../../src/sim/scenario.ts';
 import type { SagaLedgerEntry } from './ledger.ts';
 import { formatSagaStepTitle, SAGA_STEPS, type SagaResult } from './plan.ts';
@@ -31,7 +32,7 @@ export function updateSagaAuditLog(audit: SagaAuditLog, change: StateChange<Saga
   }
   const entries = getChangedLedger(change)?.entries;
   if (!entries) return audit;
-  const knownCount = audit.log.reduce((count, entry) => count + (entry.node === node ? 1 : 0), 0);
+  const knownCount = sumBy(audit.log, (entry) => (entry.node === node ? 1 : 0));
   if (entries.length === knownCount) return audit;
   if (entries.length > knownCount)
     return {

@@ -1,3 +1,4 @@
+import { sum, sumBy } from 'es-toolkit/math';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
@@ -301,14 +302,12 @@ export function createMetricsCollector(): MetricsCollector<SagaStates> {
         misled,
         effects: countEntries('do'),
         compensations: countEntries('undo'),
-        left_standing: customers
-          .filter((customer) => customer.result !== 'done')
-          .reduce(
-            (count, customer) => count + listUncompensatedSteps(observer.audit, customer.order).length,
-            0,
-          ),
+        left_standing: sumBy(
+          customers.filter((customer) => customer.result !== 'done'),
+          (customer) => listUncompensatedSteps(observer.audit, customer.order).length,
+        ),
         blocked: countEntries('block'),
-        repeats_absorbed: [...duplicateCounts.values()].reduce((a, b) => a + b, 0),
+        repeats_absorbed: sum([...duplicateCounts.values()]),
         ...(latenciesMs.length && { answer_ms: computeMean(latenciesMs) }),
         ...(countEntries('undo') > 0 && { undo_ms: Math.max(0, ...compensationTimesMs) }),
       };

@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
 import { computeMean } from '../../src/sim/trace-queries.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
@@ -110,7 +111,7 @@ export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsS
       const endedReceives = (queue?.totalReceives ?? 0) - inFlightCount;
       const latenciesMs = [...latencyMsByKey.values()];
       return {
-        sent: queue ? Object.values(queue.storeCounts).reduce((a, b) => a + b, 0) : 0,
+        sent: queue ? sum(Object.values(queue.storeCounts)) : 0,
         processed: distinct,
         receives: queue?.totalReceives ?? 0,
         ...(endedReceives > 0 && { redelivered_share: (queue?.expiredReceives ?? 0) / endedReceives }),

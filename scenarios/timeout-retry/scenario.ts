@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { formatCountWithNoun, formatPercent, formatThousands } from '../../src/lib/format.ts';
 import { PERCENTILE_SERIES } from '../../src/sim/load.ts';
 import { getNetworkConfig } from '../../src/sim/network-params.ts';
@@ -263,7 +264,7 @@ function createMetricsCollector(params: TimeoutRetryParams): MetricsCollector<Ti
         const clients = world.actors
           .filter((a) => a.role === 'client')
           .flatMap((a) => world.getState('client', a.id) ?? statesAtCrash.get(a.id) ?? []);
-        const calls = clients.reduce((sum, c) => sum + c.attempt, 0);
+        const calls = sumBy(clients, (c) => c.attempt);
         const finishedAt = lastDoneAt ?? world.now;
         return {
           calls,

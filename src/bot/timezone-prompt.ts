@@ -67,11 +67,7 @@ export function buildTimezonePrompt(
   now: number,
   action = crossFeatureActions.settings.hour.id(),
 ): MessageBlock[] {
-  const zonesByLocalTime = new Map<number, string[]>();
-  for (const zone of COMMON_TIME_ZONES) {
-    const localTime = toLocalTimeMs(zone, now);
-    zonesByLocalTime.set(localTime, [...(zonesByLocalTime.get(localTime) ?? []), zone]);
-  }
+  const zonesByLocalTime = Map.groupBy(COMMON_TIME_ZONES, (zone) => toLocalTimeMs(zone, now));
   const options = [...zonesByLocalTime]
     .slice(0, MAX_SELECT_OPTIONS)
     .sort(([a], [b]) => a - b)

@@ -1,3 +1,4 @@
+import { sum } from 'es-toolkit/math';
 import { requireDefined } from '../../../src/lib/invariants.ts';
 import {
   cancelTimer,
@@ -191,8 +192,8 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
         const progressed = { ...activeOperation, itemsRead };
         if (Object.keys(itemsRead).length < splitMultiItemKey(activeOperation.operation.key).length)
           return sendAttempt(state, progressed, ctx);
-        const sum = Object.values(itemsRead).reduce((a, b) => a + b, 0);
-        return finishOperation({ ...state, activeOperation: progressed }, 'ok', sum, ctx);
+        const total = sum(Object.values(itemsRead));
+        return finishOperation({ ...state, activeOperation: progressed }, 'ok', total, ctx);
       },
       Refusal(state, message, _from, ctx) {
         const { activeOperation } = state;

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import { withDurableState } from '../../../src/sim/durable.ts';
 import {
@@ -123,7 +124,7 @@ function removeMember(state: ClusterState, id: string): ClusterState {
 /** Appends the next record, as a producer outside the diagram would. */
 function produce(state: ClusterState, ctx: Context): Result {
   const { records, keys, interval, addPartitionAfter } = ctx.params;
-  const sequence = state.partitions.reduce((sum, partition) => sum + partition.records.length, 0);
+  const sequence = sumBy(state.partitions, (partition) => partition.records.length);
   if (sequence >= records) return [state];
   const isGrowing = sequence > 0 && sequence === addPartitionAfter;
   const partitions = isGrowing ? [...state.partitions, EMPTY_PARTITION] : state.partitions;

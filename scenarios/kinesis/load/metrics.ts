@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { MetricsCollector } from '../../../src/sim/scenario.ts';
 import { sharedKinesisMetrics } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
@@ -90,7 +91,7 @@ export function createKinesisLoadMetricsCollector(
       if (!store || !producers) return {};
       const divide = (n: number, total: number) => (total > 0 ? n / total : 0);
       const { beforeReshard, afterReshard } = store;
-      const acceptedCount = store.shards.reduce((n, s) => n + getNextSequenceNumber(s), 0);
+      const acceptedCount = sumBy(store.shards, getNextSequenceNumber);
       const seconds = world.now / 1e6;
       const secondsBeforeReshard = store.wasResharded ? Math.min(seconds, params.reshardAt) : seconds;
       const capacity =
@@ -100,10 +101,10 @@ export function createKinesisLoadMetricsCollector(
       const pushed = world.listStates('enhanced', 'enhanced reader').map(({ state }) => state.consumer);
       const consumerId = world.actors.find((a) => a.role === 'consumer' || a.role === 'reader')?.id;
       const summarizeDelays = (consumers: typeof polled, prefix: string): Record<string, number> => {
-        const count = consumers.reduce((n, c) => n + c.delay.count, 0);
+        const count = sumBy(consumers, (c) => c.delay.count);
         if (count === 0) return {};
         return {
-          [`${prefix}_mean_ms`]: consumers.reduce((n, c) => n + c.delay.sum, 0) / count / 1000,
+          [`${prefix}_mean_ms`]: sumBy(consumers, (c) => c.delay.sum) / count / 1000,
           [`${prefix}_max_ms`]: Math.max(...consumers.map((c) => c.maxDelayUs)) / 1000,
         };
       };

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
 import { hashKeyCoveragePropertyBase } from '../shards.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
@@ -46,7 +47,7 @@ export const kinesisLoadProperties: Readonly<
       const findViolation = (world: LiveSimulationState<KinesisLoadStates>) => {
         const [store, producers] = [getKinesisRecordStore(world), getProducerFleet(world)];
         if (!store || !producers) return undefined;
-        const stored = store.shards.reduce((n, s) => n + getNextSequenceNumber(s), 0);
+        const stored = sumBy(store.shards, getNextSequenceNumber);
         return producers.acknowledged > stored
           ? `by ${(world.now / 1e6).toFixed(0)} s, the producers had counted ${producers.acknowledged} records as sent, but the shards had stored only ${stored}`
           : undefined;

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import {
   addTraceNote,
   type HandlerResult,
@@ -207,7 +208,7 @@ export function createKinesisStreamProtocol(
           s.counters.throttled = 0;
         }
         const sumOverShards = (select: (b: (typeof shardCounts)[number]) => number) =>
-          shardCounts.reduce((n, b) => n + select(b), 0);
+          sumBy(shardCounts, select);
         const throttling = shardCounts.filter((b) => b.refused > 0.05 * (b.taken + b.refused));
         const detail = throttling.map((b) => b.s.id).join(' ');
         const status = throttling.length > 0 ? `throttling ${detail}` : 'accepting';

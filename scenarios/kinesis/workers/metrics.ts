@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '../../../src/sim/evidence.ts';
 import type { LiveSimulationState, MetricsCollector } from '../../../src/sim/scenario.ts';
 import { sharedKinesisMetrics } from '../presentation.ts';
@@ -74,7 +75,7 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
         children = new Set(
           stream.shards.filter((shard) => shard.parents.length > 0).map((shard) => shard.id),
         );
-        measured.unreadParentRecords = closed.reduce((n, shard) => n + shard.records.length, 0);
+        measured.unreadParentRecords = sumBy(closed, (shard) => shard.records.length);
         for (const shard of closed)
           for (const i of shard.records.keys())
             if (processedIds.has(`${shard.id} ${i}`)) measured.unreadParentRecords--;
@@ -85,7 +86,7 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
     end(world: LiveSimulationState<KclStates>) {
       const shards = world.getState('log')?.shards ?? [];
       return {
-        stored: shards.reduce((n, shard) => n + shard.records.length, 0),
+        stored: sumBy(shards, (shard) => shard.records.length),
         processed: processedIds.size,
         processed_twice: history.length - processedIds.size,
         iterator_age_max_s: ages.max,

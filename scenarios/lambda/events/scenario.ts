@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
@@ -42,7 +43,7 @@ const createAsyncLambdaMetricsCollector = (): MetricsCollector<AsyncInvocationSt
       events_dead: count('dead'),
       events_lost: count('lost'),
       events_waiting: count('waiting'),
-      runs: events.reduce((n, e) => n + e.attempts, 0),
+      runs: sumBy(events, (e) => e.attempts),
     };
   },
 });

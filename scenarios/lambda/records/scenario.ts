@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../src/sim/scenario.ts';
 import { defineVariant } from '../../../src/sim/scenario-group.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
@@ -45,7 +46,7 @@ function createStreamLambdaMetricsCollector(): MetricsCollector<EventSourceMappi
       const shards = world.listStates('shard').map(({ state }) => state);
       const others = [...ages].filter(([name]) => name !== 'age shard1').map(([, age]) => age);
       return {
-        records: shards.reduce((n, s) => n + s.arrivalTimesUs.length, 0),
+        records: sumBy(shards, (s) => s.arrivalTimesUs.length),
         behind: shards.reduce((n, s) => n + s.arrivalTimesUs.length - s.checkpoint, 0),
         bad_shard_age_s: ages.get('age shard1') ?? 0,
         other_shards_age_s: Math.max(0, ...others),

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../../src/lib/invariants.ts';
 import {
   addTraceNote,
@@ -102,11 +103,11 @@ const EMPTY_BUCKET: MultipartBucketState = {
   aborted: 0,
 };
 export const sumPartsMib = (parts: readonly StoredUploadPart[]): number =>
-  Math.round(parts.reduce((sum, part) => sum + part.mib, 0));
+  Math.round(sumBy(parts, (part) => part.mib));
 export const getIncompleteUploadMib = (state: MultipartBucketState): number =>
-  state.uploads.reduce((sum, entry) => sum + sumPartsMib(entry.parts), 0);
+  sumBy(state.uploads, (entry) => sumPartsMib(entry.parts));
 const getVisibleMib = (state: MultipartBucketState): number =>
-  Object.values(state.objects).reduce((sum, parts) => sum + sumPartsMib(parts), 0);
+  sumBy(Object.values(state.objects), sumPartsMib);
 
 export function createMultipartBucketProtocol(
   rules: MultipartBucketRules = CORRECT_MULTIPART_RULES,
@@ -118,7 +119,7 @@ export function createMultipartBucketProtocol(
   'Create' | 'Part' | 'Complete' | 'Get'
 > {
   const showStorage = (state: MultipartBucketState) => {
-    const parts = state.uploads.reduce((sum, entry) => sum + entry.parts.length, 0);
+    const parts = sumBy(state.uploads, (entry) => entry.parts.length);
     return parts > 0
       ? setStateLabel(
           'storing',

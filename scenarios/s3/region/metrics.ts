@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { highlightLostOperations } from '../../../src/sim/evidence.ts';
 import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
@@ -157,8 +158,7 @@ export function createConditionalWriteMetricsCollector(): MetricsCollector<Condi
     },
     end(world) {
       const writers = world.listStates('writer');
-      const countRejections = (status: 409 | 412) =>
-        writers.reduce((total, { state }) => total + state.refusals[status], 0);
+      const countRejections = (status: 409 | 412) => sumBy(writers, ({ state }) => state.refusals[status]);
       return {
         ...responses.getMetrics(),
         updates: acknowledged.size,

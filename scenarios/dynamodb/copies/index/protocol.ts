@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import {
   addTraceNote,
   type Protocol,
@@ -78,7 +79,7 @@ const showOrderStatus = (items: BaseTableState['items']) =>
   setStateLabel(String(Object.values(items)[0]?.value ?? 'empty'));
 
 const countUnconfirmed = (outbox: BaseTableState['outbox']) =>
-  Object.values(outbox).reduce((total, list) => total + list.length, 0);
+  sumBy(Object.values(outbox), (list) => list.length);
 
 /** Returns the age of the oldest change that the index has not confirmed. */
 const getIndexLagMs = (outbox: BaseTableState['outbox'], now: number) => {

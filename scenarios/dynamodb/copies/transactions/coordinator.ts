@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit/math';
 import { requireDefined } from '../../../../src/lib/invariants.ts';
 import {
   type HandlerResult,
@@ -341,7 +342,7 @@ export function createTransactionCoordinatorProtocol(
               send<DynamoDbTransactionMessage>(to, { type: 'Look', tx: message.tx, phase: 2 }, 'same?'),
             ),
           ];
-        const sum = Object.values(found).reduce((total, { balance }) => total + balance, 0);
+        const sum = sumBy(Object.values(found), ({ balance }) => balance);
         return [{ ...state, reads: others }, sendDynamoDbResponse(read.from, read.request, sum)];
       },
     },
