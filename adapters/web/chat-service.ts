@@ -1,6 +1,13 @@
 import type { Outbox } from '../../src/chat/adapter.ts';
 import { createNonDurableInbox } from '../../src/chat/inbox.ts';
-import type { AckMode, AttachmentsByField, ChatEvent, Form } from '../../src/chat/index.ts';
+import type {
+  AckMode,
+  AttachmentsByField,
+  ChatEvent,
+  Form,
+  FormField,
+  NamedUser,
+} from '../../src/chat/index.ts';
 import { createConversationQueue } from '../../src/chat/ordering.ts';
 import {
   getDirectMessageChannelName,
@@ -23,10 +30,16 @@ import { OVERLOAD_RETRY_SECONDS } from './limits.ts';
 import { createWebChannelRef, WebMessageWriter } from './message-writer.ts';
 import type { WebServices } from './options.ts';
 import { createWebOutbox } from './outbox.ts';
-import { createUserPickerConverter, listOtherRecentPosters } from './recent-users.ts';
 import { hasChannel } from './register.ts';
 import { parseMarkdownToRichText } from './rich-text.ts';
-import type { ClientEvent, ClientEventAck, ConversationRef, SignedForm, WebChatMessage } from './wire.ts';
+import type {
+  ClientEvent,
+  ClientEventAck,
+  ConversationRef,
+  SignedForm,
+  WebChatMessage,
+  WebFormField,
+} from './wire.ts';
 
 /** Accepts events from browsers and has the bot answer them. */
 export interface WebChatService {
@@ -217,3 +230,30 @@ async function prepareForm(
     seal: createFormSignature(secret, id, message, form.action),
   };
 }
+
+const MAX_SCANNED_MESSAGES = 200;
+
+/** Lists the other users who have recently posted in a channel. */
+async function listOtherRecentPosters(
+  store: WebServices['store'],
+  channel: string,
+  viewer: string,
+): Promise<readonly NamedUser[]> {
+  const { messages } = await store.listRecentMessages({ channel, viewer, limit: MAX_SCANNED_MESSAGES });
+  const people = new Map(messages.map(({ from }) => [from.id, from]));
+  return [...people.values()]
+    .filter(({ id, bot }) => !bot && id !== viewer)
+    .map(({ id, name }) => ({ id, name }));
+}
+
+/**
+ * Returns a function that converts user pickers to multi-selects, because the browser has no user directory.
+ */
+const createUserPickerConverter =
+  (people: readonly NamedUser[]) =>
+  (field: FormField): WebFormField[] => {
+    if (field.kind !== 'people') return [field];
+    const { maxSelected: _, value: __, ...rest } = field;
+    const options = people.map(({ id, name }) => ({ value: id, label: name }));
+    return options.length === 0 ? [] : [{ ...rest, kind: 'several', options }];
+  };

@@ -23,16 +23,14 @@ import {
   getLanguageModelEndpoint,
 } from '../lib/config.ts';
 import { restrictDataFilesToOwner } from '../lib/file-permissions.ts';
-import type { AdapterDependencies } from './adapter-dependencies.ts';
 import { createAppCore } from './create-core.ts';
-import { connectDiscord } from './discord.ts';
 import { startCpuOverloadDetector } from './event-loop-lag.ts';
 import { createCertificateKeyCheck, requireDatabaseAccess } from './installation-checks.ts';
-import { startMcpAdapter } from './mcp.ts';
 import { createProcessLogger, startMonitoring } from './monitoring.ts';
+import type { AdapterDependencies } from './platforms.ts';
+import { connectDiscord, connectSlack, startMcpAdapter, startWebApp } from './platforms.ts';
 import { preloadContent } from './preload.ts';
 import { registerShutdownHandlers } from './shutdown.ts';
-import { connectSlack } from './slack.ts';
 import {
   logJavaGradingAvailability,
   logSigningKeyMismatch,
@@ -40,7 +38,6 @@ import {
   warnAboutStaleTimeZones,
 } from './startup-checks.ts';
 import { deprioritizeRenderThreads } from './thread-priority.ts';
-import { startWebApp } from './web.ts';
 
 /** The Java sandbox's self-test is delayed so that it does not compete with the first requests. */
 const JAVA_SELF_TEST_DELAY_MS = 5000;

@@ -23,14 +23,13 @@ import { listConfigSecretValues, redactSecrets } from '../../infra/ops/redact.ts
 import { type AppConfig, getDataFolder, getEmbeddingModelFolder } from '../../lib/config.ts';
 import { capitalize } from '../../lib/text.ts';
 import { createPostgresTimeSource, diagnoseDatabase, diagnoseSqliteLock } from './database.ts';
-import { diagnoseEmbeddingModel } from './embedding-model.ts';
-import { diagnoseLanguageModel } from './language-model.ts';
 import {
   createHttpTimeSource,
   diagnoseClock,
   diagnoseDataFolder,
   diagnoseImageRendering,
 } from './machine.ts';
+import { diagnoseEmbeddingModel, diagnoseLanguageModel } from './models.ts';
 
 export interface PlatformDiagnostics {
   readonly name: string;

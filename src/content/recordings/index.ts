@@ -4,11 +4,10 @@
  *
  * Reading order:
  * 1. `library.ts` discovers the recordings.
- * 2. `summaries.ts` and `browser.ts` match them with runs.
+ * 2. `browser.ts` matches them with runs.
  *
  * `src/histories/jobs.ts` declares the job that checks and draws one.
  */
 
 export { findMatchingRecordings, formatRecordingButtonLabel } from './browser.ts';
-export { loadRecordingLibrary } from './library.ts';
-export { listRecordingSummaries } from './summaries.ts';
+export { listRecordingSummaries, loadRecordingLibrary } from './library.ts';

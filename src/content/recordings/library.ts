@@ -1,9 +1,13 @@
 /** Discovers the recordings in `recordings/`, whose README describes the format. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
+import type { ScenarioRegistry } from '../../sim/run.ts';
+import { stringifyRunSettings } from '../../sim/run-config.ts';
 import { parseYamlContent } from '../yaml.ts';
+import type { RecordingSummary } from './api.ts';
 
 const variantSchema = z.strictObject({
   name: z.string().regex(/^[a-z0-9-]{1,30}$/),
@@ -71,4 +75,18 @@ function readExperiment(experiment: string): ShippedRecording[] {
     const { metadata } = parseYamlContent(firstLine, firstLineSchema, `${FOLDER}/${id}.jsonl`);
     return { ...variant, id, experiment, product: metadata.product };
   });
+}
+
+/** Lists the recordings whose scenario is installed, with the simulation that each one matches. */
+export function listRecordingSummaries(scenarios: ScenarioRegistry): RecordingSummary[] {
+  return loadRecordingLibrary()
+    .recordings.filter(({ simulation }) => scenarios.ids.includes(simulation.scenario))
+    .map(({ id, experiment, title, product, simulation: { scenario, preset, settings = {} } }) => {
+      const { presets, params } = scenarios.get(scenario);
+      const presetSettings = stringifyRunSettings(presets[preset]?.settings);
+      const changes = Object.entries(settings).filter(
+        ([name, value]) => value !== (presetSettings[name] ?? params[name]?.default),
+      );
+      return { id, experiment, title, product, scenario, preset, settings: Object.fromEntries(changes) };
+    });
 }

@@ -10,7 +10,7 @@ import type { LessonDesign, LessonDiagram } from '../../content/lessons/pages.ts
 import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import { InvalidInputError } from '../../lib/errors.ts';
-import { requireDefined } from '../../lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { truncateAtWord } from '../../lib/text.ts';
 import { formatFailedCheck, listFailedChecks } from '../../sim/outcome.ts';
 import { createComparisonBaseConfig, parseRunSettingPairs } from '../../sim/run-config.ts';
@@ -23,8 +23,8 @@ import {
   runTimelineImageJob,
   simulationSummaryJob,
 } from '../run-view/index.ts';
-import { findMostRelevantEventIndex } from './key-event.ts';
 import type { CourseContext } from './services.ts';
+import { extractSearchStems } from './terms.ts';
 
 interface EmbeddedRun {
   readonly blocks: MessageBlock[];
@@ -187,3 +187,35 @@ function formatOutcome({ headline, verdicts }: RunSummary): string {
   const check = formatFailedCheck({ ...failed, property: truncateAtWord(failed.property, 50) });
   return `${result}\n${failed.isGuaranteed ? '✗' : '△'} ${check}`;
 }
+
+/**
+ * Finds the event that best shows the point of a run: the first property violation, or else the event whose
+ * description best matches the headline and `focusText`. Rare words count more. Returns `undefined` if
+ * nothing matches.
+ */
+function findMostRelevantEventIndex(
+  { violationIndex, story, storyEventIndexes, drawnRange, headline }: RunSummary,
+  focusText: string,
+): number | undefined {
+  if (violationIndex !== undefined) return violationIndex;
+  const queryStems = new Set(
+    extractSearchStems(`${headline} ${focusText}`).filter((stem) => !/^\d+$|^ms$/.test(stem)),
+  );
+  const events = storyEventIndexes
+    .map((index, position) => ({ index, position }))
+    .filter(({ index }) => index >= drawnRange[0] && index <= drawnRange[1])
+    .slice(0, MAX_EVENTS_SCANNED)
+    .map(({ index, position }) => ({
+      index,
+      stems: new Set(extractSearchStems(getElementOrThrow(story, position))),
+      score: 0,
+    }));
+  for (const stem of queryStems) {
+    const matchingEvents = events.filter(({ stems }) => stems.has(stem));
+    for (const event of matchingEvents) event.score += Math.log(1 + events.length / matchingEvents.length);
+  }
+  return events.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)[0]?.index;
+}
+
+/** Scanning this many events takes about 10 ms. */
+const MAX_EVENTS_SCANNED = 2000;

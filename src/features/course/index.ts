@@ -9,7 +9,7 @@
  *   the local model's scores, `lesson-ranking.ts` ranks the lessons, and
  *   `search-answer.ts` picks what to quote. `requests.ts` recognizes
  *   messages that ask for an action instead.
- * 4. `embedded-run.ts` shows a simulation inside a lesson, and `key-event.ts` finds the relevant event in it.
+ * 4. `embedded-run.ts` shows a simulation inside a lesson.
  * 5. `article.ts` presents a whole lesson to the web app, whose contract is in `api.ts`.
  * 6. `commands/` has the two commands, and `store/` records which pages a learner has read.
  */

@@ -1,3 +1,4 @@
+import { useTheme } from '../lib/theme.ts';
 import './quiz.css';
 import { ArrowRight, Flag, Lightbulb, Undo2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -14,7 +15,6 @@ import { ApiResponseError } from '../lib/http.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
-import { RunDiagram } from './RunDiagram.tsx';
 import { OUTCOME_STYLES, Solution, Verdict } from './Solution.tsx';
 import { useKeyboardShortcuts } from './shortcuts.ts';
 
@@ -238,5 +238,23 @@ function Header({
         <Flag />
       </button>
     </header>
+  );
+}
+
+/** Shows the run that a question is about. The server draws it, because the run itself would reveal the answer. */
+function RunDiagram({ item, isAnswered }: { readonly item: QuizItemRef; readonly isAnswered: boolean }) {
+  // The server ignores `isAnswered`. It is part of the cache key, because answering changes the image.
+  const input = { ...item, theme: useTheme(), isAnswered };
+  const { data, error, mutate } = quizApi.useQuery('quiz/diagram', input, {
+    revalidateOnFocus: false,
+    keepPreviousData: true,
+  });
+  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data.image) return null;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard.
+    <figure className="run-diagram" tabIndex={0}>
+      <img src={`data:image/png;base64,${data.image.png}`} alt={data.image.alt} />
+    </figure>
   );
 }

@@ -3,6 +3,7 @@
  * answer was correct.
  */
 
+import { createHash } from 'node:crypto';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler } from '../../../bot/command.ts';
 import {
@@ -36,6 +37,7 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { InvalidInputError } from '../../../lib/errors.ts';
 import { formatApproximateDuration } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
+import type { LearningService } from '../../practice/index.ts';
 import {
   buildAnswerFormById,
   formatLetteredOptions,
@@ -57,7 +59,6 @@ import {
 import { EXAM_CLOCK_RULES } from '../clock.ts';
 import { EXAM_RULES } from '../item-selection.ts';
 import { isUnmanagedPlace } from '../oversight.ts';
-import { resolveQuestionRef, toQuestionRef } from '../question-ref.ts';
 import type { ExamAttempt } from '../records.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
@@ -312,3 +313,19 @@ const renderQuestionImage = (question: Question, context: ExamContext): Promise<
       buttons({ action: examActions.start.id(), label: 'Reload diagram' }),
     ];
   });
+
+/**
+ * An answer form opens before the database can be read, so its button has to identify the question. It can't
+ * carry the question's id, because an id such as `lambda-concurrency-littles-law` gives away the method and
+ * names the file that holds the answer. It carries a hash that differs in every attempt instead.
+ */
+const toQuestionRef = (questionId: string, attemptId: number): string =>
+  createHash('sha256').update(`${attemptId} ${questionId}`).digest('base64url').slice(0, 12);
+
+/** Returns the id of the question or generator, or undefined if it no longer exists. */
+const resolveQuestionRef = (
+  questionRef: string,
+  attemptId: number,
+  { bank, generators }: Pick<LearningService, 'bank' | 'generators'>,
+): string | undefined =>
+  [...bank.questions, ...generators.all].find(({ id }) => toQuestionRef(id, attemptId) === questionRef)?.id;

@@ -1,12 +1,15 @@
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
+import type { ActionArgs } from '../../../bot/action-id.ts';
 import type { Command } from '../../../bot/command.ts';
 import {
   type ActionInteraction,
   allowAll,
   defineCommandGroup,
   defineSubcommand,
+  UserError,
 } from '../../../bot/command.ts';
+import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
 import { requireDefined } from '../../../lib/invariants.ts';
@@ -22,7 +25,6 @@ import {
 import { exerciseEndpoints } from './endpoints.ts';
 import { recordLocalGrade, renderJavaStarter } from './local-grading.ts';
 import { loadAllProgress, loadExerciseProgress, renderExerciseProgressOverview } from './progress.ts';
-import { rateExercise } from './rate.ts';
 import {
   ACCEPTED_SUBMISSION_FILES,
   attemptAuthorPolicy,
@@ -191,4 +193,17 @@ async function showExercise(id: string, context: ExerciseContext): Promise<Reply
 
 async function showHint({ args }: ActionInteraction<ExerciseHintArgs>): Promise<Reply> {
   return reply(...renderExerciseHints(await loadExercise(args.exerciseId), args));
+}
+
+async function rateExercise(
+  interaction: ActionInteraction<ActionArgs<typeof exerciseActions.rate>>,
+  context: ExerciseContext,
+): Promise<Reply> {
+  const { exerciseId: id, stars } = interaction.args;
+  const attempts = (await context.store.exerciseAttempts.listByLearner(context.learner.id)).filter(
+    (attempt) => attempt.exercise === id,
+  );
+  if (attempts.length === 0) throw new UserError('Submit a solution before you rate this exercise.');
+  const description = `${id}, ${attempts.some(({ verdict }) => verdict === 'pass') ? 'solved' : 'not solved yet'}`;
+  return recordFeedbackRating({ kind: 'exercise', activityId: id, description }, stars, context);
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { diagnoseLanguageModel } from '../../../../src/cli/doctor/language-model.ts';
+import { diagnoseLanguageModel } from '../../../../src/cli/doctor/models.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { CALIBRATION_CASES, calibrateJudge } from '../../../../src/features/interview/reading/calibration.ts';
 import { listExpectedPoints } from '../../../../src/features/interview/stages.ts';

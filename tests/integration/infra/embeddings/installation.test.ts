@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { diagnoseEmbeddingModel } from '../../../../src/cli/doctor/embedding-model.ts';
+import { diagnoseEmbeddingModel } from '../../../../src/cli/doctor/models.ts';
 import { downloadModelFiles } from '../../../../src/infra/embeddings/download.ts';
 import { openEmbeddingModel, startEmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
 import { getRuntimeFolder, RUNTIME_MANIFEST_FOLDER } from '../../../../src/infra/embeddings/installation.ts';

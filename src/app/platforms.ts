@@ -1,0 +1,114 @@
+/** Starts the adapter of each platform from the configuration. */
+import { startWebAdapter } from '../../adapters/web/index.ts';
+import { createBot } from '../bot/index.ts';
+import type { AppLogger, Bot, Inbox, PlatformAdapter } from '../chat/adapter.ts';
+import type { ClusterCoordination } from '../chat/cluster.ts';
+import type { Platform } from '../chat/index.ts';
+import type { SlackInstallationStore } from '../chat/installations.ts';
+import type { WebChatStore } from '../chat/web-store.ts';
+import type { createCertificateHttpHandler } from '../features/exam/index.ts';
+import { importAndDeleteLegacyWebFiles } from '../infra/db/legacy-web-import.ts';
+import { type AppConfig, parseShardRange } from '../lib/config.ts';
+import { requireDefined } from '../lib/invariants.ts';
+import type { AppCore } from './create-core.ts';
+import type { Monitoring } from './monitoring.ts';
+
+/** The dependencies that every platform adapter receives. */
+export interface AdapterDependencies {
+  readonly bot: Bot;
+  readonly inbox: Inbox;
+  readonly cluster: ClusterCoordination;
+  readonly log: AppLogger;
+  now(): number;
+}
+
+/**
+ * Connects to Discord, or returns `undefined` if it is not configured. The adapter is imported lazily to
+ * speed up startup.
+ */
+export async function connectDiscord(
+  config: AppConfig,
+  dependencies: AdapterDependencies,
+): Promise<PlatformAdapter | undefined> {
+  if (!config.DISCORD_TOKEN) return undefined;
+  const { startDiscordAdapter } = await import('../../adapters/discord/index.ts');
+  return startDiscordAdapter({
+    ...dependencies,
+    token: config.DISCORD_TOKEN,
+    apiUrl: config.DISCORD_API_URL,
+    guildId: config.DISCORD_GUILD_ID,
+    shards: parseShardRange(config.DISCORD_SHARDS),
+  });
+}
+
+/**
+ * Connects to Slack, or returns `undefined` if it is not configured. The adapter is imported lazily to speed
+ * up startup.
+ */
+export async function connectSlack(
+  config: AppConfig,
+  dependencies: AdapterDependencies,
+  installations: SlackInstallationStore,
+): Promise<PlatformAdapter | undefined> {
+  if (!config.SLACK_BOT_TOKEN && !config.SLACK_CLIENT_ID) return undefined;
+  const { startSlackAdapter } = await import('../../adapters/slack/index.ts');
+  return startSlackAdapter({
+    ...dependencies,
+    botToken: config.SLACK_BOT_TOKEN,
+    ...(config.SLACK_CLIENT_ID && {
+      distribution: {
+        installations,
+        clientId: config.SLACK_CLIENT_ID,
+        clientSecret: requireDefined(config.SLACK_CLIENT_SECRET, 'SLACK_CLIENT_SECRET'),
+        secretKey: requireDefined(config.SECRET_KEY, 'SECRET_KEY'),
+        fallbackKey: config.SECRET_KEY_FALLBACK,
+        publicUrl: requireDefined(config.PUBLIC_URL, 'PUBLIC_URL'),
+      },
+    }),
+    appToken: config.SLACK_APP_TOKEN,
+    signingSecret: config.SLACK_SIGNING_SECRET,
+    apiUrl: config.SLACK_API_URL,
+  });
+}
+
+export async function startMcpAdapter(
+  { commands, services }: Pick<AppCore, 'commands' | 'services'>,
+  log: AppLogger,
+): Promise<PlatformAdapter> {
+  const { startMcpAdapter } = await import('../../adapters/mcp/index.ts');
+  const { consistencyCheckMcpTool } = await import('../cli/check-history-tool.ts');
+  return startMcpAdapter({ bot: createBot([...commands, consistencyCheckMcpTool], services, log), log });
+}
+
+/**
+ * Starts the web app. Its HTTP server also handles health checks, metrics, certificates and Slack requests.
+ */
+export async function startWebApp(
+  config: AppConfig,
+  dependencies: AdapterDependencies & { readonly store: WebChatStore },
+  adapters: ReadonlyMap<Platform, PlatformAdapter>,
+  monitoring: Monitoring,
+  certificates: ReturnType<typeof createCertificateHttpHandler>,
+) {
+  const legacyImport = await importAndDeleteLegacyWebFiles(config.DATABASE_URL, dependencies.store);
+  if (legacyImport === 'imported')
+    dependencies.log.info({}, 'imported page.db and page-secret into the database');
+  if (legacyImport === 'other-installation')
+    dependencies.log.warn(
+      {},
+      'ignoring page.db and page-secret because they belong to a different installation; move them out of the data folder',
+    );
+  return startWebAdapter({
+    ...dependencies,
+    host: config.HOST,
+    port: config.PORT,
+    token: config.WEB_TOKEN,
+    secretKey: config.SECRET_KEY,
+    fallbackKey: config.SECRET_KEY_FALLBACK,
+    publicUrl: config.PUBLIC_URL,
+    metrics: monitoring.metrics,
+    // Slack connects after the server starts. Until then its requests get a 404, and Slack retries them.
+    handleExtraRoute: (request) =>
+      monitoring.handle(request) ?? certificates(request) ?? adapters.get('slack')?.handle?.(request),
+  });
+}
