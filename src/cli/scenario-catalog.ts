@@ -10,7 +10,11 @@ export function formatScenarioCatalog(simulations: ScenarioRegistry, format: str
       id,
       title: s.title,
       summary: s.summary,
-      presets: Object.entries(s.presets).map(([name, p]) => ({ name, title: p.title, what: p.description })),
+      presets: Object.entries(s.presets).map(([name, p]) => ({
+        name,
+        title: p.title,
+        description: p.description,
+      })),
     };
   });
   if (format === 'json') return JSON.stringify(scenarios, null, 1);
@@ -31,14 +35,14 @@ export function describeScenario(scenario: Scenario, format: string): string {
     ...(p.min !== undefined && { min: p.min }),
     ...(p.max !== undefined && { max: p.max }),
     ...(p.choices && { choices: p.choices }),
-    what: p.description,
+    description: p.description,
   }));
   const properties = toNamedList(scenario.properties, ({ kind, description }) => ({
     kind,
-    what: description,
+    description,
   }));
-  const metrics = toNamedList(scenario.metrics, ({ unit, description }) => ({ unit, what: description }));
-  const mutants = toNamedList(scenario.mutants, ({ description, breaks }) => ({ what: description, breaks }));
+  const metrics = toNamedList(scenario.metrics, ({ unit, description }) => ({ unit, description }));
+  const mutants = toNamedList(scenario.mutants, ({ description, breaks }) => ({ description, breaks }));
   const presets = Object.keys(scenario.presets);
   if (format === 'json')
     return JSON.stringify(
@@ -52,13 +56,13 @@ export function describeScenario(scenario: Scenario, format: string): string {
     'Parameters',
     ...params.map(
       (p) =>
-        `  ${p.name} = ${p.default}${p.unit ? ` ${p.unit}` : ''}${p.choices ? ` (${p.choices.join(', ')})` : p.min !== undefined ? ` (${p.min} to ${p.max})` : ` (${p.type})`}: ${p.what}`,
+        `  ${p.name} = ${p.default}${p.unit ? ` ${p.unit}` : ''}${p.choices ? ` (${p.choices.join(', ')})` : p.min !== undefined ? ` (${p.min} to ${p.max})` : ` (${p.type})`}: ${p.description}`,
     ),
     'Checks',
-    ...properties.map((p) => `  ${p.kind} ${p.name}: ${p.what}`),
+    ...properties.map((p) => `  ${p.kind} ${p.name}: ${p.description}`),
     'Metrics',
-    ...metrics.map((m) => `  ${m.name}${m.unit ? ` (${m.unit})` : ''}: ${m.what}`),
+    ...metrics.map((m) => `  ${m.name}${m.unit ? ` (${m.unit})` : ''}: ${m.description}`),
     'Buggy variants',
-    ...mutants.map((t) => `  ${t.name}: ${t.what} (fails "${t.breaks}")`),
+    ...mutants.map((t) => `  ${t.name}: ${t.description} (fails "${t.breaks}")`),
   ].join('\n');
 }
