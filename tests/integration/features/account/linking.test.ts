@@ -6,6 +6,7 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
+import { expectRejection } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);
@@ -124,7 +125,8 @@ describe('/settings link', () => {
     expect(await eve.runCommand(`/settings link ${first}`)).toContain('invalid or has expired');
     now += 10 * MINUTE_MS;
     expect(await eve.runCommand(`/settings link ${second}`)).toContain('invalid or has expired');
-    expect(await eve.runCommand('/settings link hello')).toContain('`hello` is not a valid code');
+    await eve.runCommand('/settings link hello');
+    expectRejection(eve.reply, '`hello`');
     await ana.runCommand('/settings link');
     for (let i = 0; i < 3; i++) await eve.runCommand('/settings link 0000-0000');
     expect(await eve.runCommand(`/settings link ${readLinkCode(ana)}`)).toContain('too many incorrect codes');

@@ -8,6 +8,7 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
+import { expectRejection } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);
@@ -113,7 +114,8 @@ describe('/settings', () => {
     await ana.fill('Edit', { remind: '07:15', easy: [] });
     expect(ana.replyText).toContain('Review reminder: **07:15');
     expect(ana.replyText).toContain('Easy days: **none**');
-    expect(await ana.fill('Edit', { interview: 'soon' })).toContain('`soon` is not a valid date');
+    await ana.fill('Edit', { interview: 'soon' });
+    expectRejection(ana.reply, '`soon`');
   });
 
   it.each([
@@ -152,14 +154,13 @@ describe('/settings', () => {
     ben.channel = 'elsewhere';
     expect(await ben.runCommand('/leaderboard all of=channel')).toContain('No one is on the leaderboard');
     const directChannel = { platform: 'discord', workspaceId: 'd1', channel: 'd1', isDirect: true };
-    expect(
-      await ben.sendEvent({
-        kind: 'command',
-        name: 'leaderboard',
-        argumentText: '',
-        channelRef: directChannel,
-      }),
-    ).toContain('Run this command in your study group’s server');
+    await ben.sendEvent({
+      kind: 'command',
+      name: 'leaderboard',
+      argumentText: '',
+      channelRef: directChannel,
+    });
+    expectRejection(ben.reply, 'server');
   });
 
   it('starts a study plan with an interview date, and ends it', async () => {

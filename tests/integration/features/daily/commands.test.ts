@@ -34,6 +34,7 @@ import {
 } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { unusedServices } from '../../../support/unused-services.ts';
 import { createFakeWorkers, type FakeWorkers } from '../../../support/workers.ts';
 
@@ -170,6 +171,7 @@ const loadReviewLog = async (name: string) => {
   const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: name });
   return store.answers.listByLearner(learner!.id);
 };
+const getSchedule = async () => (await store.schedules.listByWorkspace('page', 'page'))[0];
 const createManager = () => new TestUser('Bo', true);
 
 describe('/daily', () => {
@@ -193,7 +195,7 @@ describe('/daily', () => {
     const { id, question } = (await store.dailyPosts.findByDay(1, '2026-11-22'))!;
     activeBank = createQuestionBank(bank.questions.filter((q) => q.id !== question));
     await restart();
-    expect(await new TestUser('Ana').press(`daily:mine:${id}`)).toContain('This question was withdrawn');
+    expect(await new TestUser('Ana').press(`daily:mine:${id}`)).toContain('withdrawn');
     await tickAt(NOON + DAY_MS + HOUR_MS);
     expect(platform.posts.map((p) => p.edits.map((edit) => toPlainText(edit.blocks)))).toEqual([
       [expect.stringContaining('withdrawn, so its answers don’t count')],
@@ -222,17 +224,13 @@ describe('/daily', () => {
     expect(await ana.press('daily:mine:1')).toContain(confirmation.split('\n')[0]);
     expect(await cy.press(right)).toMatch(/^Your answer: \*\*[A-C]\*\* One/);
     for (const action of ['daily:mine:1', reworded])
-      expect(await ben.press(action)).toMatch(
-        /^\*\*The option you chose has since been changed or removed.*One for every candidate/s,
-      );
+      expect(await ben.press(action)).toMatch(inOrder('changed', 'One for every candidate'));
     await tickAt(NOON + DAY_MS + HOUR_MS);
     const closed = toPlainText(platform.posts[0]!.edits[0]!.blocks);
-    expect(closed).toContain('**All 2 answered correctly**: Ana, Cy.');
-    expect(closed).toContain(
-      '1 answer wasn’t counted because the chosen option was later changed or removed',
-    );
+    expect(closed).toMatch(inOrder(2, 'Ana, Cy.'));
+    expect(closed).toMatch(inOrder(1, 'counted', 'changed'));
     expect(await ana.press('daily:mine:1')).toContain('**Correct.**');
-    expect(await ben.press('daily:mine:1')).toContain('The option you chose has since been changed');
+    expect(await ben.press('daily:mine:1')).toContain('changed');
     await ben.press(listButtons(ben.reply!.blocks).find((b) => b.action.startsWith('quiz:answer'))!.action);
     expect(await loadReviewLog('Ben')).toHaveLength(1);
   });
@@ -242,16 +240,14 @@ describe('/daily', () => {
     await restart();
     const response = await createManager().runCommand('/daily post 13:00 Europe/Lisbon');
     expect(response).toContain('**every day at 13:00** Europe/Lisbon');
-    expect(response).toContain('The next question will be posted 2026-11-22 13:00 UTC.');
+    expect(response).toContain('2026-11-22 13:00 UTC');
     await tickAt(NOON + 59 * MINUTE_MS);
     expect(platform.posts).toEqual([]);
     await tickAt(NOON + HOUR_MS);
     await tickAt(NOON + HOUR_MS + MINUTE_MS);
     expect(platform.posts).toHaveLength(1);
     const post = getLastPost();
-    expect(toPlainText(post.reply.blocks)).toContain(
-      'Question of the day · consensus · level 2 · closes 2026-11-23 13:00 UTC',
-    );
+    expect(toPlainText(post.reply.blocks)).toMatch(inOrder('consensus', 'level 2', '2026-11-23 13:00 UTC'));
     expect(post.reply.dedupeKey).toBe('d2026-11-22-1');
 
     const [ana, ben, cy] = [new TestUser('Ana'), new TestUser('Be*n'), new TestUser('Cy')];
@@ -265,7 +261,7 @@ describe('/daily', () => {
     expect(await ana.press(right)).toMatch(/^Your new answer: \*\*[A-C]\*\* One/);
     expect(await ana.press(right)).toMatch(/^Your answer/);
     await ben.press(right);
-    expect(await cy.press(wrong)).toContain('2 other people have answered.');
+    expect(await cy.press(wrong)).toContain('2 other');
     expect(await loadReviewLog('Ana')).toEqual([]);
     const hidden = new TestUser('Hid');
     await hidden.press(right);
@@ -276,13 +272,11 @@ describe('/daily', () => {
 
     await tickAt(NOON + DAY_MS + HOUR_MS);
     expect(platform.posts.map(({ reply }) => reply.dedupeKey?.[0])).toEqual(['d', 'r', undefined, 'd']);
-    expect(toPlainText(getLastPost().reply.blocks)).toContain(
-      'Previous question: 3 of 4 answered correctly.',
-    );
+    expect(toPlainText(getLastPost().reply.blocks)).toContain('3 of 4');
     const closed = toPlainText(post.edits.at(-1)!.blocks);
     expect(closed).toContain('level 2 · closed');
     expect(closed).toContain('A vote is a promise.');
-    expect(closed).toContain('**3 of 4 answered correctly**: Ana, Be\\*n and 1 more.');
+    expect(closed).toMatch(inOrder('3 of 4', 'Ana, Be\\*n', '1 more'));
     expect(post.edits.at(-1)!.dedupeKey).toBe(post.reply.dedupeKey);
     expect(workers.charts.spread.at(-1)).toMatchObject({ people: 4, title: 'How people answered' });
     expect(workers.charts.spread.at(-1)?.rows.find((r) => r.right)).toMatchObject({ text: 'One', count: 3 });
@@ -302,16 +296,14 @@ describe('/daily', () => {
     const ownResult = await ana.press(listButtons(post.edits.at(-1)!.blocks)[0]!.action);
     expect(ownResult).toContain('**Correct.**  +20 points');
     expect(ownResult).toContain('(your answer) One');
-    expect(await cy.press(wrong.replace(/\d+$/, '0'))).toContain('This question closed 2026-11-23 13:00 UTC');
+    expect(await cy.press(wrong.replace(/\d+$/, '0'))).toMatch(inOrder('closed', '2026-11-23 13:00 UTC'));
     await store.learners.setHidden(
       (await store.learners.find({ platform: 'page', workspaceId: 'page', id: 'Ana' }))!.id,
       true,
     );
     await tickAt(now + MINUTE_MS);
     for (const { edits } of platform.posts.slice(0, 2))
-      expect(toPlainText(edits.at(-1)!.blocks)).toContain(
-        '**3 of 4 answered correctly**: Be\\*n and 2 more.',
-      );
+      expect(toPlainText(edits.at(-1)!.blocks)).toMatch(inOrder('3 of 4', ': Be\\*n', '2 more'));
     expect(await loadReviewLog('Ana')).toHaveLength(1);
   });
 
@@ -403,9 +395,10 @@ describe('/daily', () => {
   it('names a missing permission, keeps the schedule, notifies its creator once and posts when allowed', async () => {
     platform.blockedChannels.set('general', 'In #general I lack the permission Send Messages.');
     const bo = createManager();
-    expect(await bo.runCommand('/daily post at=13:00 timezone=UTC')).toContain(
-      '⚠ **I can’t post in that channel yet.** In #general I lack the permission Send Messages. The schedule is saved',
+    expect(await bo.runCommand('/daily post at=13:00 timezone=UTC')).toMatch(
+      inOrder('⚠', 'In #general I lack the permission Send Messages.'),
     );
+    expect(await getSchedule()).toBeDefined();
     platform.blockedChannels.clear();
     await tickAt(NOON + HOUR_MS);
     expect(platform.posts).toHaveLength(1);
@@ -416,7 +409,7 @@ describe('/daily', () => {
     expect(toPlainText(platform.directMessages[0]!.reply.blocks)).toContain(
       'I lack the permission Send Messages',
     );
-    expect(await bo.runCommand('/daily list')).toContain('⚠ The last post failed: In #general I lack');
+    expect(await bo.runCommand('/daily list')).toMatch(inOrder('⚠', 'In #general I lack'));
     platform.blockedChannels.clear();
     for (let hour = 5; hour < 8; hour++) await tickAt(NOON + DAY_MS + hour * HOUR_MS);
     const inChannel = platform.posts.filter((p) => p.channelRef.channel === 'general');
@@ -427,26 +420,25 @@ describe('/daily', () => {
   it('cannot be scheduled where the bot is only a guest', async () => {
     const mia = new TestUser('Mia', true);
     const channelRef = { platform: 'discord', workspaceId: 's1', channel: 'c1', guest: true };
-    expect(
-      await mia.sendEvent({ kind: 'command', name: 'daily', argumentText: 'post at=09:00', channelRef }),
-    ).toContain('until a server manager adds me');
+    await mia.sendEvent({ kind: 'command', name: 'daily', argumentText: 'post at=09:00', channelRef });
+    expectRejection(mia.reply, 'manager');
     expect(await store.schedules.listByWorkspace('discord', 's1')).toEqual([]);
   });
 
   it('rejects invalid input with an explanation', async () => {
     const bo = createManager();
-    expect(await bo.runCommand('/daily post at=13:00 timezone=Europe/Lisbn')).toMatch(
-      /Unknown time zone `Europe\/Lisbn`\. Did you mean `Europe\/Lisbon`\?/,
-    );
-    expect(await bo.runCommand('/daily post at=25:70')).toMatch(
-      /`25:70` isn't a valid time\. Use a format like 09:00/,
-    );
-    expect(await bo.runCommand('/daily post')).toMatch(/^Specify a time/);
-    expect(await bo.runCommand('/daily post at=9 topic=consensu')).toMatch(/Did you mean `consensus`/);
-    expect(await bo.runCommand('/daily post at=9 topic=clocks level=1')).toBe(
-      'There are no clocks questions at level 1.',
-    );
-    expect(await bo.runCommand('/daily pause 2020-01-01')).toMatch(/^No daily question is scheduled here/);
+    await bo.runCommand('/daily post at=13:00 timezone=Europe/Lisbn');
+    expectRejection(bo.reply, '`Europe/Lisbn`', '`Europe/Lisbon`');
+    await bo.runCommand('/daily post at=25:70');
+    expectRejection(bo.reply, '`25:70`', '09:00');
+    await bo.runCommand('/daily post');
+    expectRejection(bo.reply, 'time');
+    await bo.runCommand('/daily post at=9 topic=consensu');
+    expectRejection(bo.reply, '`consensu`', '`consensus`');
+    await bo.runCommand('/daily post at=9 topic=clocks level=1');
+    expectRejection(bo.reply, 'clocks', 'level 1');
+    await bo.runCommand('/daily pause 2020-01-01');
+    expectRejection(bo.reply, 'scheduled');
     expect(await new TestUser('Ana').runCommand('/daily post at=13:00')).toMatch(
       /Only a web app administrator/,
     );
@@ -456,19 +448,16 @@ describe('/daily', () => {
   it('pauses, resumes, stops and restarts, without posting twice on a day when the time is changed', async () => {
     const bo = createManager();
     await bo.runCommand('/daily post at=13:00 timezone=UTC');
-    expect(await bo.runCommand('/daily pause 2026-11-25')).toBe(
-      'Daily questions are paused until 2026-11-25. The next question will be posted 2026-11-25 13:00 UTC.',
+    expect(await bo.runCommand('/daily pause 2026-11-25')).toMatch(
+      inOrder('2026-11-25', '2026-11-25 13:00 UTC'),
     );
+    expect(await getSchedule()).toMatchObject({ pausedUntil: '2026-11-25' });
     await tickAt(NOON + DAY_MS + HOUR_MS + MINUTE_MS);
     expect(platform.posts).toEqual([]);
-    expect(await bo.runCommand('/daily resume')).toContain(
-      'The next question will be posted 2026-11-24 13:00 UTC',
-    );
+    expect(await bo.runCommand('/daily resume')).toContain('2026-11-24 13:00 UTC');
     await tickAt(NOON + 2 * DAY_MS + HOUR_MS);
     expect(platform.posts).toHaveLength(1);
-    expect(await bo.runCommand('/daily post at=16:00')).toContain(
-      'The next question will be posted 2026-11-25 16:00 UTC.',
-    );
+    expect(await bo.runCommand('/daily post at=16:00')).toContain('2026-11-25 16:00 UTC');
     await bo.runCommand('/daily stop');
     expect(await bo.press(listButtons(bo.reply!.blocks)[0]!.action)).toContain('Daily questions are stopped');
     await tickAt(NOON + 4 * DAY_MS);
@@ -489,11 +478,16 @@ describe('/daily', () => {
       topic: 'any',
       level: '1-3',
     });
-    expect(response).toContain('**Mon, Tue, Sun at 18:30** Asia/Kolkata · all topics, levels 1 to 3');
-    expect(await new TestUser('Ana').runCommand('/daily now')).toContain(
-      'hasn’t been posted yet (next post: 2026-11-22 13:00 UTC)',
-    );
-    expect(await bo.runCommand('/daily now')).toMatch(/^Today’s question has been posted/);
+    expect(response).toMatch(inOrder('Mon, Tue, Sun', '18:30', 'Asia/Kolkata', 1, 3));
+    expect(await getSchedule()).toMatchObject({
+      minuteOfDay: 18 * 60 + 30,
+      weekdays: [1, 2, 7],
+      minLevel: 1,
+      maxLevel: 3,
+    });
+    expect(await new TestUser('Ana').runCommand('/daily now')).toContain('2026-11-22 13:00 UTC');
+    await bo.runCommand('/daily now');
+    expect(platform.posts).toHaveLength(1);
     await tickAt(NOON + 2 * HOUR_MS);
     expect(platform.posts).toHaveLength(1);
     expect(await new TestUser('Ana').runCommand('/daily now')).toContain(
@@ -517,9 +511,12 @@ describe('/daily', () => {
         runs: ['50'],
         until: '2026-12-01',
       }),
-    ).toMatch(
-      /harder through the week · 50% generated from simulations · open for 8 h · skips 12-25, 2026-12-30\.\.2027-01-01 · paused until 2026-12-01/,
-    );
+    ).toMatch(inOrder('50%', '8 h', '12-25, 2026-12-30..2027-01-01', '2026-12-01'));
+    expect(await getSchedule()).toMatchObject({
+      isDifficultyRising: true,
+      generatedPercent: 50,
+      closeAfterMinutes: 480,
+    });
     const schedules = await store.schedules.listByWorkspace('page', 'page');
     expect(schedules.map((s) => s.channelRef.channel)).toEqual(['quiet']);
     expect(getFormValues('More options')).toEqual({
@@ -536,15 +533,16 @@ describe('/daily', () => {
     expect(getFormValues('More options').off).toBe('');
     const otherFields = { close: '', order: ['even'], runs: ['25'], until: '' };
     expect(await bo.fill(findAction('More options'), { off: '', ...otherFields })).toMatch(
-      /from simulations · open until the next question · skips 2026-12-01, .* and 8 more\./,
+      inOrder('2026-12-01, ', '8 more'),
     );
+    expect((await getSchedule())?.closeAfterMinutes).toBeUndefined();
     expect(await bo.fill(findAction('More options'), { off: 'none', ...otherFields })).not.toContain('skips');
     const refused = await bo.fill(findAction('More options'), {
       off: 'xmas',
       ...otherFields,
       close: '8h',
     });
-    expect(refused).toContain("`xmas` isn't a valid date. Enter a date (2026-12-25)");
+    expect(refused).toMatch(inOrder('`xmas`', '2026-12-25'));
     expect(refused).toContain('You wrote:\n**off** xmas\n**close** 8h');
     await bo.runCommand('/daily post channel=#quiet at=14:00');
     expect(getFormValues('Edit')).toMatchObject({ at: '14:00', timezone: 'UTC' });
@@ -563,9 +561,10 @@ describe('personal schedules', () => {
   it("send a private question at the learner's chosen time with the usual quiz buttons", async () => {
     const ana = new TestUser('Ana');
     ana.direct = true;
-    expect(await ana.runCommand('/daily post at=13:00 timezone=UTC level=2')).toContain(
-      'Your personal daily question: **every day at 13:00** UTC',
+    expect(await ana.runCommand('/daily post at=13:00 timezone=UTC level=2')).toMatch(
+      inOrder('13:00', 'UTC'),
     );
+    expect(await store.schedules.get(1)).toMatchObject({ kind: 'personal', minuteOfDay: 13 * 60 });
     await tickAt(NOON + HOUR_MS);
     await restart();
     await tickAt(NOON + HOUR_MS + 5 * MINUTE_MS);
@@ -585,7 +584,7 @@ describe('personal schedules', () => {
     const recipient = { learner, user, channelRef: createWebChannelRef('general') };
     expect(
       await startPersonalSchedule('reminder', { minuteOfDay: 23 * 60 }, recipient, getServices()),
-    ).toMatch(/between 07:00 and 22:00/);
+    ).toMatch(inOrder('07:00', '22:00'));
     platform.usersBlockingDms.add('Ana');
     expect(
       await startPersonalSchedule('reminder', { minuteOfDay: 19 * 60 }, recipient, getServices()),
@@ -606,7 +605,7 @@ describe('personal schedules', () => {
     await ana.press(listButtons(ana.reply!.blocks).find((b) => b.label === 'I don’t know')!.action);
     for (let minute = 0; minute < 3; minute++) await tickAt(evening + DAY_MS + minute * MINUTE_MS);
     expect(platform.posts).toHaveLength(1);
-    expect(toPlainText(getLastPost().reply.blocks)).toMatch(/^\*\*You have 1 review due\.\*\*/);
+    expect(toPlainText(getLastPost().reply.blocks)).toContain('1 review');
     const press = (label: string) =>
       ana.press(listButtons(getLastPost().reply.blocks).find((b) => b.label === label)!.action);
     expect(await press('Review now')).toContain('How many votes');

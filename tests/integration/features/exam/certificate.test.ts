@@ -19,6 +19,7 @@ import { qualifyForCertificate } from '../../../support/exam.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
 import { verifyCredentialIndependently } from '../../../support/independent-verifier.ts';
 import { QUORUM_MAIN } from '../../../support/process.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 
 async function awardCertificate() {
   const hall = await createExamFixture();
@@ -126,7 +127,8 @@ it('reports the revocation date of a revoked certificate, even after its holder 
       channelRef: { platform: 'page', workspaceId: 'elsewhere', channel: 'c' },
     }),
   ).toContain('Only the certificate holder');
-  expect(await dee.sendEvent(press)).toContain('This confirmation has expired');
+  await dee.sendEvent(press);
+  expectRejection(dee.reply, 'expired');
   await dee.runCommand(`/assess revoke ${getCredentialDetails(JSON.parse(second)).code}`);
   await dee.press('Revoke');
   expect(await submitName('Zoë')).toContain('pass the knowledge exam again');
@@ -137,7 +139,7 @@ it('reports the revocation date of a revoked certificate, even after its holder 
 
 it('explains what is wrong with an invalid name or verification input', async () => {
   const { submitName, stranger, verifyFile, png } = await awardCertificate();
-  expect(await submitName('a'.repeat(500))).toContain('up to 60 characters, but you entered 500');
+  expect(await submitName('a'.repeat(500))).toMatch(inOrder(60, 500));
   for (const name of ['<b>Ana</b>', '**Ana**', '@everyone', ' '])
     expect(await submitName(name)).toContain('Markup, links and emoji aren’t allowed');
   expect(await stranger.runCommand('/assess verify rubbish')).toContain('looks like');

@@ -14,6 +14,7 @@ import {
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
 import { passExercise, qualifyForCertificate } from '../../../support/exam.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
+import { expectRejection } from '../../../support/replies.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -70,7 +71,8 @@ it('allows one exam at a time, one answer per question and none after the time l
   await ana.answerQuestion(5);
   expect(await ana.runCommand('/assess start')).toMatch(/already in progress.*Question 2.*59 minutes left/s);
   ana.reply = ben.reply = firstQuestionReply;
-  expect(await ben.press('I don’t know')).toContain('belongs to someone else');
+  await ben.press('I don’t know');
+  expectRejection(ben.reply, 'someone else');
   expect(await ana.press('I don’t know')).toMatch(/already answered question 1.*Question 2/s);
   const { items, learner } = await ana.getAttempt();
   expect(items.map(({ answer }) => answer?.right)).toEqual([true, undefined]);
@@ -135,9 +137,8 @@ it('counts each exercise once and ignores locally graded ones', async () => {
   expect(await ana.runCommand('/assess')).toMatch(
     /✓ Solve a consensus.*\n○ Solve a pattern.*\n○ Solve a third/,
   );
-  expect(await ana.sendEvent({ kind: 'submit', action: 'assess:name', fields: { name: 'Ana' } })).toContain(
-    'still need to complete',
-  );
+  await ana.sendEvent({ kind: 'submit', action: 'assess:name', fields: { name: 'Ana' } });
+  expectRejection(ana.reply, 'complete');
 });
 
 it('fails a design that works only without faults and passes a resilient one a day later', async () => {

@@ -25,6 +25,7 @@ import {
   type GradingTestApp,
   getBuggyRaftSource,
 } from '../../../support/grading.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { TestUser } from '../../../support/test-app.ts';
 
 let site: GradingTestApp;
@@ -61,7 +62,8 @@ it('shows the task, a starter file, and one hint at a time', async () => {
   expect(ana.file('.ts')).toContain('onMessage');
   expect(await ana.press('Hint')).toMatch(/\n1\. .*\n\[Submit\] \[Next hint\]$/);
   expect(await ana.press('Next hint')).toMatch(/\n1\. .*\n2\. /);
-  expect(await ana.runCommand('/exercise submit leader')).toContain('Did you mean `leader-election`?');
+  await ana.runCommand('/exercise submit leader');
+  expectRejection(ana.reply, '`leader-election`');
 });
 
 it.each(listExerciseIds())(
@@ -94,8 +96,8 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
   expect(trace).toMatch(/ sends #\d+ [\s\S]*✗ The check/);
   expect(replyText).toMatch(/--stage \S+ --seed \d+ --trace/);
   expect(await ben.runCommand('/exercise show raft')).toMatch(/✓ 1\. .*\n\*\*2\. Replicate the log/);
-  expect(await ben.runCommand('/exercise status')).toContain(
-    '1 of 5 stages in TypeScript, 1 attempt, 3 of 4 runs passed on the best one',
+  expect(await ben.runCommand('/exercise status')).toMatch(
+    inOrder('1 of 5', 'TypeScript', '1 attempt', '3 of 4'),
   );
   const review = await site.learning.startReview(await ben.learner(), 5, Date.now());
   expect(review?.sessionItem.session.questions).toEqual(Array(2).fill(expect.stringContaining('raft')));
@@ -111,15 +113,14 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
   expect(await submitSource(ben, await createUnpublishedSolution('raft'), 'raft')).toContain('+600 points');
   await site.store.leaderboards.rebuild();
   expect(await getPoints(ben)).toBe(750);
-  expect(await ben.runCommand('/progress')).toContain(
-    'Exercises: You’ve solved **1** of the 1 you started, in 2 attempts',
-  );
+  expect(await ben.runCommand('/progress')).toMatch(inOrder('Exercises', 1, 1, '2 attempts'));
 
   await ben.runCommand('/privacy export');
   expect(ben.file('.json')).toContain('const majorityIndex = matchIndexes[0]');
   await ben.runCommand('/privacy erase');
   await ben.press('Erase everything');
-  expect(await cleo.press('Step ▶')).toContain('That run is no longer available');
+  await cleo.press('Step ▶');
+  expectRejection(cleo.reply, 'no longer available');
 });
 
 it('reopens a failure that was saved under the former name of its check', async () => {
@@ -185,7 +186,8 @@ it('reports an error with its line, and offers the form again after an empty sub
   expect(await submitSource(eva, '\nexport default class {\n  onStart() { for (;;); }\n}')).toMatch(
     /Line 3: onStart on n1 did not finish.*\nonStart\(\) \{ for/,
   );
-  expect(await submitSource(eva, '')).toContain('Your submission was empty. Upload a file (.ts, .js');
+  await submitSource(eva, '');
+  expectRejection(eva.reply, 'empty', '.ts, .js');
 });
 
 it('an exception comes with its seed, the learner’s frames and a trace of what they printed', async () => {
@@ -201,9 +203,11 @@ it('an exception comes with its seed, the learner’s frames and a trace of what
 it('an internal error is reported as such, is not an attempt, and returns the pasted code', async () => {
   const finn = createUser('Finn');
   vi.spyOn(site.grading, 'grade').mockRejectedValueOnce(new Error('a checker threw'));
-  expect(await submitSource(finn, 'my code')).toMatch(/went wrong on my end[\s\S]*my code/);
+  await submitSource(finn, 'my code');
+  expectRejection(finn.reply, 'incident', 'my code');
   expect(site.errors.splice(0)).toHaveLength(1);
-  expect(await finn.runCommand('/exercise status')).toContain('haven’t submitted any solutions yet');
+  await finn.runCommand('/exercise status');
+  expect(await site.store.exerciseAttempts.listByLearner((await finn.learner()).id)).toEqual([]);
 });
 
 /** Calls an endpoint of the web app, and returns its output or its failure message. */

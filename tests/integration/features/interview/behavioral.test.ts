@@ -6,6 +6,7 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import { silentLog } from '../../../support/log.ts';
 import { platformStarters } from '../../../support/platforms.ts';
+import { expectRejection } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const HOUR_MS = 3_600_000;
@@ -54,8 +55,8 @@ it('follows up on what a story left out and summarizes it privately', async () =
   expect(await write(ana, 'We added a cache. In the end, the pages were much faster.')).toContain(
     'I’m listening',
   );
-  expect(await ana.press('Done')).toContain('what did you personally do?');
-  expect(ana.form('Answer').about).toContain('what did you personally do?');
+  expect(await ana.press('Done')).toContain('personally');
+  expect(ana.form('Answer').about).toContain('personally');
   // This answer also supplies the data, so that follow-up is dropped.
   expect(await ana.fill('Answer', { words: 'I profiled the service and wrote the cache.' })).toContain(
     'a number',
@@ -83,21 +84,23 @@ it('lets a partner drive the round and leave feedback, which follows its author�
   const joinAction = ben.button('Join as partner').action;
   await ben.press('Join as partner');
   const cem = new TestUser(() => site, 'Cem', 'slack');
-  expect(await cem.sendEvent({ kind: 'press', action: joinAction })).toContain('already has a partner');
+  await cem.sendEvent({ kind: 'press', action: joinAction });
+  expectRejection(cem.reply, 'partner');
   expect(await ana.sendEvent({ kind: 'press', action: ben.button('Partner guide').action })).toContain(
     'Only the',
   );
   expect(await write(ana, TEAM_STORY)).toBe('');
-  expect(await ben.press('Partner guide')).toMatch(/strong answer[\s\S]*what did you personally do\?/);
+  expect(await ben.press('Partner guide')).toContain('personally');
 
   const pressInGuide = (label: string) =>
     ben.sendEvent({ kind: 'press', action: ben.button(label).action, private: true });
   expect(await pressInGuide('Ask follow-up')).not.toContain('personally');
-  expect(toPlainText(platform.posts.at(-1)!.reply.blocks)).toContain('what did you personally do?');
+  expect(toPlainText(platform.posts.at(-1)!.reply.blocks)).toContain('personally');
   await write(ben, 'end');
   expect(await ben.fill('Leave feedback', { feedback: 'Lead with the stakes.' })).not.toContain('stakes');
   const summaryAction = ben.button('Show my summary').action;
-  expect(await ben.press('Show my summary')).toContain('Only the candidate');
+  await ben.press('Show my summary');
+  expectRejection(ben.reply, 'candidate');
   expect(await ana.sendEvent({ kind: 'press', action: summaryAction })).toMatch(
     /Feedback from Ben.*\n> Lead with/,
   );
@@ -117,9 +120,10 @@ it('takes over when the partner disappears', async () => {
   await ben.press('Join as partner');
   await write(ana, TEAM_STORY);
   const { action } = ben.button('Continue alone');
-  expect(await ben.press('Continue alone')).toContain('Only the candidate');
+  await ben.press('Continue alone');
+  expectRejection(ben.reply, 'candidate');
   await ana.sendEvent({ kind: 'press', action });
-  expect(await write(ana, 'done')).toContain('what did you personally do?');
+  expect(await write(ana, 'done')).toContain('personally');
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:star-join:1' })).toContain('on their own');
 });
 
@@ -150,21 +154,25 @@ it('gives the same reply and changes nothing when a restart replays an event', a
 
 it('never lets an abandoned round get in the way', async () => {
   await startRound();
-  expect(await ben.runCommand(START)).toContain('Another interview is in progress');
-  expect(await ben.runCommand('/mock start')).toContain('Another interview is in progress');
+  await ben.runCommand(START);
+  expectRejection(ben.reply, 'in progress');
+  await ben.runCommand('/mock start');
+  expectRejection(ben.reply, 'in progress');
   expect(await ana.runCommand(START)).toContain('The previous one has ended');
   now += 2 * HOUR_MS;
   expect(await ben.runCommand(START)).toContain('started a behavioral round');
   now += 25 * HOUR_MS;
   expect(await write(ben, TEAM_STORY)).toContain('after a day without activity');
-  expect(await ana.runCommand('/mock status')).toContain('don’t have an interview in progress');
+  await ana.runCommand('/mock status');
+  expectRejection(ana.reply, 'in progress');
 });
 
 it('ends the round in this thread and leaves a system design interview elsewhere running', async () => {
   await startRound();
   ana.thread = 'other';
   await ana.runCommand('/mock start');
-  expect(await ana.runCommand(START)).toContain('still running here');
+  await ana.runCommand(START);
+  expectRejection(ana.reply, 'running');
   ana.thread = 't';
   expect(await ana.runCommand('/mock end')).toContain('end of the behavioral round');
   expect(await site.store.interviews.findActive((await ana.learner()).id)).toBeDefined();

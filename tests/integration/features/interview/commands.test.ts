@@ -13,6 +13,7 @@ import {
   startMockInterview,
   writeInThread,
 } from '../../../support/interviews.ts';
+import { expectRejection } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const problem = getProblem('ticket-sales');
@@ -167,7 +168,8 @@ it('announces when time is up and ends an abandoned interview', async () => {
 it('responds to invalid requests with helpful messages', async () => {
   const ana = createUser('Ana');
   expect(await ana.runCommand('/mock start problem=tiket-sales')).toContain('Did you mean `ticket-sales`?');
-  expect(await ana.runCommand('/mock end')).toContain('You don’t have an interview in progress');
+  await ana.runCommand('/mock end');
+  expectRejection(ana.reply, 'in progress');
   await startMockInterview(ana, problem.id);
   const hint = ana.button('Hint');
   ana.thread = undefined;
@@ -181,7 +183,8 @@ it('responds to invalid requests with helpful messages', async () => {
   );
 
   await ana.runCommand('/mock end');
-  expect(await ana.sendEvent({ kind: 'press', action: hint.action })).toContain('This interview is over');
+  await ana.sendEvent({ kind: 'press', action: hint.action });
+  expectRejection(ana.reply, 'over');
 });
 
 it('includes the interview in `/privacy` exports and erases it with the learner', async () => {

@@ -5,6 +5,7 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { getRequirement, writeInThread } from '../../../support/interviews.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 let site: TestApp;
@@ -70,15 +71,18 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
     TestUser,
     TestUser,
   ];
-  expect(await ana.press('Join as interviewer')).toContain('You are the candidate');
+  await ana.press('Join as interviewer');
+  expectRejection(ana.reply, 'candidate');
   expect(await ben.press('Join as interviewer')).toMatch(
-    /\*\*Ben\*\* joined as the interviewer[\s\S]*5 minutes left in this section, 45 min overall/,
+    inOrder('Ben', 'interviewer', '5 minutes', '45 min'),
   );
-  expect(await eva.press('Join as interviewer')).toContain('That role is full');
+  await eva.press('Join as interviewer');
+  expectRejection(eva.reply, 'full');
 
   const startReply = ben.reply;
   ana.reply = startReply;
-  expect(await ana.press('Interviewer guide')).toContain('Only interviewers and observers');
+  await ana.press('Interviewer guide');
+  expectRejection(ana.reply, 'interviewers', 'observers');
   expect(await ben.sendEvent({ kind: 'message', text: 'What would you like to know?' })).toMatch(
     /^Got it\. Everything you send/,
   );
@@ -95,7 +99,8 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   expect(ben.replyText).toMatch(/^\*\*Capacity estimation\*\* · 4 minutes/);
   await ben.press('End interview');
   ana.reply = ben.reply;
-  expect(await ana.press('Score candidate')).toContain('You can’t submit an interviewer score for yourself');
+  await ana.press('Score candidate');
+  expectRejection(ana.reply, 'yourself');
   const result = await submitScores(ben, ben, '3', 'yes', '“Let me clarify first”, before anything else');
   expect(result).toMatch(
     /^Hire, 1 to 0\n[\s\S]*Requirements: 3 of 4, Clarified scale[\s\S]*: hire\. “Let me clarify.*\(message 1\)/,
@@ -103,7 +108,8 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   // The automatic feedback is public only if the candidate shares it.
   expect(result).not.toMatch(/checks? passed|Next steps/);
   ben.reply = ana.reply = posts.at(-1);
-  expect(await ben.press('Share scorecard')).toContain('someone else’s interview');
+  await ben.press('Share scorecard');
+  expectRejection(ben.reply, 'someone else');
   expect(await ana.press('Share scorecard')).toMatch(/scored by the interviewers.*checks? passed/s);
   const exportVotes = async (user: TestUser) =>
     (await site.store.learners.exportData((await user.learner()).id)).interviewVotesReceived;
@@ -122,7 +128,8 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
     'Ina',
   )) as [TestUser, TestUser, TestUser, TestUser, TestUser];
   await ben.press('Join as interviewer');
-  expect(await ben.press('Start interview')).toContain('A panel needs at least 2 interviewers');
+  await ben.press('Start interview');
+  expectRejection(ben.reply, 2, 'interviewers');
   ben.reply = eva.reply;
   for (const user of [eva, tom]) await user.press('Join as interviewer');
   await ina.press('Join as observer');
@@ -135,12 +142,11 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
   await ben.press('End interview');
   const endMessageViewer = new TestUser(() => site, 'the thread');
   endMessageViewer.reply = ben.reply;
-  expect(await submitScores(ben, endMessageViewer, '2', 'no', 'x')).toMatch(
-    /\*\*Ben\*\* submitted their scores\. Waiting for 2 more interviewers/,
-  );
+  expect(await submitScores(ben, endMessageViewer, '2', 'no', 'x')).toMatch(inOrder('Ben', '2 more'));
   expect(toPlainText(posts[0]!.blocks)).not.toMatch(/of 4|no hire/);
   ben.reply = endMessageViewer.reply;
-  expect(await ben.press('Score candidate')).toContain('You have already submitted');
+  await ben.press('Score candidate');
+  expectRejection(ben.reply, 'already');
   await submitScores(ina, endMessageViewer, '1', 'no', 'for practice');
   expect(posts).toHaveLength(1);
   await submitScores(
@@ -171,10 +177,12 @@ it('reveals scores without a missing interviewer only after a waiting period, an
   now += 3_600_000;
   expect(await submitScores(ben, endMessageViewer, '3', 'yes', 'x')).toContain('From 2026-12-17 19:15 UTC');
   eva.reply = posts.at(-1);
-  expect(await eva.press('Show debrief now')).toContain('Submit your own scores first');
+  await eva.press('Show debrief now');
+  expectRejection(eva.reply, 'own scores');
   ben.reply = posts.at(-1);
   now += 14 * 60_000;
-  expect(await ben.press('Show debrief now')).toContain('**Eva** can still vote until 2026-12-17 19:15 UTC');
+  await ben.press('Show debrief now');
+  expectRejection(ben.reply, 'Eva', '2026-12-17 19:15 UTC');
   now += 60_000;
   for (const isRepeat of [false, true]) {
     ben.reply = posts.at(-1);
@@ -195,7 +203,8 @@ it('lets candidates rate the interview and score themselves privately, and adds 
   await ana.press('End interview');
   const endReply = ana.reply;
   ben.reply = endReply;
-  expect(await ben.press('4')).toContain('someone else’s interview');
+  await ben.press('4');
+  expectRejection(ben.reply, 'someone else');
   expect(await ana.press('4')).toContain('4 out of 5');
   ana.reply = endReply;
   await ana.press('My scorecard');
@@ -248,9 +257,11 @@ it('lets a late observer score every area but not end the interview or change ro
   await ben.press('Join as interviewer');
   await ina.press('Join as observer');
   ina.reply = ana.reply;
-  expect(await ina.press('Join as interviewer')).toContain('You already joined as an observer');
+  await ina.press('Join as interviewer');
+  expectRejection(ina.reply, 'observer');
   ina.reply = ben.reply;
-  expect(await ina.press('End interview')).toContain('can control the timer');
+  await ina.press('End interview');
+  expectRejection(ina.reply, 'timer');
   await ben.press('End interview');
   ina.reply = ben.reply;
   await ina.press('Score candidate');

@@ -3,6 +3,7 @@ import type { AppServices } from '../../../../src/app/services.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const MINUTE_MS = 60_000;
@@ -69,6 +70,11 @@ async function requestPartner(name: string, zone: string, hours: Record<string, 
   return user;
 }
 
+async function isWaitingForPartner(user: TestUser): Promise<boolean> {
+  const partner = await site.store.partners.get((await user.learner()).id, user.lastEvent!.channelRef);
+  return partner?.waitingSince !== undefined;
+}
+
 /** Matches Ana and Ben for a meeting on Friday at 19:00 Lisbon time. */
 async function matchAnaAndBen(): Promise<[TestUser, TestUser]> {
   const ana = await requestPartner('Ana', 'Europe/Lisbon', { workdays: ['19'] });
@@ -78,39 +84,33 @@ const FRIDAY = START + 25 * HOUR_MS;
 
 it('matches two people, reminds them, opens a thread and swaps their roles halfway', async () => {
   const ana = await requestPartner('Ana', 'Europe/Lisbon', { workdays: ['18', '19'] });
-  expect(ana.replyText).toMatch(
-    /No one else is looking for a partner yet[\s\S]*Mon–Fri 18:00–19:00\*\* \(Lisbon\)[\s\S]*Start a solo interview/,
-  );
+  expect(ana.replyText).toMatch(inOrder('Mon–Fri 18:00–19:00', 'Lisbon', 'Start a solo interview'));
+  expect(await isWaitingForPartner(ana)).toBe(true);
   const ben = await requestPartner('Ben', 'Europe/Madrid', { workdays: ['20', '21'], weekend: ['9'] });
-  expect(ben.replyText).toMatch(/You’re matched with Ana\*\* for 2026-12-18 19:00 UTC/);
-  expect(openLastDirectMessage(ana)).toMatch(
-    /You have a partner[\s\S]*with \*\*Ben\*\* is scheduled for .* in #general/,
-  );
-  expect(ana.replyText).toContain('For **Ben** in Madrid, that is Fri 18 December, 20:00.');
+  expect(ben.replyText).toMatch(inOrder('Ana', '2026-12-18 19:00 UTC'));
+  expect(openLastDirectMessage(ana)).toMatch(inOrder('Ben', '2026-12-18 19:00 UTC', '#general'));
+  expect(ana.replyText).toMatch(inOrder('Ben', 'Madrid', 'Fri 18 December, 20:00'));
   const calendarFile = ana.file('.ics');
   expect(calendarFile).toMatch(/DTSTART:20261218T190000Z\r\nDTEND:20261218T203000Z/);
   expect(calendarFile).toContain('SEQUENCE:0');
 
   await advanceTo(START + 24 * HOUR_MS);
   expect(platform.directMessages).toHaveLength(4);
-  expect(openLastDirectMessage(ben)).toMatch(
-    /^Reminder: your mock interview with \*\*Ana\*\* starts 2026-12-18 19:00 UTC/,
-  );
+  expect(openLastDirectMessage(ben)).toMatch(inOrder('Reminder', 'Ana', '2026-12-18 19:00 UTC'));
   await advanceTo(START + 25 * HOUR_MS);
-  expect(openLastThreadMessage(ana, ben)).toMatch(/^@Ana @Ben\nIt’s time to start[\s\S]*\[Check in\]/);
+  expect(openLastThreadMessage(ana, ben)).toMatch(inOrder('@Ana @Ben\n', '[Check in]'));
   const eva = Object.assign(new TestUser(() => site, 'Eva'), { thread: ana.thread });
-  expect(await eva.runCommand('/mock start')).toContain('reserved for a scheduled session');
-  expect(await ana.press('Check in')).toBe('**Ana** checked in. Waiting for **Ben**.');
+  await eva.runCommand('/mock start');
+  expectRejection(eva.reply, 'reserved');
+  expect(await ana.press('Check in')).toMatch(inOrder('Ana', 'Ben'));
   expect(await ben.press('Check in')).toMatch(
-    /^\*\*Ana\*\* is the candidate, and \*\*Ben\*\* is the interviewer[\s\S]*Requirements[\s\S]*\[Interviewer guide\]/,
+    inOrder('Ana', 'candidate', 'Ben', 'interviewer', 'Requirements', '[Interviewer guide]'),
   );
   expect(await ben.press('Interviewer guide')).toContain('Interviewer guide:');
 
   await ana.runCommand('/mock end');
-  expect(ana.replyText).toMatch(/\*\*Time to switch\.\*\* Now \*\*Ben\*\* is the candidate/);
-  expect(await ana.press('Swap roles')).toMatch(
-    /^\*\*Ben\*\* is the candidate, and \*\*Ana\*\* is the interviewer/,
-  );
+  expect(ana.replyText).toMatch(inOrder('Ben', 'candidate', '[Swap roles]'));
+  expect(await ana.press('Swap roles')).toMatch(inOrder('Ben', 'candidate', 'Ana', 'interviewer'));
   await ben.runCommand('/mock end');
   expect(ben.replyText).toContain('Both interviews are complete');
   await advanceTo(now + HOUR_MS);
@@ -120,23 +120,19 @@ it('matches two people, reminds them, opens a thread and swaps their roles halfw
 it('frees the partner of someone who cancels and puts them first in line', async () => {
   const [ana, ben] = await matchAnaAndBen();
   const eva = await requestPartner('Eva', 'Europe/Lisbon', { workdays: ['19'] });
-  expect(eva.replyText).toContain('No one else is looking for a partner yet');
+  expect(await isWaitingForPartner(eva)).toBe(true);
   openLastDirectMessage(ben);
-  expect(await ben.press('I can’t attend')).toMatch(
-    /^Cancel the session scheduled for 2026-12-18 19:00 UTC\? Your partner will be notified/,
-  );
-  expect(await ben.press('Cancel session')).toContain('The session is canceled');
-  expect(openLastDirectMessage(ana)).toMatch(
-    /^\*\*Ben\*\* can’t make it\. Your .* 2026-12-18 19:00 UTC, has been canceled/,
-  );
+  expect(await ben.press('I can’t attend')).toMatch(inOrder('2026-12-18 19:00 UTC', '[Cancel session]'));
+  await ben.press('Cancel session');
+  expect(await site.store.meetings.get(1)).toMatchObject({ endReason: 'cancelled' });
+  expect(openLastDirectMessage(ana)).toMatch(inOrder('Ben', '2026-12-18 19:00 UTC', 'canceled'));
   expect(ana.file('.ics')).toMatch(/METHOD:CANCEL[\s\S]*SEQUENCE:1[\s\S]*STATUS:CANCELLED/);
-  expect(openLastDirectMessage(ben)).toMatch(/^Your mock interview .* has been canceled/);
+  expect(openLastDirectMessage(ben)).toContain('canceled');
   expect(ben.file('.ics')).toContain('METHOD:CANCEL');
-  expect(await ana.press('Find a new partner')).toMatch(
-    /You’re matched with Eva\*\* for 2026-12-18 19:00 UTC/,
-  );
+  expect(await ana.press('Find a new partner')).toMatch(inOrder('Eva', '2026-12-18 19:00 UTC'));
   // The same two people are not matched for the same hour again.
-  expect(await ben.press('Find a new partner')).toContain('You’re back on the waiting list');
+  await ben.press('Find a new partner');
+  expect(await isWaitingForPartner(ben)).toBe(true);
   await advanceTo(FRIDAY);
   expect(openLastThreadMessage()).toContain('@Ana @Eva');
 });
@@ -147,12 +143,15 @@ it('notifies a no-show after ten minutes and frees their partner', async () => {
   openLastThreadMessage(ana, ben);
   await ana.press('Check in');
   await advanceTo(FRIDAY + 12 * MINUTE_MS, MINUTE_MS);
-  expect(openLastDirectMessage(ana)).toMatch(/^Sorry, \*\*Ben\*\* didn’t show up[\s\S]*have priority/);
-  expect(openLastDirectMessage(ben)).toMatch(/^You missed your mock interview with \*\*Ana\*\*/);
+  expect(openLastDirectMessage(ana)).toMatch(inOrder('Ben', 'priority'));
+  expect(await site.store.meetings.get(1)).toMatchObject({ endReason: 'no-show' });
+  expect(openLastDirectMessage(ben)).toMatch(inOrder('missed', 'Ana'));
   openLastThreadMessage(ben);
-  expect(await ben.press('Check in')).toContain('This session was canceled');
+  await ben.press('Check in');
+  expectRejection(ben.reply, 'canceled');
   openLastDirectMessage(ana);
-  expect(await ana.press('Find a new partner')).toContain('You’re back on the waiting list');
+  await ana.press('Find a new partner');
+  expect(await isWaitingForPartner(ana)).toBe(true);
   const { id } = await ana.learner();
   expect(await site.store.partners.get(id, { platform: 'page', workspaceId: 'page' })).toMatchObject({
     hasPriority: true,
@@ -164,19 +163,18 @@ it('apologizes for a meeting missed during downtime and resumes after a short ou
   await advanceTo(FRIDAY - 10 * MINUTE_MS);
   now = FRIDAY + HOUR_MS;
   await mock.onTick?.(getServices());
-  expect(openLastDirectMessage(ana)).toMatch(/I was offline when[\s\S]*Sorry about that/);
+  expect(openLastDirectMessage(ana)).toContain('offline');
+  expect(await site.store.meetings.get(1)).toMatchObject({ endReason: 'bot-offline' });
   expect(openLastDirectMessage(ben)).toContain('Sorry about that');
 
   await ana.press('Find a new partner');
   openLastDirectMessage(ben);
-  expect(await ben.press('Find a new partner')).toContain(
-    'You’re matched with Ana** for 2026-12-21 19:00 UTC',
-  );
+  expect(await ben.press('Find a new partner')).toMatch(inOrder('Ana', '2026-12-21 19:00 UTC'));
   await advanceTo(FRIDAY + 72 * HOUR_MS);
   expect(openLastThreadMessage(ana, ben)).toContain('It’s time to start');
   now += 20 * MINUTE_MS;
   await mock.onTick?.(getServices());
-  expect(openLastThreadMessage(ana, ben)).toMatch(/^I was offline for a while/);
+  expect(openLastThreadMessage(ana, ben)).toContain('offline');
   await ana.press('Check in');
   await advanceTo(now + 5 * MINUTE_MS, MINUTE_MS);
   expect(await ben.press('Check in')).toContain('**Ana** is the candidate');
@@ -192,9 +190,7 @@ it('keeps the agreed wall-clock time when UTC offsets change', async () => {
   // Simulate a zone that changed its rules after the match, so that 19:00 is now a different instant.
   await site.store.meetings.update(meeting!.id, now, ({ at }) => ({ at: at + HOUR_MS }));
   await mock.onTick?.(getServices());
-  expect(openLastDirectMessage(ben)).toMatch(
-    /It keeps its original local time: Sun 28 March, 19:00 in Lisbon and 14:00 in New York/,
-  );
+  expect(openLastDirectMessage(ben)).toMatch(inOrder('Sun 28 March, 19:00', 'Lisbon', '14:00', 'New York'));
   expect(ben.file('.ics')).toMatch(/SEQUENCE:1[\s\S]*DTSTART:20270328T180000Z/);
 });
 
@@ -204,15 +200,13 @@ it('handles a deleted channel, an erased partner and blocked direct messages', a
   await advanceTo(FRIDAY - 30 * MINUTE_MS);
   const channelNotice = platform.posts.findLast(({ channelRef }) => channelRef.channel === 'general');
   expect(toPlainText(channelNotice!.reply.blocks)).toMatch(
-    /^@Ben\nReminder: your mock interview .* starts 2026-12-18 19:00 UTC/,
+    inOrder('@Ben\n', 'Reminder', '2026-12-18 19:00 UTC'),
   );
   platform.usersBlockingDms.clear();
   platform.blockedChannels.set('general', 'I cannot see that channel.');
   await advanceTo(FRIDAY);
   for (const user of [ana, ben])
-    expect(openLastDirectMessage(user)).toMatch(
-      /^I had to cancel your mock interview.*I cannot see that channel\./,
-    );
+    expect(openLastDirectMessage(user)).toMatch(inOrder('cancel', 'I cannot see that channel.'));
   platform.blockedChannels.clear();
 
   await ana.press('Find a new partner');
@@ -232,9 +226,10 @@ it('lets a team schedule an interview, collect RSVPs and choose roles in the thr
   await ana.runCommand('/mock schedule');
   await ana.choose('Select your local time', 'Europe/Lisbon');
   const planned = { day: '2026-12-18', hour: '9', past: '30' };
-  expect(await ana.fill('Random problem', { ...planned, day: '2026-12-17' })).toContain('is in the past');
+  await ana.fill('Random problem', { ...planned, day: '2026-12-17' });
+  expectRejection(ana.reply, 'past');
   await ana.runCommand('/mock schedule payments');
-  expect(await ana.fill('Choose a time', planned)).toContain('scheduled for 2026-12-18 09:30 UTC');
+  expect(await ana.fill('Choose a time', planned)).toContain('2026-12-18 09:30 UTC');
   const announced = platform.posts.find(({ channelRef }) => channelRef.channel === 'general')!;
   for (const user of [ben, eva]) {
     user.reply = announced.reply;
@@ -245,10 +240,9 @@ it('lets a team schedule an interview, collect RSVPs and choose roles in the thr
   expect(openLastDirectMessage(eva)).toMatch(/^You’re no longer attending/);
   expect(eva.file('.ics')).toMatch(/METHOD:CANCEL[\s\S]*SEQUENCE:1/);
   await advanceTo(Date.parse('2026-12-18T09:30:00Z'));
-  expect(openLastThreadMessage(ana, ben, eva)).toMatch(
-    /^@Ana @Ben\nIt’s time to start\. Who wants to be the candidate\?/,
-  );
+  expect(openLastThreadMessage(ana, ben, eva)).toMatch(inOrder('@Ana @Ben\n', '[Join as candidate]'));
   await ben.press('Join as candidate');
   expect(ben.replyText).toMatch(/^\*\*Ben\*\* started a mock interview: \*.*payments?.*\*/i);
-  expect(await eva.press('Join as candidate')).toContain('already has a candidate');
+  await eva.press('Join as candidate');
+  expectRejection(eva.reply, 'candidate');
 });

@@ -9,6 +9,7 @@ import progress from '../../../../src/features/practice/commands/progress/index.
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { computeStreak, loadCurrentStreak } from '../../../../src/features/practice/streak.ts';
+import { inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);
@@ -33,7 +34,8 @@ describe('/progress', () => {
   it('charts topics, activity, due reviews and weakest questions, and repeats them as text', async () => {
     const ana = createUser('Ana');
     await ana.runCommand('/progress');
-    expect(ana.replyText).toMatch(/^You haven’t answered any of the 5 questions yet\./);
+    expect(ana.replyText).toContain('5 questions');
+    expect(site.charts.progress).toEqual([]);
     await ana.answerQuiz(true);
     await ana.runCommand('/quiz clocks level=4 count=1');
     await ana.press('I don’t know');
@@ -55,8 +57,8 @@ describe('/progress', () => {
     ]);
     expect(view.forecast).toEqual([1, 1, ...Array(12).fill(0)]);
     expect(view.weakest).toMatchObject([{ note: 'not learned yet' }]);
-    expect(ana.replyText).toContain('Reviews due now and on each of the next 13 days: 1, 1, 0');
-    expect(ana.replyText).toContain('how accurate this estimate is after you complete 20 reviews');
+    expect(ana.replyText).toMatch(inOrder(13, '1, 1, 0'));
+    expect(ana.replyText).toContain('20 reviews');
     await ana.press('Practice weak spots');
     expect(ana.replyText).toContain('clocks · level 4');
   });
@@ -80,13 +82,13 @@ describe('/progress', () => {
     expect(view.weakest.map((w) => [w.text.slice(0, 14), w.note.slice(-4)])).toEqual([
       ['How many votes', 'by 3'],
     ]);
-    expect(ana.replyText).toContain('Average readiness of this group of 3 members:\n- Consensus: 30%');
+    expect(ana.replyText).toMatch(inOrder('3 members', 'Consensus', '30%'));
     await ana.press('Practice these');
     expect(ana.replyText).toContain('How many votes');
     await site.store.learners.setHidden((await ben.learner()).id, true);
     await ana.runCommand('/progress group');
-    expect(ana.replyText).toContain('needs at least 3 members on the leaderboard. This group has 2.');
-    expect(await ana.runCommand('/progress grup')).toContain('Did you mean `group`?');
+    expect(ana.replyText).toMatch(inOrder(3, 2));
+    expect(await ana.runCommand('/progress grup')).toContain('`group`');
   });
 });
 

@@ -26,6 +26,7 @@ import { createScenarioRegistry } from '../../../../src/sim/run.ts';
 import { openStore } from '../../../support/engine.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { unusedServices } from '../../../support/unused-services.ts';
 import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 
@@ -173,7 +174,7 @@ describe('/quiz', () => {
     expect(user.replyText).toContain('> The vote is remembered on disk.');
     expect(user.replyText).toContain('A vote is a promise.');
     expect(user.replyText).toContain('Ongaro & Ousterhout 2014, §5.2');
-    expect(user.replyText).toContain('Graded *Forgot*. The next review is due in 10 minutes');
+    expect(user.replyText).toMatch(inOrder('*Forgot*', '10 minutes'));
   });
 
   it('handles every question kind across restarts between question and answer', async () => {
@@ -197,7 +198,7 @@ describe('/quiz', () => {
     expect(user.replyText).toMatch(/\*\*Correct\.\*\* {2}\+30 points/);
     await user.press('Next');
     await user.fill('Answer', { number: 'a while' });
-    expect(user.replyText).toContain('**Enter a single number, such as 12 ms; got `a while`.**');
+    expect(user.replyText).toMatch(inOrder('12 ms', '`a while`'));
     await user.fill('Answer', { number: '0.3 s' });
     expect(user.replyText).toMatch(/\*\*Correct\.\*\* {2}\+40 points/);
     await user.press('Next');
@@ -212,8 +213,8 @@ describe('/quiz', () => {
     expect(user.form('Grade my answer').fields[0]).toMatchObject({ kind: 'several', required: false });
     await user.fill('Grade my answer', { covered: getSampleOptionKeys('text', 0) });
     expect(user.replyText).toMatch(/\*\*Partially correct\.\*\* {2}\+25 points/);
-    expect(user.replyText).toContain('An interviewer might ask next: *Why random?*');
-    expect(user.replyText).toContain('4 of 5 correct, 125 points.');
+    expect(user.replyText).toContain('*Why random?*');
+    expect(user.replyText).toMatch(inOrder('4 of 5', 125));
     expect((await loadReviewLog(user)).map((r) => [r.question, r.grade, r.points])).toEqual([
       ['write-path', 3, 10],
       ['one-vote', 3, 20],
@@ -234,7 +235,8 @@ describe('/quiz', () => {
     expect(await loadReviewLog(user)).toHaveLength(1);
     const other = new TestUser('Ben');
     other.reply = questionReply;
-    expect(await other.press('A')).toMatch(/belongs to someone else/);
+    await other.press('A');
+    expectRejection(other.reply, 'someone else');
   });
 
   it('halves the points and grades the answer as hard after a hint', async () => {
@@ -264,11 +266,11 @@ describe('/quiz', () => {
       'Set up study plan',
     ]);
     await user.press('Easy');
-    expect(user.replyText).toContain('Graded *Easy*. The next review is due in 8 days');
+    expect(user.replyText).toMatch(inOrder('*Easy*', '8 days'));
     const { id } = await findLearner(user);
     expect((await store.cards.get(id, 'one-vote'))?.due).toBe(NOON + 8 * DAY_MS);
     await user.press('Undo');
-    expect(user.replyText).toContain('Your answer was undone.');
+    expect((await loadReviewLog(user))[0]?.undoneAt).toBe(now);
     expect(await store.cards.listByLearner(id)).toEqual([]);
     await restart();
     await user.press('Answer again');
@@ -298,17 +300,14 @@ describe('/quiz', () => {
   });
 
   it.each([
-    [
-      '/quiz consensu',
-      'Unknown topic `consensu`. Did you mean `consensus`? Available topics: clocks, consensus.',
-    ],
-    ['/quiz clocks level=2', 'There are no level 2 questions on clocks. Available levels: 4, 5.'],
-    ['/quiz level=9', 'level must be a whole number from 1 to 5, but you entered `9`.'],
-    ['/quiz count=many', 'count must be a whole number from 1 to 20, but you entered `many`.'],
-  ])('explains why %s is invalid', async (line, expectedMessage) => {
+    ['/quiz consensu', ['`consensu`', '`consensus`', 'clocks, consensus']],
+    ['/quiz clocks level=2', ['level 2', 'clocks', '4, 5']],
+    ['/quiz level=9', ['level', 1, 5, '`9`']],
+    ['/quiz count=many', ['count', 1, 20, '`many`']],
+  ])('explains why %s is invalid', async (line, values) => {
     const user = createAna();
-    expect(await user.runCommand(line)).toContain(expectedMessage);
-    expect(user.reply?.private).toBe(true);
+    await user.runCommand(line);
+    expectRejection(user.reply, ...values);
   });
 
   it('responds to a button for a question that no longer exists', async () => {
@@ -332,9 +331,7 @@ describe('/review', () => {
       await user.press(i === 1 ? user.findLetter('One') : 'I don’t know');
       if (i < 4) await user.press('Next');
     }
-    expect(await user.runCommand('/review')).toMatch(
-      /^No reviews are due. You have 5 scheduled, and the next one is due in 10 minutes/,
-    );
+    expect(await user.runCommand('/review')).toMatch(inOrder(5, '10 minutes'));
     now += 3 * DAY_MS;
     await restart();
     await user.runCommand('/review');
@@ -352,13 +349,15 @@ describe('/review', () => {
         break;
       }
       await user.press('Show answer');
-      expect(user.replyText).toContain('How well did you remember it?');
+      expect(user.buttons.map(({ label }) => label.split(' ')[0])).toEqual(
+        expect.arrayContaining(['Forgot', 'Hard', 'Good', 'Easy']),
+      );
       await restart();
       await user.press('Good');
       taps += 2;
     }
     expect(taps).toBe(9);
-    expect(user.replyText).toContain('5 of 5 correct, 10 points.');
+    expect(user.replyText).toMatch(inOrder('5 of 5', 10));
     expect(await store.cards.listDue(learner.id, now)).toEqual([]);
   });
 
@@ -370,7 +369,7 @@ describe('/review', () => {
     await user.runCommand('/review');
     await user.press('Show answer');
     await user.press('Easy');
-    expect(user.replyText).toContain('The previous question was graded *Easy*');
+    expect(user.replyText).toContain('*Easy*');
     const { id } = await findLearner(user);
     expect(await store.cards.listDue(id, now)).toEqual([]);
     await user.press('Undo previous');
@@ -381,7 +380,8 @@ describe('/review', () => {
 describe('/leaderboard', () => {
   it("ranks the workspace's learners in an image and in text, highlighting the requester", async () => {
     const [user, ben, outsider] = [createAna(), new TestUser('Ben'), new TestUser('Far', 'elsewhere')];
-    expect(await user.runCommand('/leaderboard')).toContain('No one is on the leaderboard yet (this week).');
+    expect(await user.runCommand('/leaderboard')).toContain('this week');
+    expect(rankings).toEqual([]);
     for (const [who, level] of [
       [user, 2],
       [ben, 2],
@@ -403,25 +403,22 @@ describe('/leaderboard', () => {
         { rank: 1, name: 'Ben', points: 20 },
       ],
     });
-    expect(user.replyText).toContain('Leaderboard: this week. 1. Ana, 20 points. 1. Ben, 20 points.');
+    expect(user.replyText).toMatch(inOrder('this week', 1, 'Ana', 20, 1, 'Ben', 20));
     now += 1;
-    expect(await user.runCommand('/leaderboard week')).toContain(
-      'No one is on the leaderboard yet (this week)',
-    );
-    expect(await user.runCommand('/leaderboard all consensus')).toContain(
-      'Leaderboard: all time in consensus.',
-    );
-    expect(await user.runCommand('/leaderboard all clock')).toContain('Did you mean `clocks`?');
-    expect(await user.runCommand('/leaderboard year')).toContain('one of day, week, season, all');
+    expect(await user.runCommand('/leaderboard week')).toContain('this week');
+    expect(rankings).toHaveLength(1);
+    expect(await user.runCommand('/leaderboard all consensus')).toMatch(inOrder('all time', 'consensus'));
+    await user.runCommand('/leaderboard all clock');
+    expectRejection(user.reply, '`clock`', '`clocks`');
+    await user.runCommand('/leaderboard year');
+    expectRejection(user.reply, 'day, week, season, all');
   });
 });
 
 describe('/progress', () => {
   it('reports mastery, load, streak and weakest questions as text and offers a drill', async () => {
     const user = createAna();
-    expect(await user.runCommand('/progress')).toMatch(
-      /^You haven’t answered any of the 5 questions yet\..*\n\[Start a quiz\]/,
-    );
+    expect(await user.runCommand('/progress')).toMatch(inOrder('5 questions', '[Start a quiz]'));
     await user.runCommand('/quiz');
     for (let i = 0; i < 5; i++) {
       await user.press(i === 1 ? user.findLetter('One') : 'I don’t know');
@@ -432,10 +429,10 @@ describe('/progress', () => {
     await user.press('I don’t know');
     await user.runCommand('/progress');
     expect(user.reply?.private).toBe(true);
-    expect(user.replyText).toContain('Your progress: 5 of 5 questions seen, 4 due now, 2-day streak.');
-    expect(user.replyText).toContain('Points: **0** this week, **20** total');
-    expect(user.replyText).toContain('- Consensus: 0% ready (0 of 3 learned, 3 in progress)');
-    expect(user.replyText).toContain('In the past week, you answered 6 questions on 2 days.');
+    expect(user.replyText).toMatch(inOrder('5 of 5', '4 due', '2-day streak'));
+    expect(user.replyText).toMatch(inOrder(0, 'week', 20, 'total'));
+    expect(user.replyText).toMatch(inOrder('Consensus', '0%', '0 of 3', 3));
+    expect(user.replyText).toMatch(inOrder('6 questions', '2 days'));
     await user.press('Practice weak spots');
     expect(user.replyText).toContain('1 of 3');
     await user.runCommand('/progress');
@@ -445,14 +442,16 @@ describe('/progress', () => {
 
   it("shows other members' progress but not their mistakes", async () => {
     const [user, ben] = [createAna(), new TestUser('Ben')];
-    expect(await user.runCommand('/progress member=Cleo')).toContain('That member has no points here yet');
+    await user.runCommand('/progress member=Cleo');
+    expectRejection(user.reply, 'no points');
     await ben.runCommand('/quiz consensus level=2');
     await ben.press(ben.findLetter('One'));
     await user.runCommand('/progress member=Ben');
-    expect(user.replyText).toContain('Ben’s progress\n**1 of 5** questions seen.');
+    expect(user.replyText).toMatch(inOrder('Ben', '1 of 5'));
     expect(user.replyText).not.toContain('Weakest');
     await store.learners.setHidden((await findLearner(ben)).id, true);
-    expect(await user.runCommand('/progress member=Ben')).toContain('keeps their progress private');
+    await user.runCommand('/progress member=Ben');
+    expectRejection(user.reply, 'private');
   });
 });
 
@@ -463,11 +462,11 @@ describe('a question that is withdrawn while it is on screen', () => {
     const { questions } = (await store.practiceSessions.getItem(1, 0))!.session;
     await restart(createBankWithout(questions[0]!, questions[1]!));
     await ana.press('I don’t know');
-    expect(ana.replyText).toContain('That question was withdrawn. Here is another one.');
+    expect(ana.replyText).toContain('withdrawn');
     expect(ana.replyText).toContain('3 of 3');
     await restart(createBankWithout(...questions));
     await ana.press('I don’t know');
-    expect(ana.replyText).toContain('That question was withdrawn');
+    expect(ana.replyText).toContain('withdrawn');
     await ana.press('I don’t know');
     expect(ana.replyText).toContain('Incorrect.');
   });

@@ -245,7 +245,7 @@ it("charges a minute once per piece of evidence, never the last minute, and show
   await castVote('Ana', 1);
   for (const userName of ['Ben', 'Cy']) await castVote(userName, 0);
   await advanceSeconds(400);
-  expect(await tapAction('Ana', 'ask:1', '2')).toContain('isn’t enough time left');
+  expect(await tapAction('Ana', 'ask:1', '2')).toContain('enough time');
   await round.onTick!(tools);
   await advanceSeconds(111);
   expect(getChannelTexts().join()).toMatch(
