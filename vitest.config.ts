@@ -1,18 +1,19 @@
 import { globSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
- * Keeps Vitest's order (projects by name, so the slow end-to-end tests start first) with one exception. The design mutants
- * subclass the design engine, which halves its speed for the rest of the process, so they run last in their project.
+ * Starts the slow end-to-end tests first, so that short files fill the gaps at the end. The design mutants subclass the
+ * design engine, which halves its speed for the rest of the process, so they run last.
  */
-class MutantsLastSequencer extends BaseSequencer {
+class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = (file: TestSpecification) => Number(file.moduleId.endsWith('/design/mutants.test.ts'));
-    return (await super.sort(files)).sort(
-      (a, b) => a.project.name.localeCompare(b.project.name) || rank(a) - rank(b),
-    );
+    const rank = ({ moduleId }: TestSpecification) => {
+      if (moduleId.endsWith('/design/mutants.test.ts')) return 2;
+      return moduleId.includes('/tests/e2e/') ? 0 : 1;
+    };
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
 
@@ -24,13 +25,15 @@ function canRunOnPostgres(file: string): boolean {
   );
 }
 
-/** Whether a test file or one of the shared suites that it imports has a sweep, of which `npm test` runs only a sample. */
-function hasSweep(file: string): boolean {
-  const source = readFileSync(file, 'utf8');
-  const sharedSuites = source.match(/(?<=from ')(?:\.\/|[./]+\/contracts\/)[\w-]+\.ts/g) ?? [];
-  return (
-    source.includes('support/sweep.ts') || sharedSuites.some((path) => hasSweep(join(dirname(file), path)))
-  );
+/** Whether a test has a sweep, which means that it imports tests/support/sweep.ts, directly or through other test code. */
+function hasSweep(testFile: string): boolean {
+  const files = new Set([resolve(testFile)]);
+  for (const file of files)
+    for (const path of readFileSync(file, 'utf8').match(/(?<=^(?:import .*|\}) from ')\.[^']+/gm) ?? []) {
+      const imported = resolve(dirname(file), path);
+      if (imported.startsWith(resolve('tests'))) files.add(imported);
+    }
+  return files.has(resolve('tests/support/sweep.ts'));
 }
 
 /** The modes that run some of the test files again with different settings. */
@@ -39,36 +42,33 @@ const RERUN_MODES: Record<string, { includes(file: string): boolean; env: Record
   postgres: { includes: canRunOnPostgres, env: { TEST_ENGINE: 'postgres', PG_URL: '' } },
 };
 
-export default defineConfig(({ mode }) => ({
-  test: {
-    // The experiments on real servers take minutes, so they run only in their own mode.
-    projects: (mode === 'lab' ? ['lab'] : ['unit', 'integration', 'e2e']).map((name) => {
-      const pattern = `tests/${name}/**/*.test.ts`;
-      const rerun = RERUN_MODES[mode];
-      return {
-        test: {
-          name,
-          include: rerun ? globSync(pattern).filter(rerun.includes) : [pattern],
-          env: rerun?.env ?? {},
-          // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
-          isolate: false,
-          setupFiles: 'tests/support/share-compiled-code.ts',
-          // Node runs the sources directly, without Vite's transform, so simulations run at their production speed.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-          // The timeouts only catch hangs. They are long because tests also run on heavily loaded machines.
-          testTimeout: 600_000,
-          hookTimeout: 600_000,
-          expect: { poll: { timeout: 60_000 } },
-        },
-      };
-    }),
-    globalSetup: 'tests/support/global-setup.ts',
-    sequence: { sequencer: MutantsLastSequencer },
-    // This is twice the cores of a small machine, because many tests wait for child processes or rate limits.
-    maxWorkers: 4,
-    coverage: {
-      include: ['{src,adapters,scenarios}/**/*.ts'],
-      reporter: ['text-summary', 'html'],
+export default defineConfig(({ mode }) => {
+  // The experiments on real servers take minutes, so they run only in their own mode.
+  const pattern = mode === 'lab' ? 'tests/lab/**/*.test.ts' : 'tests/{unit,integration,e2e}/**/*.test.ts';
+  const rerun = RERUN_MODES[mode];
+  return {
+    test: {
+      // The folders are not separate projects, because Vitest would start new workers for each, which would load and
+      // optimize the same code again.
+      include: rerun ? globSync(pattern).filter(rerun.includes) : [pattern],
+      env: rerun?.env ?? {},
+      // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
+      isolate: false,
+      globalSetup: 'tests/support/global-setup.ts',
+      setupFiles: 'tests/support/share-compiled-code.ts',
+      // Node runs the sources directly, without Vite's transform, so simulations run at their production speed.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+      // The timeouts only catch hangs. They are long because tests also run on heavily loaded machines.
+      testTimeout: 600_000,
+      hookTimeout: 600_000,
+      expect: { poll: { timeout: 60_000 } },
+      sequence: { sequencer: SlowFirstSequencer },
+      // This is one more than the cores of a small machine, because many tests wait for child processes or rate limits.
+      maxWorkers: 3,
+      coverage: {
+        include: ['{src,adapters,scenarios}/**/*.ts'],
+        reporter: ['text-summary', 'html'],
+      },
     },
-  },
-}));
+  };
+});

@@ -23,6 +23,9 @@ export const runCliAsync = (name: string, args: readonly string[], env: NodeJS.P
  */
 const WORKING_FOLDER = path.join(import.meta.dirname, '../../node_modules/.cache/quorum-tests');
 
+/** Without a PATH, the bot finds no JDK, which saves the two JVMs that test the Java sandbox after each start. */
+export const WITHOUT_JAVA = { PATH: '' };
+
 /** The bot running in a child process, configured through environment variables. */
 export class BotProcess {
   readonly env: Readonly<Record<string, string>>;
@@ -45,6 +48,7 @@ export class BotProcess {
     slack: FakeSlackServer,
   ): Promise<BotProcess> {
     return new BotProcess({
+      ...WITHOUT_JAVA,
       PORT: String(await findFreePort()),
       DATABASE_URL: `file:${database}`,
       DISCORD_TOKEN: discord.token,

@@ -5,7 +5,7 @@ import type { PlatformAdapter } from '../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
 import { startFakeDiscord } from './discord/index.ts';
 import { createTestDatabase, startPrivatePostgres } from './postgres.ts';
-import { BotProcess } from './process.ts';
+import { BotProcess, WITHOUT_JAVA } from './process.ts';
 import { SIGNING_SECRET } from './slack/delivery.ts';
 import { createSlackTestChat } from './slack/driver.ts';
 import { FakeSlackServer } from './slack/server.ts';
@@ -25,7 +25,12 @@ export async function createTwoProcessCluster() {
   const cable = await startPartitionableProxy(database.url);
   const createProcess = async (url: string) => {
     const { SLACK_APP_TOKEN: _, ...env } = (await BotProcess.createForPlatforms('', discord, server)).env;
-    return new BotProcess({ ...env, DATABASE_URL: url, SLACK_SIGNING_SECRET: SIGNING_SECRET });
+    return new BotProcess({
+      ...WITHOUT_JAVA,
+      ...env,
+      DATABASE_URL: url,
+      SLACK_SIGNING_SECRET: SIGNING_SECRET,
+    });
   };
   const both = [await createProcess(cable.url), await createProcess(database.url)] as const;
   const slack = createSlackTestChat(server, { async close() {} } as PlatformAdapter, async () => {});

@@ -32,9 +32,9 @@ export async function openUserPage(
   const page = await context.newPage();
   // Only the root accepts an access token in its query.
   if (new URL(url).search) await page.goto(url);
+  // The sign-in form has its own tests, and filling it in would add to the cost of every page.
+  await context.request.post(new URL('api/join', url).href, { data: { name }, failOnStatusCode: true });
   await page.goto(new URL('chat', url).href);
-  await page.getByLabel('What should we call you?').fill(name);
-  await page.getByRole('button', { name: 'Join' }).click();
   await getComposer(page).waitFor();
   return page;
 }
@@ -182,8 +182,9 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
       for (;;) {
         await runExclusively(async () => {
           for (const link of await page.locator('.channel-pane .thread-link').all()) {
-            await link.click();
             const thread = (await link.getAttribute('href'))?.split('/').at(-1);
+            // A click costs far more than a read, so a thread that is already open is not opened again.
+            if (!page.url().endsWith(`/${thread}`)) await link.click();
             const replies = `.thread-pane article.bot[data-thread="${thread}"]`;
             await page.locator(replies).first().waitFor();
             for (const seen of await readMessages(page, replies, downloads)) inThreads.set(seen.id, seen);
@@ -194,7 +195,7 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
           ...inThreads.values(),
         ];
         if (isDone(seen) || Date.now() > deadline) return seen;
-        await page.waitForTimeout(50);
+        await page.waitForTimeout(100);
       }
     },
   };

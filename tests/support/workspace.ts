@@ -6,7 +6,8 @@ import path from 'node:path';
 import type { AxeResults } from 'axe-core';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { launchBrowser } from './browser.ts';
-import { BotProcess, findFreePort } from './process.ts';
+import { BotProcess, findFreePort, WITHOUT_JAVA } from './process.ts';
+import { sampleSweep } from './sweep.ts';
 
 export const VIEWPORTS = {
   desktop: { width: 1280, height: 800 },
@@ -19,6 +20,7 @@ export type Workspace = Awaited<ReturnType<typeof startWorkspace>>;
 export async function startWorkspace(env: Readonly<Record<string, string>> = {}) {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-workspace-'));
   const server = new BotProcess({
+    ...WITHOUT_JAVA,
     PORT: String(await findFreePort()),
     DATABASE_URL: `file:${folder}/quorum.db`,
     ...env,
@@ -72,18 +74,20 @@ async function findAccessibilityViolations(page: Page): Promise<string[]> {
   );
 }
 
+const AUDITED_SCREENS = [
+  ['desktop', 'light'],
+  ['phone', 'dark'],
+] as const;
+
 /**
- * Checks the current view in the light theme at desktop size and in the dark theme at phone size, and returns its
- * accessibility violations and horizontal overflow. If `SCREENSHOTS` names a folder, it also saves
+ * Checks the current view in the light theme at desktop size and, in `npm run test:full`, in the dark theme at phone size.
+ * Returns its accessibility violations and horizontal overflow. If `SCREENSHOTS` names a folder, it also saves
  * `<name>-desktop.png` and `<name>-phone.png` there.
  */
 export async function auditView(page: Page, name: string): Promise<string[]> {
   const problems: string[] = [];
   const original = page.viewportSize();
-  for (const [device, colorScheme] of [
-    ['desktop', 'light'],
-    ['phone', 'dark'],
-  ] as const) {
+  for (const [device, colorScheme] of sampleSweep(AUDITED_SCREENS, 1)) {
     await page.setViewportSize(VIEWPORTS[device]);
     await page.emulateMedia({ colorScheme });
     // Views measure themselves in one frame and redraw in the next.

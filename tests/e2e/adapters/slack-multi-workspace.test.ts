@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { BotProcess, findFreePort } from '../../support/process.ts';
+import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
 import { PUBLIC_URL, SECRET_KEY } from '../../support/slack/distributed.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../support/slack/driver.ts';
 import {
@@ -23,6 +23,7 @@ it('can be installed, uninstalled and reinstalled without logging or storing a p
   const slack = await FakeSlackServer.start(manifestScopes);
   slack.oauth.redirectUrls = [`${PUBLIC_URL}/slack/oauth_redirect`];
   const quorum = new BotProcess({
+    ...WITHOUT_JAVA,
     PORT: String(await findFreePort()),
     DATABASE_URL,
     PUBLIC_URL,

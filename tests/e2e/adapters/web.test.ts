@@ -412,8 +412,10 @@ describe('the web app', () => {
     await page.getByRole('alert').getByText('That access token is incorrect.').waitFor();
     await page.getByLabel('Access token').fill('open-sesame');
     await page.keyboard.press('Enter');
-    await page.getByLabel('What should we call you?').waitFor();
+    await page.getByLabel('What should we call you?').fill('Ana');
     expect(new URL(page.url()).search).toBe('');
+    await page.getByRole('button', { name: 'Join' }).click();
+    await page.getByLabel('What should we call you?').waitFor({ state: 'detached' });
     await context.close();
     await server.close();
   });

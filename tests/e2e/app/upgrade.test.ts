@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/content/questions/index.ts';
 import fixture from '../../fixtures/upgrade/1566209.json' with { type: 'json' };
 import finished from '../../fixtures/upgrade/1566209-finished-interview.json' with { type: 'json' };
-import { BotProcess, findFreePort } from '../../support/process.ts';
+import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
 import { WebUser } from '../../support/web-user.ts';
 
 /** The server's clock is frozen this long after the kill, so the interview, the exam and the round never expire. */
@@ -44,6 +44,7 @@ beforeAll(async () => {
   db.pragma('journal_mode = WAL');
   pendingKeys = selectColumn('select key from inbox');
   server = new BotProcess({
+    ...WITHOUT_JAVA,
     PORT: String(await findFreePort()),
     DATABASE_URL: `file:${db.name}`,
     NODE_OPTIONS: `--import=${new URL('../../support/frozen-clock.ts', import.meta.url)}`,

@@ -55,7 +55,7 @@ const userFactories: Readonly<Record<string, () => TestChatUser>> = {
   'the web app': () => page.person('Ana'),
 };
 
-it.each(Object.keys(userFactories))(
+it.each(sampleSweep(['the web app', 'Discord', 'Slack'], 1))(
   'runs a design that is uploaded through a form on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
@@ -76,7 +76,7 @@ it.each(Object.keys(userFactories))(
   },
 );
 
-it.each(['Discord', 'Slack'])(
+it.each(sampleSweep(['Slack', 'Discord'], 1))(
   'restores the typed text in the form after an invalid upload on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
@@ -102,7 +102,7 @@ it.each(['Discord', 'Slack'])(
   },
 );
 
-it.each(['Discord', 'Slack'])(
+it.each(sampleSweep(['Discord', 'Slack'], 1))(
   'shows the longest help topic and keeps a long, rejected design on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
@@ -135,16 +135,19 @@ it('runs a design attached to a Discord command and rejects an image', async () 
   await ben.waitForMessages(hasMessageMatching(/is not a UTF-8 text file/));
 });
 
-it.each(Object.keys(userFactories))('offers the last problem in the library on %s', async (platform) => {
-  const ana = userFactories[platform]!();
-  // Discord allows 25 options in a select menu, so the last problem is in a second one.
-  const last = loadDesignLibrary().references.at(-1)!;
-  const isMenu = ({ buttons }: VisibleMessage) => buttons.includes('Write your own');
-  await ana.command('/design library');
-  await ana.choose((await ana.waitForMessages((all) => all.some(isMenu))).find(isMenu)!, [last.id]);
-  const hasPointer = ({ text }: VisibleMessage) => text.includes(`mock problems ${last.id}`);
-  expect((await ana.waitForMessages((all) => all.some(hasPointer))).some(hasPointer)).toBe(true);
-});
+it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
+  'offers the last problem in the library on %s',
+  async (platform) => {
+    const ana = userFactories[platform]!();
+    // Discord allows 25 options in a select menu, so the last problem is in a second one.
+    const last = loadDesignLibrary().references.at(-1)!;
+    const isMenu = ({ buttons }: VisibleMessage) => buttons.includes('Write your own');
+    await ana.command('/design library');
+    await ana.choose((await ana.waitForMessages((all) => all.some(isMenu))).find(isMenu)!, [last.id]);
+    const hasPointer = ({ text }: VisibleMessage) => text.includes(`mock problems ${last.id}`);
+    expect((await ana.waitForMessages((all) => all.some(hasPointer))).some(hasPointer)).toBe(true);
+  },
+);
 
 /**
  * The reference designs with the most components. Each names the component that loses an instance and the
@@ -155,7 +158,7 @@ const LARGEST_DESIGNS = [
   { id: 'notifications', component: 'notifier', call: 'systems -> notifier' },
   { id: 'news-feed', component: 'feed', call: 'readers -> feed' },
 ];
-const CASES = Object.keys(userFactories).flatMap((platform) =>
+const CASES = sampleSweep(['Slack', 'Discord', 'the web app'], 1).flatMap((platform) =>
   sampleSweep(LARGEST_DESIGNS, 1).map((design) => ({
     platform,
     ...design,

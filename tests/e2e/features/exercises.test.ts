@@ -10,6 +10,7 @@ import {
   getBuggyRaftSource,
 } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 /**
  * Tests `/exercise` in a browser and through the Discord and Slack clients, whose fake servers enforce the
@@ -24,7 +25,7 @@ afterAll(async () => {
   expect(site.errors).toEqual([]);
 });
 
-it.each(Object.keys(platformStarters))(
+it.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))(
   'grades an incorrect and then a correct Raft submission on %s',
   async (platform) => {
     // Hold back the verdict until the progress message has been seen, so the test does not depend on machine
@@ -89,7 +90,7 @@ async function reserveFirstVariant(taskId: string): Promise<void> {
   }
 }
 
-it.each(Object.keys(platformStarters))(
+it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
   'exposes a hidden bug and injects further faults into its run on %s',
   async (platform) => {
     await reserveFirstVariant('late-write');

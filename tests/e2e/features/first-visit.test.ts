@@ -3,6 +3,7 @@ import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createErrorCollectingLog } from '../../support/log.ts';
 import { platformStarters } from '../../support/platforms.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const errors: string[] = [];
 let core: AppCore;
@@ -18,7 +19,7 @@ afterAll(async () => {
   expect(errors).toEqual([]);
 });
 
-it.each(Object.keys(platformStarters))(
+it.each(sampleSweep(['the web app', 'Discord', 'Slack'], 1))(
   'takes a newcomer on %s to a plan, a design, a lesson and a booked mock interview without a command',
   async (platform) => {
     const chat = await platformStarters[platform]!(core.bot);

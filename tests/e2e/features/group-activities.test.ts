@@ -46,7 +46,7 @@ async function waitForText(user: TestChatUser, expectedText: string): Promise<Vi
   );
 }
 
-describe.each(Object.keys(platformStarters))('group activities on %s', (platform) => {
+describe.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))('group activities on %s', (platform) => {
   it('shares a private comparison with the channel, then announces results for a daily question and posts a reminder', async () => {
     let channelRef = createDailySchedule('', 0, 'UTC', 0).channelRef;
     const platformChat = await platformStarters[platform]!({

@@ -20,7 +20,7 @@ const toLetters = (text: string): string => text.replace(/&(?:amp|lt|gt);|\P{L}/
 
 const lessons = sampleSweep(['raft', 'cap', 'dynamodb'], 1);
 
-describe.each(Object.keys(platformStarters))('on %s', (platform) => {
+describe.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))('on %s', (platform) => {
   it(`shows every page with its diagram and self-check: ${lessons.join(', ')}`, async () => {
     const chat = await platformStarters[platform]!(app.bot);
     onTestFinished(() => chat.close());

@@ -4,6 +4,7 @@ import type { Outbox } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { TestUser } from '../../support/test-app.ts';
 
 async function waitForTextOrButton(user: TestChatUser, expectedText: string): Promise<VisibleMessage> {
@@ -19,7 +20,7 @@ async function submitForm(user: TestChatUser, label: string, fields: Record<stri
   await user.submit(fields);
 }
 
-it.each(Object.keys(platformStarters))(
+it.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))(
   'quotes a free-text answer, has a peer grade it, then answers and reports an ordering question on %s',
   async (platform) => {
     let outbox: Outbox | undefined;

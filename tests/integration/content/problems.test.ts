@@ -1,10 +1,13 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { checkProblemCatalog } from '../../../tools/content/problems.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 it('passes `npm run check -- content --problems`', async () => {
   const bank = await loadQuestionBank(join(projectRoot, 'questions'));
-  expect(checkProblemCatalog(bank, await loadScenarios()).problems).toEqual([]);
+  const ids = sampleSweep(getProblemCatalog().problems, 4).map(({ id }) => id);
+  expect(checkProblemCatalog(bank, await loadScenarios(), ids).problems).toEqual([]);
 });

@@ -419,7 +419,7 @@ describe('/daily', () => {
 
   it('cannot be scheduled where the bot is only a guest', async () => {
     const mia = new TestUser('Mia', true);
-    const channelRef = { platform: 'discord', workspaceId: 's1', channel: 'c1', guest: true };
+    const channelRef = { platform: 'discord', workspaceId: 's1', channel: 'c1', isBotAbsent: true };
     await mia.sendEvent({ kind: 'command', name: 'daily', argumentText: 'post at=09:00', channelRef });
     expectRejection(mia.reply, 'manager');
     expect(await store.schedules.listByWorkspace('discord', 's1')).toEqual([]);

@@ -115,8 +115,8 @@ it('injects a fault at the requested time and tests fixes under the same fault',
   const design = HEALTHY_DESIGN.replace('-> shop', '-> shop: 5 retries');
   expect(await ana.fill('Edit design', { design })).toMatch(/SLO met.*zone a goes down/s);
   expect(await ana.runCommand('/design break lose-zone mars')).toContain('zone a, zone b, zone c');
-  expect(await ana.runCommand('/design break lose-zone notifications working')).toMatch(
-    /^Notifications with separate queues/,
+  expect(await ana.runCommand('/design break lose-zone amazon-locker working')).toMatch(
+    /^Lockers with queued notifications/,
   );
 });
 

@@ -96,7 +96,9 @@ it('compares an uploaded file with the latest design or with a named one', async
       files: createUpload('shop.txt', createDesignText('Today')),
     });
   expect(await compare('compare')).toContain('Yesterday vs. Today');
-  expect(await compare('compare ticket-sale')).toContain('Ticket sales on one database vs. Today');
+  expect(await compare('compare amazon-locker')).toContain(
+    'Lockers that notify customers synchronously vs. Today',
+  );
   expect(await compare('compare ticket-sale hotel-booking')).toContain('You can compare only two designs');
   ana.reply = runReply;
   const { action } = ana.form('Compare designs');
@@ -105,6 +107,6 @@ it('compares an uploaded file with the latest design or with a named one', async
   expect(await submit('', createUpload('shop.txt', createDesignText('Tomorrow')))).toContain(
     'Yesterday vs. Tomorrow',
   );
-  expect(await submit('ticket-sale')).toContain('Yesterday vs. Ticket sales');
+  expect(await submit('amazon-locker')).toContain('Yesterday vs. Lockers');
   expect(await submit('')).toContain('Enter a design to compare with');
 });

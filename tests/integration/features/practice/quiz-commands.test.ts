@@ -399,7 +399,7 @@ describe('/leaderboard', () => {
       title: 'Leaderboard: this week',
       subtitle: 'November 16 to 22, 2026 · 2 learners with points',
       rows: [
-        { rank: 1, name: 'Ana', points: 20, you: true },
+        { rank: 1, name: 'Ana', points: 20, isViewer: true },
         { rank: 1, name: 'Ben', points: 20 },
       ],
     });

@@ -21,7 +21,7 @@ const weakCard = { text: hostileText, note: '41 %, forgotten 12 times' };
 
 const views: { [K in keyof ChartViews]: Record<string, ChartViews[K]> } = {
   ranking: {
-    'one person': { ...titles, rows: [{ rank: 1, name: 'Ana', points: 0, you: true }] },
+    'one person': { ...titles, rows: [{ rank: 1, name: 'Ana', points: 0, isViewer: true }] },
     'long names, many points': {
       ...hostileTitles,
       rows: createList(11, (i) => ({
@@ -115,7 +115,7 @@ describe('a chart', () => {
   });
 
   it('reserves as much space for the “you” label as for a note', async () => {
-    const first = { rank: 1, name: 'Ana', points: 10, you: true };
+    const first = { rank: 1, name: 'Ana', points: 10, isViewer: true };
     expect(await renderChartSvg('ranking', { ...titles, rows: [first] })).toBe(
       await renderChartSvg('ranking', { ...titles, rows: [{ ...first, note: 'you' }] }),
     );
