@@ -11,7 +11,7 @@ export interface LeaderboardChartView {
     /** Text shown next to the bar, such as `7-day streak`. */
     readonly note?: string;
     /** Whether this row belongs to the viewer. */
-    readonly you?: boolean;
+    readonly isViewer?: boolean;
   }[];
 }
 
@@ -29,7 +29,7 @@ export const leaderboardChartSpec: TopLevelSpec = {
   ],
   ...createChartRowLayout(52),
   layer: [
-    filterChartLayer('datum.you', createBarLayer(48, 0, 'width', 'paint.grid')),
+    filterChartLayer('datum.isViewer', createBarLayer(48, 0, 'width', 'paint.grid')),
     filterChartLayer(
       'datum.rank <= 3',
       createBarLayer(36, 10, 54, "paint[['secondary', 'muted', 'warning'][datum.rank - 1]]", {
@@ -46,12 +46,12 @@ export const leaderboardChartSpec: TopLevelSpec = {
       26,
       'bars',
       'bars + max(4, datum.points * unit)',
-      "paint[datum.you ? 'warning' : 'strong']",
+      "paint[datum.isViewer ? 'warning' : 'strong']",
     ),
     createTextLayer('strong', "format(datum.points, ',.0f')", {
       x: { expr: 'bars + max(4, datum.points * unit) + 10' },
     }),
-    createTextLayer('muted', "datum.note || (datum.you ? 'you' : '')", {
+    createTextLayer('muted', "datum.note || (datum.isViewer ? 'you' : '')", {
       x: { expr: 'width - 14' },
       align: 'right',
     }),

@@ -288,7 +288,7 @@ it('carries exam data through account linking, export and erasure', async () => 
   await store.accountLinks.redeemCode(mergedId, 'CODE', clock.now, () => ({ reviews: [] }), getLocalDate);
   expect(await store.learners.exportData(survivingId)).toMatchObject({
     examAttempts: [{}],
-    design_tries: [{}],
+    examDesignSubmissions: [{}],
     certificateHolders: [{}],
     certificates: [{}],
     ratings: [{}],

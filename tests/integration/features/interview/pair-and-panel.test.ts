@@ -114,7 +114,7 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   const exportVotes = async (user: TestUser) =>
     (await site.store.learners.exportData((await user.learner()).id)).interviewVotesReceived;
   expect(await exportVotes(ana)).toMatchObject([
-    { voter: 'Ben', ballot: { hire: true, because: expect.stringContaining('before anything else') } },
+    { voter: 'Ben', ballot: { hire: true, evidence: expect.stringContaining('before anything else') } },
   ]);
   expect(await exportVotes(eva)).toBeUndefined();
 });
