@@ -27,7 +27,7 @@ export interface DesignTheoryCase {
   readonly seconds: number;
   getComparisons(
     result: DesignRunMetrics,
-  ): readonly (readonly [kind: string, simulated: number, theory: number, percent: number])[];
+  ): readonly (readonly [metric: string, simulated: number, theory: number, percent: number])[];
 }
 
 const findComponent = (result: DesignRunMetrics, name: string) =>

@@ -37,7 +37,12 @@ import {
 import { looksLikeSetting } from './labels.ts';
 import { formatCorrectedLine, isValidSettingPhrase, stripPunctuation } from './phrases.ts';
 import { mentionsFault, parseStatedFault } from './stated-faults.ts';
-import type { DesignCallArrow, DesignStatement } from './statements.ts';
+import {
+  type DesignCallArrow,
+  type DesignStatement,
+  splitSettingPhrases,
+  startsWithName,
+} from './statements.ts';
 import {
   EXAMPLE_DESIGN_TARGETS,
   formatDesignTarget,
@@ -406,7 +411,7 @@ function assembleDesign(
       draft.ignore(
         statement,
         `${formatTruncatedInlineCode(raw)} was not recognized and is ignored. Each line must be a component (\`shop: service, 6 instances\`), a call (\`shop -> orders\`), an SLO (\`${EXAMPLE_DESIGN_TARGETS[0]}\`) or a comment.`,
-        `# ${raw}`,
+        suggestComponentLine(statement, drafts, calledNames) ?? `# ${raw}`,
       );
   }
   for (const { name } of drafts) moveBatchSize(draft, name, calls);
@@ -471,6 +476,18 @@ function assembleDesign(
     },
     diagnostics,
   };
+}
+
+/** Adds the colon that a line such as `users 300/s` lacks, if it names a component that has no line of its own. */
+function suggestComponentLine(
+  { line, raw }: DesignStatement,
+  drafts: readonly ComponentDraft[],
+  calledNames: ReadonlySet<string>,
+): string | undefined {
+  const name = drafts.find((one) => !one.isDefined && startsWithName(raw, one.name))?.name;
+  if (name === undefined) return undefined;
+  const phrases = splitSettingPhrases(raw.slice(name.length));
+  return parseDesignComponent(name, phrases, line, calledNames.has(name)).correctedLine;
 }
 
 /** A batch size is a setting of the Kafka cluster, but people write it on the cluster's only consumer. */

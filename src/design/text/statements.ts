@@ -118,7 +118,8 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
   });
 }
 
-const startsWithName = (text: string, name: string): boolean =>
+/** Checks whether a line starts with a component's name that no colon follows. */
+export const startsWithName = (text: string, name: string): boolean =>
   text.toLowerCase().startsWith(name.toLowerCase()) && /^[\s,=]/.test(text.slice(name.length));
 
 /** Parses a line such as `buyers: 99% success`. A latency needs a comparison, or it could be a processing time. */

@@ -86,7 +86,9 @@ it('never runs a design that the candidate only described', async () => {
   await ana.fill('Enter design', {
     text: 'users: client, 500/s\ngateway: service, 40 instances\ncounters: cache, 4 instances\nusers -> gateway -> counters',
   });
-  const { runConfig } = run.mock.calls[0]![1] as { runConfig: { text: string } };
+  const { runConfig } = run.mock.calls.find(([job]) => job === designJob)![1] as {
+    runConfig: { text: string };
+  };
   expect(parseRunnableDesign(runConfig.text).design.components.map(({ name }) => name)).toEqual([
     'users',
     'gateway',
