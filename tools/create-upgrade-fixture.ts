@@ -2,16 +2,21 @@
  * Creates the fixture for tests/e2e/app/upgrade.test.ts. It builds a commit, starts an activity in each feature through
  * the web API, kills the server while two requests are unanswered, and dumps the database.
  *
+ * The steps below need commit 02cd3e9b or a later one.
+ *
  * @example
- * node tools/run.mjs tools/create-upgrade-fixture.ts 1566209
+ * node tools/run.mjs tools/create-upgrade-fixture.ts 02cd3e9b
+ * node tools/run.mjs tools/create-upgrade-fixture.ts 02cd3e9b ../quorum-old  # use a checkout that is already built
  */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
+import { DAY_MS } from '../src/lib/durations.ts';
 import { findFreePort } from '../tests/support/process.ts';
 import { WebUser } from '../tests/support/web-user.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from './checkout.ts';
@@ -19,6 +24,11 @@ import { PROJECT_ROOT, resolveSubcommand, withCheckout } from './checkout.ts';
 const TIMEOUT_MS = 120_000;
 const DESIGN =
   'Shop\nbuyers: client, 10/s\nshop: service, 2 instances, 5 ms\nbuyers -> shop\np99 below 100 ms';
+/** Later versions reject `4 boxes x 8 cores`, which this one interprets. */
+const FREE_FORM_DESIGN = 'Guess\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';
+const FAILING_SOLUTION = 'export function onClient() {}\nexport function onMessage() {}';
+/** This move solves the first learner's variant of the `same-token` bug hunt. */
+const WINNING_MOVE = { fault: 'reboot.l1', atUs: 42946 };
 /** The rows of this table are left out, because rendered images are large and aren't needed to continue. */
 const IMAGE_TABLE = 'page_files';
 
@@ -37,23 +47,51 @@ async function startActivities(url: string, db: Database.Database) {
   const learner = await WebUser.join(url, 'Ben');
   const examinee = await WebUser.join(url, 'Cem');
   const latecomer = await WebUser.join(url, 'Dee');
+  const storyteller = await WebUser.join(url, 'Eva');
+  const waitForReplies = () => waitUntil(() => countRows(db, 'inbox') === 0);
+  async function solveBugHunt() {
+    while (!JSON.stringify(await learner.readMessages()).includes(`exercise:move:same-token:m:${WINNING_MOVE.atUs}`)) {
+      await learner.press(/^exercise:moment:.*:S$/);
+      await waitForReplies();
+    }
+    await learner.choose('exercise:move:', WINNING_MOVE.fault);
+  }
+  const tomorrow = new Date(Date.now() + DAY_MS).toISOString().slice(0, 10);
   const steps = [
-    () => learner.send('/simulate raft preset=leader-crash seed=7'),
+    () => learner.send('/settings timezone=UTC limit=7 ends=03:00 rest=sunday remind=08:30'),
+    () => learner.send('/simulate raft preset=leader-crash seed=7 nodes=3 twin=forgets-vote'),
     () => learner.send(`/design run ${DESIGN}`),
+    () => learner.send('/design break kill shop'),
     () => learner.send('/learn raft'),
     () => learner.send('/exercise show bulkhead'),
-    () => learner.send('/quiz count=3 from=bank'),
+    () => learner.press('exercise:hand:', { source: FAILING_SOLUTION }),
+    () => learner.send('/exercise break same-token'),
+    solveBugHunt,
+    () => learner.send('/exercise break two-leaders'),
+    () => learner.send('/quiz count=3 from=runs'),
+    () => learner.press('quiz:skip:'),
     () => examinee.send('/assess start'),
     () => examinee.press('assess:begin'),
-    () => learner.inChannel('general').send('/daily post at=09:00 timezone=UTC'),
+    // An answer right after its question would be ignored as a double tap.
+    () => sleep(2500),
+    () => examinee.press('assess:none:'),
+    () => learner.inChannel('general').send('/daily post at=09:00 timezone=UTC runs=100'),
     () => learner.inChannel('general').send('/daily now'),
+    () => learner.inChannel('general').send('/mock schedule problem=ticket-sales'),
+    () => learner.inChannel('general').press('mock:plan:', { day: [tomorrow], hour: ['18'] }),
+    () => storyteller.send(`/design run ${FREE_FORM_DESIGN}`),
+    () => storyteller.send('/mock start format=behavioral'),
+    () => storyteller.press('mock:star-answer:', { words: 'We missed a launch, so I rewrote the deployment.' }),
     () => candidate.send('/mock start problem=url-shortener'),
     () => candidate.press('mock:answer', { words: 'How many new links do we expect each month?' }),
-    () => learner.inChannel('raft').send('/round start kind=incident'),
+    () => candidate.press('mock:next:'),
+    () => candidate.press('mock:answer', { words: 'I would estimate the writes per second first.' }),
+    () => learner.inChannel('raft').send('/round start kind=duel about=raft'),
+    () => learner.inChannel('raft').choose('round:vote:'),
   ];
   for (const step of steps) {
     await step();
-    await waitUntil(() => countRows(db, 'inbox') === 0);
+    await waitForReplies();
   }
   // The interviewer stores a message at once but waits a few seconds before replying, in case the candidate adds more.
   const thread = (await candidate.readMessages()).find((message) => message.replies);
@@ -65,6 +103,7 @@ async function startActivities(url: string, db: Database.Database) {
     learner: learner.session,
     examinee: examinee.session,
     latecomer: latecomer.session,
+    storyteller: storyteller.session,
   };
 }
 
@@ -84,15 +123,16 @@ function dumpDatabase(db: Database.Database): string {
   return ['PRAGMA foreign_keys = OFF', 'BEGIN', ...statements, 'COMMIT', ''].join(';\n');
 }
 
-const [ref] = process.argv.slice(2);
+const [ref, builtCheckout] = process.argv.slice(2);
 assert(ref, 'Name the commit that should create the database.');
 
-await withCheckout(ref, async (root) => {
-  const file = join(root, 'fixture.db');
+async function createFixture(root: string): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'quorum-fixture-'));
+  const file = join(folder, 'fixture.db');
   const port = await findFreePort();
   const url = `http://127.0.0.1:${port}`;
   const server = spawn(process.execPath, resolveSubcommand(root, 'start'), {
-    cwd: root,
+    cwd: folder,
     env: { PATH: process.env.PATH, PORT: String(port), DATABASE_URL: `file:${file}`, LOG_LEVEL: 'warn' },
     stdio: 'inherit',
   });
@@ -108,7 +148,7 @@ await withCheckout(ref, async (root) => {
       2,
       'The server replied before it was killed. Run this script again.',
     );
-    const fixture = join(PROJECT_ROOT, 'tests/fixtures/upgrade', ref);
+    const fixture = join(PROJECT_ROOT, `tests/fixtures/upgrade/${ref}`);
     writeFileSync(
       `${fixture}.sql`,
       `-- Generated by tools/create-upgrade-fixture.ts ${ref}.\n${dumpDatabase(db)}`,
@@ -117,5 +157,8 @@ await withCheckout(ref, async (root) => {
     db.close();
   } finally {
     server.kill('SIGKILL');
+    rmSync(folder, { recursive: true, force: true });
   }
-});
+}
+
+await (builtCheckout ? createFixture(resolve(builtCheckout)) : withCheckout(ref, createFixture));

@@ -10,8 +10,16 @@ export interface WebSession {
 export interface WebMessage {
   readonly id: string;
   readonly replies?: unknown;
-  readonly blocks: readonly { readonly buttons?: readonly { readonly action: string }[] }[];
+  readonly blocks: readonly (Partial<WebControl> & { readonly buttons?: readonly WebControl[] })[];
 }
+
+/** A button, or a select menu if it has options. */
+interface WebControl {
+  readonly action: string;
+  readonly options?: readonly { readonly value: string }[];
+}
+
+export type WebFormFields = Readonly<Record<string, string | readonly string[]>>;
 
 /** A user of the web API. It imports nothing from the server, so it also works with servers built from other commits. */
 export class WebUser {
@@ -55,21 +63,35 @@ export class WebUser {
   }
 
   /**
-   * Presses the newest button whose action starts with `actionPrefix`. If that opens a form, submits it with `fields`.
+   * Presses the newest button whose action starts with `action`, or matches it. If that opens a form, submits it with
+   * `fields`.
    *
    * @throws Error if the channel has no such button.
    */
-  async press(actionPrefix: string, fields: Readonly<Record<string, string>> = {}): Promise<void> {
-    const button = (await this.readMessages())
-      .flatMap(({ id, blocks }) =>
-        blocks.flatMap((block) => block.buttons ?? []).map(({ action }) => ({ message: id, action })),
-      )
-      .findLast(({ action }) => action.startsWith(actionPrefix));
-    if (!button) throw new Error(`No button in ${this.#channel} starts with ${actionPrefix}.`);
+  async press(action: string | RegExp, fields: WebFormFields = {}): Promise<void> {
+    const button = await this.#findControl(action);
     const { form: opened } = await this.#postEvent({ kind: 'press', ...button });
     if (!opened) return;
     const { form, seal } = opened;
     await this.#postEvent({ kind: 'submit', message: button.message, action: form.action, seal, fields });
+  }
+
+  /** Chooses an option, by default the first, in the newest select menu whose action starts with `actionPrefix`. */
+  async choose(actionPrefix: string, value?: string): Promise<void> {
+    const { options, ...menu } = await this.#findControl(actionPrefix);
+    await this.#postEvent({ kind: 'choose', ...menu, values: [value ?? options?.[0]?.value] });
+  }
+
+  async #findControl(wanted: string | RegExp): Promise<WebControl & { message: string }> {
+    const control = (await this.readMessages())
+      .flatMap(({ id, blocks }) =>
+        blocks
+          .flatMap((block) => block.buttons ?? [block])
+          .flatMap(({ action, options }) => (action === undefined ? [] : [{ message: id, action, options }])),
+      )
+      .findLast(({ action }) => (typeof wanted === 'string' ? action.startsWith(wanted) : wanted.test(action)));
+    if (!control) throw new Error(`No button or menu in ${this.#channel} matches ${wanted}.`);
+    return control;
   }
 
   #postEvent(event: object): Promise<{ form?: { form: { action: string }; seal: string } }> {

@@ -1,6 +1,6 @@
 /**
- * Starts the current server on a database that commit 1566209 left behind when it was killed. The fixture comes from
- * tools/create-upgrade-fixture.ts. Each user's cookie and every button pressed here were issued by the old server.
+ * Starts the current server on the databases that earlier commits left behind when they were killed. The fixtures come
+ * from tools/create-upgrade-fixture.ts. Each user's cookie and every button pressed here were issued by the old server.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,17 +8,16 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/content/questions/index.ts';
-import fixture from '../../fixtures/upgrade/1566209.json' with { type: 'json' };
 import finished from '../../fixtures/upgrade/1566209-finished-interview.json' with { type: 'json' };
 import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
-import { WebUser } from '../../support/web-user.ts';
+import { type WebFormFields, type WebSession, WebUser } from '../../support/web-user.ts';
 
 /** The server's clock is frozen this long after the kill, so the interview, the exam and the round never expire. */
 const DOWNTIME_MS = 15_000;
 
-const folder = mkdtempSync(join(tmpdir(), 'quorum-upgrade-'));
-const db = new Database(join(folder, 'quorum.db'));
+let db: Database.Database;
 let server: BotProcess;
+let sessions: Record<string, WebSession>;
 let pendingKeys: unknown[];
 
 const selectColumn = (sql: string, ...params: unknown[]) =>
@@ -26,43 +25,59 @@ const selectColumn = (sql: string, ...params: unknown[]) =>
     .prepare(sql)
     .pluck()
     .all(...params);
-const signIn = (name: keyof typeof fixture.sessions) => new WebUser(server.url, fixture.sessions[name]);
+const signIn = (name: string) => new WebUser(server.url, sessions[name]!);
+const readAll = async (user: WebUser) => JSON.stringify(await user.readMessages());
 const waitForReplies = () =>
   vi.waitUntil(() => selectColumn('select key from inbox').length === 0, { timeout: 60_000, interval: 20 });
 
-async function pressAndWait(
-  user: WebUser,
-  actionPrefix: string,
-  fields?: Record<string, string>,
-): Promise<void> {
-  await user.press(actionPrefix, fields);
+async function pressAndWait(user: WebUser, action: string | RegExp, fields?: WebFormFields): Promise<void> {
+  await user.press(action, fields);
   await waitForReplies();
 }
 
-beforeAll(async () => {
-  db.exec(readFileSync(new URL('../../fixtures/upgrade/1566209.sql', import.meta.url), 'utf8'));
-  db.pragma('journal_mode = WAL');
-  pendingKeys = selectColumn('select key from inbox');
-  server = new BotProcess({
-    ...WITHOUT_JAVA,
-    PORT: String(await findFreePort()),
-    DATABASE_URL: `file:${db.name}`,
-    NODE_OPTIONS: `--import=${new URL('../../support/frozen-clock.ts', import.meta.url)}`,
-    FROZEN_TIME: new Date(Date.parse(fixture.killedAt) + DOWNTIME_MS).toISOString(),
+async function expectButtonToShow(user: WebUser, action: string | RegExp, content: string): Promise<void> {
+  expect(await readAll(user)).not.toContain(content);
+  await pressAndWait(user, action);
+  expect(await readAll(user)).toContain(content);
+}
+
+/** Runs the server on a copy of the commit's database for the tests of the enclosing suite. */
+function useDatabaseOf(commit: string): void {
+  const readFixture = (extension: string) =>
+    readFileSync(new URL(`../../fixtures/upgrade/${commit}.${extension}`, import.meta.url), 'utf8');
+  let folder: string;
+
+  beforeAll(async () => {
+    const fixture = JSON.parse(readFixture('json'));
+    sessions = fixture.sessions;
+    folder = mkdtempSync(join(tmpdir(), 'quorum-upgrade-'));
+    db = new Database(join(folder, 'quorum.db'));
+    db.exec(readFixture('sql'));
+    db.pragma('journal_mode = WAL');
+    pendingKeys = selectColumn('select key from inbox');
+    server = new BotProcess({
+      ...WITHOUT_JAVA,
+      PORT: String(await findFreePort()),
+      DATABASE_URL: `file:${db.name}`,
+      NODE_OPTIONS: `--import=${new URL('../../support/frozen-clock.ts', import.meta.url)}`,
+      FROZEN_TIME: new Date(Date.parse(fixture.killedAt) + DOWNTIME_MS).toISOString(),
+    });
+    await server.start();
+    await waitForReplies();
   });
-  await server.start();
-  await waitForReplies();
-});
 
-afterEach(() => expect(server.output).not.toContain('"err":'));
+  afterEach(() => expect(server.output).not.toContain('"err":'));
 
-afterAll(async () => {
-  await server?.kill();
-  db.close();
-  rmSync(folder, { recursive: true });
-});
+  afterAll(async () => {
+    await server?.kill();
+    db.close();
+    rmSync(folder, { recursive: true });
+  });
+}
 
 describe('a database created by 1566209', () => {
+  useDatabaseOf('1566209');
+
   it('answers each pending delivery exactly once, even after another restart', async () => {
     const readState = async () => ({
       simulation: await signIn('latecomer').readMessages(),
@@ -135,12 +150,7 @@ describe('a database created by 1566209', () => {
     { user: 'learner', action: 'quiz:answer:1:0:Y4gWOr', shows: ANSWER_OPTIONS_CHANGED_MESSAGE },
     { user: 'learner', action: 'quiz:answer:1:0:hzXeKY', shows: 'quiz:next:1:0' },
     { user: 'examinee', action: 'assess:none:1:1', shows: 'assess:none:1:2' },
-  ] as const)('responds to the old button $action', async ({ user, action, shows }) => {
-    const readAll = async () => JSON.stringify(await signIn(user).readMessages());
-    expect(await readAll()).not.toContain(shows);
-    await pressAndWait(signIn(user), action);
-    expect(await readAll()).toContain(shows);
-  });
+  ] as const)('responds to the old button $action', ({ user, action, shows }) => expectButtonToShow(signIn(user), action, shows));
 
   it('accepts an answer to the posted daily question', async () => {
     const words = 'Use the customer id as the partition key and the order date as the sort key.';
@@ -156,5 +166,71 @@ describe('a database created by 1566209', () => {
     await pressAndWait(signIn('learner').inChannel('raft'), 'round:reveal:1');
     expect(selectColumn("select option from plays where did = 'vote' order by learner")).toEqual([3, 0]);
     await expect.poll(() => selectColumn('select ended from rounds')).toEqual(['played']);
+  });
+});
+
+describe('a database created by 02cd3e9b', () => {
+  useDatabaseOf('02cd3e9b');
+
+  async function sendAndRead(user: WebUser, command: string): Promise<string> {
+    await user.send(command);
+    await waitForReplies();
+    return JSON.stringify((await user.readMessages()).at(-1));
+  }
+
+  it('answers the pending deliveries', async () => {
+    expect(pendingKeys).toHaveLength(2);
+    expect(await readAll(signIn('latecomer'))).toContain('simulate:step:');
+    expect(selectColumn('select words from utterances order by position').at(-1)).toContain('A redirect should');
+  });
+
+  it('continues the running interview with its open question and its checks', async () => {
+    const candidate = signIn('candidate');
+    await pressAndWait(candidate, 'mock:answer:', { words: 'About 40 writes per second.' });
+    await pressAndWait(candidate, 'mock:end:');
+    expect(selectColumn("select value ->> 'outcome' from interviews, json_each(state, '$.checks')")).toEqual(['right', 'right']);
+    await pressAndWait(candidate, 'mock:card:');
+    expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
+  });
+
+  it('continues the behavioral round', async () => {
+    await pressAndWait(signIn('storyteller'), 'mock:star-answer:', { words: 'Deployments had failed 4 times a week.' });
+    expect(selectColumn("select json_array_length(state, '$.stories[0].messages') from behavioral_rounds")).toEqual([2]);
+  });
+
+  it('continues the exam and keeps its first answer', async () => {
+    await expectButtonToShow(signIn('examinee'), 'assess:none:1:2', 'assess:none:1:3');
+    expect(selectColumn("select value ->> '$.answer.response.kind' from sittings, json_each(items)")).toEqual(['none', 'none', null]);
+  });
+
+  it.each([
+    { saved: 'run', action: /^simulate:step:.*Key moment/, shows: 'twin=forgets-vote' },
+    { saved: 'design with a fault', action: 'design:text:', shows: 'flowchart' },
+    { saved: 'exercise attempt', action: /^exercise:step:.*Key moment/, shows: ':15:Step' },
+    { saved: 'open bug hunt', action: /^exercise:moment:two-leaders:.*:S$/, shows: 'exercise:move:two-leaders:m:150871' },
+    { saved: 'quiz', action: 'quiz:next:1:0', shows: 'quiz:skip:1:1' },
+  ])('responds to an old button of the $saved', ({ action, shows }) => expectButtonToShow(signIn('learner'), action, shows));
+
+  it('keeps the settings and the bug hunt score', async () => {
+    expect(await sendAndRead(signIn('learner'), '/settings')).toMatch(/03:00/);
+    expect(await sendAndRead(signIn('learner'), '/exercise break')).toContain('✓ 1 move');
+  });
+
+  it('opens a design that relied on guessing, with its text and an error', async () => {
+    expect(await sendAndRead(signIn('storyteller'), '/design run 6y678p0')).toMatch(/Line 3.*4 boxes x 8 cores/);
+  });
+
+  it('accepts an answer to the daily question and a reply to the meeting invitation', async () => {
+    const member = signIn('latecomer').inChannel('general');
+    await pressAndWait(member, 'daily:answer:1:');
+    await pressAndWait(member, 'mock:comes:1:yes');
+    expect(selectColumn('select count(*) from replies union all select count(*) from guests where comes')).toEqual([1, 2]);
+  });
+
+  it('finishes the open round with the vote from before the upgrade', async () => {
+    const player = signIn('learner').inChannel('raft');
+    await pressAndWait(player, 'round:reveal:1');
+    await expect.poll(() => readAll(player)).toContain('The best of the');
+    expect(selectColumn('select carried from rounds')).toEqual([0]);
   });
 });
