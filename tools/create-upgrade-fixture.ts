@@ -25,7 +25,8 @@ const TIMEOUT_MS = 120_000;
 const DESIGN =
   'Shop\nbuyers: client, 10/s\nshop: service, 2 instances, 5 ms\nbuyers -> shop\np99 below 100 ms';
 /** Later versions reject `4 boxes x 8 cores`, which this one interprets. */
-const FREE_FORM_DESIGN = 'Guess\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';
+const FREE_FORM_DESIGN =
+  'Guess\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';
 const FAILING_SOLUTION = 'export function onClient() {}\nexport function onMessage() {}';
 /** This move solves the first learner's variant of the `same-token` bug hunt. */
 const WINNING_MOVE = { fault: 'reboot.l1', atUs: 42946 };
@@ -50,7 +51,11 @@ async function startActivities(url: string, db: Database.Database) {
   const storyteller = await WebUser.join(url, 'Eva');
   const waitForReplies = () => waitUntil(() => countRows(db, 'inbox') === 0);
   async function solveBugHunt() {
-    while (!JSON.stringify(await learner.readMessages()).includes(`exercise:move:same-token:m:${WINNING_MOVE.atUs}`)) {
+    while (
+      !JSON.stringify(await learner.readMessages()).includes(
+        `exercise:move:same-token:m:${WINNING_MOVE.atUs}`,
+      )
+    ) {
       await learner.press(/^exercise:moment:.*:S$/);
       await waitForReplies();
     }
@@ -81,7 +86,8 @@ async function startActivities(url: string, db: Database.Database) {
     () => learner.inChannel('general').press('mock:plan:', { day: [tomorrow], hour: ['18'] }),
     () => storyteller.send(`/design run ${FREE_FORM_DESIGN}`),
     () => storyteller.send('/mock start format=behavioral'),
-    () => storyteller.press('mock:star-answer:', { words: 'We missed a launch, so I rewrote the deployment.' }),
+    () =>
+      storyteller.press('mock:star-answer:', { words: 'We missed a launch, so I rewrote the deployment.' }),
     () => candidate.send('/mock start problem=url-shortener'),
     () => candidate.press('mock:answer', { words: 'How many new links do we expect each month?' }),
     () => candidate.press('mock:next:'),

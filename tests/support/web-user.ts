@@ -89,7 +89,9 @@ export class WebUser {
           .flatMap((block) => block.buttons ?? [block])
           .flatMap(({ action, options }) => (action === undefined ? [] : [{ message: id, action, options }])),
       )
-      .findLast(({ action }) => (typeof wanted === 'string' ? action.startsWith(wanted) : wanted.test(action)));
+      .findLast(({ action }) =>
+        typeof wanted === 'string' ? action.startsWith(wanted) : wanted.test(action),
+      );
     if (!control) throw new Error(`No button or menu in ${this.#channel} matches ${wanted}.`);
     return control;
   }

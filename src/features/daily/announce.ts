@@ -62,7 +62,7 @@ export async function announceDailyResult(
     // An interrupted attempt may already have posted in the thread, so open the thread without repeating its
     // first message.
     const thread =
-      post.resultMessageId === undefined ? { ...buildDiscussionThread(post), first: [] } : undefined;
+      post.resultMessageId === undefined ? { ...buildDiscussionThread(post), firstMessage: [] } : undefined;
     await outbox.edit({ channelRef, message: resultMessageId }, { blocks, dedupeKey, thread });
   }
   if (post.resultMessageId === undefined) await store.dailyPosts.markAnnounced(post.id, { resultMessageId });

@@ -97,7 +97,7 @@ export async function findSuspectedCheating(
       learner,
       CHEATING_SCAN_LIMITS.answers,
     )) {
-      const text = (response as { words?: string } | null)?.words;
+      const text = (response as { text?: string } | null)?.text;
       if (text) texts.push({ learner, question, at, text });
     }
     await setImmediate();

@@ -150,7 +150,9 @@ describe('a database created by 1566209', () => {
     { user: 'learner', action: 'quiz:answer:1:0:Y4gWOr', shows: ANSWER_OPTIONS_CHANGED_MESSAGE },
     { user: 'learner', action: 'quiz:answer:1:0:hzXeKY', shows: 'quiz:next:1:0' },
     { user: 'examinee', action: 'assess:none:1:1', shows: 'assess:none:1:2' },
-  ] as const)('responds to the old button $action', ({ user, action, shows }) => expectButtonToShow(signIn(user), action, shows));
+  ] as const)('responds to the old button $action', ({ user, action, shows }) =>
+    expectButtonToShow(signIn(user), action, shows),
+  );
 
   it('accepts an answer to the posted daily question', async () => {
     const words = 'Use the customer id as the partition key and the order date as the sort key.';
@@ -181,35 +183,52 @@ describe('a database created by 02cd3e9b', () => {
   it('answers the pending deliveries', async () => {
     expect(pendingKeys).toHaveLength(2);
     expect(await readAll(signIn('latecomer'))).toContain('simulate:step:');
-    expect(selectColumn('select words from utterances order by position').at(-1)).toContain('A redirect should');
+    expect(selectColumn('select words from utterances order by position').at(-1)).toContain(
+      'A redirect should',
+    );
   });
 
   it('continues the running interview with its open question and its checks', async () => {
     const candidate = signIn('candidate');
     await pressAndWait(candidate, 'mock:answer:', { words: 'About 40 writes per second.' });
     await pressAndWait(candidate, 'mock:end:');
-    expect(selectColumn("select value ->> 'outcome' from interviews, json_each(state, '$.checks')")).toEqual(['right', 'right']);
+    expect(selectColumn("select value ->> 'outcome' from interviews, json_each(state, '$.checks')")).toEqual([
+      'right',
+      'right',
+    ]);
     await pressAndWait(candidate, 'mock:card:');
     expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
   });
 
   it('continues the behavioral round', async () => {
-    await pressAndWait(signIn('storyteller'), 'mock:star-answer:', { words: 'Deployments had failed 4 times a week.' });
-    expect(selectColumn("select json_array_length(state, '$.stories[0].messages') from behavioral_rounds")).toEqual([2]);
+    await pressAndWait(signIn('storyteller'), 'mock:star-answer:', {
+      words: 'Deployments had failed 4 times a week.',
+    });
+    expect(
+      selectColumn("select json_array_length(state, '$.stories[0].messages') from behavioral_rounds"),
+    ).toEqual([2]);
   });
 
   it('continues the exam and keeps its first answer', async () => {
     await expectButtonToShow(signIn('examinee'), 'assess:none:1:2', 'assess:none:1:3');
-    expect(selectColumn("select value ->> '$.answer.response.kind' from sittings, json_each(items)")).toEqual(['none', 'none', null]);
+    expect(selectColumn("select value ->> '$.answer.response.kind' from sittings, json_each(items)")).toEqual(
+      ['none', 'none', null],
+    );
   });
 
   it.each([
     { saved: 'run', action: /^simulate:step:.*Key moment/, shows: 'twin=forgets-vote' },
     { saved: 'design with a fault', action: 'design:text:', shows: 'flowchart' },
     { saved: 'exercise attempt', action: /^exercise:step:.*Key moment/, shows: ':15:Step' },
-    { saved: 'open bug hunt', action: /^exercise:moment:two-leaders:.*:S$/, shows: 'exercise:move:two-leaders:m:150871' },
+    {
+      saved: 'open bug hunt',
+      action: /^exercise:moment:two-leaders:.*:S$/,
+      shows: 'exercise:move:two-leaders:m:150871',
+    },
     { saved: 'quiz', action: 'quiz:next:1:0', shows: 'quiz:skip:1:1' },
-  ])('responds to an old button of the $saved', ({ action, shows }) => expectButtonToShow(signIn('learner'), action, shows));
+  ])('responds to an old button of the $saved', ({ action, shows }) =>
+    expectButtonToShow(signIn('learner'), action, shows),
+  );
 
   it('keeps the settings and the bug hunt score', async () => {
     expect(await sendAndRead(signIn('learner'), '/settings')).toMatch(/03:00/);
@@ -217,14 +236,18 @@ describe('a database created by 02cd3e9b', () => {
   });
 
   it('opens a design that relied on guessing, with its text and an error', async () => {
-    expect(await sendAndRead(signIn('storyteller'), '/design run 6y678p0')).toMatch(/Line 3.*4 boxes x 8 cores/);
+    expect(await sendAndRead(signIn('storyteller'), '/design run 6y678p0')).toMatch(
+      /Line 3.*4 boxes x 8 cores/,
+    );
   });
 
   it('accepts an answer to the daily question and a reply to the meeting invitation', async () => {
     const member = signIn('latecomer').inChannel('general');
     await pressAndWait(member, 'daily:answer:1:');
     await pressAndWait(member, 'mock:comes:1:yes');
-    expect(selectColumn('select count(*) from replies union all select count(*) from guests where comes')).toEqual([1, 2]);
+    expect(
+      selectColumn('select count(*) from replies union all select count(*) from guests where comes'),
+    ).toEqual([1, 2]);
   });
 
   it('finishes the open round with the vote from before the upgrade', async () => {

@@ -235,7 +235,7 @@ it('waits for a slow permission lookup only when the command would be denied wit
 
 it("clears Discord's loading state when the reply to a recovered event is empty", async () => {
   const deleteOriginal = vi.fn();
-  const api = { acknowledge: async () => 'already', deleteOriginal };
+  const api = { acknowledge: async () => 'already-acknowledged', deleteOriginal };
   const parts = {
     api,
     bot: createBotThat(() => reply()),

@@ -73,7 +73,13 @@ it('silently ends all activity in a server that removes the bot, still grades an
     TEST_NOON_MS,
   );
   await store.rounds.create(
-    { channelRef, puzzle: {} as RoundPuzzle, event: 'r', at: TEST_NOON_MS, closesAt: TEST_NOON_MS + 9 },
+    {
+      channelRef,
+      puzzle: { scene: { incident: 'checkout', seed: 1 }, options: [] } as unknown as RoundPuzzle,
+      event: 'r',
+      at: TEST_NOON_MS,
+      closesAt: TEST_NOON_MS + 9,
+    },
     learner,
   );
   await store.meetings.create(

@@ -8,6 +8,8 @@ function upgradeExamItem(stored: PresentedExamItem): PresentedExamItem {
     doubt: 'difficultyStdDev',
     put: 'instanceId',
     words: 'wordCount',
+    varies: 'variesByRun',
+    worn: 'isOverexposed',
   });
   if (!item.answer) return item;
   const answer = renameLegacyFields(item.answer, { given: 'response' });

@@ -124,18 +124,20 @@ describe('/privacy export', () => {
     const exported = JSON.parse(ana.file('.json'));
     expect(Object.keys(exported.tables).sort()).toEqual([
       'activity',
-      'asks',
       'cards',
       'identities',
       'learners',
-      'links',
+      'linkCodes',
+      'practiceSessions',
       'reviews',
       'schedules',
-      'sessions',
+      'sessionItems',
       'standings',
     ]);
     expect(exported.tables.sessionItems.at(-1).draft).toContain('my secret thought');
-    expect(exported.tables.learners).toMatchObject([{ timezone: 'Europe/Lisbon', interview: '2027-03-14' }]);
+    expect(exported.tables.learners).toMatchObject([
+      { timezone: 'Europe/Lisbon', interviewDate: '2027-03-14' },
+    ]);
     expect(exported.page).toHaveLength(2);
     expect(ana.file('.json')).not.toContain(BEN);
     const anki = ana.file('.txt').trimEnd().split('\n');

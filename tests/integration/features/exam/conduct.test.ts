@@ -193,7 +193,7 @@ describe('the waiting period', () => {
       expect(await user.sendEvent({ kind: 'press', action: 'assess:begin' })).toContain(
         'after 2026-03-09 12:00',
       );
-    const exportHolds = async () => (await store.learners.exportData((await ana.learner()).id)).exam_holds;
+    const exportHolds = async () => (await store.learners.exportData((await ana.learner()).id)).examHolds;
     expect(await exportHolds()).toEqual([
       { accountHash: expect.stringMatching(/^[0-9a-f]{64}$/), until: clock.now + EXAM_RULES.cooldownMs },
     ]);

@@ -44,7 +44,7 @@ it.each(calculations)(
       answers.add(value);
     }
     expect(answers.size).toBeGreaterThan(2);
-    expect(surveyed).toHaveProperty([card], { choices: 0, varies: true });
+    expect(surveyed).toHaveProperty([card], { choices: 0, variesByRun: true });
   },
 );
 

@@ -75,7 +75,7 @@ describe('a free-text answer', () => {
     );
     await ana.fill('Grade my answer', { covered: getSampleOptionKeys('text', 1) });
     expect(await submit('One more thing')).toMatch(/already answered[\s\S]*One more thing/);
-    expect(await loadReviewLog()).toMatchObject([{ response: { words: essay } }]);
+    expect(await loadReviewLog()).toMatchObject([{ response: { text: essay } }]);
   });
 
   it('is not quoted when it negates a point, and is extended by the follow-up answer', async () => {

@@ -77,8 +77,8 @@ describe('command autocomplete', () => {
     expect(getCommandCompletions('/simulate raft preset="leader', 29, commands).query).toEqual({
       name: 'simulate',
       option: 'preset',
-      typed: 'leader',
-      given: { scenario: 'raft' },
+      partialValue: 'leader',
+      enteredOptions: { scenario: 'raft' },
     });
   });
 

@@ -58,7 +58,7 @@ it('highlights the slot that a new Paxos leader found empty and the no-op that f
     rows.map(({ cells }) => cells[slot - firstIndex]!),
   );
   expect(before!.filter(({ text }) => text === '').length).toBeGreaterThanOrEqual(2);
-  for (const cell of after!) expect(cell).toMatchObject({ text: 'nop', marked: true });
+  for (const cell of after!) expect(cell).toMatchObject({ text: 'nop', isHighlighted: true });
   expect(buildTimelineView(runPreset('paxos', 'basic')).logs).toBeUndefined();
 });
 
