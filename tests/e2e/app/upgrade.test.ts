@@ -217,7 +217,7 @@ describe('a database created by 02cd3e9b', () => {
   });
 
   it.each([
-    { saved: 'run', action: /^simulate:step:.*Key moment/, shows: 'twin=forgets-vote' },
+    { saved: 'run', action: /^simulate:step:.*Key moment/, shows: 'simulate:fault:' },
     { saved: 'design with a fault', action: 'design:text:', shows: 'flowchart' },
     { saved: 'exercise attempt', action: /^exercise:step:.*Key moment/, shows: ':15:Step' },
     {
