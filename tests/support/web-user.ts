@@ -86,7 +86,7 @@ export class WebUser {
     const control = (await this.readMessages())
       .flatMap(({ id, blocks }) =>
         blocks
-          .flatMap((block) => block.buttons ?? [block])
+          .flatMap((block): readonly Partial<WebControl>[] => block.buttons ?? [block])
           .flatMap(({ action, options }) => (action === undefined ? [] : [{ message: id, action, options }])),
       )
       .findLast(({ action }) =>

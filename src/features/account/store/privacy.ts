@@ -57,7 +57,7 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
         for (const { key } of await selectLearnerUnansweredEvents(tx, id))
           if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));
         await holdExamWaitingPeriod(tx, id);
-        // The cascade would delete the standings but leave the learner counted in `tallies`.
+        // The cascade would delete the standings but leave the learner counted in `pointHistograms`.
         await removeFromLeaderboards(tx, id);
         await tx.delete(learners).where(eq(learners.id, id));
       }),

@@ -142,7 +142,7 @@ export const scheduleTables = defineTables((schema) => {
     ],
   );
 
-  /** Counts how often a schedule has asked each question, so that choosing the next one never scans `slots`. */
+  /** Counts how often a schedule has asked each question, so that choosing the next one never scans `dailyPosts`. */
   const questionUsage = table(
     'uses',
     {

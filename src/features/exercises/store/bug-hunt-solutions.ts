@@ -43,7 +43,7 @@ interface BreakLeaderboardRow extends BugHuntSolutionScore {
 export const bugHuntSolutionTables = defineTables((schema) => {
   const { table, integer, text, primaryKey, index } = schema;
 
-  /** Each learner's best solution to each "break it" challenge, per workspace. `Break` documents the columns. */
+  /** Each learner's best solution to each "break it" challenge, per workspace. `BugHuntSolution` documents the columns. */
   const bugHuntSolutions = table(
     'breaks',
     {

@@ -58,7 +58,7 @@ export interface SubmissionReproCase {
 export const exerciseAttemptTables = defineTables((schema) => {
   const { table, integer, text, json, boolean, index, uniqueIndex } = schema;
 
-  /** Graded submissions to coding exercises. `Attempt` documents the columns. */
+  /** Graded submissions to coding exercises. `ExerciseAttempt` documents the columns. */
   const exerciseAttempts = table(
     'attempts',
     {
