@@ -116,7 +116,11 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
       expect(findByText('a thread that came later').thread).toBeTruthy();
     }, 60_000);
   });
-  describeInterviewContract({ name, start });
-  describePanelContract({ name, start });
-  describeMeetingContract({ name, start });
 }
+
+/** The suites for the kinds of interview, which every adapter with threads must also pass. */
+export const INTERVIEW_CONTRACTS = [
+  describeInterviewContract,
+  describePanelContract,
+  describeMeetingContract,
+];

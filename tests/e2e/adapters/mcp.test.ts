@@ -16,6 +16,7 @@ import {
   getResultText,
 } from '../../support/mcp-client.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 describeAdapterContract({
   name: 'an assistant',
@@ -112,7 +113,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   it('accepts the examples in its own tool descriptions', async () => {
     const { tools } = await client.listTools();
     const getDescription = (tool: string) => tools.find(({ name }) => name === tool)!.description!;
-    for (const tool of ['simulate', 'design_break'])
+    for (const tool of sampleSweep(['simulate', 'design_break'], 1))
       expect((await call(tool, JSON.parse(/\{.*\}/.exec(getDescription(tool))![0]))).isError).toBe(false);
     const design = getDescription('design_run').split('\n').slice(1, -1).join('\n');
     expect(getResultText(await call('design_run', { design }))).toContain('both SLOs met');

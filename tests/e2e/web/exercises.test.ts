@@ -8,6 +8,8 @@ let page: Page;
 beforeAll(async () => {
   workspace = await startWorkspace();
   page = await workspace.openPage('Ana', '/exercises');
+  // Grading runs at a low priority, so on a busy machine it takes minutes.
+  page.context().setDefaultTimeout(300_000);
 });
 afterAll(() => workspace.close());
 

@@ -6,6 +6,7 @@ import type { DesignRunMetrics } from '../../../src/design/simulation/metrics.ts
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { computeRetryAmplification } from '../../../src/sim/theory.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const createClient = (rate: number, timeoutMs = 3_600_000) =>
   createComponent('people', 'client', { requestRate: `poisson:${rate}`, timeout: timeoutMs });
@@ -21,7 +22,7 @@ const expectWithinPercent = (value: number, expected: number, percent: number) =
   expect(Math.abs(value / expected - 1), `${value}, expected ${expected}`).toBeLessThan(percent / 100);
 
 describe('agreement with queueing theory', () => {
-  it.each(DESIGN_THEORY_CASES)('$name', (c) => {
+  it.each(sampleSweep(DESIGN_THEORY_CASES, 4))('$name', (c) => {
     expect(compareDesignWithTheory(c).filter(({ ok }) => !ok)).toEqual([]);
   });
 

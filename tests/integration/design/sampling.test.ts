@@ -4,6 +4,7 @@ import type { DesignFault } from '../../../src/design/model/design.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
 import { parseRunnableDesign, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const simulate = (text: string, faults: readonly DesignFault[] = [], sampleWeight?: number) =>
   simulateDesign(parseRunnableDesign(text).design, { seed: 1, seconds: 6, warmUp: 2, faults, sampleWeight });
@@ -38,19 +39,21 @@ it('fails only the requests of a lost instance, however small its share of the s
   expect(getErrorRate(run)).toBeCloseTo(0.01, 2);
 });
 
-it.each(['saturated database behind thread pools', 'saturated cores', 'Kafka consumers that fall behind'])(
-  'agrees with a full simulation: %s',
-  (name) => {
-    const { text } = SAMPLING_CASES.find((one) => one.name === name)!;
-    const [full, sampled] = [simulate(text, [], 1), simulate(text)];
-    expect(sampled.sampling?.weight).toBe(5);
-    expect(Math.abs(getErrorRate(sampled) - getErrorRate(full))).toBeLessThan(0.015);
-    expect(sampled.clients[0]!.latency.p50 / full.clients[0]!.latency.p50).toBeCloseTo(1, 1);
-    const getAge = ({ components }: typeof full) => components[0]!.messages?.maxAgeMs ?? 1;
-    // The oldest record of a full run is on whichever partition was unluckiest, so it is a little older.
-    expect(Math.abs(getAge(sampled) / getAge(full) - 1)).toBeLessThan(0.25);
-  },
-);
+it.each(
+  sampleSweep(
+    ['saturated database behind thread pools', 'saturated cores', 'Kafka consumers that fall behind'],
+    1,
+  ),
+)('agrees with a full simulation: %s', (name) => {
+  const { text } = SAMPLING_CASES.find((one) => one.name === name)!;
+  const [full, sampled] = [simulate(text, [], 1), simulate(text)];
+  expect(sampled.sampling?.weight).toBe(5);
+  expect(Math.abs(getErrorRate(sampled) - getErrorRate(full))).toBeLessThan(0.015);
+  expect(sampled.clients[0]!.latency.p50 / full.clients[0]!.latency.p50).toBeCloseTo(1, 1);
+  const getAge = ({ components }: typeof full) => components[0]!.messages?.maxAgeMs ?? 1;
+  // The oldest record of a full run is on whichever partition was unluckiest, so it is a little older.
+  expect(Math.abs(getAge(sampled) / getAge(full) - 1)).toBeLessThan(0.25);
+});
 
 it('states the method, and withholds a verdict that is too close to call', () => {
   const text = 'users: client, 1,000,000/s; api: service, 320 instances; users -> api; p99 < 1 s';

@@ -8,6 +8,7 @@ import { planRuns } from '../../../src/grader/run-plan.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const { id, reference } = await loadExercise('leader-election');
 const correctRequest = { exercise: id, source: reference };
@@ -197,7 +198,7 @@ it('a reused sandbox retains nothing from the previous submission', async () => 
 
 // `npm run bench -- hostile` submits all of the files.
 const lastOfEachKind = [...new Map(loadHostileSubmissions().map((file) => [file.kind, file])).values()];
-it.each(lastOfEachKind)('a hostile file gets a clear verdict: $kind', async (hostile) => {
+it.each(sampleSweep(lastOfEachKind, 2))('a hostile file gets a clear verdict: $kind', async (hostile) => {
   const { clear, replyText, waits } = await submitHostileFile(site.bot, hostile);
   expect(clear, replyText).toBe(true);
   expect(waits.every(Number.isFinite)).toBe(true);

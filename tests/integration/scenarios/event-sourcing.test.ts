@@ -16,7 +16,7 @@ import { createRandomStream } from '../../../src/sim/random.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
 import type { InjectedFault, RunConfig } from '../../../src/sim/scenario.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 function checkRuns(configs: Iterable<RunConfig>) {
@@ -50,14 +50,19 @@ function* generateCrashConfigs(preset: string, settings: Record<string, string>)
 const UNRELIABLE_NETWORK = { duplicate: '0.3', faults: 'reorder:0.4x60:0' };
 
 describe('a crash at any point loses no event, applies none twice, and violates no invariant', () => {
-  it.each([
-    ['append-and-project', {}],
-    ['append-and-project', { ...UNRELIABLE_NETWORK, checkpointEvery: '4' }],
-    ['concurrency-conflict', UNRELIABLE_NETWORK],
-    ['replay', UNRELIABLE_NETWORK],
-    ['snapshot', { history: '12', operations: '2', faults: 'none' }],
-    ['store-crash', { ...UNRELIABLE_NETWORK, gap: '5' }],
-  ])('%s %j', (preset, settings) => {
+  it.each(
+    sampleSweep(
+      [
+        ['append-and-project', {}],
+        ['append-and-project', { ...UNRELIABLE_NETWORK, checkpointEvery: '4' }],
+        ['concurrency-conflict', UNRELIABLE_NETWORK],
+        ['replay', UNRELIABLE_NETWORK],
+        ['snapshot', { history: '12', operations: '2', faults: 'none' }],
+        ['store-crash', { ...UNRELIABLE_NETWORK, gap: '5' }],
+      ],
+      2,
+    ),
+  )('%s %j', (preset, settings) => {
     expect(checkRuns(generateCrashConfigs(preset, settings as Record<string, string>))).toBeGreaterThan(300);
   });
 

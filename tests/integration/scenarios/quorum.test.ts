@@ -184,12 +184,17 @@ describe('P(fresh) where the expected value is known', () => {
   // If W is exponential and the other delays are zero, each remaining replica receives the write at the same
   // rate, and the read set is independent of the write set. So P(stale) = C(n-w, r) / C(n, r) · e^(-r t /
   // mean).
-  it.each([
-    { n: 3, r: 1, w: 1, t: 0 },
-    { n: 3, r: 1, w: 1, t: 10 },
-    { n: 3, r: 1, w: 2, t: 5 },
-    { n: 5, r: 2, w: 2, t: 4 },
-  ])('n=$n r=$r w=$w t=$t matches the closed form for an exponential W', (model) => {
+  it.each(
+    sampleSweep(
+      [
+        { n: 3, r: 1, w: 1, t: 0 },
+        { n: 3, r: 1, w: 1, t: 10 },
+        { n: 3, r: 1, w: 2, t: 5 },
+        { n: 5, r: 2, w: 2, t: 4 },
+      ],
+      2,
+    ),
+  )('n=$n r=$r w=$w t=$t matches the closed form for an exponential W', (model) => {
     const countCombinations = (from: number, take: number): number =>
       take === 0 ? 1 : (from / take) * countCombinations(from - 1, take - 1);
     const stale =

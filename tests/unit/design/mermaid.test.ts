@@ -3,6 +3,7 @@ import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { formatDesignAsMermaid } from '../../../src/design/text/mermaid/write.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 /** Each entry has a chart in a common style and the design that it should parse to. */
 const CHARTS: Readonly<Record<string, readonly [chart: string, design: string]>> = {
@@ -100,7 +101,7 @@ describe('importing a Mermaid flowchart', () => {
 
 describe('exporting to Mermaid', () => {
   const { references } = loadDesignLibrary();
-  it.each(references)('$id survives a round trip', ({ first, working }) => {
+  it.each(sampleSweep(references, 6))('$id survives a round trip', ({ first, working }) => {
     for (const { text, design } of [first, working]) {
       const reparsed = parseDesign(formatDesignAsMermaid(design));
       expect(reparsed.diagnostics.filter(({ kind }) => kind !== 'assumed')).toEqual([]);

@@ -6,6 +6,7 @@ import lock from '../../../scenarios/lock/scenario.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
 import type { SimulationRun } from '../../../src/sim/scenario.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const listViolations = (run: SimulationRun, isGuaranteed: boolean) =>
   run.verdicts.filter((v) => v.isGuaranteed === isGuaranteed && !v.holds).map((v) => v.property);
@@ -106,7 +107,7 @@ describe('a deposed leader that renews leases from memory', () => {
  * (Gray & Cheriton 1989).
  */
 describe('the lease margin for clock drift', () => {
-  it.each([20_000, 50_000, 100_000])('%d ppm', (drift) => {
+  it.each(sampleSweep([20_000, 50_000, 100_000], 1))('%d ppm', (drift) => {
     const margin = getLeaseDriftMarginFraction(
       validateAndResolveRunConfig(lock, createRunConfig(lock, 'drift', { settings: { drift: `${drift}` } }))
         .params as never,

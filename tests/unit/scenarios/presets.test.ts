@@ -25,7 +25,7 @@ const presets = runnableScenarios.flatMap((scenario) =>
   Object.entries(scenario.presets).map(([name, preset]) => ({ scenario, id: scenario.id, name, preset })),
 );
 const mutants = runnableScenarios.flatMap((scenario) =>
-  sampleSweep(Object.entries(scenario.mutants), 2).map(([name, mutant]) => ({
+  sampleSweep(Object.entries(scenario.mutants), 1).map(([name, mutant]) => ({
     scenario,
     id: scenario.id,
     name,

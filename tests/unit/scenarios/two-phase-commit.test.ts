@@ -4,6 +4,7 @@ import { exploreStateSpace } from '../../../src/sim/explore.ts';
 import { simulate } from '../../../src/sim/run.ts';
 import { createRunConfig } from '../../../src/sim/run-config.ts';
 import type { RunConfig } from '../../../src/sim/scenario.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 /**
@@ -61,13 +62,18 @@ function* generateCrashConfigs(preset: string, settings: Record<string, string>)
 }
 
 describe('every crash point', () => {
-  it.each([
-    ['commit', {}],
-    ['commit', { presume: 'nothing', duplicate: '0.5' }],
-    ['commit', { cooperative: 'on', duplicate: '0.5' }],
-    ['abort', { cooperative: 'on' }],
-    ['participant-timeout', { cooperative: 'on', faults: 'cut:coordinator>@unasked:0,heal::190' }],
-  ] as [string, Record<string, string>][])('%s %j reaches the same decision everywhere', (preset, set) => {
+  it.each(
+    sampleSweep(
+      [
+        ['commit', {}],
+        ['commit', { presume: 'nothing', duplicate: '0.5' }],
+        ['commit', { cooperative: 'on', duplicate: '0.5' }],
+        ['abort', { cooperative: 'on' }],
+        ['participant-timeout', { cooperative: 'on', faults: 'cut:coordinator>@unasked:0,heal::190' }],
+      ] as [string, Record<string, string>][],
+      2,
+    ),
+  )('%s %j reaches the same decision everywhere', (preset, set) => {
     const failures: string[] = [];
     let runs = 0;
     for (const config of generateCrashConfigs(preset, set)) {

@@ -11,7 +11,7 @@ import {
   describeAdapterContract,
   type VisibleMessage,
 } from '../../../contracts/adapter.ts';
-import { describeThreadContract } from '../../../contracts/threads.ts';
+import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
 import type { OpenInteraction } from '../../../support/discord/entities.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../../support/discord/index.ts';
 import {
@@ -47,7 +47,8 @@ const discordAdapter: AdapterUnderTest = {
   },
 };
 describeAdapterContract(discordAdapter);
-describeThreadContract(discordAdapter);
+for (const describeContract of [describeThreadContract, ...INTERVIEW_CONTRACTS])
+  describeContract(discordAdapter);
 
 describe('Discord commands', () => {
   const getPutRequests = (server: FakeDiscordServer) => server.requests.filter((r) => r.method === 'PUT');

@@ -13,7 +13,7 @@ import {
   text,
 } from '../../../../src/chat/index.ts';
 import { createEchoBot, describeAdapterContract, type VisibleMessage } from '../../../contracts/adapter.ts';
-import { describeThreadContract } from '../../../contracts/threads.ts';
+import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
 import { silentLog } from '../../../support/log.ts';
 import type { SlackTestChat, SlackTestUser } from '../../../support/slack/driver.ts';
 import manifestSchema from '../../../support/slack/manifest.schema.json' with { type: 'json' };
@@ -36,7 +36,8 @@ const transports = { 'Socket Mode': startSlackOverSocket, HTTP: startSlackOverHt
 
 for (const [name, start] of Object.entries(transports))
   describeAdapterContract({ name: `Slack, ${name}`, start });
-describeThreadContract({ name: 'Slack', start: startSlackOverSocket });
+for (const describeContract of [describeThreadContract, ...INTERVIEW_CONTRACTS])
+  describeContract({ name: 'Slack', start: startSlackOverSocket });
 
 let chat: SlackTestChat | undefined;
 afterEach(async () => {

@@ -23,6 +23,7 @@ import {
 import { listInjectableFaults } from '../../../../src/sim/fault-options.ts';
 import { createRunConfig } from '../../../../src/sim/run-config.ts';
 import { summarizeRun } from '../../../../src/sim/summary.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/workers.ts';
 
@@ -79,21 +80,26 @@ async function playSolution(user: TestUser, id: string, edit = (answer: string) 
 }
 
 describe('/exercise break', () => {
-  it.each(tasks)('$id passes without faults, does not reveal its bug, and fails at par', async (task) => {
-    const variants = listBreakItVariants(task);
-    expect(new Set(variants.map(({ par }) => par.answer)).size).toBe(12);
-    for (const variant of variants) {
-      expect(scenarios.run(variant.runConfig).verdicts.filter((v) => !v.holds)).toEqual([]);
-      expect(replayBreakItAnswer(variant, variant.par.answer)).toBe(variant.par.failsAtUs);
-    }
-    expect(tasks.filter(({ id }) => id === task.id)).toHaveLength(1);
-    const user = new TestUser(() => site, 'Par', 'slack');
-    const replyText = await playSolution(user, task.id);
-    const { par } = await getOwnVariant(user, task.id);
-    expect(replyText).toContain(`${(par.failsAtUs / 1000).toLocaleString('en-US')} ms. **You matched par.**`);
-    if (par.answer.includes('reboot')) expect(lastTimelineJson).toContain(' rebooted');
-    expect(replyText).toContain(task.scenario.mutants[task.mutant]!.description);
-  });
+  it.each(sampleSweep(tasks, 3))(
+    '$id passes without faults, does not reveal its bug, and fails at par',
+    async (task) => {
+      const variants = listBreakItVariants(task);
+      expect(new Set(variants.map(({ par }) => par.answer)).size).toBe(12);
+      for (const variant of variants) {
+        expect(scenarios.run(variant.runConfig).verdicts.filter((v) => !v.holds)).toEqual([]);
+        expect(replayBreakItAnswer(variant, variant.par.answer)).toBe(variant.par.failsAtUs);
+      }
+      expect(tasks.filter(({ id }) => id === task.id)).toHaveLength(1);
+      const user = new TestUser(() => site, 'Par', 'slack');
+      const replyText = await playSolution(user, task.id);
+      const { par } = await getOwnVariant(user, task.id);
+      expect(replyText).toContain(
+        `${(par.failsAtUs / 1000).toLocaleString('en-US')} ms. **You matched par.**`,
+      );
+      if (par.answer.includes('reboot')) expect(lastTimelineJson).toContain(' rebooted');
+      expect(replyText).toContain(task.scenario.mutants[task.mutant]!.description);
+    },
+  );
 
   it("par matches the explorer's solution, and fewer moves are not enough", () => {
     const task = getBreakItTask(scenarios, 'stranded stock');

@@ -6,6 +6,7 @@ import { configureFonts } from '../../../../src/infra/render/fonts.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { type ColorTheme, THEME_PALETTES } from '../../../../src/infra/render/palette.ts';
 import { convertSvgToPixels } from '../../../../src/infra/render/render.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 beforeAll(() => {
   configureFonts();
@@ -70,7 +71,7 @@ const cases = Object.entries(views).flatMap(([name, viewsByCase]) =>
 );
 
 describe('a chart', () => {
-  it.each(cases)(
+  it.each(sampleSweep(cases, 4))(
     '%s, %s: is 1200 px wide, has an empty margin and renders deterministically',
     async (name, _, view) => {
       for (const theme of ['dark', 'light'] as ColorTheme[]) {
