@@ -12,7 +12,7 @@ it.each([
   [[], `/design check ${DESIGN}`, {}],
   [[], `/design break kill api ${DESIGN}`, {}],
   [['/assess design'], 'assess:rehearse', { design: DESIGN }],
-  [['/mock start checkout'], 'mock:said', { message: 'About 500 requests per second.' }],
+  [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
   [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
 ])('leaves the reading to the pool, and reports its budget: %j, %s', async (steps, input, fields) => {
   const group = await TestStudyGroup.open();

@@ -25,12 +25,17 @@ function tryOutText(text: string): Promise<boolean> {
     const timeout = setTimeout(giveUp, WORKER_TIMEOUT_MS);
     worker.onerror = giveUp;
     worker.onmessage = ({ data }: MessageEvent<boolean>) => {
+      if (!data) return giveUp();
       clearTimeout(timeout);
-      resolve(data);
+      resolve(true);
     };
     worker.postMessage(text);
   });
 }
+
+/** A busy machine can make any text look slow once. The second try is in a new worker, which has cached nothing. */
+const isTextAffordable = async (text: string): Promise<boolean> =>
+  (await tryOutText(text)) || tryOutText(text);
 
 interface ScreenedText {
   /** The latest text that passed. It lags behind while a newer one is tried out, and is absent until one has passed. */
@@ -50,7 +55,7 @@ export function useScreenedText(text: string): ScreenedText {
     if (isSafe) return setIsHeldBack(false);
     let isLatest = true;
     queue = queue.then(async () => {
-      const isAffordable = isLatest && (await tryOutText(text).catch(() => false));
+      const isAffordable = isLatest && (await isTextAffordable(text).catch(() => false));
       if (!isLatest) return;
       setIsHeldBack(!isAffordable);
       if (isAffordable) setSafeText(text);
