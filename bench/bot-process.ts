@@ -57,7 +57,7 @@ export class BenchmarkBotProcess {
   }
 
   async #waitUntilReady(): Promise<void> {
-    const deadlineMs = performance.now() + 20_000;
+    const deadlineMs = performance.now() + 120_000;
     while (performance.now() < deadlineMs && this.#child.exitCode === null) {
       const ok = await fetch(this.url).then(
         (r) => r.ok,
@@ -67,7 +67,7 @@ export class BenchmarkBotProcess {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
     this.stop();
-    throw new Error('The web app did not respond within 20 seconds.');
+    throw new Error('The web app did not respond within two minutes.');
   }
 }
 
