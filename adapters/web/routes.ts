@@ -292,7 +292,7 @@ async function getSender(c: Context<WebHonoEnv>, services: WebServices) {
   const timezone = c.req.header('x-timezone')?.slice(0, 60);
   return {
     user: await loadOrRegisterChatUser(c.var.member, services),
-    source: getClientNetworkId(c, services),
+    networkId: getClientNetworkId(c, services),
     ...(locale && { locale }),
     ...(timezone && { timezone }),
     // Dark is the default, so leaving it out lets the request share cached diagrams with other platforms.

@@ -159,7 +159,7 @@ describe('web server access control', () => {
 
   it('delegates requests for other endpoints before applying its own checks', async () => {
     const page = await startServer({
-      extra: (request: Request) =>
+      handleExtraRoute: (request: Request) =>
         new URL(request.url).pathname === '/slack/events'
           ? Promise.resolve(new Response('heard'))
           : undefined,
