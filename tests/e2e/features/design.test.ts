@@ -141,7 +141,9 @@ it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
     const ana = userFactories[platform]!();
     // Discord allows 25 options in a select menu, so the last problem is in a second one.
     const last = loadDesignLibrary().references.at(-1)!;
-    const isMenu = ({ buttons }: VisibleMessage) => buttons.includes('Write your own');
+    const earlierIds = (await ana.waitForMessages(() => true)).map(({ id }) => id);
+    const isMenu = ({ id, buttons }: VisibleMessage) =>
+      !earlierIds.includes(id) && buttons.includes('Write your own');
     await ana.command('/design library');
     await ana.choose((await ana.waitForMessages((all) => all.some(isMenu))).find(isMenu)!, [last.id]);
     const hasPointer = ({ text }: VisibleMessage) => text.includes(`mock problems ${last.id}`);
@@ -150,16 +152,17 @@ it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
 );
 
 /**
- * The reference designs with the most components. Each names the component that loses an instance and the
- * call whose retries fix the failure.
+ * A reference design that is quick to simulate, and then those with the most components. Each names the component that
+ * loses an instance and the call whose retries fix the failure.
  */
-const LARGEST_DESIGNS = [
+const DESIGNS = [
+  { id: 'amazon-locker', component: 'locker service', call: 'kiosks -> locker service' },
   { id: 'checkout', component: 'checkout', call: 'buyers -> checkout' },
   { id: 'notifications', component: 'notifier', call: 'systems -> notifier' },
   { id: 'news-feed', component: 'feed', call: 'readers -> feed' },
 ];
 const CASES = sampleSweep(['Slack', 'Discord', 'the web app'], 1).flatMap((platform) =>
-  sampleSweep(LARGEST_DESIGNS, 1).map((design) => ({
+  sampleSweep(DESIGNS, 1).map((design) => ({
     platform,
     ...design,
   })),
