@@ -13,6 +13,7 @@ import { QuizMenu } from './QuizMenu.tsx';
 import { QuizResults } from './QuizResults.tsx';
 
 const REQUEST_PARAMS = ['mode', 'topic', 'lesson', 'level', 'count', 'from'];
+const REVIEW_MODES = ['review', 'extra'];
 const TITLES = new Map([
   ['review', 'Review'],
   ['extra', 'Review'],
@@ -44,7 +45,7 @@ export default function QuizPage() {
         <ErrorMessage error="This link is incomplete: `session` and `question` must be whole numbers." />
       ) : position < 0 ? (
         <QuizResults sessionId={sessionId} onOpen={open}>
-          {TITLES.get(params.get('mode') ?? '') !== 'Review' && (
+          {!REVIEW_MODES.includes(params.get('mode') ?? '') && (
             <Link className="button primary" href={`/quiz?${request || 'mode=quiz'}`}>
               More questions
             </Link>

@@ -20,7 +20,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { type DailyPost, dailyPostTables } from './daily-posts.ts';
 
-export interface DailyAnswer {
+interface DailyAnswer {
   readonly postId: number;
   readonly learner: number;
   readonly response: unknown;

@@ -29,7 +29,7 @@ import {
 /**
  * A schedule posts a channel's daily question, a learner's personal question or a reminder of due reviews.
  */
-export type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder';
+type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder';
 
 export interface ScheduleSettings {
   readonly kind: DailyQuestionOrReminderKind;

@@ -22,7 +22,7 @@ export interface BugHuntSolutionScore {
   readonly failsAtUs: number;
 }
 
-export interface BugHuntSolution extends BugHuntSolutionScore {
+interface BugHuntSolution extends BugHuntSolutionScore {
   readonly learner: number;
   /** The leaderboard scope, which is derived from the channel where the game was played. */
   readonly scope: string;

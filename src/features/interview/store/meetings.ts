@@ -33,7 +33,7 @@ import {
  * Why a meeting ended. `guest-erased` means that a guest was erased, `no-show` that someone did not show up, `bot-offline`
  * that the bot was offline, and `cannot-post` that the bot could not post.
  */
-export type MeetingEndReason =
+type MeetingEndReason =
   | 'done'
   | 'cancelled'
   | 'guest-erased'
@@ -116,7 +116,7 @@ export interface Meeting extends NewMeeting {
   readonly revision: number;
 }
 
-export interface NewMeetingNotice {
+interface NewMeetingNotice {
   readonly kind: MeetingNoticeKind;
   /** The recipient's learner id. It is absent for a notice to the thread or channel. */
   readonly recipient?: number;

@@ -15,7 +15,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { upgradeQuizFilter } from './legacy-practice.ts';
 
-export type PracticeMode = 'quiz' | 'review' | 'drill' | 'daily';
+type PracticeMode = 'quiz' | 'review' | 'drill' | 'daily';
 
 /** The criteria of a session. They are stored so that the learner can ask for more of the same. */
 export interface QuizFilter {

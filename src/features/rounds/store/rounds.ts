@@ -50,7 +50,7 @@ interface RoundState {
   readonly attemptCount: number;
 }
 
-export interface RoundPlayerAction {
+interface RoundPlayerAction {
   readonly learner: number;
   /** The type of action. Each player has at most one action of each type. */
   readonly action: 'start' | 'vote' | `ask ${number}`;

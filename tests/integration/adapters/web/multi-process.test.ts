@@ -115,7 +115,7 @@ it('passes plain text to the bot only while the sender is the only member', asyn
   await joinAs(url, 'Ben');
   await ana.post(`${url}/api/event`, createWriteEvent('hi Ben'));
   await ana.getIdentity();
-  expect(bot.received.map(({ kind }) => kind)).toEqual(['say', 'command']);
+  expect(bot.received.map(({ kind }) => kind)).toEqual(['message', 'command']);
 });
 
 it('shows another process as busy for as long as it is alive', () => {
