@@ -7,18 +7,30 @@ import { upgradeMeetingTag } from '../../src/features/interview/store/legacy-mee
 
 it('converts a reply that was stored before it could be sent', () => {
   const users = [{ id: 'u1', name: 'Ana' }];
-  const blocks = [{ kind: 'aside', markdown: 'Note' }, { kind: 'mention', people: users }];
+  const blocks = [
+    { kind: 'aside', markdown: 'Note' },
+    { kind: 'mention', people: users },
+  ];
   const stored = { reply: { blocks, refused: true, marker: 'm' }, progress: false };
   expect(deserializeReply(JSON.stringify(stored)).reply).toEqual({
-    blocks: [{ kind: 'footnote', markdown: 'Note' }, { kind: 'mention', users }],
+    blocks: [
+      { kind: 'footnote', markdown: 'Note' },
+      { kind: 'mention', users },
+    ],
     isRejection: true,
     dedupeKey: 'm',
   });
 });
 
 it.each([
-  [{ kind: 'text', words: 'A quorum', covered: [] }, { kind: 'text', text: 'A quorum', covered: [] }],
-  [{ kind: 'number', value: 2, written: '2 s' }, { kind: 'number', value: 2, rawText: '2 s' }],
+  [
+    { kind: 'text', words: 'A quorum', covered: [] },
+    { kind: 'text', text: 'A quorum', covered: [] },
+  ],
+  [
+    { kind: 'number', value: 2, written: '2 s' },
+    { kind: 'number', value: 2, rawText: '2 s' },
+  ],
   [null, null],
 ])('converts the response %j and leaves a current one as it is', (stored, current) => {
   expect(upgradeStoredResponse(stored)).toEqual(current);

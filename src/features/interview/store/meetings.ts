@@ -33,13 +33,7 @@ import {
  * Why a meeting ended. `guest-erased` means that a guest was erased, `no-show` that someone did not show up, `bot-offline`
  * that the bot was offline, and `cannot-post` that the bot could not post.
  */
-type MeetingEndReason =
-  | 'done'
-  | 'cancelled'
-  | 'guest-erased'
-  | 'no-show'
-  | 'bot-offline'
-  | 'cannot-post';
+type MeetingEndReason = 'done' | 'cancelled' | 'guest-erased' | 'no-show' | 'bot-offline' | 'cannot-post';
 
 /** The subject of a notice to one guest or to the channel. */
 export type MeetingNoticeKind =
