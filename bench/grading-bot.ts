@@ -51,6 +51,6 @@ export function buildSubmissionEvent(
   const bytes = Buffer.from(file);
   return {
     ...buildCommandEvent(userName, 'exercise', `submit ${exercise}`),
-    files: { file: [{ name: 'mine.ts', size: bytes.length, read: async () => bytes }] },
+    files: { file: [{ name: 'mine.ts', sizeBytes: bytes.length, read: async () => bytes }] },
   };
 }

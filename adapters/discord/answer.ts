@@ -31,7 +31,7 @@ export interface DiscordEventHandlers {
 /** Creates the handlers that acknowledge each event, pass it to the bot and display the reply. */
 export function createDiscordEventHandlers(
   dependencies: Omit<DiscordServices, 'enqueue'>,
-  intent: DiscordApplication['intent'],
+  intent: DiscordApplication['messageContentIntent'],
 ): DiscordEventHandlers {
   const { bot, log, inbox } = dependencies;
   const services: DiscordServices = { ...dependencies, enqueue: createConversationQueue() };

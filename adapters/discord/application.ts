@@ -23,7 +23,7 @@ export interface DiscordApplication {
    * closes the connection with code 4014, and it can be revoked while the bot runs. See
    * https://docs.discord.com/developers/events/gateway#privileged-intents.
    */
-  readonly intent: { canReadMessages: boolean };
+  readonly messageContentIntent: { canReadMessages: boolean };
   readonly gatewayInformation: APIGatewayBotInfo;
   /** Fetches a fresh copy of the gateway information. */
   fetchGatewayInfo(): Promise<APIGatewayBotInfo>;
@@ -41,7 +41,7 @@ export async function fetchDiscordApplication(rest: REST): Promise<DiscordApplic
     return {
       id,
       botUserId: user.id,
-      intent: { canReadMessages: (flags & MESSAGE_CONTENT_FLAGS) !== 0 },
+      messageContentIntent: { canReadMessages: (flags & MESSAGE_CONTENT_FLAGS) !== 0 },
       gatewayInformation,
       fetchGatewayInfo,
     };

@@ -28,7 +28,7 @@ import { DISCORD_ERROR_CODES } from './limits.ts';
 import { findReasonCannotPost, getRequiredPostingPermissions } from './permissions.ts';
 import { createDiscordRestClients } from './rest-clients.ts';
 
-type Settings = Pick<DiscordAdapterOptions, 'token' | 'apiUrl' | 'guildId' | 'shards' | 'log'>;
+type DiscordDoctorOptions = Pick<DiscordAdapterOptions, 'token' | 'apiUrl' | 'guildId' | 'shards' | 'log'>;
 
 const REQUIRED_PERMISSIONS = [
   ...new Map([...getRequiredPostingPermissions({}), ...getRequiredPostingPermissions({ thread: 'any' })]),
@@ -36,18 +36,21 @@ const REQUIRED_PERMISSIONS = [
 const MAX_LISTED_SERVERS = 10;
 
 /** @param places The channels where a daily question is scheduled. */
-export async function* checkDiscordHealth(settings: Settings, places: readonly ChannelRef[]): HealthCheck {
+export async function* checkDiscordHealth(
+  settings: DiscordDoctorOptions,
+  places: readonly ChannelRef[],
+): HealthCheck {
   const clients = createDiscordRestClients(settings, () => [100]);
   const { rest } = clients;
   try {
-    const { id, botUserId, intent, gatewayInformation } = await fetchDiscordApplication(rest);
+    const { id, botUserId, messageContentIntent, gatewayInformation } = await fetchDiscordApplication(rest);
     yield createHealthOkResult(`DISCORD_TOKEN is valid for application ${id}.`);
     // https://docs.discord.com/developers/interactions/receiving-and-responding#receiving-an-interaction
     if (((await rest.get(Routes.currentApplication())) as APIApplication).interactions_endpoint_url)
       yield createHealthProblemResult(
         'Discord is sending commands to a URL instead of the bot. Clear “Interactions Endpoint URL” on your application’s “General Information” page.',
       );
-    yield intent.canReadMessages
+    yield messageContentIntent.canReadMessages
       ? createHealthOkResult('The Message Content intent is enabled.')
       : createHealthWarningResult(
           'The Message Content intent is off, so interviews only receive mentions, buttons, and forms. To include regular messages, enable it under “Bot” and restart.',

@@ -36,7 +36,7 @@ export interface EncodedDiscordReply {
    * The index of the part with the images and buttons. That part is the one to edit, look up or open a thread
    * under.
    */
-  readonly mainIndex: number;
+  readonly mainPartIndex: number;
 }
 
 type ActionRow = Extract<APIMessageTopLevelComponent, { type: ComponentType.ActionRow }>;
@@ -73,12 +73,12 @@ export function encodeDiscordReply(
   const textParts = texts.map((content) => createPart(content, [], []));
   const preferredIndex =
     options.extras === 'first' ? 0 : options.extras === 'last' ? texts.length : options.extras;
-  const mainIndex = Math.max(0, Math.min(preferredIndex, texts.length - 1));
+  const mainPartIndex = Math.max(0, Math.min(preferredIndex, texts.length - 1));
   const carrier = extras.shift();
-  if (!carrier) return { parts: textParts, mainIndex };
+  if (!carrier) return { parts: textParts, mainPartIndex };
   const parts = texts.length === 0 ? [createPart('', [], [])] : textParts;
-  parts[mainIndex] = createPart(texts[mainIndex] ?? '', carrier.rows, carrier.files);
-  return { parts: [...parts, ...extras.map((e) => createPart('', e.rows, e.files))], mainIndex };
+  parts[mainPartIndex] = createPart(texts[mainPartIndex] ?? '', carrier.rows, carrier.files);
+  return { parts: [...parts, ...extras.map((e) => createPart('', e.rows, e.files))], mainPartIndex };
 }
 
 interface OutgoingFile {

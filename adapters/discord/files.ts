@@ -23,7 +23,7 @@ export function createDiscordAttachmentOpener(
   const options: DownloadOptions = {
     platformName: 'Discord',
     timeoutMs,
-    htmlResponseMessage: 'could not be downloaded from Discord. Please upload it again.',
+    htmlResponseErrorMessage: 'could not be downloaded from Discord. Please upload it again.',
     getHeaders: (url) =>
       isUrlOnAllowedHost(url, CDN_HOSTS) ||
       (customApi && isUrlOnAllowedHost(url, [customApi.hostname], customApi.protocol))
@@ -36,7 +36,7 @@ export function createDiscordAttachmentOpener(
         name,
         files.map(({ filename, size, url }) => ({
           name: filename,
-          size,
+          sizeBytes: size,
           read: (maxBytes: number) => downloadFile(url, maxBytes, options),
         })),
       ]),

@@ -16,18 +16,18 @@ import { LRUCache } from 'lru-cache';
 import type { DiscordApi } from './api.ts';
 import { type GuildInfoProvider, getManagerFlagsFromPermissions } from './decode.ts';
 
-interface Guild {
-  readonly owner: string;
+interface CachedGuild {
+  readonly ownerId: string;
   /** The roles that grant manager status, with their permission bits. */
   readonly managerRoles: readonly (readonly [string, bigint])[];
-  /** The bot's own roles. `permissions` combines their permissions with those of @everyone. */
-  readonly roles: readonly string[];
-  readonly permissions: bigint;
+  /** The bot's own roles. `botPermissions` combines their permissions with those of @everyone. */
+  readonly roleIds: readonly string[];
+  readonly botPermissions: bigint;
 }
 
 export interface GuildCache extends GuildInfoProvider {
   /** @throws DiscordAPIError if the bot is not a member of the server. */
-  get(id: string): Promise<Guild>;
+  get(id: string): Promise<CachedGuild>;
   onEvent(event: GatewayDispatchPayload): void;
   /** Evicts the servers whose updates this process no longer receives. */
   prune(): void;
@@ -46,7 +46,7 @@ export function createGuildCache(
   botUserId: string,
   receivesEventsFor: (guild: string) => boolean,
 ): GuildCache {
-  const guilds = new LRUCache<string, Promise<Guild>>(CACHE_OPTIONS);
+  const guilds = new LRUCache<string, Promise<CachedGuild>>(CACHE_OPTIONS);
   const parents = new LRUCache<string, Promise<string | undefined>>(CACHE_OPTIONS);
   const fetchGuild = async (id: string) =>
     summarizeGuild(await api.getGuild(id), (await api.getMember(id, botUserId)).roles);
@@ -62,8 +62,8 @@ export function createGuildCache(
     },
     getPermissions: (id, userId, roles) =>
       get(id).then(
-        ({ owner, managerRoles }) =>
-          owner === userId
+        ({ ownerId, managerRoles }) =>
+          ownerId === userId
             ? PermissionFlagsBits.Administrator
             : combinePermissions(managerRoles, [id, ...roles]),
         () => 0n,
@@ -99,15 +99,15 @@ function getOrLoad<T>(cache: LRUCache<string, Promise<T>>, id: string, load: (id
   return loading;
 }
 
-const combinePermissions = (roles: Guild['managerRoles'], roleIds: readonly string[]) =>
+const combinePermissions = (roles: CachedGuild['managerRoles'], roleIds: readonly string[]) =>
   roles.reduce((all, [id, bits]) => (roleIds.includes(id) ? all | bits : all), 0n);
 
-function summarizeGuild({ id, owner_id, roles: all }: APIGuild, roles: readonly string[]): Guild {
+function summarizeGuild({ id, owner_id, roles: all }: APIGuild, roleIds: readonly string[]): CachedGuild {
   const bits = all.map((role) => [role.id, BigInt(role.permissions)] as const);
   return {
-    owner: owner_id,
+    ownerId: owner_id,
     managerRoles: bits.filter(([, allows]) => getManagerFlagsFromPermissions(allows).isManager),
-    roles,
-    permissions: combinePermissions(bits, [id, ...roles]),
+    roleIds,
+    botPermissions: combinePermissions(bits, [id, ...roleIds]),
   };
 }

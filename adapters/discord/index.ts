@@ -156,19 +156,19 @@ async function retryWithJitter<T>(
 function createEventPipeline(
   options: DiscordAdapterOptions & { cluster: ClusterCoordination },
   clients: DiscordRestClients,
-  { id, botUserId, intent }: DiscordApplication,
+  { id, botUserId, messageContentIntent }: DiscordApplication,
   receivesEventsFor: (guild: string) => boolean,
 ) {
   const { bot, log, inbox = createNonDurableInbox(log), now = Date.now } = options;
   const followUpTracker = createDiscordFollowUpTracker(options.cluster);
   const api = createDiscordApi(clients, id, followUpTracker);
   const guilds = createGuildCache(api, botUserId, receivesEventsFor);
-  const outbox = createDiscordOutbox(guilds, api, intent, log);
+  const outbox = createDiscordOutbox(guilds, api, messageContentIntent, log);
   const inFlight = trackInFlightReplies(inbox);
   const files = createDiscordAttachmentOpener(options.apiUrl, options.fileTimeoutMs);
   const handlers = createDiscordEventHandlers(
     { bot, api, outbox, log, now, openAttachments: files, inbox: inFlight.inbox },
-    intent,
+    messageContentIntent,
   );
   const onMembershipEvent = createGuildJoinLeaveHandler(bot.workspaces);
 

@@ -37,7 +37,7 @@ interface ActiveInteraction {
   readonly event: ChatEvent;
   readonly ackMode: AckMode;
   /** `update` edits the message that contains the component. `new-message` fills in a new placeholder message. */
-  readonly mode: 'update' | 'new-message';
+  readonly responseMode: 'update' | 'new-message';
   readonly isPrivate: boolean;
   readonly ackResult: 'done' | 'already-acknowledged' | 'expired';
   /** When the interaction arrived, in epoch milliseconds by the local clock. */
@@ -85,10 +85,10 @@ export function createInteractionHandler(services: DiscordServices) {
       ));
 
     const hasMessage = 'message' in raw && raw.message !== undefined;
-    const mode =
+    const responseMode =
       hasMessage && (ackMode.type === 'update' || ackMode.type === 'nothing') ? 'update' : 'new-message';
     const isPrivate =
-      mode === 'update' ? isEphemeral(raw.message) : ackMode.type !== 'reply' || ackMode.private;
+      responseMode === 'update' ? isEphemeral(raw.message) : ackMode.type !== 'reply' || ackMode.private;
     const answer = async () => {
       const reply = await enqueue(event, ackMode, async (releaseTurn) => {
         const active = await getActiveInteraction();
@@ -109,7 +109,7 @@ export function createInteractionHandler(services: DiscordServices) {
     const acknowledged = Promise.resolve(accepted?.persisted ?? true)
       .then((isNew) =>
         isNew
-          ? api.acknowledge(raw, createDeferral(mode, isPrivate)).finally(stopAckTimer)
+          ? api.acknowledge(raw, createDeferral(responseMode, isPrivate)).finally(stopAckTimer)
           : ('already-acknowledged' as const),
       )
       .catch((error: unknown) => {
@@ -121,21 +121,21 @@ export function createInteractionHandler(services: DiscordServices) {
         return isDiscordCallOutcomeUnknown(error) ? ('done' as const) : ('expired' as const);
       });
     const getActiveInteraction = async (): Promise<ActiveInteraction> => {
-      return { raw, event, ackMode, mode, isPrivate, ackResult: await acknowledged, receivedAt };
+      return { raw, event, ackMode, responseMode, isPrivate, ackResult: await acknowledged, receivedAt };
     };
     await (accepted?.done ?? answer());
   }
 
   async function show(active: ActiveInteraction, reply: Reply | undefined): Promise<void> {
-    const { raw, event, mode, ackResult } = active;
+    const { raw, event, responseMode, ackResult } = active;
     const sent: APIMessage[] = [];
     try {
       if (reply && reply.blocks.length > 0) await deliver(active, reply, sent);
       // There is no reply, so delete the placeholder. If another delivery created it, that delivery will
       // answer, unless its process has died.
       else if (
-        mode === 'new-message' &&
-        (ackResult === 'done' || (ackResult === 'already-acknowledged' && event.crashCount))
+        responseMode === 'new-message' &&
+        (ackResult === 'done' || (ackResult === 'already-acknowledged' && event.crashedAttemptCount))
       )
         await api.deleteOriginal(raw);
     } catch (error) {
@@ -159,13 +159,13 @@ export function createInteractionHandler(services: DiscordServices) {
   }
 
   async function deliver(active: ActiveInteraction, reply: Reply, sent: APIMessage[]): Promise<void> {
-    const { raw, event, mode, ackResult, receivedAt } = active;
+    const { raw, event, responseMode, ackResult, receivedAt } = active;
     const isPrivate = reply.private === true || active.isPrivate;
-    const inPlace = mode === 'update' && reply.private !== true;
-    let shouldEditOriginal = inPlace || (mode === 'new-message' && isPrivate === active.isPrivate);
+    const inPlace = responseMode === 'update' && reply.private !== true;
+    let shouldEditOriginal = inPlace || (responseMode === 'new-message' && isPrivate === active.isPrivate);
     let isExpired = ackResult === 'expired' || now() - receivedAt > DISCORD_LIMITS.tokenMs;
     // A public placeholder cannot be made private, and a follow-up would replace it, so delete it first.
-    if (mode === 'new-message' && !shouldEditOriginal && !isExpired)
+    if (responseMode === 'new-message' && !shouldEditOriginal && !isExpired)
       await api.deleteOriginal(raw).catch((error: unknown) => {
         if (!hasDiscordErrorCode(error, ...EXPIRED_INTERACTION_CODES)) throw error;
         isExpired = true;
@@ -173,7 +173,7 @@ export function createInteractionHandler(services: DiscordServices) {
 
     const existingKey =
       inPlace && 'message' in raw && raw.message ? extractDedupeKey(raw.message) : undefined;
-    const { parts, mainIndex } = encodeDiscordReply(reply.blocks, {
+    const { parts, mainPartIndex } = encodeDiscordReply(reply.blocks, {
       extras: inPlace ? 'first' : 'last',
       dedupeKey: reply.dedupeKey ?? existingKey,
     });
@@ -183,13 +183,13 @@ export function createInteractionHandler(services: DiscordServices) {
           sent.push(
             shouldEditOriginal
               ? await api.editOriginal(raw, part)
-              : await api.followUp(raw, part, isPrivate, event.crashCount !== undefined),
+              : await api.followUp(raw, part, isPrivate, event.crashedAttemptCount !== undefined),
           );
           shouldEditOriginal = false;
           continue;
         } catch (error) {
           if (shouldEditOriginal && hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownMessage)) {
-            sent.push(await api.followUp(raw, part, isPrivate, event.crashCount !== undefined));
+            sent.push(await api.followUp(raw, part, isPrivate, event.crashedAttemptCount !== undefined));
             shouldEditOriginal = false;
             continue;
           }
@@ -201,7 +201,7 @@ export function createInteractionHandler(services: DiscordServices) {
       if (!message) return;
       sent.push(message);
     }
-    const message = sent[mainIndex];
+    const message = sent[mainPartIndex];
     if (reply.thread && message) await openThread(active, reply.thread, message, isPrivate, isExpired);
   }
 
@@ -242,7 +242,7 @@ export function createInteractionHandler(services: DiscordServices) {
   }
 
   async function openThread(
-    { raw, event: { channelRef, crashCount } }: ActiveInteraction,
+    { raw, event: { channelRef, crashedAttemptCount } }: ActiveInteraction,
     thread: ReplyThread,
     message: APIMessage,
     isPrivate: boolean,
@@ -252,7 +252,7 @@ export function createInteractionHandler(services: DiscordServices) {
       const { parts } = encodeDiscordReply(first, { extras: 'last' });
       for (const [i, part] of parts.entries()) {
         if (isExpired) await api.post(message.channel_id, part, `${raw.id}:thread`, i);
-        else await api.followUp(raw, part, isPrivate, crashCount !== undefined);
+        else await api.followUp(raw, part, isPrivate, crashedAttemptCount !== undefined);
       }
     };
     if (isPrivate && !channelRef.isDirect)
@@ -262,7 +262,7 @@ export function createInteractionHandler(services: DiscordServices) {
 
   /** Runs the bot, showing progress updates in the placeholder that the reply will replace. */
   async function handle(
-    { raw, mode, ackResult }: ActiveInteraction,
+    { raw, responseMode, ackResult }: ActiveInteraction,
     event: ChatEvent,
     releaseTurn: () => void,
   ): Promise<Reply | undefined> {
@@ -279,7 +279,7 @@ export function createInteractionHandler(services: DiscordServices) {
       releaseTurn();
       if (blocks.length === 0) return;
       const [part] = encodeDiscordReply(blocks, { extras: 'last' }).parts;
-      if (mode === 'new-message' && ackResult === 'done' && part) notices.update(part);
+      if (responseMode === 'new-message' && ackResult === 'done' && part) notices.update(part);
     });
     await notices.end();
     return reply;
@@ -330,7 +330,7 @@ export function createInteractionHandler(services: DiscordServices) {
   return handleInteraction;
 }
 
-function createDeferral(mode: ActiveInteraction['mode'], isPrivate: boolean): APIInteractionResponse {
+function createDeferral(mode: ActiveInteraction['responseMode'], isPrivate: boolean): APIInteractionResponse {
   return mode === 'update'
     ? { type: InteractionResponseType.DeferredMessageUpdate }
     : {

@@ -14,7 +14,7 @@ import { truncateAtSentence } from './text.ts';
 export interface DiscordOutbox extends Outbox {
   /** Posts a reply. Retries with the same `key` appear only once. */
   send(channel: string, reply: Reply, key: string, replyTo?: string): Promise<APIMessage>;
-  /** Opens a thread under `message`, or calls `postWithoutThread` if Discord does not allow one there. */
+  /** Opens a thread under `messageId`, or calls `postWithoutThread` if Discord does not allow one there. */
   openThread(
     channelRef: ChannelRef,
     message: APIMessage,
@@ -28,14 +28,14 @@ export interface DiscordOutbox extends Outbox {
 export function createDiscordOutbox(
   guilds: GuildCache,
   api: DiscordApi,
-  intent: DiscordApplication['intent'],
+  intent: DiscordApplication['messageContentIntent'],
   log: AppLogger,
 ): DiscordOutbox {
   const { botUserId } = guilds;
   const getChannelId = (channelRef: ChannelRef) => channelRef.thread ?? channelRef.channel;
 
   async function send(channel: string, reply: Reply, key: string, replyTo?: string): Promise<APIMessage> {
-    const { parts, mainIndex } = encodeDiscordReply(reply.blocks, {
+    const { parts, mainPartIndex } = encodeDiscordReply(reply.blocks, {
       extras: 'last',
       dedupeKey: reply.dedupeKey,
     });
@@ -45,7 +45,7 @@ export function createDiscordOutbox(
     const getPreviousId = () => (reply.dedupeKey ? sent.at(-1)?.id : undefined);
     for (const [i, part] of parts.entries())
       sent.push(await api.post(channel, part, key, i, i === 0 ? replyTo : getPreviousId()));
-    const message = sent[mainIndex];
+    const message = sent[mainPartIndex];
     if (!message) throw new Error('cannot post an empty reply');
     return message;
   }
@@ -91,21 +91,25 @@ export function createDiscordOutbox(
       await openThread(channelRef, message, reply.thread, key, async (first) => {
         await send(getChannelId(channelRef), { blocks: first }, `${key}:thread`);
       });
-    return { channelRef, message: message.id };
+    return { channelRef, messageId: message.id };
   }
 
-  async function edit({ channelRef, message }: PostedMessage, reply: Reply): Promise<void> {
-    const channel = getChannelId(channelRef);
-    const dedupeKey = reply.dedupeKey ?? extractDedupeKey(await api.getMessage(channel, message));
-    await editMultipartDiscordPost(api, { channel, message, author: botUserId }, { ...reply, dedupeKey });
+  async function edit({ channelRef, messageId }: PostedMessage, reply: Reply): Promise<void> {
+    const channelId = getChannelId(channelRef);
+    const dedupeKey = reply.dedupeKey ?? extractDedupeKey(await api.getMessage(channelId, messageId));
+    await editMultipartDiscordPost(
+      api,
+      { channelId, messageId, authorId: botUserId },
+      { ...reply, dedupeKey },
+    );
     if (reply.thread)
       await openThread(
         channelRef,
-        await api.getMessage(channel, message),
+        await api.getMessage(channelId, messageId),
         reply.thread,
-        dedupeKey ?? message,
+        dedupeKey ?? messageId,
         async (first) => {
-          await send(channel, { blocks: first }, `${dedupeKey ?? message}:thread`);
+          await send(channelId, { blocks: first }, `${dedupeKey ?? messageId}:thread`);
         },
       );
   }
@@ -144,7 +148,7 @@ export function createDiscordOutbox(
     const found = (await api.listRecentMessages(getChannelId(channelRef))).find(
       (m) => m.author.id === botUserId && extractDedupeKey(m) === dedupeKey,
     );
-    return found && { channelRef, message: found.id };
+    return found && { channelRef, messageId: found.id };
   }
 
   return {

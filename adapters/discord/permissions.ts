@@ -32,14 +32,14 @@ export async function findReasonCannotPost(
     if (!TEXT_CHANNEL_TYPES.includes(channel.type)) return `#${channel.name} is not a text channel.`;
     if (isThreadChannel(channel) && channel.thread_metadata?.locked)
       return `The thread “${channel.name}” is locked.`;
-    if (guild.permissions & PermissionFlagsBits.Administrator) return undefined;
+    if (guild.botPermissions & PermissionFlagsBits.Administrator) return undefined;
     const permissionSource = (
       isThreadChannel(channel) && channel.parent_id ? await api.getChannel(channel.parent_id) : channel
     ) as APITextChannel;
     const granted = applyPermissionOverwrites(
-      guild.permissions,
+      guild.botPermissions,
       permissionSource.permission_overwrites ?? [],
-      [[channelRef.workspaceId], guild.roles, [guilds.botUserId]],
+      [[channelRef.workspaceId], guild.roleIds, [guilds.botUserId]],
     );
     const missing = required.filter(([bit]) => (granted & bit) === 0n);
     if (missing.length === 0) return undefined;
@@ -62,7 +62,7 @@ export async function findListeningLimit(
   channelRef: ChannelRef,
   api: DiscordApi,
   guilds: GuildCache,
-  intent: DiscordApplication['intent'],
+  intent: DiscordApplication['messageContentIntent'],
 ): Promise<ListeningLimit | undefined> {
   if (channelRef.isDirect) return undefined;
   if (channelRef.isBotAbsent) return { reason: 'I haven’t been added to this server or group chat.' };

@@ -122,7 +122,7 @@ export function createDiscordRestClients(
   getRetryDelaysMs: () => readonly number[],
 ) {
   const reportRateLimit = ({ route, method, retryAfter, global }: RateLimitData) => {
-    recordMeasurement({ type: 'rate-limit-wait', platform: 'discord', ms: retryAfter });
+    recordMeasurement({ type: 'rate-limit-wait', platform: 'discord', durationMs: retryAfter });
     log.info({ route, method, waitMs: retryAfter, global }, 'rate limited by Discord');
   };
   const createClient = (options: Partial<RESTOptions>) =>

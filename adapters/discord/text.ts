@@ -80,17 +80,22 @@ export function truncateAtSentence(text: string, limit: number): string {
   return `${trimLoneSurrogate(word >= head.length / 2 ? head.slice(0, word) : head)}…`;
 }
 
-/** Text that can be split anywhere, as long as each piece is wrapped in `open` and `close`. */
-interface Fragment {
+/** Text that can be split anywhere, as long as each piece is wrapped in `openingMarkup` and `closingMarkup`. */
+interface MarkdownFragment {
   readonly body: string;
-  readonly open: string;
-  readonly close: string;
+  readonly openingMarkup: string;
+  readonly closingMarkup: string;
   readonly isProse: boolean;
 }
 
-const createProse = (body: string): Fragment => ({ body, open: '', close: '', isProse: true });
+const createProse = (body: string): MarkdownFragment => ({
+  body,
+  openingMarkup: '',
+  closingMarkup: '',
+  isProse: true,
+});
 
-function toFragment(block: MessageBlock): Fragment | undefined {
+function toFragment(block: MessageBlock): MarkdownFragment | undefined {
   switch (block.kind) {
     case 'text':
       return createProse(toDiscordMarkdown(block.markdown));
@@ -107,8 +112,8 @@ function toFragment(block: MessageBlock): Fragment | undefined {
       return {
         // A code fence inside the source would close ours.
         body: block.source.replaceAll('```', `\`${ZERO_WIDTH}\`${ZERO_WIDTH}\``),
-        open: `\`\`\`${(block.language ?? '').replace(/[^\w+-]/g, '')}\n`,
-        close: '\n```',
+        openingMarkup: `\`\`\`${(block.language ?? '').replace(/[^\w+-]/g, '')}\n`,
+        closingMarkup: '\n```',
         isProse: false,
       };
     case 'file':
@@ -145,14 +150,14 @@ export function renderBlocksAsDiscordTexts(
   for (const block of blocks) {
     const fragment = toFragment(block);
     if (!fragment || fragment.body.trim() === '') continue;
-    const wrapping = fragment.open.length + fragment.close.length;
+    const wrapping = fragment.openingMarkup.length + fragment.closingMarkup.length;
     let gap = block.kind === 'text' && last?.kind === 'text' ? '\n\n' : '\n';
     let rest = fragment.body;
     for (;;) {
       if (page === '') gap = '';
       const available = limit - page.length - gap.length - wrapping;
       if (rest.length <= available) {
-        page += `${gap}${fragment.open}${rest}${fragment.close}`;
+        page += `${gap}${fragment.openingMarkup}${rest}${fragment.closingMarkup}`;
         break;
       }
       // Start a new page if the fragment fits on one by itself, or if only a small part would fit on this
@@ -162,7 +167,7 @@ export function renderBlocksAsDiscordTexts(
         continue;
       }
       const cut = findSplitIndex(rest, available, fragment.isProse);
-      page += `${gap}${fragment.open}${rest.slice(0, cut).replace(/\s+$/, '')}${fragment.close}`;
+      page += `${gap}${fragment.openingMarkup}${rest.slice(0, cut).replace(/\s+$/, '')}${fragment.closingMarkup}`;
       rest = fragment.isProse ? rest.slice(cut).replace(/^\s+/, '') : rest.slice(cut).replace(/^\n/, '');
       finishPage();
     }

@@ -27,7 +27,7 @@ export interface ToolCallSignalAndProgress {
   readonly progress: ThrottledUpdater<string>;
 }
 
-interface PendingReply {
+interface PendingToolReply {
   readonly id: string;
   /** The most recent progress message. */
   blocks: readonly MessageBlock[];
@@ -37,7 +37,7 @@ export class McpConversation {
   readonly mailbox = createMcpMailbox();
   readonly #forms = new LRUCache<string, { form: Form; message?: string }>({ max: MCP_LIMITS.storedItems });
   /** The replies that are still being prepared after their tool call returned. */
-  readonly #overdue = new Map<PendingReply, Promise<void>>();
+  readonly #overdue = new Map<PendingToolReply, Promise<void>>();
   readonly #enqueue = createConversationQueue();
   readonly #bot: Bot;
   readonly #log: AppLogger;
@@ -57,7 +57,7 @@ export class McpConversation {
       this.#forms.set(form.action, { form, message });
       return [{ id: createMcpMessageId(), blocks: [heading(form.title), text(form.about ?? '')], form }];
     }
-    const pendingReply: PendingReply = {
+    const pendingReply: PendingToolReply = {
       id: createMcpMessageId(),
       blocks: [text("I'm still working on this.")],
     };
@@ -104,7 +104,7 @@ export class McpConversation {
   #handle(
     event: ChatEvent,
     ackMode: AckMode,
-    pendingReply: PendingReply,
+    pendingReply: PendingToolReply,
     { signal, progress }: ToolCallSignalAndProgress,
   ): Promise<McpMessage[]> {
     return this.#enqueue(event, ackMode, async (releaseTurn) => {
@@ -125,7 +125,7 @@ export class McpConversation {
   }
 
   /** Cancels the work by clicking the cancel button on its progress message. */
-  #cancel({ blocks }: PendingReply): void {
+  #cancel({ blocks }: PendingToolReply): void {
     const [button] = blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []));
     if (button) void this.#bot.handle({ ...createMcpEventBase(), kind: 'press', action: button.action });
   }

@@ -4,7 +4,7 @@ import { UserError } from '../../src/chat/user-error.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
 
-interface ControlUse {
+interface MessageControlActivation {
   readonly action: string;
   readonly message?: string | undefined;
   /** The values chosen from a menu. A button has none. */
@@ -32,7 +32,7 @@ export class OfferedControls {
    *
    * @throws UserError if no such message exists.
    */
-  findMessage(use: ControlUse): string {
+  findMessage(use: MessageControlActivation): string {
     for (const [id, blocks] of this.#byMessage)
       if ((use.message ?? id) === id && blocks.some((block) => isOfferedBy(block, use))) return id;
     throw new UserError(
@@ -41,7 +41,7 @@ export class OfferedControls {
   }
 }
 
-function isOfferedBy(block: MessageBlock, { action, values }: ControlUse): boolean {
+function isOfferedBy(block: MessageBlock, { action, values }: MessageControlActivation): boolean {
   if (!values)
     return block.kind === 'buttons' && block.buttons.some((b) => b.action === action && !b.disabled);
   if (block.kind !== 'select' || block.action !== action) return false;

@@ -78,5 +78,5 @@ function separateFiles<Value>(args: object) {
 
 function toAttachment({ name, content, encoding }: McpUpload): Attachment {
   const bytes = Buffer.from(content, encoding);
-  return { name, size: bytes.length, read: async () => bytes };
+  return { name, sizeBytes: bytes.length, read: async () => bytes };
 }

@@ -41,8 +41,8 @@ export function createMcpMailbox(): McpMailbox {
     );
   };
   const post = async (reply: Reply): Promise<PostedMessage> => {
-    const posted = { channelRef: MCP_CHANNEL, message: createMcpMessageId() };
-    enqueue(await openThreadAsMcpMessages(reply, posted.message));
+    const posted = { channelRef: MCP_CHANNEL, messageId: createMcpMessageId() };
+    enqueue(await openThreadAsMcpMessages(reply, posted.messageId));
     if (reply.dedupeKey) postsByDedupeKey.set(reply.dedupeKey, posted);
     return posted;
   };
@@ -52,7 +52,7 @@ export function createMcpMailbox(): McpMailbox {
     outbox: {
       platform: 'mcp',
       post: (_, reply) => post(reply),
-      edit: async ({ message }, reply) => enqueue(await openThreadAsMcpMessages(reply, message)),
+      edit: async ({ messageId }, reply) => enqueue(await openThreadAsMcpMessages(reply, messageId)),
       sendDirect: async (_, reply, isRetry) =>
         (isRetry && postsByDedupeKey.get(reply.dedupeKey ?? '')) || post(reply),
       findByDedupeKey: async (_, dedupeKey) => postsByDedupeKey.get(dedupeKey),

@@ -48,10 +48,10 @@ export const createMcpCommandTools = (commands: readonly CommandSpec[]): McpComm
         const { summary, options, assistantTool } = subcommand ?? command;
         if (!assistantTool) return [];
         return {
-          rank: assistantTool.rank,
+          rank: assistantTool.listOrder,
           tool: (subcommand ? `${command.name}_${subcommand.name}` : command.name).replaceAll('-', '_'),
           command: { name: command.name, subcommand: subcommand?.name },
-          description: `${summary.replace(/\.$/, '')}. ${assistantTool.guide}`,
+          description: `${summary.replace(/\.$/, '')}. ${assistantTool.usageGuide}`,
           isReadOnly: command.readOnly ?? false,
           inputSchema: createInputSchema(options),
         };

@@ -105,7 +105,7 @@ export function createSlackResponder(services: {
       let message = original;
       const markPossibleDuplicate = () =>
         (message = replaceSlackStatusLine(original.blocks, POSSIBLE_DUPLICATE_NOTICE));
-      if (event.crashCount) markPossibleDuplicate();
+      if (event.crashedAttemptCount) markPossibleDuplicate();
       // A response_url needs no channel membership, but it cannot post in a thread.
       const url = thread === undefined && i < SLACK_LIMITS.responses && surface.responseUrl;
       if (url && (await postToResponseUrl(url, message, false, log, markPossibleDuplicate))) continue;
@@ -131,10 +131,10 @@ export function createSlackResponder(services: {
     }
   };
 
-  const formatDirectMessageLink = async ({ channelRef, message }: PostedMessage): Promise<string> => {
+  const formatDirectMessageLink = async ({ channelRef, messageId }: PostedMessage): Promise<string> => {
     const { permalink } = await api.client.chat.getPermalink({
       channel: channelRef.channel,
-      message_ts: message,
+      message_ts: messageId,
     });
     return `I sent you a [direct message](${permalink}), because Slack can't show images privately in a channel.`;
   };
@@ -144,7 +144,7 @@ export function createSlackResponder(services: {
     reply: Reply,
   ): Promise<string | undefined> => {
     try {
-      const replyTo = { id: `${event.id}:direct`, crashCount: event.crashCount };
+      const replyTo = { id: `${event.id}:direct`, crashedAttemptCount: event.crashedAttemptCount };
       const posted = await outbox.sendDirect(event.user, { ...reply, private: false }, false, replyTo);
       return posted && (await formatDirectMessageLink(posted));
     } catch (error) {
@@ -159,10 +159,10 @@ export function createSlackResponder(services: {
     beforeSend?: SlackBusyIndicator['beforeSend'],
   ): Promise<void> => {
     const { event, surface } = delivery;
-    const { id, crashCount } = event;
+    const { id, crashedAttemptCount } = event;
     if (event.channelRef.isDirect) {
       try {
-        await outbox.post(event.channelRef, reply, { id, crashCount, beforeSend });
+        await outbox.post(event.channelRef, reply, { id, crashedAttemptCount, beforeSend });
         return;
       } catch (error) {
         // The command was typed in a conversation between two users, which the bot is not part of.
@@ -190,8 +190,8 @@ export function createSlackResponder(services: {
     beforeSend: SlackBusyIndicator['beforeSend'],
   ) => {
     try {
-      const { id, crashCount } = delivery.event;
-      await outbox.post(channelRef, reply, { id, crashCount, beforeSend });
+      const { id, crashedAttemptCount } = delivery.event;
+      await outbox.post(channelRef, reply, { id, crashedAttemptCount, beforeSend });
     } catch (error) {
       const code = getSlackErrorCode(error);
       if (code === undefined || !CANNOT_POST_ERRORS.test(code)) throw error;
@@ -236,10 +236,10 @@ export function createSlackResponder(services: {
     const replace = async (m: SlackMessage) =>
       url !== undefined && (await postToResponseUrl(url, m, true, log));
     try {
-      const { id, crashCount, channelRef } = event;
-      await outbox.edit({ channelRef, message }, reply, {
+      const { id, crashedAttemptCount, channelRef } = event;
+      await outbox.edit({ channelRef, messageId: message }, reply, {
         id,
-        crashCount,
+        crashedAttemptCount,
         beforeSend: status.beforeSend,
         replace,
       });

@@ -42,17 +42,17 @@ type Mention = SlackEventMiddlewareArgs<'app_mention'>['event'];
 type AnyMessage = SlackEventMiddlewareArgs<'message'>['event'];
 type HomeOpened = SlackEventMiddlewareArgs<'app_home_opened'>['event'];
 
-interface UserFields {
+interface SlackUserFields {
   readonly workspaceId: string;
-  readonly user: string;
+  readonly userId: string;
   readonly name?: string;
 }
 
-const createUser = ({ workspaceId, user, name }: UserFields): ChatUser => ({
+const createUser = ({ workspaceId, userId, name }: SlackUserFields): ChatUser => ({
   platform: 'slack',
   workspaceId,
-  id: user,
-  name: name || user,
+  id: userId,
+  name: name || userId,
 });
 
 const createChannelRef = (workspaceId: string, channel: string, thread?: string): ChannelRef => ({
@@ -76,7 +76,7 @@ export function decodeSlashCommand(body: SlashCommand): DecodedSlackPayload {
       // A redelivery has the same trigger id, and each newly typed command has a different one.
       id: `command:${body.trigger_id}`,
       channelRef: createChannelRef(body.team_id, body.channel_id),
-      user: createUser({ workspaceId: body.team_id, user: body.user_id, name: body.user_name }),
+      user: createUser({ workspaceId: body.team_id, userId: body.user_id, name: body.user_name }),
       name: first.replace(/^\//, '').toLowerCase() || 'help',
       argumentText: rest,
     },
@@ -96,7 +96,7 @@ export function decodeSlackMention(
       kind: 'message',
       id: getMessageEventId(event.channel, event.ts),
       channelRef: createChannelRef(workspaceId, event.channel, thread),
-      user: createUser({ workspaceId, user: event.user }),
+      user: createUser({ workspaceId, userId: event.user }),
       text: decodeSlackText(event.text.replaceAll(new RegExp(`<@${botUserId}(?:\\|[^>]*)?>`, 'g'), ' '))
         .replace(/[ \t]+/g, ' ')
         .trim(),
@@ -125,7 +125,7 @@ export function decodeSlackDmOrThreadMessage(
       kind: 'message',
       id: getMessageEventId(event.channel, event.ts),
       channelRef: createChannelRef(workspaceId, event.channel, thread),
-      user: createUser({ workspaceId, user: event.user }),
+      user: createUser({ workspaceId, userId: event.user }),
       text: decodeSlackText(event.text ?? '').trim(),
       ...(overheard && { overheard }),
       ...(hasAttachment(event) && { ignoredContent: 'attachment' }),
@@ -169,7 +169,7 @@ function decodeEdit(
       kind: 'message',
       id: getMessageEventId(channel, editedAt),
       channelRef: createChannelRef(workspaceId, channel, getParentThread(message)),
-      user: createUser({ workspaceId, user: message.user }),
+      user: createUser({ workspaceId, userId: message.user }),
       text: '',
       overheard: true,
       ignoredContent: 'edit',
@@ -196,7 +196,7 @@ export function decodeHomeOpened(
       kind: 'home',
       id: `event:${eventId}`,
       channelRef: createChannelRef(workspaceId, event.channel),
-      user: createUser({ workspaceId, user: event.user }),
+      user: createUser({ workspaceId, userId: event.user }),
     },
     surface: { home: true },
   };
@@ -227,7 +227,7 @@ export function decodeBlockAction(body: BlockAction, workspaceId: string): Decod
           channel,
           typeof thread === 'string' && thread !== message ? thread : undefined,
         ),
-    user: createUser({ workspaceId, user: body.user.id, name: body.user.username ?? body.user.name }),
+    user: createUser({ workspaceId, userId: body.user.id, name: body.user.username ?? body.user.name }),
     ...(typeof message === 'string' && { message }),
     ...(ephemeral === true && { private: true }),
   };
@@ -269,7 +269,7 @@ function getMultiSelectValues(body: BlockAction, block: string, action: string):
 }
 
 /** Records where a form was opened, because a Slack modal does not belong to any channel. */
-interface FormOrigin {
+interface SlackModalOrigin {
   readonly channel: string;
   readonly thread?: string;
   readonly message?: string;
@@ -279,7 +279,7 @@ interface FormOrigin {
 }
 
 export function serializeModalMetadata({ event, surface }: DecodedSlackPayload): string {
-  const origin: FormOrigin = {
+  const origin: SlackModalOrigin = {
     channel: event.channelRef.channel,
     ...(event.channelRef.thread !== undefined && { thread: event.channelRef.thread }),
     ...(surface.message !== undefined && { message: surface.message }),
@@ -322,7 +322,7 @@ export function decodeViewSubmission(
       // Submitting a slow form twice produces a new trigger id, but the view's id and hash stay the same.
       id: `submit:${body.view.id}:${body.view.hash}`,
       channelRef: origin.home ? { ...channelRef, isDirect: true } : channelRef,
-      user: createUser({ workspaceId, user: body.user.id, name: body.user.name }),
+      user: createUser({ workspaceId, userId: body.user.id, name: body.user.name }),
       action: body.view.callback_id,
       fields,
       ...(selectedUsers.length > 0 && { selectedUsers }),
@@ -355,11 +355,11 @@ function getInputValue(value: Input): string | readonly string[] {
   }
 }
 
-function parseFormOrigin(metadata: string): FormOrigin | undefined {
+function parseFormOrigin(metadata: string): SlackModalOrigin | undefined {
   try {
     const origin: unknown = JSON.parse(metadata);
     return typeof origin === 'object' && origin !== null && 'channel' in origin
-      ? (origin as FormOrigin)
+      ? (origin as SlackModalOrigin)
       : undefined;
   } catch {
     return undefined;

@@ -15,20 +15,24 @@ import { authenticateSlackBot, createAppTokenError, REQUIRED_SLACK_SCOPES } from
 import { createTokenKeyring } from './tokens.ts';
 import { createWorkspaceConnector, type SlackWorkspaceOptions } from './workspace.ts';
 
-interface Settings extends Pick<SlackWorkspaceOptions, 'log' | 'apiUrl'> {
+interface SlackDoctorOptions extends Pick<SlackWorkspaceOptions, 'log' | 'apiUrl'> {
   readonly botToken?: string;
   readonly appToken?: string;
   /**
    * The settings for a multi-workspace deployment. `installations` is omitted if the database is unavailable.
    */
-  readonly multiWorkspace?: { secretKey: string; fallback?: string; installations?: SlackInstallationStore };
+  readonly multiWorkspace?: {
+    secretKey: string;
+    fallbackKey?: string;
+    installations?: SlackInstallationStore;
+  };
 }
 
 /** The bot cannot answer anything without these scopes. */
 const ESSENTIAL_SCOPES = ['chat:write', 'commands'];
 
 /** Creates a client that does not retry. */
-const createClient = (token: string, { log, apiUrl }: Settings) =>
+const createClient = (token: string, { log, apiUrl }: SlackDoctorOptions) =>
   createSlackApiClients(token, {
     apiUrl,
     logger: createBoltLogger(log),
@@ -36,7 +40,10 @@ const createClient = (token: string, { log, apiUrl }: Settings) =>
   }).singleAttemptClient;
 
 /** @param places The channels where a daily question is scheduled. */
-export async function* checkSlackHealth(settings: Settings, places: readonly ChannelRef[]): HealthCheck {
+export async function* checkSlackHealth(
+  settings: SlackDoctorOptions,
+  places: readonly ChannelRef[],
+): HealthCheck {
   const { botToken, appToken, multiWorkspace } = settings;
   // The returned URL is not opened, because a socket would take events from the running bot.
   yield appToken
@@ -52,7 +59,7 @@ export async function* checkSlackHealth(settings: Settings, places: readonly Cha
   if (multiWorkspace?.installations)
     yield* checkInstalledWorkspaces(
       settings,
-      createTokenKeyring(multiWorkspace.secretKey, multiWorkspace.fallback),
+      createTokenKeyring(multiWorkspace.secretKey, multiWorkspace.fallbackKey),
       multiWorkspace.installations,
       places,
     );
@@ -71,11 +78,11 @@ export async function* checkSlackHealth(settings: Settings, places: readonly Cha
   );
 }
 
-const createWorkspaceOpener = (settings: Settings) =>
+const createWorkspaceOpener = (settings: SlackDoctorOptions) =>
   createWorkspaceConnector({ ...settings, bot: { commands: [] } }).open;
 
 async function* checkInstalledWorkspaces(
-  settings: Settings,
+  settings: SlackDoctorOptions,
   keys: ReturnType<typeof createTokenKeyring>,
   installations: SlackInstallationStore,
   places: readonly ChannelRef[],

@@ -14,7 +14,7 @@ export type SlackAttachments = Readonly<
   Record<string, readonly { readonly id: string; readonly name: string; readonly size: number }[]>
 >;
 
-interface DownloadSettings {
+interface SlackDownloadOptions {
   readonly botToken: string;
   /** A custom API URL, if the API is not at slack.com. */
   readonly apiUrl?: string;
@@ -39,13 +39,13 @@ const SIGNED_URL_HOSTS = ['slack-edge.com', 'slack-files.com'];
  */
 export function createSlackAttachmentOpener(
   { client }: SlackApiClients,
-  { botToken, apiUrl, fileTimeoutMs: timeoutMs = SLACK_LIMITS.downloadTimeoutMs }: DownloadSettings,
+  { botToken, apiUrl, fileTimeoutMs: timeoutMs = SLACK_LIMITS.downloadTimeoutMs }: SlackDownloadOptions,
 ): SlackAttachmentOpener {
   const api = new URL(apiUrl ?? `https://${AUTHENTICATED_HOST}/`);
   const options: DownloadOptions = {
     platformName: 'Slack',
     timeoutMs,
-    htmlResponseMessage: `could not be read. ${formatMissingScopeError('files:read')}`,
+    htmlResponseErrorMessage: `could not be read. ${formatMissingScopeError('files:read')}`,
     getHeaders(url): Readonly<Record<string, string>> | undefined {
       if (isUrlOnAllowedHost(url, [AUTHENTICATED_HOST, api.hostname], api.protocol))
         return { authorization: `Bearer ${botToken}` };
@@ -68,7 +68,11 @@ export function createSlackAttachmentOpener(
     Object.fromEntries(
       Object.entries(attachments).map(([field, files]) => [
         field,
-        files.map(({ id, name, size }) => ({ name, size, read: (maxBytes: number) => read(id, maxBytes) })),
+        files.map(({ id, name, size }) => ({
+          name,
+          sizeBytes: size,
+          read: (maxBytes: number) => read(id, maxBytes),
+        })),
       ]),
     );
 }

@@ -14,7 +14,7 @@ export const SLACK_METADATA_EVENT_TYPE = 'quorum_marker';
 const SEARCH_WINDOW_MS = 72 * 60 * 60_000;
 const MAX_PAGES = 10;
 
-type MetadataKey = 'marker' | 'nonce';
+type MessageMetadataKey = 'marker' | 'nonce';
 type PageCache = Map<
   string,
   Promise<webApi.ConversationsHistoryResponse | webApi.ConversationsRepliesResponse>
@@ -82,7 +82,7 @@ export function createSlackHistorySearch(client: SlackWebClient, me: SlackBotIde
   /** Finds the bot's newest message with this value in its metadata. */
   const findByMetadata = (
     channelRef: ChannelRef,
-    key: MetadataKey,
+    key: MessageMetadataKey,
     value: string,
     oldest: number,
     pages?: PageCache,
@@ -109,7 +109,7 @@ export function createSlackHistorySearch(client: SlackWebClient, me: SlackBotIde
    * Finds a message that an earlier process posted. Only members can read a channel's history, so elsewhere
    * an interrupted message is resent.
    */
-  const findFromEarlierProcess = (channelRef: ChannelRef, key: MetadataKey, value: string) => {
+  const findFromEarlierProcess = (channelRef: ChannelRef, key: MessageMetadataKey, value: string) => {
     const recovery = key === 'nonce' ? recoveryContext.getStore() : undefined;
     return findByMetadata(
       channelRef,

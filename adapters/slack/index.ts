@@ -37,7 +37,7 @@ export interface SlackAdapterOptions extends SlackWorkspaceOptions {
   /** The bot token (`xoxb-…`) for a single-workspace deployment. */
   readonly botToken?: string;
   /** Replaces `botToken` to serve every workspace that installs the bot. */
-  readonly distribution?: MultiWorkspaceConfig;
+  readonly multiWorkspace?: MultiWorkspaceConfig;
   /** The app token (`xapp-…`), which enables Socket Mode. It takes precedence over the signing secret. */
   readonly appToken?: string;
   /** Enables receiving events over HTTP, through `PlatformAdapter.handle`. */
@@ -57,9 +57,9 @@ const FORM_OPEN_WAIT_MS = 500;
  *   tokens cannot be decrypted.
  */
 export async function startSlackAdapter(options: SlackAdapterOptions): Promise<PlatformAdapter> {
-  const { bot, log, inbox = createNonDurableInbox(log), distribution } = options;
-  const workspaces = distribution
-    ? await createMultiWorkspaceRegistry(distribution, options)
+  const { bot, log, inbox = createNonDurableInbox(log), multiWorkspace } = options;
+  const workspaces = multiWorkspace
+    ? await createMultiWorkspaceRegistry(multiWorkspace, options)
     : await connectSingleWorkspace(options.botToken ?? '', options);
   const { app, http, sockets } = createBoltApp(options);
   const processDelivery = createSlackPayloadProcessor({ bot, log });
@@ -145,7 +145,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
     });
   log.info(
     {
-      install: distribution && getInstallUrl(distribution),
+      install: multiWorkspace && getInstallUrl(multiWorkspace),
       by: sockets ? 'Socket Mode' : `HTTP at ${SLACK_EVENTS_PATH}`,
     },
     'Slack is connected',

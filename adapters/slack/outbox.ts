@@ -51,7 +51,7 @@ export interface SlackOutbox extends Pick<Outbox, 'findByDedupeKey' | 'checkCanP
 /**
  * Identifies the event that a message answers, so that a reply repeated after a restart appears only once.
  */
-interface ReplyTarget extends Pick<ChatEvent, 'id' | 'crashCount'> {
+interface ReplyTarget extends Pick<ChatEvent, 'id' | 'crashedAttemptCount'> {
   /** Awaited just before sending, once the images are ready. */
   beforeSend?(): Promise<void>;
 }
@@ -104,7 +104,7 @@ export function createSlackOutbox(services: {
   ) => {
     const nonce = target?.id ?? randomUUID();
     const since = now() - 60_000;
-    const existingTs = target?.crashCount
+    const existingTs = target?.crashedAttemptCount
       ? await findFromEarlierProcess(channelRef, 'nonce', nonce)
       : undefined;
     if (existingTs !== undefined)
@@ -174,7 +174,7 @@ export function createSlackOutbox(services: {
     for (const block of blocks)
       if (block.kind === 'file' || (includeImages && block.kind === 'image'))
         try {
-          if (!(target?.crashCount && (await findSharedFile(to, block))))
+          if (!(target?.crashedAttemptCount && (await findSharedFile(to, block))))
             await uploadSlackFile(api, block, to);
         } catch (error) {
           // The reply is already posted. If this error reached the caller, it would post the reply again.
@@ -219,14 +219,14 @@ export function createSlackOutbox(services: {
     const [firstSent] = sent;
     if (!firstSent) throw new Error('The reply produced no Slack message.');
     const { channel, ts } = firstSent;
-    const thread = channelRef.thread ?? ts;
-    await shareFiles(reply.blocks, { ...channelRef, channel, thread }, !hasInlineImages, target);
-    if (reply.thread) await openThread({ ...channelRef, channel }, thread, reply.thread, target);
-    return { channelRef: { ...channelRef, channel }, message: ts };
+    const threadTs = channelRef.thread ?? ts;
+    await shareFiles(reply.blocks, { ...channelRef, channel, thread: threadTs }, !hasInlineImages, target);
+    if (reply.thread) await openThread({ ...channelRef, channel }, threadTs, reply.thread, target);
+    return { channelRef: { ...channelRef, channel }, messageId: ts };
   };
 
   /** Edits a message and posts any overflow as new messages. */
-  const edit: SlackOutbox['edit'] = async ({ channelRef, message: ts }, reply, target) => {
+  const edit: SlackOutbox['edit'] = async ({ channelRef, messageId: ts }, reply, target) => {
     const metadataFields = reply.dedupeKey !== undefined && {
       metadata: { event_type: SLACK_METADATA_EVENT_TYPE, event_payload: { marker: reply.dedupeKey } },
     };
@@ -244,22 +244,22 @@ export function createSlackOutbox(services: {
         ...metadataFields,
       });
     });
-    const thread = channelRef.thread ?? ts;
-    await shareFiles(reply.blocks, { ...channelRef, thread }, !hasInlineImages, target);
-    if (reply.thread) await openThread(channelRef, thread, reply.thread, target);
+    const threadTs = channelRef.thread ?? ts;
+    await shareFiles(reply.blocks, { ...channelRef, thread: threadTs }, !hasInlineImages, target);
+    if (reply.thread) await openThread(channelRef, threadTs, reply.thread, target);
   };
 
   const findByDedupeKey = async (channelRef: ChannelRef, dedupeKey: string) => {
     const ts = await findFromEarlierProcess(channelRef, 'marker', dedupeKey);
-    return ts === undefined ? undefined : { channelRef, message: ts };
+    return ts === undefined ? undefined : { channelRef, messageId: ts };
   };
 
   return {
     uploadImages,
     post,
     edit,
-    async remove({ channelRef, message }) {
-      await client.chat.delete({ channel: channelRef.channel, ts: message });
+    async remove({ channelRef, messageId }) {
+      await client.chat.delete({ channel: channelRef.channel, ts: messageId });
     },
     async sendDirect(user, reply, isRetry, target) {
       const channelRef: ChannelRef = {

@@ -23,7 +23,7 @@ export interface SlackProgressMessage {
  * @param linkFromChannel Posts a link to the progress message in the original channel.
  */
 export function createProgressMessage(
-  { id, crashCount, channelRef, user }: ChatEvent,
+  { id, crashedAttemptCount, channelRef, user }: ChatEvent,
   linkFromChannel: (posted: PostedMessage) => Promise<void>,
   {
     api,
@@ -40,8 +40,9 @@ export function createProgressMessage(
   let posted: PostedMessage | undefined;
   const show = async (notice: Reply) => {
     if (!posted) {
-      posted = await outbox.post(directChannel, notice, { id: `${id}:progress`, crashCount });
-      if (posted.channelRef.channel !== channelRef.channel && !crashCount) await linkFromChannel(posted);
+      posted = await outbox.post(directChannel, notice, { id: `${id}:progress`, crashedAttemptCount });
+      if (posted.channelRef.channel !== channelRef.channel && !crashedAttemptCount)
+        await linkFromChannel(posted);
     } else if (api.getRemainingCalls('chat.update') > SLACK_LIMITS.reservedUpdates)
       await outbox.edit(posted, notice);
   };
@@ -60,7 +61,8 @@ export function createProgressMessage(
       // A request that was canceled silently must not look as if it were still running.
       const shown = reply.blocks.length > 0 ? reply : { blocks: [text('Canceled.')] };
       return (
-        posted !== undefined && outbox.edit(posted, shown, { id, crashCount }).then(() => true, logFailure)
+        posted !== undefined &&
+        outbox.edit(posted, shown, { id, crashedAttemptCount }).then(() => true, logFailure)
       );
     },
   };

@@ -69,7 +69,7 @@ export function createSlackRateLimiters(
       const sendWhenOpen = async (attempt: number) => {
         const waitMs = (blockedUntil.get(bucket) ?? 0) - now();
         if (waitMs > 0) {
-          recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', ms: waitMs });
+          recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', durationMs: waitMs });
           await sleep(waitMs);
         }
         const response = await send(bucket, url, init);

@@ -55,9 +55,9 @@ export async function postToResponseUrl(
     );
     if (response?.ok) return true;
     if (response?.status === 429 && waits++ < MAX_RATE_LIMIT_WAITS) {
-      const ms = (Number(response.headers.get('retry-after')) || 1) * 1000;
-      recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', ms });
-      throw new RetryAfterError(ms);
+      const durationMs = (Number(response.headers.get('retry-after')) || 1) * 1000;
+      recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', durationMs });
+      throw new RetryAfterError(durationMs);
     }
     if (response && response.status < 500) {
       const responseText = (await response.text()).slice(0, 200);

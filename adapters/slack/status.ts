@@ -51,7 +51,7 @@ export function createSlackBusyIndicator(
   };
   // After a crash, look for the previous process's indicator immediately, so that it is removed even if the
   // reply is fast.
-  if (delivery.event.crashCount !== undefined) appear();
+  if (delivery.event.crashedAttemptCount !== undefined) appear();
   const timer = show && setTimeout(appear, STATUS_DELAY_MS);
   const end = async (shouldKeep: (status: VisibleStatus) => boolean) => {
     clearTimeout(timer);
@@ -85,7 +85,7 @@ function chooseDisplayMethod(
   outbox: SlackOutbox,
   log: AppLogger,
 ): (() => Promise<VisibleStatus>) | undefined {
-  const { id, crashCount, channelRef } = event;
+  const { id, crashedAttemptCount, channelRef } = event;
   if (surface.home || surface.ephemeral) return undefined;
   // The user did not address the bot, so they are not waiting for a reply.
   if (event.kind === 'message' && event.overheard) return undefined;
@@ -94,7 +94,7 @@ function chooseDisplayMethod(
       const posted = await outbox.post(
         channelRef,
         { blocks: [footnote(STATUS_TEXT)] },
-        { id: `${id}:status`, crashCount },
+        { id: `${id}:status`, crashedAttemptCount },
       );
       return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.remove(posted) };
     };

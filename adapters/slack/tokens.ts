@@ -61,9 +61,11 @@ export async function reencryptTokens(
     let unreadableCount = 0;
     for (let seen = 0; seen < workspaces; seen += REENCRYPT_BATCH_SIZE) {
       const rows = await installations.list(keyId, unreadableCount, REENCRYPT_BATCH_SIZE);
-      const changes = rows.flatMap((read) => {
-        const token = keys.decrypt(read);
-        return token === undefined ? [] : [{ read, to: keys.encrypt(read.workspaceId, token) }];
+      const changes = rows.flatMap((expected) => {
+        const token = keys.decrypt(expected);
+        return token === undefined
+          ? []
+          : [{ expected, replacement: keys.encrypt(expected.workspaceId, token) }];
       });
       unreadableCount += rows.length - changes.length;
       await installations.reencrypt(changes);

@@ -103,9 +103,9 @@ export interface ImageUploader {
 }
 
 interface CachedUpload {
-  readonly id: Promise<string>;
+  readonly pendingFileId: Promise<string>;
   /** The resolved id, once the upload has finished. */
-  file?: string;
+  fileId?: string;
 }
 
 /**
@@ -175,22 +175,22 @@ function createWorkspaceUploader(
   return {
     getFileId(image, isUrgent) {
       const key = createHash('sha256').update(`${workspaceId} `).update(image.bytes).digest('base64');
-      const entry: CachedUpload = cache.get(key) ?? { id: uploadAndWait(image, isUrgent) };
+      const entry: CachedUpload = cache.get(key) ?? { pendingFileId: uploadAndWait(image, isUrgent) };
       cache.set(key, entry);
-      entry.id.then(
+      entry.pendingFileId.then(
         (file) => {
-          entry.file = file;
+          entry.fileId = file;
         },
         () => cache.delete(key),
       );
-      return entry.id;
+      return entry.pendingFileId;
     },
     async evictMissingFiles(ids) {
-      for (const [key, { file }] of cache)
-        if (file !== undefined && ids.includes(file)) {
-          const lookup = getFileInfo(file).catch(ignoreMissingFile);
+      for (const [key, { fileId }] of cache)
+        if (fileId !== undefined && ids.includes(fileId)) {
+          const lookup = getFileInfo(fileId).catch(ignoreMissingFile);
           const exists = await lookup.catch((error: unknown) => {
-            log.warn({ err: error, file }, 'failed to check whether a Slack image still exists');
+            log.warn({ err: error, file: fileId }, 'failed to check whether a Slack image still exists');
             return true;
           });
           if (!exists) cache.delete(key);

@@ -17,26 +17,26 @@ const PERMISSION_LOOKUP_TIMEOUT_MS = 70_000;
 const MAX_CACHE_ENTRIES = 20_000;
 
 /** Lookups are per workspace, because two workspaces can see different data for the same user or channel. */
-interface LookupContext {
+interface UserLookupContext {
   readonly client: SlackWebClient;
   readonly workspaceId: string;
 }
 
-interface Profile {
+interface SlackUserProfile {
   readonly name?: string;
-  readonly admin: boolean;
+  readonly isAdmin: boolean;
   readonly locale?: string;
   readonly timezone?: string;
 }
 
-const UNKNOWN_PROFILE: Profile = { admin: false };
+const UNKNOWN_PROFILE: SlackUserProfile = { isAdmin: false };
 
 export interface SlackUserDirectory {
   /**
    * Adds the user's name, locale, time zone and permissions, the names of users selected in a form, and App
    * Home's conversation id.
    */
-  enrichEvent(event: ChatEvent, context: LookupContext): Promise<ChatEvent>;
+  enrichEvent(event: ChatEvent, context: UserLookupContext): Promise<ChatEvent>;
 }
 
 /**
@@ -44,7 +44,10 @@ export interface SlackUserDirectory {
  * cannot delay it.
  */
 export function createSlackUserDirectory(log: AppLogger, now: () => number): SlackUserDirectory {
-  const fetchProfile = async (user: string, { client, workspaceId }: LookupContext): Promise<Profile> => {
+  const fetchProfile = async (
+    user: string,
+    { client, workspaceId }: UserLookupContext,
+  ): Promise<SlackUserProfile> => {
     const { user: found } = await client.users.info({ user, include_locale: true });
     const name = found?.profile?.display_name || found?.profile?.real_name || found?.real_name || found?.name;
     // In a shared channel, the user may be an admin of the other workspace.
@@ -54,11 +57,11 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
       ...(name && { name }),
       ...(found?.locale && { locale: found.locale }),
       ...(found?.tz && { timezone: found.tz }),
-      admin: isInWorkspace && (found?.is_admin === true || found?.is_owner === true),
+      isAdmin: isInWorkspace && (found?.is_admin === true || found?.is_owner === true),
     };
   };
   // An admin is looked up for every event, so that their rights end as soon as they lose the role.
-  const getProfile = memoizeLookup(now, fetchProfile, ({ admin }) => !admin);
+  const getProfile = memoizeLookup(now, fetchProfile, ({ isAdmin }) => !isAdmin);
   const getChannelCreator = memoizeLookup(
     now,
     async (channel, { client }) => (await client.conversations.info({ channel })).channel?.creator ?? '',
@@ -87,7 +90,7 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
 
   const resolveUser = async (
     { channelRef, user: person }: ChatEvent,
-    context: LookupContext,
+    context: UserLookupContext,
     timeoutMs: number,
   ) => {
     const [profile, creator] = await Promise.all([
@@ -100,13 +103,13 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
       ...person,
       name: profile.name ?? person.name,
       // A user always manages their own direct conversation.
-      isManager: profile.admin || channelRef.isDirect === true || creator === person.id,
-      ...(!profile.admin && { managesChannelOnly: true as const }),
+      isManager: profile.isAdmin || channelRef.isDirect === true || creator === person.id,
+      ...(!profile.isAdmin && { managesChannelOnly: true as const }),
     };
     return {
       profile,
       user,
-      isConfirmed: profile.admin || (profile !== UNKNOWN_PROFILE && creator !== undefined),
+      isConfirmed: profile.isAdmin || (profile !== UNKNOWN_PROFILE && creator !== undefined),
     };
   };
 
@@ -144,7 +147,7 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
 /** Caches results for a while and shares concurrent lookups. Failures are not cached. */
 function memoizeLookup<T>(
   now: () => number,
-  load: (id: string, context: LookupContext) => Promise<T>,
+  load: (id: string, context: UserLookupContext) => Promise<T>,
   isCacheable: (result: T) => boolean = () => true,
 ): typeof load {
   const cache = new LRUCache<string, { readonly at: number; readonly answer: Promise<T> }>({

@@ -36,10 +36,10 @@ export interface PendingWebEvent extends StoredWebEventPayload {
 
 export interface WebReplyServices extends WebServices {
   readonly hub: EventStreamHub;
-  readonly messages: WebMessageWriter;
+  readonly messageWriter: WebMessageWriter;
   readonly enqueue: ConversationQueue;
   /** Aborts when the web app has shut down and can no longer display anything. */
-  readonly closed: AbortSignal;
+  readonly closeSignal: AbortSignal;
 }
 
 /**
@@ -64,7 +64,7 @@ export async function answerWebEvent(services: WebReplyServices, request: Pendin
       else clearBusy();
     });
     await notice.end();
-    services.closed.throwIfAborted();
+    services.closeSignal.throwIfAborted();
     if (!reply || reply.blocks.length === 0) return;
     await retryOnDatabaseOutage(async () => showReply(services, request, reply, await notice.id())).catch(
       (error) => reportDisplayFailure(services, request, error),
@@ -81,22 +81,22 @@ const getEditedMessageId = ({ ackMode, event }: PendingWebEvent) =>
 
 /** Manages the placeholder that the reply will replace, including one left behind by a crashed process. */
 function createProgressNotice(
-  { store, messages, log, closed }: WebReplyServices,
+  { store, messageWriter, log, closeSignal }: WebReplyServices,
   { chatEvent, ackMode, event }: PendingWebEvent,
 ) {
   const idempotencyKey = `notice ${chatEvent.id}`;
-  let mayExist = chatEvent.crashCount !== undefined;
+  let mayExist = chatEvent.crashedAttemptCount !== undefined;
   const findNoticeId = async () =>
     mayExist ? (await store.findByIdempotencyKey(idempotencyKey))?.id : undefined;
   const showNotice = async (interim: Reply) => {
     // A message that will be edited in place stays unchanged until the reply is ready.
-    if (ackMode.type === 'update' || closed.aborted) return;
+    if (ackMode.type === 'update' || closeSignal.aborted) return;
     const existingId = await findNoticeId();
     mayExist = true;
     const to = isPrivate(ackMode) ? chatEvent.user.id : undefined;
     await (existingId
-      ? messages.edit(existingId, interim)
-      : messages.post(chatEvent.channelRef, interim, { event: event.id, idempotencyKey, to }));
+      ? messageWriter.edit(existingId, interim)
+      : messageWriter.post(chatEvent.channelRef, interim, { event: event.id, idempotencyKey, to }));
   };
   const logFailure = (err: unknown) => log.info({ err }, 'failed to send a notice');
   return {
@@ -110,7 +110,7 @@ function createProgressNotice(
 
 /** Displays a reply. It is idempotent, even across a crash. */
 async function showReply(
-  { messages }: WebReplyServices,
+  { messageWriter }: WebReplyServices,
   request: PendingWebEvent,
   reply: Reply,
   noticeId: string | undefined,
@@ -119,19 +119,19 @@ async function showReply(
   const to = reply.private || isPrivate(ackMode) ? chatEvent.user.id : undefined;
   // Make the user's message private too, so that a mistyped command does not clutter the channel.
   if (to && !isPrivate(ackMode))
-    for (const id of [userMessageId, noticeId]) if (id) await messages.makePrivate(to, id);
+    for (const id of [userMessageId, noticeId]) if (id) await messageWriter.makePrivate(to, id);
   const idempotencyKey = `answer ${chatEvent.id}`;
   const existingId = noticeId ?? (to ? undefined : getEditedMessageId(request));
-  if (existingId && (await messages.edit(existingId, reply, idempotencyKey))) return;
-  await messages.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to });
+  if (existingId && (await messageWriter.edit(existingId, reply, idempotencyKey))) return;
+  await messageWriter.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to });
 }
 
 async function reportDisplayFailure(
-  { log, messages, closed }: WebReplyServices,
+  { log, messageWriter, closeSignal }: WebReplyServices,
   { chatEvent, event }: PendingWebEvent,
   error: unknown,
 ) {
-  closed.throwIfAborted();
+  closeSignal.throwIfAborted();
   await assertLeaseHeld();
   const reason = getDatabaseUnwritableReason(error);
   log.error(
@@ -139,7 +139,7 @@ async function reportDisplayFailure(
     'failed to show a reply in the web app',
   );
   const apology = `I couldn't display my reply${reason ? `: ${reason}` : ''}. Please try again in a few minutes.`;
-  await messages
+  await messageWriter
     .post(chatEvent.channelRef, privateReply(text(apology)), { to: chatEvent.user.id, event: event.id })
-    .catch(() => messages.sendTransient(chatEvent, event, apology));
+    .catch(() => messageWriter.sendTransient(chatEvent, event, apology));
 }

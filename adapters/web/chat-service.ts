@@ -64,13 +64,13 @@ type Sender = Pick<ChatEvent, 'user' | 'networkId' | 'locale' | 'timezone' | 'th
 export function createWebChatService(services: WebServices, hub: EventStreamHub): WebChatService {
   const { bot, log, inbox = createNonDurableInbox(log) } = services;
   const closing = new AbortController();
-  const messages = new WebMessageWriter(services, hub);
+  const messageWriter = new WebMessageWriter(services, hub);
   const replyServices: WebReplyServices = {
     ...services,
     hub,
-    messages,
+    messageWriter,
     enqueue: createConversationQueue(),
-    closed: closing.signal,
+    closeSignal: closing.signal,
   };
   const inFlight = new Set<Promise<void>>();
   const track = (work: Promise<void>) => {
@@ -126,7 +126,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
         };
         return start({ ...replyContext, chatEvent, ackMode: bot.getAckMode(chatEvent) });
       }),
-    outbox: createWebOutbox(services.store, messages),
+    outbox: createWebOutbox(services.store, messageWriter),
     canAccessChannel: (channel, userId) => canAccessChannel(services, channel, userId),
     async waitUntilIdle() {
       while (inFlight.size > 0) await Promise.allSettled(inFlight);
@@ -170,9 +170,9 @@ async function loadEventContext(
   const { store, bot, secret } = services;
   if (event.kind === 'write') {
     const { channelRef, root } = await loadConversation(services, event, userId);
-    const isAlone =
+    const isOnlyUser =
       !event.text.startsWith('/') && (await store.listMembers()).every(({ id }) => id === userId);
-    return { channelRef, root, isAlone, isListening: root && (await bot.isListening(channelRef)) };
+    return { channelRef, root, isOnlyUser, isBotListening: root && (await bot.isListening(channelRef)) };
   }
   const message = await store.get(event.message);
   if (!message || !canUserSeeMessage(userId, message))
@@ -181,7 +181,7 @@ async function loadEventContext(
     channelRef: createWebChannelRef(message.channel, message.thread),
     message,
     ...(event.kind === 'submit' && {
-      hasValidSeal: isSignatureValid(
+      hasValidFormSignature: isSignatureValid(
         createFormSignature(secret, userId, event.message, event.action),
         event.seal,
       ),
@@ -191,14 +191,14 @@ async function loadEventContext(
 }
 
 function storeUserMessage(
-  { messages, now }: WebReplyServices,
+  { messageWriter, now }: WebReplyServices,
   event: Extract<ClientEvent, { kind: 'write' }>,
   { user: { id, name }, root }: ThreadContext,
   ackMode: AckMode | undefined,
 ): Promise<WebChatMessage> {
   const { channel, thread } = event;
   const typed = event.text.trim();
-  return messages.write({
+  return messageWriter.write({
     channel,
     thread,
     from: { id, name },
@@ -237,12 +237,12 @@ const MAX_SCANNED_MESSAGES = 200;
 async function listOtherRecentPosters(
   store: WebServices['store'],
   channel: string,
-  viewer: string,
+  viewerId: string,
 ): Promise<readonly NamedUser[]> {
-  const { messages } = await store.listRecentMessages({ channel, viewer, limit: MAX_SCANNED_MESSAGES });
+  const { messages } = await store.listRecentMessages({ channel, viewerId, limit: MAX_SCANNED_MESSAGES });
   const people = new Map(messages.map(({ from }) => [from.id, from]));
   return [...people.values()]
-    .filter(({ id, bot }) => !bot && id !== viewer)
+    .filter(({ id, bot }) => !bot && id !== viewerId)
     .map(({ id, name }) => ({ id, name }));
 }
 

@@ -5,10 +5,10 @@ import path from 'node:path';
 /** The built files of the browser client. */
 export interface WebClientFiles {
   /** The HTML of the app. Fill in its placeholders with `renderPage`. */
-  readonly page: string;
+  readonly indexHtml: string;
   /** The HTML of the form that asks for the access token. */
-  readonly accessTokenPage: string;
-  readonly icon: string;
+  readonly accessTokenHtml: string;
+  readonly iconSvg: string;
   /** Reads a script or style sheet, whose name includes a content hash. It resolves to undefined if there is none. */
   readAsset(name: string): Promise<{ readonly type: string; readonly body: string } | undefined>;
 }
@@ -20,9 +20,9 @@ export function readWebClientFiles(folder = findBuiltClient()): WebClientFiles {
   const read = (name: string) => readFileSync(path.join(folder, name), 'utf8');
   try {
     return {
-      page: read('index.html'),
-      accessTokenPage: read('gate.html'),
-      icon: read('icon.svg'),
+      indexHtml: read('index.html'),
+      accessTokenHtml: read('gate.html'),
+      iconSvg: read('icon.svg'),
       // Assets are read on demand, because browsers cache them and together they take several megabytes.
       async readAsset(name) {
         const extension = ASSET_NAME_PATTERN.exec(name)?.[1];

@@ -69,11 +69,11 @@ export interface WebEventContext {
   readonly recentUsers?: readonly NamedUser[];
   readonly message?: WebChatMessage;
   /** True if the submitted form was issued to this user for this message. */
-  readonly hasValidSeal?: boolean;
+  readonly hasValidFormSignature?: boolean;
   /** True if the bot follows this thread, so that it receives messages without a mention. */
-  readonly isListening?: boolean;
+  readonly isBotListening?: boolean;
   /** True if nobody else has joined the web app, so that a message can only be meant for the bot. */
-  readonly isAlone?: boolean;
+  readonly isOnlyUser?: boolean;
 }
 
 const MENTION_PATTERN = /(^|[^\p{L}\p{N}_@.-])@quorum(?![\p{L}\p{N}_-])[,:]?/giu;
@@ -119,8 +119,8 @@ export function decodeClientEvent(event: ClientEvent, context: WebEventContext):
         ...(hasFiles && { ignoredContent: 'attachment' as const }),
       };
       if (!channelRef.isDirect && !isMentioned) {
-        if (context.isListening) return { ...said, text, overheard: true };
-        if (!context.isAlone) return undefined;
+        if (context.isBotListening) return { ...said, text, overheard: true };
+        if (!context.isOnlyUser) return undefined;
       }
       return { ...said, text: text.replace(MENTION_PATTERN, '$1').trim() };
     }
@@ -147,7 +147,7 @@ export function decodeClientEvent(event: ClientEvent, context: WebEventContext):
       return { ...base, kind: 'choose', action: event.action, values, message: event.message };
     }
     case 'submit': {
-      if (!message || !context.hasValidSeal) throw createExpiredError('form');
+      if (!message || !context.hasValidFormSignature) throw createExpiredError('form');
       return { ...base, ...decodeSubmission(event, context) };
     }
   }

@@ -5,20 +5,20 @@ import { parseMarkdownToRichText } from './rich-text.ts';
 import type { RichTextNode, WebMessageBlock } from './wire.ts';
 
 /** The context for encoding one message's blocks. */
-interface EncodeContext {
+interface BlockEncodingContext {
   /** Collects the images and files that the blocks reference, so that they can be stored. */
   readonly files: StoredWebFile[];
   /** The key that makes file URLs unguessable. */
-  readonly secret: string;
+  readonly signingSecret: string;
   /** If set, only the user with this id may see the files. */
   readonly onlyUserId?: string;
-  readonly at: number;
+  readonly createdAt: number;
 }
 
 type BlockOfKind<K extends MessageBlock['kind']> = Extract<MessageBlock, { kind: K }>;
 
 const BLOCK_ENCODERS: {
-  [K in MessageBlock['kind']]: (block: BlockOfKind<K>, context: EncodeContext) => WebMessageBlock;
+  [K in MessageBlock['kind']]: (block: BlockOfKind<K>, context: BlockEncodingContext) => WebMessageBlock;
 } = {
   text: (b) => ({ kind: 'text', words: parseMarkdownToRichText(b.markdown) }),
   footnote: (b) => ({ kind: 'aside', words: parseMarkdownToRichText(b.markdown) }),
@@ -46,11 +46,17 @@ const BLOCK_ENCODERS: {
   }),
 };
 
-export function encodeWebBlocks(blocks: readonly MessageBlock[], options: Omit<EncodeContext, 'files'>) {
-  const context: EncodeContext = { ...options, files: [] };
+export function encodeWebBlocks(
+  blocks: readonly MessageBlock[],
+  options: Omit<BlockEncodingContext, 'files'>,
+) {
+  const context: BlockEncodingContext = { ...options, files: [] };
   return {
     blocks: blocks.map((block) =>
-      (BLOCK_ENCODERS[block.kind] as (b: MessageBlock, p: EncodeContext) => WebMessageBlock)(block, context),
+      (BLOCK_ENCODERS[block.kind] as (b: MessageBlock, p: BlockEncodingContext) => WebMessageBlock)(
+        block,
+        context,
+      ),
     ),
     files: context.files,
   };
@@ -65,13 +71,13 @@ export const encodeUserText = (text: string): readonly WebMessageBlock[] => [
  * Adds a file to the context and returns its URL, which depends on the content and audience and cannot be
  * computed without the secret.
  */
-function registerFile(name: string, bytes: Uint8Array, mime: string, context: EncodeContext): string {
+function registerFile(name: string, bytes: Uint8Array, mime: string, context: BlockEncodingContext): string {
   const contentHash = createHash('sha256').update(bytes).digest('hex');
-  const key = createHmac('sha256', context.secret)
+  const key = createHmac('sha256', context.signingSecret)
     .update(`${context.onlyUserId ?? '*'}\n${mime}\n${name}\n${contentHash}`)
     .digest('base64url')
     .slice(0, 32);
-  context.files.push({ key, name, mime, bytes, at: context.at, onlyUserId: context.onlyUserId });
+  context.files.push({ key, name, mime, bytes, at: context.createdAt, onlyUserId: context.onlyUserId });
   return `/images/${key}`;
 }
 

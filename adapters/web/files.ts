@@ -74,7 +74,7 @@ export async function readEventRequest(c: Context): Promise<{ event: unknown; fi
           `That file is too large. The limit is ${MAX_WEB_ATTACHMENT_BYTES / 1024} KB.`,
         );
       const read = async () => new Uint8Array(await file.arrayBuffer());
-      return [{ name: file.name.slice(0, 100), size: file.size, read }];
+      return [{ name: file.name.slice(0, 100), sizeBytes: file.size, read }];
     });
   }
   return { event: parseJsonObject(String(event), '`event`'), files };
@@ -109,8 +109,8 @@ function deserializeAttachment(file: SerializedAttachments[string][number]): Att
   if (typeof file === 'string') {
     const read = () =>
       Promise.reject(new AttachmentReadError('was lost when I restarted. Please upload it again.'));
-    return { name: file, size: 0, read };
+    return { name: file, sizeBytes: 0, read };
   }
   const bytes = Buffer.from(file.base64, 'base64');
-  return { name: file.name, size: bytes.length, read: async () => bytes };
+  return { name: file.name, sizeBytes: bytes.length, read: async () => bytes };
 }

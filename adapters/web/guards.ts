@@ -179,7 +179,7 @@ function isSameOrigin(c: Context, publicUrl: string | undefined): boolean {
 function renderTokenPage(c: Context, client: WebClientFiles, error: string, status: 401 | 429) {
   const { pathname, search } = new URL(c.req.url);
   const next = c.req.query('next') ?? (pathname === '/' ? '/' : pathname + search);
-  const html = renderPage(client.accessTokenPage, pathname)
+  const html = renderPage(client.accessTokenHtml, pathname)
     .replace('%NEXT%', encodeURIComponent(next))
     .replace('<!--error-->', error);
   return c.html(html, status, { 'cache-control': 'no-store' });

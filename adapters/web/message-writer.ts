@@ -105,7 +105,11 @@ export class WebMessageWriter {
   ) {
     const { store, secret, now } = this.#services;
     const reader = isDirectChannel(channel) ? channel.slice(1) : to;
-    const { blocks, files } = encodeWebBlocks(reply.blocks, { secret, onlyUserId: reader, at: now() });
+    const { blocks, files } = encodeWebBlocks(reply.blocks, {
+      signingSecret: secret,
+      onlyUserId: reader,
+      createdAt: now(),
+    });
     for (const file of files) await store.putFile(file);
     return {
       blocks,

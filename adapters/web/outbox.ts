@@ -11,7 +11,7 @@ import type { WebChatMessage } from './wire.ts';
 export function createWebOutbox(store: WebServices['store'], messages: WebMessageWriter): Outbox {
   const toPostedMessage = (message: WebChatMessage): PostedMessage => ({
     channelRef: createWebChannelRef(message.channel, message.thread),
-    message: message.id,
+    messageId: message.id,
   });
 
   const checkCanPost = async (channelRef: ChannelRef): Promise<string | undefined> => {
@@ -36,8 +36,8 @@ export function createWebOutbox(store: WebServices['store'], messages: WebMessag
       if (reason) throw new Error(`cannot post: ${reason}`);
       return toPostedMessage(await messages.post(channelRef, reply));
     },
-    async edit({ message }, reply) {
-      if (!(await messages.edit(message, reply)))
+    async edit({ messageId }, reply) {
+      if (!(await messages.edit(messageId, reply)))
         throw new Error('cannot edit: that message is no longer available');
     },
     async sendDirect(user, reply, isRetry = false) {

@@ -10,7 +10,7 @@ import type { WebServices } from './options.ts';
 import { createBroadcastTopic } from './topic.ts';
 import type { WebReplyInProgress } from './wire.ts';
 
-interface ActiveWork {
+interface ActiveBusyIndicator {
   readonly busy: WebReplyInProgress;
   readonly audience: MessageAudience;
 }
@@ -18,7 +18,7 @@ interface ActiveWork {
 export interface BusyIndicatorTracker {
   /** Shows the busy indicator until the returned function is called. */
   showBusy(busy: WebReplyInProgress, audience: MessageAudience): () => void;
-  listActive(): readonly ActiveWork[];
+  listActive(): readonly ActiveBusyIndicator[];
   close(): void;
 }
 
@@ -26,12 +26,12 @@ export function createBusyIndicatorTracker(
   cluster: WebServices['cluster'],
   show: (event: 'busy' | 'idle', data: object, audience: MessageAudience) => void,
 ): BusyIndicatorTracker {
-  const localWork = new Set<ActiveWork>();
-  const knownWork = new Map<string, ActiveWork & { missedHeartbeats: number }>();
-  const end = ({ busy: { id }, audience }: ActiveWork) => {
+  const localWork = new Set<ActiveBusyIndicator>();
+  const knownWork = new Map<string, ActiveBusyIndicator & { missedHeartbeats: number }>();
+  const end = ({ busy: { id }, audience }: ActiveBusyIndicator) => {
     if (knownWork.delete(id)) show('idle', { id }, audience);
   };
-  const busyTopic = createBroadcastTopic<ActiveWork & { over?: true }>(cluster, 'busy', (work) => {
+  const busyTopic = createBroadcastTopic<ActiveBusyIndicator & { over?: true }>(cluster, 'busy', (work) => {
     if (work.over) return end(work);
     if (!knownWork.has(work.busy.id)) show('busy', work.busy, work.audience);
     knownWork.set(work.busy.id, { ...work, missedHeartbeats: 0 });

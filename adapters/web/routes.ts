@@ -78,7 +78,7 @@ export function createWebRoutes(
     return sendErrorResponse(c, 500, 'Something went wrong on the server. Please try again.');
   });
   const sendPage = (c: Context, status: 200 | 404) =>
-    c.html(renderPage(client.page, c.req.path, c.get('secureHeadersNonce')), status, {
+    c.html(renderPage(client.indexHtml, c.req.path, c.get('secureHeadersNonce')), status, {
       'cache-control': 'no-store',
     });
   // A browser gets the app, which explains that the page does not exist and offers its navigation.
@@ -101,7 +101,10 @@ export function createWebRoutes(
     });
   });
   app.get('/icon.svg', (c) =>
-    c.body(client.icon, 200, { 'content-type': 'image/svg+xml', 'cache-control': 'public, max-age=86400' }),
+    c.body(client.iconSvg, 200, {
+      'content-type': 'image/svg+xml',
+      'cache-control': 'public, max-age=86400',
+    }),
   );
 
   if (token) requireAccessToken(app, token, services, client);
@@ -188,9 +191,9 @@ export function createWebRoutes(
     const found = await store.listRecentMessages({
       limit: limits.MESSAGE_HISTORY_PAGE_SIZE,
       channel,
-      viewer: id,
+      viewerId: id,
       ...(thread !== undefined && { thread }),
-      ...(before !== undefined && /^\d{1,15}$/.test(before) && { before: Number(before) }),
+      ...(before !== undefined && /^\d{1,15}$/.test(before) && { beforeSeq: Number(before) }),
     });
     // The oldest page of a thread includes its root message.
     const messages = root && !found.more ? [root, ...found.messages] : found.messages;

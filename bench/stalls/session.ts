@@ -39,7 +39,7 @@ const SAMPLE_ANSWER = 'I would put a cache in front of the database, because mos
 const ENCODERS: readonly ((blocks: readonly MessageBlock[]) => unknown)[] = [
   (blocks) => encodeDiscordReply(blocks, { extras: 'last' }),
   (blocks) => encodeSlackBlocks(blocks, () => 'F1'),
-  (blocks) => encodeWebBlocks(blocks, { secret: 'secret', at: 0 }),
+  (blocks) => encodeWebBlocks(blocks, { signingSecret: 'secret', createdAt: 0 }),
   (blocks) => encodeToolResult([{ id: '1', blocks }]),
 ];
 

@@ -54,10 +54,10 @@ export async function createAppCore(
     loadCommands<Command<FeatureServices>>(),
   ]);
   const bank = await loadQuestionBank(join(projectRoot, 'questions'));
-  for (const problem of bank.problems) log.warn({ problem }, 'skipped an invalid question');
+  for (const problem of bank.loadErrors) log.warn({ problem }, 'skipped an invalid question');
   const designs = loadDesignLibrary();
   for (const problem of designs.errors) log.warn({ problem }, 'skipped an invalid reference design');
-  for (const problem of loadRecordingLibrary().problems)
+  for (const problem of loadRecordingLibrary().loadErrors)
     log.warn({ problem }, 'skipped an invalid recording');
   const cluster = await openAppCluster(databaseUrl, log, { now }).catch(throwDatabaseConfigError);
   subscribeToDesignCacheUpdates(cluster);
@@ -82,7 +82,7 @@ export async function createAppCore(
     planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning, designs }),
     ...(model && {
       model: createLanguageModelClient(model, now, (why) =>
-        log.warn({ model: model.name, why }, 'the language model request failed'),
+        log.warn({ model: model.modelName, why }, 'the language model request failed'),
       ),
     }),
     now,

@@ -56,7 +56,7 @@ export async function connectSlack(
     ...dependencies,
     botToken: config.SLACK_BOT_TOKEN,
     ...(config.SLACK_CLIENT_ID && {
-      distribution: {
+      multiWorkspace: {
         installations,
         clientId: config.SLACK_CLIENT_ID,
         clientSecret: requireDefined(config.SLACK_CLIENT_SECRET, 'SLACK_CLIENT_SECRET'),

@@ -72,11 +72,11 @@ export const canManageChannel = (channel: ChannelRef, context: AccessContext): b
     : isWorkspaceAdmin(getWorkspaceScope(channel), context);
 
 export const adminsOnlyPolicy: AuthorizationPolicy<unknown, unknown> = {
-  audience: 'administrators of this server or workspace',
+  audienceDescription: 'administrators of this server or workspace',
   check(_input, context) {
     if (!isWorkspaceAdmin(getWorkspaceScope(context.channelRef), context))
       throw new PermissionError(
-        `This command is only for ${this.audience}. Use \`/help\` to see what you can do.`,
+        `This command is only for ${this.audienceDescription}. Use \`/help\` to see what you can do.`,
       );
   },
 };

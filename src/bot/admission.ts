@@ -15,16 +15,16 @@ import { shouldSkipConversationQueue } from '../chat/ordering.ts';
  * not starve the others.
  */
 export interface AdmissionLimits {
-  readonly perUser: number;
-  readonly total: number;
-  /** Replaces `total` while the process is short of CPU. */
-  readonly totalWhenOverloaded: number;
+  readonly maxPerUser: number;
+  readonly maxTotal: number;
+  /** Replaces `maxTotal` while the process is short of CPU. */
+  readonly maxTotalWhenOverloaded: number;
 }
 
 export const DEFAULT_ADMISSION_LIMITS: AdmissionLimits = {
-  perUser: 25,
-  total: 1000,
-  totalWhenOverloaded: 100,
+  maxPerUser: 25,
+  maxTotal: 1000,
+  maxTotalWhenOverloaded: 100,
 };
 /** How long to wait for the store to say whether a rejected event is a duplicate. */
 const DUPLICATE_CHECK_TIMEOUT_MS = 800;
@@ -80,9 +80,9 @@ export function withAdmissionControl(
   limits = DEFAULT_ADMISSION_LIMITS,
 ): Inbox {
   const [regularEvents, cancellations, busyReplies] = [
-    createInFlightCounter(limits.perUser),
-    createInFlightCounter(limits.perUser),
-    createInFlightCounter(limits.perUser),
+    createInFlightCounter(limits.maxPerUser),
+    createInFlightCounter(limits.maxPerUser),
+    createInFlightCounter(limits.maxPerUser),
   ];
   /** Cancellations free capacity, so they are counted separately from the work that they cancel. */
   const selectCounter = (ackMode: AckMode) =>
@@ -106,7 +106,7 @@ export function withAdmissionControl(
       reason: BUSY_MESSAGES[limit],
       async notifyUser(sendMessage) {
         if (notified.has(key)) return true;
-        if (busyReplies.findExceededLimit(event, limits.total)) {
+        if (busyReplies.findExceededLimit(event, limits.maxTotal)) {
           recordMeasurement({ type: 'silent-overload-rejection', platform });
           return false;
         }
@@ -129,7 +129,7 @@ export function withAdmissionControl(
         notified.get(getChatEventKey(event)) ??
         selectCounter(ackMode).findExceededLimit(
           event,
-          isOverloaded() ? limits.totalWhenOverloaded : limits.total,
+          isOverloaded() ? limits.maxTotalWhenOverloaded : limits.maxTotal,
         );
       return limit && rejectEvent(event, limit);
     },

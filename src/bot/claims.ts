@@ -21,9 +21,9 @@ const MAX_POLLS = 80;
 const RETRY_DELAY_MS = 1000;
 
 export interface ClaimedChatEvent {
-  readonly key: string;
-  readonly conversation: string;
-  readonly owner: ReturnType<ClusterCoordination['getSelf']>;
+  readonly eventKey: string;
+  readonly conversationKey: string;
+  readonly ownerProcess: ReturnType<ClusterCoordination['getSelf']>;
   /**
    * The keys of earlier deliveries in the conversation, if they are known from having just claimed this one.
    */
@@ -46,9 +46,9 @@ export function createChatEventClaims(
   /** Deliveries that were answered while the database rejected writes, mapped to their owners. */
   const pendingCompletions = new Map<string, string>();
 
-  const waitForTurn = async ({ key, conversation, predecessorKeys }: ClaimedChatEvent) => {
+  const waitForTurn = async ({ eventKey, conversationKey, predecessorKeys }: ClaimedChatEvent) => {
     const fetchPredecessors = () =>
-      retryOnDatabaseOutage(() => deliveries.listPredecessors(key, conversation));
+      retryOnDatabaseOutage(() => deliveries.listPredecessors(eventKey, conversationKey));
     const findBlocker = (keys: readonly string[]) =>
       keys.find((other) => !started.has(other) && !pendingCompletions.has(other));
     let blocker = findBlocker(predecessorKeys ?? (await fetchPredecessors()));
@@ -98,40 +98,40 @@ export function createChatEventClaims(
      * taken over by then.
      */
     async answer(claimed: ClaimedChatEvent, answer: () => Promise<void>): Promise<void> {
-      const { key, owner, predecessorKeys } = claimed;
+      const { eventKey, ownerProcess, predecessorKeys } = claimed;
       let isUnblocked = false;
       const unblock = () => {
         if (isUnblocked) return;
         isUnblocked = true;
         claimed.onUnblock?.();
         if (isMultiProcess)
-          retryOnDatabaseOutage(() => deliveries.markNonBlocking(key)).catch((error) =>
+          retryOnDatabaseOutage(() => deliveries.markNonBlocking(eventKey)).catch((error) =>
             reportError(error, 'failed to mark a long request as non-blocking'),
           );
       };
       const waitForStore = () =>
-        retryOnDatabaseOutage(() => deliveries.isHandled(key)).catch(() => undefined);
+        retryOnDatabaseOutage(() => deliveries.isHandled(eventKey)).catch(() => undefined);
       try {
         await runWithWorkClaim(
           {
-            lease: owner,
+            lease: ownerProcess,
             releaseTurn: unblock,
             waitForStore,
-            ...(predecessorKeys && { unhandledEventKey: key }),
+            ...(predecessorKeys && { unhandledEventKey: eventKey }),
           },
           async () => {
             await waitForTurn(claimed);
             await assertLeaseHeld();
-            started.add(key);
+            started.add(eventKey);
             await answer();
           },
         );
         // An adapter does not report that a call was fenced off, so the lease is checked here.
-        if (!owner.lostSignal.aborted) await recordCompletion(key, owner.id);
+        if (!ownerProcess.lostSignal.aborted) await recordCompletion(eventKey, ownerProcess.id);
       } catch (error) {
-        if (!owner.lostSignal.aborted) throw error;
+        if (!ownerProcess.lostSignal.aborted) throw error;
       } finally {
-        started.delete(key);
+        started.delete(eventKey);
       }
     },
   };

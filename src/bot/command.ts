@@ -109,7 +109,7 @@ export type CommandInputSchema = z.ZodObject;
  */
 export interface AuthorizationPolicy<in Services = unknown, in Subject = ActionInteraction> {
   /** Who is allowed, as shown in help after "Only for". */
-  readonly audience: string;
+  readonly audienceDescription: string;
   /** Throws a `UserError` if the user is not allowed. It must have no side effects. */
   check(subject: Subject, context: RequestContext & Services): unknown;
   /**
@@ -126,7 +126,7 @@ export class PermissionError extends UserError {}
  * The policy for operations on the user's own data or on public data, such as content, and runs and designs
  * fetched by id.
  */
-export const allowAll: AuthorizationPolicy<unknown, unknown> = { audience: 'anybody', check() {} };
+export const allowAll: AuthorizationPolicy<unknown, unknown> = { audienceDescription: 'anybody', check() {} };
 
 export interface Subcommand<in Services = unknown> {
   readonly policy: AuthorizationPolicy<Services, never>;
@@ -201,17 +201,17 @@ export interface ActionInteraction<Args = unknown> {
   /** The arguments in the action's id. They match its schema, but anyone can forge them. */
   readonly args: Args;
   /** The values chosen in a select. */
-  readonly values: readonly string[];
+  readonly selectedValues: readonly string[];
   /** The submitted form fields, by name. */
   readonly fields: Readonly<Record<string, string | readonly string[]>>;
   /** The id of the message that holds the control. */
-  readonly message?: string;
+  readonly messageId?: string;
 }
 
 export interface ThreadMessage {
   readonly text: string;
   /** The subject that was passed to `RequestContext.createThread`. */
-  readonly subject: string;
+  readonly threadSubject: string;
   /** Whether the message was addressed to the bot, by a mention or as a direct message. */
   readonly isMention: boolean;
   /** What the user sent that the bot does not read. The text may then be empty. */
@@ -248,7 +248,7 @@ export interface RequestContext {
   cancelOtherRequests(eventKeys: readonly string[]): Promise<void>;
   /**
    * Builds a value for `Reply.thread`. The command receives the thread's messages through `onThreadMessage`,
-   * across restarts, until `store.threads.release` is called. `subject` is any string that helps the command
+   * across restarts, until `store.threads.release` is called. `threadSubject` is any string that helps the command
    * identify the thread, such as an id.
    */
   createThread(title: string, firstMessage: readonly MessageBlock[], subject?: string): ReplyThread;

@@ -53,11 +53,11 @@ export function withChatEventDeduplication(
    */
   const runIsolated: ChatEventHandler = (event, onProgress) =>
     isolationQueue('', '', async (pass) => {
-      const { crashCount = 0 } = event;
+      const { crashedAttemptCount = 0 } = event;
       const getTrialKey = (crashes: number) => `${getChatEventKey(event)} trial ${crashes}`;
-      for (let crashes = CRASH_LIMITS.isolate; crashes < crashCount; crashes++)
+      for (let crashes = CRASH_LIMITS.isolate; crashes < crashedAttemptCount; crashes++)
         if (await deliveries.isHandled(getTrialKey(crashes))) throw new UserError(ABANDONED_MESSAGE);
-      await markHandled(getTrialKey(crashCount));
+      await markHandled(getTrialKey(crashedAttemptCount));
       return handler(event, (notice) => {
         pass();
         onProgress(notice);
@@ -66,11 +66,11 @@ export function withChatEventDeduplication(
 
   return async (event, onProgress) => {
     const key = getChatEventKey(event);
-    const { crashCount = 0 } = event;
+    const { crashedAttemptCount = 0 } = event;
     const wasHandled = getCurrentWorkClaim()?.unhandledEventKey !== key && (await deliveries.isHandled(key));
-    if (wasHandled && crashCount === 0) return undefined;
-    const storedReply = crashCount > 0 ? await deliveries.getStoredReply(key) : undefined;
-    const isAbandoned = crashCount >= CRASH_LIMITS.abandon;
+    if (wasHandled && crashedAttemptCount === 0) return undefined;
+    const storedReply = crashedAttemptCount > 0 ? await deliveries.getStoredReply(key) : undefined;
+    const isAbandoned = crashedAttemptCount >= CRASH_LIMITS.abandon;
     // On SQLite, a process can die between storing the reply and marking the delivery as handled.
     if (!wasHandled && (isAbandoned || storedReply !== undefined)) await markHandled(key);
     if (isAbandoned) return createErrorReply(ABANDONED_MESSAGE, buildRecoveryBlocks(event));
@@ -80,7 +80,7 @@ export function withChatEventDeduplication(
       return reply;
     }
     let progress = false;
-    const reply = await (crashCount >= CRASH_LIMITS.isolate && !wasHandled ? runIsolated : handler)(
+    const reply = await (crashedAttemptCount >= CRASH_LIMITS.isolate && !wasHandled ? runIsolated : handler)(
       event,
       (notice) => {
         progress ||= notice.progress === true;

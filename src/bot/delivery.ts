@@ -26,7 +26,7 @@ export function withExactlyOnceReply(
   /** A handler that is interrupted by a database outage starts over, as it would after a restart. */
   const handleSafely: ChatEventHandler = (event, onProgress) => {
     const tryHandler = (isRetry: boolean) =>
-      handleOnce(isRetry ? { crashCount: 1, ...event } : event, onProgress);
+      handleOnce(isRetry ? { crashedAttemptCount: 1, ...event } : event, onProgress);
     return (getCurrentWorkClaim() ? retryOnDatabaseOutage(tryHandler) : tryHandler(false)).catch((error) =>
       getCurrentWorkClaim()?.lease.lostSignal.aborted
         ? undefined

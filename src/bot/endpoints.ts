@@ -115,7 +115,7 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
       platform: channelRef.platform,
       command: command.name,
       outcome: 'output' in result ? 'answered' : result.failure === 'internal' ? 'failed' : 'refused',
-      ms: performance.now() - startedAt,
+      durationMs: performance.now() - startedAt,
     });
     return result;
   };

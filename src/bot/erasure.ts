@@ -9,9 +9,9 @@ import type { ClusterCoordination } from '../chat/cluster.ts';
 interface ErasureNotice {
   readonly learnerId: number;
   /** The learner's unanswered events. Those that are still waiting for their turn have no learner yet. */
-  readonly eventKeys: readonly string[];
+  readonly unansweredEventKeys: readonly string[];
   /** The event that asked for the erasure, which is still answered. */
-  readonly requestKey: string;
+  readonly erasureEventKey: string;
 }
 
 /** An event waits in memory for much less than an hour. */
@@ -21,10 +21,10 @@ export function createErasureTracker(cluster: ClusterCoordination) {
   const running = new Map<string, { readonly controller: AbortController; learnerId?: number }>();
   const canceledKeys = new LRUCache<string, true>(CANCELED_KEY_CACHE_OPTIONS);
 
-  function cancelInThisProcess({ learnerId, eventKeys, requestKey }: ErasureNotice): void {
-    for (const key of eventKeys) if (key !== requestKey) canceledKeys.set(key, true);
+  function cancelInThisProcess({ learnerId, unansweredEventKeys, erasureEventKey }: ErasureNotice): void {
+    for (const key of unansweredEventKeys) if (key !== erasureEventKey) canceledKeys.set(key, true);
     for (const [key, request] of running)
-      if (key !== requestKey && (request.learnerId === learnerId || canceledKeys.has(key)))
+      if (key !== erasureEventKey && (request.learnerId === learnerId || canceledKeys.has(key)))
         request.controller.abort();
   }
   cluster.subscribe('erasure', cancelInThisProcess);

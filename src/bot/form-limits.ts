@@ -54,7 +54,7 @@ export function assertFieldsAreComplete(
   form: Form | undefined,
   fallbackLength = DEFAULT_MAX_LENGTH,
 ): void {
-  const { name: platformName, maxFieldLength, cutsOffFields } = PLATFORM_TRAITS[channelRef.platform];
+  const { name: platformName, maxFieldLength, truncatesLongFields } = PLATFORM_TRAITS[channelRef.platform];
   const advice = acceptsFile(form)
     ? 'Clear the box and upload the text as a file, or shorten it.'
     : `Please shorten it${form ? '' : ', or upload it as a file if the form allows that'}.`;
@@ -65,7 +65,7 @@ export function assertFieldsAreComplete(
     const subject = field ? `The text in “${field.label}”` : 'Your text';
     const maxLength =
       (field && 'maxLength' in field && field.maxLength) || Math.min(fallbackLength, maxFieldLength);
-    if (cutsOffFields && value.length >= maxFieldLength)
+    if (truncatesLongFields && value.length >= maxFieldLength)
       throw new UserError(
         `${subject} reaches ${platformName}’s limit of ${formatThousands(maxFieldLength)} characters, so its end was probably cut off. Nothing was submitted. ${maxLength < maxFieldLength ? `This field takes up to ${formatThousands(maxLength)} characters. ` : ''}${advice}`,
       );

@@ -51,38 +51,45 @@ export function createInbox(
   const take: Inbox['accept'] = (event, ackMode, replyContext, answer) => {
     if (ackMode.type === 'nothing')
       return createNonDurableInbox(log).accept(event, ackMode, replyContext, answer);
-    const key = getChatEventKey(event);
-    if (claims.has(key))
+    const eventKey = getChatEventKey(event);
+    if (claims.has(eventKey))
       return {
-        persisted: Promise.resolve(pendingWrites.get(key)).then(() => false),
+        persisted: Promise.resolve(pendingWrites.get(eventKey)).then(() => false),
         done: Promise.resolve(),
       };
-    const owner = cluster.getSelf();
-    const conversation = shouldSkipConversationQueue(ackMode) ? key : getConversationKey(event);
+    const ownerProcess = cluster.getSelf();
+    const conversationKey = shouldSkipConversationQueue(ackMode) ? eventKey : getConversationKey(event);
     const storableEvent = 'files' in event ? { ...event, files: undefined } : event;
-    const delivery = { key, conversation, owner: owner.id, event: storableEvent, replyContext, at: now() };
+    const delivery = {
+      key: eventKey,
+      conversation: conversationKey,
+      owner: ownerProcess.id,
+      event: storableEvent,
+      replyContext,
+      at: now(),
+    };
     const startedAt = performance.now();
-    const written = writeQueue(conversation, '', () =>
+    const written = writeQueue(conversationKey, '', () =>
       retryOnDatabaseOutage(() => deliveries.saveAndClaim(delivery), startedAt),
     )
       .catch((error) => {
         reportError(error, 'failed to save an event; a restart now would lose it');
         return 'not-stored' as const;
       })
-      .finally(() => pendingWrites.delete(key));
+      .finally(() => pendingWrites.delete(eventKey));
     const claimed = withWriteTimeout(
       cluster.isMultiProcess ? MAX_DATABASE_OUTAGE_WAIT_MS : SQLITE_WRITE_TIMEOUT_MS,
       written,
     );
-    pendingWrites.set(key, claimed);
-    const done = claims.runSerialized(key, async () => {
+    pendingWrites.set(eventKey, claimed);
+    const done = claims.runSerialized(eventKey, async () => {
       const predecessorKeys = await claimed;
       if (predecessorKeys === undefined) return;
       try {
         if (predecessorKeys !== 'not-stored')
-          return await claims.answer({ key, conversation, owner, predecessorKeys }, answer);
+          return await claims.answer({ eventKey, conversationKey, ownerProcess, predecessorKeys }, answer);
         await Promise.all([answer(), written]);
-        await claims.recordCompletion(key, owner.id);
+        await claims.recordCompletion(eventKey, ownerProcess.id);
       } catch (error) {
         reportError(error, 'failed to handle an event; retrying');
         await requeueByPlatform

@@ -119,8 +119,8 @@ export function createBot<Services extends BotServices>(
         onProgress(EMPTY_REPLY);
         await wait(ms);
       },
-      cancelOtherRequests: (eventKeys) =>
-        erasures.cancelRequests({ learnerId: learner.id, eventKeys, requestKey: eventKey }),
+      cancelOtherRequests: (unansweredEventKeys) =>
+        erasures.cancelRequests({ learnerId: learner.id, unansweredEventKeys, erasureEventKey: eventKey }),
       createThread: (title, firstMessage, subject) =>
         threads.open({ command: name, learner: learner.id }, title, firstMessage, subject),
     };

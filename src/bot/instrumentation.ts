@@ -18,9 +18,9 @@ export function instrumentRequest(
     const reply = await work();
     const { platform } = event.channelRef;
     const labels = { platform, command: getCommandLabel(event, commands), outcome: classifyOutcome(reply) };
-    const ms = performance.now() - startedAt;
-    recordMeasurement({ type: 'request', ...labels, ms });
-    log.info({ ...labels, kind: event.kind, ms: Math.round(ms) }, 'handled');
+    const durationMs = performance.now() - startedAt;
+    recordMeasurement({ type: 'request', ...labels, durationMs });
+    log.info({ ...labels, kind: event.kind, ms: Math.round(durationMs) }, 'handled');
     return reply;
   });
 }

@@ -63,7 +63,7 @@ export function createLongRequestTracker(
     async run(event, onProgress, erased, work) {
       const cancelActionId = getCancelActionId(event);
       // If the bot restarted after the user clicked Cancel, the request must not start over.
-      if (event.crashCount && (await deliveries.isHandled(cancelActionId))) return CANCELED_REPLY;
+      if (event.crashedAttemptCount && (await deliveries.isHandled(cancelActionId))) return CANCELED_REPLY;
       const controller = new AbortController();
       const owner = getAccountKey(event.user);
       let announcement: Promise<NamedLease | undefined> | undefined;

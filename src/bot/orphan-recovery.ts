@@ -54,12 +54,12 @@ export async function startOrphanedEventRecovery(
       claims.runSerialized(orphan.key, () => answerOrphan(orphan, completeJob)).then(completeJob, failJob);
     });
   const answerOrphan = async ({ key, owner: previousOwner }: OrphanedChatEvent, completeJob: () => void) => {
-    const owner = cluster.getSelf();
+    const ownerProcess = cluster.getSelf();
     const pending =
       (previousOwner === UNCLAIMED_DELIVERY_OWNER
         ? undefined
-        : await deliveries.transferOwnership(key, previousOwner, owner.id, 'ended')) ??
-      (await deliveries.transferOwnership(key, UNCLAIMED_DELIVERY_OWNER, owner.id));
+        : await deliveries.transferOwnership(key, previousOwner, ownerProcess.id, 'ended')) ??
+      (await deliveries.transferOwnership(key, UNCLAIMED_DELIVERY_OWNER, ownerProcess.id));
     if (!pending) return;
     const { conversation } = pending;
     let isJobCompleted = false;
@@ -68,12 +68,14 @@ export async function startOrphanedEventRecovery(
       completeJob();
     };
     try {
-      await claims.answer({ key, conversation, owner, onUnblock }, () => answer(pending));
+      await claims.answer({ eventKey: key, conversationKey: conversation, ownerProcess, onUnblock }, () =>
+        answer(pending),
+      );
     } catch (error) {
       reportError(error, 'failed to handle a recovered event');
       // The job has already completed and cannot count this attempt, so the inbox row counts it.
-      if (isJobCompleted) return enqueue({ key, conversation, owner: owner.id });
-      await deliveries.transferOwnership(key, owner.id, UNCLAIMED_DELIVERY_OWNER, 'failed');
+      if (isJobCompleted) return enqueue({ key, conversation, owner: ownerProcess.id });
+      await deliveries.transferOwnership(key, ownerProcess.id, UNCLAIMED_DELIVERY_OWNER, 'failed');
       throw error;
     }
   };

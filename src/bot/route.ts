@@ -153,9 +153,9 @@ function routeInteraction(
     return rejectWith(`This button is invalid or has expired. Run \`/${command.name}\` to start again.`);
   const interaction: ActionInteraction = {
     args,
-    values: event.kind === 'choose' ? event.values : [],
+    selectedValues: event.kind === 'choose' ? event.values : [],
     fields: event.kind === 'submit' ? event.fields : {},
-    ...(event.message !== undefined && { message: event.message }),
+    ...(event.message !== undefined && { messageId: event.message }),
   };
   const run = withAuthorization(
     action.policy,
@@ -182,9 +182,9 @@ function routeCommand(
   if (!command) return rejectWith(formatUnknownCommandMessage(typedName, [...commands.keys()]));
   const selection = command.subcommands
     ? selectSubcommand(command, command.subcommands, subcommandName, line ?? '')
-    : { rest: line ?? '' };
+    : { remainingText: line ?? '' };
   if ('errorBlocks' in selection) return selection;
-  const { rest, subcommand: selectedName } = selection;
+  const { remainingText, subcommand: selectedName } = selection;
   const subcommand = selectedName === undefined ? undefined : command.subcommands?.[selectedName];
   const { input, run, policy } = subcommand ?? command;
   const name = subcommand ? `${command.name} ${selectedName}` : command.name;
@@ -194,7 +194,7 @@ function routeCommand(
     command,
     private: subcommand?.private ?? command.private ?? false,
     run(context) {
-      const rawOptions = options ?? parseArgumentLine(rest, name, input);
+      const rawOptions = options ?? parseArgumentLine(remainingText, name, input);
       // Only examples of the same subcommand are helpful.
       const examples = command.examples?.filter(
         (example) => selectedName === command.defaultSubcommand || example.startsWith(`/${name} `),
@@ -210,7 +210,7 @@ function routeCommand(
 interface SubcommandSelection {
   readonly subcommand?: string;
   /** The text after the subcommand. */
-  readonly rest: string;
+  readonly remainingText: string;
 }
 
 /**
@@ -223,14 +223,15 @@ function selectSubcommand(
   subcommandName: string | undefined,
   line: string,
 ): SubcommandSelection | { readonly errorBlocks: readonly MessageBlock[] } {
-  if (subcommandName !== undefined) return { subcommand: subcommandName, rest: line };
+  if (subcommandName !== undefined) return { subcommand: subcommandName, remainingText: line };
   const firstToken = readFirstToken(line);
   if (Object.hasOwn(subcommands, firstToken))
-    return { subcommand: firstToken, rest: line.trimStart().slice(firstToken.length) };
+    return { subcommand: firstToken, remainingText: line.trimStart().slice(firstToken.length) };
   const names = Object.keys(subcommands);
   const suggestion =
     firstToken === '' || firstToken.includes('=') ? undefined : findClosestMatch(firstToken, names);
-  if (fallback !== undefined && suggestion === undefined) return { subcommand: fallback, rest: line };
+  if (fallback !== undefined && suggestion === undefined)
+    return { subcommand: fallback, remainingText: line };
   return rejectWith(
     firstToken === ''
       ? Object.entries(subcommands)

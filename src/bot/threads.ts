@@ -58,7 +58,7 @@ export function createThreadRouter(
       if (listener === undefined) return undefined;
       const { command, subject } = listener;
       return command.onThreadMessage?.(
-        { text, subject, isMention: !overheard, ignoredContent },
+        { text, threadSubject: subject, isMention: !overheard, ignoredContent },
         await createContext(command),
       );
     },

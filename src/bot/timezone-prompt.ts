@@ -122,7 +122,7 @@ export function parseTimezoneOrThrow(input: string): string {
   const cities = findCityTimeZones(input).slice(0, 5);
   if (cities.length > 1)
     throw new InvalidInputError(
-      `More than one city is named ${name}. Use ${cities.map((city) => `\`${city.zone}\` for ${city.name}`).join(', or ')}.`,
+      `More than one city is named ${name}. Use ${cities.map((city) => `\`${city.timezone}\` for ${city.cityName}`).join(', or ')}.`,
     );
   const suggestion = suggestTimeZone(input);
   throw new InvalidInputError(

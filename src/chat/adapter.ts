@@ -41,9 +41,9 @@ export interface CommandSpec {
  */
 export interface AssistantToolSpec {
   /** The tool's position in the list, where 1 is the most useful. */
-  readonly rank: number;
+  readonly listOrder: number;
   /** What an assistant needs to know, beyond the summary, to get its first call right. */
-  readonly guide: string;
+  readonly usageGuide: string;
 }
 
 export interface CommandOptionSpec {
@@ -178,7 +178,7 @@ export interface AppLogger {
 /** Identifies a message that the bot posted, so that it can be edited later. */
 export interface PostedMessage {
   readonly channelRef: ChannelRef;
-  readonly message: string;
+  readonly messageId: string;
 }
 
 /** Lets the bot post and edit messages on its own initiative, without an incoming event. */

@@ -18,7 +18,7 @@ export interface Attachment {
    * The size in bytes as declared by the sender, or 0 if unknown. Use it to reject a file early, but never to
    * accept one.
    */
-  readonly size: number;
+  readonly sizeBytes: number;
   /**
    * Reads the whole file, provided that it is no larger than `maxBytes`.
    *
@@ -93,7 +93,7 @@ export async function readBinaryAttachment(
     throw createError(`${name} has an unsupported file extension.`);
   const createTooLargeError = (size: number) =>
     createError(`${name} is too large${size > largest ? ` (${formatKilobytes(size)})` : ''}.`);
-  if (file.size > largest) throw createTooLargeError(file.size);
+  if (file.sizeBytes > largest) throw createTooLargeError(file.sizeBytes);
   const bytes = await file.read(largest).catch((error: unknown) => {
     throw error instanceof AttachmentTooLargeError
       ? createTooLargeError(0)

@@ -13,7 +13,7 @@ export interface DownloadOptions {
   /** The timeout for the entire download, in milliseconds. */
   readonly timeoutMs: number;
   /** The error text to use if an HTML page arrives instead of a file. It is appended to the file's name. */
-  readonly htmlResponseMessage: string;
+  readonly htmlResponseErrorMessage: string;
   /** The platform's name, for error messages. */
   readonly platformName: string;
 }
@@ -85,7 +85,7 @@ async function fetchFollowingRedirects(
   options: DownloadOptions,
   signal: AbortSignal,
 ): Promise<Response> {
-  const { getHeaders, platformName, htmlResponseMessage } = options;
+  const { getHeaders, platformName, htmlResponseErrorMessage } = options;
   let url = new URL(address);
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
     const headers = getHeaders(url);
@@ -102,12 +102,12 @@ async function fetchFollowingRedirects(
     }
     if (response.ok && !response.headers.get('content-type')?.startsWith('text/html')) return response;
     await response.body?.cancel();
-    if (response.ok) throw new AttachmentReadError(htmlResponseMessage);
+    if (response.ok) throw new AttachmentReadError(htmlResponseErrorMessage);
     if (response.status < 500)
       throw new AttachmentReadError(`is no longer available on ${platformName}. Please upload it again.`);
     throw new Error(`${platformName} returned HTTP ${response.status}`);
   }
-  throw new AttachmentReadError(htmlResponseMessage);
+  throw new AttachmentReadError(htmlResponseErrorMessage);
 }
 
 async function readLimitedBody(maxBytes: number, { body }: Response): Promise<Uint8Array> {

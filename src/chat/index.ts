@@ -72,10 +72,10 @@ interface ChatEventBase {
    */
   resolvePermissions?(): Promise<ChatUser | undefined>;
   /**
-   * The crash count: how many processes died while handling this event (at least 1). It is omitted on the
+   * How many processes died while handling this event (at least 1). It is omitted on the
    * first attempt.
    */
-  readonly crashCount?: number;
+  readonly crashedAttemptCount?: number;
 }
 
 /** Uploaded files, keyed by the name of the command option or form field. */

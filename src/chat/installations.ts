@@ -29,8 +29,8 @@ export interface SlackInstallationStore {
   /** Replaces tokens in one transaction, skipping rows that have changed since they were read. */
   reencrypt(
     changes: readonly {
-      readonly read: SlackInstallation;
-      readonly to: Pick<SlackInstallation, 'token' | 'keyId'>;
+      readonly expected: SlackInstallation;
+      readonly replacement: Pick<SlackInstallation, 'token' | 'keyId'>;
     }[],
   ): Promise<void>;
   /** Returns the number of tokens that each key has encrypted. */

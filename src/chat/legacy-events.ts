@@ -17,7 +17,7 @@ export function upgradeChatEvent(stored: ChatEvent): ChatEvent {
     place: 'channelRef',
     person: 'user',
     source: 'networkId',
-    ends: 'crashCount',
+    ends: 'crashedAttemptCount',
     sub: 'subcommand',
     line: 'argumentText',
     people: 'selectedUsers',

@@ -15,18 +15,18 @@ export type RequestOutcome = 'answered' | 'refused' | 'silent' | 'failed';
  */
 export type OperationalMeasurement =
   /** The time from an event's arrival in this process to its acknowledgment. */
-  | { readonly type: 'acknowledgment'; readonly platform: Platform; readonly ms: number }
+  | { readonly type: 'acknowledgment'; readonly platform: Platform; readonly durationMs: number }
   | {
       readonly type: 'request';
       readonly platform: Platform;
       readonly command: string;
       readonly outcome: RequestOutcome;
-      readonly ms: number;
+      readonly durationMs: number;
     }
   | {
       readonly type: 'queue-depth';
       readonly queue: (typeof MONITORED_QUEUES)[number];
-      readonly change: 1 | -1;
+      readonly depthChange: 1 | -1;
     }
   | { readonly type: 'overload-rejection'; readonly platform: Platform; readonly limit: OverloadScope }
   /** An event was rejected because of overload, and the user could not be notified. */
@@ -36,7 +36,7 @@ export type OperationalMeasurement =
   | { readonly type: 'platform-call'; readonly platform: Platform; readonly error?: CallError }
   /** An error reported with HTTP status 200, as Slack does. The call itself has already been counted. */
   | { readonly type: 'platform-refusal'; readonly platform: Platform }
-  | { readonly type: 'rate-limit-wait'; readonly platform: Platform; readonly ms: number }
+  | { readonly type: 'rate-limit-wait'; readonly platform: Platform; readonly durationMs: number }
   /** A learner answered a question. `score` ranges from 0 to 1. */
   | { readonly type: 'answer'; readonly mode: string; readonly score: number }
   /** A database write. `failureReason` holds the reason if it failed. */
@@ -56,8 +56,8 @@ export function subscribeToMeasurements(listener: (measurement: OperationalMeasu
 
 /** Counts the work toward the queue's depth until it settles. */
 export function trackQueueDepth<T>(queue: (typeof MONITORED_QUEUES)[number], work: Promise<T>): Promise<T> {
-  const leave = () => recordMeasurement({ type: 'queue-depth', queue, change: -1 });
-  recordMeasurement({ type: 'queue-depth', queue, change: 1 });
+  const leave = () => recordMeasurement({ type: 'queue-depth', queue, depthChange: -1 });
+  recordMeasurement({ type: 'queue-depth', queue, depthChange: 1 });
   work.then(leave, leave);
   return work;
 }
@@ -65,7 +65,8 @@ export function trackQueueDepth<T>(queue: (typeof MONITORED_QUEUES)[number], wor
 /** Call this when an event arrives, and call the returned function once the event is acknowledged. */
 export function startAckTimer(platform: Platform): () => void {
   const startedAt = performance.now();
-  return () => recordMeasurement({ type: 'acknowledgment', platform, ms: performance.now() - startedAt });
+  return () =>
+    recordMeasurement({ type: 'acknowledgment', platform, durationMs: performance.now() - startedAt });
 }
 
 /** Records the outcome of one HTTP attempt to call a platform. */

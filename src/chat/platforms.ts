@@ -16,7 +16,7 @@ interface PlatformTraits {
   /** The most characters that a form's text field can hold. */
   readonly maxFieldLength: number;
   /** True if the platform drops whatever exceeds `maxFieldLength`, instead of rejecting the input. */
-  readonly cutsOffFields?: true;
+  readonly truncatesLongFields?: true;
   /** Describes who may change channel-wide settings. */
   readonly managerDescription: string;
   /** True if managing one channel implies managing the whole workspace. */
@@ -40,7 +40,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   discord: {
     name: 'Discord',
     maxFieldLength: 4000,
-    cutsOffFields: true,
+    truncatesLongFields: true,
     formatCommand: (command) => command,
     managerDescription: 'a member with the Manage Channels or Manage Server permission',
     welcomesOnFirstReply: true,
@@ -50,7 +50,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   slack: {
     name: 'Slack',
     maxFieldLength: 3000,
-    cutsOffFields: true,
+    truncatesLongFields: true,
     formatCommand: (command) => command.replace(/^\//, '/quorum '),
     managerDescription: 'the channel’s creator or a workspace admin',
     welcomesOnFirstReply: true,

@@ -11,7 +11,7 @@ export interface WebChatStore<Block = unknown> {
   /** Updates a message, or resolves to undefined if it has been deleted. */
   update(id: string, change: WebMessageUpdate<Block>): Promise<StoredWebMessage<Block> | undefined>;
   /**
-   * Loads a message. If `viewer` is given, the result also counts the replies that only that user can see.
+   * Loads a message. If `viewerId` is given, the result also counts the replies that only that user can see.
    */
   get(id: string, viewer?: string): Promise<StoredWebMessage<Block> | undefined>;
   findByIdempotencyKey(idempotencyKey: string): Promise<StoredWebMessage<Block> | undefined>;
@@ -168,12 +168,12 @@ export interface StoredWebMessage<Block = unknown> extends WebMessageBase<Block>
   };
 }
 
-/** Selects the newest `limit` messages that `viewer` may see and whose `seq` is less than `before`. */
+/** Selects the newest `limit` messages that `viewerId` may see and whose `seq` is less than `beforeSeq`. */
 interface WebHistoryQuery {
   readonly channel: string;
   readonly thread?: string;
-  readonly viewer: string;
-  readonly before?: number;
+  readonly viewerId: string;
+  readonly beforeSeq?: number;
   readonly limit: number;
 }
 

@@ -15,8 +15,8 @@ export const consistencyCheckMcpTool = defineCommand({
   readOnly: true,
   summary: 'Check a history for linearizability or transaction isolation, and show any counterexample.',
   assistantTool: {
-    rank: 3,
-    guide: 'Use it to test whether what clients saw could have come from a single copy of the data.',
+    listOrder: 3,
+    usageGuide: 'Use it to test whether what clients saw could have come from a single copy of the data.',
   },
   policy: allowAll,
   input: z.object({

@@ -98,11 +98,11 @@ function* listConfiguredPlatforms(config: AppConfig): Generator<PlatformDiagnost
           SLACK_API_URL: apiUrl,
           SLACK_APP_TOKEN: appToken,
           SECRET_KEY: secretKey = '',
-          SECRET_KEY_FALLBACK: fallback,
+          SECRET_KEY_FALLBACK: fallbackKey,
         } = config;
         const multiWorkspace = botToken
           ? undefined
-          : { secretKey, fallback, installations: store?.installations };
+          : { secretKey, fallbackKey, installations: store?.installations };
         return checkSlackHealth(
           { log, apiUrl, botToken, appToken, multiWorkspace },
           await listScheduledChannels(store, 'slack'),

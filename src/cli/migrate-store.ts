@@ -57,15 +57,15 @@ async function migrateStore(from: string, to: string): Promise<void> {
   });
   // The source still holds personal data, and no bot will start on it again to tighten its permissions.
   restrictDataFilesToOwner(from);
-  const lines = tables.map(({ table, rows, checksum, adjustedValueCount }) => {
+  const lines = tables.map(({ table, rowCount, checksum, adjustedValueCount }) => {
     const note =
       adjustedValueCount > 0
         ? `  (values adjusted: ${adjustedValueCount}; see docs/operations/postgres.md)`
         : '';
-    return `${table.padEnd(20)}${String(rows).padStart(12)}  ${checksum.slice(0, 16)}${note}`;
+    return `${table.padEnd(20)}${String(rowCount).padStart(12)}  ${checksum.slice(0, 16)}${note}`;
   });
   lines.push(
-    `Copied ${sumBy(tables, ({ rows }) => rows)} rows to ${redactDatabaseUrl(to)}. Row counts and checksums match.`,
+    `Copied ${sumBy(tables, ({ rowCount }) => rowCount)} rows to ${redactDatabaseUrl(to)}. Row counts and checksums match.`,
     'Start the bot with DATABASE_URL set to the new database and the same SECRET_KEY.',
   );
   if (getDataFolder(from) !== getDataFolder(to))

@@ -87,7 +87,7 @@ function getDeliveryKey(failed: DeadLetterJob): string {
 }
 
 function formatFailedJob(job: DeadLetterJob): string {
-  return `${job.id}  ${formatUtcDateTime(job.at.getTime())}  ${getDeliveryKey(job)}  ${job.failureReason}`.replace(
+  return `${job.id}  ${formatUtcDateTime(job.failedAt.getTime())}  ${getDeliveryKey(job)}  ${job.failureReason}`.replace(
     /\p{Cc}+/gu,
     ' ',
   );

@@ -16,7 +16,7 @@ export interface ContentListItem {
   /** The item's marker in lowercase, such as `x` or `must`. */
   readonly marker: string;
   readonly text: string;
-  readonly line: number;
+  readonly lineNumber: number;
 }
 
 export type NonEmptyListItems = readonly [ContentListItem, ...ContentListItem[]];
@@ -58,7 +58,7 @@ export class ContentFileBody {
         items.push({
           marker: (match[1] ?? '').toLowerCase(),
           text: line.slice(match[0].length).trim(),
-          line: i + 1,
+          lineNumber: i + 1,
         });
       } else if (line.trim() === '') {
         followsBlankLine = true;
@@ -77,7 +77,7 @@ export class ContentFileBody {
         `the answer list is missing; add lines such as \`${example}\``,
       );
     if (!isInList) {
-      const lastItemLine = getElementOrThrow(items, -1).line;
+      const lastItemLine = getElementOrThrow(items, -1).lineNumber;
       throw new ContentFileError(
         this.#file,
         lastItemLine + 1,
@@ -100,7 +100,7 @@ export function assertNoDuplicateListTexts(
   if (duplicateIndex >= 0)
     throw new ContentFileError(
       file,
-      getElementOrThrow(items, duplicateIndex).line,
+      getElementOrThrow(items, duplicateIndex).lineNumber,
       `"${texts[duplicateIndex]}" is listed twice`,
     );
 }

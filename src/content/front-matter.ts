@@ -11,7 +11,7 @@ export interface FrontMatter<T> {
   getFieldLine(field: string): number;
   readonly lines: readonly string[];
   /** The index in `lines` of the closing `---`. */
-  readonly end: number;
+  readonly endLineIndex: number;
 }
 
 /**
@@ -28,9 +28,13 @@ export function parseFrontMatter<Schema extends z.ZodObject>(
   const lines = source.replace(/^\uFEFF/, '').split(/\r?\n/);
   if (lines[0]?.trim() !== '---')
     throw new ContentFileError(file, 1, `${contentKind} must begin with --- and a header`);
-  const end = lines.findIndex((line, i) => i > 0 && line.trim() === '---');
-  if (end < 0) throw new ContentFileError(file, 1, 'the header has no closing ---');
-  return { ...parseAndValidateYaml(lines.slice(1, end).join('\n'), file, schema), lines, end };
+  const endLineIndex = lines.findIndex((line, i) => i > 0 && line.trim() === '---');
+  if (endLineIndex < 0) throw new ContentFileError(file, 1, 'the header has no closing ---');
+  return {
+    ...parseAndValidateYaml(lines.slice(1, endLineIndex).join('\n'), file, schema),
+    lines,
+    endLineIndex,
+  };
 }
 
 function parseAndValidateYaml<Schema extends z.ZodObject>(yaml: string, file: string, schema: Schema) {

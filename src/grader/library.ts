@@ -111,13 +111,13 @@ async function readExerciseFolder(id: string): Promise<CodingExercise> {
   )) as {
     default: ExerciseGraderDefinition;
   };
-  const { data, lines, end, getFieldLine } = parseFrontMatter(
+  const { data, lines, endLineIndex, getFieldLine } = parseFrontMatter(
     read('brief.md'),
     path('brief.md'),
     headerSchema,
     'a brief',
   );
-  const { brief, stages } = parseBrief(lines, end + 1, path('brief.md'));
+  const { brief, stages } = parseBrief(lines, endLineIndex + 1, path('brief.md'));
   const grader = loaded.default;
   validateStages(stages, grader, path('brief.md'), getFieldLine('title'));
   const reference = read('reference.ts');

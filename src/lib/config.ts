@@ -132,8 +132,8 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): A
 
 /** Returns the language model's endpoint, or undefined if none is configured. */
 export function getLanguageModelEndpoint(config: AppConfig) {
-  const { MODEL_URL: url, MODEL_NAME: name, MODEL_KEY: key, MODEL_TIMEOUT_MS: timeoutMs } = config;
-  return url && name ? { url, name, key, timeoutMs } : undefined;
+  const { MODEL_URL: url, MODEL_NAME: modelName, MODEL_KEY: apiKey, MODEL_TIMEOUT_MS: timeoutMs } = config;
+  return url && modelName ? { url, modelName, apiKey, timeoutMs } : undefined;
 }
 
 const SLACK_OAUTH_SETTINGS = [

@@ -50,7 +50,7 @@ export interface ParsedNumber {
   /** The possible values, most likely first. The list is empty if the digit grouping is invalid. */
   readonly values: readonly number[];
   /** The text after the number. */
-  readonly rest: string;
+  readonly remainingText: string;
 }
 
 /**
@@ -60,19 +60,23 @@ export interface ParsedNumber {
 export function parseLeadingNumber(text: string): ParsedNumber | undefined {
   const parsed = parseFraction(text) ?? parsePower(text) ?? parseDecimal(text);
   if (parsed === undefined) return undefined;
-  let { values, rest } = parsed;
+  let { values, remainingText } = parsed;
   const multiply = (match: RegExpExecArray | null, getFactor: (suffix: string) => number) => {
     if (!match) return;
     values = values.map(
       (value) => value * getFactor((match[1] ?? match[2] ?? match[0]).trim().toLowerCase()),
     );
-    rest = rest.slice(match[0].length);
+    remainingText = remainingText.slice(match[0].length);
   };
-  multiply(SUFFIX_PATTERN.exec(rest), (suffix) => (suffix === 'k' ? 1e3 : 1e6));
+  multiply(SUFFIX_PATTERN.exec(remainingText), (suffix) => (suffix === 'k' ? 1e3 : 1e6));
   // Multipliers can be chained, as in "3 hundred thousand".
-  for (let match = MULTIPLIER_PATTERN.exec(rest); match; match = MULTIPLIER_PATTERN.exec(rest))
+  for (
+    let match = MULTIPLIER_PATTERN.exec(remainingText);
+    match;
+    match = MULTIPLIER_PATTERN.exec(remainingText)
+  )
     multiply(match, (word) => MULTIPLIERS[word] ?? Number.NaN);
-  return { values, rest };
+  return { values, remainingText };
 }
 
 function parseFraction(text: string): ParsedNumber | undefined {
@@ -81,7 +85,7 @@ function parseFraction(text: string): ParsedNumber | undefined {
   const [matched, whole = 0, numerator, denominator] = match;
   return {
     values: [Number(whole) + Number(numerator) / Number(denominator)],
-    rest: text.slice(matched.length),
+    remainingText: text.slice(matched.length),
   };
 }
 
@@ -90,7 +94,7 @@ function parsePower(text: string): ParsedNumber | undefined {
   if (!match) return undefined;
   const [matched, coefficient = '1', base, exponent] = match;
   const value = Number(coefficient.replace(',', '.')) * Number(base) ** Number(exponent);
-  return { values: [value], rest: text.slice(matched.length) };
+  return { values: [value], remainingText: text.slice(matched.length) };
 }
 
 function parseDecimal(text: string): ParsedNumber | undefined {
@@ -99,7 +103,7 @@ function parseDecimal(text: string): ParsedNumber | undefined {
   const [matched, digits = '', exponent = ''] = match;
   return {
     values: interpretSeparators(digits).map((value) => Number(`${value}${exponent}`)),
-    rest: text.slice(matched.length),
+    remainingText: text.slice(matched.length),
   };
 }
 

@@ -7,10 +7,10 @@
 import { getElementOrThrow } from './invariants.ts';
 import { normalizeNumerals, parseLeadingNumber } from './numerals.ts';
 
-interface Unit {
+interface UnitDefinition {
   readonly family: string;
   /** The size of this unit in the family's base unit. */
-  readonly factor: number;
+  readonly baseUnitFactor: number;
 }
 
 const UNIT_FAMILIES: Record<string, Record<string, number>> = {
@@ -59,13 +59,13 @@ const UNIT_FAMILIES: Record<string, Record<string, number>> = {
   rate: { rps: 1, qps: 1, tps: 1, krps: 1e3, kqps: 1e3, ktps: 1e3 },
 };
 
-const units = new Map<string, Unit>(
+const units = new Map<string, UnitDefinition>(
   Object.entries(UNIT_FAMILIES).flatMap(([family, factors]) =>
-    Object.entries(factors).map(([name, factor]) => [name, { family, factor }] as const),
+    Object.entries(factors).map(([name, baseUnitFactor]) => [name, { family, baseUnitFactor }] as const),
   ),
 );
 
-const findUnit = (unit: string): Unit | undefined => {
+const findUnit = (unit: string): UnitDefinition | undefined => {
   // Only capitalization distinguishes Gb/s from GB/s. An all-lowercase `gb/s` is read as bytes.
   const word = unit.replace(/^([KMGT])b\/s$|^([kmgtKMGT])bps$/, '$1$2bit/s').toLowerCase();
   const simpleUnit = units.get(word) ?? units.get(word.replace(/s$/, ''));
@@ -80,7 +80,7 @@ const findUnit = (unit: string): Unit | undefined => {
   const numerator = findUnit(numeratorName);
   return {
     family: numerator ? `${numerator.family} rate` : 'rate',
-    factor: (numerator?.factor ?? 1) / denominator.factor,
+    baseUnitFactor: (numerator?.baseUnitFactor ?? 1) / denominator.baseUnitFactor,
   };
 };
 
@@ -123,7 +123,7 @@ export function parseQuantityInterpretations(input: string, example = '287 ms'):
 
 function parseSimpleQuantity(text: string): Quantity[] {
   const parsed = parseLeadingNumber(text);
-  const unit = parsed?.rest.replace(/[\s.!?]+$/, '').trim() ?? '';
+  const unit = parsed?.remainingText.replace(/[\s.!?]+$/, '').trim() ?? '';
   // "8 M" is rejected because it could mean million, minutes or mega.
   if (parsed === undefined || unit === 'M' || AMBIGUOUS_SUFFIX.test(unit)) return [];
   return parsed.values.map((value) => ({ value, unit }));
@@ -153,19 +153,19 @@ function parseCompoundDuration(text: string): Quantity[] | undefined {
   for (; rest !== ''; parts++) {
     const parsed = parseLeadingNumber(rest);
     const [matched = '', unitName = ''] =
-      /^\s*(\p{L}*)(?:\s*(?:,|\band\b))?\s*/u.exec(parsed?.rest ?? '') ?? [];
+      /^\s*(\p{L}*)(?:\s*(?:,|\band\b))?\s*/u.exec(parsed?.remainingText ?? '') ?? [];
     const unit = unitName === '' ? undefined : findUnit(unitName);
     const step =
       unitName === ''
         ? TIME_UNIT_SECONDS.find((s) => s < smallest)
         : unit?.family === 'time'
-          ? unit.factor
+          ? unit.baseUnitFactor
           : undefined;
     if (parsed?.values[0] === undefined || step === undefined || step >= smallest) return undefined;
-    if (unitName === '' && (parts === 0 || matched !== parsed.rest)) return undefined;
+    if (unitName === '' && (parts === 0 || matched !== parsed.remainingText)) return undefined;
     seconds += parsed.values[0] * step;
     smallest = step;
-    rest = parsed.rest.slice(matched.length);
+    rest = parsed.remainingText.slice(matched.length);
   }
   return parts < 2 ? undefined : [{ value: seconds, unit: 's' }];
 }
@@ -216,11 +216,11 @@ export function convertQuantity({ value, unit }: Quantity, to: string): number |
   const targetUnit = findUnit(to);
   if (sourceUnit && targetUnit)
     return sourceUnit.family === targetUnit.family
-      ? (value * sourceUnit.factor) / targetUnit.factor
+      ? (value * sourceUnit.baseUnitFactor) / targetUnit.baseUnitFactor
       : undefined;
   // A share may be given as 99.9 % when 0.999 is expected, and vice versa.
-  if (sourceUnit?.family === 'share' && to === '') return value * sourceUnit.factor;
-  if (targetUnit?.family === 'share' && unit === '') return value / targetUnit.factor;
+  if (sourceUnit?.family === 'share' && to === '') return value * sourceUnit.baseUnitFactor;
+  if (targetUnit?.family === 'share' && unit === '') return value / targetUnit.baseUnitFactor;
   // Words that are not units are not compared, so "3 nodes" matches "3 servers".
   return sourceUnit || targetUnit ? undefined : value;
 }

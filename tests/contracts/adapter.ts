@@ -247,7 +247,7 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
         blocks: [text('good morning')],
         dedupeKey: 'daily-2026-11-22',
       });
-      expect((await adapter.findByDedupeKey(channel, 'daily-2026-11-22'))?.message).toBe(posted.message);
+      expect((await adapter.findByDedupeKey(channel, 'daily-2026-11-22'))?.messageId).toBe(posted.messageId);
       expect(await adapter.findByDedupeKey(channel, 'daily-1999-01-01')).toBeUndefined();
       await adapter.edit(posted, reply(text('good evening')));
       const seen = await chat.person('Ana').waitForMessages(containsText('good evening'));

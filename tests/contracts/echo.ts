@@ -77,7 +77,7 @@ export function createEchoBot(): Bot & { readonly received: ChatEvent[] } {
       {
         name: 'echo',
         summary: 'Says it back.',
-        assistantTool: { rank: 1, guide: 'Pass the words.' },
+        assistantTool: { listOrder: 1, usageGuide: 'Pass the words.' },
         options: [
           { name: 'words', summary: 'What to say', type: 'string', required: true, hasAutocomplete: true },
           { name: 'loud', summary: 'In capitals', type: 'boolean', required: false, hasAutocomplete: false },

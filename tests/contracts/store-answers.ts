@@ -83,7 +83,9 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           points: 20,
           predictedRecall: 0.875,
         });
-        expect(seen).toEqual([{ card: undefined, isFirstAttempt: true, wasUndone: false, followCount: 0 }]);
+        expect(seen).toEqual([
+          { card: undefined, isFirstAttempt: true, wasUndone: false, closelyFollowedAnswerCount: 0 },
+        ]);
         const reopened = await fixture.reopen();
         expect(await reopened.answers.get(review.id)).toEqual(review);
         expect(await reopened.cards.get(ana.id, 'q1')).toEqual({
@@ -117,7 +119,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           card: createCardState(),
           isFirstAttempt: false,
           wasUndone: false,
-          followCount: 0,
+          closelyFollowedAnswerCount: 0,
         });
       });
 
@@ -183,7 +185,12 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
         expect(await store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9)).toEqual([]);
         expect(await store.answers.listByLearner(ana.id)).toHaveLength(2);
         await store.answers.record(createAnswer(ana.id, 'e3'), (before) => {
-          expect(before).toEqual({ card: undefined, isFirstAttempt: false, wasUndone: true, followCount: 0 });
+          expect(before).toEqual({
+            card: undefined,
+            isFirstAttempt: false,
+            wasUndone: true,
+            closelyFollowedAnswerCount: 0,
+          });
           return createFixedDecider(0)();
         });
       });

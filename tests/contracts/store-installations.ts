@@ -23,7 +23,9 @@ export function describeInstallationsContract(getFixture: () => StoreFixture): v
     for (const item of [other, first, reinstalled]) await installations.put(item);
     expect(await installations.list('old', 1, 5)).toEqual([other]);
     await installations.remove(first);
-    await installations.reencrypt([first, other].map((read) => ({ read, to: { token: 'c', keyId: 'new' } })));
+    await installations.reencrypt(
+      [first, other].map((expected) => ({ expected, replacement: { token: 'c', keyId: 'new' } })),
+    );
     expect(await installations.get('T1')).toEqual(reinstalled);
     await installations.remove(reinstalled);
     expect([...(await installations.countByKeyId())]).toEqual([['new', 1]]);

@@ -143,7 +143,7 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
         stage: 'over',
         endReason: 'cancelled',
         revision: 1,
-        prioritizedLearners: [ana],
+        prioritizedLearnerIds: [ana],
         notices: [{ kind: 'cancelled', recipient: ben.id }],
       }));
       expect(ended).toMatchObject({ endReason: 'cancelled', revision: 1, interviewIds: [] });

@@ -277,7 +277,7 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
             createAnswer(learnerIds[randomBelow(5)]!, `e${randomBelow(300)}`, overrides),
             (before) => ({
               ...decideNextRepetition(before),
-              points: before.isFirstAttempt ? 100 : before.followCount,
+              points: before.isFirstAttempt ? 100 : before.closelyFollowedAnswerCount,
             }),
           ),
         );

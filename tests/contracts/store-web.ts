@@ -91,7 +91,7 @@ export function describeWebStoreContract(getFixture: () => StoreFixture): void {
       expect(await webChat.get(threadReply.id)).toBeUndefined();
       const { messages } = await webChat.listRecentMessages({
         channel: 'general',
-        viewer: 'ben',
+        viewerId: 'ben',
         limit: 9999,
       });
       expect(messages).toHaveLength(WEB_RETENTION_LIMITS.messages - 1);

@@ -180,13 +180,13 @@ export function describeStoreContract(subject: StoreUnderTest): void {
         await store.deliveries.markHandled('page:answered', TEST_NOON_MS, 'shown');
         await store.deliveries.removeAnswered('page:answered', 'process 0');
         await store.deliveries.removeAnswered('page:second', 'another');
-        for (const [start, crashCount] of [1, 2, 2].entries()) {
+        for (const [start, crashedAttemptCount] of [1, 2, 2].entries()) {
           const { deliveries } = await fixture.reopen();
           if (start === 2) await deliveries.recordCleanShutdown('process 2');
           expect(await deliveries.getStoredReply('page:first')).toBe('ready');
           expect(await deliveries.getStoredReply('page:answered')).toBeUndefined();
           const { rows, dropped } = await deliveries.listPending('page', TEST_NOON_MS);
-          expect(dropped).toBe(crashCount === 1 ? 1 : 0);
+          expect(dropped).toBe(crashedAttemptCount === 1 ? 1 : 0);
           expect(await deliveries.listPending('discord', TEST_NOON_MS)).toEqual({ rows: [], dropped: 0 });
           const owner = `process ${start + 1}`;
           const transfers = rows.map((row) =>
@@ -197,7 +197,7 @@ export function describeStoreContract(subject: StoreUnderTest): void {
               (row) => ({
                 ...row,
                 owner,
-                event: { ...row.event, crashCount },
+                event: { ...row.event, crashedAttemptCount },
               }),
             ),
           );

@@ -21,12 +21,12 @@ const talkCommand: Command<BotServices> = defineCommand({
     blocks: [text(`let us talk about ${about}`)],
     thread: createThread(`On ${about}`, [text('what do you think?')], about),
   }),
-  async onThreadMessage({ text: content, subject }, { user, channelRef, store }) {
+  async onThreadMessage({ text: content, threadSubject }, { user, channelRef, store }) {
     if (content === 'goodbye') {
       await store.threads.release(channelRef);
       return reply(text('it was a pleasure'));
     }
-    return content.endsWith('?') ? undefined : reply(text(`${user.name} on ${subject}: ${content}`));
+    return content.endsWith('?') ? undefined : reply(text(`${user.name} on ${threadSubject}: ${content}`));
   },
 });
 
@@ -103,7 +103,7 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
       const ana = people.get('Ana')!;
       const whisper: Reply = { blocks: [text('between us')], dedupeKey: 'whisper 1' };
       const first = await adapter.sendDirect(ana, whisper);
-      expect((await adapter.sendDirect(ana, whisper, true))?.message).toBe(first?.message);
+      expect((await adapter.sendDirect(ana, whisper, true))?.messageId).toBe(first?.messageId);
 
       const { platform, workspaceId, channel } = eventChannels[0]!;
       const mentionReply = reply(mention(ana), text('it is time'));

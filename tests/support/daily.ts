@@ -38,14 +38,14 @@ export class FakePlatform implements Outbox {
     this.posts.push(post);
     this.#byId.set(id, post);
     await this.#openThread(channelRef, id, reply);
-    return { channelRef, message: id };
+    return { channelRef, messageId: id };
   }
 
-  async edit({ channelRef, message }: PostedMessage, reply: Reply): Promise<void> {
-    const post = this.#byId.get(message);
+  async edit({ channelRef, messageId }: PostedMessage, reply: Reply): Promise<void> {
+    const post = this.#byId.get(messageId);
     if (!post) throw new Error('Unknown Message');
     post.edits.push(reply);
-    await this.#openThread(channelRef, message, reply);
+    await this.#openThread(channelRef, messageId, reply);
   }
 
   async #openThread(channelRef: ChannelRef, message: string, { thread }: Reply): Promise<void> {
@@ -78,7 +78,7 @@ export class FakePlatform implements Outbox {
       (p) =>
         p.channelRef.channel === channel && p.channelRef.thread === thread && p.reply.dedupeKey === marker,
     );
-    return post && { channelRef: post.channelRef, message: post.id };
+    return post && { channelRef: post.channelRef, messageId: post.id };
   }
 
   async checkCanPost({ channel }: ChannelRef): Promise<string | undefined> {

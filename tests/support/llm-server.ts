@@ -62,7 +62,7 @@ export const UNPARSEABLE_LLM_BEHAVIORS = Object.keys(behaviors).filter(
 /** Creates a real client for a fake server. Only the behavior that never replies needs a short timeout. */
 export const createFakeLlmClient = ({ url }: FakeLlmServer, behavior = 'ollama'): LanguageModel =>
   createLanguageModelClient(
-    { url, name: behavior, key: undefined, timeoutMs: behavior === 'silent' ? 100 : 60_000 },
+    { url, modelName: behavior, apiKey: undefined, timeoutMs: behavior === 'silent' ? 100 : 60_000 },
     () => 0,
     () => {},
   );

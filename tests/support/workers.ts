@@ -110,8 +110,8 @@ export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): 
       return { picture, reports, alt };
     })
     .stub(designViewJob, (request) => buildDesignViewResult(request))
-    .stub(questionGenerationJob, ({ scenario, generator, seed }) =>
-      generateRunQuestion(scenarios.get(scenario), generator, seed),
+    .stub(questionGenerationJob, ({ scenarioId, generatorId, seed }) =>
+      generateRunQuestion(scenarios.get(scenarioId), generatorId, seed),
     );
 }
 

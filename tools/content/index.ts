@@ -72,7 +72,7 @@ program.action(async (positionals, values) => {
   const bank = await loadQuestionBank(join(projectRoot, 'questions'));
   // Stop early, because an unreadable file would otherwise also be reported as a missing ID or an unknown
   // topic.
-  if (bank.problems.length > 0) return printReport([], bank.problems);
+  if (bank.loadErrors.length > 0) return printReport([], bank.loadErrors);
   if (values.concepts)
     return printReport(formatConceptCoverage(loadCurriculum(await loadScenarios(), bank), bank));
   if (values.lessons) {

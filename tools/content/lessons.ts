@@ -59,7 +59,7 @@ function findTextProblems({ markdown, selfCheck, diagram }: LessonPage): string[
   const text = [markdown, selfCheck?.question, selfCheck?.answer].join('');
   const reference = FLAG_OR_SOURCE_PATH.exec(text.replace(/https?:\S+/g, ''))?.[0];
   const markCount = diagram?.marks?.length;
-  const stepCount = markdown.slice(diagram?.offset).match(/^\d+\. /gm)?.length ?? 0;
+  const stepCount = markdown.slice(diagram?.markdownOffset).match(/^\d+\. /gm)?.length ?? 0;
   const problems: string[] = [];
   if (text.length > MAX_PAGE_LENGTH)
     problems.push(`it has ${text.length} characters, and the limit is ${MAX_PAGE_LENGTH}`);
@@ -78,8 +78,8 @@ function findDesignProblems({ design }: LessonPage): string[] {
   }
 }
 
-function findRunProblems({ runs, diagram }: LessonPage, context: SimulationContext): string[] {
-  return runs.flatMap((command) => {
+function findRunProblems({ runCommands, diagram }: LessonPage, context: SimulationContext): string[] {
+  return runCommands.flatMap((command) => {
     try {
       const { runConfig, against } = parseSimulateCommandLine(command, context);
       const scenario = context.scenarios.get(runConfig.scenario);

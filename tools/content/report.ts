@@ -45,7 +45,7 @@ export const formatGeneratorCounts = (
   scenarios: readonly string[],
   generators: readonly QuestionGeneratorInfo[],
 ): string =>
-  `Generators: ${scenarios.map((id) => `${id} ${generators.filter((g) => g.scenario === id).length}`).join(', ')}`;
+  `Generators: ${scenarios.map((id) => `${id} ${generators.filter((g) => g.scenarioId === id).length}`).join(', ')}`;
 
 const formatPercent = (share: number): string => `${(share * 100).toFixed(1)} %`;
 

@@ -53,7 +53,7 @@ export async function evaluateQuestions(
     const context = { stage: 'clarify' } as const;
     const vectors = await embedTexts(listFactTexts(question, problem, context), embeddings);
     const questions = findClarifyingQuestions(question, problem, context, vectors);
-    const facts = questions.flatMap((one) => one.facts);
+    const facts = questions.flatMap((one) => one.factIds);
     const isRight =
       expect === 'none'
         ? facts.length === 0

@@ -73,7 +73,7 @@ async function match({ text, problem, stage }: RubricCase, embeddings?: Embeddin
   );
   return {
     points: mentions.map(({ point }) => point),
-    facts: questions.flatMap(({ facts }) => facts),
+    facts: questions.flatMap(({ factIds }) => factIds),
     touched: possiblyCoveredPoints,
   };
 }
@@ -87,7 +87,7 @@ async function review(
   const result = await reviewMessage(model, {
     message: text,
     problem,
-    question: INTERVIEW_STAGES[stage].opening[0],
+    question: INTERVIEW_STAGES[stage].openingPrompts[0],
     points: problem.rubric.points.filter((point) => point.stage !== 'clarify'),
   });
   return (
@@ -160,7 +160,7 @@ export async function evaluateRubric(file: string, judge?: (typeof RUBRIC_JUDGES
     `Not touched, and so open to a follow-up question: ${formatUntouched(labeled)} of the labeled points and ${formatUntouched(results.filter(({ isLabeled }) => !isLabeled))} of the others, by ${describeMatcher(embeddings)}`,
   );
   const judgeName = endpoint
-    ? `language model (${endpoint.name}), which failed on ${failures} of ${cases.length} messages`
+    ? `language model (${endpoint.modelName}), which failed on ${failures} of ${cases.length} messages`
     : describeMatcher(embeddings);
   writeOutput(
     `recall ${formatRate(correct, labeled.length)}, precision ${formatRate(correct, found.length)}, judge: ${judgeName}`,

@@ -17,7 +17,7 @@ import { DiscordShard, type DiscordShardOptions } from './shard.ts';
 
 export interface DiscordGatewayOptions
   extends ShardIdentifyThrottleOptions,
-    Pick<DiscordShardOptions, 'token' | 'intent' | 'onEvent' | 'gatewayInformation'> {
+    Pick<DiscordShardOptions, 'token' | 'messageContentIntent' | 'onEvent' | 'gatewayInformation'> {
   /**
    * The shards that this process may hold. The default is all shards, using the cluster's total or else
    * Discord's recommendation.
@@ -76,7 +76,7 @@ export class DiscordGateway {
       // Bind the context so that a connection does not inherit the claim of whichever request triggered the
       // rebalance.
       const rebalance = AsyncResource.bind(() =>
-        this.#scheduleRebalance({ ...this.#options, total, waitToIdentify, onSettled }),
+        this.#scheduleRebalance({ ...this.#options, shardCount: total, waitToIdentify, onSettled }),
       );
       const timer = setInterval(rebalance, REBALANCE_INTERVAL_MS).unref();
       signal.addEventListener('abort', () => clearInterval(timer));

@@ -27,10 +27,10 @@ import { upgradeCheckpoint } from './legacy-checkpoint.ts';
 export interface DiscordShardOptions {
   readonly token: string;
   readonly log: AppLogger;
-  readonly total: number;
+  readonly shardCount: number;
   readonly gatewayInformation: APIGatewayBotInfo;
   /** Whether the Message Content intent is granted. See `DiscordApplication`. */
-  readonly intent: { canReadMessages: boolean };
+  readonly messageContentIntent: { canReadMessages: boolean };
   readonly waitToIdentify: ShardIdentifyThrottle;
   /** Handles an event and resolves when it is done. It never rejects. */
   onEvent(event: GatewayDispatchPayload): Promise<void> | undefined;
@@ -38,7 +38,7 @@ export interface DiscordShardOptions {
   onSettled(fatalError?: Error): void;
 }
 
-interface SessionCheckpoint extends SessionInfo {
+interface GatewaySessionCheckpoint extends SessionInfo {
   readonly canReadMessages: boolean;
 }
 
@@ -69,9 +69,9 @@ export class DiscordShard {
     this.#id = id;
     this.#lease = lease;
     this.#options = options;
-    this.#canReadMessages = options.intent.canReadMessages;
-    const previous = lease.note ? upgradeCheckpoint(lease.note as SessionCheckpoint) : undefined;
-    if (previous?.shardCount === options.total && previous.canReadMessages === this.#canReadMessages) {
+    this.#canReadMessages = options.messageContentIntent.canReadMessages;
+    const previous = lease.note ? upgradeCheckpoint(lease.note as GatewaySessionCheckpoint) : undefined;
+    if (previous?.shardCount === options.shardCount && previous.canReadMessages === this.#canReadMessages) {
       this.#session = previous;
       this.#lastSequence = previous.sequence;
     }
@@ -106,7 +106,7 @@ export class DiscordShard {
   }
 
   #connect(): WebSocketShard {
-    const { token, total: shardCount, gatewayInformation, waitToIdentify } = this.#options;
+    const { token, shardCount, gatewayInformation, waitToIdentify } = this.#options;
     const intents = INTENTS | (this.#canReadMessages ? GatewayIntentBits.MessageContent : 0);
     const getSessionIfLeaseHeld = async () => {
       if (!(await this.#lease.isHeld()) || this.#isStopped) await new Promise(() => {});
@@ -168,7 +168,7 @@ export class DiscordShard {
   }
 
   #onClosed(code: number): void {
-    const { log, intent, onSettled } = this.#options;
+    const { log, messageContentIntent, onSettled } = this.#options;
     const shard = this.#id;
     this.#finishIdentify();
     if (this.#isStopped) return;
@@ -178,7 +178,7 @@ export class DiscordShard {
         {},
         'Discord revoked the Message Content intent; continuing with mentions, buttons, and forms',
       );
-      intent.canReadMessages = false;
+      messageContentIntent.canReadMessages = false;
       this.#canReadMessages = false;
       this.#session = null;
       this.#socket = this.#connect();
@@ -194,7 +194,7 @@ export class DiscordShard {
       [...this.#unanswered].find(([, at]) => performance.now() - at < ASSUME_PERSISTED_AFTER_MS) ?? [];
     // READY has sequence number 1 and is never replayed.
     const sequence = Math.max(1, oldestUnanswered === undefined ? this.#lastSequence : oldestUnanswered - 1);
-    const checkpoint: SessionCheckpoint | null = this.#session && {
+    const checkpoint: GatewaySessionCheckpoint | null = this.#session && {
       ...this.#session,
       sequence,
       canReadMessages: this.#canReadMessages,

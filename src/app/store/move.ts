@@ -175,7 +175,8 @@ const listDifferences = (
 ): string =>
   expected
     .filter(
-      ({ rows, checksum }, index) => rows !== actual[index]?.rows || checksum !== actual[index].checksum,
+      ({ rowCount, checksum }, index) =>
+        rowCount !== actual[index]?.rowCount || checksum !== actual[index].checksum,
     )
     .map(({ table }) => table)
     .join(', ');

@@ -9,19 +9,19 @@ export async function* diagnoseLanguageModel(config: AppConfig, now: () => numbe
   const endpoint = getLanguageModelEndpoint(config);
   if (!endpoint) return;
   const failures = new Set<string>();
-  const { total, answered, correct, isTooWeak } = await calibrateJudge(
+  const { caseCount, answeredCount, correctCount, isTooWeak } = await calibrateJudge(
     createLanguageModelClient(endpoint, now, (reason) => failures.add(reason)),
   );
-  const result = `${endpoint.name} judged ${correct} of ${answered} calibration answers correctly`;
-  if (answered < total)
+  const result = `${endpoint.modelName} judged ${correctCount} of ${answeredCount} calibration answers correctly`;
+  if (answeredCount < caseCount)
     yield createHealthWarningResult(
-      `${endpoint.name} gave a usable reply to ${answered} of ${total} requests (${[...failures].join('; ')}). Check MODEL_URL, MODEL_NAME, MODEL_KEY and MODEL_TIMEOUT_MS. Interviews continue without it.`,
+      `${endpoint.modelName} gave a usable reply to ${answeredCount} of ${caseCount} requests (${[...failures].join('; ')}). Check MODEL_URL, MODEL_NAME, MODEL_KEY and MODEL_TIMEOUT_MS. Interviews continue without it.`,
     );
   if (isTooWeak)
     yield createHealthWarningResult(
       `${result}, so it is too weak to judge interviews. Use a larger model, or unset MODEL_URL.`,
     );
-  else if (answered === total) yield createHealthOkResult(`${result}.`);
+  else if (answeredCount === caseCount) yield createHealthOkResult(`${result}.`);
 }
 
 /** Verifies the local model's checksums and embeds a sentence. A failure is only a warning, because keywords still work. */

@@ -24,11 +24,11 @@ export interface Lesson {
 }
 
 interface LessonLink {
-  readonly from: Lesson;
-  /** The page of `from` that mentions `to` most often. */
-  readonly page: LessonPage;
-  readonly to: Lesson;
-  readonly mentions: number;
+  readonly sourceLesson: Lesson;
+  /** The page of `sourceLesson` that mentions `targetLesson` most often. */
+  readonly sourcePage: LessonPage;
+  readonly targetLesson: Lesson;
+  readonly mentionCount: number;
 }
 
 export interface Curriculum {
@@ -117,7 +117,7 @@ export function loadCurriculum(sims: ScenarioRegistry, bank: QuestionBank): Curr
       lessons
         .filter((other) => other !== lesson)
         .flatMap((other) => [...findLink(lesson, other), ...findLink(other, lesson)])
-        .sort((a, b) => b.mentions - a.mentions),
+        .sort((a, b) => b.mentionCount - a.mentionCount),
     findLessonForQuestion: ({ id, run, topic }) =>
       lessons.find((lesson) => lesson.isFundamental && id.startsWith(`${lesson.id}-`)) ??
       get(run?.scenario ?? '') ??
@@ -141,13 +141,13 @@ function loadFundamentals(scenarios: ScenarioRegistry) {
     .sort()
     .map((name) => {
       const file = `lessons/${name}`;
-      const { data, lines, end } = parseFrontMatter(
+      const { data, lines, endLineIndex } = parseFrontMatter(
         readFileSync(join(folder, name), 'utf8'),
         file,
         fundamentalsHeaderSchema,
         'a lesson',
       );
-      const pages = parseLessonPages(lines.slice(end + 1).join('\n'), file);
+      const pages = parseLessonPages(lines.slice(endLineIndex + 1).join('\n'), file);
       const scenario = scenarios.ids.find((id) => id === data.scenario);
       return {
         ...data,
@@ -180,20 +180,23 @@ function countLessonMentions(content: string, { id, title }: Lesson): number {
 }
 
 /** An overview links to every lesson of its topic, and any lesson links to those that it mentions. */
-function findLink(from: Lesson, to: Lesson): LessonLink[] {
-  if (!to.scenario && !to.isFundamental) return [];
-  const counts = from.pages.map((page) =>
-    page.isAppendix ? 0 : countLessonMentions(`${page.title} ${page.markdown}`, to),
+function findLink(sourceLesson: Lesson, targetLesson: Lesson): LessonLink[] {
+  if (!targetLesson.scenario && !targetLesson.isFundamental) return [];
+  const counts = sourceLesson.pages.map((page) =>
+    page.isAppendix ? 0 : countLessonMentions(`${page.title} ${page.markdown}`, targetLesson),
   );
-  const total = counts.reduce((sum, n) => sum + n, Number(from.id === getOverviewLessonId(to.topic.id)));
+  const total = counts.reduce(
+    (sum, n) => sum + n,
+    Number(sourceLesson.id === getOverviewLessonId(targetLesson.topic.id)),
+  );
   return total === 0
     ? []
     : [
         {
-          from,
-          to,
-          page: getElementOrThrow(from.pages, counts.indexOf(Math.max(...counts))),
-          mentions: total,
+          sourceLesson,
+          targetLesson,
+          sourcePage: getElementOrThrow(sourceLesson.pages, counts.indexOf(Math.max(...counts))),
+          mentionCount: total,
         },
       ];
 }

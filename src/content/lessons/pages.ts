@@ -10,13 +10,13 @@ export interface LessonDiagram {
   /** The events to number, each given as a time or as text from the run's event log. */
   readonly marks?: readonly string[];
   /** The position in the page's `markdown` where the diagram belongs. */
-  readonly offset: number;
+  readonly markdownOffset: number;
 }
 
 /** A diagram that comes from running a design in the design lab. */
 export interface LessonDesign extends QuestionDesignSpec {
   /** The position in the page's `markdown` where the diagram belongs. */
-  readonly offset: number;
+  readonly markdownOffset: number;
 }
 
 export interface LessonPage {
@@ -33,7 +33,7 @@ export interface LessonPage {
   /** A question whose answer stays hidden until the reader asks for it. */
   readonly selfCheck?: z.output<typeof selfCheckSchema>;
   /** The diagram's command followed by those that the page mentions, such as `/simulate raft preset=partition`. */
-  readonly runs: readonly string[];
+  readonly runCommands: readonly string[];
   /** An appendix lists sources or things to try. It is not searched, and it is not required reading. */
   readonly isAppendix: boolean;
 }
@@ -73,9 +73,13 @@ function parsePage(section: string, file: string): LessonPage {
   const spec = diagramYaml === undefined ? undefined : parseYamlContent(diagramYaml, diagramSchema, location);
   const offset = above.length;
   const diagram =
-    spec && 'run' in spec ? { command: `/simulate ${spec.run}`, marks: spec.marks, offset } : undefined;
+    spec && 'run' in spec
+      ? { command: `/simulate ${spec.run}`, marks: spec.marks, markdownOffset: offset }
+      : undefined;
   const design =
-    spec && 'design' in spec ? { text: spec.design.trim(), fault: spec.fault, offset } : undefined;
+    spec && 'design' in spec
+      ? { text: spec.design.trim(), fault: spec.fault, markdownOffset: offset }
+      : undefined;
   return {
     id: (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, 32),
     title,
@@ -85,7 +89,7 @@ function parsePage(section: string, file: string): LessonPage {
     design,
     selfCheck:
       selfCheckYaml === undefined ? undefined : parseYamlContent(selfCheckYaml, selfCheckSchema, location),
-    runs: [...new Set([...(diagram ? [diagram.command] : []), ...extractSimulateCommands(markdown)])],
+    runCommands: [...new Set([...(diagram ? [diagram.command] : []), ...extractSimulateCommands(markdown)])],
     isAppendix: /^(Sources|Try it)$/.test(title),
   };
 }

@@ -51,7 +51,11 @@ export function loadProblemCatalog(folder = join(projectRoot, 'problems')): Prob
     const open = (name: string) => [readFile(`${id}/${name}`), `problems/${id}/${name}`] as const;
     const readYaml = <Schema extends z.ZodType>(name: string, schema: Schema) =>
       parseYamlContent(readFile(`${id}/${name}`), schema, `problems/${id}/${name}`);
-    const { data, lines, end } = parseFrontMatter(...open('problem.md'), problemHeaderSchema, 'a problem');
+    const { data, lines, endLineIndex } = parseFrontMatter(
+      ...open('problem.md'),
+      problemHeaderSchema,
+      'a problem',
+    );
     const getFactSheet = memoize(() =>
       buildFactSheet(readYaml('facts.yaml', factSheetSchema), getCommonQuestions()),
     );
@@ -64,10 +68,10 @@ export function loadProblemCatalog(folder = join(projectRoot, 'problems')): Prob
       id,
       ...data,
       prompt: lines
-        .slice(end + 1)
+        .slice(endLineIndex + 1)
         .join('\n')
         .trim(),
-      designsSource: readFile(`${id}/designs.md`),
+      designsMarkdown: readFile(`${id}/designs.md`),
       get factSheet() {
         return getFactSheet();
       },

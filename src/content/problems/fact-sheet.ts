@@ -65,7 +65,7 @@ export const factSheetSchema = z.strictObject({
   figures: z.record(z.string().regex(/^[a-z][A-Za-z0-9]*$/), figureSchema),
 });
 
-interface Fact {
+interface ProblemFact {
   readonly id: string;
   /** The interviewer's reply, which makes sense without the question. */
   readonly answer: string;
@@ -75,7 +75,7 @@ interface Fact {
 
 export interface FactSheet {
   /** The common facts, followed by the ones that are specific to the problem. */
-  readonly facts: readonly Fact[];
+  readonly facts: readonly ProblemFact[];
   /** The numbers that estimates depend on, by the names that formulas use. */
   readonly figures: Readonly<Record<string, Figure>>;
 }

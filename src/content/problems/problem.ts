@@ -33,7 +33,7 @@ export interface Problem extends Readonly<z.output<typeof problemHeaderSchema>> 
   /** The question as an interviewer would ask it, in Markdown. */
   readonly prompt: string;
   /** The contents of `designs.md`, which the design lab parses. */
-  readonly designsSource: string;
+  readonly designsMarkdown: string;
   readonly factSheet: FactSheet;
   readonly rubric: Rubric;
   readonly modelAnswer: ModelAnswer;

@@ -17,7 +17,7 @@ export interface QuestionBank {
   readonly questions: readonly Question[];
   readonly topics: readonly QuestionTopic[];
   /** One message, with file and line, for each question that could not be loaded. */
-  readonly problems: readonly string[];
+  readonly loadErrors: readonly string[];
   get(id: string): Question | undefined;
   filter(filter: { readonly topic?: string; readonly level?: number }): readonly Question[];
   /**
@@ -28,7 +28,7 @@ export interface QuestionBank {
 }
 
 /**
- * Loads every `<topic>/<id>.md` file in a folder. Errors in individual questions are collected in `problems`
+ * Loads every `<topic>/<id>.md` file in a folder. Errors in individual questions are collected in `loadErrors`
  * rather than thrown.
  */
 export async function loadQuestionBank(folder: string): Promise<QuestionBank> {
@@ -88,7 +88,7 @@ export function createQuestionBank(
   return {
     questions: uniqueQuestions,
     topics,
-    problems: allProblems,
+    loadErrors: allProblems,
     get: (id) => byId.get(id),
     filter: ({ topic, level }) =>
       uniqueQuestions.filter(

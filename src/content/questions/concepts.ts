@@ -1,11 +1,11 @@
 /** A point that an answer should make, with related terms. */
-interface PointText {
+interface RubricPointText {
   readonly text: string;
   readonly relatedTerms: readonly string[];
 }
 
 /** Returns the key words of a point that are not already in the prompt, keyed by stem. */
-export function extractKeywordsNotInPrompt(point: PointText, prompt: string): Map<string, string> {
+export function extractKeywordsNotInPrompt(point: RubricPointText, prompt: string): Map<string, string> {
   const promptStems = new Set(tokenize(prompt).map(stemWord));
   const concepts = new Map<string, string>();
   for (const word of tokenize([point.text, ...point.relatedTerms].join(' '))) {

@@ -19,7 +19,7 @@ export type RunBasedQuestion = SingleChoiceQuestion | NumericQuestion;
 export interface QuestionGeneratorInfo {
   /** The review card's id, `gen/<scenario>/<generator>`. */
   readonly id: string;
-  readonly scenario: string;
+  readonly scenarioId: string;
   readonly preset?: string;
   readonly topic: string;
   readonly level: QuestionLevel;
@@ -73,7 +73,7 @@ export function createQuestionGeneratorRegistry(
     [...(sims.get(scenario).questionGenerators ?? []), ...(sims.get(scenario).calculations ?? [])].map(
       ({ id, preset, topic, level }) => ({
         id: formatQuestionGeneratorId(scenario, id),
-        scenario,
+        scenarioId: scenario,
         preset,
         topic,
         level,
@@ -84,13 +84,13 @@ export function createQuestionGeneratorRegistry(
     ...scenarioGenerators,
     ...designs.map(({ generatorId, level }) => ({
       id: formatQuestionGeneratorId(DESIGN_PSEUDO_SCENARIO_ID, generatorId),
-      scenario: DESIGN_PSEUDO_SCENARIO_ID,
+      scenarioId: DESIGN_PSEUDO_SCENARIO_ID,
       topic: 'design',
       level: level as QuestionLevel,
     })),
     ...ESTIMATION_DRILLS.map(({ id, level }) => ({
       id: formatQuestionGeneratorId(ESTIMATION_LESSON_ID, id),
-      scenario: ESTIMATION_LESSON_ID,
+      scenarioId: ESTIMATION_LESSON_ID,
       topic: 'design',
       level,
     })),
@@ -104,13 +104,13 @@ export function createQuestionGeneratorRegistry(
     if (generator === undefined || !Number.isSafeInteger(seed)) return Promise.resolve(undefined);
     const cached = cache.get(instanceId);
     if (cached !== undefined) return cached;
-    const { scenario, id } = generator;
-    const name = id.slice(QUESTION_GENERATOR_ID_PREFIX.length + scenario.length + 1);
+    const { scenarioId, id } = generator;
+    const name = id.slice(QUESTION_GENERATOR_ID_PREFIX.length + scenarioId.length + 1);
     // A drill is plain arithmetic, so it doesn't need to wait for a worker.
     const pending = (
-      scenario === ESTIMATION_LESSON_ID
+      scenarioId === ESTIMATION_LESSON_ID
         ? Promise.resolve(generateEstimationQuestion(name, seed))
-        : generate(scenario, name, seed)
+        : generate(scenarioId, name, seed)
     ).then((generated) => generated && toQuestion(generator, generated));
     cache.set(instanceId, pending);
     pending.catch(() => cache.delete(instanceId));
@@ -143,7 +143,10 @@ export const NO_QUESTION_GENERATORS: QuestionGeneratorRegistry = {
   getQuestion: async () => undefined,
 };
 
-function toQuestion({ id, scenario }: QuestionGeneratorInfo, generated: GeneratedQuestion): RunBasedQuestion {
+function toQuestion(
+  { id, scenarioId }: QuestionGeneratorInfo,
+  generated: GeneratedQuestion,
+): RunBasedQuestion {
   const { topic, level, prompt, choices, answer, explanation, sources, moment } = generated;
   return {
     ...(answer === undefined
@@ -157,6 +160,6 @@ function toQuestion({ id, scenario }: QuestionGeneratorInfo, generated: Generate
     sources: sources.slice(0, 2),
     expectations: [],
     ...(moment && { moment }),
-    file: PSEUDO_SCENARIO_FILES[scenario] ?? `scenarios/${scenario}`,
+    file: PSEUDO_SCENARIO_FILES[scenarioId] ?? `scenarios/${scenarioId}`,
   };
 }

@@ -5,9 +5,9 @@ import type { GenerateQuestionFunction } from './generated.ts';
 
 export interface QuestionGenerationInput {
   /** A scenario id, or `DESIGN_PSEUDO_SCENARIO_ID` for a question about a reference design. */
-  readonly scenario: string;
+  readonly scenarioId: string;
   /** The id of one of the scenario's generators, or of the reference design. */
-  readonly generator: string;
+  readonly generatorId: string;
   readonly seed: number;
 }
 
@@ -25,5 +25,6 @@ export const questionGenerationJob: WorkerJobDescriptor<
  * worker thread.
  */
 export function createWorkerQuestionGenerator(workers: JobRunner): GenerateQuestionFunction {
-  return (scenario, generator, seed) => workers.run(questionGenerationJob, { scenario, generator, seed });
+  return (scenarioId, generatorId, seed) =>
+    workers.run(questionGenerationJob, { scenarioId, generatorId, seed });
 }

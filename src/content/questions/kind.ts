@@ -48,10 +48,10 @@ export interface AnswerScore {
 export const CORRECT_SCORE: AnswerScore = { outcome: 'right', score: 1 };
 export const INCORRECT_SCORE: AnswerScore = { outcome: 'wrong', score: 0 };
 
-/** A hint derived from the question itself. `ruledOut` is the index of an option that it eliminates. */
+/** A hint derived from the question itself. `ruledOutPartIndex` is the index of an option that it eliminates. */
 interface QuestionHint {
   readonly text: string;
-  readonly ruledOut?: number;
+  readonly ruledOutPartIndex?: number;
 }
 
 /**
@@ -64,8 +64,8 @@ export interface FeedbackLine {
 }
 
 /** The verdict on one option or item, for an interface that marks the parts themselves. */
-export interface PartFeedback {
-  readonly part: number;
+export interface QuestionPartFeedback {
+  readonly partIndex: number;
   /** `missed` is a correct part that the learner did not give. There is no verdict on a rightly ignored option. */
   readonly verdict?: 'right' | 'wrong' | 'missed';
   /** The verdict in a few words. */
@@ -76,10 +76,10 @@ export interface PartFeedback {
 
 /** How many people in a group gave the same answer. */
 export interface AnswerDistributionRow {
-  readonly mark: string;
+  readonly marker: string;
   readonly text: string;
   readonly count: number;
-  readonly right: boolean;
+  readonly isCorrect: boolean;
 }
 
 /**
@@ -143,7 +143,11 @@ export interface SelectableQuestionHandler<Q extends QuestionBase, A> extends Qu
   readonly manualGrading?: never;
   createAnswer(parts: readonly number[]): A;
   /** Returns every part, in the order in which the solution lists them. `answer` is `undefined` for "I don't know". */
-  getPartFeedback(question: Q, answer: A | undefined, displayOrder: readonly number[]): PartFeedback[];
+  getPartFeedback(
+    question: Q,
+    answer: A | undefined,
+    displayOrder: readonly number[],
+  ): QuestionPartFeedback[];
 }
 
 /** Describes the text box into which an answer is typed. */

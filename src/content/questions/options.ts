@@ -3,7 +3,7 @@
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { stripMarkdown } from '../../lib/text.ts';
 import { assertNoDuplicateListTexts, ContentFileError, type NonEmptyListItems } from '../body.ts';
-import { type AnswerDistributionRow, OPTION_LETTERS, type PartFeedback } from './kind.ts';
+import { type AnswerDistributionRow, OPTION_LETTERS, type QuestionPartFeedback } from './kind.ts';
 
 export interface ChoiceOption {
   readonly text: string;
@@ -29,7 +29,7 @@ export function parseChoiceOptions(
   rule: string,
   hasValidCounts: (total: number, correctCount: number) => boolean,
 ): ChoiceOptionList {
-  const options = items.map(({ text: source, marker, line: lineNumber }) => {
+  const options = items.map(({ text: source, marker, lineNumber }) => {
     const separatorIndex = source.indexOf(' :: ');
     const text = (separatorIndex < 0 ? source : source.slice(0, separatorIndex)).trim();
     const explanation = separatorIndex < 0 ? '' : source.slice(separatorIndex + 4).trim();
@@ -45,7 +45,7 @@ export function parseChoiceOptions(
   if (!hasValidCounts(options.length, correctCount))
     throw new ContentFileError(
       file,
-      items[0].line,
+      items[0].lineNumber,
       `${rule}; found ${options.length}, with ${correctCount} marked [x]`,
     );
   assertNoDuplicateListTexts(
@@ -71,18 +71,18 @@ export const getOptionVerdicts = (
   { options }: ChoiceOptionList,
   chosen: readonly number[],
   displayOrder: readonly number[],
-): PartFeedback[] =>
-  displayOrder.map((part) => {
-    const { isCorrect, explanation } = getElementOrThrow(options, part);
-    if (!chosen.includes(part))
+): QuestionPartFeedback[] =>
+  displayOrder.map((partIndex) => {
+    const { isCorrect, explanation } = getElementOrThrow(options, partIndex);
+    if (!chosen.includes(partIndex))
       return {
-        part,
+        partIndex,
         explanation,
         ...(isCorrect && { verdict: 'missed', label: 'Correct answer, not selected' }),
       };
     return isCorrect
-      ? { part, explanation, verdict: 'right', label: 'Your answer, correct' }
-      : { part, explanation, verdict: 'wrong', label: 'Your answer, incorrect' };
+      ? { partIndex, explanation, verdict: 'right', label: 'Your answer, correct' }
+      : { partIndex, explanation, verdict: 'wrong', label: 'Your answer, incorrect' };
   });
 
 export function formatRightAndWrongOptions({ options }: ChoiceOptionList, displayOrder: readonly number[]) {
@@ -104,8 +104,8 @@ export const countOptionSelections = (
   displayOrder: readonly number[],
 ): AnswerDistributionRow[] =>
   displayOrder.map((optionIndex, i) => ({
-    mark: OPTION_LETTERS.charAt(i),
+    marker: OPTION_LETTERS.charAt(i),
     text: stripMarkdown(getElementOrThrow(options, optionIndex).text),
     count: selections.filter((selection) => selection.includes(optionIndex)).length,
-    right: getElementOrThrow(options, optionIndex).isCorrect,
+    isCorrect: getElementOrThrow(options, optionIndex).isCorrect,
   }));

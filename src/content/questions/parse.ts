@@ -38,7 +38,12 @@ const headerSchema = z.strictObject({
  * @throws ContentFileError if the file is invalid.
  */
 export function parseQuestion(source: string, file: string): Question {
-  const { data, getFieldLine, lines, end } = parseFrontMatter(source, file, headerSchema, 'a question');
+  const { data, getFieldLine, lines, endLineIndex } = parseFrontMatter(
+    source,
+    file,
+    headerSchema,
+    'a question',
+  );
   const parseField = <T>(field: string, parse: () => T): T => {
     try {
       return parse();
@@ -47,9 +52,11 @@ export function parseQuestion(source: string, file: string): Question {
     }
   };
 
-  const explanationLine = lines.findIndex((line, i) => i > end && /^##\s+explanation\s*$/i.test(line));
+  const explanationLine = lines.findIndex(
+    (line, i) => i > endLineIndex && /^##\s+explanation\s*$/i.test(line),
+  );
   const bodyEnd = explanationLine < 0 ? lines.length : explanationLine;
-  const body = new ContentFileBody(lines, end + 1, bodyEnd, file);
+  const body = new ContentFileBody(lines, endLineIndex + 1, bodyEnd, file);
   const explanation =
     explanationLine < 0
       ? ''

@@ -9,10 +9,10 @@ export function createQuestionJobHandlers(
   generateDesignQuestion: (designId: string, seed: number) => GeneratedQuestion | undefined,
 ): JobHandler[] {
   return [
-    defineJobHandler(questionGenerationJob, ({ scenario, generator, seed }, budget) =>
-      scenario === DESIGN_PSEUDO_SCENARIO_ID
-        ? generateDesignQuestion(generator, seed)
-        : generateRunQuestion(simulations.get(scenario), generator, seed, {
+    defineJobHandler(questionGenerationJob, ({ scenarioId, generatorId, seed }, budget) =>
+      scenarioId === DESIGN_PSEUDO_SCENARIO_ID
+        ? generateDesignQuestion(generatorId, seed)
+        : generateRunQuestion(simulations.get(scenarioId), generatorId, seed, {
             shouldAbort: budget.isExhausted,
           }),
     ),

@@ -44,7 +44,7 @@ interface RecordingLibrary {
   /** An experiment's variants are in the order of its file. */
   readonly recordings: ShippedRecording[];
   /** Says why each invalid experiment was skipped. */
-  readonly problems: string[];
+  readonly loadErrors: string[];
 }
 
 let cache: RecordingLibrary | undefined;
@@ -52,12 +52,12 @@ let cache: RecordingLibrary | undefined;
 /** Lists the recordings on first use. It parses only the first line of each, so that startup stays fast. */
 export function loadRecordingLibrary(): RecordingLibrary {
   if (cache) return cache;
-  const library: RecordingLibrary = { recordings: [], problems: [] };
+  const library: RecordingLibrary = { recordings: [], loadErrors: [] };
   for (const name of readdirSync(join(projectRoot, FOLDER)).sort())
     try {
       if (name.endsWith('.yaml')) library.recordings.push(...readExperiment(basename(name, '.yaml')));
     } catch (error) {
-      library.problems.push(`${FOLDER}/${name} was skipped: ${(error as Error).message}`);
+      library.loadErrors.push(`${FOLDER}/${name} was skipped: ${(error as Error).message}`);
     }
   cache = library;
   return library;

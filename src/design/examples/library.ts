@@ -101,11 +101,11 @@ export function loadDesignLibrary(catalog = getProblemCatalog()): DesignLibrary 
 const HEADINGS = ['First design', 'Working design'] as const;
 
 function parseReferenceDesigns(problem: Problem): ReferenceDesignCaseStudy {
-  const { id, aliases, title, level, peakRate, designsSource } = problem;
+  const { id, aliases, title, level, peakRate, designsMarkdown } = problem;
   const file = `problems/${id}/designs.md`;
-  const sections = splitSections(designsSource, HEADINGS, file);
+  const sections = splitSections(designsMarkdown, HEADINGS, file);
   const parseSection = (heading: (typeof HEADINGS)[number]) =>
-    parseVariant(sections[heading], file, designsSource.split('\n').indexOf(`## ${heading}`) + 1);
+    parseVariant(sections[heading], file, designsMarkdown.split('\n').indexOf(`## ${heading}`) + 1);
   return {
     id,
     title,

@@ -72,7 +72,7 @@ export function buildArticle(lesson: Lesson, context: CourseContext): LessonArti
 }
 
 const listRuns = (page: LessonPage, context: CourseContext): ArticleRun[] =>
-  page.runs.flatMap((command, i) => {
+  page.runCommands.flatMap((command, i) => {
     if (!page.markdown.includes(`\`${command}\``)) return [];
     const { runConfig: config, against } = parseSimulateCommandLine(command, context);
     return against === undefined ? { command, config } : { command, figureId: getRunFigureId(page, i) };
@@ -131,7 +131,7 @@ export async function drawFigure(
   }
   const command =
     page?.diagram?.command ??
-    lesson.pages.flatMap((one) => one.runs.filter((_, i) => getRunFigureId(one, i) === figureId))[0];
+    lesson.pages.flatMap((one) => one.runCommands.filter((_, i) => getRunFigureId(one, i) === figureId))[0];
   if (command === undefined) throw new UserError('That diagram no longer exists. Please reload the page.');
   const { runConfig, otherConfig, picture, summary, otherSummary } = await drawLessonSimulation(
     command,

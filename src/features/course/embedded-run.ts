@@ -29,7 +29,7 @@ import { extractSearchStems } from './terms.ts';
 interface EmbeddedRun {
   readonly blocks: MessageBlock[];
   /** The buttons that open the run in full. */
-  readonly open: Button[];
+  readonly openButtons: Button[];
 }
 
 /**
@@ -132,7 +132,7 @@ export async function runAndRenderLessonSimulation(
         buildRunImageBlock(runConfig, picture, summary, otherSummary),
         text(formatCaption(summary, otherSummary)),
       ],
-      open: [
+      openButtons: [
         {
           action: crossFeatureActions.simulate.open.id({ runId: id, step: step ?? 'end' }),
           label: 'Step through',
@@ -158,7 +158,7 @@ export async function runAndRenderLessonDesign(
         buildDesignImageBlock(title, result),
         text(`Simulation result\n**${truncateAtWord(headline, 250)}**`),
       ],
-      open: [{ action, label: 'Open in the design lab' }],
+      openButtons: [{ action, label: 'Open in the design lab' }],
     };
   } catch (error) {
     return explainMissingDiagram(error);
@@ -169,7 +169,7 @@ function explainMissingDiagram(error: unknown): EmbeddedRun {
   if (!(error instanceof InvalidInputError)) throw error;
   return {
     blocks: [footnote(truncateAtWord(`The diagram couldn’t be loaded. ${error.message}`, 300))],
-    open: [],
+    openButtons: [],
   };
 }
 

@@ -19,9 +19,9 @@ const PRIOR_OCCURRENCES = 2;
 interface RankedLesson {
   readonly lesson: Lesson;
   /** The stems of the name by which the question mentions the lesson. It is empty if the question doesn't. */
-  readonly name: readonly string[];
+  readonly matchedNameStems: readonly string[];
   /** Whether the question is nothing but the lesson's name. */
-  readonly isWholeQuery: boolean;
+  readonly matchesWholeQuery: boolean;
   readonly score: number;
 }
 
@@ -52,12 +52,18 @@ export function rankLessons(
         (isOverview ? [lesson.topic.id] : [lesson.id, lesson.scenario?.id ?? lesson.id])
           .map(extractSearchStems)
           .find((stems) => stems.every((stem) => queryTerms.includes(stem))) ?? [];
-      const isWholeQuery = name.length > 0 && concepts.every(([own]) => name.includes(own?.terms[0] ?? ''));
+      const matchesWholeQuery =
+        name.length > 0 && concepts.every(([own]) => name.includes(own?.terms[0] ?? ''));
       const weight = name.length > 0 && !isOverview ? NAMED_LESSON_BOOST : 1;
       const score = weight * (getSupport(lesson) / bestSupport + scoreWholeLesson(lesson));
-      return { lesson, name: isOverview && !isWholeQuery ? [] : name, isWholeQuery, score };
+      return {
+        lesson,
+        matchedNameStems: isOverview && !matchesWholeQuery ? [] : name,
+        matchesWholeQuery,
+        score,
+      };
     })
-    .sort((a, b) => Number(b.isWholeQuery) - Number(a.isWholeQuery) || b.score - a.score)
+    .sort((a, b) => Number(b.matchesWholeQuery) - Number(a.matchesWholeQuery) || b.score - a.score)
     .filter(({ score }, _, ranked) => score > getElementOrThrow(ranked, 0).score / 10);
 }
 

@@ -11,7 +11,7 @@ export async function listUnsolvedExercises({ store, learner }: CourseContext) {
 
 export async function loadCourseProgress(context: CourseContext): Promise<CourseProgress> {
   const { store, learning, learner, now } = context;
-  const [pageViews, cards, dueCount, unsolvedExercises] = await Promise.all([
+  const [pageViews, cards, dueReviewCount, unsolvedExercises] = await Promise.all([
     store.pageViews.listByLearner(learner.id),
     store.cards.listByLearner(learner.id),
     learning.countDueReviews(learner, now()),
@@ -22,7 +22,7 @@ export async function loadCourseProgress(context: CourseContext): Promise<Course
     bank: learning.bank,
     pageViews,
     cards,
-    dueCount,
+    dueReviewCount,
     unsolvedExercises,
   };
 }

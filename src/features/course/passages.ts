@@ -23,11 +23,11 @@ export interface LessonPassage {
   /** Marks a definition from the glossary, in which case `page` is the page that teaches the term. */
   readonly isDefinition?: true;
   /** The ranking weight. An ordinary paragraph has weight 1. */
-  readonly weight: number;
+  readonly searchWeight: number;
   readonly heading: string;
   readonly markdown: string;
   /** The `/simulate` commands that the passage mentions. */
-  readonly runs: readonly string[];
+  readonly runCommands: readonly string[];
 }
 
 export const collectLessonPassages = (
@@ -50,10 +50,10 @@ export const collectDefinitionPassages = (lesson: Lesson, { entries }: Glossary)
       lesson,
       page: location?.page ?? lesson.pages[0],
       isDefinition: true,
-      weight: 1,
+      searchWeight: 1,
       heading: [term, ...synonyms].join(', '),
       markdown: definition,
-      runs: [],
+      runCommands: [],
     }));
 
 /**
@@ -73,12 +73,12 @@ const getParagraphPassages = (lesson: Lesson): LessonPassage[] =>
     .filter((page) => !page.isAppendix)
     .flatMap((page) =>
       splitPageIntoQuotableParts(page).map((markdown, i) => ({
-        weight: SIDE_NOTE_TITLE_PATTERN.test(page.title) ? 0.75 : i === 0 ? 1.15 : 1,
+        searchWeight: SIDE_NOTE_TITLE_PATTERN.test(page.title) ? 0.75 : i === 0 ? 1.15 : 1,
         lesson,
         page,
         heading: [page.title, ...(markdown.match(EMPHASIS_PATTERN) ?? [])].join(' '),
         markdown,
-        runs: extractSimulateCommands(markdown),
+        runCommands: extractSimulateCommands(markdown),
       })),
     );
 
@@ -87,10 +87,10 @@ function getPresetPassages(lesson: Lesson): LessonPassage[] {
   const presetHeadlines = readPresetHeadlines(scenarioId);
   return Object.entries(lesson.scenario?.presets ?? {}).map(([name, { title, description }]) => ({
     lesson,
-    weight: 1,
+    searchWeight: 1,
     heading: `${name} ${title}`,
     markdown: `${description} ${presetHeadlines.get(name) ?? ''}`,
-    runs: [formatSimulateCommand(scenarioId, name)],
+    runCommands: [formatSimulateCommand(scenarioId, name)],
   }));
 }
 
@@ -123,10 +123,10 @@ function createExplanationPassage(question: Question, lesson: Lesson): LessonPas
     lesson,
     question,
     // An explanation ranks lower because it was written for a different question.
-    weight: 0.7,
+    searchWeight: 0.7,
     heading: id,
     markdown,
-    runs: run ? [['/simulate', run.scenario, ...options].join(' ')] : [],
+    runCommands: run ? [['/simulate', run.scenario, ...options].join(' ')] : [],
   };
 }
 

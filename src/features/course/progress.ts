@@ -22,7 +22,7 @@ export interface CourseProgress {
   readonly pageViews: readonly LessonPageView[];
   readonly cards: readonly ReviewCard[];
   /** The number of questions that are due for review now. */
-  readonly dueCount: number;
+  readonly dueReviewCount: number;
   readonly unsolvedExercises: readonly {
     readonly id: string;
     readonly title: string;
@@ -81,7 +81,7 @@ export interface CourseRecommendation {
   readonly label: string;
   /** One sentence that explains the recommendation. */
   readonly reason: string;
-  readonly action: string;
+  readonly actionId: string;
 }
 
 export const buildReadLessonActionId = (lesson: Lesson, page?: LessonPage): string =>
@@ -107,14 +107,14 @@ export const recommendNextCourseStep = (progress: CourseProgress): CourseRecomme
     label: 'Try new questions',
     reason:
       'You have read every lesson and have no reviews due. When the questions feel easy, try a mock interview with `/mock`.',
-    action: crossFeatureActions.quiz.start.id(),
+    actionId: crossFeatureActions.quiz.start.id(),
   };
 
 /** Like `recommendNextCourseStep`, but considers only lessons. Returns `undefined` once all of them are read. */
 export function recommendNextReading(progress: CourseProgress) {
   for (const recommend of [recommendFinishingLesson, recommendRemedialLesson, recommendNextLesson]) {
     const step = recommend(progress);
-    const { command, name, segments } = splitActionId(step?.action ?? '');
+    const { command, name, segments } = splitActionId(step?.actionId ?? '');
     const page = command === 'learn' && name === 'read' && learnActions.read.parse(segments);
     if (step && page) return { label: step.label, reason: step.reason, ...page };
   }
@@ -129,18 +129,21 @@ export function recommendPlacement(progress: CourseProgress): CourseRecommendati
   return {
     label: 'Take the placement quiz',
     reason: `Answer ${formatCountWithNoun(length, 'question')}, one per topic, to find the best place to start.`,
-    action: learnActions.place.id(),
+    actionId: learnActions.place.id(),
   };
 }
 
-function recommendReview({ dueCount }: CourseProgress, minDue: number): CourseRecommendation | undefined {
+function recommendReview(
+  { dueReviewCount }: CourseProgress,
+  minDue: number,
+): CourseRecommendation | undefined {
   const reason = 'Reviewing a question just before you would forget it helps you remember it longer.';
-  return dueCount < minDue
+  return dueReviewCount < minDue
     ? undefined
     : {
-        label: `Review ${formatCountWithNoun(dueCount, 'question')}`,
+        label: `Review ${formatCountWithNoun(dueReviewCount, 'question')}`,
         reason,
-        action: crossFeatureActions.review.start.id(),
+        actionId: crossFeatureActions.review.start.id(),
       };
 }
 
@@ -158,14 +161,14 @@ function recommendFinishingLesson(progress: CourseProgress): CourseRecommendatio
     return {
       label: `Continue ${lesson.title}`,
       reason: `You left off at “${currentPage.title}” and ${hasUnreadAhead ? 'have' : 'skipped'} ${formatCountWithNoun(unreadPages.length, 'page')}${hasUnreadAhead ? ' left' : ''}.`,
-      action: buildReadLessonActionId(lesson, hasUnreadAhead ? currentPage : unreadPages[0]),
+      actionId: buildReadLessonActionId(lesson, hasUnreadAhead ? currentPage : unreadPages[0]),
     };
   const startedAt = Math.min(...pageViews.filter((r) => r.lesson === lesson.id).map((r) => r.at));
   if (cards.some((card) => (card.lastReview ?? 0) >= startedAt)) return undefined;
   return {
     label: `Quiz on ${lesson.title}`,
     reason: 'You finished the lesson, and a short quiz will help it stick.',
-    action: buildLessonQuizActionId(lesson),
+    actionId: buildLessonQuizActionId(lesson),
   };
 }
 
@@ -209,7 +212,7 @@ function recommendNextLesson(progress: CourseProgress): CourseRecommendation | u
 const recommendReading = (lesson: Lesson, reason: string): CourseRecommendation => ({
   label: `Read ${lesson.title}`,
   reason,
-  action: buildReadLessonActionId(lesson),
+  actionId: buildReadLessonActionId(lesson),
 });
 
 const recommendExercise = ({
@@ -219,5 +222,5 @@ const recommendExercise = ({
     label: `Exercise: ${first.title}`,
     reason:
       'You have read every lesson. Now put them into practice by testing your own code against failures.',
-    action: crossFeatureActions.exercise.open.id({ exerciseId: first.id }),
+    actionId: crossFeatureActions.exercise.open.id({ exerciseId: first.id }),
   };

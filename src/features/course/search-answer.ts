@@ -10,14 +10,14 @@ export const MAX_QUESTION_LENGTH = 400;
 export interface LessonSearchAnswer {
   readonly passage: LessonPassage;
   /** The `/simulate` command that demonstrates the answer, if there is one. */
-  readonly run?: string;
+  readonly runCommand?: string;
 }
 
 export interface PassageSearchHit {
   readonly passage: LessonPassage;
   score: number;
   /** The fraction of the question that the passage covers. Rare words count more. */
-  coverage: number;
+  queryCoverage: number;
 }
 
 /**
@@ -34,7 +34,7 @@ export function selectBestLessonPassage(
     lessonHits.find(
       ({ passage }) =>
         !passage.page &&
-        passage.runs.map(trimCommandToScenarioAndPreset).includes(trimCommandToScenarioAndPreset(run)),
+        passage.runCommands.map(trimCommandToScenarioAndPreset).includes(trimCommandToScenarioAndPreset(run)),
     )?.score ?? 0;
   const pickBestRun = (runs: readonly string[] = []) =>
     [...runs].sort((a, b) => getRunScore(b) - getRunScore(a))[0];
@@ -42,7 +42,7 @@ export function selectBestLessonPassage(
   // The same goes for a definition, which has less to say than the lesson.
   const getAdjustedScore = ({ passage, score }: PassageSearchHit) =>
     passage.page && !passage.isDefinition
-      ? score + Math.max(0, ...passage.runs.map(getRunScore)) / 3
+      ? score + Math.max(0, ...passage.runCommands.map(getRunScore)) / 3
       : score * 0.6;
   const [best] = lessonHits
     .filter(({ passage }) => !isPresetPassage(passage))
@@ -51,15 +51,19 @@ export function selectBestLessonPassage(
   const { passage } = best;
   const nearbyHit = (lesson.scenario ? lessonHits : hits).find(
     (hit) =>
-      hit.passage.runs.length > 0 &&
+      hit.passage.runCommands.length > 0 &&
       hit.passage.lesson.topic === lesson.topic &&
-      hit.coverage >= 0.8 * best.coverage &&
+      hit.queryCoverage >= 0.8 * best.queryCoverage &&
       hit.score > best.score / 3,
   );
-  const pageRuns = passage.weight < 1 || (nearbyHit?.score ?? 0) > best.score ? [] : passage.page?.runs;
+  const pageRuns =
+    passage.searchWeight < 1 || (nearbyHit?.score ?? 0) > best.score ? [] : passage.page?.runCommands;
   return {
     passage,
-    run: pickBestRun(passage.runs) ?? pickBestRun(pageRuns) ?? pickBestRun(nearbyHit?.passage.runs),
+    runCommand:
+      pickBestRun(passage.runCommands) ??
+      pickBestRun(pageRuns) ??
+      pickBestRun(nearbyHit?.passage.runCommands),
   };
 }
 
@@ -73,7 +77,14 @@ export function getLessonIntroduction(
     lesson.scenario ? p.lesson === lesson : p.lesson.topic === lesson.topic,
   );
   return {
-    passage: { lesson, page, weight: 1, heading: page.title, markdown: page.markdown, runs: page.runs },
-    run: page.runs[0] ?? relatedPassages.find(isPresetPassage)?.runs[0],
+    passage: {
+      lesson,
+      page,
+      searchWeight: 1,
+      heading: page.title,
+      markdown: page.markdown,
+      runCommands: page.runCommands,
+    },
+    runCommand: page.runCommands[0] ?? relatedPassages.find(isPresetPassage)?.runCommands[0],
   };
 }

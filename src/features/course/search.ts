@@ -115,7 +115,7 @@ export async function createLessonSearch(
       const similarities = model && (await semanticIndex.compare(question, model));
       const method = similarities ? 'meaning and keywords' : 'keywords';
       const addMeaning = (hits: PassageSearchHit[]) =>
-        similarities ? blendHits(hits, similarities.passages) : hits;
+        similarities ? blendHits(hits, similarities.passageSimilarities) : hits;
       const typedWords = tokenizeForSearch(question).slice(0, MAX_QUERY_WORDS);
       await prefetch(typedWords.map(getWordStem));
       const queryWords = typedWords
@@ -149,34 +149,34 @@ export async function createLessonSearch(
         concepts,
         (lesson) =>
           (weights.vocabulary * (vocabularyScores.get(lesson) ?? 0)) / (bestVocabularyScore || 1) +
-          weights.meaning * (similarities?.lessons.get(lesson) ?? 0),
+          weights.meaning * (similarities?.lessonSimilarities.get(lesson) ?? 0),
       );
-      const coverage = Math.max(0, ...keywordHits.map((hit) => hit.coverage));
+      const coverage = Math.max(0, ...keywordHits.map((hit) => hit.queryCoverage));
       const relevance =
         similarities &&
-        (rankedLessons[0]?.isWholeQuery
+        (rankedLessons[0]?.matchesWholeQuery
           ? 'close'
-          : rateRelevance(similarities.passages, coverage, bestVocabularyScore));
+          : rateRelevance(similarities.passageSimilarities, coverage, bestVocabularyScore));
       const hasEvidence = (keywordHits[0]?.score ?? 0) + bestVocabularyScore >= MIN_KEYWORD_EVIDENCE;
       const isAnswerable = relevance
         ? relevance !== 'none'
         : coverage >= MIN_COVERAGE[hasEvidence ? 'partial' : 'full'] ||
-          Boolean(rankedLessons[0]?.name.length);
+          Boolean(rankedLessons[0]?.matchedNameStems.length);
       if (!isAnswerable) return { answers: [], unknownWords: unknown, method };
       const answers = await mapYielding(
         rankedLessons.slice(0, MAX_ANSWERS),
-        ({ lesson, name, isWholeQuery }) => {
+        ({ lesson, matchedNameStems, matchesWholeQuery }) => {
           // Within a lesson, the lesson's own name does not help to tell paragraphs apart.
-          const rest = stems.filter((stem) => !name.includes(stem));
+          const rest = stems.filter((stem) => !matchedNameStems.includes(stem));
           const remainingBigrams = bigrams.filter((bigram) =>
             bigram.split(' ').some((stem) => rest.includes(stem)),
           );
           return (
-            (isWholeQuery
+            (matchesWholeQuery
               ? undefined
               : selectBestLessonPassage(
                   lesson,
-                  name.length > 0 ? addMeaning(searchStems(rest, remainingBigrams)) : hits,
+                  matchedNameStems.length > 0 ? addMeaning(searchStems(rest, remainingBigrams)) : hits,
                 )) ?? getLessonIntroduction(lesson, passages)
           );
         },
@@ -252,7 +252,7 @@ function scorePassages(
   find: PhraseLookup,
   passages: readonly LessonPassage[],
 ): PassageSearchHit[] {
-  const hits = passages.map((passage): PassageSearchHit => ({ passage, score: 0, coverage: 0 }));
+  const hits = passages.map((passage): PassageSearchHit => ({ passage, score: 0, queryCoverage: 0 }));
   const computeRarity = (matchCount: number) => Math.log(1 + passages.length / (matchCount + 1));
   let totalWeight = 0;
   for (const variants of concepts) {
@@ -269,14 +269,14 @@ function scorePassages(
             weight * getOrThrow(scores, id) * Math.min(1, conceptWeight / computeRarity(scores.size)),
         ),
       );
-      hit.coverage += conceptWeight * getElementOrThrow(passageMatches, 0).weight;
+      hit.queryCoverage += conceptWeight * getElementOrThrow(passageMatches, 0).weight;
     }
   }
   for (const bigram of bigrams)
     for (const [id, score] of find([bigram])) getElementOrThrow(hits, id).score += BIGRAM_WEIGHT * score;
   for (const hit of hits) {
-    hit.coverage /= totalWeight;
-    hit.score *= hit.coverage * hit.passage.weight;
+    hit.queryCoverage /= totalWeight;
+    hit.score *= hit.queryCoverage * hit.passage.searchWeight;
   }
   return hits.filter((hit) => hit.score > 0).sort((a, b) => b.score - a.score);
 }

@@ -11,9 +11,9 @@ import type { PassageSearchHit } from './search-answer.ts';
 export type PassageSimilarities = ReadonlyMap<LessonPassage, number>;
 
 interface SemanticComparison {
-  readonly passages: PassageSimilarities;
+  readonly passageSimilarities: PassageSimilarities;
   /** How close the question is to the average of each lesson's passages. The closest lesson has 1. */
-  readonly lessons: ReadonlyMap<Lesson, number>;
+  readonly lessonSimilarities: ReadonlyMap<Lesson, number>;
 }
 
 export interface SemanticIndex {
@@ -43,7 +43,7 @@ export function createSemanticIndex(passages: readonly LessonPassage[]): Semanti
 
   async function embedPassages(model: EmbeddingModel): Promise<void> {
     const texts = passages.map(({ markdown }) => stripMarkdown(markdown));
-    vectors = await model.embed(texts, { corpus: 'lessons' });
+    vectors = await model.embed(texts, { corpusName: 'lessons' });
     // The model may only have been loading, so the next question tries again.
     if (!vectors) preparation = undefined;
     else centroids = computeCentroids(passages, vectors);
@@ -65,10 +65,10 @@ export function createSemanticIndex(passages: readonly LessonPassage[]): Semanti
       );
       const best = Math.max(...lessonSimilarities.map(([, similarity]) => similarity));
       return {
-        passages: new Map(
+        passageSimilarities: new Map(
           vectors.map((vector, i) => [getElementOrThrow(passages, i), cosineSimilarity(query, vector)]),
         ),
-        lessons: new Map(
+        lessonSimilarities: new Map(
           lessonSimilarities.map(([lesson, similarity]) => [
             lesson,
             Math.exp((similarity - best) / SIMILARITY_SCALE),
@@ -105,7 +105,7 @@ function computeCentroids(
  * Rates how well the course covers the question. A close paraphrase needs no shared words, while a question whose words
  * all occur in one passage still needs some similarity: "Where do I start?" is not about cold starts.
  *
- * @param coverage The largest fraction of the question's words that one passage covers.
+ * @param queryCoverage The largest fraction of the question's words that one passage covers.
  * @param vocabularyScore The best lesson's result from `scoreLessonVocabulary`.
  */
 export function rateRelevance(
@@ -135,12 +135,13 @@ export function blendHits(
   const bestSimilarity = Math.max(...similarities.values());
   return [...similarities]
     .map(([passage, similarity]) => {
-      const { score = 0, coverage = 0 } = hitsByPassage.get(passage) ?? {};
+      const { score = 0, queryCoverage = 0 } = hitsByPassage.get(passage) ?? {};
       const gap = bestSimilarity - similarity;
-      const semanticScore = gap > MAX_SIMILARITY_GAP ? 0 : passage.weight * Math.exp(-gap / SIMILARITY_SCALE);
+      const semanticScore =
+        gap > MAX_SIMILARITY_GAP ? 0 : passage.searchWeight * Math.exp(-gap / SIMILARITY_SCALE);
       return {
         passage,
-        coverage,
+        queryCoverage,
         score: SEMANTIC_SHARE * semanticScore + ((1 - SEMANTIC_SHARE) * score) / bestKeywordScore,
       };
     })

@@ -14,7 +14,7 @@ import { type DailyPostingServices, getPostedQuestion, isQuietHoursInTimezone } 
 import { buildGroupMention, buildResultDmToggleButton, scoreDailyAnswers } from './present.ts';
 import { buildDailyResultAnnouncement, buildDiscussionThread, buildPersonalDailyResult } from './result.ts';
 import type { DailyPost } from './store/daily-posts.ts';
-import type { Schedule } from './store/schedules.ts';
+import type { DailySchedule } from './store/schedules.ts';
 
 /**
  * A result is not announced later than this after closing. It must be shorter than the history that is
@@ -27,7 +27,7 @@ const REGULAR_WINDOW_DAYS = 7;
 /** `post` is the record as it was before this attempt was counted. */
 interface AnnouncementAttempt {
   readonly post: DailyPost;
-  readonly schedule: Schedule;
+  readonly schedule: DailySchedule;
   readonly outbox: Outbox;
 }
 
@@ -48,7 +48,7 @@ export async function announceDailyResult(
   const dedupeKey = `r${post.day}-${post.id}`;
   let resultMessageId =
     post.resultMessageId ??
-    (post.attemptCount > 0 ? (await outbox.findByDedupeKey(channelRef, dedupeKey))?.message : undefined);
+    (post.attemptCount > 0 ? (await outbox.findByDedupeKey(channelRef, dedupeKey))?.messageId : undefined);
   if (resultMessageId === undefined && !shouldAnnounce) return;
   const blocks = [
     ...buildGroupMention(schedule),
@@ -57,13 +57,13 @@ export async function announceDailyResult(
   if (resultMessageId === undefined)
     resultMessageId = (
       await outbox.post(channelRef, { blocks, dedupeKey, thread: buildDiscussionThread(post) })
-    ).message;
+    ).messageId;
   else {
     // An interrupted attempt may already have posted in the thread, so open the thread without repeating its
     // first message.
     const thread =
       post.resultMessageId === undefined ? { ...buildDiscussionThread(post), firstMessage: [] } : undefined;
-    await outbox.edit({ channelRef, message: resultMessageId }, { blocks, dedupeKey, thread });
+    await outbox.edit({ channelRef, messageId: resultMessageId }, { blocks, dedupeKey, thread });
   }
   if (post.resultMessageId === undefined) await store.dailyPosts.markAnnounced(post.id, { resultMessageId });
   if (post.resultsSentAt !== undefined || !shouldAnnounce) return;

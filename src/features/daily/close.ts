@@ -22,7 +22,7 @@ import {
   getPostShuffleSeed,
 } from './present.ts';
 import type { DailyPost } from './store/daily-posts.ts';
-import type { Schedule } from './store/schedules.ts';
+import type { DailySchedule } from './store/schedules.ts';
 
 /** The attempts are limited because the message may have been deleted. */
 const MAX_CLOSE_ATTEMPTS = 6;
@@ -51,7 +51,7 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
   // Without answers nothing new is posted, so the attempt does not need to be recorded.
   const leaseExpiresAt = answers.length > 0 ? now() + DAILY_POST_LEASE_MS : post.leaseExpiresAt;
   if (answers.length > 0 && !(await store.dailyPosts.renewLease(post, leaseExpiresAt))) return;
-  const posted = { channelRef: schedule.channelRef, message: post.messageId };
+  const posted = { channelRef: schedule.channelRef, messageId: post.messageId };
   const revealSolution = async () => {
     const blocks =
       question === undefined
@@ -91,7 +91,7 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
 async function gradeAnswers(
   post: DailyPost,
   question: Question,
-  { channelRef }: Schedule,
+  { channelRef }: DailySchedule,
   { store, learning }: DailyPostingServices,
 ): Promise<void> {
   const ungraded = (await store.dailyPosts.sealAnswers(post.id)).filter(

@@ -9,7 +9,7 @@ import { createPostWorkQueues, createRateLimitedOutbox, type PostWorkQueues } fr
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
 import type { DailyStore } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
-import type { Schedule } from './store/schedules.ts';
+import type { DailySchedule } from './store/schedules.ts';
 
 export interface DailyDispatcherServices extends DailyClosingServices {
   readonly log: AppLogger;
@@ -88,7 +88,7 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
 
 async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator<DailyPost> {
   const { store, now, log, platform, isStopped } = services;
-  const failed = new Set<Schedule['id']>();
+  const failed = new Set<DailySchedule['id']>();
   while (!isStopped()) {
     const due = (await store.schedules.listDue(platform, now(), BATCH_SIZE + failed.size)).filter(
       (s) => !failed.has(s.id),

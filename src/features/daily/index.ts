@@ -23,4 +23,4 @@ export { createDailyScheduler } from './scheduler.ts';
 export type { DailyServices } from './services.ts';
 export type { DailyAnswerRepository } from './store/daily-answers.ts';
 export type { DailyPostRepository } from './store/daily-posts.ts';
-export type { Schedule, ScheduleRepository } from './store/schedules.ts';
+export type { DailySchedule, ScheduleRepository } from './store/schedules.ts';

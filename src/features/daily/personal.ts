@@ -8,7 +8,7 @@ import { addDays, formatIsoDate, toLocalTimeMs } from '../../lib/time/index.ts';
 import { ALL_DAYS_OF_WEEK, formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
 import { isMinuteInQuietHours } from './post.ts';
 import type { DailyStore } from './services.ts';
-import type { Schedule, ScheduleSettings } from './store/schedules.ts';
+import type { DailySchedule, ScheduleSettings } from './store/schedules.ts';
 import { findNextUnclaimedOccurrence } from './timing.ts';
 
 interface PersonalScheduleServices {
@@ -53,7 +53,7 @@ export async function startPersonalSchedule(
   { minuteOfDay, ...options }: PersonalScheduleOptions,
   recipient: { readonly learner: Learner; readonly user: ChatUser; readonly channelRef: ChannelRef },
   { store, now, outbox }: PersonalScheduleServices,
-): Promise<Schedule | string> {
+): Promise<DailySchedule | string> {
   if (kind === 'reminder' && isMinuteInQuietHours(minuteOfDay))
     return `Reminders can’t be sent at ${formatTimeOfDay(minuteOfDay)}. Choose a time between 07:00 and 22:00.`;
   const { learner, user } = recipient;
@@ -108,7 +108,7 @@ export const getPersonalScheduleOptions = ({
   maxLevel,
   isDifficultyRising,
   generatedPercent,
-}: Schedule): PersonalScheduleOptions => ({
+}: DailySchedule): PersonalScheduleOptions => ({
   minuteOfDay,
   weekdays,
   holidays,

@@ -25,7 +25,7 @@ import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGenerated
 import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';
 import type { DailyStore } from './services.ts';
 import type { DailyPost, NewDailyPost } from './store/daily-posts.ts';
-import type { Schedule } from './store/schedules.ts';
+import type { DailySchedule } from './store/schedules.ts';
 import {
   computeClosingReminderTime,
   computePostClosingTime,
@@ -63,7 +63,7 @@ export interface PreparedDailyPost {
 }
 
 /** Returns the dates from yesterday on that have already been claimed. */
-const getClaimedDays = (schedule: Schedule, { store, now }: DailyPostingServices) =>
+const getClaimedDays = (schedule: DailySchedule, { store, now }: DailyPostingServices) =>
   store.dailyPosts.listClaimedDays(
     schedule.id,
     addDays(formatIsoDate(toLocalTimeMs(schedule.timezone, now())), -1),
@@ -71,7 +71,7 @@ const getClaimedDays = (schedule: Schedule, { store, now }: DailyPostingServices
 
 /** Returns when a schedule is next due, in epoch milliseconds, given what it has already posted. */
 export async function computeNextDueTime(
-  schedule: Schedule,
+  schedule: DailySchedule,
   services: DailyPostingServices,
 ): Promise<number | undefined> {
   return findNextUnclaimedOccurrence(schedule, services.now(), await getClaimedDays(schedule, services))?.at;
@@ -83,7 +83,7 @@ export async function computeNextDueTime(
  * @param isEarly Prepares today's post ahead of its time.
  */
 export async function prepareDailyPost(
-  schedule: Schedule,
+  schedule: DailySchedule,
   services: DailyPostingServices,
   isEarly = false,
 ): Promise<PreparedDailyPost> {
@@ -124,7 +124,7 @@ export async function prepareDailyPost(
  * others.
  */
 async function pickQuestion(
-  schedule: Schedule,
+  schedule: DailySchedule,
   day: string,
   { store, learning }: DailyPostingServices,
 ): Promise<{ instanceId: string; question: Question } | undefined> {
@@ -207,7 +207,7 @@ export async function deliverDailyPost(
         ? await platformOutbox.findByDedupeKey(channelRef, getPostDedupeKey(post))
         : undefined;
     if (earlierPost !== undefined) {
-      await complete(post.id, earlierPost.message);
+      await complete(post.id, earlierPost.messageId);
       return 'posted';
     }
     if (schedule.nextDueAt === undefined) return await drop('the schedule was stopped');
@@ -226,11 +226,11 @@ export async function deliverDailyPost(
         await store.schedules.setLastError(schedule.id, content);
       return await drop(content);
     }
-    const { message } = await platformOutbox.post(channelRef, {
+    const { messageId } = await platformOutbox.post(channelRef, {
       blocks: content,
       dedupeKey: getPostDedupeKey(post),
     });
-    await complete(post.id, message);
+    await complete(post.id, messageId);
     if (schedule.lastError !== undefined) await store.schedules.setLastError(schedule.id, undefined);
     return 'posted';
   } catch (error) {
@@ -256,7 +256,7 @@ export async function deliverDailyPost(
  * the problem.
  */
 async function notifyScheduleCreator(
-  schedule: Schedule,
+  schedule: DailySchedule,
   reason: string,
   platformOutbox: Outbox,
   { store, log }: DailyPostingServices,
@@ -281,7 +281,7 @@ async function notifyScheduleCreator(
 /** Returns the blocks to send, or the reason why nothing is sent. */
 async function buildPostContent(
   post: DailyPost,
-  schedule: Schedule,
+  schedule: DailySchedule,
   services: DailyPostingServices,
 ): Promise<MessageBlock[] | string> {
   const { store, learning, now } = services;

@@ -32,7 +32,7 @@ import {
 import { dailyActions } from './actions.ts';
 import type { DailyAnswerWithLearnerName } from './store/daily-answers.ts';
 import type { DailyPost } from './store/daily-posts.ts';
-import type { Schedule } from './store/schedules.ts';
+import type { DailySchedule } from './store/schedules.ts';
 
 /** No platform splits a message of this length, and it leaves room for footnotes. */
 const MAX_MESSAGE_LENGTH = 1800;
@@ -54,7 +54,7 @@ const buildReportButton = (post: DailyPost, { id }: Question): Button => ({
 export const buildDailyHeadline = ({ topic, level }: Question, suffix: string): MessageBlock =>
   footnote(`Question of the day · ${topic} · level ${level} · ${suffix}`);
 
-export const buildGroupMention = ({ mention }: Schedule): MessageBlock[] =>
+export const buildGroupMention = ({ mention }: DailySchedule): MessageBlock[] =>
   mention === undefined ? [] : [{ kind: 'mention', users: [], group: mention }];
 
 export const buildResultDmToggleButton = (shouldEnable: boolean): Button =>
@@ -64,8 +64,8 @@ export const buildResultDmToggleButton = (shouldEnable: boolean): Button =>
 
 /** How many people answered a closed question, and how many of them were right. */
 export interface AnswerTally {
-  readonly answered: number;
-  readonly right: number;
+  readonly answerCount: number;
+  readonly correctCount: number;
 }
 
 export async function buildDailyPostBlocks(
@@ -197,7 +197,7 @@ export function buildAnswerSavedBlocks(
 
 export type ScoredDailyAnswer = DailyAnswerWithLearnerName & {
   readonly response: LearnerResponse;
-  readonly right: boolean;
+  readonly isCorrect: boolean;
 };
 
 /** Scores the answers, leaving out those whose chosen option no longer exists. */
@@ -209,7 +209,7 @@ export const scoreDailyAnswers = (
     const response = fromStoredResponse(question, answer.response);
     return response.kind === 'removed-option'
       ? []
-      : [{ ...answer, response, right: scoreResponse(question, response).outcome === 'right' }];
+      : [{ ...answer, response, isCorrect: scoreResponse(question, response).outcome === 'right' }];
   });
 
 export function tallyDailyAnswers(
@@ -217,19 +217,19 @@ export function tallyDailyAnswers(
   answers: readonly DailyAnswerWithLearnerName[],
 ): AnswerTally {
   const scored = scoreDailyAnswers(question, answers);
-  return { answered: scored.length, right: scored.filter((a) => a.right).length };
+  return { answerCount: scored.length, correctCount: scored.filter((a) => a.isCorrect).length };
 }
 
-export const formatAnswerTally = ({ answered, right }: AnswerTally): string =>
-  answered === 1
-    ? right === 1
+export const formatAnswerTally = ({ answerCount, correctCount }: AnswerTally): string =>
+  answerCount === 1
+    ? correctCount === 1
       ? 'the only answer was correct'
       : 'the only answer was incorrect'
-    : right === 0
-      ? `0 of ${answered} answered correctly`
-      : right === answered
-        ? `all ${answered} answered correctly`
-        : `${right} of ${answered} answered correctly`;
+    : correctCount === 0
+      ? `0 of ${answerCount} answered correctly`
+      : correctCount === answerCount
+        ? `all ${answerCount} answered correctly`
+        : `${correctCount} of ${answerCount} answered correctly`;
 
 /** Builds the content that replaces a post at closing: the solution, the explanation and who got it right. */
 export async function buildClosedPostBlocks(
@@ -288,8 +288,8 @@ export function formatDailyResult(question: Question, answers: readonly ScoredDa
   if (answers.length === 0) return 'No one answered this question.';
   if (getQuestionKindHandler(question).manualGrading)
     return `**${answers.length} ${answers.length === 1 ? 'person' : 'people'} answered.** Select *My answer* to compare your answer with the rubric.`;
-  const right = answers.filter((a) => a.right);
-  const tally = `**${capitalize(formatAnswerTally({ answered: answers.length, right: right.length }))}**`;
+  const right = answers.filter((a) => a.isCorrect);
+  const tally = `**${capitalize(formatAnswerTally({ answerCount: answers.length, correctCount: right.length }))}**`;
   const visibleWinners = right.filter((a) => !a.hidden);
   const names = disambiguateNames(
     visibleWinners.slice(0, MAX_LISTED_NAMES),

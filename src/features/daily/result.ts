@@ -92,11 +92,11 @@ export const buildDiscussionThread = ({ day }: DailyPost): ReplyThread => ({
 export function buildPersonalDailyResult(
   post: DailyPost,
   question: Question,
-  { response, right }: ScoredDailyAnswer,
+  { response, isCorrect }: ScoredDailyAnswer,
 ): MessageBlock[] {
   const verdict = getQuestionKindHandler(question).manualGrading
     ? '**The rubric is ready.** Select *My answer* to compare your answer with it.'
-    : `**${right ? '✓ Correct' : '✗ Incorrect'}.** Your answer: ${formatLearnerDailyAnswer(question, response, post.id)}`;
+    : `**${isCorrect ? '✓ Correct' : '✗ Incorrect'}.** Your answer: ${formatLearnerDailyAnswer(question, response, post.id)}`;
   return [
     buildDailyHeadline(question, `your result for ${post.day}`),
     text(verdict),
@@ -121,11 +121,11 @@ function buildDistributionChart(
     getShuffledOptionOrder(question, getPostShuffleSeed(post.id)),
   );
   if (answers.length === 0 || rows.length === 0) return undefined;
-  const correctCount = answers.filter((a) => a.right).length;
+  const correctCount = answers.filter((a) => a.isCorrect).length;
   return {
     title: 'How people answered',
-    subtitle: `${post.day} · ${question.topic}, level ${question.level} · ${formatAnswerTally({ answered: answers.length, right: correctCount })}`,
+    subtitle: `${post.day} · ${question.topic}, level ${question.level} · ${formatAnswerTally({ answerCount: answers.length, correctCount })}`,
     people: answers.length,
-    rows,
+    rows: rows.map(({ marker, text, count, isCorrect }) => ({ mark: marker, text, count, right: isCorrect })),
   };
 }

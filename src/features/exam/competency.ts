@@ -26,7 +26,7 @@ export interface Competency {
   readonly answerCount: number;
   readonly correctCount: number;
   /** The number of coding exercise stages passed. It is shown next to the estimate and does not affect it. */
-  readonly stages: number;
+  readonly passedStageCount: number;
   /** Absent when there are fewer than `MIN_COMPETENCY_ANSWERS` answers. */
   readonly estimate?: AbilityEstimate;
   /** The command to suggest: the lesson that covers the most missed questions, or else more practice. */
@@ -81,7 +81,7 @@ export async function computeCompetencies(
     const question = learning.bank.get(id);
     return question
       ? course.findLessonForQuestion(question)
-      : course.get(learning.generators.get(id)?.scenario ?? '');
+      : course.get(learning.generators.get(id)?.scenarioId ?? '');
   };
   const items = buildExamItemPool(learning, getCachedItemDifficulties(store)).map((item) => ({
     ...item,
@@ -97,7 +97,7 @@ export async function computeCompetencies(
     ...course.topics.map(({ id, title }) => ({
       title,
       isAwsService: false,
-      stages: countPassedStages(id),
+      passedStageCount: countPassedStages(id),
       ...summarizeResponses(
         responses.filter(({ topic }) => topic === id),
         `/quiz ${id}`,
@@ -113,7 +113,7 @@ export async function computeCompetencies(
       .map((serviceLesson) => ({
         title: serviceLesson.title,
         isAwsService: true,
-        stages: 0,
+        passedStageCount: 0,
         ...summarizeResponses(
           responses.filter(({ lesson }) => lesson === serviceLesson),
           `/learn ${serviceLesson.id}`,

@@ -53,14 +53,14 @@ export const DESIGN_VARIANT_COUNT = VARIANTS.length;
 const getVariant = (learnerId: number) => getElementOrThrow(VARIANTS, learnerId % VARIANTS.length);
 
 /** The number of instances of each service, and of the catalog's read replicas. */
-interface DesignSizing {
-  readonly shop: number;
-  readonly receipts: number;
-  readonly replicas: number;
+interface ShopDesignSizing {
+  readonly shopInstanceCount: number;
+  readonly receiptWorkerCount: number;
+  readonly replicaCount: number;
 }
 
 /** Sizes each component for its worst fault by Little's law (concurrency = arrival rate × time), with headroom. */
-export function computeReferenceSizing(learnerId: number): DesignSizing {
+export function computeReferenceSizing(learnerId: number): ShopDesignSizing {
   const variant = getVariant(learnerId);
   const countInstances = (busyMsPerOrder: number, concurrency: number) =>
     Math.ceil((variant.requestsPerSecond * busyMsPerOrder) / 1000 / concurrency);
@@ -68,20 +68,20 @@ export function computeReferenceSizing(learnerId: number): DesignSizing {
   // A worker of the shop also waits about 15 ms for the cache and the queue.
   const orderMs = variant.shopMs + catalogMsPerOrder + variant.paymentsMs + 15;
   return {
-    shop: Math.max(3, countInstances(1.2 * SURGE_FACTOR * orderMs, variant.shopConcurrency)),
-    receipts: countInstances(SURGE_FACTOR * variant.receiptsMs, variant.receiptsConcurrency),
-    replicas: countInstances(1.6 * SLOWDOWN_FACTOR * catalogMsPerOrder, variant.connections),
+    shopInstanceCount: Math.max(3, countInstances(1.2 * SURGE_FACTOR * orderMs, variant.shopConcurrency)),
+    receiptWorkerCount: countInstances(SURGE_FACTOR * variant.receiptsMs, variant.receiptsConcurrency),
+    replicaCount: countInstances(1.6 * SLOWDOWN_FACTOR * catalogMsPerOrder, variant.connections),
   };
 }
 
 function computeBudgetDollars(
   { requestsPerSecond }: DesignVariant,
-  { shop, receipts, replicas }: DesignSizing,
+  { shopInstanceCount, receiptWorkerCount, replicaCount }: ShopDesignSizing,
 ): number {
   const dollars =
-    (shop + receipts) * MONTHLY_DOLLARS.serviceInstance +
+    (shopInstanceCount + receiptWorkerCount) * MONTHLY_DOLLARS.serviceInstance +
     // The primary has a standby.
-    (2 + replicas) * MONTHLY_DOLLARS.databaseInstance +
+    (2 + replicaCount) * MONTHLY_DOLLARS.databaseInstance +
     MONTHLY_DOLLARS.cache +
     // A surge makes a sixth of the run busier, and every request is billed.
     requestsPerSecond *
@@ -113,12 +113,12 @@ at most $${computeBudgetDollars(variant, computeReferenceSizing(learnerId))} a m
 /** Returns a solution to the learner's task. It is used to verify the task and is never shown. */
 export const createReferenceDesign = (
   learnerId: number,
-  { shop, receipts, replicas } = computeReferenceSizing(learnerId),
+  { shopInstanceCount, receiptWorkerCount, replicaCount } = computeReferenceSizing(learnerId),
 ): string =>
   createStarterDesign(learnerId)
-    .replace('shop: service, 1 instance', `shop: service, ${shop} instances`)
-    .replace('receipts: service, 1 instance', `receipts: service, ${receipts} instances`)
-    .replace('100% reads', `${replicas} replicas, 100% reads`)
+    .replace('shop: service, 1 instance', `shop: service, ${shopInstanceCount} instances`)
+    .replace('receipts: service, 1 instance', `receipts: service, ${receiptWorkerCount} instances`)
+    .replace('100% reads', `${replicaCount} replicas, 100% reads`)
     .replace(
       'buyers -> shop',
       `hot: cache, ${100 * MAX_CACHE_HIT_RATE} % hits\nmails: queue, visibility 5 s\nbuyers -> shop: 4 retries, idempotent`,

@@ -25,11 +25,11 @@ const SIMILARITY_THRESHOLD = 0.6;
 export const CHEATING_SCAN_LIMITS = { attempts: 100, answers: 1000 } as const;
 
 export interface SuspectedCheatingFlag {
-  readonly learner: number;
-  readonly at: number;
+  readonly learnerId: number;
+  readonly occurredAt: number;
   readonly reason: string;
   /** The learner who wrote the similar text first. */
-  readonly originalAuthor?: number;
+  readonly originalAuthorId?: number;
 }
 
 /** Fast answers that are mostly wrong mean that the candidate gave up, so they are not flagged. */
@@ -41,8 +41,8 @@ function flagFastAnswers({ learner, at, items }: ExamAttempt): SuspectedCheating
   if (correctCount < MIN_FAST_ANSWERS || correctCount < 0.6 * fast.length) return [];
   return [
     {
-      learner,
-      at,
+      learnerId: learner,
+      occurredAt: at,
       reason: `${fast.length} of ${items.length} answers were submitted faster than the question could be read, and ${correctCount} of them were correct`,
     },
   ];
@@ -56,13 +56,25 @@ function flagEarlyRetake(
 ): SuspectedCheatingFlag[] {
   const { learner, at } = attempt;
   if (isEarlyRetake(attempt, history))
-    return [{ learner, at, reason: 'the exam was retaken on a linked account during the waiting period' }];
+    return [
+      {
+        learnerId: learner,
+        occurredAt: at,
+        reason: 'the exam was retaken on a linked account during the waiting period',
+      },
+    ];
   const previous = history.find((one) => one.at < at);
   return previous?.cooldownWaiver === 'reset' &&
     previous.scope !== scope &&
     !previous.isUnmanaged &&
     at < previous.at + EXAM_RULES.cooldownMs
-    ? [{ learner, at, reason: 'the exam was retaken early after a reset in another server or workspace' }]
+    ? [
+        {
+          learnerId: learner,
+          occurredAt: at,
+          reason: 'the exam was retaken early after a reset in another server or workspace',
+        },
+      ]
     : [];
 }
 
@@ -113,12 +125,12 @@ export async function findSuspectedCheating(
     if (!original) earlier.push({ learner, question, shingles });
     else if (original.learner !== learner)
       flags.push({
-        learner,
-        at,
-        originalAuthor: original.learner,
+        learnerId: learner,
+        occurredAt: at,
+        originalAuthorId: original.learner,
         reason: `the written answer to \`${question}\` closely matches an earlier answer`,
       });
     await setImmediate();
   }
-  return flags.sort((a, b) => b.at - a.at);
+  return flags.sort((a, b) => b.occurredAt - a.occurredAt);
 }

@@ -8,17 +8,17 @@ export type ExerciseApi = {
   /** The first call runs the Java sandbox's self-test, so this is not part of `exercise/show`. */
   'exercise/java-support': { input: Record<string, never>; output: { isAvailable: boolean } };
   /** Canceling it keeps a failure that was already found as an attempt, and otherwise records nothing. */
-  'exercise/submit': { input: Solution; output: SubmissionResult; progress: GradeReport };
+  'exercise/submit': { input: ExerciseSolution; output: SubmissionResult; progress: GradeReport };
   /** Replays one of the caller's own saved attempts. */
   'exercise/replay-attempt': { input: { attemptId: string }; output: FailingRun };
   /** Replays a run that ended in an error. The server doesn't keep the code of such an attempt. */
-  'exercise/replay-error': { input: Solution & { stage: string; seed: number }; output: FailingRun };
+  'exercise/replay-error': { input: ExerciseSolution & { stage: string; seed: number }; output: FailingRun };
 };
 
 /** The languages that the server grades. `typescript` includes JavaScript. */
 export type EditorLanguage = 'typescript' | 'java';
 
-export interface Solution {
+export interface ExerciseSolution {
   readonly exercise: string;
   readonly language: EditorLanguage;
   readonly source: string;
@@ -70,7 +70,7 @@ export interface ExerciseDetails extends ExerciseSummary {
   /** The caller's latest attempts, newest first. */
   readonly attempts: readonly (AttemptSummary & { readonly hasSavedRun: boolean })[];
   /** The code of the latest attempt. The server keeps it only if a check failed. */
-  readonly lastSolution?: Solution;
+  readonly lastSolution?: ExerciseSolution;
 }
 
 export interface ApiReferenceEntry {

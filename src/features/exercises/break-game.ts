@@ -25,7 +25,7 @@ export interface BreakItGame {
   readonly run: SimulationRun;
   readonly moments: readonly RunMoment[];
   /** The game before the last move. */
-  readonly previous?: BreakItGame;
+  readonly beforeLastMove?: BreakItGame;
 }
 
 export function startBreakItGame(task: BreakItTask): BreakItGame {
@@ -35,7 +35,9 @@ export function startBreakItGame(task: BreakItTask): BreakItGame {
 
 /** Returns the game without the moves after `atUs`, which a new move at that time discards. */
 const rewindTo = (game: BreakItGame, atUs: number): BreakItGame =>
-  game.previous && getElementOrThrow(game.moves, -1).atUs > atUs ? rewindTo(game.previous, atUs) : game;
+  game.beforeLastMove && getElementOrThrow(game.moves, -1).atUs > atUs
+    ? rewindTo(game.beforeLastMove, atUs)
+    : game;
 
 /**
  * Returns the moves available at `atUs`. There are none between two moments of the run or once the move limit
@@ -48,17 +50,19 @@ export function listAvailableFaultMoves(game: BreakItGame, atUs: number): FaultO
 }
 
 export function applyBreakItMove(game: BreakItGame, move: FaultOption): BreakItGame {
-  const previous = rewindTo(game, move.atUs);
-  const optionIndex = listAvailableFaultMoves(previous, move.atUs).findIndex(({ id }) => id === move.id);
-  const run = simulate(game.task.scenario, withInjectedFault(previous.run.runConfig, move));
-  const encodedMoves = `${previous.encodedMoves}-${move.atUs.toString(36)}.${optionIndex.toString(36)}`;
+  const beforeLastMove = rewindTo(game, move.atUs);
+  const optionIndex = listAvailableFaultMoves(beforeLastMove, move.atUs).findIndex(
+    ({ id }) => id === move.id,
+  );
+  const run = simulate(game.task.scenario, withInjectedFault(beforeLastMove.run.runConfig, move));
+  const encodedMoves = `${beforeLastMove.encodedMoves}-${move.atUs.toString(36)}.${optionIndex.toString(36)}`;
   return {
     task: game.task,
-    moves: [...previous.moves, move],
+    moves: [...beforeLastMove.moves, move],
     encodedMoves,
     run,
     moments: listSteppableRunMoments(run),
-    previous,
+    beforeLastMove,
   };
 }
 

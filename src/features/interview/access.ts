@@ -54,7 +54,7 @@ const createRolePolicy = (
   getDenialReason: (role: ViewerRole, interview: InterviewRecord) => string | false,
   { isMove = false } = {},
 ): AuthorizationPolicy<InterviewServices, Pick<ActionInteraction<InterviewIdArgs>, 'args'>> => ({
-  audience: description,
+  audienceDescription: description,
   async check(interaction, context) {
     const interview = await loadInterview(interaction.args.interviewId, context);
     const ownRole =
@@ -78,20 +78,21 @@ export const interviewCandidatePolicy = createRolePolicy(
 
 /** The id comes from the selected value if the scorecard was chosen from a list. */
 export const getScorecardInterviewId = ({
-  values,
+  selectedValues,
   args,
-}: ActionInteraction<MockInterviewActionArgs<'card'>>): number => Number(values[0] ?? args.interviewId);
+}: ActionInteraction<MockInterviewActionArgs<'card'>>): number =>
+  Number(selectedValues[0] ?? args.interviewId);
 export const scorecardOwnerPolicy: AuthorizationPolicy<
   InterviewServices,
   ActionInteraction<MockInterviewActionArgs<'card'>>
 > = {
-  audience: interviewCandidatePolicy.audience,
+  audienceDescription: interviewCandidatePolicy.audienceDescription,
   check: (interaction, context) =>
     interviewCandidatePolicy.check({ args: { interviewId: getScorecardInterviewId(interaction) } }, context),
 };
 
 export const interviewAnswerPolicy = createRolePolicy(
-  interviewCandidatePolicy.audience,
+  interviewCandidatePolicy.audienceDescription,
   (role) =>
     role === 'onlooker'
       ? NOT_YOURS_MESSAGE
@@ -136,12 +137,15 @@ export const referenceAnswerPolicy = createRolePolicy(
   (role, { state }) => !isInterviewOver(state) && denyNonParticipant(role),
 );
 
-export const interviewRaterPolicy = createRolePolicy(interviewerKitPolicy.audience, (role, { state }) => {
-  if (!isInterviewOver(state)) return 'Scoring opens when the interview ends.';
-  return role === 'candidate'
-    ? 'You can’t submit an interviewer score for yourself. Use *Self-assessment* on your scorecard instead.'
-    : denyNonParticipant(role);
-});
+export const interviewRaterPolicy = createRolePolicy(
+  interviewerKitPolicy.audienceDescription,
+  (role, { state }) => {
+    if (!isInterviewOver(state)) return 'Scoring opens when the interview ends.';
+    return role === 'candidate'
+      ? 'You can’t submit an interviewer score for yourself. Use *Self-assessment* on your scorecard instead.'
+      : denyNonParticipant(role);
+  },
+);
 
 export const interviewReviewerPolicy = createRolePolicy(
   'the participants, after the interview ends',

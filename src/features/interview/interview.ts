@@ -44,24 +44,27 @@ export interface InterviewState {
   /** The number of words that the candidate has written in the current stage. */
   readonly stageWords: number;
   /** The messages that the interviewer has not answered yet. See `conversation/debounce.ts`. */
-  readonly pendingMessages?: PendingMessages;
+  readonly pendingMessages?: UnansweredCandidateMessages;
   /** The interviewer's latest question. It is absent while that is the stage's opening question. */
-  readonly openQuestion?: OpenQuestion;
+  readonly openQuestion?: OpenInterviewQuestion;
   /** True once the candidate has been reminded of what kind of answer the open question needs. */
   readonly wasReminded?: true;
   /** The keys of the questions asked so far, in order. See `getQuestionKey`. */
   readonly askedQuestionKeys: readonly string[];
   /** The questions that the candidate wanted to come back to. */
-  readonly deferred: readonly { readonly stage: InterviewStageId; readonly openQuestion?: OpenQuestion }[];
+  readonly deferred: readonly {
+    readonly stage: InterviewStageId;
+    readonly openQuestion?: OpenInterviewQuestion;
+  }[];
   /** True while the interview has gone back to an earlier stage for a deferred question. */
   readonly isRevisiting?: true;
   /** The number of hints given (1 to 3), by rubric point id. */
   readonly hints: Readonly<Record<string, number>>;
 
   /** What code has verified. Nothing else counts toward the score. */
-  readonly checks: readonly CheckResult[];
+  readonly checks: readonly InterviewCheckResult[];
   /** The rubric points that the candidate seems to have mentioned, rightly or wrongly. */
-  readonly mentions: readonly QuotedPoint[];
+  readonly mentions: readonly QuotedRubricPoint[];
   /** The ids of the points that they may have covered, which are therefore not asked about. */
   readonly possiblyCoveredPoints: readonly string[];
   /** The ids of the points whose check they have practically answered already, which are therefore asked last. */
@@ -69,7 +72,7 @@ export interface InterviewState {
   /** How the latest message was matched against the rubric. */
   readonly matcher?: MatchingMethod;
   /** The language model's judgments, if one is configured. */
-  readonly modelReview?: ModelReview;
+  readonly modelReview?: LlmRubricReview;
   /** The ids of the points that the candidate or a peer confirmed afterward. */
   readonly confirmed?: Readonly<Partial<Record<Reviewer, readonly string[]>>>;
   /** The stages that were held before checks existed, which the score leaves out. */
@@ -110,7 +113,7 @@ type InterviewTimer =
 export type MatchingMethod = 'embeddings' | 'keywords';
 export type Reviewer = 'candidate' | 'peer';
 
-interface QuotedPoint {
+interface QuotedRubricPoint {
   /** The rubric point's id. */
   readonly point: string;
   /** The number of the candidate's message, starting at 1. */
@@ -119,15 +122,15 @@ interface QuotedPoint {
   readonly quote: string;
 }
 
-interface ModelReview {
+interface LlmRubricReview {
   readonly model: string;
-  readonly judgments: readonly (QuotedPoint & { readonly verdict: 'made' | 'contradicted' })[];
+  readonly judgments: readonly (QuotedRubricPoint & { readonly verdict: 'made' | 'contradicted' })[];
   /** The number of messages for which the model gave no usable answer. */
   readonly failures: number;
 }
 
 /** The result of verifying one thing that the candidate did. */
-export interface CheckResult {
+export interface InterviewCheckResult {
   /** The key of the question that this answers, whether or not it had to be asked. */
   readonly key: string;
   readonly kind: 'requirement' | 'estimate' | 'question' | 'design' | 'prediction';
@@ -168,7 +171,7 @@ interface BehavioralAnswer {
 }
 
 /** The candidate's messages since the interviewer last replied. */
-export interface PendingMessages {
+export interface UnansweredCandidateMessages {
   readonly text: string;
   /** The interviewer's answers to any clarifying questions in them. */
   readonly answers: readonly string[];
@@ -181,7 +184,7 @@ export interface PendingMessages {
   readonly at: number;
 }
 
-export type OpenQuestion =
+export type OpenInterviewQuestion =
   /** `point` is an open follow-up question about a rubric point, and `check` is its keyed question. */
   | { readonly kind: 'point' | 'check'; readonly point: string }
   /** `index` is the position among the point's estimates. */
@@ -189,18 +192,18 @@ export type OpenQuestion =
   | { readonly kind: 'design' | 'prediction' | 'twist' | 'principle' };
 
 /** Returns a key such as `check:read-repair`, which identifies a question within an interview. */
-export const getQuestionKey = (question: OpenQuestion): string =>
+export const getQuestionKey = (question: OpenInterviewQuestion): string =>
   [question.kind, 'point' in question ? question.point : [], 'index' in question ? question.index : []]
     .flat()
     .join(':');
 
 /** Returns the id of the rubric point that a question is about, if it is about one. */
-export const getQuestionPointId = (question: OpenQuestion | undefined): string | undefined =>
+export const getQuestionPointId = (question: OpenInterviewQuestion | undefined): string | undefined =>
   question && 'point' in question ? question.point : undefined;
 
 /** Checks that a question has neither been asked nor been answered without being asked. */
 export function isNewQuestion(
-  question: OpenQuestion,
+  question: OpenInterviewQuestion,
   { askedQuestionKeys, checks }: InterviewState,
 ): boolean {
   const key = getQuestionKey(question);
@@ -239,7 +242,7 @@ export const createInterviewState = (
 /** Stores a result, replacing any earlier one for the same question. */
 export const recordCheck = (
   interview: InterviewState,
-  result: Omit<CheckResult, 'hints'>,
+  result: Omit<InterviewCheckResult, 'hints'>,
 ): InterviewState => ({
   ...interview,
   checks: [

@@ -11,7 +11,7 @@ export function buildInterviewerKit(state: InterviewState, problem: Problem): In
   const missingIds = listMissingPoints(state, problem).map(({ id }) => id);
   const points = listExpectedPoints(problem, state.stage, state.level);
   return {
-    opening: INTERVIEW_STAGES[state.stage].opening[0],
+    opening: INTERVIEW_STAGES[state.stage].openingPrompts[0],
     covered: points
       .filter(({ id }) => !missingIds.includes(id))
       .map(({ text, check }) => ({

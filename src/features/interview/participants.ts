@@ -122,7 +122,7 @@ export interface PanelBallotSummary {
     /** The median level. With an even count, it is the lower of the two middle values. */
     readonly level?: Exclude<RubricLevel, 0>;
     /** The highest level minus the lowest. */
-    readonly spread: number;
+    readonly levelSpread: number;
   }[];
   readonly hireVotes: number;
   readonly noHireVotes: number;
@@ -157,7 +157,7 @@ export function summarizeBallots(participants: readonly InterviewParticipant[]):
         name: dimension.name,
         levels,
         ...(median !== undefined && { level: median }),
-        spread: (sorted.at(-1) ?? 0) - (sorted[0] ?? 0),
+        levelSpread: (sorted.at(-1) ?? 0) - (sorted[0] ?? 0),
       };
     }),
     hireVotes: voters.filter(({ ballot }) => ballot.hire).length,

@@ -11,7 +11,12 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
-import { type CheckResult, type InterviewState, isPointChecked, type Reviewer } from './interview.ts';
+import {
+  type InterviewCheckResult,
+  type InterviewState,
+  isPointChecked,
+  type Reviewer,
+} from './interview.ts';
 import {
   CONTRADICTION_PENALTY,
   CREDIT_BY_HINT_COUNT,
@@ -88,7 +93,7 @@ export function scoreInterview(interview: InterviewState, problem: Problem): Sco
 interface StageScore extends CheckTally {
   readonly stage: InterviewStageId;
   /** The share of the stage's weight that was earned. It is at most 1, and negative if most answers were wrong. */
-  readonly share: number;
+  readonly scoreFraction: number;
 }
 
 export function scoreStage(interview: InterviewState, problem: Problem, stage: InterviewStageId): StageScore {
@@ -110,21 +115,21 @@ export function scoreStage(interview: InterviewState, problem: Problem, stage: I
     stage,
     passed: counted.filter(({ outcome }) => outcome === 'right').length,
     total: interview.format ? counted.length : answerCount + Number(hasRun),
-    share: sum(counted.map(computeCredit)) / Math.max(1, possible),
+    scoreFraction: sum(counted.map(computeCredit)) / Math.max(1, possible),
   };
 }
 
-function computeCredit({ kind, outcome, hints }: CheckResult): number {
+function computeCredit({ kind, outcome, hints }: InterviewCheckResult): number {
   if (outcome === 'right') return kind === 'design' ? DESIGN_RUN_WEIGHT : (CREDIT_BY_HINT_COUNT[hints] ?? 0);
   return outcome === 'wrong' && kind === 'question' ? -WRONG_ANSWER_PENALTY : 0;
 }
 
 /** A stage in which nothing could be judged is left out. */
 function computeWeightedShare(stages: readonly StageScore[]): number {
-  const getWeight = ({ stage, total }: StageScore) => (total === 0 ? 0 : INTERVIEW_STAGES[stage].weight);
+  const getWeight = ({ stage, total }: StageScore) => (total === 0 ? 0 : INTERVIEW_STAGES[stage].scoreWeight);
   return Math.max(
     0,
-    sum(stages.map((one) => one.share * getWeight(one))) / Math.max(1, sum(stages.map(getWeight))),
+    sum(stages.map((one) => one.scoreFraction * getWeight(one))) / Math.max(1, sum(stages.map(getWeight))),
   );
 }
 
@@ -179,7 +184,7 @@ function computeReviewedScores(
 /** Recommends what the candidate got wrong, then what they skipped, and then what never came up. */
 function recommendNextSteps(interview: InterviewState, problem: Problem): RecommendedNextStep[] {
   const { checks, possiblyCoveredPoints } = interview;
-  const listWithOutcome = (outcome: CheckResult['outcome']) =>
+  const listWithOutcome = (outcome: InterviewCheckResult['outcome']) =>
     problem.rubric.points.filter(({ id }) =>
       checks.some((check) => check.point === id && check.outcome === outcome),
     );

@@ -15,13 +15,13 @@ export interface InterviewStage {
   /** The stages add up to 45 minutes, the length of a system design interview at Amazon. */
   readonly durationMs: number;
   /** The stage's share of the score. The weights add up to 100. */
-  readonly weight: number;
+  readonly scoreWeight: number;
   /** The number of checks that earn the full weight at each level, not counting the design run. */
   readonly checkCount: Readonly<Record<InterviewLevel, number>>;
   /** Follow-up questions are limited so that one weak area cannot use up the interview. */
   readonly maxFollowUps: number;
   /** The opening question, and the same question in other words. */
-  readonly opening: readonly [string, string];
+  readonly openingPrompts: readonly [string, string];
 }
 
 export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
@@ -34,10 +34,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   clarify: {
     title: 'Requirements',
     durationMs: 5 * MINUTE_MS,
-    weight: 10,
+    scoreWeight: 10,
     checkCount: { 3: 2, 4: 3, 5: 3 },
     maxFollowUps: 2,
-    opening: [
+    openingPrompts: [
       'Before you start designing, what clarifying questions do you have about the requirements?',
       'Ask me whatever you need to know about the users, the features or the scale.',
     ],
@@ -45,10 +45,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   estimate: {
     title: 'Capacity estimation',
     durationMs: 4 * MINUTE_MS,
-    weight: 15,
+    scoreWeight: 15,
     checkCount: { 3: 3, 4: 3, 5: 3 },
     maxFollowUps: 0,
-    opening: [
+    openingPrompts: [
       'Let’s do some back-of-the-envelope estimation. How much traffic and storage do you expect? Walk me through the math.',
       'Turn those figures into requests per second and bytes stored, and show each step.',
     ],
@@ -56,10 +56,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   api: {
     title: 'API',
     durationMs: 3 * MINUTE_MS,
-    weight: 5,
+    scoreWeight: 5,
     checkCount: { 3: 1, 4: 1, 5: 1 },
     maxFollowUps: 1,
-    opening: [
+    openingPrompts: [
       'What does the API look like? Give me the main operations, with their inputs and outputs.',
       'Which calls does a client make, what does it send, and what does it get back?',
     ],
@@ -67,10 +67,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   data: {
     title: 'Data model',
     durationMs: 3 * MINUTE_MS,
-    weight: 5,
+    scoreWeight: 5,
     checkCount: { 3: 1, 4: 1, 5: 1 },
     maxFollowUps: 1,
-    opening: [
+    openingPrompts: [
       'What’s your data model? Describe the main entities, their keys and where you’d store them.',
       'Which records do you store, how do you look them up, and in what kind of database?',
     ],
@@ -78,10 +78,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   design: {
     title: 'High-level design',
     durationMs: 10 * MINUTE_MS,
-    weight: 25,
+    scoreWeight: 25,
     checkCount: { 3: 2, 4: 3, 5: 3 },
     maxFollowUps: 2,
-    opening: [
+    openingPrompts: [
       'Let’s move on to the high-level design. What are the main components, and how does a request flow through them?',
       'Pick the most important request and follow it from the client to storage and back.',
     ],
@@ -89,10 +89,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   dive: {
     title: 'Deep dive',
     durationMs: 10 * MINUTE_MS,
-    weight: 20,
+    scoreWeight: 20,
     checkCount: { 3: 3, 4: 3, 5: 4 },
     maxFollowUps: 2,
-    opening: [
+    openingPrompts: [
       'Let’s dive into the hardest part. What could go wrong in this design even when every machine is healthy?',
       'Where could concurrent requests, retries or uneven load cause trouble, and what would you do about it?',
     ],
@@ -100,10 +100,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   failure: {
     title: 'Failure and operations',
     durationMs: 7 * MINUTE_MS,
-    weight: 15,
+    scoreWeight: 15,
     checkCount: { 3: 2, 4: 3, 5: 4 },
     maxFollowUps: 2,
-    opening: [
+    openingPrompts: [
       'Suppose this is in production and you’re on call. What fails first, and how does your design handle it?',
       'Pick a component and take it down. What do users see, how do you find out, and how do you recover?',
     ],
@@ -111,10 +111,10 @@ export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>
   wrap: {
     title: 'Wrap-up',
     durationMs: 3 * MINUTE_MS,
-    weight: 5,
+    scoreWeight: 5,
     checkCount: { 3: 1, 4: 1, 5: 2 },
     maxFollowUps: 1,
-    opening: [
+    openingPrompts: [
       'Let’s wrap up. How would you summarize this design and its trade-offs for your team?',
       'What did you optimize for, what did you give up, and what would you do next?',
     ],

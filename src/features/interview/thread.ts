@@ -80,7 +80,7 @@ interface InterviewThreadOptions {
   readonly title: string;
   /** Identifies the interview to the handler of the thread's messages. */
   readonly subject: string;
-  readonly limit: ListeningLimit | undefined;
+  readonly listeningLimit: ListeningLimit | undefined;
   buildOpening(limit: ListeningLimit | undefined): MessageBlock[];
   /** Stores where the interview takes place, once the platform has opened the thread. */
   saveChannel(thread: ChannelRef): Promise<void>;
@@ -89,12 +89,14 @@ interface InterviewThreadOptions {
 /** Builds a new interview's thread, with another opening for places where no thread can be opened. */
 export function createInterviewThread(
   context: InterviewContext,
-  { title, subject, limit, buildOpening, saveChannel }: InterviewThreadOptions,
+  { title, subject, listeningLimit, buildOpening, saveChannel }: InterviewThreadOptions,
 ): ReplyThread {
-  const thread = context.createThread(title, buildOpening(limit), subject);
+  const thread = context.createThread(title, buildOpening(listeningLimit), subject);
   return {
     ...thread,
-    firstMessageWithoutThread: buildOpening(limit && !limit.receivesMentions ? limit : NO_THREAD_LIMIT),
+    firstMessageWithoutThread: buildOpening(
+      listeningLimit && !listeningLimit.receivesMentions ? listeningLimit : NO_THREAD_LIMIT,
+    ),
     async onOpened(threadChannel) {
       await saveChannel(threadChannel);
       await thread.onOpened?.(threadChannel);
@@ -139,7 +141,7 @@ export async function postInInterviewThread(
 ): Promise<boolean> {
   const platformOutbox = outbox(channelRef.platform);
   if (!platformOutbox) return false;
-  if (chatEvent.crashCount && (await platformOutbox.findByDedupeKey(channelRef, reply.dedupeKey)))
+  if (chatEvent.crashedAttemptCount && (await platformOutbox.findByDedupeKey(channelRef, reply.dedupeKey)))
     return true;
   return platformOutbox.post(channelRef, reply).then(
     () => true,

@@ -39,11 +39,11 @@ import type { InterviewTransition } from './transitions.ts';
 import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from './views/interview.ts';
 
 /** A move as the user makes it, before their message has been read or their design has been run. */
-export type RequestedMove =
+export type RequestedInterviewMove =
   | {
       readonly type: 'answer' | 'partial-answer';
       readonly message: string;
-      readonly key?: string;
+      readonly debounceKey?: string;
       readonly questionNumber?: number;
     }
   | { readonly type: 'submit-design'; readonly text: string }
@@ -60,7 +60,7 @@ const MAX_ECHO_LENGTH = 600;
  */
 export async function handleInterviewMove(
   id: number,
-  move: RequestedMove,
+  move: RequestedInterviewMove,
   context: InterviewContext,
 ): Promise<Reply> {
   const result = await applyAndSaveMove(id, move, context);
@@ -69,7 +69,7 @@ export async function handleInterviewMove(
 }
 
 async function buildReplyBlocks(
-  { record, replyText, designBlocks }: MoveResult,
+  { record, replyText, designBlocks }: InterviewMoveResult,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
   if (isInterviewOver(record.state)) return buildInterviewEndBlocks(record, replyText);
@@ -78,7 +78,7 @@ async function buildReplyBlocks(
   return [...designBlocks, ...blocks, ...buildInterviewStatusBlocks(latest, problem, context.now())];
 }
 
-interface MoveResult {
+interface InterviewMoveResult {
   readonly record: InterviewRecord;
   readonly replyText: string;
   readonly candidateMessage: string | undefined;
@@ -88,7 +88,7 @@ interface MoveResult {
 
 /** Does the slow part of a move before the transaction, so that the database is never kept waiting. */
 async function prepareMove(
-  move: RequestedMove,
+  move: RequestedInterviewMove,
   { state }: InterviewRecord,
   problem: Problem,
   context: InterviewContext,
@@ -149,10 +149,10 @@ async function computeTransition(
 
 async function applyAndSaveMove(
   id: number,
-  requestedMove: RequestedMove,
+  requestedMove: RequestedInterviewMove,
   context: InterviewContext,
   event = context.eventKey,
-): Promise<MoveResult> {
+): Promise<InterviewMoveResult> {
   const now = context.now();
   const before = await loadInterview(id, context);
   const problem = requireInterviewProblem(before);
@@ -235,20 +235,22 @@ export async function handleInterviewThreadMessage(
   threadMessage: ThreadMessage,
   context: InterviewContext,
 ): Promise<Reply | undefined> {
-  const { text: message, subject, ignoredContent } = threadMessage;
+  const { text: message, threadSubject, ignoredContent } = threadMessage;
   const { store, learner, chatEvent } = context;
-  const before = await store.interviews.get(Number(subject));
+  const before = await store.interviews.get(Number(threadSubject));
   if (!before || before.state.clock.status === 'waiting') return undefined;
   const isCandidate = before.learner === learner.id;
   if (isInterviewOver(before.state)) {
     // After a crash, the message that ended the interview may need its reply again. Any later message is left
     // to other handlers.
     const retriedReply =
-      chatEvent.crashCount && isCandidate ? await replyToPendingMessages(before.id, context) : EMPTY_REPLY;
+      chatEvent.crashedAttemptCount && isCandidate
+        ? await replyToPendingMessages(before.id, context)
+        : EMPTY_REPLY;
     if (retriedReply !== EMPTY_REPLY) return retriedReply;
     // A crashed process already saved this message, so it must not be treated as a new one.
     if (
-      chatEvent.crashCount &&
+      chatEvent.crashedAttemptCount &&
       (await store.interviews.getTranscript(before.id)).some((line) => line.text === message)
     )
       return EMPTY_REPLY;
@@ -294,8 +296,8 @@ async function handleParticipantText(
       context,
     );
   if (isCandidate && !before.state.format) return recordAndDebounceReply(before.id, message, context);
-  const move: RequestedMove = isCandidate
-    ? { type: 'partial-answer', message, key: eventKey }
+  const move: RequestedInterviewMove = isCandidate
+    ? { type: 'partial-answer', message, debounceKey: eventKey }
     : { type: 'interviewer-message', message };
   await applyAndSaveMove(before.id, move, context);
   // When people conduct the interview the bot stays silent, except to acknowledge a mention in someone's
@@ -312,7 +314,7 @@ async function recordAndDebounceReply(
   context: InterviewContext,
 ): Promise<Reply> {
   const { eventKey, now } = context;
-  await applyAndSaveMove(id, { type: 'partial-answer', message, key: eventKey }, context);
+  await applyAndSaveMove(id, { type: 'partial-answer', message, debounceKey: eventKey }, context);
   const delayMs = getRemainingReplyDelayMs((await loadInterview(id, context)).state, eventKey, now());
   if (delayMs !== undefined) await context.sleep(delayMs);
   return replyToPendingMessages(id, context);
@@ -321,7 +323,7 @@ async function recordAndDebounceReply(
 const replyToPendingMessages = async (id: number, context: InterviewContext): Promise<Reply> =>
   toReply(await applyAndSaveMove(id, { type: 'reply' }, context, `${context.eventKey} answered`), context);
 
-const toReply = async (result: MoveResult, context: InterviewContext): Promise<Reply> =>
+const toReply = async (result: InterviewMoveResult, context: InterviewContext): Promise<Reply> =>
   result.replyText === '' ? EMPTY_REPLY : reply(...(await buildReplyBlocks(result, context)));
 
 async function isFirstMessage(id: number, { store, learner }: InterviewContext): Promise<boolean> {

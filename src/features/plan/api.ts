@@ -10,7 +10,7 @@ export interface PlanTask {
   readonly bookedAt?: number;
 }
 
-interface GoalInput {
+interface StudyGoalInput {
   /** A date as `YYYY-MM-DD`, or any other form that `/plan setup` accepts. */
   readonly interviewDate: string;
   readonly level: number;
@@ -32,7 +32,7 @@ export interface PlanOverview {
   readonly plan?: TodayPlan;
   readonly isInterviewToday: boolean;
   /** The current goal, or the suggested one if there is no plan. */
-  readonly goal: GoalInput;
+  readonly goal: StudyGoalInput;
   readonly levels: readonly { readonly level: number; readonly name: string }[];
   readonly hoursRange: { readonly min: number; readonly max: number };
 }
@@ -50,7 +50,7 @@ export interface RecentScore {
 
 export type PlanApi = {
   'plan/today': { input: object; output: PlanOverview };
-  'plan/save': { input: GoalInput; output: PlanOverview };
+  'plan/save': { input: StudyGoalInput; output: PlanOverview };
   /** Returns the latest results, newest first, and the path of the lesson that the course starts with. */
   'plan/activity': { input: object; output: { scores: readonly RecentScore[]; firstLessonPath: string } };
   /** Starts a quiz on a lesson, and returns its first question for the `quiz/…` endpoints. */

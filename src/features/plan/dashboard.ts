@@ -11,7 +11,7 @@ import { planActions } from './actions.ts';
 import type { PlanOverview, PlanTask, RecentScore } from './api.ts';
 import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';
 import { loadStudyPlan } from './plan.ts';
-import type { Task } from './schedule.ts';
+import type { StudyTask } from './schedule.ts';
 import type { PlanContext } from './services.ts';
 import { describeAbsence, describeGoal, formatDay } from './views.ts';
 
@@ -51,9 +51,9 @@ export async function loadPlanOverview(context: PlanContext): Promise<PlanOvervi
   };
 }
 
-function describeTask({ kind, id, title, minutes, action, bookedAt }: Task): PlanTask {
-  const isLessonQuiz = kind === 'lesson' && action === planActions.quiz.id({ lessonId: id });
-  const paths: Record<Task['kind'], string> = {
+function describeTask({ kind, id, title, durationMinutes, actionId, bookedAt }: StudyTask): PlanTask {
+  const isLessonQuiz = kind === 'lesson' && actionId === planActions.quiz.id({ lessonId: id });
+  const paths: Record<StudyTask['kind'], string> = {
     lesson: isLessonQuiz ? `/quiz?lesson=${id}` : `/learn/${id}`,
     design: `/problems/${id}`,
     exercise: `/exercises/${id}`,
@@ -62,7 +62,7 @@ function describeTask({ kind, id, title, minutes, action, bookedAt }: Task): Pla
     mock: id ? `/interviews?problem=${id}` : '/interviews',
     behavioral: '/interviews?format=behavioral',
   };
-  return { kind, title, minutes, path: paths[kind], bookedAt };
+  return { kind, title, minutes: durationMinutes, path: paths[kind], bookedAt };
 }
 
 export async function listRecentScores(context: PlanContext): Promise<RecentScore[]> {

@@ -6,18 +6,18 @@ import { formatCountWithNoun } from '../../lib/format.ts';
 import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
 import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
 import { findActiveGoal } from './goal.ts';
-import { buildSchedule, type Schedule, type ScheduleInput, type Task } from './schedule.ts';
+import { buildSchedule, type StudySchedule, type StudyScheduleInput, type StudyTask } from './schedule.ts';
 import type { PlanSources } from './services.ts';
 import { collectTasks, loadStudyHistory, type StudyHistory } from './tasks.ts';
 
-export interface StudyPlan extends Schedule {
+export interface StudyPlan extends StudySchedule {
   readonly goal: StudyGoal & { readonly interviewDate: string };
   readonly today: string;
-  readonly completedToday: readonly Task[];
+  readonly completedToday: readonly StudyTask[];
   /** What is left for today, in order, including reviews. */
-  readonly openToday: readonly Task[];
-  /** Present if planned days have passed without any study. `dropped` is what no longer fits as a result. */
-  readonly absence?: { readonly missedDays: number; readonly dropped: readonly Task[] };
+  readonly openToday: readonly StudyTask[];
+  /** Present if planned days have passed without any study. `droppedTasks` is what no longer fits as a result. */
+  readonly absence?: { readonly missedDays: number; readonly droppedTasks: readonly StudyTask[] };
 }
 
 /** Returns the learner's plan as of now, or `undefined` if they have no upcoming interview. */
@@ -38,7 +38,7 @@ export async function loadStudyPlan(
   const tasks = await collectTasks(learner, goal.level, history, sources, now);
   // A change of time zone can move today to before the recorded start.
   const startedOn = goal.startedOn < today ? goal.startedOn : today;
-  const completed = tasks.completed.filter(({ day }) => day >= startedOn);
+  const completedTasks = tasks.completedTasks.filter(({ day }) => day >= startedOn);
   const { soloMockAt } = learner.preferences ?? {};
   const bookings = [
     ...meetings
@@ -54,12 +54,12 @@ export async function loadStudyPlan(
       })),
     ...(soloMockAt === undefined ? [] : [{ bookedAt: soloMockAt }]),
   ];
-  const input: ScheduleInput = {
+  const input: StudyScheduleInput = {
     ...goal,
     ...tasks,
     today,
     startedOn,
-    completed,
+    completedTasks,
     getDayWeight(day) {
       // Someone who creates a plan on a day off wants to start anyway.
       if (day !== startedOn && isRestDay(learner.preferences?.daysOffSchedules, day)) return 0;
@@ -68,7 +68,7 @@ export async function loadStudyPlan(
     bookings: bookings
       .sort((a, b) => a.bookedAt - b.bookedAt)
       .map((booking) => ({ ...booking, day: toDay(booking.bookedAt) }))
-      .filter(({ day }) => !completed.some((task) => task.kind === 'mock' && task.day === day)),
+      .filter(({ day }) => !completedTasks.some((task) => task.kind === 'mock' && task.day === day)),
   };
   const schedule = buildSchedule(input);
   const reviewedCount = history.answers.filter(({ day, mode }) => day === today && mode === 'review').length;
@@ -78,7 +78,7 @@ export async function loadStudyPlan(
     goal,
     today,
     completedToday: [
-      ...completed.filter(({ day }) => day === today),
+      ...completedTasks.filter(({ day }) => day === today),
       ...(reviewedCount > 0 && !isReviewDue ? [createReviewTask(reviewedCount)] : []),
     ],
     openToday: [...(schedule.days[0]?.tasks ?? []), ...(isReviewDue ? [createReviewTask(dueCount)] : [])],
@@ -86,12 +86,12 @@ export async function loadStudyPlan(
   };
 }
 
-const createReviewTask = (count: number): Task => ({
+const createReviewTask = (count: number): StudyTask => ({
   kind: 'review',
   id: '',
   title: `Review ${formatCountWithNoun(count, 'question')}`,
-  minutes: Math.ceil(count / REVIEWS_PER_MINUTE),
-  action: crossFeatureActions.review.start.id(),
+  durationMinutes: Math.ceil(count / REVIEWS_PER_MINUTE),
+  actionId: crossFeatureActions.review.start.id(),
 });
 
 const listActivityTimes = ({ cards: _cards, hiddenQuestionIds: _hidden, ...logs }: StudyHistory): number[] =>
@@ -99,8 +99,8 @@ const listActivityTimes = ({ cards: _cards, hiddenQuestionIds: _hidden, ...logs 
 
 /** Compares the schedule with the one that the learner would have had on the first day they were away. */
 function findAbsence(
-  input: ScheduleInput,
-  schedule: Schedule,
+  input: StudyScheduleInput,
+  schedule: StudySchedule,
   activeDays: readonly string[],
 ): StudyPlan['absence'] {
   const lastActiveDay = [input.startedOn, ...activeDays].reduce((a, b) => (a > b ? a : b));
@@ -108,6 +108,6 @@ function findAbsence(
   if (firstDayAway >= input.today) return undefined;
   const earlier = buildSchedule({ ...input, today: firstDayAway });
   const missedDays = earlier.days.filter(({ day, tasks }) => day < input.today && tasks.length > 0).length;
-  const dropped = schedule.omitted.filter((task) => !earlier.omitted.includes(task));
-  return missedDays === 0 ? undefined : { missedDays, dropped };
+  const droppedTasks = schedule.omittedTasks.filter((task) => !earlier.omittedTasks.includes(task));
+  return missedDays === 0 ? undefined : { missedDays, droppedTasks };
 }

@@ -16,7 +16,7 @@ import { INTERVIEW_DURATION_MS, type InterviewRecord, listToldStories } from '..
 import { isCardLearningOrRelearning } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { findLessonForResource, rankProblems, rateLessons } from './priorities.ts';
-import type { CompletedTask, ScheduleInput, Task } from './schedule.ts';
+import type { CompletedStudyTask, StudyScheduleInput, StudyTask } from './schedule.ts';
 import type { PlanSources } from './services.ts';
 
 const MINUTES = { page: 1.5, quiz: 5, design: 20, exercise: 45, behavioral: 30 };
@@ -65,7 +65,7 @@ export async function loadStudyHistory(learner: Learner, { store }: PlanSources)
 
 export type StudyHistory = Awaited<ReturnType<typeof loadStudyHistory>>;
 
-interface TaskContext extends PlanSources {
+interface StudyTaskContext extends PlanSources {
   readonly history: StudyHistory;
   readonly level: number;
   readonly today: string;
@@ -73,7 +73,7 @@ interface TaskContext extends PlanSources {
 }
 
 /** A task, with the time at which it was completed if it has been. */
-type TrackedTask = Task & { readonly completedAt?: number | undefined };
+type TrackedTask = StudyTask & { readonly completedAt?: number | undefined };
 
 /** Lists everything that could be in the learner's plan, by priority, and everything that they have completed. */
 export async function collectTasks(
@@ -82,7 +82,7 @@ export async function collectTasks(
   history: StudyHistory,
   sources: PlanSources,
   now: number,
-): Promise<Pick<ScheduleInput, 'open' | 'completed' | 'getMock' | 'behavioralRound'>> {
+): Promise<Pick<StudyScheduleInput, 'openTasks' | 'completedTasks' | 'getMock' | 'behavioralRound'>> {
   const toDay = (at: number) => getLearnerStudyDate(learner, at);
   const context = { ...sources, history, level, today: toDay(now), toDay };
   const lessons = await rankLessons(context);
@@ -93,12 +93,12 @@ export async function collectTasks(
       !designs.some((design) => design.id === id && design.completedAt !== undefined) &&
       !history.interviews.some(({ state }) => state.problem === id),
   );
-  const behavioralRound: Task = {
+  const behavioralRound: StudyTask = {
     kind: 'behavioral',
     id: '',
     title: 'Behavioral round',
-    minutes: MINUTES.behavioral,
-    action: planActions.behavioral.id(),
+    durationMinutes: MINUTES.behavioral,
+    actionId: planActions.behavioral.id(),
   };
   const tasks: TrackedTask[] = [
     ...trackLessons(lessons, context),
@@ -114,8 +114,8 @@ export async function collectTasks(
       .map(({ at }) => ({ ...behavioralRound, completedAt: at })),
   ];
   return {
-    open: tasks.filter(({ completedAt }) => completedAt === undefined),
-    completed: tasks.flatMap(({ completedAt, ...task }): CompletedTask[] =>
+    openTasks: tasks.filter(({ completedAt }) => completedAt === undefined),
+    completedTasks: tasks.flatMap(({ completedAt, ...task }): CompletedStudyTask[] =>
       completedAt === undefined ? [] : [{ ...task, day: toDay(completedAt) }],
     ),
     getMock: (index) => createMockTask(unseenProblems[index]),
@@ -124,7 +124,7 @@ export async function collectTasks(
 }
 
 /** Sorts the lessons by their importance for the level, raised by missed questions and recent scorecards. */
-async function rankLessons(context: TaskContext): Promise<Lesson[]> {
+async function rankLessons(context: StudyTaskContext): Promise<Lesson[]> {
   const { history, level, learning } = context;
   const course = getCurriculum(context);
   const ratings = await rateLessons(level, course, learning.bank);
@@ -166,7 +166,7 @@ export function listLessonQuestionIds(
 }
 
 /** A lesson is completed by reading it to the end and answering some of its questions. */
-function trackLessons(lessons: readonly Lesson[], context: TaskContext): TrackedTask[] {
+function trackLessons(lessons: readonly Lesson[], context: StudyTaskContext): TrackedTask[] {
   const { history, learning, today, toDay } = context;
   return lessons.map((lesson) => {
     const readings = history.pageViews.filter((reading) => reading.lesson === lesson.id);
@@ -175,7 +175,7 @@ function trackLessons(lessons: readonly Lesson[], context: TaskContext): Tracked
     const cards = history.cards.filter(
       ({ question }) =>
         questionIds.includes(question) ||
-        learning.generators.get(question)?.scenario === (lesson.scenario?.id ?? lesson.id),
+        learning.generators.get(question)?.scenarioId === (lesson.scenario?.id ?? lesson.id),
     );
     const isRead = unreadPages.length === 0;
     const isCompleted = isRead && cards.length >= Math.min(ANSWERS_TO_COMPLETE_LESSON, questionIds.length);
@@ -190,8 +190,8 @@ function trackLessons(lessons: readonly Lesson[], context: TaskContext): Tracked
       kind: 'lesson',
       id: lesson.id,
       title: `${isRead && !isCompleted ? 'Quiz' : 'Lesson'}: ${lesson.title}`,
-      minutes: Math.round(pageCount * MINUTES.page) + MINUTES.quiz,
-      action: isRead
+      durationMinutes: Math.round(pageCount * MINUTES.page) + MINUTES.quiz,
+      actionId: isRead
         ? planActions.quiz.id({ lessonId: lesson.id })
         : buildReadLessonActionId(lesson, unreadPages[0]),
       completedAt,
@@ -211,14 +211,14 @@ function trackDesign(
     kind: 'design',
     id,
     title: `Design: ${title}`,
-    minutes: MINUTES.design,
-    action: crossFeatureActions.design.problem.id({ problemId: id }),
+    durationMinutes: MINUTES.design,
+    actionId: crossFeatureActions.design.problem.id({ problemId: id }),
     completedAt: history.designRuns.findLast((run) => titleLines.includes(getTitleLine(run)))?.at,
   };
 }
 
 /** Exercises follow the order of their lessons. Those above the target level count only once they are solved. */
-function trackExercises(lessons: readonly Lesson[], context: TaskContext): TrackedTask[] {
+function trackExercises(lessons: readonly Lesson[], context: StudyTaskContext): TrackedTask[] {
   const course = getCurriculum(context);
   return lessons.flatMap((lesson) =>
     listExerciseMetadata()
@@ -233,9 +233,9 @@ function trackExercises(lessons: readonly Lesson[], context: TaskContext): Track
             kind: 'exercise',
             id,
             title: `Exercise: ${title}`,
-            minutes: MINUTES.exercise,
-            action: crossFeatureActions.exercise.open.id({ exerciseId: id }),
-            prerequisite: lesson.id,
+            durationMinutes: MINUTES.exercise,
+            actionId: crossFeatureActions.exercise.open.id({ exerciseId: id }),
+            prerequisiteTaskId: lesson.id,
             completedAt: pass?.at,
           },
         ];
@@ -244,7 +244,7 @@ function trackExercises(lessons: readonly Lesson[], context: TaskContext): Track
 }
 
 /** Each weak topic gets an extra quiz, which comes back every day until the topic improves. */
-function trackPractice({ learning, history, today }: TaskContext): TrackedTask[] {
+function trackPractice({ learning, history, today }: StudyTaskContext): TrackedTask[] {
   return learning.bank.topics.flatMap(({ id, title }): TrackedTask[] => {
     const { seen, missed } = countResults(id, history);
     if (seen < QUIZ_LENGTH || missed / seen <= WEAK_TOPIC_MISS_RATE) return [];
@@ -256,8 +256,8 @@ function trackPractice({ learning, history, today }: TaskContext): TrackedTask[]
         kind: 'practice',
         id,
         title: `Extra practice: ${title}`,
-        minutes: MINUTES.quiz,
-        action: buildTopicQuizActionId(id),
+        durationMinutes: MINUTES.quiz,
+        actionId: buildTopicQuizActionId(id),
         completedAt: answers[QUIZ_LENGTH - 1]?.at,
       },
     ];
@@ -265,12 +265,12 @@ function trackPractice({ learning, history, today }: TaskContext): TrackedTask[]
 }
 
 /** Without a problem, the interviewer picks one that the learner has not had. */
-const createMockTask = (problem: ReferenceDesignCaseStudy | undefined): Task => ({
+const createMockTask = (problem: ReferenceDesignCaseStudy | undefined): StudyTask => ({
   kind: 'mock',
   id: problem?.id ?? '',
   title: problem ? `Mock interview: ${problem.title}` : 'Mock interview',
-  minutes: MOCK_MINUTES,
-  action: planActions.mock.id(),
+  durationMinutes: MOCK_MINUTES,
+  actionId: planActions.mock.id(),
 });
 
 const isCompletedMock = ({ scorecard, state }: InterviewRecord): boolean =>

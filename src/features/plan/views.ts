@@ -20,7 +20,7 @@ import { LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { loadStudyPlan, type StudyPlan } from './plan.ts';
-import { isInterview, type ScheduledDay, sumMinutes, type Task } from './schedule.ts';
+import { isInterview, type ScheduledDay, type StudyTask, sumMinutes } from './schedule.ts';
 import type { PlanSources } from './services.ts';
 
 /** A week of full-time study has to fit in one Discord message. */
@@ -45,16 +45,16 @@ export const createEditButton = ({ goal }: Pick<StudyPlan, 'goal'>): Button => (
 export const describeGoal = ({ interviewDate, level, hoursPerWeek }: StudyPlan['goal']): string =>
   `${LEVEL_NAMES[level]} interview on ${formatLongDate(interviewDate)} · ${hoursPerWeek} hours per week`;
 
-export function findNextMock({ days }: StudyPlan): (Task & { readonly day: string }) | undefined {
+export function findNextMock({ days }: StudyPlan): (StudyTask & { readonly day: string }) | undefined {
   return days
     .flatMap(({ day, tasks }) => tasks.map((task) => ({ ...task, day })))
     .find(({ kind }) => kind === 'mock');
 }
 
-const formatTask = ({ title, minutes, bookedAt }: Task): string =>
-  `${title} (${bookedAt === undefined ? `${minutes} min` : `booked for ${formatTimeTag(bookedAt)}`})`;
+const formatTask = ({ title, durationMinutes, bookedAt }: StudyTask): string =>
+  `${title} (${bookedAt === undefined ? `${durationMinutes} min` : `booked for ${formatTimeTag(bookedAt)}`})`;
 
-function formatTitles(tasks: readonly Task[], limit: number): string {
+function formatTitles(tasks: readonly StudyTask[], limit: number): string {
   const titles = tasks.slice(0, limit).map(({ title }) => `*${title}*`);
   return joinWithAnd(tasks.length > limit ? [...titles, `${tasks.length - limit} more`] : titles);
 }
@@ -87,7 +87,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
     ...completedToday.map(({ title }) => `- ✓ ${title}`),
     ...openToday.map((one) => `- ${one === next ? `**Next: ${formatTask(one)}**` : formatTask(one)}`),
   ];
-  const hasMockButton = mock !== undefined && mock.action !== task?.action;
+  const hasMockButton = mock !== undefined && mock.actionId !== task?.actionId;
   return [
     heading(
       `Today: ${formatCountWithNoun(countDaysUntil(learner, goal.interviewDate, now), 'day')} until your interview`,
@@ -101,7 +101,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
     ...(task
       ? [
           buttons({
-            action: task.action,
+            action: task.actionId,
             label: truncateAtWord(next ? task.title : `Work ahead: ${task.title}`, 70),
             ...(next && { style: 'primary' }),
           }),
@@ -119,7 +119,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
       ...(hasMockButton
         ? [
             {
-              action: mock.action,
+              action: mock.actionId,
               label: mock.bookedAt === undefined ? 'Book mock interview' : 'View booking',
             },
           ]
@@ -134,9 +134,9 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
 
 export function describeAbsence({ absence }: StudyPlan): string[] {
   if (!absence) return [];
-  const { missedDays, dropped } = absence;
+  const { missedDays, droppedTasks } = absence;
   return [
-    `Welcome back. I replanned around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.${dropped.length > 0 ? ` To stay within your hours, I dropped the lowest-priority work: ${formatTitles(dropped, 3)}.` : ''}`,
+    `Welcome back. I replanned around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.${droppedTasks.length > 0 ? ` To stay within your hours, I dropped the lowest-priority work: ${formatTitles(droppedTasks, 3)}.` : ''}`,
   ];
 }
 
@@ -172,7 +172,7 @@ export function buildWeekBlocks(plan: StudyPlan, requestedIndex: number): Messag
       createEditButton(plan),
     ),
     footnote(
-      `Each day also leaves time for reviews, and times are estimates.${plan.omitted.length > 0 ? ` Your hours leave no room for ${countByKind(plan.omitted) || 'extra practice'}.` : ''}`,
+      `Each day also leaves time for reviews, and times are estimates.${plan.omittedTasks.length > 0 ? ` Your hours leave no room for ${countByKind(plan.omittedTasks) || 'extra practice'}.` : ''}`,
     ),
   ];
 }
@@ -185,7 +185,7 @@ const KIND_NOUNS = {
   behavioral: 'behavioral round',
 } as const;
 
-const countByKind = (tasks: readonly Task[]): string =>
+const countByKind = (tasks: readonly StudyTask[]): string =>
   joinWithAnd(
     Object.entries(KIND_NOUNS).flatMap(([kind, noun]) => {
       const { length } = tasks.filter((task) => task.kind === kind);
@@ -203,13 +203,13 @@ export const createStudyPlanAdvisor = (sources: PlanSources): StudyPlanAdvisor =
       return {
         label: 'See what’s ahead',
         reason: 'Nothing is left in today’s plan.',
-        action: planActions.week.id(),
+        actionId: planActions.week.id(),
       };
     const total = plan.completedToday.length + plan.openToday.length;
     return {
       label: next.title,
-      reason: `It’s task ${plan.completedToday.length + 1} of ${total} in today’s plan and takes about ${formatCountWithNoun(next.minutes, 'minute')}.`,
-      action: next.action,
+      reason: `It’s task ${plan.completedToday.length + 1} of ${total} in today’s plan and takes about ${formatCountWithNoun(next.durationMinutes, 'minute')}.`,
+      actionId: next.actionId,
     };
   },
 });

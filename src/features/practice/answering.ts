@@ -30,8 +30,8 @@ export interface AnsweredQuizItem extends QuizItem {
   readonly response: LearnerResponse;
   readonly outcome: AnswerOutcome;
   /** The next due time for each grade, in epoch milliseconds. The review's own grade is the one in effect. */
-  readonly dueByGrade: Readonly<Record<FsrsGrade, number>>;
-  readonly isLast: boolean;
+  readonly dueAtByGrade: Readonly<Record<FsrsGrade, number>>;
+  readonly isLastInSession: boolean;
   /** True if points were withheld because the learner keeps answering right after the same partner. */
   readonly isSuspectedCollusion?: boolean;
 }
@@ -107,8 +107,8 @@ export function createAnswerService(
       availablePoints: 0,
       response,
       outcome,
-      dueByGrade: computeDueDates(models.getCached(review.learner), review.cardBefore, review),
-      isLast: sessionItem.position === sessionItem.session.questions.length - 1,
+      dueAtByGrade: computeDueDates(models.getCached(review.learner), review.cardBefore, review),
+      isLastInSession: sessionItem.position === sessionItem.session.questions.length - 1,
     };
   };
 

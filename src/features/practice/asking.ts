@@ -201,7 +201,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
         models.load(learner.id, now),
       ]);
       const ids = [...newIds, ...sortByForgettingRisk(due, model, now).map((card) => card.question)];
-      const selected = ids.slice(0, shouldExceedLimit ? count : Math.min(count, load.today));
+      const selected = ids.slice(0, shouldExceedLimit ? count : Math.min(count, load.dueTodayCount));
       return openSession(
         learner,
         'review',
@@ -240,7 +240,8 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
         );
       return { ...item, sessionItem: { ...item.sessionItem, draft: draftText } };
     },
-    countDueReviews: async (learner, now) => (await collectDueReviews(learner, now, dependencies)).load.today,
+    countDueReviews: async (learner, now) =>
+      (await collectDueReviews(learner, now, dependencies)).load.dueTodayCount,
     getReviewLoad: async (learner, now) => (await collectDueReviews(learner, now, dependencies)).load,
   };
 }

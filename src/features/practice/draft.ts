@@ -25,7 +25,7 @@ import {
   toQuizItemArgs,
 } from './present.ts';
 
-interface DraftContext {
+interface AnswerDraftContext {
   readonly channelRef: ChannelRef;
   /** The language model, if one is configured. */
   readonly model?: { readonly name: string };
@@ -37,7 +37,7 @@ interface DraftContext {
  */
 export function buildDraftAnswerBlocks(
   item: QuizItem,
-  { channelRef, model }: DraftContext,
+  { channelRef, model }: AnswerDraftContext,
   opinion?: string,
 ): MessageBlock[] {
   const { question, sessionItem } = item;

@@ -8,21 +8,21 @@ import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { LearningStore } from './learning-store.ts';
 
 export interface GroupProgress {
-  readonly members: number;
+  readonly memberCount: number;
   readonly topics: readonly {
     readonly topic: QuestionTopic;
     /** The members' mean readiness, from 0 to 1. Questions that a member has not seen count as zero. */
     readonly readiness: number;
-    readonly cards: number;
+    readonly cardCount: number;
   }[];
   /**
    * The least recalled questions come first. Each was seen by several members, so it reveals nothing about an
    * individual.
    */
-  readonly forgotten: readonly {
+  readonly forgottenQuestions: readonly {
     readonly question: Question;
-    readonly recall: number;
-    readonly members: number;
+    readonly recallProbability: number;
+    readonly memberCount: number;
   }[];
 }
 
@@ -58,20 +58,22 @@ export async function computeGroupProgress(
   const seenQuestions = [...byQuestion].flatMap(([id, recalls]) => {
     const question = bank.get(id);
     const recall = mean(recalls);
-    return question === undefined ? [] : [{ question, recall, members: recalls.length }];
+    return question === undefined
+      ? []
+      : [{ question, recallProbability: recall, memberCount: recalls.length }];
   });
   return {
-    members: members.length,
+    memberCount: members.length,
     topics: bank.topics.flatMap((topic) => {
       const inTopic = seenQuestions.filter((m) => m.question.topic === topic.id);
-      const cards = sumBy(inTopic, (m) => m.members);
-      const recalled = sumBy(inTopic, (m) => m.recall * m.members);
+      const cardCount = sumBy(inTopic, (m) => m.memberCount);
+      const recalled = sumBy(inTopic, (m) => m.recallProbability * m.memberCount);
       const readiness = recalled / (members.length * bank.filter({ topic: topic.id }).length);
-      return cards === 0 ? [] : [{ topic, readiness, cards }];
+      return cardCount === 0 ? [] : [{ topic, readiness, cardCount }];
     }),
-    forgotten: seenQuestions
-      .filter((m) => m.members >= MIN_GROUP_SIZE_FOR_PRIVACY)
-      .sort((a, b) => a.recall - b.recall || (a.question.id < b.question.id ? -1 : 1))
+    forgottenQuestions: seenQuestions
+      .filter((m) => m.memberCount >= MIN_GROUP_SIZE_FOR_PRIVACY)
+      .sort((a, b) => a.recallProbability - b.recallProbability || (a.question.id < b.question.id ? -1 : 1))
       .slice(0, MAX_FORGOTTEN_QUESTIONS),
   };
 }

@@ -20,20 +20,20 @@ const FORECAST_DAYS = 14;
 
 export interface ReviewWorkload {
   /** The number of due reviews within today's limit. */
-  readonly today: number;
+  readonly dueTodayCount: number;
   /** The number of due reviews that are deferred to later days. */
-  readonly backlog: number;
+  readonly backlogCount: number;
   /** The days needed to clear the backlog. This is a lower bound, because reviewed cards come due again. */
-  readonly backlogDays: number;
+  readonly daysToClearBacklog: number;
   /** The number of reviews that come due later today. */
-  readonly laterToday: number;
+  readonly laterTodayCount: number;
   /** The next day on which reviews come due, where 1 means tomorrow. */
-  readonly next?: { readonly inDays: number; readonly count: number };
+  readonly nextDue?: { readonly inDays: number; readonly count: number };
   /**
    * The number of reviews for now and for each of the following days. Those that are deferred, or that come due
    * later today, count for tomorrow.
    */
-  readonly forecast: readonly number[];
+  readonly dueCountsByDay: readonly number[];
 }
 
 /** Unless the learner has set a limit, a study plan derives it from their hours per week. */
@@ -74,10 +74,13 @@ export function computeReviewWorkload(
     const daysAhead = (Date.parse(getLearnerStudyDate(learner, at)) - Date.parse(date)) / 86_400_000;
     counts.set(daysAhead, (counts.get(daysAhead) ?? 0) + 1);
   }
-  const today = Math.min(due, Math.max(0, getDailyReviewLimit(learner, date) - done));
+  const dueTodayCount = Math.min(due, Math.max(0, getDailyReviewLimit(learner, date) - done));
   const later = counts.get(0) ?? 0;
   let days = 0;
-  for (let remaining = due > today ? due - today + later : 0; remaining > 0 && days < MAX_LOOKAHEAD_DAYS; ) {
+  for (
+    let remaining = due > dueTodayCount ? due - dueTodayCount + later : 0;
+    remaining > 0 && days < MAX_LOOKAHEAD_DAYS;
+  ) {
     const day = addDays(date, ++days);
     remaining +=
       (counts.get(days) ?? 0) -
@@ -86,16 +89,16 @@ export function computeReviewWorkload(
   const nextDueDay = Math.min(...[...counts.keys()].filter((daysAhead) => daysAhead > 0));
   const count = counts.get(nextDueDay);
   return {
-    today,
-    backlog: due - today,
-    backlogDays: days,
-    laterToday: later,
-    forecast: Array.from({ length: FORECAST_DAYS }, (_, day) =>
-      day === 0 ? today : (counts.get(day) ?? 0) + (day === 1 ? due - today + later : 0),
+    dueTodayCount,
+    backlogCount: due - dueTodayCount,
+    daysToClearBacklog: days,
+    laterTodayCount: later,
+    dueCountsByDay: Array.from({ length: FORECAST_DAYS }, (_, day) =>
+      day === 0 ? dueTodayCount : (counts.get(day) ?? 0) + (day === 1 ? due - dueTodayCount + later : 0),
     ),
-    ...(count && { next: { inDays: nextDueDay, count } }),
+    ...(count && { nextDue: { inDays: nextDueDay, count } }),
   };
 }
 
-export const formatReviewBacklog = ({ backlog, backlogDays }: ReviewWorkload): string =>
-  `${backlog} more ${backlog === 1 ? 'is' : 'are'} ${backlogDays === 1 ? 'scheduled for tomorrow' : `spread over about ${formatCountWithNoun(backlogDays, 'day')}, starting with the ones you’re most likely to forget`}.`;
+export const formatReviewBacklog = ({ backlogCount, daysToClearBacklog }: ReviewWorkload): string =>
+  `${backlogCount} more ${backlogCount === 1 ? 'is' : 'are'} ${daysToClearBacklog === 1 ? 'scheduled for tomorrow' : `spread over about ${formatCountWithNoun(daysToClearBacklog, 'day')}, starting with the ones you’re most likely to forget`}.`;

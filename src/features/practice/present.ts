@@ -97,7 +97,7 @@ export function buildQuestionBlocks(
             optionKey: getElementOrThrow(getOptionKeys(question), optionIndex),
           }),
           label: OPTION_LETTERS.charAt(i),
-          disabled: hint?.ruledOut === optionIndex,
+          disabled: hint?.ruledOutPartIndex === optionIndex,
         })),
       ),
       buttons(...secondaryButtons),
@@ -188,7 +188,7 @@ export function buildAnswerResultBlocks(
   blocks.push(...buildFollowUpBlocks(answered, remainingLength));
   if (hasRoomForSources) blocks.push(footnote(sources));
   if (options.notice !== undefined) blocks.push(text(`**${options.notice}**`));
-  const nextDueText = formatTimeUntil(answered.dueByGrade[review.grade] - now);
+  const nextDueText = formatTimeUntil(answered.dueAtByGrade[review.grade] - now);
   blocks.push(
     footnote(`Graded *${GRADE_LABELS[review.grade]}*. The next review is due ${nextDueText}.`),
     ...closing,
@@ -197,7 +197,7 @@ export function buildAnswerResultBlocks(
     options.runActionId === undefined ? [] : [{ action: options.runActionId, label: 'Run simulation' }];
   if (options.isCorrecting)
     blocks.push(
-      buildGradeButtons(answered.dueByGrade, now, (grade) =>
+      buildGradeButtons(answered.dueAtByGrade, now, (grade) =>
         quizActions.grade.id({ ...toQuizItemArgs(answered), grade }),
       ),
     );
@@ -211,7 +211,7 @@ export function buildAnswerResultBlocks(
       { action: quizActions.undo.id(toQuizItemArgs(answered)), label: 'Undo' },
       buildReportQuestionButton(answered),
     ),
-    ...(options.sessionSummary?.offers ?? []),
+    ...(options.sessionSummary?.followUpBlocks ?? []),
   );
   return blocks;
 }
@@ -260,7 +260,7 @@ export function buildSelfGradeConfirmation(answered: AnsweredQuizItem, now: numb
   const { review } = answered;
   return [
     footnote(
-      `The previous question was graded *${GRADE_LABELS[review.grade]}*. The next review is due ${formatTimeUntil(answered.dueByGrade[review.grade] - now)}.`,
+      `The previous question was graded *${GRADE_LABELS[review.grade]}*. The next review is due ${formatTimeUntil(answered.dueAtByGrade[review.grade] - now)}.`,
     ),
     buttons({ action: quizActions.undo.id(toQuizItemArgs(answered)), label: 'Undo previous' }),
   ];
@@ -268,9 +268,9 @@ export function buildSelfGradeConfirmation(answered: AnsweredQuizItem, now: numb
 
 export function buildSessionFinishedBlocks(
   item: Pick<QuizItem, 'sessionItem'>,
-  { markdown, dueCount, offers }: SessionSummary,
+  { markdown, dueCount, followUpBlocks }: SessionSummary,
 ): MessageBlock[] {
-  return [text(markdown), buttons(buildSessionEndButton(item, dueCount)), ...offers];
+  return [text(markdown), buttons(buildSessionEndButton(item, dueCount)), ...followUpBlocks];
 }
 
 export const GRADE_LABELS: Record<FsrsGrade, string> = { 1: 'Forgot', 2: 'Hard', 3: 'Good', 4: 'Easy' };
@@ -327,7 +327,7 @@ const buildGradeButtons = (
   );
 
 function buildContinueButtons(item: AnsweredQuizItem, options: AnswerResultOptions): Button[] {
-  if (!item.isLast)
+  if (!item.isLastInSession)
     return [{ action: quizActions.next.id(toQuizItemArgs(item)), label: 'Next', style: 'primary' }];
   return [buildSessionEndButton(item, options.sessionSummary?.dueCount ?? 0)];
 }

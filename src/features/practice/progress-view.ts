@@ -20,28 +20,28 @@ export function buildProgressChart(
   workload: ReviewWorkload,
   today: string,
 ): ChartViews['progress'] {
-  const { streak, seen, total } = progress;
-  const due = workload.today;
-  const frozen = new Set(streak.frozen);
+  const { streak, seenCount: seen, questionCount } = progress;
+  const due = workload.dueTodayCount;
+  const frozen = new Set(streak.frozenDays);
   const from = new Date(Date.parse(today) - CALENDAR_DAYS * 86_400_000).toISOString().slice(0, 10);
   const days = [
-    ...progress.days.map(({ day, answers }) => ({ day, count: answers })),
-    ...streak.frozen.map((day) => ({ day, count: 0, frozen: true })),
+    ...progress.dailyActivity.map(({ day, answers }) => ({ day, count: answers })),
+    ...streak.frozenDays.map((day) => ({ day, count: 0, frozen: true })),
   ]
     .filter(({ day }) => day > from && day < today)
     .sort((a, b) => (a.day < b.day ? -1 : 1));
-  const answersToday = progress.days.find(({ day }) => day === today)?.answers ?? 0;
+  const answersToday = progress.dailyActivity.find(({ day }) => day === today)?.answers ?? 0;
   return {
     title: 'Your progress',
-    subtitle: `${formatStreak(streak)} · ${seen} of ${total} questions seen · ${due === 0 ? 'nothing due now' : `${due} due now`}`,
-    topics: progress.topics.map(({ topic, total, seen: seenCount, readiness, learned }) => ({
+    subtitle: `${formatStreak(streak)} · ${seen} of ${questionCount} questions seen · ${due === 0 ? 'nothing due now' : `${due} due now`}`,
+    topics: progress.topics.map(({ topic, questionCount, seenCount, readiness, learnedCount }) => ({
       name: topic.title,
-      ...(learned > 0 && { share: readiness }),
-      note: seenCount === 0 ? 'not started' : `${seenCount} of ${total} seen`,
+      ...(learnedCount > 0 && { share: readiness }),
+      note: seenCount === 0 ? 'not started' : `${seenCount} of ${questionCount} seen`,
     })),
     days: [...days, { day: today, count: answersToday, ...(frozen.has(today) && { frozen: true }) }],
-    forecast: workload.forecast,
-    weakest: progress.weakest.map((weak) => ({
+    forecast: workload.dueCountsByDay,
+    weakest: progress.weakestQuestions.map((weak) => ({
       text: getPromptExcerpt(weak.question.prompt),
       note: formatWeakPointNote(weak),
     })),
@@ -50,32 +50,34 @@ export function buildProgressChart(
 
 export function formatProgressAltText(
   progress: LearnerProgress,
-  { today: due, forecast }: ReviewWorkload,
+  { dueTodayCount: due, dueCountsByDay }: ReviewWorkload,
   today: string,
 ): string {
-  const { weakest, seen, total, streak } = progress;
-  const week = progress.days.filter(({ day }) => day > getDateWeekBefore(today));
+  const { weakestQuestions, seenCount, questionCount, streak } = progress;
+  const week = progress.dailyActivity.filter(({ day }) => day > getDateWeekBefore(today));
   const answers = sumBy(week, (d) => d.answers);
   return [
-    `Your progress: ${seen} of ${total} questions seen, ${due} due now, ${formatStreak(streak)}.`,
+    `Your progress: ${seenCount} of ${questionCount} questions seen, ${due} due now, ${formatStreak(streak)}.`,
     'Readiness by topic:',
     ...formatTopicLines(progress),
     `In the past week, you answered ${formatCountWithNoun(answers, 'question')} on ${formatCountWithNoun(week.length, 'day')}.`,
-    `Reviews due now and on each of the next ${forecast.length - 1} days: ${forecast.join(', ')}.`,
-    ...(weakest.length > 0
+    `Reviews due now and on each of the next ${dueCountsByDay.length - 1} days: ${dueCountsByDay.join(', ')}.`,
+    ...(weakestQuestions.length > 0
       ? [
           'Weakest questions:',
-          ...weakest.map((w) => `- ${getPromptExcerpt(w.question.prompt)} (${formatWeakPointNote(w)})`),
+          ...weakestQuestions.map(
+            (w) => `- ${getPromptExcerpt(w.question.prompt)} (${formatWeakPointNote(w)})`,
+          ),
         ]
       : []),
   ].join('\n');
 }
 
 export const formatTopicLines = ({ topics }: LearnerProgress): string[] =>
-  topics.map(({ topic, total, seen, learned, readiness }) =>
-    seen === 0
+  topics.map(({ topic, questionCount, seenCount, learnedCount, readiness }) =>
+    seenCount === 0
       ? `- ${topic.title}: not started`
-      : `- ${topic.title}: ${formatRecallPercent(readiness)} ready (${learned} of ${total} learned${seen > learned ? `, ${seen - learned} in progress` : ''})`,
+      : `- ${topic.title}: ${formatRecallPercent(readiness)} ready (${learnedCount} of ${questionCount} learned${seenCount > learnedCount ? `, ${seenCount - learnedCount} in progress` : ''})`,
   );
 
 const getDateWeekBefore = (today: string): string =>
@@ -84,43 +86,48 @@ const getDateWeekBefore = (today: string): string =>
 export const getPromptExcerpt = (prompt: string): string =>
   truncateAtWord(stripMarkdown(prompt.split('\n')[0] ?? ''), 110);
 
-function formatWeakPointNote({ isLearned, recall, lapses }: LearnerProgress['weakest'][number]): string {
+function formatWeakPointNote({
+  isLearned,
+  recallProbability,
+  lapseCount,
+}: LearnerProgress['weakestQuestions'][number]): string {
   if (!isLearned) return 'not learned yet';
-  const times = lapses === 0 ? '' : lapses === 1 ? ', forgotten once' : `, forgotten ${lapses} times`;
-  return `${formatRecallPercent(recall)}${times}`;
+  const times =
+    lapseCount === 0 ? '' : lapseCount === 1 ? ', forgotten once' : `, forgotten ${lapseCount} times`;
+  return `${formatRecallPercent(recallProbability)}${times}`;
 }
 
-const formatStreak = ({ length, freezes }: LearnerProgress['streak']): string =>
-  length === 0
+const formatStreak = ({ lengthDays, remainingFreezes }: LearnerProgress['streak']): string =>
+  lengthDays === 0
     ? 'no streak'
-    : `${length}-day streak${freezes === 0 ? '' : `, ${formatCountWithNoun(freezes, 'streak freeze')} left`}`;
+    : `${lengthDays}-day streak${remainingFreezes === 0 ? '' : `, ${formatCountWithNoun(remainingFreezes, 'streak freeze')} left`}`;
 
 export function buildGroupProgressChart(group: GroupProgress): ChartViews['group'] {
   return {
     title: 'Group progress',
-    subtitle: `${group.members} members · average readiness, counting unseen questions as zero`,
-    topics: group.topics.map(({ topic, readiness, cards }) => ({
+    subtitle: `${group.memberCount} members · average readiness, counting unseen questions as zero`,
+    topics: group.topics.map(({ topic, readiness, cardCount }) => ({
       name: topic.title,
       share: readiness,
-      note: formatCountWithNoun(cards, 'card'),
+      note: formatCountWithNoun(cardCount, 'card'),
     })),
-    weakest: group.forgotten.map(({ question, recall, members }) => ({
+    weakest: group.forgottenQuestions.map(({ question, recallProbability, memberCount }) => ({
       text: getPromptExcerpt(question.prompt),
-      note: `${formatRecallPercent(recall)}, seen by ${members}`,
+      note: `${formatRecallPercent(recallProbability)}, seen by ${memberCount}`,
     })),
   };
 }
 
 export const formatGroupProgressAltText = (group: GroupProgress): string =>
   [
-    `Average readiness of this group of ${group.members} members:`,
+    `Average readiness of this group of ${group.memberCount} members:`,
     ...group.topics.map(({ topic, readiness }) => `- ${topic.title}: ${formatRecallPercent(readiness)}`),
-    ...(group.forgotten.length > 0
+    ...(group.forgottenQuestions.length > 0
       ? [
           'Weakest questions:',
-          ...group.forgotten.map(
+          ...group.forgottenQuestions.map(
             (f) =>
-              `- ${getPromptExcerpt(f.question.prompt)} (${formatRecallPercent(f.recall)}, seen by ${f.members})`,
+              `- ${getPromptExcerpt(f.question.prompt)} (${formatRecallPercent(f.recallProbability)}, seen by ${f.memberCount})`,
           ),
         ]
       : []),
@@ -137,7 +144,7 @@ export function describeForecastAccuracy(accuracy: RecallForecastAccuracy | unde
   ];
   if (calibration.length > 0)
     sentences.push(
-      `Predicted vs. actual recall: ${calibration.map((c) => `${formatRecallPercent(c.predicted)} vs. ${formatRecallPercent(c.observed)} (${c.sampleSize} reviews)`).join(', ')}.`,
+      `Predicted vs. actual recall: ${calibration.map((c) => `${formatRecallPercent(c.predictedRecall)} vs. ${formatRecallPercent(c.observedRecall)} (${c.sampleSize} reviews)`).join(', ')}.`,
     );
   if (training?.trainedLogLoss !== undefined)
     sentences.push(

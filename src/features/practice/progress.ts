@@ -5,32 +5,32 @@ import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { LearningStore } from './learning-store.ts';
 import type { DailyActivity } from './store/activity.ts';
 import { getLeaderboardPeriodKey } from './store/leaderboard-keys.ts';
-import { loadCurrentStreak, MAX_STREAK_DAYS, type Streak } from './streak.ts';
+import { loadCurrentStreak, MAX_STREAK_DAYS, type StudyStreak } from './streak.ts';
 
 export interface LearnerProgress {
   readonly topics: readonly {
     readonly topic: QuestionTopic;
-    readonly total: number;
-    readonly seen: number;
+    readonly questionCount: number;
+    readonly seenCount: number;
     /** How many of the seen questions were recalled the last time they were asked. */
-    readonly learned: number;
+    readonly learnedCount: number;
     /**
      * The share of the topic's questions, from 0 to 1, that the learner would recall now. A question that has not
      * been learned counts as zero, so one right answer cannot make a topic look ready.
      */
     readonly readiness: number;
   }[];
-  readonly seen: number;
-  readonly total: number;
-  readonly streak: Streak;
+  readonly seenCount: number;
+  readonly questionCount: number;
+  readonly streak: StudyStreak;
   /** The days with answers, most recent first. */
-  readonly days: readonly DailyActivity[];
+  readonly dailyActivity: readonly DailyActivity[];
   /** The questions that the learner is most likely to forget. */
-  readonly weakest: readonly {
+  readonly weakestQuestions: readonly {
     readonly question: Question;
-    readonly recall: number;
+    readonly recallProbability: number;
     readonly isLearned: boolean;
-    readonly lapses: number;
+    readonly lapseCount: number;
   }[];
   readonly points: { readonly week: number; readonly all: number };
 }
@@ -53,7 +53,7 @@ export async function computeLearnerProgress(
     isKnownQuestion(card: string): boolean;
   },
 ): Promise<LearnerProgress> {
-  const [allCards, days, streak, week, allTime] = await Promise.all([
+  const [allCards, dailyActivity, streak, week, allTime] = await Promise.all([
     store.cards.listByLearner(learner.id),
     store.answers.listActivity(learner.id, MAX_STREAK_DAYS),
     loadCurrentStreak(store, learner, now),
@@ -72,13 +72,13 @@ export async function computeLearnerProgress(
     const total = bank.filter({ topic: topic.id }).length;
     return {
       topic,
-      total,
-      seen: inTopic.length,
-      learned: learned.length,
+      questionCount: total,
+      seenCount: inTopic.length,
+      learnedCount: learned.length,
       readiness: sumBy(learned, (h) => h.recall / total),
     };
   });
-  const weakest = bankCards
+  const weakestQuestions = bankCards
     .filter(({ card }) => isKnownQuestion(card.question))
     // A question that was last answered wrongly is weaker than any forecast suggests.
     .sort(
@@ -90,17 +90,17 @@ export async function computeLearnerProgress(
     .slice(0, MAX_WEAK_POINTS)
     .map(({ question, recall, card }) => ({
       question,
-      recall,
+      recallProbability: recall,
       isLearned: !isCardLearningOrRelearning(card),
-      lapses: card.lapses,
+      lapseCount: card.lapses,
     }));
   return {
     topics,
-    seen: bankCards.length,
-    total: bank.questions.length,
+    seenCount: bankCards.length,
+    questionCount: bank.questions.length,
     streak,
-    days,
-    weakest,
+    dailyActivity,
+    weakestQuestions,
     points: { week: week?.points ?? 0, all: allTime?.points ?? 0 },
   };
 }

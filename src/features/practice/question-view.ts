@@ -47,7 +47,7 @@ export async function buildQuestionView(
       const score = reviews.find((one) => one.position === position)?.score;
       return score === undefined ? null : getOutcomeForScore(score);
     }),
-    hint: hint && { text: hint.text, ruledOut: getOptionKeys(question)[hint.ruledOut ?? -1] },
+    hint: hint && { text: hint.text, ruledOut: getOptionKeys(question)[hint.ruledOutPartIndex ?? -1] },
     written: describeWrittenAnswer(item),
     notice,
   };
@@ -56,10 +56,10 @@ export async function buildQuestionView(
     const dueByGrade = await learning.previewDueDates(item, context.now());
     return { ...view, solution: buildSolution(item, undefined, dueByGrade, context) };
   }
-  const { response, outcome, dueByGrade } = learning.toAnsweredItem({ ...item, review });
+  const { response, outcome, dueAtByGrade } = learning.toAnsweredItem({ ...item, review });
   return {
     ...view,
-    solution: buildSolution(item, toQuestionAnswer(question, response), dueByGrade, context),
+    solution: buildSolution(item, toQuestionAnswer(question, response), dueAtByGrade, context),
     result: {
       outcome,
       points: review.points,
@@ -118,7 +118,7 @@ function buildSolution(
     options: kind.selectionMode
       ? kind
           .getPartFeedback(question, answer, displayOrder)
-          .map(({ part, ...feedback }) => ({ ...describeOption(question, part), ...feedback }))
+          .map(({ partIndex, ...feedback }) => ({ ...describeOption(question, partIndex), ...feedback }))
       : [],
     feedback: kind.selectionMode
       ? []

@@ -58,7 +58,7 @@ const COLLUSION_THRESHOLD = 8;
 
 /** Returns whether one account appears to look up answers for another. */
 export const isCollusionSuspected = (history: PriorAnswerState): boolean =>
-  history.followCount >= COLLUSION_THRESHOLD;
+  history.closelyFollowedAnswerCount >= COLLUSION_THRESHOLD;
 
 /**
  * A first attempt earns 10 points per level and a due review earns 5. A partial or hinted answer earns half.
@@ -85,7 +85,7 @@ export function computeEarnedPoints(
 /** Returns the points that a correct answer would earn now. */
 export function computeAvailablePoints(
   { level }: Question,
-  { card, isFirstAttempt, wasUndone }: Omit<PriorAnswerState, 'followCount'>,
+  { card, isFirstAttempt, wasUndone }: Omit<PriorAnswerState, 'closelyFollowedAnswerCount'>,
   now: number,
 ): number {
   if (isFirstAttempt) return 10 * level;

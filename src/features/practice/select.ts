@@ -90,9 +90,10 @@ export function rankQuestionsByRelevance(
   return candidates
     .flatMap((candidate) => {
       const run = 'kind' in candidate ? candidate.run : candidate;
-      const isSameScenario = run !== undefined && run.scenario === focusRun?.scenario;
+      const scenarioId = 'kind' in candidate ? candidate.run?.scenario : candidate.scenarioId;
+      const isSameScenario = run !== undefined && scenarioId === focusRun?.scenario;
       const distance =
-        isSameScenario && run.preset === focusRun.preset
+        isSameScenario && run.preset === focusRun?.preset
           ? 0
           : isSameScenario || candidate.id.startsWith(`${focusRun?.scenario}-`)
             ? 1

@@ -18,7 +18,7 @@ export interface SessionSummary {
   readonly markdown: string;
   /** The number of reviews left for today. */
   readonly dueCount: number;
-  readonly offers: readonly MessageBlock[];
+  readonly followUpBlocks: readonly MessageBlock[];
 }
 
 /** The repositories that the closing message of a session reads and writes. */
@@ -39,24 +39,28 @@ export async function buildSessionSummary(
   context: SummaryContext,
 ): Promise<SessionSummary> {
   const { answers, ...summary } = await describeSession(session, context);
-  return { ...summary, offers: answers.length > 0 ? await buildSetupOffers(session, context) : [] };
+  return { ...summary, followUpBlocks: answers.length > 0 ? await buildSetupOffers(session, context) : [] };
 }
 
 /** Returns the summary without its one-time offers, and the answers that it is based on. It writes nothing. */
 export async function describeSession(session: PracticeSession, context: SummaryContext) {
   const { store, learning, learner, now } = context;
-  const [answers, { length }, load] = await Promise.all([
+  const [answers, { lengthDays }, load] = await Promise.all([
     learning.listSessionReviews(session),
     loadCurrentStreak(store, learner, now()),
     learning.getReviewLoad(learner, now()),
   ]);
   const streak =
-    length === 0 ? '' : length === 1 ? 'You’ve started a streak.' : `You’re on a **${length}-day** streak.`;
+    lengthDays === 0
+      ? ''
+      : lengthDays === 1
+        ? 'You’ve started a streak.'
+        : `You’re on a **${lengthDays}-day** streak.`;
   const result =
     session.questions.length > 1 && answers.length > 0 ? formatSessionResult(answers, learning.bank) : '';
   return {
     markdown: `${result}\n${`${streak} ${formatUpcomingReviews(load)}`.trim()}`.trim(),
-    dueCount: load.today,
+    dueCount: load.dueTodayCount,
     answers,
   };
 }
@@ -78,15 +82,18 @@ function formatSessionResult(answers: readonly Review[], { topics }: QuestionBan
 }
 
 function formatUpcomingReviews(load: ReviewWorkload): string {
-  const { today, backlog, laterToday, next } = load;
-  if (backlog > 0)
-    return `${today > 0 ? `You have ${today} to review today.` : 'You’ve finished today’s reviews.'} ${formatReviewBacklog(load)}`;
+  const { dueTodayCount, backlogCount, laterTodayCount, nextDue } = load;
+  if (backlogCount > 0)
+    return `${dueTodayCount > 0 ? `You have ${dueTodayCount} to review today.` : 'You’ve finished today’s reviews.'} ${formatReviewBacklog(load)}`;
   const times = [
-    ...(today > 0 ? [`${today} now`] : []),
-    ...(laterToday > 0 ? [`${laterToday} later today`] : []),
-    ...(next ? [`${next.count} ${next.inDays === 1 ? 'tomorrow' : `in ${next.inDays} days`}`] : []),
+    ...(dueTodayCount > 0 ? [`${dueTodayCount} now`] : []),
+    ...(laterTodayCount > 0 ? [`${laterTodayCount} later today`] : []),
+    ...(nextDue
+      ? [`${nextDue.count} ${nextDue.inDays === 1 ? 'tomorrow' : `in ${nextDue.inDays} days`}`]
+      : []),
   ];
-  const freeDayNote = today + laterToday === 0 && next?.inDays !== 1 ? 'No reviews are due tomorrow. ' : '';
+  const freeDayNote =
+    dueTodayCount + laterTodayCount === 0 && nextDue?.inDays !== 1 ? 'No reviews are due tomorrow. ' : '';
   return `${freeDayNote}${times.length > 0 ? `Upcoming reviews: ${times.join(', ')}.` : ''}`;
 }
 

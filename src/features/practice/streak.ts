@@ -14,16 +14,16 @@ export const MAX_STREAK_DAYS = 1000;
 const DAYS_PER_FREEZE = 7;
 const MAX_FREEZES = 2;
 
-export interface Streak {
+export interface StudyStreak {
   /**
    * The number of consecutive days with an answer. Frozen days and rest days keep the streak but do not add
    * to it.
    */
-  readonly length: number;
+  readonly lengthDays: number;
   /** The missed days that a freeze covered, earliest first. */
-  readonly frozen: readonly string[];
+  readonly frozenDays: readonly string[];
   /** The number of unused freeze days. */
-  readonly freezes: number;
+  readonly remainingFreezes: number;
 }
 
 /**
@@ -31,7 +31,7 @@ export interface Streak {
  * milliseconds.
  */
 interface ActiveDay {
-  readonly day: number;
+  readonly dayNumber: number;
   readonly firstAnswerAt: number;
   readonly lastAnswerAt: number;
 }
@@ -51,7 +51,7 @@ export function computeStreak(
   today: string,
   now = Number.POSITIVE_INFINITY,
   restPeriods?: readonly StudyDaysOffSchedule[],
-): Streak {
+): StudyStreak {
   const byDay = new Map<string, ActiveDay>();
   for (const {
     day,
@@ -62,12 +62,12 @@ export function computeStreak(
     if (day > today && (lastAnswerAt > now || lastAnswerAt === UNKNOWN_TIMES.lastAnswerAt)) continue;
     const existing = byDay.get(day) ?? UNKNOWN_TIMES;
     byDay.set(day, {
-      day: Date.parse(day) / DAY_MS,
+      dayNumber: Date.parse(day) / DAY_MS,
       firstAnswerAt: Math.min(existing.firstAnswerAt, firstAnswerAt),
       lastAnswerAt: Math.max(existing.lastAnswerAt, lastAnswerAt),
     });
   }
-  const sorted = [...byDay.values()].sort((a, b) => a.day - b.day);
+  const sorted = [...byDay.values()].sort((a, b) => a.dayNumber - b.dayNumber);
   return countConsecutiveDays(sorted, Date.parse(today) / DAY_MS, now, restPeriods);
 }
 
@@ -81,21 +81,21 @@ function computeStreakInBestZone(
   hours: readonly number[],
   now: number,
   restPeriods?: readonly StudyDaysOffSchedule[],
-): Streak {
+): StudyStreak {
   const sorted = hours.filter((hour) => hour * HOUR_MS <= now).sort((a, b) => a - b);
   return UTC_OFFSET_HOURS.map((offsetHours) => {
     const days: ActiveDay[] = [];
     for (const hour of sorted) {
-      const day = Math.floor((hour + offsetHours) / 24);
-      if (days.at(-1)?.day !== day)
+      const dayNumber = Math.floor((hour + offsetHours) / 24);
+      if (days.at(-1)?.dayNumber !== dayNumber)
         days.push({
-          day,
+          dayNumber,
           firstAnswerAt: UNKNOWN_TIMES.firstAnswerAt,
           lastAnswerAt: UNKNOWN_TIMES.lastAnswerAt,
         });
     }
     return countConsecutiveDays(days, Math.floor((now / HOUR_MS + offsetHours) / 24), now, restPeriods);
-  }).reduce((best, streak) => (streak.length > best.length ? streak : best));
+  }).reduce((best, streak) => (streak.lengthDays > best.lengthDays ? streak : best));
 }
 
 /** `days` must be sorted and free of duplicates. */
@@ -104,9 +104,9 @@ function countConsecutiveDays(
   today: number,
   now: number,
   restPeriods?: readonly StudyDaysOffSchedule[],
-): Streak {
-  let length = 0;
-  let freezes = 0;
+): StudyStreak {
+  let lengthDays = 0;
+  let remainingFreezes = 0;
   let frozen: number[] = [];
   /** Treats the days between two active days as missed, as far as that much time really passed. */
   const applyGap = (from: ActiveDay, to: ActiveDay) => {
@@ -114,17 +114,17 @@ function countConsecutiveDays(
     const fullDaysBetween = Math.floor((to.firstAnswerAt - from.lastAnswerAt + HOUR_MS) / DAY_MS);
     const missed: number[] = [];
     for (
-      let day = Math.max(from.day + 1, to.day - fullDaysBetween);
-      day < to.day && missed.length <= freezes;
+      let day = Math.max(from.dayNumber + 1, to.dayNumber - fullDaysBetween);
+      day < to.dayNumber && missed.length <= remainingFreezes;
       day++
     )
       if (!restPeriods || !isRestDay(restPeriods, formatIsoDate(day * DAY_MS))) missed.push(day);
-    if (missed.length <= freezes) {
-      freezes -= missed.length;
+    if (missed.length <= remainingFreezes) {
+      remainingFreezes -= missed.length;
       frozen.push(...missed);
     } else {
-      length = 0;
-      freezes = 0;
+      lengthDays = 0;
+      remainingFreezes = 0;
       frozen = [];
     }
   };
@@ -132,12 +132,12 @@ function countConsecutiveDays(
   for (const active of days) {
     if (last !== undefined) applyGap(last, active);
     last = active;
-    length++;
-    if (length % DAYS_PER_FREEZE === 0) freezes = Math.min(MAX_FREEZES, freezes + 1);
+    lengthDays++;
+    if (lengthDays % DAYS_PER_FREEZE === 0) remainingFreezes = Math.min(MAX_FREEZES, remainingFreezes + 1);
   }
-  if (last !== undefined && last.day < today)
-    applyGap(last, { day: today, firstAnswerAt: now, lastAnswerAt: now });
-  return { length, frozen: frozen.map((day) => formatIsoDate(day * DAY_MS)), freezes };
+  if (last !== undefined && last.dayNumber < today)
+    applyGap(last, { dayNumber: today, firstAnswerAt: now, lastAnswerAt: now });
+  return { lengthDays, frozenDays: frozen.map((day) => formatIsoDate(day * DAY_MS)), remainingFreezes };
 }
 
 /** The streak includes answers to daily questions that are still open. */
@@ -145,7 +145,7 @@ export async function loadCurrentStreak(
   store: { readonly answers: AnswerRepository },
   { id, timezone, preferences }: Pick<Learner, 'id' | 'timezone' | 'preferences'>,
   now: number,
-): Promise<Streak> {
+): Promise<StudyStreak> {
   const ungraded = await store.answers.listUngraded(id);
   if (timezone === undefined) {
     const hours = await store.answers.listActiveHours(id);

@@ -11,7 +11,7 @@ import { MINUTE_MS } from '../../lib/durations.ts';
 import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
 import { endAndScoreRound, getWinningOptionIfKnownBeforeVoting } from './game-rules.ts';
 import type { RoundServices } from './services.ts';
-import type { RoundRecord } from './store/rounds.ts';
+import type { GroupRoundRecord } from './store/rounds.ts';
 import { buildRoundQuestion, getRoundMessageDedupeKey } from './views/question.ts';
 import { buildRoundResultMessages, renderRoundOutcomeImage } from './views/result.ts';
 
@@ -25,7 +25,7 @@ const TIMER_SLACK_MS = 5;
  * Work is charged to the round itself, so that it neither uses the last voter's turn in the queue nor can be
  * canceled by them.
  */
-const getRoundRequester = ({ id }: RoundRecord): Requester => ({
+const getRoundRequester = ({ id }: GroupRoundRecord): Requester => ({
   fairnessKey: [`round ${id}`, `round ${id}`],
 });
 
@@ -33,7 +33,11 @@ const getRoundRequester = ({ id }: RoundRecord): Requester => ({
  * Renders and uploads the answer's image while players are still thinking. If this fails, the work is redone
  * when the round ends.
  */
-export function preuploadRoundAnswerImage(round: RoundRecord, outbox: Outbox, services: RoundServices): void {
+export function preuploadRoundAnswerImage(
+  round: GroupRoundRecord,
+  outbox: Outbox,
+  services: RoundServices,
+): void {
   const option = getWinningOptionIfKnownBeforeVoting(round);
   if (option === undefined) return;
   runAsRequester(getRoundRequester(round), () =>
@@ -44,7 +48,7 @@ export function preuploadRoundAnswerImage(round: RoundRecord, outbox: Outbox, se
 }
 
 export function scheduleRoundClose(
-  { id, dueAt }: Pick<RoundRecord, 'id' | 'dueAt'>,
+  { id, dueAt }: Pick<GroupRoundRecord, 'id' | 'dueAt'>,
   services: RoundServices,
 ): void {
   if (dueAt === null) return;
@@ -134,17 +138,21 @@ async function finishUnderLease(leaseMs: number, id: number, services: RoundServ
   }
 }
 
-async function publishEnding(round: RoundRecord, outbox: Outbox, services: RoundServices): Promise<void> {
+async function publishEnding(
+  round: GroupRoundRecord,
+  outbox: Outbox,
+  services: RoundServices,
+): Promise<void> {
   const { channelRef } = round;
   const questionMessage =
     round.messageId ??
-    (await outbox.findByDedupeKey(channelRef, getRoundMessageDedupeKey(round, 'ask')))?.message;
+    (await outbox.findByDedupeKey(channelRef, getRoundMessageDedupeKey(round, 'ask')))?.messageId;
   if (questionMessage === undefined) return;
   if (round.endReason === 'played') await postResult(round, outbox, services);
-  await outbox.edit({ channelRef, message: questionMessage }, await buildRoundQuestion(round, services));
+  await outbox.edit({ channelRef, messageId: questionMessage }, await buildRoundQuestion(round, services));
 }
 
-async function postResult(round: RoundRecord, outbox: Outbox, services: RoundServices): Promise<void> {
+async function postResult(round: GroupRoundRecord, outbox: Outbox, services: RoundServices): Promise<void> {
   const { id, channelRef } = round;
   const messages = [...(round.resultMessageIds ?? [])];
   const textReplies = await buildRoundResultMessages(round, services, false);
@@ -156,13 +164,13 @@ async function postResult(round: RoundRecord, outbox: Outbox, services: RoundSer
       round.attemptCount > 1
         ? await outbox.findByDedupeKey(channelRef, requireDefined(reply.dedupeKey, 'the deduplication key'))
         : undefined;
-    messages.push((existing ?? (await outbox.post(channelRef, reply))).message);
+    messages.push((existing ?? (await outbox.post(channelRef, reply))).messageId);
     await services.store.rounds.update(id, () => ({ resultMessageIds: messages }));
   }
   const renderedReplies = await rendering;
   await Promise.all(
     renderedReplies.map((reply, i) =>
-      outbox.edit({ channelRef, message: getElementOrThrow(messages, i) }, reply),
+      outbox.edit({ channelRef, messageId: getElementOrThrow(messages, i) }, reply),
     ),
   );
 }

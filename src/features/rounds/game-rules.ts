@@ -6,13 +6,13 @@
 import { UserError } from '../../bot/command.ts';
 import { MINUTE_MS } from '../../lib/durations.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import type { RoundChange, RoundRecord } from './store/rounds.ts';
+import type { GroupRoundChange, GroupRoundRecord } from './store/rounds.ts';
 
 export const ROUND_PLAYER_LIMITS = { min: 2, max: 50 };
 /** The points for the best answer, and the amount that each piece of evidence deducts from them. */
 export const ROUND_POINTS = { bestAnswer: 100, evidenceCost: 5 };
 
-export const getRoundVotes = ({ playerActions }: RoundRecord) =>
+export const getRoundVotes = ({ playerActions }: GroupRoundRecord) =>
   playerActions.filter((play): play is typeof play & { readonly option: number } => play.action === 'vote');
 
 /**
@@ -20,7 +20,7 @@ export const getRoundVotes = ({ playerActions }: RoundRecord) =>
  * @throws UserError if it has ended. The message includes `consequence`.
  */
 export function assertRoundOpen(
-  { endReason, closesAt }: RoundRecord,
+  { endReason, closesAt }: GroupRoundRecord,
   now: number,
   consequence: string,
 ): void {
@@ -34,7 +34,12 @@ export function assertRoundOpen(
 /**
  * A later vote replaces the player's earlier one. The vote that reaches the player limit closes the round.
  */
-export function castRoundVote(round: RoundRecord, learner: number, option: number, at: number): RoundChange {
+export function castRoundVote(
+  round: GroupRoundRecord,
+  learner: number,
+  option: number,
+  at: number,
+): GroupRoundChange {
   const votes = getRoundVotes(round);
   // A redelivered vote succeeds even after the round has ended, because it was already counted.
   if (round.endReason !== 'stopped' && votes.some((one) => one.learner === learner && one.option === option))
@@ -49,15 +54,15 @@ export function castRoundVote(round: RoundRecord, learner: number, option: numbe
   };
 }
 
-export const createRoundClosingChange = (at: number): RoundChange => ({ closesAt: at, dueAt: at });
+export const createRoundClosingChange = (at: number): GroupRoundChange => ({ closesAt: at, dueAt: at });
 
 /** Each piece of evidence costs one minute, but the final minute cannot be spent. */
 export function requestIncidentEvidence(
-  round: RoundRecord,
+  round: GroupRoundRecord,
   learner: number,
   clue: number,
   at: number,
-): RoundChange {
+): GroupRoundChange {
   assertRoundOpen(round, at, 'you can’t request more evidence');
   if (round.requestedClues.some((one) => one.clue === clue))
     throw new UserError('That evidence is already posted in the channel. No extra time was deducted.');
@@ -73,7 +78,7 @@ export function requestIncidentEvidence(
 }
 
 /** Ends and scores the round. A lone player sees the answer but earns no points. */
-export function endAndScoreRound(round: RoundRecord): RoundChange {
+export function endAndScoreRound(round: GroupRoundRecord): GroupRoundChange {
   const votes = getRoundVotes(round);
   const maxPoints = ROUND_POINTS.bestAnswer - ROUND_POINTS.evidenceCost * round.requestedClues.length;
   const scored = votes.map((one) => ({
@@ -88,14 +93,14 @@ export function endAndScoreRound(round: RoundRecord): RoundChange {
 }
 
 /** Returns the option that the result will show, or undefined if that depends on the votes. */
-export const getWinningOptionIfKnownBeforeVoting = (round: RoundRecord): number | undefined =>
+export const getWinningOptionIfKnownBeforeVoting = (round: GroupRoundRecord): number | undefined =>
   round.puzzle.kind === 'incident' || round.puzzle.kind === 'duel' ? undefined : pickWinningOption(round);
 
 /**
  * Picks the most popular change in an incident, the best chosen fault in a duel, and otherwise the correct
  * answer. Ties go to the earlier vote.
  */
-function pickWinningOption(round: RoundRecord): number {
+function pickWinningOption(round: GroupRoundRecord): number {
   const { kind, options } = round.puzzle;
   const chosen = getRoundVotes(round).map(({ option }) => option);
   const countVotes = (option: number) => chosen.filter((other) => other === option).length;

@@ -71,7 +71,7 @@ export function getIncident(id: string): IncidentDefinition {
 
 function readIncident(id: string): IncidentDefinition {
   const file = `incidents/${id}.md`;
-  const { data, lines, end, getFieldLine } = parseFrontMatter(
+  const { data, lines, endLineIndex, getFieldLine } = parseFrontMatter(
     readFileSync(join(projectRoot, file), 'utf8'),
     file,
     headerSchema,
@@ -91,7 +91,7 @@ function readIncident(id: string): IncidentDefinition {
     id,
     ...data,
     cause: lines
-      .slice(end + 1)
+      .slice(endLineIndex + 1)
       .join('\n')
       .trim(),
   };

@@ -44,10 +44,10 @@ export function buildFaultPicker(
  * @throws UserError if it is not one of the given options.
  */
 export function getSelectedFault(
-  { values }: ActionInteraction,
+  { selectedValues }: ActionInteraction,
   faultOptions: readonly FaultOption[],
 ): FaultOption {
-  const faultOption = faultOptions.find(({ id }) => id === values[0]);
+  const faultOption = faultOptions.find(({ id }) => id === selectedValues[0]);
   if (faultOption) return faultOption;
   throw new UserError(
     "That fault isn't available at this point in the run. Step to an event and choose a fault from its menu.",

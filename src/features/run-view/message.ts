@@ -42,7 +42,7 @@ import { runTimelineImageJob, simulationSummaryJob, timelineAnimationJob } from 
 import type { RunViewContext, RunViewServices } from './services.ts';
 
 interface RunViewOptions {
-  readonly step?: number;
+  readonly stepIndex?: number;
 }
 
 /** Simulates a run and shows either all of it or one step. */
@@ -222,7 +222,7 @@ const getRunRequestKey = ({ user }: RunViewContext['chatEvent'], channel: string
  * channel, so check that they requested the run there.
  */
 export const runRequesterPolicy: AuthorizationPolicy<RunViewServices, ActionInteraction<ShareRunArgs>> = {
-  audience: 'the person who requested the run in that channel',
+  audienceDescription: 'the person who requested the run in that channel',
   async check({ args: { runId: run, channel } }, { chatEvent, store }) {
     if (
       chatEvent.channelRef.isDirect &&

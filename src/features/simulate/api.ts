@@ -13,11 +13,11 @@ interface RecordingComparison {
   readonly verdict: string;
   /** The command line that repeats the experiment. */
   readonly command: string;
-  readonly recording: Diagram;
-  readonly simulation: Diagram;
+  readonly recording: DiagramImage;
+  readonly simulation: DiagramImage;
 }
 
-interface Diagram {
+interface DiagramImage {
   /** A PNG as a data URL, with its size in pixels. */
   readonly image: { readonly url: string; readonly width: number; readonly height: number };
   readonly alt: string;

@@ -9,7 +9,7 @@ export interface DeadLetterJob {
   readonly id: string;
   readonly queue: string;
   readonly job: unknown;
-  readonly at: Date;
+  readonly failedAt: Date;
   readonly failureReason: string;
 }
 
@@ -176,6 +176,6 @@ const QUEUE_DEPTHS_SQL = `
   where q.dead_letter = '${DEAD_LETTER_QUEUE}' group by 1`;
 
 const DEAD_LETTERS_SQL = `
-  select id, source_name as queue, data as job, created_on as at,
+  select id, source_name as queue, data as job, created_on as "failedAt",
     coalesce(source_output->>'message', source_output#>>'{value,message}', 'unknown') as why
   from pgboss.job where name = '${DEAD_LETTER_QUEUE}' order by created_on`;

@@ -33,7 +33,7 @@ export interface SqlTableSchema {
   readonly name: string;
   readonly columns: readonly RawColumn[];
   /** The names of the columns that the rows are ordered by. */
-  readonly key: readonly string[];
+  readonly sortKeyColumns: readonly string[];
   /** The name of the integer key column, whose values the engine may generate. */
   readonly idColumn?: string;
   /** Whether SQLite keeps a sequence for the table, so that it never reuses an ID. */
@@ -65,13 +65,19 @@ function describeTable(table: SQLiteTable): SqlTableSchema {
     return {
       name,
       columns: [...rawColumns, { name: 'rowid', type: 'integer' }],
-      key: ['rowid'],
+      sortKeyColumns: ['rowid'],
       idColumn: 'rowid',
       hasAutoIncrement,
     };
   const key = primaryKeys[0]?.columns ?? columns.filter((column) => column.primary);
   const idColumn = columns.find((column) => column.primary && column.getSQLType() === 'integer')?.name;
-  return { name, columns: rawColumns, key: key.map((column) => column.name), idColumn, hasAutoIncrement };
+  return {
+    name,
+    columns: rawColumns,
+    sortKeyColumns: key.map((column) => column.name),
+    idColumn,
+    hasAutoIncrement,
+  };
 }
 
 const listIdentifiers = (names: readonly string[]): SQL =>
@@ -89,7 +95,7 @@ function selectRows(db: DatabaseConnection, { name: tableName, columns }: SqlTab
 export const readLastRow = (db: DatabaseConnection, table: SqlTableSchema): Promise<RawRow | undefined> =>
   fetchFirstRow(
     selectRows(db, table)
-      .orderBy(...table.key.map((name) => desc(sql.identifier(name))))
+      .orderBy(...table.sortKeyColumns.map((name) => desc(sql.identifier(name))))
       .limit(1),
   );
 
@@ -109,8 +115,8 @@ export async function* readTableRowsInPages(
 }
 
 async function readPage(db: DatabaseConnection, table: SqlTableSchema, after?: RawRow): Promise<RawRow[]> {
-  const key = listIdentifiers(table.key);
-  const isAfter = after && sql`(${key}) > ${table.key.map((name) => after[name])}`;
+  const key = listIdentifiers(table.sortKeyColumns);
+  const isAfter = after && sql`(${key}) > ${table.sortKeyColumns.map((name) => after[name])}`;
   const lengths = table.columns
     .filter(({ type }) => type === 'text' || type === 'blob')
     .map(({ name }) => sql`coalesce(octet_length(${sql.identifier(name)}), 0)`);
@@ -147,7 +153,7 @@ export async function insertRawTableRows(
 
 export interface TableChecksumSummary {
   readonly table: string;
-  readonly rows: number;
+  readonly rowCount: number;
   /** The SHA-256 hash of all values, as they will be after copying. */
   readonly checksum: string;
   /** The number of values that only SQLite can store unchanged, such as a fraction in an integer column or U+0000. */
@@ -160,11 +166,11 @@ export async function computeTableChecksumSummary(
   table: SqlTableSchema,
 ): Promise<TableChecksumSummary> {
   const hash = createHash('sha256');
-  let rows = 0;
+  let rowCount = 0;
   let adjustedValueCount = 0;
   for await (const readPage of readTableRowsInPages(database, table))
     for (const row of readPage) {
-      rows++;
+      rowCount++;
       const values = table.columns.map((column) => {
         const value = toPortableValue(table, row, column);
         if (value !== row[column.name]) adjustedValueCount++;
@@ -172,7 +178,7 @@ export async function computeTableChecksumSummary(
       });
       hash.update(JSON.stringify(values));
     }
-  return { table: table.name, rows, checksum: hash.digest('hex'), adjustedValueCount };
+  return { table: table.name, rowCount, checksum: hash.digest('hex'), adjustedValueCount };
 }
 
 function toPortableValue(table: SqlTableSchema, row: RawRow, column: RawColumn): unknown {
@@ -180,7 +186,7 @@ function toPortableValue(table: SqlTableSchema, row: RawRow, column: RawColumn):
   if (value === null || column.type !== 'integer')
     return typeof value === 'string' ? replaceUnstorableCharacters(value) : value;
   if (typeof value === 'number' && Number.isSafeInteger(Math.round(value))) return Math.round(value);
-  const rowKey = table.key.map((name) => `${name} = ${row[name]}`).join(' and ');
+  const rowKey = table.sortKeyColumns.map((name) => `${name} = ${row[name]}`).join(' and ');
   throw new DatabaseOpenError(
     `${table.name}.${column.name} is not an integer where ${rowKey}; fix that row first`,
   );

@@ -29,7 +29,7 @@ export interface ModelDownloadOptions {
 export async function downloadModelFiles(modelFolder: string, options: ModelDownloadOptions): Promise<void> {
   const { hubUrl, stallTimeoutMs = 30_000, onProgress } = options;
   const files = await listInvalidFiles(modelFolder, options.files);
-  const totalBytes = sumBy(files, ({ bytes }) => bytes);
+  const totalBytes = sumBy(files, ({ sizeBytes }) => sizeBytes);
   let receivedBytes = 0;
   for (const file of files) {
     const url = new URL(
@@ -61,16 +61,16 @@ async function fetchVerifiedFile(
   try {
     const response = await fetch(url, { signal: controller.signal });
     if (!response.ok) throw new Error(`the server responded with HTTP ${response.status}`);
-    const contents = Buffer.alloc(file.bytes);
+    const contents = Buffer.alloc(file.sizeBytes);
     let length = 0;
     for await (const chunk of response.body ?? []) {
-      if (length + chunk.length > file.bytes) throw new Error('the file is larger than expected');
+      if (length + chunk.length > file.sizeBytes) throw new Error('the file is larger than expected');
       contents.set(chunk, length);
       length += chunk.length;
       stallTimer.refresh();
       onChunk(chunk.length);
     }
-    if (length < file.bytes) throw new Error(`the file ended after ${length} of ${file.bytes} bytes`);
+    if (length < file.sizeBytes) throw new Error(`the file ended after ${length} of ${file.sizeBytes} bytes`);
     if (!matchesChecksum(file, contents)) throw new Error('its SHA-256 checksum is wrong');
     return contents;
   } finally {

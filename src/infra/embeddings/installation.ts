@@ -8,7 +8,7 @@ import { projectRoot } from '../content-loader.ts';
 export interface ModelFile {
   /** The path in the Hugging Face repository and in the model's folder. */
   readonly path: string;
-  readonly bytes: number;
+  readonly sizeBytes: number;
   readonly sha256: string;
 }
 
@@ -23,17 +23,17 @@ export const MODEL_REVISION = '751bff37182d3f1213fa05d7196b954e230abad9';
 export const MODEL_FILES = {
   tokenizerConfig: {
     path: 'tokenizer_config.json',
-    bytes: 366,
+    sizeBytes: 366,
     sha256: '9261e7d79b44c8195c1cada2b453e55b00aeb81e907a6664974b4d7776172ab3',
   },
   tokenizer: {
     path: 'tokenizer.json',
-    bytes: 711_661,
+    sizeBytes: 711_661,
     sha256: 'da0e79933b9ed51798a3ae27893d3c5fa4a201126cef75586296df9b4d2c62a0',
   },
   weights: {
     path: 'onnx/model_quantized.onnx',
-    bytes: 22_972_370,
+    sizeBytes: 22_972_370,
     sha256: 'afdb6f1a0e45b715d0bb9b11772f032c399babd23bfc31fed1c170afc848bdb1',
   },
 } as const satisfies Record<string, ModelFile>;

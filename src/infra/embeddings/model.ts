@@ -22,14 +22,14 @@ interface EmbedOptions {
    * Names a large, fixed set of texts, such as `lessons`. Its vectors are saved on disk under this name, and the call may
    * take minutes, so no user should wait for it. Never use it for what users wrote.
    */
-  readonly corpus?: string;
+  readonly corpusName?: string;
 }
 
 export interface EmbeddingModelParts {
   readonly name: string;
   /** Is never called concurrently. It returns `undefined` on failure and must not reject. */
   embedText(text: string): Promise<Float32Array | undefined>;
-  readonly corpora: CorpusStore;
+  readonly corpusStore: CorpusStore;
   /** The limit for a whole call, including its time in the queue. */
   readonly timeoutMs: number;
 }
@@ -58,7 +58,7 @@ const MAX_CACHED_VECTORS = 16_000;
 export function createEmbeddingModel({
   name,
   embedText,
-  corpora,
+  corpusStore,
   timeoutMs,
 }: EmbeddingModelParts): EmbeddingModel {
   // The keys are hashes, so that the cache doesn't retain what users wrote.
@@ -114,13 +114,13 @@ export function createEmbeddingModel({
 
   return {
     name,
-    async embed(texts, { corpus } = {}) {
-      if (corpus === undefined)
+    async embed(texts, { corpusName } = {}) {
+      if (corpusName === undefined)
         return texts.length > MAX_TEXTS_PER_CALL ? undefined : embedAll(texts, timeoutMs);
-      const saved = await corpora.load(corpus, texts);
+      const saved = await corpusStore.load(corpusName, texts);
       if (saved) return saved;
       const vectors = await embedAll(texts, CORPUS_TIMEOUT_MS);
-      if (vectors) corpora.save(corpus, texts, vectors);
+      if (vectors) corpusStore.save(corpusName, texts, vectors);
       return vectors;
     },
   };

@@ -38,7 +38,7 @@ export async function openEmbeddingModel(
     ...createEmbeddingModel({
       name: MODEL_NAME,
       embedText,
-      corpora: createCorpusStore(modelFolder),
+      corpusStore: createCorpusStore(modelFolder),
       timeoutMs,
     }),
     close,

@@ -23,8 +23,8 @@ export interface LanguageModel {
 export interface LanguageModelEndpoint {
   /** The base URL, which ends in `/v1` on most servers. */
   readonly url: string;
-  readonly name: string;
-  readonly key: string | undefined;
+  readonly modelName: string;
+  readonly apiKey: string | undefined;
   /**
    * The total time allowed for an answer, including the fallback request. Users are waiting, so keep it
    * short.
@@ -43,7 +43,7 @@ const COOLDOWN_MS = 60_000;
  * @param onFailure Receives the reason for a failure, which never contains user input and is safe to log.
  */
 export function createLanguageModelClient(
-  { url, name, key, timeoutMs = DEFAULT_TIMEOUT_MS }: LanguageModelEndpoint,
+  { url, modelName, apiKey, timeoutMs = DEFAULT_TIMEOUT_MS }: LanguageModelEndpoint,
   now: () => number,
   onFailure: (reason: string) => void,
 ): LanguageModel {
@@ -66,17 +66,17 @@ export function createLanguageModelClient(
   };
 
   return {
-    name,
+    name: modelName,
     async ask(instructions, data, schema) {
       if (now() < cooldownUntil) return undefined;
       const signal = AbortSignal.timeout(timeoutMs);
       for (const isPlain of needsPlainRequest ? [true] : [false, true]) {
         try {
           const reply = await requestChatCompletion(
-            { url, key },
+            { url, key: apiKey },
             isPlain
-              ? buildPlainRequest(name, instructions, data, schema)
-              : buildStructuredRequest(name, instructions, data, schema),
+              ? buildPlainRequest(modelName, instructions, data, schema)
+              : buildStructuredRequest(modelName, instructions, data, schema),
             signal,
           );
           const answer = parseLlmJsonReply(reply, schema);

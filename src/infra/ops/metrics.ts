@@ -146,13 +146,13 @@ function recordMeasurement(
 ) {
   switch (measurement.type) {
     case 'acknowledgment':
-      return instruments.acknowledgements.labels(measurement.platform).observe(measurement.ms / 1000);
+      return instruments.acknowledgements.labels(measurement.platform).observe(measurement.durationMs / 1000);
     case 'request':
       instruments.requests.labels(measurement.platform, measurement.command, 'failed').inc(0);
       instruments.requests.labels(measurement.platform, measurement.command, measurement.outcome).inc();
-      return instruments.durations.labels(measurement.command).observe(measurement.ms / 1000);
+      return instruments.durations.labels(measurement.command).observe(measurement.durationMs / 1000);
     case 'queue-depth':
-      return instruments.depth.labels(measurement.queue).inc(measurement.change);
+      return instruments.depth.labels(measurement.queue).inc(measurement.depthChange);
     case 'overload-rejection':
       return instruments.rejected.labels(measurement.platform, measurement.limit).inc();
     case 'silent-overload-rejection':
@@ -171,7 +171,7 @@ function recordMeasurement(
       // The duration comes from the platform, and a counter throws on negative or infinite values.
       return instruments.waited
         .labels(measurement.platform)
-        .inc(Number.isFinite(measurement.ms) ? Math.max(0, measurement.ms) / 1000 : 0);
+        .inc(Number.isFinite(measurement.durationMs) ? Math.max(0, measurement.durationMs) / 1000 : 0);
     case 'answer':
       return instruments.answers
         .labels(

@@ -7,7 +7,7 @@ import { BusyError } from '../../chat/user-error.ts';
 /** Proof that work was admitted. It says whose turn the work uses, and its signal aborts when the work is no longer wanted. */
 export type AdmissionTicket = Required<Pick<Requester, 'fairnessKey' | 'signal'>>;
 
-interface AdmissionLimits {
+interface JobAdmissionLimits {
   readonly maxConcurrent: number;
   /** This applies where anyone can create a new identity. */
   readonly maxPerAddress: number;
@@ -21,7 +21,7 @@ interface AdmissionLimits {
  * Creates a function that runs the current requester's task, and admits one task per user at a time. Anything that a task
  * leaves running is aborted when it ends. The function rejects with `BusyError` if a task is not admitted.
  */
-export function createAdmissionGate(limits: AdmissionLimits) {
+export function createAdmissionGate(limits: JobAdmissionLimits) {
   const active = new Set<AdmissionTicket>();
   return async <T>(work: (ticket: AdmissionTicket, otherCount: number) => Promise<T>): Promise<T> => {
     const { fairnessKey, signal } = getCurrentRequester();

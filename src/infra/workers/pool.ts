@@ -15,7 +15,7 @@ export interface WorkerPoolLimits {
   /** Beyond this many waiting jobs, users are told to try again later. Defaults to 400. */
   readonly maxQueuedJobs?: number;
   /** The CPU time that a job gets in the slow lane. Defaults to 10,000. */
-  readonly slowBudgetMs?: number;
+  readonly slowJobBudgetMs?: number;
 }
 
 export interface WorkerPoolOptions extends WorkerPoolLimits {
@@ -51,7 +51,7 @@ const MAX_SLOW_WORKLOADS = 200;
  */
 export async function createWorkerPool(options: WorkerPoolOptions): Promise<WorkerPool> {
   const { workerFile, startupCheck } = options;
-  const { maxCachedOutputs = 64, maxQueuedJobs = 400, slowBudgetMs = 10_000 } = options;
+  const { maxCachedOutputs = 64, maxQueuedJobs = 400, slowJobBudgetMs = 10_000 } = options;
   const quarterOfQueue = Math.ceil(maxQueuedJobs / 4);
   const fastLane = new QueuedWorkerThread({
     workerFile,
@@ -88,8 +88,8 @@ export async function createWorkerPool(options: WorkerPoolOptions): Promise<Work
       if (response.status !== 'timed-out') return response;
       if (workloadKey !== undefined) slowWorkloads.set(workloadKey, true);
     }
-    execution.announceWait({ budgetMs: slowBudgetMs, jobsAhead: slowLane.load });
-    const request = createRequest(job, input, slowBudgetMs);
+    execution.announceWait({ budgetMs: slowJobBudgetMs, jobsAhead: slowLane.load });
+    const request = createRequest(job, input, slowJobBudgetMs);
     return trackQueueDepth('long_runs', slowLane.run(request, requester, execution.signal));
   }
 
@@ -106,7 +106,7 @@ export async function createWorkerPool(options: WorkerPoolOptions): Promise<Work
 
     const execution = new SharedJobExecution<unknown>(async (self) => {
       try {
-        const output = unwrapResponse(await runInLanes(job, input, requester, self), slowBudgetMs);
+        const output = unwrapResponse(await runInLanes(job, input, requester, self), slowJobBudgetMs);
         const size = (job.getOutputBytes?.(output) ?? 0) + CACHE_ENTRY_OVERHEAD_BYTES;
         if (!job.skipsCache) cache.set(key, { output }, { size });
         recordOutcome(job, 'completed');
@@ -127,10 +127,10 @@ export async function createWorkerPool(options: WorkerPoolOptions): Promise<Work
   }
 
   try {
-    const request = createRequest(startupCheck, undefined, slowBudgetMs);
+    const request = createRequest(startupCheck, undefined, slowJobBudgetMs);
     unwrapResponse(
       await fastLane.run(request, getCurrentRequester(), new AbortController().signal),
-      slowBudgetMs,
+      slowJobBudgetMs,
     );
   } catch (error) {
     await close();

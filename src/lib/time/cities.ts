@@ -10,7 +10,7 @@ export interface City {
   /** The province and country, such as `Washington, United States`. */
   readonly region: string;
   /** The IANA zone name at the time the data was compiled. */
-  readonly zone: string;
+  readonly timezone: string;
   readonly population: number;
 }
 
@@ -65,14 +65,14 @@ function getCityIndex(): ReadonlyMap<string, readonly City[]> {
     readonly timezone: string | null;
   }[];
   const index = new Map<string, City[]>();
-  for (const { city: name, province, country, pop: population, timezone: zone } of rows.sort(
+  for (const { city: name, province, country, pop: population, timezone } of rows.sort(
     (a, b) => b.pop - a.pop,
   )) {
-    if (zone === null) continue;
+    if (timezone === null) continue;
     const region = [province, country].filter((part) => part && part !== name).join(', ');
     const key = normalizeName(name);
     if (!index.has(key)) index.set(key, []);
-    getOrThrow(index, key).push({ name, country: normalizeName(country), region, zone, population });
+    getOrThrow(index, key).push({ name, country: normalizeName(country), region, timezone, population });
   }
   cityIndex = index;
   return index;

@@ -165,23 +165,23 @@ function resolveZoneName(name: string): string | undefined {
 
 /** A city through which a user can choose a time zone. */
 export interface CityTimeZone {
-  readonly zone: string;
+  readonly timezone: string;
   /** The display name, such as `Hyderabad, Sind, Pakistan`. */
-  readonly name: string;
+  readonly cityName: string;
 }
 
-const toCityTimeZone = ({ name, region, zone }: City): CityTimeZone[] => {
-  const resolved = resolveZoneName(zone);
+const toCityTimeZone = ({ name, region, timezone }: City): CityTimeZone[] => {
+  const resolved = resolveZoneName(timezone);
   return resolved === undefined
     ? []
-    : [{ zone: resolved, name: region === '' ? name : `${name}, ${region}` }];
+    : [{ timezone: resolved, cityName: region === '' ? name : `${name}, ${region}` }];
 };
 
 /** Finds the cities with this name, one per time zone, largest first. */
 export function findCityTimeZones(input: string): readonly CityTimeZone[] {
   const byZone = new Map<string, CityTimeZone>();
   for (const city of findCitiesByName(input).flatMap(toCityTimeZone))
-    if (!byZone.has(city.zone)) byZone.set(city.zone, city);
+    if (!byZone.has(city.timezone)) byZone.set(city.timezone, city);
   return [...byZone.values()];
 }
 
@@ -194,13 +194,14 @@ export function resolveTimeZone(input: string): string | undefined {
   if (resolved !== undefined || name.includes('/')) return resolved;
   const [city, ...others] = findCityTimeZones(input);
   // If the largest match has a zone named after it, that zone wins, so Vancouver means the one in Canada.
-  const isZoneNamesake = city !== undefined && getZoneCity(city.zone).toLowerCase() === name.toLowerCase();
-  return others.length === 0 || isZoneNamesake ? city?.zone : undefined;
+  const isZoneNamesake =
+    city !== undefined && getZoneCity(city.timezone).toLowerCase() === name.toLowerCase();
+  return others.length === 0 || isZoneNamesake ? city?.timezone : undefined;
 }
 
 const findZoneForCity = (city: string): string | undefined =>
   listTimeZones().find((zone) => getZoneCity(zone).toLowerCase() === city) ??
-  findCityTimeZones(city)[0]?.zone;
+  findCityTimeZones(city)[0]?.timezone;
 
 /** Suggests the zone that the user may have meant, by abbreviation, then by city, then by spelling. */
 export function suggestTimeZone(input: string): string | undefined {
@@ -229,7 +230,10 @@ export function listTimeZoneCompletions(input: string, limit = 25): { label: str
     ...toOptions(listTimeZones().filter((zone) => getZoneCity(zone).toLowerCase().startsWith(word))),
     ...findCitiesByPrefix(input, limit)
       .flatMap(toCityTimeZone)
-      .map(({ zone, name }) => ({ value: zone, label: `${name} (${zone})`.slice(0, 100) })),
+      .map(({ timezone, cityName }) => ({
+        value: timezone,
+        label: `${cityName} (${timezone})`.slice(0, 100),
+      })),
     ...toOptions(listTimeZones().filter((zone) => zone.toLowerCase().includes(word))),
   ];
   return options

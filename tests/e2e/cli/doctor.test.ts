@@ -143,8 +143,8 @@ it('checks the Slack tokens, scopes, channels and multi-workspace encryption key
   );
 
   const { installations } = await closeAfterTest(openStore('file::memory:'));
-  const diagnoseMultiWorkspace = (secretKey: string, fallback?: string) =>
-    checkSlackHealth({ log, apiUrl, multiWorkspace: { secretKey, fallback, installations } }, []);
+  const diagnoseMultiWorkspace = (secretKey: string, fallbackKey?: string) =>
+    checkSlackHealth({ log, apiUrl, multiWorkspace: { secretKey, fallbackKey, installations } }, []);
   const { workspaceId } = missingChannel;
   await installations.put({
     ...createTokenKeyring('key').encrypt(workspaceId, BOT_TOKEN),

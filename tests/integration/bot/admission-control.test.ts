@@ -125,7 +125,7 @@ describe('a user who is rejected under load', () => {
     ];
     const inbox = withAdmissionControl(createInbox({ ...tools, log: silentLog }), () => false, {
       ...DEFAULT_ADMISSION_LIMITS,
-      perUser: 2,
+      maxPerUser: 2,
     });
     const take = vi.spyOn(inbox, 'accept');
     const waitUntilIdle = () => Promise.all(take.mock.results.map(({ value }) => value.done));

@@ -94,19 +94,19 @@ describe('a recovered event', () => {
     const incoming = await createPendingEvent(overrides);
     const first = await createBotThat(handler).handle(incoming);
     const secondHandler = vi.fn(repliesWith('another'));
-    for (const crashCount of [1, 7])
-      expect(await createBotThat(secondHandler).handle({ ...incoming, crashCount })).toEqual(first);
+    for (const crashedAttemptCount of [1, 7])
+      expect(await createBotThat(secondHandler).handle({ ...incoming, crashedAttemptCount })).toEqual(first);
     expect(secondHandler).not.toHaveBeenCalled();
-    expect(await getReplyText(createBotThat(secondHandler).handle({ ...incoming, crashCount: 8 }))).toContain(
-      'so I canceled it',
-    );
+    expect(
+      await getReplyText(createBotThat(secondHandler).handle({ ...incoming, crashedAttemptCount: 8 })),
+    ).toContain('so I canceled it');
   });
 
   it('does not write stale state to a message that other users also update', async () => {
     const incoming = await createPendingEvent({ kind: 'press', action: 'do:change' });
     await createBotThat(repliesWith('Ana comes')).handle(incoming);
     const redeliver = (handler: TestHandler) =>
-      getReplyText(createBotThat(handler).handle({ ...incoming, crashCount: 1 }));
+      getReplyText(createBotThat(handler).handle({ ...incoming, crashedAttemptCount: 1 }));
     expect(await redeliver(repliesWith('Ana and Ben come'))).toBe('Ana and Ben come');
     expect(await redeliver(failsWith('it is over'))).toContain('your request was completed');
   });
@@ -114,17 +114,19 @@ describe('a recovered event', () => {
   it('keeps the first reply when a process that was declared dead finishes with another', async () => {
     const incoming = await createPendingEvent();
     await createBotThat(async () => {
-      await createBotThat(repliesWith('counted')).handle({ ...incoming, crashCount: 1 });
+      await createBotThat(repliesWith('counted')).handle({ ...incoming, crashedAttemptCount: 1 });
       throw new UserError('too late');
     }).handle(incoming);
     expect(
-      await getReplyText(createBotThat(repliesWith('another')).handle({ ...incoming, crashCount: 2 })),
+      await getReplyText(
+        createBotThat(repliesWith('another')).handle({ ...incoming, crashedAttemptCount: 2 }),
+      ),
     ).toBe('counted');
   });
 
   it('is not restarted by a redelivery after it was dead-lettered', async () => {
     const [incoming, bot] = [await createPendingEvent(), createBotThat(repliesWith('anew'))];
-    await bot.handle({ ...incoming, crashCount: 8 });
+    await bot.handle({ ...incoming, crashedAttemptCount: 8 });
     expect(await bot.handle(incoming)).toBeUndefined();
   });
 
@@ -133,7 +135,7 @@ describe('a recovered event', () => {
     const answerSpy = vi.spyOn(store.deliveries, 'getStoredReply');
     onTestFinished(() => answerSpy.mockRestore());
     answerSpy.mockResolvedValueOnce(JSON.stringify({ reply: reply(text('kept')) }));
-    expect(await getReplyText(bot.handle({ ...incoming, crashCount: 1 }))).toBe('kept');
+    expect(await getReplyText(bot.handle({ ...incoming, crashedAttemptCount: 1 }))).toBe('kept');
     expect(await bot.handle(incoming)).toBeUndefined();
   });
 
@@ -143,7 +145,7 @@ describe('a recovered event', () => {
       getCurrentRequester().onProgress?.([text('half')]);
       return reply(text('whole'));
     }).handle(incoming);
-    await createBotThat(repliesWith('another')).handle({ ...incoming, crashCount: 1 }, onProgress);
+    await createBotThat(repliesWith('another')).handle({ ...incoming, crashedAttemptCount: 1 }, onProgress);
     expect(onProgress.mock.calls).toMatchObject([[{ progress: true }]]);
   });
 
@@ -151,11 +153,11 @@ describe('a recovered event', () => {
     const events = [await createPendingEvent({}, 'Eve'), await createPendingEvent()];
     await new Promise((dead) => {
       const third = createBotThat(() => new Promise(dead));
-      for (const incoming of events) void third.handle({ ...incoming, crashCount: 2 });
+      for (const incoming of events) void third.handle({ ...incoming, crashedAttemptCount: 2 });
     });
     const fourth = createBotThat(repliesWith('answered'));
     const replies = await Promise.all(
-      events.map((incoming) => getReplyText(fourth.handle({ ...incoming, crashCount: 3 }))),
+      events.map((incoming) => getReplyText(fourth.handle({ ...incoming, crashedAttemptCount: 3 }))),
     );
     expect(replies.sort()).toEqual([expect.stringContaining('so I canceled it'), 'answered']);
   });
@@ -245,7 +247,7 @@ it("clears Discord's loading state when the reply to a recovered event is empty"
   };
   const raw = { id: '1', type: 2, data: { type: 1, name: 'do' }, channel: { id: '2' }, user: { id: '3' } };
   await createInteractionHandler(parts as never)(raw as never, {
-    event: await createPendingEvent({ crashCount: 1 }),
+    event: await createPendingEvent({ crashedAttemptCount: 1 }),
     replyContext: {},
     at: 0,
   });

@@ -14,7 +14,7 @@ import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.
 const ACCEPTED_FILES_HINT = 'Upload one text file (.txt or .md, up to 1 kB).';
 const toAttachment = ({ name, bytes, size = bytes.length }: TestUpload): Attachment => ({
   name,
-  size,
+  sizeBytes: size,
   read: async () => bytes,
 });
 

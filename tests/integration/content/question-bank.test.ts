@@ -36,7 +36,7 @@ const sims = await loadScenarios();
 
 describe('question bank', () => {
   it('loads every question with a valid format and a unique id that matches its file and folder', () => {
-    expect(bank.problems).toEqual([]);
+    expect(bank.loadErrors).toEqual([]);
     expect(bank.questions.length).toBeGreaterThan(0);
   });
 

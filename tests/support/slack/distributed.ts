@@ -33,7 +33,7 @@ export async function startDistributedSlackApp(bot: Bot, installations: SlackIns
       log: silentLog,
       signingSecret: SIGNING_SECRET,
       apiUrl: server.apiUrl,
-      distribution: { ...app, installations, ...settings },
+      multiWorkspace: { ...app, installations, ...settings },
     });
     const { url, close } = await serveAdapterOverHttp(adapter);
     cleanups.push(adapter.close, close);

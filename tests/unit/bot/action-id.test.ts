@@ -9,7 +9,10 @@ import { designActions } from '../../../src/features/design/actions.ts';
 import { examActions } from '../../../src/features/exam/actions.ts';
 import { exerciseActions } from '../../../src/features/exercises/actions.ts';
 import { mockInterviewActions } from '../../../src/features/interview/actions.ts';
-import { createInterviewState, type OpenQuestion } from '../../../src/features/interview/interview.ts';
+import {
+  createInterviewState,
+  type OpenInterviewQuestion,
+} from '../../../src/features/interview/interview.ts';
 import { encodeMentionedComponents } from '../../../src/features/interview/lab/design-draft.ts';
 import { buildInterviewButtons } from '../../../src/features/interview/views/interview.ts';
 import { quizActions } from '../../../src/features/practice/actions.ts';
@@ -64,7 +67,7 @@ it('fits the longest interview buttons of every problem', () => {
   const parts = encodeMentionedComponents('CDN, ALB, Redis, DynamoDB, Postgres, SQS, Kafka, S3 and Stripe');
   const place = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
   for (const problem of getProblemCatalog().problems) {
-    const questions: OpenQuestion[] = [
+    const questions: OpenInterviewQuestion[] = [
       { kind: 'prediction' },
       { kind: 'estimate', point: problem.rubric.points.at(-1)!.id, index: 9 },
     ];

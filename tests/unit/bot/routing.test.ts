@@ -84,9 +84,9 @@ describe('a long-running request', () => {
   it('can be canceled after a restart with the old button, and stays canceled after another restart', async () => {
     const before = createTestBot();
     const event = createCommandEvent('say', 'long');
-    const startAndGetCancelEvent = async ({ handle }: typeof before, crashCount: number) => {
+    const startAndGetCancelEvent = async ({ handle }: typeof before, crashedAttemptCount: number) => {
       const notices: Reply[] = [];
-      const answered = handle({ ...event, crashCount }, (notice) => notices.push(notice));
+      const answered = handle({ ...event, crashedAttemptCount }, (notice) => notices.push(notice));
       await vi.waitFor(() => expect(notices).toHaveLength(1));
       const [button] = notices[0]!.blocks.flatMap((b) => (b.kind === 'buttons' ? b.buttons : []));
       return { cancel: createPressEvent('ana', button!.action), answered };
@@ -96,7 +96,7 @@ describe('a long-running request', () => {
     const { answered } = await startAndGetCancelEvent(after, 1);
     await after.handle(cancel);
     expect(toPlainText((await answered)!.blocks)).toBe('Canceled.');
-    const last = await createTestBot(before.finished).handle({ ...event, crashCount: 1 });
+    const last = await createTestBot(before.finished).handle({ ...event, crashedAttemptCount: 1 });
     expect(toPlainText(last!.blocks)).toBe('Canceled.');
   });
 });

@@ -8,7 +8,7 @@ import { EXPERIMENTS } from '../../../src/lab/experiments/index.ts';
 import { checkLabRecording } from '../../../src/lab/report.ts';
 import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
 
-const { recordings, problems } = loadRecordingLibrary();
+const { recordings, loadErrors: problems } = loadRecordingLibrary();
 const scenarios = await loadScenarios();
 
 it('lists every recording in the folder', () => {

@@ -41,5 +41,5 @@ it('keeps the ids of generated questions when a problem is renamed, with one gen
     expect(generators.get(`gen/design/${id}#7`)?.id).toBe(`gen/design/${id}`);
     expect(get(id)?.generatorId).toBe(id);
   }
-  expect(generators.all.filter(({ scenario }) => scenario === 'design')).toHaveLength(references.length);
+  expect(generators.all.filter(({ scenarioId }) => scenarioId === 'design')).toHaveLength(references.length);
 });

@@ -14,13 +14,13 @@ import {
 
 interface ChannelListProps {
   readonly channels: readonly string[];
-  readonly current: string;
+  readonly currentChannel: string;
   onNavigate?(): void;
 }
 
 const MAX_CHANNEL_NAME_LENGTH = 32;
 
-export function ChannelList({ channels, current, onNavigate }: ChannelListProps) {
+export function ChannelList({ channels, currentChannel, onNavigate }: ChannelListProps) {
   const unreadCounts = useChatStore((state) => state.unreadCounts);
   const [, navigate] = useLocation();
   const [isAdding, setAdding] = useState(false);
@@ -41,7 +41,7 @@ export function ChannelList({ channels, current, onNavigate }: ChannelListProps)
           <Link
             key={channel}
             href={getConversationPath({ channel })}
-            aria-current={channel === current ? 'page' : undefined}
+            aria-current={channel === currentChannel ? 'page' : undefined}
             onClick={onNavigate}
           >
             {isPrivateChannel(channel) ? <Lock /> : <Hash />}

@@ -47,7 +47,11 @@ export default function ChatPage() {
 
   const closeDrawer = () => setDrawerOpen(false);
   const channelList = (
-    <ChannelList channels={[privateChannel, ...sharedChannels]} current={channel} onNavigate={closeDrawer} />
+    <ChannelList
+      channels={[privateChannel, ...sharedChannels]}
+      currentChannel={channel}
+      onNavigate={closeDrawer}
+    />
   );
   const welcome = !isWelcomed && (
     <Welcome onSend={(line) => sendChatMessage({ channel }, line)} onDismiss={dismissWelcome} />

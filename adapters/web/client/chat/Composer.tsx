@@ -19,10 +19,10 @@ import { useSession } from '../lib/session.ts';
 import { AttachedFile, readAttachment, takeChosenFiles } from './attachments.tsx';
 import {
   type CommandUsage,
+  type CompletionSuggestion,
   describeOption,
   findCommandForFile,
   getCommandCompletions,
-  type Suggestion,
 } from './completions.ts';
 import type { Attachments } from './outbox.ts';
 import { formatChannelTitle, getConversationKey, isPrivateChannel } from './store.ts';
@@ -59,8 +59,8 @@ export function Composer({ ref, conversation, autoFocus, onSend }: ComposerProps
 
   const completions = getCommandCompletions(text, caret, commands);
   const suggestions = useSuggestions(completions, conversation, isSuggesting);
-  const activeIndex = suggestions.findIndex(({ insert, isPreselected }, i) =>
-    chosen === undefined ? i === 0 && isPreselected : insert === chosen,
+  const activeIndex = suggestions.findIndex(({ insertText, isPreselected }, i) =>
+    chosen === undefined ? i === 0 && isPreselected : insertText === chosen,
   );
   const findFileOption = (line: string) =>
     getCommandCompletions(`${line.split('\n')[0]} `, Number.POSITIVE_INFINITY, commands)
@@ -81,8 +81,8 @@ export function Composer({ ref, conversation, autoFocus, onSend }: ComposerProps
     input.current?.setSelectionRange(beforeCaret.length, beforeCaret.length);
   }
 
-  const accept = ({ insert }: Suggestion) =>
-    replaceText(text.slice(0, completions.from) + insert, text.slice(caret));
+  const accept = ({ insertText }: CompletionSuggestion) =>
+    replaceText(text.slice(0, completions.replaceFromIndex) + insertText, text.slice(caret));
 
   function attach(files: readonly File[]) {
     const [first] = files;
@@ -113,9 +113,9 @@ export function Composer({ ref, conversation, autoFocus, onSend }: ComposerProps
     if (active && (key === 'Enter' || key === 'Tab')) accept(active);
     else if (key === 'Enter') send();
     else if (isOpen && key === 'Escape') setSuggesting(false);
-    else if (isOpen && key === 'ArrowDown') setChosen(suggestions[activeIndex + 1]?.insert ?? null);
+    else if (isOpen && key === 'ArrowDown') setChosen(suggestions[activeIndex + 1]?.insertText ?? null);
     else if (isOpen && key === 'ArrowUp')
-      setChosen((active ? suggestions[activeIndex - 1] : suggestions.at(-1))?.insert ?? null);
+      setChosen((active ? suggestions[activeIndex - 1] : suggestions.at(-1))?.insertText ?? null);
     else if (key === 'ArrowUp' && text === '' && lastSent) replaceText(lastSent);
     else return;
     event.preventDefault();

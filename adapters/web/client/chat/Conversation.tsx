@@ -109,9 +109,9 @@ function ConversationView({
                   <Message
                     key={message.id}
                     message={message}
-                    previous={messages[i - 1]}
+                    previousMessage={messages[i - 1]}
                     isBlockHidden={i < lastRepeat ? isRepeatedBlock : undefined}
-                    openThread={conversation.thread}
+                    openThreadId={conversation.thread}
                     isBusy={repliesInProgress.some((reply) => reply.message === message.id)}
                   />
                 ))}

@@ -7,9 +7,9 @@ import { getConversationPath, isPrivateChannel } from './store.ts';
 
 interface MessageProps {
   readonly message: WebChatMessage;
-  readonly previous: WebChatMessage | undefined;
+  readonly previousMessage: WebChatMessage | undefined;
   /** The id of the thread in which the message is shown, if any. */
-  readonly openThread: string | undefined;
+  readonly openThreadId: string | undefined;
   /** True while the bot works on an edit of this message. */
   readonly isBusy: boolean;
   isBlockHidden?(block: WebChatMessage['blocks'][number]): boolean;
@@ -22,21 +22,21 @@ const DAY_FORMAT = new Intl.DateTimeFormat(undefined, { weekday: 'long', month: 
 
 export const Message = memo(function Message({
   message,
-  previous,
-  openThread,
+  previousMessage,
+  openThreadId,
   isBusy,
   isBlockHidden,
 }: MessageProps) {
   const { id, from, at, to, channel, replies, typed } = message;
   const day = DAY_FORMAT.format(at);
   const time = TIME_FORMAT.format(at);
-  const startsDay = !previous || DAY_FORMAT.format(previous.at) !== day;
+  const startsDay = !previousMessage || DAY_FORMAT.format(previousMessage.at) !== day;
   const isGrouped =
     !startsDay &&
-    previous.from.id === from.id &&
-    previous.to === to &&
-    previous.id !== openThread &&
-    at - previous.at < GROUPING_WINDOW_MS;
+    previousMessage.from.id === from.id &&
+    previousMessage.to === to &&
+    previousMessage.id !== openThreadId &&
+    at - previousMessage.at < GROUPING_WINDOW_MS;
   const isPrivate = to !== undefined && !isPrivateChannel(channel);
   const threadPath = getConversationPath({ channel, thread: id });
   const replyCount = (replies?.count ?? 0) + (replies?.own ?? 0);
@@ -45,7 +45,7 @@ export const Message = memo(function Message({
     bot: from.bot,
     grouped: isGrouped,
     private: isPrivate,
-    'thread-root': id === openThread,
+    'thread-root': id === openThreadId,
   };
 
   // An edit can remove or disable the focused control, which would send a keyboard user back to the top of the page.
@@ -96,7 +96,7 @@ export const Message = memo(function Message({
                 !isBlockHidden?.(block) && <MessageBlock key={i} block={block} message={message} />,
             )
           )}
-          {!openThread && replies && (
+          {!openThreadId && replies && (
             <Link href={threadPath} className="button thread-link">
               <MessageSquare />
               <b dir="auto">{replies.title ?? 'Thread'}</b>
@@ -104,7 +104,7 @@ export const Message = memo(function Message({
             </Link>
           )}
         </div>
-        {!openThread && !replies && !isPrivate && (
+        {!openThreadId && !replies && !isPrivate && (
           <Link
             href={threadPath}
             className="button start-thread"

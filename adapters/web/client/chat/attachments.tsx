@@ -18,7 +18,7 @@ export async function readAttachment(files: readonly File[], constraints: FileCo
   let content = new Uint8Array();
   const attachments = files.map((file) => ({
     name: file.name,
-    size: file.size,
+    sizeBytes: file.size,
     async read(maxBytes: number) {
       content = new Uint8Array(await file.slice(0, maxBytes + 1).arrayBuffer());
       return content;

@@ -4,15 +4,15 @@ import type { WebAutocompleteQuery } from '../../wire.ts';
 
 export interface CommandCompletions {
   /** A suggestion replaces the text from this index up to the caret. */
-  readonly from: number;
-  readonly suggestions: readonly Suggestion[];
+  readonly replaceFromIndex: number;
+  readonly suggestions: readonly CompletionSuggestion[];
   readonly usage?: CommandUsage;
   /** Set if the server can suggest more values. */
   readonly query?: Omit<WebAutocompleteQuery, 'channel' | 'thread'>;
 }
 
-export interface Suggestion {
-  readonly insert: string;
+export interface CompletionSuggestion {
+  readonly insertText: string;
   readonly label: string;
   readonly detail?: string;
   /** True if it finishes the word being typed, so that Enter accepts it without the user selecting it first. */
@@ -30,12 +30,12 @@ export interface CommandUsage {
   readonly help: string;
 }
 
-interface Token {
+interface CommandToken {
   readonly word: string;
-  readonly index: number;
+  readonly startIndex: number;
 }
 
-const NO_COMPLETIONS: CommandCompletions = { from: 0, suggestions: [] };
+const NO_COMPLETIONS: CommandCompletions = { replaceFromIndex: 0, suggestions: [] };
 const MAX_SUGGESTIONS = 12;
 
 export function getCommandCompletions(
@@ -48,13 +48,13 @@ export function getCommandCompletions(
   const [first, ...args] = tokenize(line);
   const name = first?.word.slice(1).toLowerCase() ?? '';
   const [subToken, ...subArgs] = args;
-  if (!subToken) return { from: 0, suggestions: suggestNames(name, commands, '/') };
+  if (!subToken) return { replaceFromIndex: 0, suggestions: suggestNames(name, commands, '/') };
   const command = commands.find((candidate) => candidate.name === name);
   if (!command) return NO_COMPLETIONS;
   if (!command.subcommands) return completeOptions({ name }, command.options, args);
   if (subArgs.length === 0)
     return {
-      from: subToken.index,
+      replaceFromIndex: subToken.startIndex,
       suggestions: suggestNames(subToken.word, command.subcommands),
       usage: {
         command: `/${name}`,
@@ -69,20 +69,20 @@ export function getCommandCompletions(
 }
 
 /** Splits a line into words. The last token is the one at the caret, and is empty after a space. */
-function tokenize(line: string): Token[] {
+function tokenize(line: string): CommandToken[] {
   const tokens = [...line.matchAll(/(?:[^\s"']|"[^"]*"?|'[^']*'?)+/g)].map(({ 0: word, index }) => ({
     word,
-    index,
+    startIndex: index,
   }));
   const last = tokens.at(-1);
-  const endsInWord = last && last.index + last.word.length === line.length;
-  return endsInWord ? tokens : [...tokens, { word: '', index: line.length }];
+  const endsInWord = last && last.startIndex + last.word.length === line.length;
+  return endsInWord ? tokens : [...tokens, { word: '', startIndex: line.length }];
 }
 
 function completeOptions(
   command: { readonly name: string; readonly subcommand?: string },
   options: readonly CommandOptionSpec[],
-  tokens: readonly Token[],
+  tokens: readonly CommandToken[],
 ): CommandCompletions {
   const given: Record<string, string> = {};
   const findPositional = () =>
@@ -96,14 +96,14 @@ function completeOptions(
     else if (option) given[option.name] = flag ? 'on' : unquote(word);
   }
 
-  const { word, index } = tokens.at(-1) ?? { word: '', index: 0 };
+  const { word, startIndex } = tokens.at(-1) ?? { word: '', startIndex: 0 };
   const named = findNamed(word);
   const current = named ?? findPositional();
   const prefixLength = named ? named.name.length + 1 : 0;
   const typed = unquote(word.slice(prefixLength));
   const choices = current?.type === 'boolean' ? ['on', 'off'] : (current?.choices ?? []);
   const valueSuggestions = findMatches(typed, choices, (choice) => choice).map((choice) => ({
-    insert: formatValue(choice),
+    insertText: formatValue(choice),
     label: choice,
     isPreselected: isPrefix(typed, choice),
   }));
@@ -112,12 +112,12 @@ function completeOptions(
     (option) => !named && given[option.name] === undefined && (option !== current || option.hasAutocomplete),
   );
   const nameSuggestions = findMatches(typed, remaining, ({ name }) => name).map(({ name, summary }) => ({
-    insert: `${name}=`,
+    insertText: `${name}=`,
     label: `${name}=`,
     detail: summary,
   }));
   return {
-    from: index + prefixLength,
+    replaceFromIndex: startIndex + prefixLength,
     suggestions: [...valueSuggestions, ...nameSuggestions].slice(0, MAX_SUGGESTIONS),
     usage: {
       command: `/${command.name} ${command.subcommand ?? ''}`.trim(),
@@ -137,9 +137,9 @@ const suggestNames = (
   typed: string,
   commands: readonly Pick<CommandSpec, 'name' | 'summary'>[],
   prefix = '',
-): Suggestion[] =>
+): CompletionSuggestion[] =>
   findMatches(typed, commands, ({ name }) => name).map(({ name, summary }) => ({
-    insert: `${prefix}${name} `,
+    insertText: `${prefix}${name} `,
     label: `${prefix}${name}`,
     detail: summary,
     isPreselected: isPrefix(typed, name),

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { SelectOption } from '../../../../src/chat/index.ts';
 import type { ConversationRef } from '../../wire.ts';
 import { requestJson } from '../lib/http.ts';
-import { type CommandCompletions, formatValue, type Suggestion } from './completions.ts';
+import { type CommandCompletions, type CompletionSuggestion, formatValue } from './completions.ts';
 
 /** The pause in typing after which the server is asked. */
 const DEBOUNCE_MS = 120;
@@ -13,7 +13,7 @@ export function useSuggestions(
   { suggestions, query }: CommandCompletions,
   conversation: ConversationRef,
   isEnabled: boolean,
-): readonly Suggestion[] {
+): readonly CompletionSuggestion[] {
   const request = isEnabled && query ? JSON.stringify({ ...query, ...conversation }) : undefined;
   const [response, setResponse] = useState<{ request: string; options: readonly SelectOption[] }>();
   useEffect(() => {
@@ -35,7 +35,7 @@ export function useSuggestions(
   if (!isEnabled) return [];
   const fromServer = (response && response.request === request ? response.options : []).map(
     ({ value, label, description }) => ({
-      insert: formatValue(value),
+      insertText: formatValue(value),
       label,
       detail: description ?? (label === value ? undefined : value),
     }),

@@ -2,7 +2,7 @@ import './filtered-table.css';
 import type { ChangeEvent, ReactNode } from 'react';
 import { Link, useLocation, useSearchParams } from 'wouter';
 
-interface Filter<Item> {
+interface TableFilter<Item> {
   /** The menu's name. In lowercase, it is also the query parameter. */
   readonly label: string;
   /** The menu's options, keyed by the values that `read` returns. */
@@ -12,9 +12,9 @@ interface Filter<Item> {
 
 interface FilteredTableProps<Item> {
   /** The plural name of the items, such as `exercises`. */
-  readonly noun: string;
+  readonly itemNoun: string;
   readonly items: readonly Item[];
-  readonly filters: readonly Filter<NoInfer<Item>>[];
+  readonly filters: readonly TableFilter<NoInfer<Item>>[];
   getSearchText(item: Item): string;
   /** The header cells. */
   readonly header: ReactNode;
@@ -24,7 +24,7 @@ interface FilteredTableProps<Item> {
 
 /** A table with a search box and filter menus, whose values are kept in the URL. */
 export function FilteredTable<Item>({
-  noun,
+  itemNoun,
   items,
   filters,
   getSearchText,
@@ -54,8 +54,8 @@ export function FilteredTable<Item>({
       <search className="toolbar">
         <input
           type="search"
-          aria-label={`Search ${noun}`}
-          placeholder={`Search ${noun}`}
+          aria-label={`Search ${itemNoun}`}
+          placeholder={`Search ${itemNoun}`}
           {...bindParam('q')}
         />
         {filters.map(({ label, options }) => (
@@ -75,7 +75,7 @@ export function FilteredTable<Item>({
       <div className="card">
         {matches.length === 0 ? (
           <p className="no-matches">
-            No {noun} match these filters. <Link href={path}>Show all {noun}</Link>
+            No {itemNoun} match these filters. <Link href={path}>Show all {itemNoun}</Link>
           </p>
         ) : (
           <table>

@@ -5,20 +5,27 @@ import { useStoredText } from '../lib/storage.ts';
 
 interface SplitPanesProps {
   /** Identifies the layout, whose size is remembered in the browser. */
-  readonly name: string;
+  readonly layoutName: string;
   /** The accessible name of the divider. */
   readonly label: string;
   readonly direction: 'row' | 'column';
   /** The first pane's share of the space until the user moves the divider. */
-  readonly defaultPercent: number;
-  readonly first: ReactNode;
-  readonly second: ReactNode;
+  readonly defaultFirstPanePercent: number;
+  readonly firstPane: ReactNode;
+  readonly secondPane: ReactNode;
 }
 
 /** Two panes that fill their container. Drag the divider or use the arrow keys on it, and double-click to reset it. */
-export function SplitPanes({ name, label, direction, defaultPercent, first, second }: SplitPanesProps) {
-  const [stored, setStored] = useStoredText(`split/${name}`);
-  const size = `${Number(stored) || defaultPercent}%`;
+export function SplitPanes({
+  layoutName,
+  label,
+  direction,
+  defaultFirstPanePercent,
+  firstPane,
+  secondPane,
+}: SplitPanesProps) {
+  const [stored, setStored] = useStoredText(`split/${layoutName}`);
+  const size = `${Number(stored) || defaultFirstPanePercent}%`;
   const panelId = useId();
   const panel = usePanelRef();
   // A panel reads its default size only once, but the name and the default change while the panes are open.
@@ -32,10 +39,10 @@ export function SplitPanes({ name, label, direction, defaultPercent, first, seco
       }
     >
       <Panel id={panelId} panelRef={panel} defaultSize={size} minSize="20%" maxSize="85%">
-        {first}
+        {firstPane}
       </Panel>
       <Separator aria-label={label} disableDoubleClick onDoubleClick={() => setStored(undefined)} />
-      <Panel>{second}</Panel>
+      <Panel>{secondPane}</Panel>
     </Group>
   );
 }

@@ -3,16 +3,16 @@ import { type KeyboardEvent, type ReactNode, useId } from 'react';
 interface TabsProps<Id extends string> {
   readonly label: string;
   readonly tabs: readonly { readonly id: Id; readonly label: ReactNode; readonly content: ReactNode }[];
-  readonly selected: Id;
+  readonly selectedId: Id;
   onSelect(id: Id): void;
 }
 
 /** Tabs that fill their container. Hidden panels stay mounted, so that editors keep their state. */
-export function Tabs<Id extends string>({ label, tabs, selected, onSelect }: TabsProps<Id>) {
+export function Tabs<Id extends string>({ label, tabs, selectedId, onSelect }: TabsProps<Id>) {
   const prefix = useId();
   const selectNeighbor = ({ key }: KeyboardEvent) => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
-    const tab = step && tabs.at((tabs.findIndex(({ id }) => id === selected) + step) % tabs.length);
+    const tab = step && tabs.at((tabs.findIndex(({ id }) => id === selectedId) + step) % tabs.length);
     if (!tab) return;
     onSelect(tab.id);
     document.getElementById(`${prefix}${tab.id}`)?.focus();
@@ -26,9 +26,9 @@ export function Tabs<Id extends string>({ label, tabs, selected, onSelect }: Tab
             type="button"
             role="tab"
             id={`${prefix}${id}`}
-            aria-selected={id === selected}
+            aria-selected={id === selectedId}
             aria-controls={`${prefix}${id}-panel`}
-            tabIndex={id === selected ? 0 : -1}
+            tabIndex={id === selectedId ? 0 : -1}
             onClick={() => onSelect(id)}
           >
             {label}
@@ -41,7 +41,7 @@ export function Tabs<Id extends string>({ label, tabs, selected, onSelect }: Tab
           role="tabpanel"
           id={`${prefix}${id}-panel`}
           aria-labelledby={`${prefix}${id}`}
-          hidden={id !== selected}
+          hidden={id !== selectedId}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard.
           tabIndex={0}
         >

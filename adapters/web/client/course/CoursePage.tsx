@@ -54,7 +54,7 @@ export default function CoursePage() {
         <>
           {progress && <NextReading lessons={lessons} progress={progress} />}
           {topics.map((topic, i) => (
-            <Topic key={topic.id} number={i + 1} topic={topic} progress={progress} />
+            <Topic key={topic.id} topicNumber={i + 1} topic={topic} progress={progress} />
           ))}
         </>
       )}
@@ -90,17 +90,17 @@ function NextReading({
 }
 
 interface TopicProps {
-  readonly number: number;
+  readonly topicNumber: number;
   readonly topic: CourseOutline['topics'][number];
   readonly progress: ReadingProgress | undefined;
 }
 
-function Topic({ number, topic: { title, lessons }, progress }: TopicProps) {
+function Topic({ topicNumber, topic: { title, lessons }, progress }: TopicProps) {
   return (
     <section className="topic">
       <header>
         <span className="number" aria-hidden>
-          {number}
+          {topicNumber}
         </span>
         <h2>{title}</h2>
         {progress && (

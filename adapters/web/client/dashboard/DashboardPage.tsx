@@ -98,14 +98,14 @@ function Stats({ progress }: { readonly progress: ProgressOverview }) {
   );
 }
 
-interface StatProps {
+interface DashboardStatProps {
   readonly Icon: LucideIcon;
   readonly label: string;
   readonly value: string;
   readonly children: ReactNode;
 }
 
-function Stat({ Icon, label, value, children }: StatProps) {
+function Stat({ Icon, label, value, children }: DashboardStatProps) {
   return (
     <div className="card">
       <dt>

@@ -27,7 +27,14 @@ import type { DesignDiagramResult } from '../../../../src/features/design/api.ts
 import { IconButton } from '../components/IconButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
-import { type CallRoute, layOutGraph, measureBounds, NODE_SIZE, routeCall, toDesignGraph } from './layout.ts';
+import {
+  type CallEdgeRoute,
+  layOutGraph,
+  measureBounds,
+  NODE_SIZE,
+  routeCall,
+  toDesignGraph,
+} from './layout.ts';
 
 /** A component is identified by its name, and a call by its index. */
 export type DesignSelection = string | number | undefined;
@@ -47,13 +54,13 @@ interface DesignCanvasProps {
   onDrag(positions: DraggedPositions): void;
 }
 
-type CallEdgeType = Edge<{ route: CallRoute }, 'call'>;
+type CallEdgeType = Edge<{ route: CallEdgeRoute }, 'call'>;
 
 function CallEdge({ data, label, markerEnd }: EdgeProps<CallEdgeType>) {
-  const { path = '', labelPosition } = data?.route ?? {};
+  const { svgPath = '', labelPosition } = data?.route ?? {};
   return (
     <BaseEdge
-      path={path}
+      path={svgPath}
       markerEnd={markerEnd}
       label={labelPosition && label}
       labelX={labelPosition?.x}
@@ -98,7 +105,7 @@ function Canvas({
   const positions = new Map(
     design.components.map(({ name }, i) => [
       name,
-      draggedPositions.get(name) ?? layout.positions[i] ?? { x: 0, y: 0 },
+      draggedPositions.get(name) ?? layout.nodePositions[i] ?? { x: 0, y: 0 },
     ]),
   );
   const getPosition = (name: string) => positions.get(name) ?? { x: 0, y: 0 };
@@ -130,7 +137,7 @@ function Canvas({
       type: 'call',
       source: findId(from),
       target: findId(to),
-      label: failure?.label || layout.labels[i],
+      label: failure?.label || layout.edgeLabels[i],
       selected: selection === i,
       className: `${async ? 'async' : ''} ${failure ? 'failing' : ''}`,
       ariaLabel: `Call from ${from} to ${to}${failure ? ', failing' : ''}`,
@@ -153,7 +160,7 @@ function Canvas({
   };
   const fitAfterChange = useEffectEvent(fitView);
   const fitKey = JSON.stringify([
-    layout.positions,
+    layout.nodePositions,
     width,
     height,
     flow.viewportInitialized,

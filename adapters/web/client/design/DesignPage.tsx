@@ -15,15 +15,15 @@ import { designApi } from './useDesignRun.ts';
 export default function DesignPage() {
   const { design: id } = useParams<{ design?: string }>();
   const query = designApi.useQuery('design/open', id ? { id } : null, { revalidateOnFocus: false });
-  if (!id) return <DesignEditor storageKey="scratch" original={STARTER_DESIGN_TEXT} />;
+  if (!id) return <DesignEditor storageKey="scratch" originalText={STARTER_DESIGN_TEXT} />;
   if (!query.data) return <PendingPage query={query} />;
   const { text, faults } = query.data;
   return (
     <DesignEditor
       key={id}
       storageKey={`saved/${id}`}
-      original={text}
-      replayId={faults.length > 0 ? id : undefined}
+      originalText={text}
+      replayDesignId={faults.length > 0 ? id : undefined}
     />
   );
 }
@@ -31,12 +31,12 @@ export default function DesignPage() {
 interface DesignEditorProps {
   readonly storageKey: string;
   /** A saved design never changes, so edits go into a draft. */
-  readonly original: string;
-  readonly replayId?: string;
+  readonly originalText: string;
+  readonly replayDesignId?: string;
 }
 
-function DesignEditor({ storageKey, original, replayId }: DesignEditorProps) {
-  const [text = original, setText, isSaved] = useDraft(`design/${storageKey}`);
+function DesignEditor({ storageKey, originalText, replayDesignId }: DesignEditorProps) {
+  const [text = originalText, setText, isSaved] = useDraft(`design/${storageKey}`);
   const [isListOpen, setIsListOpen] = useState(false);
   useDocumentTitle('Design lab');
   return (
@@ -46,7 +46,7 @@ function DesignEditor({ storageKey, original, replayId }: DesignEditorProps) {
         text={text}
         onChange={setText}
         storageKey={storageKey}
-        replayId={replayId}
+        replayDesignId={replayDesignId}
         actions={
           <>
             {!isSaved && (
@@ -54,7 +54,7 @@ function DesignEditor({ storageKey, original, replayId }: DesignEditorProps) {
                 This browser can’t store your draft. Run the design to save it.
               </span>
             )}
-            {text !== original && (
+            {text !== originalText && (
               <ResetDesignButton
                 description="This discards your edits and restores the original design."
                 onReset={() => setText(undefined)}

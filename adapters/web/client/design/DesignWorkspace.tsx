@@ -44,7 +44,7 @@ export interface DesignWorkspaceProps {
   /** False hides Run, Break and Load test, for example where an interview runs the design itself. */
   readonly canRun?: boolean;
   /** The id of a saved design whose faults the user can replay. */
-  readonly replayId?: string;
+  readonly replayDesignId?: string;
   /** Extra buttons for the toolbar. */
   readonly actions?: ReactNode;
   /** Called after a run. The result has the id under which the design was saved. */
@@ -107,7 +107,7 @@ function Workspace({
   onChange,
   storageKey,
   canRun = true,
-  replayId,
+  replayDesignId,
   actions,
   onRun,
 }: DesignWorkspaceProps) {
@@ -336,8 +336,8 @@ function Workspace({
               <Gauge />
               Load test
             </button>
-            {replayId && (
-              <button type="button" onClick={() => run({ type: 'replay', id: replayId })}>
+            {replayDesignId && (
+              <button type="button" onClick={() => run({ type: 'replay', id: replayDesignId })}>
                 Replay saved fault
               </button>
             )}
@@ -392,7 +392,7 @@ function Workspace({
             <Tabs<PaneId>
               label="Design panels"
               tabs={tabs}
-              selected={(tabs.find(({ id }) => id === tab) ?? tabs[0])?.id ?? 'help'}
+              selectedId={(tabs.find(({ id }) => id === tab) ?? tabs[0])?.id ?? 'help'}
               onSelect={setTab}
             />
           </>

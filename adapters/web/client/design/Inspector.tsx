@@ -103,7 +103,7 @@ function DesignForm({ design, assumptions, isReadOnly, onSelect, onEdit }: Inspe
               key={index}
               label={target ? `SLO ${index + 1}` : 'Add an SLO'}
               value={target}
-              list={examplesId}
+              datalistId={examplesId}
               placeholder={target ? 'Leave empty to remove' : 'p99 < 300 ms'}
               onCommit={(value) => onEdit({ type: 'set-target', index, value })}
             />
@@ -170,8 +170,8 @@ function ComponentForm(props: InspectorProps & { readonly component: DesignCompo
           Object.entries(settings).filter(([setting]) => !defaultedSettings.includes(setting)),
         )}
         defaults={settings}
-        common={[...capacitySettings, 'requestRate', 'processingTime', 'hitRate']}
-        ineffective={listIneffectiveSettings(component)}
+        commonSettingNames={[...capacitySettings, 'requestRate', 'processingTime', 'hitRate']}
+        ineffectiveReasons={listIneffectiveSettings(component)}
         isReadOnly={isReadOnly}
         onCommit={(setting, value) => onEdit({ type: 'set-component', name, setting, value })}
       >
@@ -235,7 +235,7 @@ function CallForm(props: InspectorProps & { readonly call: DesignCall; readonly 
       <SettingFields
         definitions={CALL_FIELDS}
         values={getCallSettingValues(call)}
-        common={['onMiss', 'async', 'onReads', 'onWrites', 'timeout', 'retries']}
+        commonSettingNames={['onMiss', 'async', 'onReads', 'onWrites', 'timeout', 'retries']}
         isReadOnly={isReadOnly}
         onCommit={(setting, value) => onEdit({ type: 'set-call', index, setting, value })}
       />
@@ -249,9 +249,9 @@ interface SettingFieldsProps {
   readonly values: Readonly<Record<string, DesignSettingValue | undefined>>;
   readonly defaults?: Readonly<Record<string, DesignSettingValue>>;
   /** The settings that are shown even without a value. */
-  readonly common: readonly string[];
+  readonly commonSettingNames: readonly string[];
   /** The reasons why settings have no effect. */
-  readonly ineffective?: Readonly<Partial<Record<string, string>>>;
+  readonly ineffectiveReasons?: Readonly<Partial<Record<string, string>>>;
   readonly isReadOnly: boolean;
   onCommit(setting: string, value: string): void;
   readonly children?: ReactNode;
@@ -261,15 +261,17 @@ function SettingFields({
   definitions,
   values,
   defaults,
-  common,
-  ineffective,
+  commonSettingNames,
+  ineffectiveReasons,
   isReadOnly,
   onCommit,
   children,
 }: SettingFieldsProps) {
   // The split is fixed when the form opens, so that a field does not move while it has the focus.
   const [shown] = useState(() =>
-    Object.keys(definitions).filter((name) => common.includes(name) || values[name] !== undefined),
+    Object.keys(definitions).filter(
+      (name) => commonSettingNames.includes(name) || values[name] !== undefined,
+    ),
   );
   const renderFields = (isShown: boolean) =>
     Object.entries(definitions)
@@ -278,7 +280,7 @@ function SettingFields({
         const { param, phrase } = definition;
         const format = (value: DesignSettingValue | undefined) =>
           value === undefined ? '' : formatDesignSettingValue(param, value);
-        const reason = values[name] !== undefined && ineffective?.[name];
+        const reason = values[name] !== undefined && ineffectiveReasons?.[name];
         return (
           <Field
             key={name}
@@ -338,20 +340,20 @@ function getSettingLabel(name: string, { phrase, param }: ComponentSetting<unkno
   );
 }
 
-interface FieldProps {
+interface InspectorFieldProps {
   readonly label: string;
   readonly value: string;
   readonly hint?: string;
   readonly placeholder?: string;
   /** The id of a list of suggestions. */
-  readonly list?: string;
+  readonly datalistId?: string;
   /** Turns the field into a checkbox or a menu, depending on the type. */
   readonly param?: ComponentSetting<unknown>['param'];
   /** Called on Enter or blur. If it throws, the field shows the error and keeps what was typed. */
   onCommit(value: string): void;
 }
 
-function Field({ label, value, hint, placeholder, list, param, onCommit }: FieldProps) {
+function Field({ label, value, hint, placeholder, datalistId, param, onCommit }: InspectorFieldProps) {
   const id = useId();
   const [typed, setTyped] = useState<string>();
   const [error, setError] = useState('');
@@ -387,7 +389,7 @@ function Field({ label, value, hint, placeholder, list, param, onCommit }: Field
           {...shared}
           value={typed ?? value}
           placeholder={placeholder}
-          list={list}
+          list={datalistId}
           autoComplete="off"
           spellCheck={false}
           maxLength={200}

@@ -2,7 +2,7 @@ import { CircleCheck, CircleHelp, CircleX, History, TriangleAlert, Wrench } from
 import { Link } from 'wouter';
 import { capitalize } from '../../../../src/lib/text.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
-import type { CompletedRun } from './useDesignRun.ts';
+import type { CompletedDesignRun } from './useDesignRun.ts';
 
 const STATUSES = {
   met: { Icon: CircleCheck, tone: 'success', word: 'Met' },
@@ -11,7 +11,7 @@ const STATUSES = {
 } as const;
 
 interface ResultsProps {
-  readonly run: CompletedRun;
+  readonly run: CompletedDesignRun;
   /** The design has been edited since the run. */
   readonly isStale: boolean;
   onRunAgain(): void;

@@ -16,25 +16,29 @@ const MAX_ROUTED = { components: 20, calls: 30 };
 /** This bounds the time that the simpler layout takes. Further calls are drawn, but do not affect positions. */
 const MAX_RANKED_CALLS = 100;
 
-export interface CallRoute {
+export interface CallEdgeRoute {
   /** An SVG path. */
-  readonly path: string;
+  readonly svgPath: string;
   /** It is absent if there is no room for a label. */
   readonly labelPosition?: DiagramPoint;
 }
 
 export interface DesignLayout {
   /** One position for each component, and one label and route for each call. */
-  readonly positions: readonly DiagramPoint[];
-  readonly labels: readonly string[];
-  readonly routes: readonly CallRoute[];
+  readonly nodePositions: readonly DiagramPoint[];
+  readonly edgeLabels: readonly string[];
+  readonly routes: readonly CallEdgeRoute[];
 }
 
 /** Everything that a layout depends on. Most edits leave it unchanged, so they need no new layout. */
 export interface DesignGraph {
   readonly nodeCount: number;
-  /** `from` and `to` are indexes of components. */
-  readonly edges: readonly { readonly from: number; readonly to: number; readonly label: string }[];
+  /** `sourceIndex` and `targetIndex` are indexes of components. */
+  readonly edges: readonly {
+    readonly sourceIndex: number;
+    readonly targetIndex: number;
+    readonly label: string;
+  }[];
 }
 
 export function toDesignGraph(design: Design): DesignGraph {
@@ -45,42 +49,45 @@ export function toDesignGraph(design: Design): DesignGraph {
       const phrases = formatCallPhrases(design, call);
       const label =
         phrases.length > MAX_LABEL_LENGTH ? `${phrases.slice(0, MAX_LABEL_LENGTH - 1)}…` : phrases;
-      return { from: findIndex(call.from), to: findIndex(call.to), label };
+      return { sourceIndex: findIndex(call.from), targetIndex: findIndex(call.to), label };
     }),
   };
 }
 
 /** Lays out a graph as chat's diagrams are, within `width` pixels if possible. */
 export function layOutGraph({ nodeCount, edges }: DesignGraph, width: number): DesignLayout {
-  const labels = edges.map(({ label }) => label);
+  const edgeLabels = edges.map(({ label }) => label);
   const boxes = Array.from({ length: nodeCount }, () => NODE_SIZE);
-  if (nodeCount === 0) return { positions: [], labels, routes: [] };
+  if (nodeCount === 0) return { nodePositions: [], edgeLabels, routes: [] };
   if (nodeCount > MAX_ROUTED.components || edges.length > MAX_ROUTED.calls) {
     const graph = new Graph().setGraph({ ranksep: 70, nodesep: 30 });
     for (const [i, box] of boxes.entries()) graph.setNode(String(i), { ...box });
-    for (const { from, to } of edges.slice(0, MAX_RANKED_CALLS)) graph.setEdge(String(from), String(to), {});
+    for (const { sourceIndex, targetIndex } of edges.slice(0, MAX_RANKED_CALLS))
+      graph.setEdge(String(sourceIndex), String(targetIndex), {});
     layout(graph);
     const centers: DiagramPoint[] = boxes.map((_, i) => graph.node(String(i)));
-    return { positions: centers.map(({ x, y }) => ({ x, y })), labels, routes: [] };
+    return { nodePositions: centers.map(({ x, y }) => ({ x, y })), edgeLabels, routes: [] };
   }
-  const arrows = edges.map((edge) => ({
-    ...edge,
-    width: edge.label === '' ? 0 : edge.label.length * LABEL_CHARACTER_WIDTH + 12,
+  const arrows = edges.map(({ sourceIndex, targetIndex, label }) => ({
+    from: sourceIndex,
+    to: targetIndex,
+    label,
+    width: label === '' ? 0 : label.length * LABEL_CHARACTER_WIDTH + 12,
   }));
   // Arrows of the same style would share a segment, and then a click could not tell them apart.
   const placement = placeDiagram({ boxes, frames: [], arrows }, width, String);
   return {
-    positions: placement.boxes.map(({ x, y }) => ({ x, y })),
-    labels,
+    nodePositions: placement.boxes.map(({ x, y }) => ({ x, y })),
+    edgeLabels,
     routes: placement.arrows.map((corners, i) => ({
-      path: `M${corners.map(({ x, y }) => `${x},${y}`).join('L')}`,
+      svgPath: `M${corners.map(({ x, y }) => `${x},${y}`).join('L')}`,
       labelPosition: placement.labels[i],
     })),
   };
 }
 
 /** Connects the facing sides of two nodes, for calls that the automatic layout did not route. */
-export function routeCall(from: DiagramPoint, to: DiagramPoint): CallRoute {
+export function routeCall(from: DiagramPoint, to: DiagramPoint): CallEdgeRoute {
   const { width, height } = NODE_SIZE;
   const isVertical = Math.abs(to.y - from.y) - height > Math.min(20, Math.abs(to.x - from.x) - width);
   const isForward = isVertical ? to.y > from.y : to.x > from.x;
@@ -89,7 +96,7 @@ export function routeCall(from: DiagramPoint, to: DiagramPoint): CallRoute {
       ? { x: x + width / 2, y: isFarSide ? y + height : y, side: isFarSide ? Position.Bottom : Position.Top }
       : { x: isFarSide ? x + width : x, y: y + height / 2, side: isFarSide ? Position.Right : Position.Left };
   const [source, target] = [findPort(from, isForward), findPort(to, !isForward)];
-  const [path, x, y] = getSmoothStepPath({
+  const [svgPath, x, y] = getSmoothStepPath({
     sourceX: source.x,
     sourceY: source.y,
     sourcePosition: source.side,
@@ -97,7 +104,7 @@ export function routeCall(from: DiagramPoint, to: DiagramPoint): CallRoute {
     targetY: target.y,
     targetPosition: target.side,
   });
-  return { path, labelPosition: { x, y } };
+  return { svgPath, labelPosition: { x, y } };
 }
 
 export function measureBounds(positions: readonly DiagramPoint[]): DiagramRect {

@@ -5,14 +5,14 @@ import { useJsonDraft } from '../lib/drafts.ts';
 
 export const designApi = createApiClient<DesignApi>();
 
-export interface CompletedRun {
+export interface CompletedDesignRun {
   /** The design as it was when it ran. */
   readonly text: string;
   readonly experiment: DesignExperiment;
   readonly result: DesignRunResult;
 }
 
-const isCompletedRun = ({ text, experiment, result }: CompletedRun): boolean =>
+const isCompletedRun = ({ text, experiment, result }: CompletedDesignRun): boolean =>
   [text, experiment.type, result.headline, result.cost.total].every((part) => typeof part === 'string') &&
   [
     result.faults,

@@ -36,7 +36,7 @@ export default function ExerciseListPage() {
       }
     >
       <FilteredTable
-        noun="exercises"
+        itemNoun="exercises"
         items={exercises}
         getSearchText={({ title, topic }) => `${title} ${topic}`}
         filters={[

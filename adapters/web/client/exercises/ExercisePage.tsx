@@ -2,7 +2,7 @@ import './exercise-workspace.css';
 import type { EditorView } from '@codemirror/view';
 import { useRef, useState } from 'react';
 import { useParams, useSearchParams } from 'wouter';
-import type { ExerciseDetails, Solution } from '../../../../src/features/exercises/api.ts';
+import type { ExerciseDetails, ExerciseSolution } from '../../../../src/features/exercises/api.ts';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { SplitPanes } from '../components/SplitPanes.tsx';
@@ -40,7 +40,7 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
   const openTab = (tab: string, attempt = attemptId) =>
     setParams({ tab, ...(attempt && { attempt }) }, { replace: true });
 
-  async function submit(solution: Solution) {
+  async function submit(solution: ExerciseSolution) {
     setConsoleTab('result');
     const result = await submission.submit(solution);
     // The user may have left the page while the tests ran.
@@ -57,11 +57,11 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
   const hasResults = exercise.attemptCount > 0 || submission.isGrading || submission.result !== undefined;
   const codeColumn = (
     <SplitPanes
-      name="exercise/editor"
+      layoutName="exercise/editor"
       label="Editor height"
       direction="column"
-      defaultPercent={hasResults ? 58 : 80}
-      first={
+      defaultFirstPanePercent={hasResults ? 58 : 80}
+      firstPane={
         <SolutionEditor
           exercise={exercise}
           language={language}
@@ -71,11 +71,11 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
           onSubmit={submit}
         />
       }
-      second={
+      secondPane={
         <div className="exercise-pane">
           <Tabs
             label="Test results"
-            selected={consoleTab}
+            selectedId={consoleTab}
             onSelect={setConsoleTab}
             tabs={[
               {
@@ -129,15 +129,15 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
       <Tabs
         label="Exercise"
         tabs={tabs}
-        selected={tabs.find(({ id }) => id === requestedTab)?.id ?? 'description'}
+        selectedId={tabs.find(({ id }) => id === requestedTab)?.id ?? 'description'}
         onSelect={openTab}
       />
     </div>
   );
   // The simulator needs more room than the instructions do.
   const layout = isRunOpen
-    ? { name: 'exercise/run', defaultPercent: 66 }
-    : { name: 'exercise/brief', defaultPercent: 44 };
+    ? { layoutName: 'exercise/run', defaultFirstPanePercent: 66 }
+    : { layoutName: 'exercise/brief', defaultFirstPanePercent: 44 };
   return (
     <div className="exercise-workspace">
       {isWide ? (
@@ -145,8 +145,8 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
           {...layout}
           label="Width of the left pane"
           direction="row"
-          first={mainPane}
-          second={codeColumn}
+          firstPane={mainPane}
+          secondPane={codeColumn}
         />
       ) : (
         mainPane

@@ -2,7 +2,11 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { Download, Info, Play, RotateCcw, Square } from 'lucide-react';
 import { type RefObject, useEffect, useMemo, useState } from 'react';
-import type { EditorLanguage, ExerciseDetails, Solution } from '../../../../src/features/exercises/api.ts';
+import type {
+  EditorLanguage,
+  ExerciseDetails,
+  ExerciseSolution,
+} from '../../../../src/features/exercises/api.ts';
 import { CodeEditor } from '../components/CodeEditor.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { IconButton } from '../components/IconButton.tsx';
@@ -19,7 +23,7 @@ interface SolutionEditorProps {
   readonly submission: Submission;
   readonly viewRef: RefObject<EditorView | null>;
   onLanguageChange(language: string): void;
-  onSubmit(solution: Solution): void;
+  onSubmit(solution: ExerciseSolution): void;
 }
 
 /** The editor and its toolbar. It opens with the draft, or else the last attempt, or else the starter. */

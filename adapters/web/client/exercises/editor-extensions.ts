@@ -3,7 +3,7 @@ import { indentUnit } from '@codemirror/language';
 import { type Diagnostic, linter, lintGutter } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import type { ApiReferenceEntry, EditorLanguage } from '../../../../src/features/exercises/api.ts';
-import type { SavedResult } from './useSubmission.ts';
+import type { SavedSubmissionResult } from './useSubmission.ts';
 
 /** Downloads a language's highlighting, indentation and completion. */
 export async function loadLanguageSupport(
@@ -29,7 +29,7 @@ export async function loadLanguageSupport(
 }
 
 /** Marks the line of a compile or runtime error for as long as the editor holds the code that was submitted. */
-export function markErrorLine(result: SavedResult | undefined): Extension {
+export function markErrorLine(result: SavedSubmissionResult | undefined): Extension {
   const { line, detail = '' } = result?.report.problem ?? {};
   return [
     lintGutter(),

@@ -1,6 +1,6 @@
 import type { ExerciseDetails } from '../../../../src/features/exercises/api.ts';
 import { exerciseApi } from './api.ts';
-import type { SavedResult } from './useSubmission.ts';
+import type { SavedSubmissionResult } from './useSubmission.ts';
 
 /** A replay occupies the grader, and always gives the same result. */
 const LOAD_ONCE = { revalidateIfStale: false, revalidateOnFocus: false, revalidateOnReconnect: false };
@@ -11,7 +11,7 @@ const LOAD_ONCE = { revalidateIfStale: false, revalidateOnFocus: false, revalida
  */
 export function useFailingRun(
   { attempts, attemptCount }: ExerciseDetails,
-  result: SavedResult | undefined,
+  result: SavedSubmissionResult | undefined,
   selectedAttemptId: string | null,
 ) {
   const [latest] = attempts;

@@ -1,7 +1,11 @@
 /** Submits solutions, and remembers the last result across reloads and tabs. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { ExerciseDetails, Solution, SubmissionResult } from '../../../../src/features/exercises/api.ts';
+import type {
+  ExerciseDetails,
+  ExerciseSolution,
+  SubmissionResult,
+} from '../../../../src/features/exercises/api.ts';
 import type { GradeReport } from '../../../../src/grader/report-types.ts';
 import { formatThousands } from '../../../../src/lib/format.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
@@ -9,8 +13,8 @@ import { useJsonDraft } from '../lib/drafts.ts';
 import { ConnectionError } from '../lib/http.ts';
 import { exerciseApi } from './api.ts';
 
-export interface SavedResult extends SubmissionResult {
-  readonly solution: Solution;
+export interface SavedSubmissionResult extends SubmissionResult {
+  readonly solution: ExerciseSolution;
   /** How many attempts there were once this one had been graded. A higher count means that it is out of date. */
   readonly attemptCount: number;
 }
@@ -20,7 +24,7 @@ interface GradingState {
   readonly controller?: AbortController;
   readonly progress?: GradeReport;
   /** Why the last submission has no complete result. */
-  readonly interruption?: string;
+  readonly interruptionMessage?: string;
 }
 
 const INTERRUPTIONS = {
@@ -47,7 +51,7 @@ function swapGradingMarker(exerciseId: string): string | undefined {
 /** The state of each exercise. It lives outside the page, so that grading continues while the user reads a lesson. */
 const useGradingStates = create<Readonly<Record<string, GradingState>>>(() => {
   const exerciseId = swapGradingMarker('');
-  return exerciseId ? { [exerciseId]: { interruption: INTERRUPTIONS.reloaded } } : {};
+  return exerciseId ? { [exerciseId]: { interruptionMessage: INTERRUPTIONS.reloaded } } : {};
 });
 
 let isUnloading = false;
@@ -59,13 +63,13 @@ window.addEventListener('pageshow', () => {
   isUnloading = false;
 });
 
-const isSavedResult = ({ report, solution }: SavedResult): boolean =>
+const isSavedResult = ({ report, solution }: SavedSubmissionResult): boolean =>
   typeof solution.source === 'string' && [report.stages, report.checks].every(Array.isArray);
 
 /** @param refresh Reloads `exercise`. */
 export function useSubmission(exercise: ExerciseDetails, refresh: () => unknown) {
   const { id, attemptCount, maxSourceLength } = exercise;
-  const { controller, progress, interruption } = useGradingStates((states) => states[id]) ?? {};
+  const { controller, progress, interruptionMessage } = useGradingStates((states) => states[id]) ?? {};
   const [saved, setSaved] = useJsonDraft(`exercise/${id}/result`, isSavedResult);
   const setState = (state: GradingState) => useGradingStates.setState({ [id]: state });
 
@@ -74,19 +78,19 @@ export function useSubmission(exercise: ExerciseDetails, refresh: () => unknown)
     if (saved && saved.attemptCount > attemptCount) refresh();
   }, [saved, attemptCount, refresh]);
   useEffect(() => {
-    if (!interruption) return;
+    if (!interruptionMessage) return;
     const timer = setTimeout(refresh, REFRESH_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [interruption, refresh]);
+  }, [interruptionMessage, refresh]);
 
   /** Resolves with the result, or with undefined if there is no complete one. It never rejects. */
-  async function submit(solution: Solution): Promise<SubmissionResult | undefined> {
+  async function submit(solution: ExerciseSolution): Promise<SubmissionResult | undefined> {
     if (controller) return undefined;
     const { length } = solution.source;
     if (length > maxSourceLength) {
       const [actual, limit] = [length, maxSourceLength].map(formatThousands);
       setState({
-        interruption: `Your solution has ${actual} characters, but the limit is ${limit}. It wasn’t submitted.`,
+        interruptionMessage: `Your solution has ${actual} characters, but the limit is ${limit}. It wasn’t submitted.`,
       });
       return undefined;
     }
@@ -109,7 +113,7 @@ export function useSubmission(exercise: ExerciseDetails, refresh: () => unknown)
       if (isStopped && report?.problem)
         save({ report, notice: 'Grading stopped early, so these results are partial.' }, attemptCount + 1);
       const stopReason = request.signal.aborted ? INTERRUPTIONS.canceled : INTERRUPTIONS.disconnected;
-      setState({ interruption: isStopped ? stopReason : getErrorText(error) });
+      setState({ interruptionMessage: isStopped ? stopReason : getErrorText(error) });
       return undefined;
     } finally {
       if (!isUnloading) swapGradingMarker('');
@@ -119,7 +123,7 @@ export function useSubmission(exercise: ExerciseDetails, refresh: () => unknown)
   return {
     isGrading: controller !== undefined,
     progress,
-    interruption,
+    interruption: interruptionMessage,
     /** It is undefined if the latest attempt came from chat or from another browser. */
     result: saved && saved.attemptCount >= attemptCount ? saved : undefined,
     submit,

@@ -82,13 +82,13 @@ function Section({ title, children }: { readonly title: string; readonly childre
   );
 }
 
-interface RowProps {
+interface InterviewRowProps {
   readonly interview: InterviewSummary;
   readonly detail: ReactNode;
   readonly children: ReactNode;
 }
 
-function Row({ interview: { roomId, title, format }, detail, children }: RowProps) {
+function Row({ interview: { roomId, title, format }, detail, children }: InterviewRowProps) {
   return (
     <li>
       <Link href={`/interviews/${roomId}`}>

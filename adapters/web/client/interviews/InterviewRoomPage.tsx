@@ -114,7 +114,7 @@ function DesignRoom({ id }: { readonly id: number }) {
           ))}
         </div>
       ) : (
-        <Tabs label="Interview room" tabs={panes} selected={tab} onSelect={setTab} />
+        <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
       )}
     </div>
   );

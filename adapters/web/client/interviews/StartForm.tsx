@@ -31,7 +31,7 @@ interface StartFormProps {
 }
 
 /** The command that was sent, and the channel in which the bot will open the interview's thread. */
-interface StartRequest {
+interface InterviewStartRequest {
   readonly id: string;
   readonly channel: string;
 }
@@ -46,7 +46,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const [format, setFormat] = useState<InterviewFormat>(
     params.get('format') === 'behavioral' ? 'behavioral' : 'solo',
   );
-  const [request, setRequest] = useState<StartRequest>();
+  const [request, setRequest] = useState<InterviewStartRequest>();
   const [error, setError] = useState<unknown>();
   const hasReply = useChatStore(({ messages }) =>
     [...messages.values()].some(({ from, event }) => from.bot && event === request?.id),
@@ -164,7 +164,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
 }
 
 /** Opens the room once the bot has opened a thread. Any other reply, such as a refusal, is shown here. */
-function StartResult({ id, channel }: StartRequest) {
+function StartResult({ id, channel }: InterviewStartRequest) {
   const reply = useMessages({ channel }).messages.find(({ from, event }) => from.bot && event === id);
   const hasThread = reply?.replies?.title !== undefined;
   const { data } = interviewApi.useQuery('mock/find-room', hasThread ? {} : null, {

@@ -13,12 +13,12 @@ import {
   throwConnectionError,
 } from './http.ts';
 
-interface CallOptions {
+interface EndpointCallOptions {
   /** The conversation that the request is about. The default is the user's private channel. */
   readonly conversation?: ConversationRef;
 }
 
-interface SlowCallOptions<Progress> extends CallOptions {
+interface SlowEndpointCallOptions<Progress> extends EndpointCallOptions {
   /** Aborting cancels the work on the server, and rejects the call with a `ConnectionError`. */
   readonly signal?: AbortSignal;
   onProgress?(update: Progress): void;
@@ -45,7 +45,11 @@ export function createApiClient<Api extends ApiContract>() {
   type Name = keyof Api & string;
 
   /** Calls an endpoint that responds quickly. Retries reuse the idempotency key. */
-  const call = <N extends Name>(name: N, input: Api[N]['input'], { conversation }: CallOptions = {}) =>
+  const call = <N extends Name>(
+    name: N,
+    input: Api[N]['input'],
+    { conversation }: EndpointCallOptions = {},
+  ) =>
     isStatic
       ? requestJsonWithRetry<Api[N]['output']>(getStaticDataPath(name, input))
       : requestJsonWithRetry<Api[N]['output']>(`api/call/${name}`, {
@@ -58,7 +62,7 @@ export function createApiClient<Api extends ApiContract>() {
   async function callSlow<N extends Name>(
     name: N,
     input: Api[N]['input'],
-    { conversation, signal, onProgress }: SlowCallOptions<NonNullable<Api[N]['progress']>> = {},
+    { conversation, signal, onProgress }: SlowEndpointCallOptions<NonNullable<Api[N]['progress']>> = {},
   ): Promise<Api[N]['output']> {
     const body: EndpointCall = { id: createRequestId(), input, conversation, stream: true };
     for await (const line of readJsonLines(await sendRequest(`api/call/${name}`, body, signal))) {
@@ -73,7 +77,7 @@ export function createApiClient<Api extends ApiContract>() {
   const useQuery = <N extends Name>(
     name: N,
     input: Api[N]['input'] | null,
-    { conversation, ...config }: CallOptions & SWRConfiguration<Api[N]['output']> = {},
+    { conversation, ...config }: EndpointCallOptions & SWRConfiguration<Api[N]['output']> = {},
   ) =>
     useSWR<Api[N]['output'], Error>(
       input && [name, input, conversation],

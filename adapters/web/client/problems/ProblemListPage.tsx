@@ -39,7 +39,7 @@ export default function ProblemListPage() {
       }
     >
       <FilteredTable
-        noun="problems"
+        itemNoun="problems"
         items={problems}
         getSearchText={({ title, prompt, aliases }) => [title, prompt, ...aliases].join(' ')}
         filters={[

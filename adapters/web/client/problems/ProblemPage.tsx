@@ -98,7 +98,7 @@ function ProblemWorkspace({ problem }: { readonly problem: ProblemDetails }) {
   const selected = tabs.find(({ id }) => id === params.get('tab'))?.id ?? 'problem';
   return (
     <div className="problem-page">
-      <Tabs label="Problem" tabs={tabs} selected={selected} onSelect={selectTab} />
+      <Tabs label="Problem" tabs={tabs} selectedId={selected} onSelect={selectTab} />
       {isWide && <section aria-label="Design">{design}</section>}
     </div>
   );

@@ -88,11 +88,11 @@ interface ChecklistProps {
   readonly legend: string;
   readonly options: readonly QuizOption[];
   readonly hasLetters?: boolean;
-  readonly keys: readonly string[];
+  readonly checkedKeys: readonly string[];
   onChange(keys: readonly string[]): void;
 }
 
-function Checklist({ legend, options, hasLetters, keys, onChange }: ChecklistProps) {
+function Checklist({ legend, options, hasLetters, checkedKeys, onChange }: ChecklistProps) {
   return (
     <fieldset className="options">
       <legend className="hint">{legend}</legend>
@@ -101,9 +101,9 @@ function Checklist({ legend, options, hasLetters, keys, onChange }: ChecklistPro
           <input
             type="checkbox"
             aria-keyshortcuts={getShortcuts(i)}
-            checked={keys.includes(key)}
+            checked={checkedKeys.includes(key)}
             onChange={({ target }) =>
-              onChange(target.checked ? [...keys, key] : keys.filter((one) => one !== key))
+              onChange(target.checked ? [...checkedKeys, key] : checkedKeys.filter((one) => one !== key))
             }
           />
           {hasLetters && <span className="marker">{getOptionLetter(i)}</span>}
@@ -124,7 +124,7 @@ function MultipleChoice(props: OptionProps) {
         legend="Select all that apply."
         options={props.options}
         hasLetters
-        keys={keys}
+        checkedKeys={keys}
         onChange={setKeys}
       />
       <div className="toolbar">
@@ -258,7 +258,7 @@ function SelfGrading(props: OptionProps & { onEdit(): void }) {
       <Checklist
         legend="Check each point that your answer makes. The quotes are only keyword matches, so you decide."
         options={props.options}
-        keys={keys}
+        checkedKeys={keys}
         onChange={setKeys}
       />
       {followUp && <FollowUp text={followUp} />}

@@ -3,16 +3,16 @@ import { MousePointerClick, Pause, X } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, memo, type ReactNode, useMemo } from 'react';
 import { useElementSize } from '../lib/element-size.ts';
 import type { Palette } from './draw-timeline.ts';
-import type { Selection, Subject } from './Inspector.tsx';
+import type { InspectedElement, InspectorSelection } from './Inspector.tsx';
 import {
   describeStatus,
   HEALTHY_NETWORK,
   isBlocked,
-  type Lane,
-  type Message,
   type NetworkState,
+  type NodeLane,
+  type NodeStateBar,
   type RunModel,
-  type StateBar,
+  type TimelineMessage,
 } from './run-model.ts';
 import { countUntil, findLatest } from './time.ts';
 
@@ -32,15 +32,15 @@ interface Point {
 interface ClusterProps {
   readonly model: RunModel;
   readonly palette: Palette;
-  readonly time: number;
+  readonly timeUs: number;
   readonly canInject: boolean;
-  onSelect(selection: Selection): void;
+  onSelect(selection: InspectorSelection): void;
 }
 
 type ClusterLayout = ReturnType<typeof layoutCluster>;
 
 /** Places the nodes on an ellipse. Clients get a column on the left, unless that would crowd the others. */
-function layoutCluster(lanes: readonly Lane[], width: number, height: number) {
+function layoutCluster(lanes: readonly NodeLane[], width: number, height: number) {
   const extras = lanes.filter(({ hasLane }) => !hasLane);
   const column = lanes.length - extras.length >= 3 && extras.length <= 4 ? extras : [];
   const ring = lanes.filter((lane) => !column.includes(lane));
@@ -79,14 +79,14 @@ function interpolate(
 const translate = ({ x, y }: Point) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
 
 /** The nodes, their links and the messages in flight at one moment. */
-export function Cluster({ model, palette, time, canInject, onSelect }: ClusterProps) {
+export function Cluster({ model, palette, timeUs, canInject, onSelect }: ClusterProps) {
   const [viewport, { width, height }] = useElementSize<HTMLDivElement>();
   const layout = useMemo(() => layoutCluster(model.lanes, width, height), [model, width, height]);
-  const network = findLatest(model.network, time) ?? HEALTHY_NETWORK;
+  const network = findLatest(model.network, timeUs) ?? HEALTHY_NETWORK;
   const linger = DROP_LINGER_MS * model.timePerRealMs;
   const inFlight = model.messages
-    .slice(0, countUntil(model.messages, time))
-    .filter(({ endsAt, dropReason }) => time <= endsAt + (dropReason ? linger : 0))
+    .slice(0, countUntil(model.messages, timeUs))
+    .filter(({ endsAtUs, dropReason }) => timeUs <= endsAtUs + (dropReason ? linger : 0))
     .filter(({ from, to }) => [from, to].every((node) => model.lanes.some(({ id }) => id === node)))
     .slice(-MAX_MESSAGES_IN_FLIGHT);
   const hints = [
@@ -97,10 +97,12 @@ export function Cluster({ model, palette, time, canInject, onSelect }: ClusterPr
     <section className="pane cluster" aria-label="Cluster">
       <header>
         <h2>Cluster</h2>
-        {network.groups.length > 0 && (
-          <p className="partition">Partition: {network.groups.map((group) => group.join(' ')).join(' | ')}</p>
+        {network.partitionGroups.length > 0 && (
+          <p className="partition">
+            Partition: {network.partitionGroups.map((group) => group.join(' ')).join(' | ')}
+          </p>
         )}
-        <p className="hint invitation" hidden={network.groups.length > 0}>
+        <p className="hint invitation" hidden={network.partitionGroups.length > 0}>
           <MousePointerClick />
           Click{' '}
           {hints.join(', or ') || `a node ${model.messages.length > 0 ? 'or a message ' : ''}to inspect it`}.
@@ -115,7 +117,7 @@ export function Cluster({ model, palette, time, canInject, onSelect }: ClusterPr
               <Node
                 key={lane.id}
                 lane={lane}
-                bar={findLatest(lane.bars, time)}
+                bar={findLatest(lane.bars, timeUs)}
                 layout={layout}
                 palette={palette}
                 onSelect={onSelect}
@@ -124,7 +126,7 @@ export function Cluster({ model, palette, time, canInject, onSelect }: ClusterPr
             {inFlight.map((message) => (
               <MessageDot
                 key={message.id}
-                {...{ message, time, layout, palette, onSelect }}
+                {...{ message, timeUs, layout, palette, onSelect }}
                 hasLabel={inFlight.length <= MAX_LABELED_MESSAGES}
               />
             ))}
@@ -136,7 +138,7 @@ export function Cluster({ model, palette, time, canInject, onSelect }: ClusterPr
 }
 
 interface ShapeButtonProps extends Pick<ClusterProps, 'onSelect'> {
-  readonly subject: Subject;
+  readonly subject: InspectedElement;
   readonly label: string;
   readonly className?: string;
   readonly position?: Point;
@@ -216,7 +218,7 @@ const Node = memo(function Node({
   layout,
   palette,
   onSelect,
-}: ShapeProps & { lane: Lane; bar: StateBar | undefined; palette: Palette }) {
+}: ShapeProps & { lane: NodeLane; bar: NodeStateBar | undefined; palette: Palette }) {
   const { radius, center } = layout;
   const position = layout.locate(lane.id);
   const { status = 'running', tone = 'quiet' } = bar ?? {};
@@ -267,22 +269,22 @@ const Node = memo(function Node({
   );
 });
 
-interface MessageDotProps extends ShapeProps, Pick<ClusterProps, 'time' | 'palette'> {
-  readonly message: Message;
+interface MessageDotProps extends ShapeProps, Pick<ClusterProps, 'timeUs' | 'palette'> {
+  readonly message: TimelineMessage;
   readonly hasLabel: boolean;
 }
 
-function MessageDot({ message, time, layout, palette, hasLabel, onSelect }: MessageDotProps) {
-  const { at, endsAt, from, to, legend, style } = message;
-  const progress = endsAt > at ? Math.min(1, (time - at) / (endsAt - at)) : 1;
-  const position = interpolate(layout, from, to, progress * message.traveledShare, DIRECTION_OFFSET);
+function MessageDot({ message, timeUs, layout, palette, hasLabel, onSelect }: MessageDotProps) {
+  const { at, endsAtUs, from, to, legendLabel, style } = message;
+  const progress = endsAtUs > at ? Math.min(1, (timeUs - at) / (endsAtUs - at)) : 1;
+  const position = interpolate(layout, from, to, progress * message.traveledFraction, DIRECTION_OFFSET);
   const [a, b] = [layout.locate(from), layout.locate(to)];
   const isDropped = message.dropReason !== undefined && progress === 1;
   const color = palette[`arrow ${style}`];
   return (
     <ShapeButton
       subject={{ kind: 'message', message }}
-      label={`Message from ${from} to ${to}: ${legend}${isDropped ? ', dropped' : ''}`}
+      label={`Message from ${from} to ${to}: ${legendLabel}${isDropped ? ', dropped' : ''}`}
       className={`message-dot${isDropped ? ' dropped' : ''}`}
       position={position}
       onSelect={onSelect}
@@ -302,7 +304,7 @@ function MessageDot({ message, time, layout, palette, hasLabel, onSelect }: Mess
       )}
       {hasLabel && progress > 0.15 && (progress < 0.85 || isDropped) && (
         <text className="caption" y={-14}>
-          {isDropped ? 'dropped' : legend}
+          {isDropped ? 'dropped' : legendLabel}
         </text>
       )}
     </ShapeButton>

@@ -1,27 +1,30 @@
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Selection } from './Inspector.tsx';
-import type { Message, RunModel } from './run-model.ts';
+import type { InspectorSelection } from './Inspector.tsx';
+import type { RunModel, TimelineMessage } from './run-model.ts';
 import { countUntil, formatTime } from './time.ts';
 
 /** Only this many rows on each side of the playhead are in the document, so a long run costs no more than a short one. */
 const ROWS_AROUND_PLAYHEAD = 60;
 
-interface Row {
+interface EventLogRow {
   readonly at: number;
   readonly kind: string;
-  readonly message?: Message;
+  readonly message?: TimelineMessage;
   getText(): string;
 }
 
 interface EventLogProps {
   readonly model: RunModel;
-  readonly time: number;
+  readonly timeUs: number;
   onSeek(time: number): void;
-  onSelect(selection: Selection): void;
+  onSelect(selection: InspectorSelection): void;
 }
 
-function listRows({ steps, keyMoments, messagesById, describe }: RunModel, showsMessages: boolean): Row[] {
-  const events = steps.flatMap((event): Row[] => {
+function listRows(
+  { steps, keyMoments, messagesById, describe }: RunModel,
+  showsMessages: boolean,
+): EventLogRow[] {
+  const events = steps.flatMap((event): EventLogRow[] => {
     const message =
       event.kind === 'send' || event.kind === 'deliver' || event.kind === 'drop'
         ? messagesById.get(event.id)
@@ -37,7 +40,7 @@ function listRows({ steps, keyMoments, messagesById, describe }: RunModel, shows
 }
 
 /** The run's events as text. It scrolls with the playhead, and clicking a row moves the playhead there. */
-export function EventLog({ model, time, onSeek, onSelect }: EventLogProps) {
+export function EventLog({ model, timeUs, onSeek, onSelect }: EventLogProps) {
   const [showsMessages, setShowsMessages] = useState(false);
   const rows = useMemo(() => listRows(model, showsMessages), [model, showsMessages]);
   return (
@@ -54,8 +57,8 @@ export function EventLog({ model, time, onSeek, onSelect }: EventLogProps) {
       )}
       <Rows
         rows={rows}
-        pastCount={countUntil(rows, time)}
-        duration={model.duration}
+        pastRowCount={countUntil(rows, timeUs)}
+        durationUs={model.duration}
         onSeek={onSeek}
         onSelect={onSelect}
       />
@@ -63,16 +66,16 @@ export function EventLog({ model, time, onSeek, onSelect }: EventLogProps) {
   );
 }
 
-interface RowsProps extends Pick<EventLogProps, 'onSeek' | 'onSelect'> {
-  readonly rows: readonly Row[];
-  readonly pastCount: number;
-  readonly duration: number;
+interface EventLogRowsProps extends Pick<EventLogProps, 'onSeek' | 'onSelect'> {
+  readonly rows: readonly EventLogRow[];
+  readonly pastRowCount: number;
+  readonly durationUs: number;
 }
 
-const Rows = memo(function Rows({ rows, pastCount, duration, onSeek, onSelect }: RowsProps) {
+const Rows = memo(function Rows({ rows, pastRowCount, durationUs, onSeek, onSelect }: EventLogRowsProps) {
   const list = useRef<HTMLOListElement>(null);
-  const first = Math.max(0, pastCount - ROWS_AROUND_PLAYHEAD);
-  const current = Math.max(0, pastCount - 1);
+  const first = Math.max(0, pastRowCount - ROWS_AROUND_PLAYHEAD);
+  const current = Math.max(0, pastRowCount - 1);
   useLayoutEffect(() => {
     // `scrollIntoView` would also scroll the page around the player.
     const row = rows.length > 0 ? list.current?.children[current - first] : undefined;
@@ -81,26 +84,28 @@ const Rows = memo(function Rows({ rows, pastCount, duration, onSeek, onSelect }:
   }, [rows, current, first]);
   return (
     <ol ref={list} aria-label="Events">
-      {rows.slice(first, pastCount + ROWS_AROUND_PLAYHEAD).map(({ at, kind, message, getText }, offset) => {
-        const index = first + offset;
-        return (
-          <li key={index} data-kind={kind} data-future={index >= pastCount}>
-            <button
-              type="button"
-              tabIndex={index === current ? 0 : -1}
-              aria-current={index < pastCount && at === rows[current]?.at}
-              onClick={({ currentTarget }) => {
-                onSeek(at);
-                if (message)
-                  onSelect({ kind: 'message', message, anchor: currentTarget.getBoundingClientRect() });
-              }}
-            >
-              <span className="clock">{formatTime(at, duration)}</span>
-              <span>{getText()}</span>
-            </button>
-          </li>
-        );
-      })}
+      {rows
+        .slice(first, pastRowCount + ROWS_AROUND_PLAYHEAD)
+        .map(({ at, kind, message, getText }, offset) => {
+          const index = first + offset;
+          return (
+            <li key={index} data-kind={kind} data-future={index >= pastRowCount}>
+              <button
+                type="button"
+                tabIndex={index === current ? 0 : -1}
+                aria-current={index < pastRowCount && at === rows[current]?.at}
+                onClick={({ currentTarget }) => {
+                  onSeek(at);
+                  if (message)
+                    onSelect({ kind: 'message', message, anchor: currentTarget.getBoundingClientRect() });
+                }}
+              >
+                <span className="clock">{formatTime(at, durationUs)}</span>
+                <span>{getText()}</span>
+              </button>
+            </li>
+          );
+        })}
     </ol>
   );
 });

@@ -4,23 +4,29 @@ import { getNodeStateAt } from '../../../../src/sim/playback.ts';
 import type { InjectedFault } from '../../../../src/sim/run-types.ts';
 import type { MessageDropReason } from '../../../../src/sim/trace.ts';
 import { IconButton } from '../components/IconButton.tsx';
-import { describeStatus, HEALTHY_NETWORK, isBlocked, type Message, type RunModel } from './run-model.ts';
+import {
+  describeStatus,
+  HEALTHY_NETWORK,
+  isBlocked,
+  type RunModel,
+  type TimelineMessage,
+} from './run-model.ts';
 import { findLatest, formatTime } from './time.ts';
 
-export type Subject =
+export type InspectedElement =
   | { readonly kind: 'node'; readonly id: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
-  | { readonly kind: 'message'; readonly message: Message };
+  | { readonly kind: 'message'; readonly message: TimelineMessage };
 
 /** What the user clicked, and where it is in the window. */
-export type Selection = Subject & { readonly anchor: DOMRect };
+export type InspectorSelection = InspectedElement & { readonly anchor: DOMRect };
 
 export type Fault = Omit<InjectedFault, 'atUs'>;
 
 interface InspectorProps {
   readonly model: RunModel;
-  readonly selection: Selection;
-  readonly time: number;
+  readonly selection: InspectorSelection;
+  readonly timeUs: number;
   /** Forks the run at the current time. Without it, the inspector offers no faults. */
   onInject?(faults: readonly Fault[]): void;
   onSeek(time: number): void;
@@ -109,11 +115,11 @@ interface FaultAction {
 function FaultActions({
   actions,
   model,
-  time,
+  timeUs,
   onInject,
 }: InspectorProps & { readonly actions: readonly FaultAction[] }) {
   if (!onInject || actions.length === 0) return null;
-  if (time >= model.duration) return <p className="hint">The run is over. Rewind it to inject a fault.</p>;
+  if (timeUs >= model.duration) return <p className="hint">The run is over. Rewind it to inject a fault.</p>;
   return (
     <div className="fault-actions">
       {actions.map(({ icon: Icon, label, hint, faults }) => (
@@ -124,7 +130,7 @@ function FaultActions({
           </span>
         </button>
       ))}
-      <p className="hint">The run forks at {formatTime(time, model.duration)}. You can undo it.</p>
+      <p className="hint">The run forks at {formatTime(timeUs, model.duration)}. You can undo it.</p>
     </div>
   );
 }
@@ -137,13 +143,13 @@ const HEAL: FaultAction = {
 };
 
 function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string }) {
-  const { model, time } = props;
+  const { model, timeUs } = props;
   const lane = model.lanes.find((candidate) => candidate.id === id);
   if (!lane) return null;
-  const bar = findLatest(lane.bars, time);
+  const bar = findLatest(lane.bars, timeUs);
   const nodes = [id];
   const others = model.playback.nodes.map((node) => node.id).filter((other) => other !== id);
-  const network = findLatest(model.network, time) ?? HEALTHY_NETWORK;
+  const network = findLatest(model.network, timeUs) ?? HEALTHY_NETWORK;
   const crash: FaultAction = {
     icon: Power,
     label: `Crash ${id}`,
@@ -208,7 +214,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
       <Fields
         fields={{
           Status: describeStatus(bar) || lane.role,
-          ...getNodeStateAt(model.playback, lane, time)?.fields,
+          ...getNodeStateAt(model.playback, lane, timeUs)?.fields,
         }}
       />
     </>
@@ -216,8 +222,8 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
 }
 
 function LinkDetails({ a, b, ...props }: InspectorProps & { readonly a: string; readonly b: string }) {
-  const { model, time } = props;
-  const network = findLatest(model.network, time) ?? HEALTHY_NETWORK;
+  const { model, timeUs } = props;
+  const network = findLatest(model.network, timeUs) ?? HEALTHY_NETWORK;
   const directions = [
     [a, b],
     [b, a],
@@ -257,8 +263,8 @@ const DROP_REASONS: Readonly<Record<MessageDropReason, string>> = {
   silenced: 'Withheld by its sender',
 };
 
-function MessageDetails({ model, message, onSeek }: InspectorProps & { readonly message: Message }) {
-  const { id, from, to, at, settledAt, dropReason, legend, label } = message;
+function MessageDetails({ model, message, onSeek }: InspectorProps & { readonly message: TimelineMessage }) {
+  const { id, from, to, at, settledAtUs, dropReason, legendLabel, label } = message;
   const body = model.playback.messageBodies[message.copyOf ?? id];
   const renderTime = (time: number) => (
     <button type="button" className="time-link" onClick={() => onSeek(time)}>
@@ -267,17 +273,19 @@ function MessageDetails({ model, message, onSeek }: InspectorProps & { readonly 
   );
   const fate = dropReason
     ? DROP_REASONS[dropReason]
-    : settledAt === undefined
+    : settledAtUs === undefined
       ? 'Still in flight when the trace ends'
       : 'Delivered';
   return (
     <>
       <Fields
         fields={{
-          Kind: `${legend}${label && ` (${label})`}${message.copyOf === undefined ? '' : ', duplicated by the network'}`,
+          Kind: `${legendLabel}${label && ` (${label})`}${message.copyOf === undefined ? '' : ', duplicated by the network'}`,
           Route: `${from} → ${to}`,
           Sent: renderTime(at),
-          ...(settledAt !== undefined && { [dropReason ? 'Dropped' : 'Received']: renderTime(settledAt) }),
+          ...(settledAtUs !== undefined && {
+            [dropReason ? 'Dropped' : 'Received']: renderTime(settledAtUs),
+          }),
           Fate: <strong className={dropReason && 'error-text'}>{fate}</strong>,
         }}
       />

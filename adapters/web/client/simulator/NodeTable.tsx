@@ -5,7 +5,7 @@ import type { NodeLog, NodeLogEntry } from '../../../../src/sim/node-description
 import { getNodeStateAt } from '../../../../src/sim/playback.ts';
 import { useElementSize } from '../lib/element-size.ts';
 import type { Palette } from './draw-timeline.ts';
-import { describeStatus, type Lane, type RunModel } from './run-model.ts';
+import { describeStatus, type NodeLane, type RunModel } from './run-model.ts';
 import { findLatest, findNeighbor } from './time.ts';
 
 const GROUP_TONES = ['accent', 'strong', 'warning', 'good', 'faded', 'secondary'] as const;
@@ -15,7 +15,7 @@ const STATUS_SIGNS = { committed: '', uncommitted: '?', rejected: '×' };
 interface NodeTableProps {
   readonly model: RunModel;
   readonly palette: Palette;
-  readonly time: number;
+  readonly timeUs: number;
   onSeek(time: number): void;
 }
 
@@ -34,7 +34,7 @@ function listUncommittedAppends({ lanes, playback }: RunModel) {
 }
 
 /** Each node's log and fields at the playhead. Logs with the same title are aligned by index. */
-export function NodeTable({ model, palette, time, onSeek }: NodeTableProps) {
+export function NodeTable({ model, palette, timeUs, onSeek }: NodeTableProps) {
   const [viewport, { width }] = useElementSize<HTMLDivElement>();
   const appends = useMemo(() => listUncommittedAppends(model), [model]);
   const statuses = useMemo(() => new Set(model.playback.logEntries.map(({ status }) => status)), [model]);
@@ -42,12 +42,12 @@ export function NodeTable({ model, palette, time, onSeek }: NodeTableProps) {
     () => model.lanes.flatMap(({ snapshots }) => snapshots).find(({ log }) => log?.groupName)?.log?.groupName,
     [model],
   );
-  const nextAppend = findNeighbor(appends, time, 1) ?? appends[0];
+  const nextAppend = findNeighbor(appends, timeUs, 1) ?? appends[0];
   // Rounding down to the latest change lets React skip the rows on most frames.
   const changedAt = Math.max(
     ...model.lanes.flatMap(({ snapshots, bars }) => [
-      findLatest(snapshots, time)?.at ?? 0,
-      findLatest(bars, time)?.at ?? 0,
+      findLatest(snapshots, timeUs)?.at ?? 0,
+      findLatest(bars, timeUs)?.at ?? 0,
     ]),
   );
   return (
@@ -80,7 +80,7 @@ export function NodeTable({ model, palette, time, onSeek }: NodeTableProps) {
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard. */}
       <div className="viewport" ref={viewport} tabIndex={0}>
-        <NodeRows model={model} palette={palette} time={changedAt} width={width} />
+        <NodeRows model={model} palette={palette} timeUs={changedAt} width={width} />
       </div>
     </section>
   );
@@ -89,11 +89,11 @@ export function NodeTable({ model, palette, time, onSeek }: NodeTableProps) {
 const NodeRows = memo(function NodeRows({
   model,
   palette,
-  time,
+  timeUs,
   width,
 }: Omit<NodeTableProps, 'onSeek'> & { width: number }) {
   const { playback } = model;
-  const cellWidth = useMemo(
+  const cellWidthPx = useMemo(
     () =>
       Math.min(
         110,
@@ -103,31 +103,31 @@ const NodeRows = memo(function NodeRows({
   );
   const rows = model.lanes
     .filter(({ snapshots, hasLane }) => hasLane || snapshots.length > 0)
-    .map((lane) => ({ lane, ...getNodeStateAt(playback, lane, time) }));
+    .map((lane) => ({ lane, ...getNodeStateAt(playback, lane, timeUs) }));
   const logs = rows.flatMap(({ lane, log }) => (log ? [{ lane, log }] : []));
-  const nameWidth = clamp(
+  const nameWidthPx = clamp(
     Math.max(...rows.map(({ lane }) => lane.id.length), ...logs.map(({ log }) => log.title.length - 2)) * 7 +
       24,
     48,
     120,
   );
-  const columnCount = Math.max(2, Math.floor((width - nameWidth - 24) / cellWidth));
+  const columnCount = Math.max(2, Math.floor((width - nameWidthPx - 24) / cellWidthPx));
   return (
     <>
       {[...new Set(logs.map(({ log }) => log.title))].map((title) => (
         <LogGrid
           key={title}
           logs={logs.filter(({ log }) => log.title === title)}
-          {...{ title, time, palette, nameWidth, cellWidth, columnCount }}
+          {...{ title, timeUs, palette, nameWidthPx, cellWidthPx, columnCount }}
         />
       ))}
       <ul className="node-fields">
         {rows.map(({ lane, fields = {} }) => (
-          <li key={lane.id} style={{ gridTemplateColumns: `${nameWidth}px minmax(0, 1fr)` }}>
-            <NodeName lane={lane} time={time} palette={palette} />
+          <li key={lane.id} style={{ gridTemplateColumns: `${nameWidthPx}px minmax(0, 1fr)` }}>
+            <NodeName lane={lane} timeUs={timeUs} palette={palette} />
             <p>
-              {(Object.keys(fields).length === 0 || findLatest(lane.bars, time)?.status !== 'running') && (
-                <b>{describeStatus(findLatest(lane.bars, time)) || lane.role}</b>
+              {(Object.keys(fields).length === 0 || findLatest(lane.bars, timeUs)?.status !== 'running') && (
+                <b>{describeStatus(findLatest(lane.bars, timeUs)) || lane.role}</b>
               )}
               {Object.entries(fields).map(([label, value]) => (
                 <span key={label}>
@@ -144,10 +144,10 @@ const NodeRows = memo(function NodeRows({
 
 function NodeName({
   lane,
-  time,
+  timeUs,
   palette,
-}: Pick<NodeTableProps, 'time' | 'palette'> & { readonly lane: Lane }) {
-  const bar = findLatest(lane.bars, time);
+}: Pick<NodeTableProps, 'timeUs' | 'palette'> & { readonly lane: NodeLane }) {
+  const bar = findLatest(lane.bars, timeUs);
   const isCrashed = bar?.status === 'crashed';
   return (
     <strong className="node-name" title={`${lane.id}: ${describeStatus(bar) || lane.role}`}>
@@ -161,16 +161,16 @@ function NodeName({
   );
 }
 
-interface LogGridProps extends Pick<NodeTableProps, 'time' | 'palette'> {
+interface LogGridProps extends Pick<NodeTableProps, 'timeUs' | 'palette'> {
   readonly title: string;
-  readonly logs: readonly { readonly lane: Lane; readonly log: NodeLog }[];
-  readonly nameWidth: number;
-  readonly cellWidth: number;
+  readonly logs: readonly { readonly lane: NodeLane; readonly log: NodeLog }[];
+  readonly nameWidthPx: number;
+  readonly cellWidthPx: number;
   readonly columnCount: number;
 }
 
 /** Shows the indexes that fit, favoring the end of the longest log, but never past the first uncommitted entry. */
-function LogGrid({ title, logs, time, palette, nameWidth, cellWidth, columnCount }: LogGridProps) {
+function LogGrid({ title, logs, timeUs, palette, nameWidthPx, cellWidthPx, columnCount }: LogGridProps) {
   const first = Math.min(...logs.map(({ log }) => log.firstIndex));
   const end = Math.max(...logs.map(({ log }) => log.firstIndex + log.entries.length));
   const firstUncommitted = Math.min(
@@ -182,10 +182,10 @@ function LogGrid({ title, logs, time, palette, nameWidth, cellWidth, columnCount
   const start = Math.max(first, Math.min(end - columnCount, firstUncommitted - 1));
   const indexes = Array.from({ length: columnCount }, (_, i) => start + i);
   return (
-    <table className="log-grid" aria-label={title} style={{ width: nameWidth + columnCount * cellWidth }}>
+    <table className="log-grid" aria-label={title} style={{ width: nameWidthPx + columnCount * cellWidthPx }}>
       <thead>
         <tr>
-          <th style={{ width: nameWidth }}>{title}</th>
+          <th style={{ width: nameWidthPx }}>{title}</th>
           {indexes.map((index, i) => (
             <th key={index}>
               {i === 0 && start > first && '… '}
@@ -199,7 +199,7 @@ function LogGrid({ title, logs, time, palette, nameWidth, cellWidth, columnCount
         {logs.map(({ lane, log }) => (
           <tr key={lane.id}>
             <th scope="row">
-              <NodeName lane={lane} time={time} palette={palette} />
+              <NodeName lane={lane} timeUs={timeUs} palette={palette} />
             </th>
             {indexes.map((index) => {
               const entry = log.entries[index - log.firstIndex];
@@ -220,14 +220,14 @@ function LogGrid({ title, logs, time, palette, nameWidth, cellWidth, columnCount
   );
 }
 
-interface EntryProps {
+interface LogEntryProps {
   readonly entry: NodeLogEntry;
   readonly index: number;
   readonly groupName: string | undefined;
   readonly palette: Palette;
 }
 
-function Entry({ entry: { label, group, status }, index, groupName = 'group', palette }: EntryProps) {
+function Entry({ entry: { label, group, status }, index, groupName = 'group', palette }: LogEntryProps) {
   const tone = GROUP_TONES[(group ?? 1) % GROUP_TONES.length] ?? 'strong';
   const description = [`Entry ${index}: ${label}`, group !== undefined && `${groupName} ${group}`, status]
     .filter(Boolean)

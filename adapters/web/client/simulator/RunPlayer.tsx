@@ -17,7 +17,7 @@ import { Tabs } from '../components/Tabs.tsx';
 import { useTheme } from '../lib/theme.ts';
 import { Cluster } from './Cluster.tsx';
 import { EventLog } from './EventLog.tsx';
-import { type Fault, Inspector, type Selection } from './Inspector.tsx';
+import { type Fault, Inspector, type InspectorSelection } from './Inspector.tsx';
 import { KeyRings } from './KeyRings.tsx';
 import { NodeTable } from './NodeTable.tsx';
 import { Checks, findFirstViolation, InjectedFaults, Metrics, OutcomeBadge } from './Results.tsx';
@@ -65,9 +65,9 @@ export function RunPlayer({
   const { time, seek, pause } = playhead;
   useImperativeHandle(ref, () => playhead);
   const root = useShortcuts(playhead, hasGlobalShortcuts);
-  const [selection, setSelection] = useState<Selection>();
+  const [selection, setSelection] = useState<InspectorSelection>();
   const select = useCallback(
-    (selected: Selection) => {
+    (selected: InspectorSelection) => {
       pause();
       setSelection(selected);
     },
@@ -86,7 +86,7 @@ export function RunPlayer({
       ...faults.map((fault) => ({ ...fault, atUs: time })),
     ]);
   };
-  const viewProps = { model, palette, time, onSeek: seek, onSelect: select };
+  const viewProps = { model, palette, timeUs: time, onSeek: seek, onSelect: select };
   const cluster = <Cluster {...viewProps} canInject={onFaultsChange !== undefined} />;
   const nodeTable = <NodeTable {...viewProps} />;
   const timeline = (
@@ -125,7 +125,7 @@ export function RunPlayer({
   ].map((one) => ({ ...one, content: one.id === tab && one.content }));
   const details = (
     <section className="pane details" aria-label="Details">
-      <Tabs label="Details of the run" tabs={tabs} selected={tab} onSelect={setTab} />
+      <Tabs label="Details of the run" tabs={tabs} selectedId={tab} onSelect={setTab} />
     </section>
   );
 
@@ -164,7 +164,7 @@ export function RunPlayer({
         <Inspector
           model={model}
           selection={selection}
-          time={time}
+          timeUs={time}
           onInject={onFaultsChange && inject}
           onSeek={seek}
           onClose={() => setSelection(undefined)}

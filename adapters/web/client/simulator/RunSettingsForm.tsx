@@ -75,7 +75,7 @@ export function RunSettingsForm({ scenario, config, settings, onChange }: RunSet
   );
 }
 
-interface ControlProps {
+interface SettingControlProps {
   readonly id: string;
   readonly 'aria-describedby': string;
 }
@@ -87,7 +87,7 @@ function Field({
 }: {
   label: string;
   hint: string;
-  children(props: ControlProps): ReactNode;
+  children(props: SettingControlProps): ReactNode;
 }) {
   const id = useId();
   return (
@@ -101,7 +101,7 @@ function Field({
   );
 }
 
-interface ValueProps {
+interface SettingValueProps {
   readonly value: string;
   onCommit(text: string): void;
 }
@@ -111,7 +111,7 @@ function TextInput({
   value,
   onCommit,
   ...props
-}: ValueProps & ControlProps & { readonly inputMode?: 'numeric' | 'decimal' }) {
+}: SettingValueProps & SettingControlProps & { readonly inputMode?: 'numeric' | 'decimal' }) {
   const [draft, setDraft] = useState<string>();
   const commit = () => {
     if (draft !== undefined && draft !== value) onCommit(draft);
@@ -145,7 +145,7 @@ function ParamField({
   definition,
   value,
   onCommit,
-}: ValueProps & { name: string; definition: ScenarioDescription['params'][string] }) {
+}: SettingValueProps & { name: string; definition: ScenarioDescription['params'][string] }) {
   const { type, description, unit, min, max, choices } = definition;
   const [dragged, setDragged] = useState<string>();
   const hasRange = min !== undefined && max !== undefined;

@@ -24,8 +24,8 @@ import {
   type Palette,
   SERIES_DASHES,
 } from './draw-timeline.ts';
-import type { Selection } from './Inspector.tsx';
-import type { Chart, Message, RunModel } from './run-model.ts';
+import type { InspectorSelection } from './Inspector.tsx';
+import type { RunModel, TimelineChart, TimelineMessage } from './run-model.ts';
 import { findLatest, type TimeRange } from './time.ts';
 
 const MIN_SPAN_US = 1000;
@@ -35,49 +35,50 @@ const DRAG_THRESHOLD = 4;
 interface TimelineProps {
   readonly model: RunModel;
   readonly palette: Palette;
-  readonly time: number;
-  readonly selectedMessage: Message | undefined;
+  readonly timeUs: number;
+  readonly selectedMessage: TimelineMessage | undefined;
   onSeek(time: number): void;
-  onSelect(selection: Selection): void;
+  onSelect(selection: InspectorSelection): void;
 }
 
 /** Holds the part of the run that is in view, which turns the page whenever the playhead leaves it. */
 function useVisibleRange(duration: number, time: number) {
   const [zoomed, setZoomed] = useState<TimeRange>();
   const range = useMemo(
-    () => (zoomed && zoomed.to <= duration ? zoomed : { from: 0, to: duration }),
+    () => (zoomed && zoomed.endUs <= duration ? zoomed : { startUs: 0, endUs: duration }),
     [zoomed, duration],
   );
-  const span = range.to - range.from;
+  const span = range.endUs - range.startUs;
   const show = (start: number, length: number) => {
-    const from = clamp(start, 0, duration - length);
-    setZoomed(length >= duration ? undefined : { from, to: Math.min(duration, from + length) });
+    const startUs = clamp(start, 0, duration - length);
+    setZoomed(length >= duration ? undefined : { startUs, endUs: Math.min(duration, startUs + length) });
   };
   const [followedTime, setFollowedTime] = useState(time);
   if (zoomed && time !== followedTime) {
     setFollowedTime(time);
-    if (time < range.from || time > range.to) show(time - span * (time < range.from ? 0.8 : 0.2), span);
+    if (time < range.startUs || time > range.endUs)
+      show(time - span * (time < range.startUs ? 0.8 : 0.2), span);
   }
   return {
     range,
     isZoomed: span < duration,
-    pan: (by: number) => show(range.from + by, span),
+    pan: (by: number) => show(range.startUs + by, span),
     /** Magnifies the view by a factor, keeping the time `center` in place. */
-    zoom(factor: number, center = clamp(time, range.from, range.to)) {
+    zoom(factor: number, center = clamp(time, range.startUs, range.endUs)) {
       const length = clamp(span / factor, MIN_SPAN_US, duration);
       setFollowedTime(time);
-      show(center - ((center - range.from) / span) * length, length);
+      show(center - ((center - range.startUs) / span) * length, length);
     },
   };
 }
 
 /** The space-time diagram. Only the playhead and the charts' current values change during playback. */
-export function Timeline({ model, palette, time, selectedMessage, onSeek, onSelect }: TimelineProps) {
+export function Timeline({ model, palette, timeUs, selectedMessage, onSeek, onSelect }: TimelineProps) {
   const [viewport, { width, height }] = useElementSize<HTMLDivElement>();
   const canvas = useRef<HTMLCanvasElement>(null);
   const drag = useRef<{ x: number; isPanning: boolean; hasMoved: boolean }>(undefined);
-  const [hovered, setHovered] = useState<Message>();
-  const { range, isZoomed, pan, zoom } = useVisibleRange(model.duration, time);
+  const [hovered, setHovered] = useState<TimelineMessage>();
+  const { range, isZoomed, pan, zoom } = useVisibleRange(model.duration, timeUs);
   const layout = useMemo(() => layoutTimeline(model, range, width, height), [model, range, width, height]);
 
   useLayoutEffect(() => {
@@ -108,7 +109,7 @@ export function Timeline({ model, palette, time, selectedMessage, onSeek, onSele
 
   const findMessage = ({ nativeEvent, pointerType }: PointerEvent) =>
     findMessageNear(layout, nativeEvent.offsetX, nativeEvent.offsetY, pointerType === 'touch' ? 10 : 4);
-  const seekTo = (x: number) => onSeek(clamp(layout.toTime(x), range.from, range.to));
+  const seekTo = (x: number) => onSeek(clamp(layout.toTime(x), range.startUs, range.endUs));
   const startDrag = ({
     currentTarget,
     pointerId,
@@ -117,7 +118,7 @@ export function Timeline({ model, palette, time, selectedMessage, onSeek, onSele
   }: PointerEvent) => {
     if (button !== 0) return;
     currentTarget.setPointerCapture(pointerId);
-    const isOnPlayhead = offsetY < AXIS_HEIGHT || Math.abs(offsetX - layout.toX(time)) < 8;
+    const isOnPlayhead = offsetY < AXIS_HEIGHT || Math.abs(offsetX - layout.toX(timeUs)) < 8;
     drag.current = { x: offsetX, isPanning: isZoomed && !isOnPlayhead, hasMoved: false };
   };
   const movePointer = (event: PointerEvent) => {
@@ -138,7 +139,7 @@ export function Timeline({ model, palette, time, selectedMessage, onSeek, onSele
   };
 
   const highlighted = selectedMessage ?? hovered;
-  const playheadX = layout.toX(time);
+  const playheadX = layout.toX(timeUs);
   return (
     <section className="pane timeline" aria-label="Timeline">
       <header>
@@ -181,14 +182,20 @@ export function Timeline({ model, palette, time, selectedMessage, onSeek, onSele
             onPointerLeave={() => setHovered(undefined)}
           />
           <div className="future" style={{ translate: Math.max(playheadX, layout.left) }} />
-          {time >= range.from && <div className="playhead" style={{ translate: playheadX }} />}
+          {timeUs >= range.startUs && <div className="playhead" style={{ translate: playheadX }} />}
           {highlighted && layout.messages.includes(highlighted) && (
             <svg className="highlight" aria-hidden="true">
               <line {...getArrow(layout, highlighted)} />
             </svg>
           )}
           {model.charts.map((chart, i) => (
-            <ChartLegend key={i} chart={chart} palette={palette} time={time} top={layout.getChartTop(i)} />
+            <ChartLegend
+              key={i}
+              chart={chart}
+              palette={palette}
+              timeUs={timeUs}
+              topPx={layout.getChartTop(i)}
+            />
           ))}
         </div>
       </div>
@@ -205,20 +212,20 @@ function Swatch({ color, dashes }: { readonly color: string; readonly dashes?: r
   );
 }
 
-interface ChartLegendProps extends Pick<TimelineProps, 'palette' | 'time'> {
-  readonly chart: Chart;
-  readonly top: number;
+interface ChartLegendProps extends Pick<TimelineProps, 'palette' | 'timeUs'> {
+  readonly chart: TimelineChart;
+  readonly topPx: number;
 }
 
-function ChartLegend({ chart, palette, time, top }: ChartLegendProps) {
+function ChartLegend({ chart, palette, timeUs, topPx }: ChartLegendProps) {
   return (
-    <p className="legend chart-legend" style={{ top }}>
+    <p className="legend chart-legend" style={{ top: topPx }}>
       <strong>
         {capitalize(chart.title)}
         {chart.unit && ` (${chart.unit})`}
       </strong>
       {chart.series.map(({ legend, tone, points }, i) => {
-        const point = findLatest(points, time);
+        const point = findLatest(points, timeUs);
         return (
           <span key={i}>
             <Swatch color={getSeriesColor(palette, tone)} dashes={SERIES_DASHES[i % SERIES_DASHES.length]} />
@@ -235,7 +242,7 @@ const MessageLegend = memo(function MessageLegend({
   palette,
 }: Pick<TimelineProps, 'model' | 'palette'>) {
   if (model.messages.length === 0) return null;
-  const styleByLegend = new Map(model.messages.map(({ legend, style }) => [legend, style]));
+  const styleByLegend = new Map(model.messages.map(({ legendLabel, style }) => [legendLabel, style]));
   return (
     <p className="legend">
       {[...styleByLegend].slice(0, 8).map(([legend, style]) => (

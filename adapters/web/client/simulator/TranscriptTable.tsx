@@ -6,7 +6,7 @@ import { countUntil } from './time.ts';
 interface TranscriptTableProps {
   readonly transcript: Transcript;
   readonly palette: Palette;
-  readonly time: number;
+  readonly timeUs: number;
   onSeek(time: number): void;
 }
 
@@ -14,11 +14,11 @@ interface TranscriptTableProps {
 export function TranscriptTable({
   transcript: { columns, entries },
   palette,
-  time,
+  timeUs,
   onSeek,
 }: TranscriptTableProps) {
   const viewport = useRef<HTMLDivElement>(null);
-  const current = countUntil(entries, time) - 1;
+  const current = countUntil(entries, timeUs) - 1;
   useLayoutEffect(() => {
     // `scrollIntoView` would also scroll the page around the player.
     const row = viewport.current?.querySelectorAll<HTMLElement>('tbody tr')[current];
@@ -32,7 +32,7 @@ export function TranscriptTable({
     <button type="button" onClick={() => onSeek(at)}>
       {(result !== undefined || !tone) && text}{' '}
       {(result !== undefined || tone) && (
-        <b style={at <= time ? getColors(tone) : undefined}>{result ?? text}</b>
+        <b style={at <= timeUs ? getColors(tone) : undefined}>{result ?? text}</b>
       )}
     </button>
   );

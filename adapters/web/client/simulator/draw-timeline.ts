@@ -2,7 +2,14 @@
 
 import { clamp } from 'es-toolkit/math';
 import type { ColorRole } from '../../../../src/infra/render/palette.ts';
-import type { Chart, Lane, Message, Operation, RunModel, StateBar } from './run-model.ts';
+import type {
+  ClientOperationSpan,
+  NodeLane,
+  NodeStateBar,
+  RunModel,
+  TimelineChart,
+  TimelineMessage,
+} from './run-model.ts';
 import { countUntil, listTimeTicks, roundUpToStep, type TimeRange } from './time.ts';
 
 export type Palette = Readonly<Record<ColorRole, string>>;
@@ -37,11 +44,11 @@ export function layoutTimeline(model: RunModel, range: TimeRange, width: number,
     chartTitleHeight + 56,
     320,
   );
-  const scale = (right - left) / (range.to - range.from);
+  const scale = (right - left) / (range.endUs - range.startUs);
   const laneYs = new Map(lanes.map(({ id }, i) => [id, Math.round(top + (i + 0.5) * laneHeight)]));
   const visible = model.messages.filter(
-    ({ at, endsAt, from, to }) =>
-      at <= range.to && endsAt >= range.from && laneYs.has(from) && laneYs.has(to),
+    ({ at, endsAtUs, from, to }) =>
+      at <= range.endUs && endsAtUs >= range.startUs && laneYs.has(from) && laneYs.has(to),
   );
   const stride = Math.ceil(visible.length / MAX_ARROWS);
   return {
@@ -57,22 +64,22 @@ export function layoutTimeline(model: RunModel, range: TimeRange, width: number,
     messages: visible.filter((_, i) => i % stride === 0),
     isSampled: stride > 1,
     getChartTop: (index: number) => lanesBottom + index * chartHeight,
-    toX: (time: number) => left + (time - range.from) * scale,
-    toTime: (x: number) => range.from + (x - left) / scale,
+    toX: (time: number) => left + (time - range.startUs) * scale,
+    toTime: (x: number) => range.startUs + (x - left) / scale,
     toY: (node: string) => laneYs.get(node) ?? 0,
   };
 }
 
 /** Returns a message's arrow. The arrow of a dropped message stops short of the receiver. */
-export function getArrow({ toX, toY }: TimelineLayout, message: Message) {
+export function getArrow({ toX, toY }: TimelineLayout, message: TimelineMessage) {
   const [fromY, toLaneY] = [toY(message.from), toY(message.to)];
   const inset = (Math.sign(toLaneY - fromY) * BAR_HEIGHT) / 2;
   const [x1, y1] = [toX(message.at), fromY + inset];
-  return { x1, y1, x2: toX(message.endsAt), y2: y1 + (toLaneY - inset - y1) * message.traveledShare };
+  return { x1, y1, x2: toX(message.endsAtUs), y2: y1 + (toLaneY - inset - y1) * message.traveledFraction };
 }
 
 export function findMessageNear(layout: TimelineLayout, x: number, y: number, maxDistance: number) {
-  let nearest: Message | undefined;
+  let nearest: TimelineMessage | undefined;
   let nearestDistance = maxDistance;
   for (const message of layout.messages) {
     const { x1, y1, x2, y2 } = getArrow(layout, message);
@@ -84,13 +91,13 @@ export function findMessageNear(layout: TimelineLayout, x: number, y: number, ma
   return nearest;
 }
 
-interface Canvas {
+interface TimelineCanvas {
   readonly context: CanvasRenderingContext2D;
   readonly layout: TimelineLayout;
   readonly palette: Palette;
 }
 
-export function drawTimeline(canvas: Canvas, model: RunModel): void {
+export function drawTimeline(canvas: TimelineCanvas, model: RunModel): void {
   const { context, layout, palette } = canvas;
   context.textBaseline = 'middle';
   drawAxis(canvas, model.duration);
@@ -107,7 +114,7 @@ export function drawTimeline(canvas: Canvas, model: RunModel): void {
   });
 }
 
-function clipToPlot({ context, layout }: Canvas, draw: () => void): void {
+function clipToPlot({ context, layout }: TimelineCanvas, draw: () => void): void {
   context.save();
   context.beginPath();
   context.rect(layout.left - 1, 0, layout.right - layout.left + 2, layout.height);
@@ -117,7 +124,7 @@ function clipToPlot({ context, layout }: Canvas, draw: () => void): void {
 }
 
 function drawText(
-  { context }: Canvas,
+  { context }: TimelineCanvas,
   text: string,
   x: number,
   y: number,
@@ -135,7 +142,7 @@ function drawText(
 type Point = readonly [x: number, y: number];
 
 function drawLine(
-  { context }: Canvas,
+  { context }: TimelineCanvas,
   points: readonly Point[],
   color: string,
   width = 1,
@@ -164,7 +171,7 @@ const fade = (color: string, opacity: number) =>
     .toString(16)
     .padStart(2, '0')}`;
 
-function drawAxis(canvas: Canvas, duration: number): void {
+function drawAxis(canvas: TimelineCanvas, duration: number): void {
   const { layout, palette } = canvas;
   for (const { at, label } of listTimeTicks(layout.range, (layout.right - layout.left) / 64, duration)) {
     const x = Math.round(layout.toX(at)) + 0.5;
@@ -173,10 +180,10 @@ function drawAxis(canvas: Canvas, duration: number): void {
   }
 }
 
-function drawPartitions({ context, layout, palette }: Canvas, { network, duration }: RunModel): void {
+function drawPartitions({ context, layout, palette }: TimelineCanvas, { network, duration }: RunModel): void {
   context.fillStyle = fade(palette.fault, 0.1);
-  network.forEach(({ at, groups, partitionBoundaries }, i) => {
-    if (groups.length + partitionBoundaries.size === 0) return;
+  network.forEach(({ at, partitionGroups, partitionBoundaries }, i) => {
+    if (partitionGroups.length + partitionBoundaries.size === 0) return;
     const x = layout.toX(at);
     context.fillRect(
       x,
@@ -187,7 +194,7 @@ function drawPartitions({ context, layout, palette }: Canvas, { network, duratio
   });
 }
 
-function drawMessage(canvas: Canvas, message: Message): void {
+function drawMessage(canvas: TimelineCanvas, message: TimelineMessage): void {
   const { context, layout, palette } = canvas;
   const { x1, y1, x2, y2 } = getArrow(layout, message);
   const isRoutine = message.style === 'quiet' || message.style === 'reply';
@@ -211,7 +218,7 @@ function drawMessage(canvas: Canvas, message: Message): void {
   context.fill();
 }
 
-function drawLane(canvas: Canvas, { id, bars, operations }: Lane): void {
+function drawLane(canvas: TimelineCanvas, { id, bars, operations }: NodeLane): void {
   const { layout, palette } = canvas;
   const y = layout.toY(id);
   drawLine(canvas, toHorizontal(layout, y), fade(palette.muted, 0.4));
@@ -220,7 +227,7 @@ function drawLane(canvas: Canvas, { id, bars, operations }: Lane): void {
   for (const operation of operations) drawOperation(canvas, operation, y);
 }
 
-function drawBar(canvas: Canvas, bar: StateBar, y: number): void {
+function drawBar(canvas: TimelineCanvas, bar: NodeStateBar, y: number): void {
   const { palette } = canvas;
   if (bar.status === 'running') {
     const labels = [`${bar.state} · ${bar.detail}`, bar.state].slice(bar.detail ? 0 : 1);
@@ -231,20 +238,20 @@ function drawBar(canvas: Canvas, bar: StateBar, y: number): void {
   drawBox(canvas, bar, y, labels, palette.background, palette['fault text'], palette.fault);
 }
 
-function drawOperation(canvas: Canvas, operation: Operation, y: number): void {
+function drawOperation(canvas: TimelineCanvas, operation: ClientOperationSpan, y: number): void {
   const { palette } = canvas;
-  const { call, outcome, result } = operation;
+  const { callText, outcome, resultText } = operation;
   const isFailure = outcome === 'fail' || outcome === 'unknown' || operation.isCounterexample;
   const sign = operation.isCounterexample ? '!' : { ok: '✓', fail: '×', unknown: '?', pending: '…' }[outcome];
   const tone = isFailure ? 'bad' : outcome === 'ok' ? 'good' : 'quiet';
-  const labels = [`${sign} ${call}${result && ` → ${result}`}`, `${sign} ${call}`, sign];
+  const labels = [`${sign} ${callText}${resultText && ` → ${resultText}`}`, `${sign} ${callText}`, sign];
   drawBox(canvas, operation, y, labels, palette[tone], palette[`on ${tone}`]);
 }
 
 /** Draws a box over a period of time, with the first of the labels that fits. */
 function drawBox(
-  canvas: Canvas,
-  { at, endsAt }: { readonly at: number; readonly endsAt: number },
+  canvas: TimelineCanvas,
+  { at, endsAtUs }: { readonly at: number; readonly endsAtUs: number },
   y: number,
   labels: readonly string[],
   fill: string,
@@ -252,9 +259,9 @@ function drawBox(
   outline?: string,
 ): void {
   const { context, layout } = canvas;
-  if (endsAt < layout.range.from || at > layout.range.to) return;
+  if (endsAtUs < layout.range.startUs || at > layout.range.endUs) return;
   const x = Math.max(layout.toX(at), layout.left);
-  const width = Math.max(1.5, Math.min(layout.toX(endsAt), layout.right) - x - 1);
+  const width = Math.max(1.5, Math.min(layout.toX(endsAtUs), layout.right) - x - 1);
   context.beginPath();
   context.roundRect(x, y - BAR_HEIGHT / 2, width, BAR_HEIGHT, 3);
   context.fillStyle = fill;
@@ -272,10 +279,10 @@ function drawBox(
 }
 
 /** Marks each key moment with a diamond, and labels the failures as far as there is room. */
-function drawKeyMoments(canvas: Canvas, { keyMoments }: RunModel): void {
+function drawKeyMoments(canvas: TimelineCanvas, { keyMoments }: RunModel): void {
   const { context, layout, palette } = canvas;
   const y = AXIS_HEIGHT + MARKER_ROW_HEIGHT / 2 - 2;
-  const visible = keyMoments.filter(({ at }) => at >= layout.range.from && at <= layout.range.to);
+  const visible = keyMoments.filter(({ at }) => at >= layout.range.startUs && at <= layout.range.endUs);
   for (const { at, isFailure } of visible)
     if (!isFailure) drawText(canvas, '◆', layout.toX(at), y, palette.muted, 'center');
   const failures = visible.filter(({ isFailure }) => isFailure);
@@ -285,7 +292,7 @@ function drawKeyMoments(canvas: Canvas, { keyMoments }: RunModel): void {
     const x = layout.toX(at);
     drawLine(canvas, toVertical(x, y, layout.lanesBottom), palette.fault, 1.2, [4, 3]);
     context.font = BOLD_FONT;
-    const room = layout.toX(failures[i + 1]?.at ?? layout.range.to) - x - 14;
+    const room = layout.toX(failures[i + 1]?.at ?? layout.range.endUs) - x - 14;
     const fullWidth = context.measureText(text).width;
     const label = fullWidth <= room ? text : `${text.slice(0, (text.length * room) / fullWidth - 3)}…`;
     if (room > 50) {
@@ -300,11 +307,11 @@ function drawKeyMoments(canvas: Canvas, { keyMoments }: RunModel): void {
 const COMPACT_NUMBER = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 3 });
 export const formatMetric = (value: number): string => COMPACT_NUMBER.format(value);
 
-function drawChart(canvas: Canvas, chart: Chart, top: number): void {
+function drawChart(canvas: TimelineCanvas, chart: TimelineChart, top: number): void {
   const { context, layout, palette } = canvas;
   const bottom = top + layout.chartHeight - 6;
-  const step = roundUpToStep((chart.peak || 1) / (layout.chartHeight > 110 ? 4 : 2.5));
-  const stepCount = Math.max(1, Math.ceil(chart.peak / step));
+  const step = roundUpToStep((chart.peakValue || 1) / (layout.chartHeight > 110 ? 4 : 2.5));
+  const stepCount = Math.max(1, Math.ceil(chart.peakValue / step));
   const toY = (value: number) =>
     bottom - (value / (step * stepCount)) * (bottom - top - layout.chartTitleHeight - 4);
   for (let i = 0; i <= stepCount; i++) {
@@ -325,9 +332,9 @@ function drawChart(canvas: Canvas, chart: Chart, top: number): void {
   }
   clipToPlot(canvas, () => {
     chart.series.forEach(({ points, chartType, tone }, index) => {
-      const first = Math.max(0, countUntil(points, layout.range.from) - 1);
+      const first = Math.max(0, countUntil(points, layout.range.startUs) - 1);
       const path: Point[] = [];
-      for (const { at, value } of points.slice(first, countUntil(points, layout.range.to) + 1)) {
+      for (const { at, value } of points.slice(first, countUntil(points, layout.range.endUs) + 1)) {
         const previous = path.at(-1);
         if (chartType === 'step' && previous) path.push([layout.toX(at), previous[1]]);
         path.push([layout.toX(at), toY(value)]);
@@ -346,5 +353,5 @@ function drawChart(canvas: Canvas, chart: Chart, top: number): void {
 }
 
 /** The yellow of the bars is too pale for a thin line on a light background. */
-export const getSeriesColor = (palette: Palette, tone: StateBar['tone']): string =>
+export const getSeriesColor = (palette: Palette, tone: NodeStateBar['tone']): string =>
   palette[tone === 'secondary' ? 'arrow grant' : tone === 'quiet' ? 'arrow quiet' : tone];

@@ -16,9 +16,9 @@ import type {
   TraceEventOfKind,
 } from '../../../../src/sim/trace.ts';
 
-export interface StateBar {
+export interface NodeStateBar {
   readonly at: number;
-  endsAt: number;
+  endsAtUs: number;
   readonly status: 'running' | 'crashed' | 'paused';
   /** It is empty before the node's first state. A crashed node keeps the state in which it crashed. */
   readonly state: string;
@@ -26,44 +26,44 @@ export interface StateBar {
   readonly tone: StateStyle;
 }
 
-export interface Operation {
+export interface ClientOperationSpan {
   readonly at: number;
-  endsAt: number;
-  readonly call: string;
+  endsAtUs: number;
+  readonly callText: string;
   outcome: OperationOutcome | 'pending';
-  result: string;
+  resultText: string;
   /** Whether a failed check points to this operation. */
   readonly isCounterexample: boolean;
 }
 
-export interface Lane extends PlaybackNode {
+export interface NodeLane extends PlaybackNode {
   /** They cover the run without gaps. */
-  readonly bars: StateBar[];
-  readonly operations: Operation[];
+  readonly bars: NodeStateBar[];
+  readonly operations: ClientOperationSpan[];
 }
 
-export interface Message extends TraceEventOfKind<'send'> {
+export interface TimelineMessage extends TraceEventOfKind<'send'> {
   readonly style: MessageStyle;
-  readonly legend: string;
-  /** When its arrow ends. For a message that was dropped as it was sent, this is a little later than `settledAt`. */
-  endsAt: number;
+  readonly legendLabel: string;
+  /** When its arrow ends. For a message that was dropped as it was sent, this is a little later than `settledAtUs`. */
+  endsAtUs: number;
   /** When it was delivered or dropped, if that happened before the trace ended. */
-  settledAt?: number;
+  settledAtUs?: number;
   dropReason?: MessageDropReason;
   /** The share of the way to the receiver that it is drawn to cover. */
-  traveledShare: number;
+  traveledFraction: number;
 }
 
 /** The state of the network from `at` until the next change. */
 export interface NetworkState {
   readonly at: number;
-  readonly groups: readonly (readonly string[])[];
+  readonly partitionGroups: readonly (readonly string[])[];
   /** The one-way cuts, as `from>to`. */
   readonly partitionBoundaries: ReadonlySet<string>;
 }
 
-export interface Chart extends Omit<PlaybackChart, 'series'> {
-  readonly peak: number;
+export interface TimelineChart extends Omit<PlaybackChart, 'series'> {
+  readonly peakValue: number;
   readonly series: readonly (Omit<PlaybackChart['series'][number], 'points'> & {
     readonly points: readonly { readonly at: number; readonly value: number }[];
   })[];
@@ -127,17 +127,21 @@ function findShownDuration({ durationUs, events, keyMoments, nodes }: Playback):
 const formatLink = (from: string, to: string) => `${from}>${to}`;
 
 /** Two followers may never talk in this run, but they would after a fault, so the link between them must be there to cut. */
-const arePeers = (a: Lane, b: Lane, lanes: readonly Lane[], pairs: ReadonlySet<string>) =>
+const arePeers = (a: NodeLane, b: NodeLane, lanes: readonly NodeLane[], pairs: ReadonlySet<string>) =>
   a.role === b.role && lanes.some(({ id, role }) => role === a.role && pairs.has(formatLink(id, a.id)));
 
-export function isBlocked({ groups, partitionBoundaries }: NetworkState, from: string, to: string): boolean {
-  const [fromGroup, toGroup] = [from, to].map((id) => groups.find((group) => group.includes(id)));
+export function isBlocked(
+  { partitionGroups, partitionBoundaries }: NetworkState,
+  from: string,
+  to: string,
+): boolean {
+  const [fromGroup, toGroup] = [from, to].map((id) => partitionGroups.find((group) => group.includes(id)));
   return (
     partitionBoundaries.has(formatLink(from, to)) || Boolean(fromGroup && toGroup && fromGroup !== toGroup)
   );
 }
 
-export const HEALTHY_NETWORK: NetworkState = { at: 0, groups: [], partitionBoundaries: new Set() };
+export const HEALTHY_NETWORK: NetworkState = { at: 0, partitionGroups: [], partitionBoundaries: new Set() };
 
 function listNetworkStates(events: readonly TraceEvent[]): NetworkState[] {
   const states: NetworkState[] = [];
@@ -146,7 +150,7 @@ function listNetworkStates(events: readonly TraceEvent[]): NetworkState[] {
     const { at } = event;
     const current = states.at(-1) ?? HEALTHY_NETWORK;
     if (event.fault === 'heal') states.push({ ...HEALTHY_NETWORK, at });
-    if (event.fault === 'partition') states.push({ ...current, at, groups: event.groups });
+    if (event.fault === 'partition') states.push({ ...current, at, partitionGroups: event.groups });
     if (event.fault === 'cut') {
       const added = event.from.flatMap((from) => event.to.map((to) => formatLink(from, to)));
       states.push({
@@ -160,56 +164,66 @@ function listNetworkStates(events: readonly TraceEvent[]): NetworkState[] {
 }
 
 function indexMessages({ events, messageStyles }: Playback, duration: number) {
-  const messagesById = new Map<number, Message>();
+  const messagesById = new Map<number, TimelineMessage>();
   const latencies: number[] = [];
   for (const event of events) {
     if (event.kind === 'send') {
       const { style = 'quiet', legend = event.type } = messageStyles[event.type] ?? {};
-      messagesById.set(event.id, { ...event, style, legend, endsAt: duration, traveledShare: 1 });
+      messagesById.set(event.id, {
+        ...event,
+        style,
+        legendLabel: legend,
+        endsAtUs: duration,
+        traveledFraction: 1,
+      });
     } else if (event.kind === 'deliver' || event.kind === 'drop') {
       const message = messagesById.get(event.id);
       if (!message) continue;
-      message.settledAt = message.endsAt = event.at;
+      message.settledAtUs = message.endsAtUs = event.at;
       if (event.kind === 'drop') message.dropReason = event.why;
       else latencies.push(event.at - message.at);
     }
   }
   const typicalLatency = latencies.sort((a, b) => a - b)[latencies.length >> 1] || duration / 200;
   for (const message of messagesById.values()) {
-    if (message.settledAt === undefined) {
-      message.traveledShare = Math.min(0.9, (duration - message.at) / typicalLatency);
+    if (message.settledAtUs === undefined) {
+      message.traveledFraction = Math.min(0.9, (duration - message.at) / typicalLatency);
     } else if (message.dropReason) {
-      message.traveledShare = message.dropReason === 'crashed' ? 0.9 : 0.5;
-      if (message.endsAt === message.at) message.endsAt += typicalLatency / 2;
+      message.traveledFraction = message.dropReason === 'crashed' ? 0.9 : 0.5;
+      if (message.endsAtUs === message.at) message.endsAtUs += typicalLatency / 2;
     }
   }
   return { messagesById, typicalLatency };
 }
 
-function buildLanes(playback: Playback, duration: number): Lane[] {
-  const initialBar: StateBar = {
+function buildLanes(playback: Playback, duration: number): NodeLane[] {
+  const initialBar: NodeStateBar = {
     at: 0,
-    endsAt: duration,
+    endsAtUs: duration,
     status: 'running',
     state: '',
     detail: '',
     tone: 'quiet',
   };
-  const lanes = new Map<string, Lane>(
+  const lanes = new Map<string, NodeLane>(
     playback.nodes
       .slice(0, MAX_LANES)
       .map((node) => [node.id, { ...node, bars: [{ ...initialBar }], operations: [] }]),
   );
   const counterexample = new Set(playback.verdicts.flatMap(({ ops = [] }) => ops));
-  const operations = new Map<number, Operation>();
-  const startBar = (node: string, at: number, getChanges: (bar: StateBar) => Partial<StateBar> | false) => {
+  const operations = new Map<number, ClientOperationSpan>();
+  const startBar = (
+    node: string,
+    at: number,
+    getChanges: (bar: NodeStateBar) => Partial<NodeStateBar> | false,
+  ) => {
     const bars = lanes.get(node)?.bars ?? [];
     const current = bars.at(-1);
     const changes = current && getChanges(current);
     if (!changes) return;
-    current.endsAt = at;
+    current.endsAtUs = at;
     if (current.at === at) bars.pop();
-    bars.push({ ...current, ...changes, at, endsAt: duration });
+    bars.push({ ...current, ...changes, at, endsAtUs: duration });
   };
 
   for (const event of playback.events) {
@@ -232,37 +246,41 @@ function buildLanes(playback: Playback, duration: number): Lane[] {
           return fault === 'resume' && status === 'paused' && { status: 'running' };
         });
     } else if (event.kind === 'invoke') {
-      const operation: Operation = {
+      const operation: ClientOperationSpan = {
         at,
-        endsAt: duration,
-        call: formatOperationCall(event),
+        endsAtUs: duration,
+        callText: formatOperationCall(event),
         outcome: 'pending',
-        result: '',
+        resultText: '',
         isCounterexample: counterexample.has(event.op),
       };
       operations.set(event.op, operation);
       lanes.get(event.process)?.operations.push(operation);
     } else if (event.kind === 'return') {
       const result = event.value === null ? '' : JSON.stringify(event.value).replaceAll('"', '');
-      Object.assign(operations.get(event.op) ?? {}, { endsAt: at, outcome: event.outcome, result });
+      Object.assign(operations.get(event.op) ?? {}, {
+        endsAtUs: at,
+        outcome: event.outcome,
+        resultText: result,
+      });
     }
   }
   return [...lanes.values()];
 }
 
-function indexChart(chart: PlaybackChart): Chart {
+function indexChart(chart: PlaybackChart): TimelineChart {
   const series = chart.series.map((one) => ({
     ...one,
     points: one.points.filter(([, value]) => Number.isFinite(value)).map(([at, value]) => ({ at, value })),
   }));
-  const peak = series
+  const peakValue = series
     .flatMap(({ points }) => points)
     .reduce((max, { value }) => Math.max(max, value), chart.limit?.value ?? 0);
-  return { ...chart, series, peak };
+  return { ...chart, series, peakValue };
 }
 
 /** Returns a node's state for display, such as `crashed (was leader)`. */
-export function describeStatus(bar: StateBar | undefined): string {
+export function describeStatus(bar: NodeStateBar | undefined): string {
   if (!bar || bar.status === 'running') return [bar?.state, bar?.detail].filter(Boolean).join(' · ');
   return bar.state ? `${bar.status} (was ${bar.state})` : bar.status;
 }

@@ -1,16 +1,16 @@
 /** Searching and formatting virtual time. All times are in µs. */
 
 export interface TimeRange {
-  readonly from: number;
-  readonly to: number;
+  readonly startUs: number;
+  readonly endUs: number;
 }
 
-interface Timed {
+interface Timestamped {
   readonly at: number;
 }
 
 /** Counts the items at or before a time. They must be in chronological order. */
-export function countUntil(items: readonly Timed[], time: number): number {
+export function countUntil(items: readonly Timestamped[], time: number): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
@@ -21,11 +21,11 @@ export function countUntil(items: readonly Timed[], time: number): number {
   return low;
 }
 
-export const findLatest = <T extends Timed>(items: readonly T[], time: number): T | undefined =>
+export const findLatest = <T extends Timestamped>(items: readonly T[], time: number): T | undefined =>
   items[countUntil(items, time) - 1];
 
 /** Returns the nearest item strictly after (1) or strictly before (-1) a time. */
-export const findNeighbor = <T extends Timed>(items: readonly T[], time: number, direction: 1 | -1) =>
+export const findNeighbor = <T extends Timestamped>(items: readonly T[], time: number, direction: 1 | -1) =>
   direction === 1 ? items[countUntil(items, time)] : findLatest(items, time - 1);
 
 const UNITS = [
@@ -49,11 +49,11 @@ export function roundUpToStep(value: number): number {
   return magnitude * ([1, 2, 5].find((factor) => factor * magnitude >= value) ?? 10);
 }
 
-export function listTimeTicks({ from, to }: TimeRange, maxCount: number, duration: number) {
+export function listTimeTicks({ startUs, endUs }: TimeRange, maxCount: number, duration: number) {
   const unit = chooseUnit(duration);
-  const step = roundUpToStep((to - from) / unit.size / maxCount);
+  const step = roundUpToStep((endUs - startUs) / unit.size / maxCount);
   const ticks: { at: number; label: string }[] = [];
-  for (let i = Math.ceil(from / unit.size / step); i * step * unit.size <= to; i++)
+  for (let i = Math.ceil(startUs / unit.size / step); i * step * unit.size <= endUs; i++)
     ticks.push({ at: i * step * unit.size, label: `${Number((i * step).toPrecision(10))} ${unit.name}` });
   return ticks;
 }

@@ -56,7 +56,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
     const position = displayOrder.findIndex((option) => !getElementOrThrow(options, option).isCorrect);
     return {
       text: `The answer is not **${OPTION_LETTERS[position]}**.`,
-      ruledOut: getElementOrThrow(displayOrder, position),
+      ruledOutPartIndex: getElementOrThrow(displayOrder, position),
     };
   },
   selectionMode: 'one',

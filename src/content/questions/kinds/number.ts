@@ -45,13 +45,13 @@ export const numericQuestionHandler: WrittenQuestionHandler<NumericQuestion, Num
     if (second !== undefined)
       throw new ContentFileError(
         file,
-        second.line,
+        second.lineNumber,
         'a number question needs exactly one answer line, such as `answer: 287 ms ± 10%`',
       );
     try {
       return { answer: parseExpectedNumericAnswer(first.text) };
     } catch (error) {
-      throw new ContentFileError(file, first.line, (error as Error).message);
+      throw new ContentFileError(file, first.lineNumber, (error as Error).message);
     }
   },
   getParts: () => [],
@@ -115,9 +115,24 @@ export const numericQuestionHandler: WrittenQuestionHandler<NumericQuestion, Num
       responses.filter((g) => !isWithinTolerance(answer, g.value) && (g.value - value) * sign > 0).length;
     const formatBound = (n: number) => `${Number(n.toPrecision(4))}${unit === '' ? '' : ` ${unit}`}`;
     return [
-      { mark: '<', text: `below ${formatBound(value - tolerance)}`, count: countOutside(-1), right: false },
-      { mark: '=', text: stripMarkdown(formatExpectedAnswer(answer)), count: correctCount, right: true },
-      { mark: '>', text: `above ${formatBound(value + tolerance)}`, count: countOutside(1), right: false },
+      {
+        marker: '<',
+        text: `below ${formatBound(value - tolerance)}`,
+        count: countOutside(-1),
+        isCorrect: false,
+      },
+      {
+        marker: '=',
+        text: stripMarkdown(formatExpectedAnswer(answer)),
+        count: correctCount,
+        isCorrect: true,
+      },
+      {
+        marker: '>',
+        text: `above ${formatBound(value + tolerance)}`,
+        count: countOutside(1),
+        isCorrect: false,
+      },
     ];
   },
 };

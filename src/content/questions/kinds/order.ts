@@ -38,7 +38,7 @@ export const orderingQuestionHandler: SelectableQuestionHandler<OrderingQuestion
     if (lines.length < 3 || lines.length > OPTION_LETTERS.length)
       throw new ContentFileError(
         file,
-        lines[0].line,
+        lines[0].lineNumber,
         `an order question needs 3 to ${OPTION_LETTERS.length} numbered items in the correct order; found ${lines.length}`,
       );
     const items = lines.map((item) => item.text);
@@ -76,30 +76,30 @@ export const orderingQuestionHandler: SelectableQuestionHandler<OrderingQuestion
     ].map((text) => ({ text, isEssential: true }));
   },
   getPartFeedback: ({ items }, answer) =>
-    items.map((_, part) => {
-      const step = answer?.order.indexOf(part);
-      if (step === undefined) return { part };
-      return step === part
-        ? { part, verdict: 'right', label: 'Correct position' }
-        : { part, verdict: 'wrong', label: `You put this at step ${step + 1}` };
+    items.map((_, partIndex) => {
+      const step = answer?.order.indexOf(partIndex);
+      if (step === undefined) return { partIndex };
+      return step === partIndex
+        ? { partIndex, verdict: 'right', label: 'Correct position' }
+        : { partIndex, verdict: 'wrong', label: `You put this at step ${step + 1}` };
     }),
   formatFlashcardBack: ({ items }) => items.map((item, i) => `${i + 1}. ${item}`),
   getDistribution({ items }, answers) {
     const mistakeIndexes = answers.map(findFirstMistake);
     const countAt = (at: number) => mistakeIndexes.filter((mistakeIndex) => mistakeIndex === at).length;
     return [
-      { mark: '✓', text: 'Correct order', count: countAt(-1), right: true },
+      { marker: '✓', text: 'Correct order', count: countAt(-1), isCorrect: true },
       ...[...new Set(mistakeIndexes)]
         .filter((at) => at >= 0)
         .sort((a, b) => b - a)
         .map((at) => ({
-          mark: String(at + 1),
+          marker: String(at + 1),
           text:
             at === 0
               ? 'Wrong first step'
               : `Correct through step ${at}, then missed “${stripMarkdown(getElementOrThrow(items, at))}”`,
           count: countAt(at),
-          right: false,
+          isCorrect: false,
         })),
     ];
   },

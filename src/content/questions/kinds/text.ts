@@ -56,7 +56,7 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
     if (musts < 2)
       throw new ContentFileError(
         file,
-        items[0].line,
+        items[0].lineNumber,
         `a text question needs at least 2 \`- must:\` points; found ${musts}`,
       );
     return { points };
@@ -180,18 +180,19 @@ function getMatcher(question: FreeTextQuestion): RubricPhraseMatcher {
 
 function parsePoints(items: NonEmptyListItems, file: string): ExpectedPoint[] {
   const points: ExpectedPoint[] = [];
-  for (const { marker, text, line } of items) {
-    if (text === '') throw new ContentFileError(file, line, `\`- ${marker}:\` is empty`);
+  for (const { marker, text, lineNumber } of items) {
+    if (text === '') throw new ContentFileError(file, lineNumber, `\`- ${marker}:\` is empty`);
     if (marker === 'follow-up' || marker === 'heard') {
       const last = points.pop();
       if (last === undefined || (marker === 'follow-up' && last.followUp !== undefined))
         throw new ContentFileError(
           file,
-          line,
+          lineNumber,
           `\`- ${marker}:\` must follow a rubric point, and each point can have only one follow-up`,
         );
       if (marker === 'follow-up') points.push({ ...last, followUp: text });
-      else points.push({ ...last, phrasings: [...last.phrasings, ...parsePhrasings(text, file, line)] });
+      else
+        points.push({ ...last, phrasings: [...last.phrasings, ...parsePhrasings(text, file, lineNumber)] });
       continue;
     }
     const also = /\(also:([^)]*(?:\([^)]*\)[^)]*)*)\)\s*$/i.exec(text);

@@ -3,12 +3,12 @@ import { SYNONYM_GLOSSARY } from './glossary.ts';
 import { getWordStem, normalizeWord } from './text.ts';
 
 /** one way to say a thing, and which line of the glossary that is */
-interface Entry {
+interface ConceptPhrase {
   readonly stems: readonly string[];
   readonly conceptId: string;
 }
 
-const entries = new Map<string, Entry[]>();
+const entries = new Map<string, ConceptPhrase[]>();
 for (const [line, things] of SYNONYM_GLOSSARY.trim().split('\n').entries())
   for (const phrase of things.split(',')) {
     const stems = phrase

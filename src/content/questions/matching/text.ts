@@ -98,5 +98,5 @@ function numberAt(text: string, from: number): { to: number; values: readonly nu
   if (written === undefined) return undefined;
   const read = parseLeadingNumber(normalizeNumerals(written));
   if (read === undefined || read.values.length === 0) return undefined;
-  return { to: from + written.length - read.rest.length, values: read.values };
+  return { to: from + written.length - read.remainingText.length, values: read.values };
 }

@@ -11,7 +11,7 @@ import { findGlossaryTermsAt, type WordIndexRange } from './terms.ts';
 import { getWordStem, normalizeWord, type WordToken } from './text.ts';
 
 /** one word of a wording: any of these will do */
-interface Slot {
+interface PhraseSlot {
   readonly terms: readonly string[];
   /** words in a row that the glossary does not have */
   readonly literalPhrases: readonly (readonly string[])[];
@@ -22,9 +22,9 @@ interface Slot {
 
 export interface PhrasePattern {
   readonly text: string;
-  readonly slots: readonly Slot[];
+  readonly slots: readonly PhraseSlot[];
   /** Words, written `!word` in the pattern, that reject a match if they occur in or near it. */
-  readonly excludedSlots: readonly Slot[];
+  readonly excludedSlots: readonly PhraseSlot[];
 }
 
 /** A text as it is searched. */
@@ -50,8 +50,8 @@ const BESIDE = 3;
 
 export function parsePhrasePattern(text: string): PhrasePattern {
   const items = text.split(/\s+/).filter((item) => item !== '');
-  const slots: Slot[] = [];
-  const excludedSlots: Slot[] = [];
+  const slots: PhraseSlot[] = [];
+  const excludedSlots: PhraseSlot[] = [];
   let negated = false;
   for (let i = 0; i < items.length; ) {
     const stems = items
@@ -71,7 +71,7 @@ export function parsePhrasePattern(text: string): PhrasePattern {
   return { text, slots, excludedSlots };
 }
 
-function slot(item: string, negated: boolean): Slot {
+function slot(item: string, negated: boolean): PhraseSlot {
   if (/^~[\d.]+$/.test(item))
     return { terms: [], literalPhrases: [], approximateValue: Number(item.slice(1)), negated };
   const terms: string[] = [];
@@ -125,14 +125,14 @@ export function findPhraseMatch(
 
 /** Cheaper than looking where: most wordings end here. */
 const isNamed = (
-  { terms, literalPhrases, approximateValue }: Slot,
+  { terms, literalPhrases, approximateValue }: PhraseSlot,
   { rangesByTerm }: AnalyzedText,
 ): boolean =>
   approximateValue !== undefined ||
   terms.some((term) => rangesByTerm.has(term)) ||
   literalPhrases.some((row) => rangesByTerm.has(getElementOrThrow(row, 0)));
 
-function placesOf(one: Slot, text: AnalyzedText): WordIndexRange[] {
+function placesOf(one: PhraseSlot, text: AnalyzedText): WordIndexRange[] {
   const found = new Map<number, WordIndexRange>();
   const add = (place: WordIndexRange) => {
     if (text.makesNoClaim[place.from] === 0) found.set(place.from, place);
@@ -176,7 +176,11 @@ function around(
 }
 
 /** What stands behind a "not" in the wording is denied in the text, too, and nothing else is. */
-function agrees(slots: readonly Slot[], chosen: readonly WordIndexRange[], denied: Uint8Array): boolean {
+function agrees(
+  slots: readonly PhraseSlot[],
+  chosen: readonly WordIndexRange[],
+  denied: Uint8Array,
+): boolean {
   const wanted = slots.findIndex((one) => one.negated);
   if (wanted >= 0) return denied[getElementOrThrow(chosen, wanted).from] === WordNegationKind.negated;
   return chosen.every((place) => denied[place.from] === WordNegationKind.stands);

@@ -39,7 +39,7 @@ import { markRoundResultsForRerender, roundTables } from '../../rounds/store/rou
 import { recomputeAnswerDates } from './recount.ts';
 
 /** The source learner is merged into the target and then deleted. */
-interface LearnerPair {
+interface LearnerMergePair {
   readonly targetId: number;
   readonly sourceId: number;
 }
@@ -54,7 +54,7 @@ type Replay = (reviews: readonly Review[]) => ReplayedCardHistory;
  */
 export async function mergeLearners(
   tx: Transaction,
-  pair: LearnerPair,
+  pair: LearnerMergePair,
   replay: Replay,
   toLocalDate: (timezone: string, at: number) => string,
 ): Promise<boolean> {
@@ -138,7 +138,7 @@ function listReassignedTables(tx: Transaction): PgTable[] {
 async function reassignRows(
   tx: Transaction,
   table: PgTable,
-  { targetId, sourceId }: LearnerPair,
+  { targetId, sourceId }: LearnerMergePair,
 ): Promise<void> {
   const key = getPrimaryKey(tx, table);
   const hasSameKey = key.map(
@@ -162,7 +162,7 @@ const mergeSettings = (target: LearnerRow, source: LearnerRow): Partial<LearnerR
   createdAt: Math.min(target.createdAt, source.createdAt),
 });
 
-async function mergeReviewLogs(tx: Transaction, pair: LearnerPair, replay: Replay): Promise<void> {
+async function mergeReviewLogs(tx: Transaction, pair: LearnerMergePair, replay: Replay): Promise<void> {
   const { reviews } = reviewTables(tx);
   const { cards } = cardTables(tx);
   const selectQuestions = (learner: number) =>
@@ -197,7 +197,7 @@ async function replayQuestion(
 }
 
 /** Keeps one personal schedule of each kind. A running one is preferred, and then the target's. */
-async function mergeSchedules(tx: Transaction, { targetId, sourceId }: LearnerPair): Promise<void> {
+async function mergeSchedules(tx: Transaction, { targetId, sourceId }: LearnerMergePair): Promise<void> {
   const { schedules } = scheduleTables(tx);
   for (const kind of ['personal', 'reminder'] as const) {
     const belongsToEither = inArray(schedules.targetKey, [`${kind} ${targetId}`, `${kind} ${sourceId}`]);

@@ -61,7 +61,7 @@ import type { DailyPost } from '../store/daily-posts.ts';
 
 /** Reminders arrive by direct message, and so do private replies with an image on some platforms. */
 const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
-  audience: 'current members of the channel, there or in a direct message',
+  audienceDescription: 'current members of the channel, there or in a direct message',
   async check(interaction, context) {
     const { store, channelRef } = context;
     const post = await loadPost(interaction, context);
@@ -93,9 +93,9 @@ export const dailyAnswerHandlers = {
       ? saveAnswer(post, question, response, context)
       : privateReply(...buildOptionsChangedNotice(post, question));
   }),
-  choose: createPostHandler((post, question, { values }, context) => {
-    if (values.length === 0) throw new UserError('Select at least one option.');
-    const response = createAnswerFromOptionHashes(question, values);
+  choose: createPostHandler((post, question, { selectedValues }, context) => {
+    if (selectedValues.length === 0) throw new UserError('Select at least one option.');
+    const response = createAnswerFromOptionHashes(question, selectedValues);
     return response
       ? saveAnswer(post, question, response, context)
       : privateReply(...buildOptionsChangedNotice(post, question));

@@ -9,11 +9,11 @@ import type { Form } from '../../../chat/index.ts';
 import { ALL_DAYS_OF_WEEK, formatDateRanges, formatTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { dailyActions } from '../actions.ts';
 import type { DailyServices } from '../services.ts';
-import type { Schedule } from '../store/schedules.ts';
-import { formatAnswerWindow, type ScheduleInput } from './setup.ts';
+import type { DailySchedule } from '../store/schedules.ts';
+import { type DailySetupCommandInput, formatAnswerWindow } from './setup.ts';
 
 /** Returns the id of the button that opens the main schedule form. */
-export const buildScheduleFormActionId = (schedule: Schedule | undefined, timezone: string): string =>
+export const buildScheduleFormActionId = (schedule: DailySchedule | undefined, timezone: string): string =>
   dailyActions.setup.opener.id({
     time: schedule ? formatTimeOfDay(schedule.minuteOfDay).replace(':', '') : '0900',
     timezone: schedule?.timezone ?? timezone,
@@ -99,7 +99,7 @@ export const buildAdvancedScheduleActionId = ({
   generatedPercent,
   pausedUntil,
   holidays,
-}: Schedule): string => {
+}: DailySchedule): string => {
   const holidayText = formatDateRanges(holidays).join(' ');
   return dailyActions.more.opener.id({
     scheduleId: id,
@@ -178,7 +178,7 @@ export function buildAdvancedScheduleForm({
 export function parseScheduleForm({
   fields,
   args,
-}: ActionInteraction<ActionArgs<typeof dailyActions.more>>): ScheduleInput {
+}: ActionInteraction<ActionArgs<typeof dailyActions.more>>): DailySetupCommandInput {
   const readField = (name: string) => [fields[name] ?? []].flat().join(' ').trim();
   if (fields.at !== undefined)
     return {

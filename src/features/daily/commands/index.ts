@@ -34,7 +34,7 @@ import {
 import { computeNextDueTime } from '../post.ts';
 import { buildResultDmToggleButton } from '../present.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import type { Schedule } from '../store/schedules.ts';
+import type { DailySchedule } from '../store/schedules.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
 import { dailyAnswerHandlers } from './answers.ts';
 import { buildAdvancedScheduleForm, buildScheduleForm, parseScheduleForm } from './forms.ts';
@@ -48,11 +48,11 @@ import {
   scheduleManagerPolicy,
 } from './resolve-schedule.ts';
 import {
+  type DailySetupCommandInput,
   describeNextPostTime,
   describeSchedule,
   parsePauseEndDate,
   parseScheduleSettings,
-  type ScheduleInput,
   saveSchedule,
 } from './setup.ts';
 import { showOrPostTodaysQuestion } from './today.ts';
@@ -79,7 +79,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
       summary: 'Schedule a daily question in this channel, or change the schedule',
       private: true,
       policy: {
-        audience: channelManagerPolicy.audience,
+        audienceDescription: channelManagerPolicy.audienceDescription,
         check(input, context) {
           assertBotIsMember(context);
           return channelManagerPolicy.check(shiftPositionalArgs(input), context);
@@ -255,7 +255,7 @@ export default dailyCommand;
  * With positional arguments the channel may be omitted, so a time in the channel's position is read as the
  * time.
  */
-function shiftPositionalArgs<T extends ScheduleInput & { readonly channel?: string }>(input: T): T {
+function shiftPositionalArgs<T extends DailySetupCommandInput & { readonly channel?: string }>(input: T): T {
   const { channel: first, at, timezone } = input;
   if (first === undefined || !/^\d{1,2}([:.h]\d{2})?\s*([ap]m)?$/i.test(first.trim())) return input;
   return {
@@ -280,7 +280,7 @@ async function handleScheduleForm(
 }
 
 const handlePostCommand = (
-  { channel: channelArg, ...input }: ScheduleInput & { readonly channel?: string },
+  { channel: channelArg, ...input }: DailySetupCommandInput & { readonly channel?: string },
   context: DailyContext,
 ) => saveChannelSchedule(input, resolveNamedOrCurrentChannel(channelArg, context), context);
 
@@ -292,7 +292,7 @@ function assertBotIsMember({ channelRef }: DailyContext): void {
 }
 
 async function saveChannelSchedule(
-  input: ScheduleInput,
+  input: DailySetupCommandInput,
   channelRef: ChannelRef,
   context: DailyContext,
 ): Promise<Reply> {
@@ -333,7 +333,7 @@ async function saveChannelSchedule(
 
 /** In a direct message, the schedule is for the learner's personal question. */
 async function savePersonalSchedule(
-  input: ScheduleInput,
+  input: DailySetupCommandInput,
   channelRef: ChannelRef,
   context: DailyContext,
 ): Promise<Reply> {
@@ -372,7 +372,7 @@ async function setPause(
       : parsePauseEndDate(until, formatIsoDate(toLocalTimeMs(schedule.timezone, now())));
   const { pausedUntil: _, ...rest } = schedule;
   const updatedAt = now();
-  const changed: Schedule = { ...rest, ...(date !== undefined && { pausedUntil: date }), updatedAt };
+  const changed: DailySchedule = { ...rest, ...(date !== undefined && { pausedUntil: date }), updatedAt };
   const nextDueAt = await computeNextDueTime(changed, context);
   await store.schedules.pause(schedule.id, { until: date, updatedAt, nextDueAt });
   const status = date === undefined ? 'Daily questions resumed' : `Daily questions are paused until ${date}`;
@@ -389,7 +389,7 @@ async function handleStopCommand(channelArg: string | undefined, context: DailyC
   return schedule.kind === 'channel' ? askToConfirmStop(schedule, context) : stopSchedule(schedule, context);
 }
 
-async function askToConfirmStop({ id, channelRef }: Schedule, context: DailyContext): Promise<Reply> {
+async function askToConfirmStop({ id, channelRef }: DailySchedule, context: DailyContext): Promise<Reply> {
   return privateReply(
     text(
       `Stop the daily question in ${formatChannelTag(channelRef.channel)} for everyone? Its settings will be kept.`,
@@ -403,7 +403,7 @@ async function askToConfirmStop({ id, channelRef }: Schedule, context: DailyCont
   );
 }
 
-async function stopSchedule(schedule: Schedule, { store }: DailyContext): Promise<Reply> {
+async function stopSchedule(schedule: DailySchedule, { store }: DailyContext): Promise<Reply> {
   await store.schedules.updateDueTimes([{ id: schedule.id, nextDueAt: undefined }]);
   return privateReply(
     text(

@@ -14,12 +14,12 @@ import {
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { dailyActions } from '../actions.ts';
 import type { DailyContext } from '../services.ts';
-import type { Schedule } from '../store/schedules.ts';
+import type { DailySchedule } from '../store/schedules.ts';
 import { buildAdvancedScheduleActionId, buildScheduleFormActionId } from './forms.ts';
 import { describeNextPostTime, describeSchedule } from './setup.ts';
 
 /** Builds the buttons shown under a schedule to those who may change it. */
-export const buildScheduleControls = (schedule: Schedule, { learner }: DailyContext): MessageBlock => {
+export const buildScheduleControls = (schedule: DailySchedule, { learner }: DailyContext): MessageBlock => {
   const actionButtons: Button[] = [
     { action: buildScheduleFormActionId(schedule, learner.timezone ?? 'UTC'), label: 'Edit' },
     { action: buildAdvancedScheduleActionId(schedule), label: 'More options' },
@@ -94,5 +94,5 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
   return privateReply(...blocks);
 }
 
-const formatScheduleLine = (name: string, schedule: Schedule, now: number): string =>
+const formatScheduleLine = (name: string, schedule: DailySchedule, now: number): string =>
   `${name}: ${describeSchedule(schedule, now)} · ${describeNextPostTime(schedule)}${schedule.lastError === undefined ? '' : `\n⚠ The last post failed: ${schedule.lastError}`}`;

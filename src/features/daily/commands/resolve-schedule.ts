@@ -10,7 +10,7 @@ import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { ScheduleActionArgs } from '../actions.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import type { Schedule } from '../store/schedules.ts';
+import type { DailySchedule } from '../store/schedules.ts';
 
 const USE_IN_CHANNEL_MESSAGE = 'Run this command in that channel so I can check your permissions there.';
 
@@ -31,7 +31,7 @@ export function resolveNamedOrCurrentChannel(
 
 /** Authorizes a command for the channel that it names, or for the current channel. */
 export const channelManagerPolicy: AuthorizationPolicy<DailyServices, { readonly channel?: string }> = {
-  audience: 'channel managers (in a direct message, anyone can manage their personal question)',
+  audienceDescription: 'channel managers (in a direct message, anyone can manage their personal question)',
   check: ({ channel }, context) =>
     assertManagesChannel(resolveNamedOrCurrentChannel(channel, context), context),
 };
@@ -41,7 +41,7 @@ export const scheduleManagerPolicy: AuthorizationPolicy<
   DailyServices,
   ActionInteraction<ScheduleActionArgs>
 > = {
-  audience: 'channel managers',
+  audienceDescription: 'channel managers',
   check: async (interaction, context) =>
     assertManagesChannel(await resolveScheduleChannel(interaction, context), context),
 };
@@ -66,7 +66,7 @@ function assertManagesChannel(channelRef: ChannelRef, context: DailyContext): vo
  * Loads the schedule that a button refers to.
  * @throws UserError if it is not a channel schedule in this workspace.
  */
-export async function requireScheduleById(scheduleId: number, context: DailyContext): Promise<Schedule> {
+export async function requireScheduleById(scheduleId: number, context: DailyContext): Promise<DailySchedule> {
   const schedule = await context.store.schedules.get(scheduleId);
   const { platform, workspaceId } = context.channelRef;
   if (
@@ -88,7 +88,7 @@ export async function requireScheduleById(scheduleId: number, context: DailyCont
 export async function requireScheduleForChannel(
   channelArg: string | undefined,
   context: DailyContext,
-): Promise<Schedule> {
+): Promise<DailySchedule> {
   const channelRef = resolveNamedOrCurrentChannel(channelArg, context);
 
   const schedule = channelRef.isDirect

@@ -16,11 +16,11 @@ import {
   parseWeekdays,
 } from '../../../lib/time/parse-and-format.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import type { Schedule, ScheduleSettings } from '../store/schedules.ts';
+import type { DailySchedule, ScheduleSettings } from '../store/schedules.ts';
 import { findNextUnclaimedOccurrence, parseAnswerWindow, parseLevelRange } from '../timing.ts';
 
 /** The settings as the user typed them. An omitted setting keeps its current or default value. */
-export interface ScheduleInput {
+export interface DailySetupCommandInput {
   readonly at?: string;
   readonly timezone?: string;
   readonly topic?: string;
@@ -64,9 +64,9 @@ function parseMentionGroup(input: string, { platform, isDirect }: ChannelRef): s
  * @throws UserError if a value is invalid or no question matches the settings.
  */
 export function parseScheduleSettings(
-  input: ScheduleInput,
+  input: DailySetupCommandInput,
   channelRef: ChannelRef,
-  existing: Schedule | undefined,
+  existing: DailySchedule | undefined,
   context: DailyContext,
 ): ScheduleSettings {
   const { learner, learning, now } = context;
@@ -138,9 +138,9 @@ export function parseScheduleSettings(
 /** Saves the settings. If today's question has already been posted, it is not posted again. */
 export async function saveSchedule(
   settings: ScheduleSettings,
-  existing: Schedule | undefined,
+  existing: DailySchedule | undefined,
   services: DailyServices,
-): Promise<Schedule> {
+): Promise<DailySchedule> {
   const { store, now } = services;
   const yesterday = addDays(formatIsoDate(toLocalTimeMs(settings.timezone, now())), -1);
   const claimedDays = existing
@@ -156,7 +156,7 @@ export async function saveSchedule(
  * Returns text such as `Mon–Fri at 09:00 Europe/Lisbon · consensus, levels 2 to 4 · …`. For a reminder it
  * gives only the timing.
  */
-export function describeSchedule(schedule: Schedule, now: number): string {
+export function describeSchedule(schedule: DailySchedule, now: number): string {
   const {
     kind,
     weekdays,
@@ -205,7 +205,7 @@ export function describeSchedule(schedule: Schedule, now: number): string {
   return parts.join(' · ');
 }
 
-export const describeNextPostTime = ({ nextDueAt }: Schedule): string =>
+export const describeNextPostTime = ({ nextDueAt }: DailySchedule): string =>
   nextDueAt === undefined ? 'stopped' : `next post: ${formatTimeTag(nextDueAt)}`;
 
 /** Formats a number of minutes so that `parseAnswerWindow` can read it back. */

@@ -67,7 +67,7 @@ export interface ScheduleSettings {
   readonly updatedAt: number;
 }
 
-export interface Schedule extends ScheduleSettings {
+export interface DailySchedule extends ScheduleSettings {
   readonly id: number;
   /** When the next post is due. It is absent if the schedule is stopped. */
   readonly nextDueAt?: number;
@@ -244,7 +244,7 @@ export function createScheduleRepository(database: Database) {
      * Creates or replaces the single schedule of a channel, or of a learner and kind. Its posting history is
      * kept.
      */
-    async save(settings: ScheduleSettings, next: number | undefined): Promise<Schedule> {
+    async save(settings: ScheduleSettings, next: number | undefined): Promise<DailySchedule> {
       // Explicit nulls clear the values of the schedule that is being replaced.
       const values = {
         ...settings,
@@ -273,14 +273,14 @@ export function createScheduleRepository(database: Database) {
       );
       return toSchedule(row);
     },
-    get: (id: number): Promise<Schedule | undefined> =>
+    get: (id: number): Promise<DailySchedule | undefined> =>
       fetchFirstRow(readSchedules((db) => selectById(db, { id }))),
-    findByChannel: (channelRef: ChannelRef): Promise<Schedule | undefined> =>
+    findByChannel: (channelRef: ChannelRef): Promise<DailySchedule | undefined> =>
       findByTarget(toTarget({ kind: 'channel', channelRef })),
-    findByOwner: (owner: number, kind: 'personal' | 'reminder'): Promise<Schedule | undefined> =>
+    findByOwner: (owner: number, kind: 'personal' | 'reminder'): Promise<DailySchedule | undefined> =>
       findByTarget(`${kind} ${owner}`),
     /** Returns a workspace's channel schedules, except for stopped ones. */
-    listByWorkspace: (platform: Platform, workspaceId: string): Promise<readonly Schedule[]> =>
+    listByWorkspace: (platform: Platform, workspaceId: string): Promise<readonly DailySchedule[]> =>
       readSchedules((db) =>
         db
           .select()
@@ -289,10 +289,10 @@ export function createScheduleRepository(database: Database) {
           .orderBy(schedules.id),
       ),
     /** Returns the schedules that are due, most overdue first. */
-    listDue: (platform: Platform, now: number, limit: number): Promise<readonly Schedule[]> =>
+    listDue: (platform: Platform, now: number, limit: number): Promise<readonly DailySchedule[]> =>
       readSchedules((db) => selectDue(db, { platform, now, limit })),
     /** Returns every schedule that is not stopped. */
-    listActive: (): Promise<readonly Schedule[]> =>
+    listActive: (): Promise<readonly DailySchedule[]> =>
       readSchedules((db) => db.select().from(schedules).where(isRunning).orderBy(schedules.id)),
     /**
      * Sets due times in one transaction. `undefined` stops a schedule, and a stopped schedule stays stopped.
@@ -305,7 +305,7 @@ export function createScheduleRepository(database: Database) {
     /** Returns the channel schedules that are active or suspended. */
     async listChannelSchedules(
       platform: Platform,
-    ): Promise<readonly Pick<Schedule, 'channelRef' | 'suspendedAt'>[]> {
+    ): Promise<readonly Pick<DailySchedule, 'channelRef' | 'suspendedAt'>[]> {
       const rows = await database.read((db) =>
         db
           .select({ channelRef: schedules.channelRef, suspendedAt: schedules.suspendedAt })
@@ -338,7 +338,7 @@ export function createScheduleRepository(database: Database) {
      * Resumes and returns a workspace's suspended schedules. They become due now, and missed posts are not made
      * up.
      */
-    async resume(workspace: WorkspaceIdentity, now: number): Promise<readonly Schedule[]> {
+    async resume(workspace: WorkspaceIdentity, now: number): Promise<readonly DailySchedule[]> {
       const rows = await database.write((db) =>
         db
           .update(schedules)
@@ -389,7 +389,7 @@ export function createScheduleRepository(database: Database) {
     async findCreator({
       id,
       channelRef: { platform, workspaceId },
-    }: Schedule): Promise<ChatUser | undefined> {
+    }: DailySchedule): Promise<ChatUser | undefined> {
       const creator = await database.read((db) => fetchFirstRow(selectCreator(db, { id })));
       return creator && { platform, workspaceId, ...creator };
     },
@@ -415,4 +415,4 @@ const toSchedule = ({
   platform: _platform,
   workspaceId: _space,
   ...row
-}: ScheduleRow): Schedule => omitNulls(row);
+}: ScheduleRow): DailySchedule => omitNulls(row);

@@ -99,8 +99,8 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     run: defineSubcommand({
       summary: 'Run a design under load and check its SLOs',
       assistantTool: {
-        rank: 2,
-        guide: `Pass a library ID such as ticket-sales, a Mermaid flowchart, or this notation, with one component, call or SLO per line. Prose is not accepted.\n${STARTER_DESIGN_TEXT}\nFor every component type and setting, pass /design help to the command tool.`,
+        listOrder: 2,
+        usageGuide: `Pass a library ID such as ticket-sales, a Mermaid flowchart, or this notation, with one component, call or SLO per line. Prose is not accepted.\n${STARTER_DESIGN_TEXT}\nFor every component type and setting, pass /design help to the command tool.`,
       },
       policy: allowAll,
       input: z.object(designOptions),
@@ -116,8 +116,8 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     break: defineSubcommand({
       summary: 'Run a design and inject a fault partway through',
       assistantTool: {
-        rank: 10,
-        guide:
+        listOrder: 10,
+        usageGuide:
           'It takes the same designs as design_run. Example: {"what":"kill","part":"seats","design":"ticket-sales"}.',
       },
       policy: allowAll,
@@ -194,8 +194,8 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     library: defineSubcommand({
       summary: 'Browse common interview problems, each with a first design and a working design',
       assistantTool: {
-        rank: 11,
-        guide:
+        listOrder: 11,
+        usageGuide:
           'Pass nothing to list the problems, or an ID such as url-shortener to see complete examples of the design notation.',
       },
       private: true,
@@ -383,14 +383,14 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     help: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ values, args }) => buildDesignHelpReply(values[0] ?? args.topic),
+      run: ({ selectedValues, args }) => buildDesignHelpReply(selectedValues[0] ?? args.topic),
     },
     /** Opens a problem from the library. `try` runs one of its designs. */
     problem: {
       policy: allowAll,
       ackMode: 'private',
       run: (interaction, { designs }) =>
-        buildReferenceDesignReply(designs, interaction.values[0] ?? interaction.args.problemId ?? ''),
+        buildReferenceDesignReply(designs, interaction.selectedValues[0] ?? interaction.args.problemId ?? ''),
     },
     try: {
       policy: allowAll,

@@ -10,7 +10,7 @@ import { base58 } from '@scure/base';
 export interface SigningKey {
   /** An identifier such as `did:key:z6Mk…`, which encodes the public key. */
   readonly did: string;
-  readonly secret: KeyObject;
+  readonly privateKey: KeyObject;
 }
 
 export interface CertificateKeyStore {
@@ -27,10 +27,10 @@ const DID_PREFIX = 'did:key:z';
 /** The multicodec prefix for `ed25519-pub`. */
 const ED25519_PREFIX = [0xed, 0x01];
 
-function toSigningKey(secret: KeyObject): SigningKey {
-  const { x = '' } = secret.export({ format: 'jwk' });
+function toSigningKey(privateKey: KeyObject): SigningKey {
+  const { x = '' } = privateKey.export({ format: 'jwk' });
   return {
-    secret,
+    privateKey,
     did: DID_PREFIX + base58.encode(Uint8Array.from([...ED25519_PREFIX, ...Buffer.from(x, 'base64url')])),
   };
 }

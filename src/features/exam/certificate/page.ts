@@ -40,7 +40,7 @@ const HEADLINES = {
   unconfirmed: 'This certificate can’t be confirmed',
 } as const;
 
-interface PageView {
+interface CertificatePageView {
   readonly status: keyof typeof HEADLINES;
   readonly explanation: string;
   readonly details?: Readonly<Record<string, string>>;
@@ -66,7 +66,7 @@ export function createVerificationPageHandler(
     return getCredentialDetails(credential);
   };
 
-  const buildView = async (input: string): Promise<PageView> => {
+  const buildView = async (input: string): Promise<CertificatePageView> => {
     const code = parseCertificateCode(input);
     const certificate = code && (await certificates.get(code));
     if (!certificate)
@@ -115,7 +115,7 @@ export function createVerificationPageHandler(
 }
 
 /** The `html` tag escapes every value that is inserted. */
-const renderPage = ({ status, explanation, details = {} }: PageView) => html`<!doctype html>
+const renderPage = ({ status, explanation, details = {} }: CertificatePageView) => html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">

@@ -46,7 +46,7 @@ async function hashForSigning(document: JsonLdDocument, options: object): Promis
 
 export async function signJsonLdDocument<D extends JsonLdDocument>(
   document: D,
-  { did, secret }: SigningKey,
+  { did, privateKey }: SigningKey,
   at: number,
 ) {
   const options = {
@@ -56,7 +56,7 @@ export async function signJsonLdDocument<D extends JsonLdDocument>(
     verificationMethod: getVerificationMethod(did),
     proofPurpose: 'assertionMethod',
   };
-  const proofValue = `z${base58.encode(sign(null, await hashForSigning(document, options), secret))}`;
+  const proofValue = `z${base58.encode(sign(null, await hashForSigning(document, options), privateKey))}`;
   // 1EdTech's JSON schema requires `proof` to be an array.
   return { ...document, proof: [{ ...options, proofValue }] };
 }

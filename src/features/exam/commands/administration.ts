@@ -84,8 +84,8 @@ export async function showSuspectedCheating(context: ExamContext): Promise<Reply
     flags
       .slice(0, MAX_LINES)
       .map(
-        async ({ learner, at, reason, originalAuthor }) =>
-          `- ${await formatLearnerName(learner)}, ${formatTimeTag(at)}: ${reason}${originalAuthor === undefined ? '' : ` by ${await formatLearnerName(originalAuthor)}`}.`,
+        async ({ learnerId, occurredAt, reason, originalAuthorId }) =>
+          `- ${await formatLearnerName(learnerId)}, ${formatTimeTag(occurredAt)}: ${reason}${originalAuthorId === undefined ? '' : ` by ${await formatLearnerName(originalAuthorId)}`}.`,
       ),
   );
   return reply(

@@ -133,7 +133,7 @@ async function buildCertificateReply(credential: string, { workers, issuer }: Ex
 }
 
 export const revokeCertificatePolicy: AuthorizationPolicy<ExamServices, { readonly code: string }> = {
-  audience: 'the certificate holder or the administrators who are responsible for the exam',
+  audienceDescription: 'the certificate holder or the administrators who are responsible for the exam',
   async check({ code }, context) {
     const certificate = await loadCertificateByCode(code, context);
     if (certificate.learner !== context.learner.id && !(await canManageCertificate(certificate, context)))
@@ -198,7 +198,7 @@ export const certificateHandlers = {
   },
   revoke: {
     policy: {
-      audience: revokeCertificatePolicy.audience,
+      audienceDescription: revokeCertificatePolicy.audienceDescription,
       check: ({ args }, context) => revokeCertificatePolicy.check(args, context),
     },
     ackMode: 'update',

@@ -82,7 +82,7 @@ export async function askToConfirmReset(input: string, context: ExamContext): Pr
 
 export const resetAttemptHandler: ActionHandler<ExamServices, ExamAttemptArgs> = {
   policy: {
-    audience: 'the administrators who are responsible for the exam',
+    audienceDescription: 'the administrators who are responsible for the exam',
     async check({ args }, context) {
       const attempt = await context.store.exams.getAttempt(args.attemptId);
       if (!attempt || !(await canManageAttempt(attempt, context)))

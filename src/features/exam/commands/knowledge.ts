@@ -140,7 +140,7 @@ async function beginExam(context: ExamContext): Promise<Reply> {
 }
 
 const candidatePolicy: AuthorizationPolicy<ExamServices, ActionInteraction<ExamAttemptArgs>> = {
-  audience: 'the candidate',
+  audienceDescription: 'the candidate',
   check: loadOwnAttempt,
 };
 

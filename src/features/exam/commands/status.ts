@@ -72,7 +72,9 @@ function formatCompetency(competency: Competency): string {
   const parts = [
     interval ? `${interval.score} (${interval.low} to ${interval.high})` : 'not enough answers',
     formatEvidence(competency),
-    competency.stages > 0 ? `${formatCountWithNoun(competency.stages, 'exercise stage')} passed` : '',
+    competency.passedStageCount > 0
+      ? `${formatCountWithNoun(competency.passedStageCount, 'exercise stage')} passed`
+      : '',
   ];
   return `**${getShortTitle(competency)}** ${parts.filter(Boolean).join(', ')} → \`${competency.nextCommand}\``;
 }

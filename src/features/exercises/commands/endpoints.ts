@@ -17,7 +17,13 @@ import type { GradeReport } from '../../../grader/report-types.ts';
 import { assertStageExists, FULL_RUN_COUNT } from '../../../grader/run-plan.ts';
 import { requireDefined } from '../../../lib/invariants.ts';
 import { truncate } from '../../../lib/text.ts';
-import type { AttemptSummary, ExerciseApi, ExerciseDetails, ExerciseSummary, Solution } from '../api.ts';
+import type {
+  AttemptSummary,
+  ExerciseApi,
+  ExerciseDetails,
+  ExerciseSolution,
+  ExerciseSummary,
+} from '../api.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
 import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../store/exercise-attempts.ts';
 import { ERASED_DURING_GRADING_NOTICE, gradeAndRecordSubmission, loadFailedRun } from '../submissions.ts';
@@ -84,7 +90,7 @@ export const exerciseEndpoints = defineEndpoints<ExerciseApi, ExerciseServices>(
   'exercise/replay-attempt': {
     input: z.object({ attemptId: idSchema }),
     policy: {
-      audience: attemptAuthorPolicy.audience,
+      audienceDescription: attemptAuthorPolicy.audienceDescription,
       check: (args, context) => attemptAuthorPolicy.check({ args }, context),
     },
     async run({ attemptId }, context) {
@@ -103,7 +109,10 @@ export const exerciseEndpoints = defineEndpoints<ExerciseApi, ExerciseServices>(
   },
 });
 
-async function assertGradable({ language, source }: Solution, { grading }: ExerciseServices): Promise<void> {
+async function assertGradable(
+  { language, source }: ExerciseSolution,
+  { grading }: ExerciseServices,
+): Promise<void> {
   if (source.trim() === '')
     throw new UserError('Your solution is empty. Write some code before you submit it.');
   if (language === 'java' && (await grading.getJavaUnavailableReason()))
@@ -182,7 +191,11 @@ async function loadExerciseDetails(id: string, context: ExerciseContext): Promis
   };
 }
 
-function buildWebReport(exercise: CodingExercise, grade: SubmissionGrade, { source }: Solution): GradeReport {
+function buildWebReport(
+  exercise: CodingExercise,
+  grade: SubmissionGrade,
+  { source }: ExerciseSolution,
+): GradeReport {
   const report = buildGradeReport(exercise, grade, { source });
   const { problem } = report;
   return problem

@@ -73,8 +73,9 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
     show: defineSubcommand({
       summary: 'Show an exercise with its starter code and hints, or open a failing run by its ID',
       assistantTool: {
-        rank: 8,
-        guide: 'Pass an ID such as leader-election. The result has the brief, the API and the starter code.',
+        listOrder: 8,
+        usageGuide:
+          'Pass an ID such as leader-election. The result has the brief, the API and the starter code.',
       },
       private: true,
       policy: allowAll,
@@ -87,8 +88,8 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
     submit: defineSubcommand({
       summary: 'Submit your solution and see the test results',
       assistantTool: {
-        rank: 9,
-        guide:
+        listOrder: 9,
+        usageGuide:
           'Pass the user’s code by content: {"id":"raft","file":{"name":"raft.ts","content":"…"}}. Grading can take minutes, so follow up with the wait tool.',
       },
       private: true,
@@ -137,13 +138,16 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
     open: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ values, args }, context) => showExercise(values[0] ?? args.exerciseId ?? '', context),
+      run: ({ selectedValues, args }, context) =>
+        showExercise(selectedValues[0] ?? args.exerciseId ?? '', context),
     },
     stage: {
       policy: allowAll,
       ackMode: 'private',
-      run: async ({ values, args }) =>
-        privateReply(...renderExerciseStage(await loadExercise(args.exerciseId), values[0] ?? args.stageId)),
+      run: async ({ selectedValues, args }) =>
+        privateReply(
+          ...renderExerciseStage(await loadExercise(args.exerciseId), selectedValues[0] ?? args.stageId),
+        ),
     },
     /** `hint` shows the first hint, and `more` adds the next one below it. */
     hint: { policy: allowAll, ackMode: 'private', run: showHint },

@@ -141,7 +141,7 @@ export const attemptAuthorPolicy: AuthorizationPolicy<
   ExerciseServices,
   { readonly args: { readonly attemptId: string } }
 > = {
-  audience: 'the person who submitted the solution',
+  audienceDescription: 'the person who submitted the solution',
   async check({ args }, { store, learner }) {
     if ((await store.exerciseAttempts.get(args.attemptId))?.learner !== learner.id)
       throw new UserError(

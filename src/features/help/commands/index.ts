@@ -70,7 +70,7 @@ function formatCommandHelp(definition: Command<never>): string {
           : '';
       return `- \`${o.name}\`: ${range ? o.summary.replace(/\.$/, '') : o.summary}${range}`;
     });
-    const restriction = policy && policy !== allowAll ? [`*Only for ${policy.audience}.*`] : [];
+    const restriction = policy && policy !== allowAll ? [`*Only for ${policy.audienceDescription}.*`] : [];
     return [`\`${formatCommandUsage(name, input)}\``, summary, ...restriction, ...options].join('\n');
   };
   const subcommands = Object.entries(definition.subcommands ?? {});

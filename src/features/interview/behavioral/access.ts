@@ -5,25 +5,31 @@ import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 
-type RoundInteraction = Pick<ActionInteraction<{ readonly roundId?: number | undefined }>, 'args' | 'values'>;
+type RoundInteraction = Pick<
+  ActionInteraction<{ readonly roundId?: number | undefined }>,
+  'args' | 'selectedValues'
+>;
 /** An `onlooker` is in the round's channel but has not joined it. */
-type RoundRole = 'candidate' | 'partner' | 'onlooker';
+type BehavioralRoundRole = 'candidate' | 'partner' | 'onlooker';
 
 export const createRoundNotFoundError = () =>
   new UserError('That round no longer exists. Use `/mock start format=behavioral` to start a new one.');
 
 /** Loads the round that a button names, or else the one that was chosen in a select. */
 export async function loadRound(
-  { args, values }: RoundInteraction,
+  { args, selectedValues }: RoundInteraction,
   { store }: InterviewContext,
 ): Promise<BehavioralRound> {
-  const id = args.roundId ?? Number(values[0]);
+  const id = args.roundId ?? Number(selectedValues[0]);
   const round = Number.isSafeInteger(id) ? await store.behavioralRounds.get(id) : undefined;
   if (!round) throw createRoundNotFoundError();
   return round;
 }
 
-export function getRoundRole(round: BehavioralRound, context: InterviewContext): RoundRole | undefined {
+export function getRoundRole(
+  round: BehavioralRound,
+  context: InterviewContext,
+): BehavioralRoundRole | undefined {
   if (round.learner === context.learner.id) return 'candidate';
   if (round.partner?.learner === context.learner.id) return 'partner';
   return isRequestFromChannel(round.channelRef, context) ? 'onlooker' : undefined;
@@ -34,18 +40,18 @@ export function getRoundRole(round: BehavioralRound, context: InterviewContext):
  *   whereas a candidate who has left the channel keeps their own summary.
  */
 const createRoundPolicy = (
-  audience: string,
-  roles: readonly RoundRole[],
+  audienceDescription: string,
+  roles: readonly BehavioralRoundRole[],
   { isShared = true } = {},
 ): AuthorizationPolicy<InterviewServices, RoundInteraction> => ({
-  audience,
+  audienceDescription,
   async check(interaction, context) {
     const round = await loadRound(interaction, context);
     const role = getRoundRole(round, context);
     if (!role || !roles.includes(role))
       throw new UserError(
         role === 'candidate' || role === 'partner'
-          ? `Only ${audience} can do that.`
+          ? `Only ${audienceDescription} can do that.`
           : 'This is someone else’s round. Use `/mock start format=behavioral` to start your own.',
       );
     if (isShared && round.partner) await assertCanReadChannel(round.channelRef, context);

@@ -51,7 +51,7 @@ import {
 const PRACTICE_HISTORY_LENGTH = 30;
 const BEHAVIORAL_FORMAT_PATTERN = /^behaviou?ral$/i;
 
-interface StartOptions {
+interface BehavioralStartOptions {
   readonly format?: string | undefined;
   readonly problem?: string | undefined;
   readonly principle?: string | undefined;
@@ -59,11 +59,14 @@ interface StartOptions {
 }
 
 /** Naming a principle is enough to ask for a behavioral round. */
-export const isBehavioralStart = ({ format = '', principle }: StartOptions): boolean =>
+export const isBehavioralStart = ({ format = '', principle }: BehavioralStartOptions): boolean =>
   BEHAVIORAL_FORMAT_PATTERN.test(format) || principle !== undefined;
 
 /** Starts a round. An unfinished earlier round is ended, so an abandoned one is never in the way. */
-export async function startBehavioralRound(options: StartOptions, context: InterviewContext): Promise<Reply> {
+export async function startBehavioralRound(
+  options: BehavioralStartOptions,
+  context: InterviewContext,
+): Promise<Reply> {
   const { store, learner, channelRef, eventKey, random } = context;
   const principle = choosePrinciple(options);
   await assertThreadIsFree(learner.id, context);
@@ -78,7 +81,7 @@ export async function startBehavioralRound(options: StartOptions, context: Inter
       'Your system design interview is still running here. Use `/mock end` to end it first.',
     );
 
-  const limit = await findListeningLimit(context);
+  const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const past = await store.behavioralRounds.listByLearner(learner.id, PRACTICE_HISTORY_LENGTH);
   const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? INTERVIEW_LEVELS[0];
@@ -100,7 +103,7 @@ export async function startBehavioralRound(options: StartOptions, context: Inter
     thread: createInterviewThread(context, {
       title: 'Behavioral round',
       subject,
-      limit,
+      listeningLimit,
       buildOpening: (openingLimit) => buildOpeningBlocks(round, openingLimit),
       saveChannel: (thread) => store.behavioralRounds.setChannel(round.id, thread),
     }),
@@ -111,7 +114,7 @@ const formatRequesterName = ({ learner }: InterviewContext): string =>
   escapeDisplayName(disambiguateName(learner));
 
 /** In `/mock start behavioral ownership`, the principle arrives in the position of the problem. */
-function choosePrinciple({ format, problem, principle }: StartOptions): Principle | undefined {
+function choosePrinciple({ format, problem, principle }: BehavioralStartOptions): Principle | undefined {
   if ((format !== undefined && !BEHAVIORAL_FORMAT_PATTERN.test(format)) || (problem && principle))
     throw new UserError(
       '`principle` is only for behavioral rounds, as in `/mock start format=behavioral principle=ownership`. A partner can join once the round has started.',

@@ -2,10 +2,10 @@
 
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import type { BehavioralQuestion, Prompt } from './question-bank.ts';
-import { findStoryEvidence, type StoryPart } from './star.ts';
+import { findStoryEvidence, type StarStoryPart } from './star.ts';
 
 /** The task has no follow-up of its own, because the question about the candidate's actions covers their role. */
-type AskedPart = Exclude<StoryPart, 'task'>;
+type AskedPart = Exclude<StarStoryPart, 'task'>;
 /** A part of the story, or the index of one of the principle's probes. */
 export type FollowUpId = AskedPart | `probe-${number}`;
 

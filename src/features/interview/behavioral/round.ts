@@ -14,7 +14,7 @@ export const ROUND_EXPIRY_MS = 24 * HOUR_MS;
 const THREAD_HOLD_MS = HOUR_MS;
 const THREAD_SUBJECT_PREFIX = 'behavioral ';
 
-export interface Story {
+export interface BehavioralStory {
   readonly questionId: string;
   /** The position in the round, from 1. A replacement question has the same number as the one it replaces. */
   readonly number: number;
@@ -31,12 +31,12 @@ export interface Story {
 }
 
 /** This is stored as JSON, so its field names must remain stable. Times are in epoch milliseconds. */
-export interface RoundState {
+export interface BehavioralRoundState {
   readonly level: InterviewLevel;
   /** For each story, the ids of the questions to choose from, best first. */
   readonly plan: readonly (readonly string[])[];
   /** Every question asked so far. The last one is the current one. */
-  readonly stories: readonly Story[];
+  readonly stories: readonly BehavioralStory[];
   /** Counts the questions and follow-ups, so that an old button or a double click cannot skip a later one. */
   readonly step: number;
   /** The event key of the candidate's latest typed message, until the bot has responded to it. */
@@ -49,41 +49,41 @@ export interface RoundState {
   readonly isEnded?: true;
 }
 
-export const isRoundOver = ({ isEnded, activeAt }: RoundState, now: number): boolean =>
+export const isRoundOver = ({ isEnded, activeAt }: BehavioralRoundState, now: number): boolean =>
   isEnded === true || now - activeAt > ROUND_EXPIRY_MS;
 
-export const endRound = (state: RoundState): RoundState => ({
+export const endRound = (state: BehavioralRoundState): BehavioralRoundState => ({
   ...state,
   pendingKey: undefined,
   isEnded: true,
 });
 
-export const isHoldingThread = ({ isEnded, activeAt }: RoundState, now: number): boolean =>
+export const isHoldingThread = ({ isEnded, activeAt }: BehavioralRoundState, now: number): boolean =>
   !isEnded && now - activeAt <= THREAD_HOLD_MS;
 
-export const listToldStories = ({ stories }: RoundState): Story[] =>
+export const listToldStories = ({ stories }: BehavioralRoundState): BehavioralStory[] =>
   stories.filter(({ messages }) => messages.length > 0);
 
 /** Nobody can join once the candidate has started answering, so a solo round cannot be taken over halfway. */
-export const canPartnerJoin = (state: RoundState): boolean =>
+export const canPartnerJoin = (state: BehavioralRoundState): boolean =>
   !state.isSolo && listToldStories(state).length === 0;
 
-export const getCurrentStory = ({ stories }: RoundState): Story =>
+export const getCurrentStory = ({ stories }: BehavioralRoundState): BehavioralStory =>
   getElementOrThrow(stories, stories.length - 1);
 
-export const getOpenFollowUp = ({ phase, askedFollowUps }: Story): FollowUpId | undefined =>
+export const getOpenFollowUp = ({ phase, askedFollowUps }: BehavioralStory): FollowUpId | undefined =>
   phase === 'probing' ? askedFollowUps.at(-1) : undefined;
 
-export const getStoryTexts = ({ messages }: Story): string[] => messages.map(({ text }) => text);
+export const getStoryTexts = ({ messages }: BehavioralStory): string[] => messages.map(({ text }) => text);
 
 /** @throws UserError if the question has been removed from the bank. */
-export function requireQuestion({ questionId }: Story): BehavioralQuestion {
+export function requireQuestion({ questionId }: BehavioralStory): BehavioralQuestion {
   const question = findQuestion(questionId);
   if (question) return question;
   throw new UserError('This question is no longer available. Use `/mock end` to end the round.');
 }
 
-export const createStory = (questionId: string, number: number): Story => ({
+export const createStory = (questionId: string, number: number): BehavioralStory => ({
   questionId,
   number,
   messages: [],
@@ -96,21 +96,21 @@ export const formatThreadSubject = (roundId: number): string => `${THREAD_SUBJEC
 export const parseThreadSubject = (subject: string): number | undefined =>
   subject.startsWith(THREAD_SUBJECT_PREFIX) ? Number(subject.slice(THREAD_SUBJECT_PREFIX.length)) : undefined;
 
-interface RoundOptions {
+interface BehavioralRoundOptions {
   readonly level: InterviewLevel;
   /** If set, every story is about this principle. */
   readonly principle?: Principle | undefined;
-  readonly pastRounds: readonly RoundState[];
+  readonly pastRounds: readonly BehavioralRoundState[];
   /** Returns a number in [0, 1), which breaks ties. */
   random(): number;
 }
 
 /** Plans a round that prefers the principles and questions that the candidate has answered least often. */
 export function createRound(
-  { level, principle, pastRounds, random }: RoundOptions,
+  { level, principle, pastRounds, random }: BehavioralRoundOptions,
   eventKey: string,
   now: number,
-): RoundState {
+): BehavioralRoundState {
   const answeredIds = pastRounds.flatMap(listToldStories).map(({ questionId }) => questionId);
   const countAnswers = (...questions: readonly { readonly id: string }[]) =>
     answeredIds.filter((answeredId) => questions.some(({ id }) => id === answeredId)).length;

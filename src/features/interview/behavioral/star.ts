@@ -7,7 +7,7 @@
  */
 
 /** `metric` is a number in the result, and `scope` is work with people outside the candidate's team. */
-export type StoryPart =
+export type StarStoryPart =
   | 'situation'
   | 'task'
   | 'action'
@@ -18,7 +18,7 @@ export type StoryPart =
   | 'scope';
 
 /** The sentence in which each part was noticed. */
-export type StoryEvidence = { readonly [Part in StoryPart]?: string | undefined };
+export type StoryEvidence = { readonly [Part in StarStoryPart]?: string | undefined };
 
 /** Builds a pattern that matches any of the alternatives as whole words. */
 const matchAny = (...alternatives: readonly string[]): RegExp =>
@@ -92,7 +92,7 @@ const SCOPE = matchAny(
 /** Many candidates label the parts themselves, as in "Result: …". */
 const SECTION_LABEL =
   /^(situation|task|action|result|outcome|impact|learned|learning|lesson|reflection|[star](?=\s*:))s?(?: learned| taken)?\s*(?::|[-–—](?: |$)|$)\s*/i;
-const PART_BY_LABEL: Readonly<Record<string, StoryPart>> = {
+const PART_BY_LABEL: Readonly<Record<string, StarStoryPart>> = {
   s: 'situation',
   t: 'task',
   a: 'action',
@@ -109,14 +109,14 @@ const PART_BY_LABEL: Readonly<Record<string, StoryPart>> = {
   reflection: 'reflection',
 };
 
-interface Sentence {
+interface StorySentence {
   readonly text: string;
   /** The part under whose label the sentence appears. */
-  readonly section: StoryPart | undefined;
+  readonly section: StarStoryPart | undefined;
 }
 
-function splitSentences(message: string): Sentence[] {
-  let section: StoryPart | undefined;
+function splitSentences(message: string): StorySentence[] {
+  let section: StarStoryPart | undefined;
   const plainText = message.replace(/[*`]/g, '').replaceAll('’', "'");
   return plainText.split(/(?<=[.!?]["”]?) |\n/).flatMap((raw) => {
     const line = raw.replace(/^(?:[\s>#•"“-]|\d\d?[.)](?!\d))+/, '').trim();
@@ -127,14 +127,14 @@ function splitSentences(message: string): Sentence[] {
   });
 }
 
-const isReflection = ({ text, section }: Sentence): boolean =>
+const isReflection = ({ text, section }: StorySentence): boolean =>
   section === 'reflection' || REFLECTION.test(text);
 
 /** Finds each part in the messages of one story, which are in the order in which they were sent. */
 export function findStoryEvidence(messages: readonly string[]): StoryEvidence {
   const sentences = messages.flatMap(splitSentences);
   const find = (pattern: RegExp, among = sentences) => among.find(({ text }) => pattern.test(text));
-  const listLabeled = (part: StoryPart) => sentences.filter(({ section }) => section === part);
+  const listLabeled = (part: StarStoryPart) => sentences.filter(({ section }) => section === part);
 
   const situation =
     listLabeled('situation')[0] ??

@@ -5,16 +5,16 @@ import { formatThousands } from '../../../lib/format.ts';
 import { countWords } from '../conversation/intents.ts';
 import { findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';
 import {
+  type BehavioralRoundState,
+  type BehavioralStory,
   createStory,
   endRound,
   getCurrentStory,
   getOpenFollowUp,
   getStoryTexts,
   isRoundOver,
-  type RoundState,
   requireQuestion,
   STORIES_PER_ROUND,
-  type Story,
 } from './round.ts';
 import { findStoryEvidence } from './star.ts';
 
@@ -27,7 +27,7 @@ import { findStoryEvidence } from './star.ts';
 export const ROUND_CONTROLS = ['done', 'rephrase', 'skip', 'another', 'next', 'solo', 'end'] as const;
 export type RoundControl = (typeof ROUND_CONTROLS)[number];
 
-export type RoundMove =
+export type BehavioralRoundInput =
   /** `step` is the step at which the button was shown. Typed commands have none. */
   | { readonly type: RoundControl; readonly step?: number }
   /** A complete answer from the form, which was opened for the story at `storyIndex`. */
@@ -37,15 +37,15 @@ export type RoundMove =
   /** The candidate has not typed anything for a while since the message with this event key. */
   | { readonly type: 'pause'; readonly messageKey: string };
 
-interface MoveContext {
+interface BehavioralInputContext {
   readonly eventKey: string;
   readonly now: number;
   /** With a partner, the bot records answers but asks follow-ups only on request. */
   readonly hasPartner: boolean;
 }
 
-export interface RoundTransition {
-  readonly state: RoundState;
+export interface BehavioralRoundTransition {
+  readonly state: BehavioralRoundState;
   /** Markdown. It is empty if the bot has nothing to say. */
   readonly replyText: string;
 }
@@ -62,7 +62,11 @@ const ROUND_OVER_MESSAGE = 'This round is over. Use `/mock start format=behavior
  *
  * @throws UserError if the round is over, the button is out of date, or the answer is empty or too long.
  */
-export function applyRoundMove(state: RoundState, move: RoundMove, context: MoveContext): RoundTransition {
+export function applyRoundMove(
+  state: BehavioralRoundState,
+  move: BehavioralRoundInput,
+  context: BehavioralInputContext,
+): BehavioralRoundTransition {
   const { eventKey, now } = context;
   const earlier = state.handledEvents.find(({ key }) => key === eventKey);
   if (earlier) return { state, replyText: earlier.replyText };
@@ -76,7 +80,11 @@ export function applyRoundMove(state: RoundState, move: RoundMove, context: Move
   return { state: { ...next, handledEvents, activeAt: now }, replyText };
 }
 
-function dispatchMove(state: RoundState, move: RoundMove, context: MoveContext): RoundTransition {
+function dispatchMove(
+  state: BehavioralRoundState,
+  move: BehavioralRoundInput,
+  context: BehavioralInputContext,
+): BehavioralRoundTransition {
   const story = getCurrentStory(state);
   const currentIndex = state.stories.length - 1;
   switch (move.type) {
@@ -128,7 +136,7 @@ function dispatchMove(state: RoundState, move: RoundMove, context: MoveContext):
   }
 }
 
-function addMessage(state: RoundState, storyIndex: number, rawText: string): RoundState {
+function addMessage(state: BehavioralRoundState, storyIndex: number, rawText: string): BehavioralRoundState {
   const story = state.stories[storyIndex];
   const text = rawText.trim();
   if (!story) throw new UserError('That question is not part of this round.');
@@ -143,19 +151,22 @@ function addMessage(state: RoundState, storyIndex: number, rawText: string): Rou
 }
 
 /** The next paragraph of a story can take minutes to type, so a pause alone does not mean that it is finished. */
-function isStillTelling(story: Story): boolean {
+function isStillTelling(story: BehavioralStory): boolean {
   if (story.phase !== 'asked') return story.phase === 'telling';
   const texts = getStoryTexts(story);
   return countWords(texts.join(' ')) < MIN_COMPLETE_STORY_WORDS || !findStoryEvidence(texts).result;
 }
 
-const updateCurrentStory = (state: RoundState, changes: Partial<Story>): RoundState => ({
+const updateCurrentStory = (
+  state: BehavioralRoundState,
+  changes: Partial<BehavioralStory>,
+): BehavioralRoundState => ({
   ...state,
   stories: [...state.stories.slice(0, -1), { ...getCurrentStory(state), ...changes }],
 });
 
 /** The bot never moves to the next question by itself, so a late addition cannot end up in the wrong story. */
-function askFollowUp(state: RoundState): RoundTransition {
+function askFollowUp(state: BehavioralRoundState): BehavioralRoundTransition {
   const story = getCurrentStory(state);
   if (story.messages.length === 0)
     throw new UserError('There is no story to follow up on yet. The question needs an answer first.');
@@ -178,7 +189,7 @@ function askFollowUp(state: RoundState): RoundTransition {
 }
 
 /** Returns undefined if every question that was planned for this story has been used. */
-function askQuestion(state: RoundState, number: number): RoundTransition | undefined {
+function askQuestion(state: BehavioralRoundState, number: number): BehavioralRoundTransition | undefined {
   const id = state.plan[number - 1]?.find((one) =>
     state.stories.every(({ questionId }) => questionId !== one),
   );
@@ -187,22 +198,22 @@ function askQuestion(state: RoundState, number: number): RoundTransition | undef
   return { state: next, replyText: formatCurrentPrompt(next) };
 }
 
-const askNextQuestion = (state: RoundState): RoundTransition =>
+const askNextQuestion = (state: BehavioralRoundState): BehavioralRoundTransition =>
   askQuestion(state, getCurrentStory(state).number + 1) ?? concludeRound(state);
 
-const concludeRound = (state: RoundState): RoundTransition => ({
+const concludeRound = (state: BehavioralRoundState): BehavioralRoundTransition => ({
   state: endRound(state),
   replyText: 'That’s the end of the behavioral round.',
 });
 
-function getCurrentPrompt(state: RoundState) {
+function getCurrentPrompt(state: BehavioralRoundState) {
   const story = getCurrentStory(state);
   const question = requireQuestion(story);
   return findFollowUpPrompt(getOpenFollowUp(story) ?? '', question, state.level) ?? question;
 }
 
 /** Formats what the candidate is expected to respond to now, as Markdown. */
-export function formatCurrentPrompt(state: RoundState): string {
+export function formatCurrentPrompt(state: BehavioralRoundState): string {
   const story = getCurrentStory(state);
   if (story.phase === 'finished')
     return 'Thank you. I have no more follow-ups on this story. You can still add to it before moving on.';

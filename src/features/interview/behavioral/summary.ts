@@ -11,8 +11,8 @@ import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE } from './follow-ups.ts';
 import { findQuestion } from './question-bank.ts';
-import { getStoryTexts, isRoundOver, listToldStories, type Story } from './round.ts';
-import { findStoryEvidence, type StoryPart } from './star.ts';
+import { type BehavioralStory, getStoryTexts, isRoundOver, listToldStories } from './round.ts';
+import { findStoryEvidence, type StarStoryPart } from './star.ts';
 import { formatPrincipleAdvice } from './views.ts';
 
 const MAX_QUOTE_LENGTH = 300;
@@ -20,7 +20,7 @@ const MAX_HISTORY_ROUNDS = 25;
 const MAX_HISTORY_LINES = 10;
 const MAX_OPTION_LABEL_LENGTH = 75;
 
-const PARTS: readonly { readonly part: StoryPart; readonly label: string; readonly advice: string }[] = [
+const PARTS: readonly { readonly part: StarStoryPart; readonly label: string; readonly advice: string }[] = [
   { part: 'situation', label: 'Situation', advice: 'Open with one real occasion and what was at stake.' },
   { part: 'task', label: 'Task', advice: 'Say what you were responsible for.' },
   {
@@ -60,7 +60,7 @@ export function buildSummaryBlocks({ id, state, partner }: BehavioralRound, page
   return links.length > 0 ? [...blocks, buttons(...links)] : blocks;
 }
 
-function buildStoryBlocks(story: Story, page: number, level: InterviewLevel): MessageBlock[] {
+function buildStoryBlocks(story: BehavioralStory, page: number, level: InterviewLevel): MessageBlock[] {
   const question = findQuestion(story.questionId);
   const evidence = findStoryEvidence(getStoryTexts(story));
   const sections = {

@@ -8,7 +8,7 @@ import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { shareMoveInThread } from '../thread.ts';
 import { createRoundNotFoundError, getRoundRole } from './access.ts';
 import { isRoundOver, parseThreadSubject } from './round.ts';
-import { applyRoundMove, type RoundControl, type RoundMove } from './state-machine.ts';
+import { applyRoundMove, type BehavioralRoundInput, type RoundControl } from './state-machine.ts';
 import { buildEndBlocks, buildPartnerGuide, buildRoundButtons } from './views.ts';
 
 /** How long the bot waits for another message before it responds to a typed one. */
@@ -41,7 +41,12 @@ export function parseTypedControl(message: string): RoundControl | undefined {
   return TYPED_CONTROLS.find(([, pattern]) => pattern.test(words))?.[0];
 }
 
-async function saveMove(id: number, move: RoundMove, context: InterviewContext, eventKey = context.eventKey) {
+async function saveMove(
+  id: number,
+  move: BehavioralRoundInput,
+  context: InterviewContext,
+  eventKey = context.eventKey,
+) {
   const now = context.now();
   const updated = await context.store.behavioralRounds.update(id, ({ state, partner }) =>
     applyRoundMove(state, move, { eventKey, now, hasPartner: partner !== undefined }),
@@ -58,7 +63,7 @@ const buildReplyBlocks = (round: BehavioralRound, replyText: string): MessageBlo
 /** Applies a move and shows its result to everyone in the round. */
 export async function playRoundMove(
   before: BehavioralRound,
-  move: RoundMove,
+  move: BehavioralRoundInput,
   context: InterviewContext,
 ): Promise<Reply> {
   const isPartner = getRoundRole(before, context) === 'partner';
@@ -79,11 +84,11 @@ const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent'
 
 /** Handles a message in a round's thread. Others may chat there, but only the candidate's words are stored. */
 export async function handleBehavioralThreadMessage(
-  { text: message, subject, ignoredContent, isMention }: ThreadMessage,
+  { text: message, threadSubject, ignoredContent, isMention }: ThreadMessage,
   context: InterviewContext,
 ): Promise<Reply | undefined> {
   const { store, eventKey, channelRef, now } = context;
-  const id = parseThreadSubject(subject);
+  const id = parseThreadSubject(threadSubject);
   const round = id === undefined ? undefined : await store.behavioralRounds.get(id);
   if (!round) return undefined;
   const role = getRoundRole(round, context);

@@ -114,6 +114,6 @@ export async function handleHireVote(
   };
   const wasRecorded = await context.store.interviews.saveBallot(record.id, context.learner.id, ballot);
   // If the process crashed after saving the vote, the retry must still announce it.
-  if (!wasRecorded && !context.chatEvent.crashCount) throw new UserError(ALREADY_VOTED_MESSAGE);
+  if (!wasRecorded && !context.chatEvent.crashedAttemptCount) throw new UserError(ALREADY_VOTED_MESSAGE);
   return acknowledgeBallotAndPostStatus(record, participant, context);
 }

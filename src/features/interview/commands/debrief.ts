@@ -112,7 +112,10 @@ export async function debriefWithoutRemainingVotes(
   const pending = listPendingVoters(participants);
   // The debrief has already been posted, unless this request was interrupted before it could do so.
   if (pending.length === 0)
-    return { blocks: await buildDebriefBlocks(record, context), private: !context.chatEvent.crashCount };
+    return {
+      blocks: await buildDebriefBlocks(record, context),
+      private: !context.chatEvent.crashedAttemptCount,
+    };
   const names = pending.map(({ name }) => `**${escapeDisplayName(name)}**`).join(' and ');
   const deadline = getVotingDeadline(participants);
   if (context.now() < deadline)

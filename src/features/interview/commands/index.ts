@@ -97,8 +97,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     start: defineSubcommand({
       summary: 'Start a mock interview in a new thread',
       assistantTool: {
-        rank: 5,
-        guide: 'Show the problem to the user, and pass each of their answers to the say tool unchanged.',
+        listOrder: 5,
+        usageGuide: 'Show the problem to the user, and pass each of their answers to the say tool unchanged.',
       },
       policy: allowAll,
       input: z.object({
@@ -177,7 +177,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   },
   endpoints: interviewEndpoints,
   onThreadMessage: (message, context) =>
-    parseThreadSubject(message.subject) === undefined
+    parseThreadSubject(message.threadSubject) === undefined
       ? handleInterviewThreadMessage(message, context)
       : handleBehavioralThreadMessage(message, context),
   async onBotRemoved(isRemoved, services) {

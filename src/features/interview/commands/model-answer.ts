@@ -59,13 +59,13 @@ export const showInterviewModelAnswer = async (
   showModelAnswer(requireInterviewProblem(await loadInterview(args.interviewId, context)), context);
 
 export const showModelAnswerSection = (
-  { args, values }: ActionInteraction<MockInterviewActionArgs<'section'>>,
+  { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'section'>>,
   context: InterviewContext,
 ): Promise<Reply> =>
   showModelAnswer(
     requireProblem(args.problemId),
     context,
-    MODEL_ANSWER_SECTIONS[Number(values[0] ?? args.index)],
+    MODEL_ANSWER_SECTIONS[Number(selectedValues[0] ?? args.index)],
   );
 
 /** @throws UserError if the learner is in the middle of an interview on this problem. */

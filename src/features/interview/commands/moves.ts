@@ -6,11 +6,15 @@ import { isInterviewOver } from '../interview.ts';
 import { advanceMeetingAfterInterview } from '../scheduling/commands/session.ts';
 import type { InterviewContext } from '../services.ts';
 import { shareMoveInThread } from '../thread.ts';
-import { handleInterviewMove, type RequestedMove } from '../turn.ts';
+import { handleInterviewMove, type RequestedInterviewMove } from '../turn.ts';
 import { buildInterviewerGuide } from './participants.ts';
 
 /** Applies a move. If it ends the first interview of a pair's meeting, the reply also offers to swap roles. */
-export async function playMove(id: number, move: RequestedMove, context: InterviewContext): Promise<Reply> {
+export async function playMove(
+  id: number,
+  move: RequestedInterviewMove,
+  context: InterviewContext,
+): Promise<Reply> {
   const { blocks } = await handleInterviewMove(id, move, context);
   const response = reply(...blocks, ...(await advanceMeetingAfterInterview(id, context)));
   const record = await loadInterview(id, context);

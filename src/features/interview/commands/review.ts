@@ -29,11 +29,11 @@ const getReviewer = (record: InterviewRecord, { learner }: InterviewContext): Re
   record.learner === learner.id ? 'candidate' : 'peer';
 
 export async function showStageReview(
-  { args, values }: ActionInteraction<InterviewIdArgs>,
+  { args, selectedValues }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
-  const stage = INTERVIEW_STAGE_IDS.find((id) => id === values[0]) ?? INTERVIEW_STAGE_IDS[0];
+  const stage = INTERVIEW_STAGE_IDS.find((id) => id === selectedValues[0]) ?? INTERVIEW_STAGE_IDS[0];
   return privateReply(...buildStageReviewBlocks(record, stage, getReviewer(record, context)));
 }
 
@@ -73,7 +73,7 @@ function buildStageReviewBlocks(
 
 /** Replaces the reviewer's confirmations for one stage. */
 export async function confirmPoints(
-  { args: { interviewId, stage }, values }: ActionInteraction<MockInterviewActionArgs<'confirm'>>,
+  { args: { interviewId, stage }, selectedValues }: ActionInteraction<MockInterviewActionArgs<'confirm'>>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interviewId, context);
@@ -82,7 +82,7 @@ export async function confirmPoints(
   const stageIds = listUncheckedPoints(record.state, problem).flatMap((point) =>
     point.stage === stage ? point.id : [],
   );
-  const chosenIds = stageIds.filter((id) => values.includes(id));
+  const chosenIds = stageIds.filter((id) => selectedValues.includes(id));
   const result = await context.store.interviews.applyUpdate(
     interviewId,
     `${context.eventKey} confirmed`,

@@ -48,10 +48,10 @@ export async function startInterview(
   const { store, learner, channelRef, eventKey } = context;
   await assertThreadIsFree(learner.id, context);
   if (options.meetingId === undefined) await assertThreadIsNotReserved(context);
-  const limit = await findListeningLimit(context);
+  const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const format = parseHumanFormat(options);
-  const opening = format ? WAITING_MESSAGE : INTERVIEW_STAGES.clarify.opening[0];
+  const opening = format ? WAITING_MESSAGE : INTERVIEW_STAGES.clarify.openingPrompts[0];
   const state = createInterviewState(chooseInterviewSetup(problem, options, context), now);
   const record = await store.interviews.create(
     {
@@ -79,7 +79,7 @@ export async function startInterview(
     thread: createInterviewThread(context, {
       title: problem.title,
       subject: String(record.id),
-      limit,
+      listeningLimit,
       buildOpening,
       saveChannel: (thread) => store.interviews.setChannel(record.id, thread),
     }),

@@ -1,9 +1,9 @@
 /** Grades the candidate's answer to an open check. */
 import type { Problem } from '../../../content/problems/index.ts';
 import {
-  type CheckResult,
   type ChoiceQuestion,
   getQuestionKey,
+  type InterviewCheckResult,
   type InterviewState,
   recordCheck,
 } from '../interview.ts';
@@ -14,10 +14,10 @@ import { parseChoice } from './intents.ts';
 import { getChoiceQuestion } from './questions.ts';
 import { cleanQuote } from './record-message.ts';
 
-type Grade = Pick<CheckResult, 'outcome' | 'answer'> & { readonly feedback: string };
+type AnswerGrade = Pick<InterviewCheckResult, 'outcome' | 'answer'> & { readonly feedback: string };
 
 /** A question whose answer code can verify. */
-export interface OpenCheck {
+export interface OpenKnowledgeCheck {
   /** Returns undefined if the message contains no answer of the kind that the question needs. */
   grade(message: string): InterviewTransition | undefined;
   skip(): InterviewTransition;
@@ -25,7 +25,7 @@ export interface OpenCheck {
   readonly reminder: string;
 }
 
-const LEAD_INS: Readonly<Record<CheckResult['outcome'], string>> = {
+const LEAD_INS: Readonly<Record<InterviewCheckResult['outcome'], string>> = {
   right: 'That’s right.',
   wrong: 'I’d challenge that.',
   skipped: 'No problem.',
@@ -33,11 +33,15 @@ const LEAD_INS: Readonly<Record<CheckResult['outcome'], string>> = {
 };
 
 /** Returns undefined if the open question is not a check. */
-export function getOpenCheck(interview: InterviewState, problem: Problem): OpenCheck | undefined {
+export function getOpenCheck(interview: InterviewState, problem: Problem): OpenKnowledgeCheck | undefined {
   const { openQuestion, stage } = interview;
   if (!openQuestion) return undefined;
   const point = 'point' in openQuestion ? findRubricPoint(problem, openQuestion.point) : undefined;
-  const record = (kind: CheckResult['kind'], title: string, grade: Grade): InterviewTransition => ({
+  const record = (
+    kind: InterviewCheckResult['kind'],
+    title: string,
+    grade: AnswerGrade,
+  ): InterviewTransition => ({
     interview: recordCheck(interview, {
       key: getQuestionKey(openQuestion),
       kind,
@@ -80,7 +84,10 @@ export function getOpenCheck(interview: InterviewState, problem: Problem): OpenC
   };
 }
 
-function gradeChoice({ options, solution, explanation }: ChoiceQuestion, index: number | undefined): Grade {
+function gradeChoice(
+  { options, solution, explanation }: ChoiceQuestion,
+  index: number | undefined,
+): AnswerGrade {
   const chosen = index === undefined ? undefined : options[index];
   if (chosen?.isCorrect) return { outcome: 'right', answer: chosen.text, feedback: explanation };
   const correction = `The answer is “${solution.replace(/\.$/, '')}.” ${explanation}`;

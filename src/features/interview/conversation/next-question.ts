@@ -10,7 +10,7 @@ import {
   type InterviewState,
   isNewQuestion,
   isPointChecked,
-  type OpenQuestion,
+  type OpenInterviewQuestion,
 } from '../interview.ts';
 import { INTERVIEW_STAGES, listExpectedPoints } from '../stages.ts';
 
@@ -38,13 +38,13 @@ export function chooseNextQuestion(
   interview: InterviewState,
   problem: Problem,
   isInAHurry = false,
-): OpenQuestion | undefined {
+): OpenInterviewQuestion | undefined {
   const { stage, level, openQuestion } = interview;
   if (openQuestion?.kind === 'principle') return undefined;
   const followUp = isInAHurry ? undefined : chooseFollowUp(interview, problem);
   if (stage === 'clarify') return followUp;
   const check = chooseCheck(interview, problem);
-  const closing: OpenQuestion[] = [
+  const closing: OpenInterviewQuestion[] = [
     ...(stage === 'design' && interview.design === undefined ? [{ kind: 'design' as const }] : []),
     ...(stage === 'dive' && level > 3 && !isInAHurry ? [{ kind: 'twist' as const }] : []),
   ];
@@ -53,7 +53,7 @@ export function chooseNextQuestion(
   return first ?? second ?? closing.find((question) => isNewQuestion(question, interview));
 }
 
-function chooseFollowUp(interview: InterviewState, problem: Problem): OpenQuestion | undefined {
+function chooseFollowUp(interview: InterviewState, problem: Problem): OpenInterviewQuestion | undefined {
   const { stage, level, possiblyCoveredPoints } = interview;
   const toFollowUp = ({ id }: RubricPoint) => ({ kind: 'point' as const, point: id });
   const askedCount = listExpectedPoints(problem, stage, level).filter(
@@ -69,14 +69,14 @@ function chooseFollowUp(interview: InterviewState, problem: Problem): OpenQuesti
     .find((question) => isNewQuestion(question, interview));
 }
 
-function listChecks({ id: point, estimates, check }: RubricPoint): OpenQuestion[] {
+function listChecks({ id: point, estimates, check }: RubricPoint): OpenInterviewQuestion[] {
   return [
     ...estimates.map((_, index) => ({ kind: 'estimate' as const, point, index })),
     ...(check ? [{ kind: 'check' as const, point }] : []),
   ];
 }
 
-function chooseCheck(interview: InterviewState, problem: Problem): OpenQuestion | undefined {
+function chooseCheck(interview: InterviewState, problem: Problem): OpenInterviewQuestion | undefined {
   const { stage, level } = interview;
   const stagePoints = problem.rubric.points.filter((point) => point.stage === stage);
   const hasSpoken =

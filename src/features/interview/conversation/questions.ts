@@ -5,7 +5,12 @@ import { OPTION_LETTERS } from '../../../content/questions/index.ts';
 import { formatThousands } from '../../../lib/format.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { createRandomStream, shuffleList } from '../../../sim/random.ts';
-import { type ChoiceQuestion, getQuestionKey, type InterviewState, type OpenQuestion } from '../interview.ts';
+import {
+  type ChoiceQuestion,
+  getQuestionKey,
+  type InterviewState,
+  type OpenInterviewQuestion,
+} from '../interview.ts';
 import { findRubricPoint, INTERVIEW_STAGES } from '../stages.ts';
 
 export const FAULT_PREDICTION_PROMPT = 'What happens next, and what do users experience?';
@@ -43,7 +48,7 @@ export function formatOpenQuestion(context: QuestionContext, problem: Problem, i
   const choiceQuestion = getChoiceQuestion(context, problem);
   if (choiceQuestion) return formatChoiceQuestion(choiceQuestion);
   const wording = isRephrased ? 1 : 0;
-  const opening = INTERVIEW_STAGES[stage].opening[wording];
+  const opening = INTERVIEW_STAGES[stage].openingPrompts[wording];
   switch (openQuestion?.kind) {
     case 'point':
       return findRubricPoint(problem, openQuestion.point)?.followUp?.[wording] ?? opening;
@@ -66,7 +71,10 @@ export const getPrincipleQuestion = (seed: number, { rubric: { principles } }: P
   getElementOrThrow(principles, seed % principles.length);
 
 /** Makes a question the open one and remembers that it was asked. */
-export const openQuestion = (interview: InterviewState, openQuestion: OpenQuestion): InterviewState => ({
+export const openQuestion = (
+  interview: InterviewState,
+  openQuestion: OpenInterviewQuestion,
+): InterviewState => ({
   ...interview,
   openQuestion,
   wasReminded: undefined,

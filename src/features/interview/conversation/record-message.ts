@@ -33,14 +33,14 @@ export interface CandidateMessage {
   readonly message: string;
   readonly reading: MessageReading;
   /** Identifies a message that more messages may follow. See `debounce.ts`. */
-  readonly key?: string;
+  readonly debounceKey?: string;
 }
 
 /** Records a message and queues it for the bot's reply. Nothing is queued when people conduct the interview. */
 export function recordCandidateMessage(
   before: InterviewState,
   problem: Problem,
-  { message, reading, key = '' }: CandidateMessage,
+  { message, reading, debounceKey = '' }: CandidateMessage,
   now: number,
 ): InterviewState {
   let interview = recordMentions(
@@ -76,7 +76,7 @@ export function recordCandidateMessage(
         (pendingMessages?.isOnlyQuestions ?? true) &&
         questions.length > 0 &&
         countWords(message) - questionWords < MIN_ANSWER_WORDS,
-      lastEventKey: key,
+      lastEventKey: debounceKey,
       at: now,
     },
   };
@@ -136,8 +136,8 @@ function answerQuestions(
   { questions, review }: MessageReading,
 ): string[] {
   const modelFacts = review?.facts ?? [];
-  return questions.flatMap(({ quote, facts }) => {
-    const answers = (facts.length > 0 ? facts : modelFacts).flatMap(
+  return questions.flatMap(({ quote, factIds }) => {
+    const answers = (factIds.length > 0 ? factIds : modelFacts).flatMap(
       (id) => factSheet.facts.find((fact) => fact.id === id)?.answer ?? [],
     );
     if (answers.length > 0) return answers;
@@ -158,7 +158,7 @@ function recordRequirements(
   );
   return problem.rubric.points.reduce((interview, { id: point, facts, weight }) => {
     const key = `requirement:${point}`;
-    const question = credible.find((one) => facts.includes(one.facts[0] ?? ''));
+    const question = credible.find((one) => facts.includes(one.factIds[0] ?? ''));
     if (!question || weight === 'misconception' || interview.checks.some((check) => check.key === key))
       return interview;
     return recordCheck(interview, {
@@ -166,7 +166,7 @@ function recordRequirements(
       kind: 'requirement',
       stage: 'clarify',
       point,
-      title: question.facts[0]?.replaceAll('-', ' ') ?? point,
+      title: question.factIds[0]?.replaceAll('-', ' ') ?? point,
       outcome: 'right',
       answer: cleanQuote(question.quote),
     });
@@ -178,15 +178,15 @@ function recordEstimates(before: InterviewState, problem: Problem, message: stri
   if (before.stage !== 'clarify' && before.stage !== 'estimate') return before;
   const assumptions = `${before.assumptions ?? ''}\n${message}`.slice(-MAX_ASSUMPTIONS_LENGTH);
   return findCorrectEstimates(message, problem, before.assumptions).reduce<InterviewState>(
-    (interview, { point, index, name, quote }) => {
-      const question = { kind: 'estimate', point, index } as const;
+    (interview, { pointId, estimateIndex, name, quote }) => {
+      const question = { kind: 'estimate', point: pointId, index: estimateIndex } as const;
       // Once an estimate has been asked for, only the answer to that question counts.
       if (!isNewQuestion(question, interview)) return interview;
       return recordCheck(interview, {
         key: getQuestionKey(question),
         kind: 'estimate',
         stage: 'estimate',
-        point,
+        point: pointId,
         title: name,
         outcome: 'right',
         answer: cleanQuote(quote),

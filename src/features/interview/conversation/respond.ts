@@ -1,6 +1,6 @@
 /** Replies to the candidate: answers their questions, reacts to their answer and asks the next question. */
 import type { Problem } from '../../../content/problems/index.ts';
-import type { CheckResult, InterviewState, PendingMessages } from '../interview.ts';
+import type { InterviewCheckResult, InterviewState, UnansweredCandidateMessages } from '../interview.ts';
 import { listContentStems } from '../reading/sentences.ts';
 import { findRubricPoint } from '../stages.ts';
 import {
@@ -11,7 +11,7 @@ import {
   revealFaultRun,
 } from '../transitions.ts';
 import { getOpenCheck } from './grade-answer.ts';
-import { type ConversationIntent, countWords, detectIntent } from './intents.ts';
+import { type CandidateIntent, countWords, detectIntent } from './intents.ts';
 import { chooseNextQuestion, findQuote, MIN_WORDS_BEFORE_CHECKS } from './next-question.ts';
 import { formatOpenQuestion, openQuestion } from './questions.ts';
 import { cleanQuote } from './record-message.ts';
@@ -56,13 +56,13 @@ export function respondToCandidateMessages(
   );
 }
 
-export const formatFactAnswers = ({ answers }: PendingMessages): string =>
+export const formatFactAnswers = ({ answers }: UnansweredCandidateMessages): string =>
   answers.length === 1 ? answers.join('') : answers.map((answer) => `- ${answer}`).join('\n');
 
 function handleAnswer(
   interview: InterviewState,
   problem: Problem,
-  { text, answers, isOnlyQuestions }: PendingMessages,
+  { text, answers, isOnlyQuestions }: UnansweredCandidateMessages,
   now: number,
 ): InterviewTransition {
   const { stage, openQuestion, behavioralAnswer, wasReminded } = interview;
@@ -96,7 +96,7 @@ function handleAnswer(
 function handleIntent(
   interview: InterviewState,
   problem: Problem,
-  intent: ConversationIntent,
+  intent: CandidateIntent,
   now: number,
 ): InterviewTransition {
   const { openQuestion } = interview;
@@ -180,7 +180,10 @@ function deferQuestion(interview: InterviewState, problem: Problem, now: number)
 }
 
 /** Returns the latest result if it was a wrong answer that the candidate has just heard about. */
-function findDisputableCheck({ checks, askedQuestionKeys }: InterviewState): CheckResult | undefined {
+function findDisputableCheck({
+  checks,
+  askedQuestionKeys,
+}: InterviewState): InterviewCheckResult | undefined {
   const last = checks.at(-1);
   return last?.outcome === 'wrong' && askedQuestionKeys.slice(-2).includes(last.key) && !last.isDisputed
     ? last

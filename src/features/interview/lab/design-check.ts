@@ -13,7 +13,7 @@ import { formatThousands } from '../../../lib/format.ts';
 import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
 import { createDesignRunConfig, designJob, saveDesign } from '../../design/index.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
-import type { CheckResult, InterviewState } from '../interview.ts';
+import type { InterviewCheckResult, InterviewState } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import { recognizeDesignJob, retargetDesignJob } from './jobs.ts';
 
@@ -24,7 +24,7 @@ export interface DesignCheck {
   readonly source?: string;
   /** The id under which the design lab has saved it. */
   readonly designId: string;
-  readonly outcome: CheckResult['outcome'];
+  readonly outcome: InterviewCheckResult['outcome'];
   /** The result of the run in Markdown. */
   readonly feedback: string;
 }

@@ -21,7 +21,7 @@ import type { InterviewRecord } from '../store/interviews.ts';
 import { FAULT_INTRO_TEXT, FAULT_REVEAL_TEXT, hasJudgedDesign, isFaultRunHidden } from '../transitions.ts';
 import { createPredictionQuestion } from './prediction.ts';
 
-interface SimulationOutput {
+interface FaultRunPresentation {
   readonly picture?: readonly MessageBlock[];
   /** Describes the fault or its outcome. It is also added to the transcript. */
   readonly summary: string;
@@ -53,7 +53,7 @@ export async function buildReplyWithFaultRun(
     summary,
     question,
     extraBlocks = [],
-  } = await simulation.catch((error: unknown): SimulationOutput => {
+  } = await simulation.catch((error: unknown): FaultRunPresentation => {
     if (!(error instanceof InvalidInputError)) throw error;
     return { summary: `I couldn’t run the simulation. ${error.message}` };
   });
@@ -98,7 +98,7 @@ async function simulateDesign(
   designText: string,
   stopAtFault: boolean,
   context: InterviewContext,
-): Promise<SimulationOutput> {
+): Promise<FaultRunPresentation> {
   const result = await context.workers.run(designJob, {
     kind: 'worst-fault',
     runConfig: createDesignRunConfig(designText),
@@ -133,10 +133,10 @@ async function simulateProtocol(
   { protocols }: Problem,
   stopAtFault: boolean,
   context: InterviewContext,
-): Promise<SimulationOutput> {
-  const [scenario = '', generator = ''] = getElementOrThrow(protocols, id % protocols.length).split('/');
+): Promise<FaultRunPresentation> {
+  const [scenarioId = '', generatorId = ''] = getElementOrThrow(protocols, id % protocols.length).split('/');
   for (let seed = id; seed < id + MAX_SEED_ATTEMPTS; seed++) {
-    const generated = await context.workers.run(questionGenerationJob, { scenario, generator, seed });
+    const generated = await context.workers.run(questionGenerationJob, { scenarioId, generatorId, seed });
     const solution = generated?.choices.find(({ isCorrect }) => isCorrect)?.text;
     if (!generated?.moment || solution === undefined) continue;
     const { prompt, choices, explanation } = generated;

@@ -47,17 +47,17 @@ export const CALIBRATION_CASES: readonly (readonly [
 const MAX_MISTAKES = 1;
 
 export interface CalibrationResult {
-  readonly total: number;
+  readonly caseCount: number;
   /** The number of cases to which the model gave a well-formed reply in time. */
-  readonly answered: number;
-  readonly correct: number;
+  readonly answeredCount: number;
+  readonly correctCount: number;
   readonly isTooWeak: boolean;
 }
 
 /** Sends the cases one at a time, through the same prompt and verification as a real interview. */
 export async function calibrateJudge(model: LanguageModel): Promise<CalibrationResult> {
-  let answered = 0;
-  let correct = 0;
+  let answeredCount = 0;
+  let correctCount = 0;
   for (const [message, verdicts] of CALIBRATION_CASES) {
     const review = await reviewMessage(model, {
       message,
@@ -66,9 +66,14 @@ export async function calibrateJudge(model: LanguageModel): Promise<CalibrationR
       points: POINTS,
     });
     if (!review) continue;
-    answered++;
+    answeredCount++;
     const getVerdict = (id: string) => review.judgments.find(({ point }) => point === id)?.verdict;
-    if (POINTS.every(({ id }) => getVerdict(id) === verdicts[id])) correct++;
+    if (POINTS.every(({ id }) => getVerdict(id) === verdicts[id])) correctCount++;
   }
-  return { total: CALIBRATION_CASES.length, answered, correct, isTooWeak: answered - correct > MAX_MISTAKES };
+  return {
+    caseCount: CALIBRATION_CASES.length,
+    answeredCount,
+    correctCount,
+    isTooWeak: answeredCount - correctCount > MAX_MISTAKES,
+  };
 }

@@ -18,7 +18,7 @@ import {
 export interface ClarifyingQuestion {
   readonly quote: string;
   /** The ids of the facts that answer it. The list is empty if the fact sheet has no answer. */
-  readonly facts: readonly string[];
+  readonly factIds: readonly string[];
 }
 
 /** The weights are tuned on labeled questions. A fact that scores below zero does not answer the question. */
@@ -123,9 +123,9 @@ export function findClarifyingQuestions(
   const comparison = compareWithFacts(problem, vectors);
   const questions: ClarifyingQuestion[] = [];
   for (const request of requests) {
-    const facts = chooseFacts(request, comparison);
-    const hasNewFact = facts.some((id) => !questions.some((earlier) => earlier.facts.includes(id)));
-    if (request.isQuestion || hasNewFact) questions.push({ quote: request.quote, facts });
+    const factIds = chooseFacts(request, comparison);
+    const hasNewFact = factIds.some((id) => !questions.some((earlier) => earlier.factIds.includes(id)));
+    if (request.isQuestion || hasNewFact) questions.push({ quote: request.quote, factIds });
   }
   return questions;
 }

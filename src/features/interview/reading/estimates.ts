@@ -8,12 +8,18 @@ import {
   type QuantityUnit,
 } from '../../../content/problems/index.ts';
 import { tokenizeWords } from '../../../content/questions/index.ts';
-import { findQuantities, type Measure, type Passage, type Quantity, toSeconds } from './quantities.ts';
+import {
+  findQuantities,
+  type Measurement,
+  type QuantityMention,
+  type StemmedText,
+  toSeconds,
+} from './quantities.ts';
 
 export interface CorrectEstimate {
   /** The rubric point's id, and the estimate's position within that point. */
-  readonly point: string;
-  readonly index: number;
+  readonly pointId: string;
+  readonly estimateIndex: number;
   readonly name: string;
   /** The whole sentence that contains the number. */
   readonly quote: string;
@@ -46,9 +52,9 @@ const QUESTION_START = /(?:^|, )(?:do|does|is|are|should|shall|can|may|would|wha
 const UNPUNCTUATED_QUESTION = /^(?:do|does|are|should|shall|can) (?:i|we|you|that|this|the)\b/i;
 const TENTATIVE_ANSWER = /^(?:is it|would it be|how about|what about) (?!ok|fine|fair|safe)/i;
 
-function parseUnit(unit: QuantityUnit): Omit<Measure, 'value'> {
+function parseUnit(unit: QuantityUnit): Omit<Measurement, 'value'> {
   const kind = (['bytes', 'dollars', 'share', 'seconds'] as const).find((one) => unit.startsWith(one));
-  return { kind: kind ?? 'number', period: findPeriod(unit) };
+  return { kind: kind ?? 'number', periodSeconds: findPeriod(unit) };
 }
 
 function findPeriod(text: string): number | undefined {
@@ -56,27 +62,27 @@ function findPeriod(text: string): number | undefined {
   return unit === undefined ? undefined : toSeconds(unit);
 }
 
-const toMeasure = ({ unit, value }: Figure): Measure => ({ ...parseUnit(unit), value });
+const toMeasure = ({ unit, value }: Figure): Measurement => ({ ...parseUnit(unit), value });
 const listStems = (text: string) => tokenizeWords(text).map(({ stem }) => stem);
 const getRatio = (a: number, b: number) => Math.max(a / b, b / a);
 
 /** An expected estimate, prepared for comparison with what the candidate wrote. */
-interface Target extends Omit<Measure, 'value'> {
+interface EstimateMatchTarget extends Omit<Measurement, 'value'> {
   readonly estimate: ExpectedEstimate;
   /** The result from the problem's figures, followed by those from the candidate's assumptions. */
   readonly values: readonly number[];
   /** The stems of each keyword. */
   readonly keywords: readonly (readonly string[])[];
-  readonly figures: readonly Measure[];
-  readonly assumptions: readonly Quantity[];
+  readonly figures: readonly Measurement[];
+  readonly assumptions: readonly QuantityMention[];
 }
 
 function buildTarget(
   estimate: ExpectedEstimate,
   { factSheet: { figures } }: Problem,
-  current: readonly Quantity[],
-  earlier: readonly Quantity[],
-): Target {
+  current: readonly QuantityMention[],
+  earlier: readonly QuantityMention[],
+): EstimateMatchTarget {
   let scenarios = [figures];
   const names = listFormulaFigures(estimate.formula);
   const used = Object.entries(figures).filter(([name]) => names.includes(name));
@@ -88,12 +94,12 @@ function buildTarget(
     ]);
     return stated;
   });
-  const { kind, period } = parseUnit(estimate.unit);
+  const { kind, periodSeconds } = parseUnit(estimate.unit);
   return {
     estimate,
     kind,
     // An amount such as "storage per year" has its period in its name rather than in its unit.
-    period: period ?? findPeriod(estimate.name),
+    periodSeconds: periodSeconds ?? findPeriod(estimate.name),
     values: scenarios.map((scenario) => evaluateFormula(estimate.formula, scenario)),
     keywords: estimate.keywords.map(listStems),
     figures: used.map(([, figure]) => toMeasure(figure)),
@@ -102,26 +108,31 @@ function buildTarget(
 }
 
 /** Finds the values that the candidate chose for a figure, within the range that the problem allows. */
-function findAssumptions(figure: Figure, current: readonly Quantity[], earlier: readonly Quantity[]) {
+function findAssumptions(
+  figure: Figure,
+  current: readonly QuantityMention[],
+  earlier: readonly QuantityMention[],
+) {
   if (!figure.range) return [];
   const [min, max] = figure.range;
-  const { kind, period, value: given } = toMeasure(figure);
+  const { kind, periodSeconds, value: given } = toMeasure(figure);
   const topic = tokenizeWords(figure.text)
     .filter(
       ({ normalized, values }) =>
         !values && normalized.length > 3 && !/^(?:about|each|their|that)$/.test(normalized),
     )
     .map(({ stem }) => stem);
-  const isPossible = (one: Quantity) =>
+  const isPossible = (one: QuantityMention) =>
     one.kind === kind &&
-    (one.period === undefined || one.period === period) &&
+    (one.periodSeconds === undefined || one.periodSeconds === periodSeconds) &&
     one.value >= min &&
     one.value <= max &&
     one.value !== given &&
     !one.isGuess;
-  const isOnTopic = ({ clause }: Quantity) => topic.some((stem) => clause.stems.has(stem));
+  const isOnTopic = ({ clause }: QuantityMention) => topic.some((stem) => clause.stems.has(stem));
   // A small plain number could be anything, so it needs the figure's words or a place in a calculation.
-  const isDistinctive = (one: Quantity) => kind !== 'number' || one.role === 'operand' || one.value >= 1000;
+  const isDistinctive = (one: QuantityMention) =>
+    kind !== 'number' || one.role === 'operand' || one.value >= 1000;
   return [
     ...earlier.filter((one) => isPossible(one) && isOnTopic(one)),
     ...current.filter((one) => isPossible(one) && (isOnTopic(one) || isDistinctive(one))),
@@ -129,64 +140,76 @@ function findAssumptions(figure: Figure, current: readonly Quantity[], earlier: 
 }
 
 /** Converts a quantity to the target's period. Returns undefined if it measures something else. */
-function convert({ kind, value, period }: Measure, target: Target): number | undefined {
+function convert(
+  { kind, value, periodSeconds }: Measurement,
+  target: EstimateMatchTarget,
+): number | undefined {
   if (kind !== target.kind) return undefined;
-  if (period === undefined) return value;
-  if (target.period !== undefined) return (value * target.period) / period;
+  if (periodSeconds === undefined) return value;
+  if (target.periodSeconds !== undefined) return (value * target.periodSeconds) / periodSeconds;
   // A total such as five years of storage may be written with its time span, but never as a rate.
-  return kind !== 'number' && period > toSeconds('year') ? value : undefined;
+  return kind !== 'number' && periodSeconds > toSeconds('year') ? value : undefined;
 }
 
 /** Returns the factor by which a quantity differs from the nearest acceptable value. */
-function measureError(quantity: Measure, target: Target): number {
+function measureError(quantity: Measurement, target: EstimateMatchTarget): number {
   const value = convert(quantity, target) ?? Number.POSITIVE_INFINITY;
   return Math.min(...target.values.map((expected) => getRatio(value, expected)));
 }
 
-const isSameMeasure = (quantity: Measure, given: Measure) =>
+const isSameMeasure = (quantity: Measurement, given: Measurement) =>
   quantity.kind === given.kind &&
-  (quantity.period === undefined || quantity.period === given.period) &&
+  (quantity.periodSeconds === undefined || quantity.periodSeconds === given.periodSeconds) &&
   getRatio(quantity.value, given.value) <= SAME_FACTOR;
 
 /** Returns a test for numbers that merely repeat a figure or a rate from the fact sheet. */
-function createRepetitionTest({ factSheet: { figures, facts } }: Problem): (quantity: Quantity) => boolean {
+function createRepetitionTest({
+  factSheet: { figures, facts },
+}: Problem): (quantity: QuantityMention) => boolean {
   const givens = Object.values(figures).flatMap((one) => [toMeasure(one), ...findQuantities(one.text)]);
   const rates = facts.flatMap(({ answer }) => findQuantities(answer));
   return (quantity) =>
     // A calculation may happen to arrive at the same number as a figure.
     !(quantity.role === 'result' && /[×÷]/.test(quantity.clause.text)) &&
     (givens.some((given) => isSameMeasure(quantity, given)) ||
-      (quantity.period !== undefined && rates.some((rate) => isSameMeasure(quantity, rate))));
+      (quantity.periodSeconds !== undefined && rates.some((rate) => isSameMeasure(quantity, rate))));
 }
 
-const hasKeyword = (passage: Passage | undefined, { keywords }: Target) =>
+const hasKeyword = (passage: StemmedText | undefined, { keywords }: EstimateMatchTarget) =>
   keywords.some((stems) => stems.every((stem) => passage?.stems.has(stem)));
 
-const isPeak = ({ estimate }: Target) => PEAK.test(estimate.name);
+const isPeak = ({ estimate }: EstimateMatchTarget) => PEAK.test(estimate.name);
 
 /** Whether the candidate calls a number the peak when the estimate is the average, or the reverse. */
-function isOtherLoad({ clause: { text } }: Quantity, { estimate: { name, question } }: Target): boolean {
+function isOtherLoad(
+  { clause: { text } }: QuantityMention,
+  { estimate: { name, question } }: EstimateMatchTarget,
+): boolean {
   if (PEAK.test(text) === AVERAGE.test(text)) return false;
   const wanted = `${name} ${question}`;
   return PEAK.test(text) ? AVERAGE.test(wanted) && !PEAK.test(name) : PEAK.test(name);
 }
 
 /** Whether a quantity has the form of the target's result, judging without the question for context. */
-function hasTargetForm(quantity: Quantity, target: Target, neighbors: readonly Quantity[]): boolean {
-  const { kind, period, role, noun, clause, value, isPerItem } = quantity;
+function hasTargetForm(
+  quantity: QuantityMention,
+  target: EstimateMatchTarget,
+  neighbors: readonly QuantityMention[],
+): boolean {
+  const { kind, periodSeconds, role, noun, clause, value, isPerItem } = quantity;
   if (convert(quantity, target) === undefined || isOtherLoad(quantity, target)) return false;
-  if (period !== undefined) {
-    if (period === target.period) return true;
+  if (periodSeconds !== undefined) {
+    if (periodSeconds === target.periodSeconds) return true;
     // A bandwidth is not an amount of storage or the reverse, and a daily total is not a peak.
-    if (kind === 'bytes') return period !== 1 && target.period !== 1;
+    if (kind === 'bytes') return periodSeconds !== 1 && target.periodSeconds !== 1;
     return !isPeak(target) && hasKeyword(clause, target);
   }
-  if (kind !== 'number') return target.period !== 1;
+  if (kind !== 'number') return target.periodSeconds !== 1;
   if (role === 'operand') return false;
-  if (target.period !== undefined) {
+  if (target.periodSeconds !== undefined) {
     // A list states "per second" only once: at its start, or at its end if each item is named.
     const list = hasKeyword(noun, target) ? neighbors : neighbors.slice(0, neighbors.indexOf(quantity));
-    return role === 'result' || list.some((one) => one.period === target.period);
+    return role === 'result' || list.some((one) => one.periodSeconds === target.periodSeconds);
   }
   return !isPerItem && (hasKeyword(noun, target) || role === 'result' || value >= 1000);
 }
@@ -196,25 +219,28 @@ function hasTargetForm(quantity: Quantity, target: Target, neighbors: readonly Q
  * doesn't pass for the reverse. Where no keyword objects, the unit or the figures beside it can decide instead.
  */
 function findSubjects(
-  quantity: Quantity,
-  targets: readonly Target[],
-  neighbors: readonly Quantity[],
-): Target[] {
-  const { noun, clause, sentence, previousSentence, kind, period, role } = quantity;
+  quantity: QuantityMention,
+  targets: readonly EstimateMatchTarget[],
+  neighbors: readonly QuantityMention[],
+): EstimateMatchTarget[] {
+  const { noun, clause, sentence, previousSentence, kind, periodSeconds, role } = quantity;
   const nearest = [noun, clause, sentence, previousSentence].find((passage) =>
     targets.some((target) => hasKeyword(passage, target)),
   );
   return targets.filter((target) => {
     // The keywords of a peak say when rather than what, so they need not be the nearest.
     if (hasKeyword(nearest, target) || (isPeak(target) && hasKeyword(clause, target))) return true;
-    const isNamedOtherwise = (passage: Passage) =>
-      targets.some((other) => other.period === target.period && !isPeak(other) && hasKeyword(passage, other));
+    const isNamedOtherwise = (passage: StemmedText) =>
+      targets.some(
+        (other) =>
+          other.periodSeconds === target.periodSeconds && !isPeak(other) && hasKeyword(passage, other),
+      );
     const figures = neighbors.filter(
       (one) => one.sentence === sentence && target.figures.some((figure) => isSameMeasure(one, figure)),
     );
     if (role === 'result' && figures.some((one) => one.clause === clause && one.role === 'operand'))
       return !isNamedOtherwise(noun);
-    if (period === undefined || period !== target.period || isPeak(target)) return false;
+    if (periodSeconds === undefined || periodSeconds !== target.periodSeconds || isPeak(target)) return false;
     return (kind !== 'number' || figures.length > 0) && !isNamedOtherwise(sentence);
   });
 }
@@ -245,7 +271,7 @@ export function findCorrectEstimates(message: string, problem: Problem, earlierT
       .filter((target) => !quantity.isGuess && measureError(quantity, target) <= RIGHT_FACTOR)
       .sort((a, b) => measureError(quantity, a) - measureError(quantity, b));
     // A number earns one estimate at most.
-    const match = matches.find(({ period }) => period === quantity.period) ?? matches[0];
+    const match = matches.find(({ periodSeconds }) => periodSeconds === quantity.periodSeconds) ?? matches[0];
     return { quantity, subjects, match };
   });
 
@@ -258,24 +284,26 @@ export function findCorrectEstimates(message: string, problem: Problem, earlierT
         !match && subjects.includes(target) && isRival(quantity, right, target),
     );
     if (wrong.length > MAX_WRONG_VALUES) return [];
-    return { point, index, name: estimate.name, quote: right.sentence.text };
+    return { pointId: point, estimateIndex: index, name: estimate.name, quote: right.sentence.text };
   });
 }
 
 /** Whether a quantity competes with another, instead of being an input or a different thing. */
-function isRival(quantity: Quantity, other: Quantity, target: Target): boolean {
-  const { noun, role, period } = quantity;
+function isRival(quantity: QuantityMention, other: QuantityMention, target: EstimateMatchTarget): boolean {
+  const { noun, role, periodSeconds } = quantity;
   const isInput = role === 'operand' || target.assumptions.includes(quantity);
   return (
     (!isInput || other.role === 'operand') &&
     !isAdjusted(quantity, target) &&
-    (period === undefined || other.period === undefined || period === other.period) &&
+    (periodSeconds === undefined ||
+      other.periodSeconds === undefined ||
+      periodSeconds === other.periodSeconds) &&
     (noun.text === '' || noun.text === other.noun.text || hasKeyword(noun, target))
   );
 }
 
 /** Whether the candidate says that a number includes something that the estimate doesn't, such as headroom. */
-function isAdjusted(quantity: Quantity, target: Target): boolean {
+function isAdjusted(quantity: QuantityMention, target: EstimateMatchTarget): boolean {
   const { name, question } = target.estimate;
   const { text } = quantity.clause;
   return (
@@ -320,7 +348,11 @@ export function checkEstimateAnswer(
 }
 
 /** Whether inputs that the problem doesn't have may explain why a result is far from the expected value. */
-function mayFollowFrom(inputs: readonly Quantity[], result: Quantity, target: Target): boolean {
+function mayFollowFrom(
+  inputs: readonly QuantityMention[],
+  result: QuantityMention,
+  target: EstimateMatchTarget,
+): boolean {
   const steps = findQuantities(target.estimate.calculation).filter(({ role }) => role !== 'result');
   const standard = [...steps, ...target.figures];
   const own = inputs.filter(
@@ -340,12 +372,15 @@ function mayFollowFrom(inputs: readonly Quantity[], result: Quantity, target: Ta
   );
 }
 
-const isClarifyingQuestion = ({ text }: Passage) =>
+const isClarifyingQuestion = ({ text }: StemmedText) =>
   UNPUNCTUATED_QUESTION.test(text) ||
   (text.endsWith('?') && !TENTATIVE_ANSWER.test(text) && QUESTION_START.test(text));
 
 /** Gives a bare number the unit that the question asks for. A size without a unit stays ambiguous. */
-function applyAskedUnit(quantities: readonly Quantity[], { kind, estimate }: Target): readonly Quantity[] {
+function applyAskedUnit(
+  quantities: readonly QuantityMention[],
+  { kind, estimate }: EstimateMatchTarget,
+): readonly QuantityMention[] {
   const unit = kind === 'dollars' ? kind : /how many (\w+)/i.exec(estimate.question)?.[1];
   const [asked] = findQuantities(`1 ${unit ?? ''}`);
   if (asked?.kind !== kind || quantities.some((one) => one.kind === kind && one.role === 'result'))
@@ -357,30 +392,31 @@ function applyAskedUnit(quantities: readonly Quantity[], { kind, estimate }: Tar
 
 /** Returns the quantities that may answer the target's question, without the inputs and the asides. */
 function findResults(
-  quantities: readonly Quantity[],
-  target: Target,
-  isRepetition: (quantity: Quantity) => boolean,
-): Quantity[] {
+  quantities: readonly QuantityMention[],
+  target: EstimateMatchTarget,
+  isRepetition: (quantity: QuantityMention) => boolean,
+): QuantityMention[] {
   const sentences = [...new Set(quantities.map(({ sentence }) => sentence))];
   const questions = new Set(sentences.filter(isClarifyingQuestion));
   const isPerItemAsked = /\b(?:each|one|per (?!second|minute|hour|day|month|year))/.test(
     target.estimate.question,
   );
   const questionStems = listStems(target.estimate.question);
-  const isNamedResult = ({ noun }: Quantity) =>
+  const isNamedResult = ({ noun }: QuantityMention) =>
     noun.text === '' || hasKeyword(noun, target) || questionStems.some((stem) => noun.stems.has(stem));
-  const isRecognizable = (one: Quantity) =>
-    isNamedResult(one) || one.kind !== 'number' || one.period !== undefined || one.role === 'result';
-  const isTerse = ({ clause }: Quantity) => clause.stems.size <= MAX_TERSE_WORDS;
+  const isRecognizable = (one: QuantityMention) =>
+    isNamedResult(one) || one.kind !== 'number' || one.periodSeconds !== undefined || one.role === 'result';
+  const isTerse = ({ clause }: QuantityMention) => clause.stems.size <= MAX_TERSE_WORDS;
   // A lone number is the answer even if it happens to equal a figure.
-  const isLoneAnswer = (one: Quantity) =>
+  const isLoneAnswer = (one: QuantityMention) =>
     quantities.length === 1 &&
-    (one.period ?? target.period) === target.period &&
+    (one.periodSeconds ?? target.periodSeconds) === target.periodSeconds &&
     isNamedResult(one) &&
     isTerse(one);
   // The fact sheet may state the result itself, which is still the right answer.
-  const isExact = (one: Quantity) => one.period === target.period && measureError(one, target) <= SAME_FACTOR;
-  const isInput = (one: Quantity) =>
+  const isExact = (one: QuantityMention) =>
+    one.periodSeconds === target.periodSeconds && measureError(one, target) <= SAME_FACTOR;
+  const isInput = (one: QuantityMention) =>
     (isRepetition(one) && !isExact(one)) || (one.role !== 'result' && target.assumptions.includes(one));
 
   let results = applyAskedUnit(quantities, target).filter(
@@ -389,17 +425,17 @@ function findResults(
       !questions.has(one.sentence) &&
       one.role !== 'operand' &&
       (isRecognizable(one) || isTerse(one)) &&
-      (isPerItemAsked || !one.isPerItem || (one.role === 'result' && one.period !== undefined)) &&
+      (isPerItemAsked || !one.isPerItem || (one.role === 'result' && one.periodSeconds !== undefined)) &&
       (isLoneAnswer(one) || !isInput(one)) &&
       // "One" is more often a pronoun than an answer.
       (one.value !== 1 || (one.noun.text !== '' && isNamedResult(one)) || one.clause.text === '1'),
   );
-  const prefer = (test: (quantity: Quantity) => boolean) => {
+  const prefer = (test: (quantity: QuantityMention) => boolean) => {
     if (results.some(test)) results = results.filter(test);
   };
   prefer((one) => !isAdjusted(one, target) && !CONTRAST.test(one.clause.text));
-  prefer((one) => (one.period ?? target.period) === target.period);
+  prefer((one) => (one.periodSeconds ?? target.periodSeconds) === target.periodSeconds);
   prefer(isRecognizable);
-  prefer((one) => one.period === target.period || one.role === 'result' || isTerse(one));
+  prefer((one) => one.periodSeconds === target.periodSeconds || one.role === 'result' || isTerse(one));
   return results;
 }

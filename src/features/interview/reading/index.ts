@@ -9,7 +9,7 @@ import { formatOpenQuestion } from '../conversation/questions.ts';
 import { getQuestionPointId, type InterviewState, isPointChecked } from '../interview.ts';
 import { type ClarifyingQuestion, listFactExamples } from './clarifying-questions.ts';
 import { listTextsToEmbedJob, type MessageToMatch, matchMessageJob } from './jobs.ts';
-import { type MessageReview, reviewMessage } from './llm-judge.ts';
+import { type LlmMessageReview, reviewMessage } from './llm-judge.ts';
 import { listRubricTexts, type RubricMatches } from './rubric-matcher.ts';
 import { embedTexts } from './similarity.ts';
 
@@ -18,7 +18,7 @@ export interface MessageReading extends RubricMatches {
   /** The name of the language model that was asked to review the message. */
   readonly model?: string;
   /** It is absent if no model was asked, or if it was slow, failed or gave a malformed reply. */
-  readonly review?: MessageReview;
+  readonly review?: LlmMessageReview;
 }
 
 export interface ReadingModels {

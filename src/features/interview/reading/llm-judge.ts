@@ -11,7 +11,7 @@ import { listContentStems } from './sentences.ts';
 
 export type JudgedPoint = Pick<RubricPoint, 'id' | 'weight' | 'text' | 'examples' | 'alternatives'>;
 
-export interface ReviewRequest {
+export interface LlmReviewRequest {
   readonly message: string;
   readonly problem: Pick<Problem, 'prompt' | 'factSheet'>;
   /** The question that the message answers. */
@@ -20,7 +20,7 @@ export interface ReviewRequest {
   readonly points: readonly JudgedPoint[];
 }
 
-export interface MessageReview {
+export interface LlmMessageReview {
   /** A point that is not listed is absent from the message. */
   readonly judgments: readonly {
     readonly point: string;
@@ -52,8 +52,8 @@ const MAX_FACTS = 3;
 /** Returns undefined if the model is slow, fails or gives a malformed reply. */
 export async function reviewMessage(
   model: LanguageModel,
-  request: ReviewRequest,
-): Promise<MessageReview | undefined> {
+  request: LlmReviewRequest,
+): Promise<LlmMessageReview | undefined> {
   const { message, problem, points } = request;
   const reply = await model.ask(
     buildInstructions(request),
@@ -84,7 +84,7 @@ export async function reviewMessage(
   return { judgments, facts: facts.length <= MAX_FACTS ? facts : [], challenge };
 }
 
-function buildInstructions({ problem, question, points, message }: ReviewRequest): string {
+function buildInstructions({ problem, question, points, message }: LlmReviewRequest): string {
   const describePoint = ({ id, text, weight, alternatives }: JudgedPoint) =>
     `- ${id}: ${weight === 'misconception' ? `(a false belief) ${text}` : text}${alternatives.length > 0 ? ` These also count: ${alternatives.join(' ')}` : ''}`;
   // The fact sheet is long, and a message without a question has no use for it.

@@ -6,28 +6,28 @@
 import { findSentenceRanges, tokenizeWords } from '../../../content/questions/index.ts';
 import { normalizeNumerals, parseLeadingNumber } from '../../../lib/numerals.ts';
 
-export interface Measure {
+export interface Measurement {
   /** The base unit of the value. A `number` has no unit, and a `share` ranges from 0 to 1. */
   readonly kind: 'number' | 'bytes' | 'dollars' | 'share' | 'seconds';
   /** A narrow range such as `3-4k` has the value in its middle. */
   readonly value: number;
   /** The period of a rate in seconds, such as 60 for `per minute`. */
-  readonly period?: number;
+  readonly periodSeconds?: number;
 }
 
 /** A stretch of text with the stems of its words. */
-export interface Passage {
+export interface StemmedText {
   readonly text: string;
   readonly stems: ReadonlySet<string>;
 }
 
-export interface Quantity extends Measure {
+export interface QuantityMention extends Measurement {
   /** What is counted, such as `new links` in `40 new links per second`. */
-  readonly noun: Passage;
-  readonly clause: Passage;
+  readonly noun: StemmedText;
+  readonly clause: StemmedText;
   /** The sentence as it was written. */
-  readonly sentence: Passage;
-  readonly previousSentence?: Passage;
+  readonly sentence: StemmedText;
+  readonly previousSentence?: StemmedText;
   /** An operand is next to an arithmetic operator, and a result follows `=`, an arrow or a word like "so". */
   readonly role?: 'operand' | 'result';
   /** Whether it is followed by something like `per server`. */
@@ -111,13 +111,13 @@ const normalizeNotation = (text: string): string =>
     .replace(/\b(\d+) thousand (\d) hundred\b/gi, '$1.$2 thousand')
     .replace(/\bbetween (\S+) and (?=\d)/gi, '$1 to ');
 
-const toPassage = (text: string): Passage => ({
+const toPassage = (text: string): StemmedText => ({
   text,
   stems: new Set(tokenizeWords(text).map(({ stem }) => stem)),
 });
 
 /** Returns the quantities of a text in order. */
-export function findQuantities(message: string): Quantity[] {
+export function findQuantities(message: string): QuantityMention[] {
   const isNumberedList = (message.match(LIST_NUMBER)?.length ?? 0) > 1;
   const text = isNumberedList ? message.replace(LIST_NUMBER, '') : message;
   const words = tokenizeWords(text);
@@ -143,9 +143,12 @@ export function findQuantities(message: string): Quantity[] {
   );
 }
 
-function parseClause(text: string, context: Pick<Quantity, 'sentence' | 'previousSentence'>): Quantity[] {
+function parseClause(
+  text: string,
+  context: Pick<QuantityMention, 'sentence' | 'previousSentence'>,
+): QuantityMention[] {
   const clause = toPassage(text);
-  const quantities: Quantity[] = [];
+  const quantities: QuantityMention[] = [];
   let end = 0;
   for (const { index } of text.matchAll(/(?<![\p{L}\d.])\.?\d/gu)) {
     if (index < end) continue;
@@ -158,7 +161,7 @@ function parseClause(text: string, context: Pick<Quantity, 'sentence' | 'previou
     const isOperand =
       AFTER_OPERATOR.test(before) || BEFORE_OPERATOR.test(rest) || EVALUATED_POWER.test(window);
     const role = isOperand ? 'operand' : AFTER_CONCLUSION.test(before) ? 'result' : undefined;
-    const current: Quantity = { ...quantity, ...context, clause, role, isGuess: false };
+    const current: QuantityMention = { ...quantity, ...context, clause, role, isGuess: false };
     const previous = /^ ?(?:-|to|or(?: maybe)?) ?[~$]?$/i.test(before) ? quantities.pop() : undefined;
     quantities.push(...(previous ? joinRange(previous, current, Number.parseFloat(window)) : [current]));
   }
@@ -166,7 +169,7 @@ function parseClause(text: string, context: Pick<Quantity, 'sentence' | 'previou
 }
 
 /** Joins the ends of a range. The first end may leave its multiplier and unit to the second, as in `3-4 TB`. */
-function joinRange(first: Quantity, second: Quantity, secondDigits: number): Quantity[] {
+function joinRange(first: QuantityMention, second: QuantityMention, secondDigits: number): QuantityMention[] {
   const sharesUnit = first.kind === 'number' || first.kind === 'dollars';
   const sharesScale = sharesUnit && first.value < secondDigits && secondDigits < 1000;
   const low = sharesScale ? (first.value * second.value) / secondDigits : first.value;
@@ -180,10 +183,10 @@ function parseQuantity(text: string, isDollars: boolean) {
   const number = parseLeadingNumber(text);
   let value = number?.values[0];
   if (!number || !value || !Number.isFinite(value)) return undefined;
-  let { rest } = number;
+  let { remainingText } = number;
   const take = (pattern: RegExp) => {
-    const match = pattern.exec(rest);
-    if (match) rest = rest.slice(match[0].length);
+    const match = pattern.exec(remainingText);
+    if (match) remainingText = remainingText.slice(match[0].length);
     return match;
   };
 
@@ -194,22 +197,29 @@ function parseQuantity(text: string, isDollars: boolean) {
 
   const unit = parseUnit(take);
   const kind = isDollars ? 'dollars' : unit.kind;
-  let { period } = unit;
+  let { periodSeconds } = unit;
   let noun = '';
   let isPerItem = false;
-  for (let words = 0; words <= MAX_NOUN_WORDS && period === undefined; words++) {
-    isPerItem ||= !PERIOD.test(rest) && take(PER_ITEM) !== null;
+  for (let words = 0; words <= MAX_NOUN_WORDS && periodSeconds === undefined; words++) {
+    isPerItem ||= !PERIOD.test(remainingText) && take(PER_ITEM) !== null;
     const match = take(PERIOD);
-    if (match) period = Number(match[2] ?? 1) * toSeconds(match[1] ?? match[3] ?? match[4] ?? 's');
+    if (match) periodSeconds = Number(match[2] ?? 1) * toSeconds(match[1] ?? match[3] ?? match[4] ?? 's');
     else if (words < MAX_NOUN_WORDS) noun += take(NOUN_WORD)?.[0] ?? take(/^ of [a-z]+/i)?.[0] ?? '';
   }
   isPerItem ||= take(PER_ITEM) !== null;
-  return { kind, value: value * unit.size, period, noun: toPassage(noun), isPerItem, rest };
+  return {
+    kind,
+    value: value * unit.size,
+    periodSeconds,
+    noun: toPassage(noun),
+    isPerItem,
+    rest: remainingText,
+  };
 }
 
 function parseUnit(
   take: (pattern: RegExp) => RegExpExecArray | null,
-): Omit<Measure, 'value'> & { size: number } {
+): Omit<Measurement, 'value'> & { size: number } {
   const size = take(SIZE_UNIT);
   if (size) {
     const [written, letter, binary, symbol, perSecond, prefix, word, giga] = size;
@@ -219,7 +229,7 @@ function parseUnit(
       /bit/i.test(symbol ?? word ?? '') ||
       (symbol === 'b' && (perSecond !== undefined || (/[A-Z]/.test(written) && take(/^(?=\/s)/) !== null)));
     const bytes = (binary ? 1024 : 1000) ** power / (isBits ? 8 : 1);
-    return { kind: 'bytes', size: bytes, period: perSecond ? 1 : undefined };
+    return { kind: 'bytes', size: bytes, periodSeconds: perSecond ? 1 : undefined };
   }
   if (take(/^ ?(?:%|percent\b)/i)) return { kind: 'share', size: 0.01 };
   if (take(/^ (?:dollars?|usd|bucks)\b/i)) return { kind: 'dollars', size: 1 };

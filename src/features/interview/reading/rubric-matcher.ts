@@ -8,7 +8,7 @@
 import { sum } from 'es-toolkit/math';
 import type { InterviewStageId, Problem, RubricPoint } from '../../../content/problems/index.ts';
 import type { MatchingMethod } from '../interview.ts';
-import { type Sentence, splitSentences } from './sentences.ts';
+import { type CandidateSentence, splitSentences } from './sentences.ts';
 import {
   type Comparison,
   computeScore,
@@ -148,14 +148,15 @@ function judgeSentence({ sentence, evidence }: SentenceEvidence, method: Matchin
   return touched.map((match) => ({ ...match, isMention: isQuotable && mentioned.includes(match) }));
 }
 
-const joinSentences = (passage: readonly Sentence[]): string => passage.map(({ text }) => text).join(' ');
+const joinSentences = (passage: readonly CandidateSentence[]): string =>
+  passage.map(({ text }) => text).join(' ');
 
 /** Claims and other sentences get separate passages, so that a list of terms lends no weight to a claim. */
-function splitPassages(message: string): Sentence[][] {
+function splitPassages(message: string): CandidateSentence[][] {
   const all = splitSentences(message);
   const longest = new Set(all.toSorted((a, b) => b.wordCount - a.wordCount).slice(0, MAX_SENTENCES));
   return [true, false].flatMap((isClaim) => {
-    const passages: Sentence[][] = [];
+    const passages: CandidateSentence[][] = [];
     for (const sentence of all.filter((one) => longest.has(one) && one.isClaim === isClaim)) {
       const last = passages.at(-1);
       if (last && sum([...last, sentence].map(({ wordCount }) => wordCount)) <= MAX_PASSAGE_WORDS)
@@ -168,7 +169,7 @@ function splitPassages(message: string): Sentence[][] {
 
 /** Returns the regression's features for each sentence of a passage and each point. */
 function measureEvidence(
-  passage: readonly Sentence[],
+  passage: readonly CandidateSentence[],
   { compare }: Comparison<PointTopic>,
   context: MatchingContext,
 ) {

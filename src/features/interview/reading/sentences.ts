@@ -5,7 +5,7 @@ import {
   tokenizeWords,
 } from '../../../content/questions/index.ts';
 
-export interface Sentence {
+export interface CandidateSentence {
   /** The sentence exactly as it was written, without its bullet. */
   readonly text: string;
   readonly wordCount: number;
@@ -20,7 +20,7 @@ const MAX_FLAGGED_SHARE = 0.8;
 const NO_ECHOES: ReadonlySet<string> = new Set();
 
 /** Every line break also ends a sentence. */
-export function splitSentences(message: string): Sentence[] {
+export function splitSentences(message: string): CandidateSentence[] {
   const words = tokenizeWords(message);
   const claimsNothing = flagWordsThatMakeNoClaim(message, words, NO_ECHOES);
   const findStart = (wordIndex: number) => {

@@ -8,8 +8,8 @@ import { formatTimeOfDay, formatWeekdays } from '../../../lib/time/parse-and-for
 /** Availability as entered in the form. Hours run from 0 to 23, and days from 1 (Monday) to 7 (Sunday). */
 export interface WeeklyAvailability {
   /** The hours that apply from Monday to Friday. */
-  readonly workdays: readonly number[];
-  readonly weekend: readonly number[];
+  readonly workdayHours: readonly number[];
+  readonly weekendHours: readonly number[];
   /** The days on which the person is never available. */
   readonly daysOff: readonly number[];
 }
@@ -17,9 +17,15 @@ export interface WeeklyAvailability {
 const DAYS = [1, 2, 3, 4, 5, 6, 7] as const;
 const isWeekend = (day: number) => day > 5;
 
-export const toHoursOfWeek = ({ workdays, weekend, daysOff }: WeeklyAvailability): readonly number[] =>
+export const toHoursOfWeek = ({
+  workdayHours,
+  weekendHours,
+  daysOff,
+}: WeeklyAvailability): readonly number[] =>
   DAYS.flatMap((day) =>
-    daysOff.includes(day) ? [] : (isWeekend(day) ? weekend : workdays).map((hour) => (day - 1) * 24 + hour),
+    daysOff.includes(day)
+      ? []
+      : (isWeekend(day) ? weekendHours : workdayHours).map((hour) => (day - 1) * 24 + hour),
   ).sort((a, b) => a - b);
 
 /** Converts hours of the week back to the form's representation. */
@@ -28,11 +34,12 @@ export function toWeeklyAvailability(hoursOfWeek: readonly number[]): WeeklyAvai
     hoursOfWeek.filter((hour) => Math.floor(hour / 24) === day - 1).map((hour) => hour % 24);
   const getHoursOnAny = (days: readonly number[]) =>
     [...new Set(days.flatMap(getHoursOn))].sort((a, b) => a - b);
-  const hours = { workdays: getHoursOnAny([1, 2, 3, 4, 5]), weekend: getHoursOnAny([6, 7]) };
+  const hours = { workdayHours: getHoursOnAny([1, 2, 3, 4, 5]), weekendHours: getHoursOnAny([6, 7]) };
   return {
     ...hours,
     daysOff: DAYS.filter(
-      (day) => getHoursOn(day).length === 0 && (isWeekend(day) ? hours.weekend : hours.workdays).length > 0,
+      (day) =>
+        getHoursOn(day).length === 0 && (isWeekend(day) ? hours.weekendHours : hours.workdayHours).length > 0,
     ),
   };
 }

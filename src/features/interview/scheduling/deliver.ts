@@ -174,7 +174,7 @@ async function cancelBlockedMeeting(
           endReason: 'cannot-post',
           failureReason: blockedReason,
           revision: revision + 1,
-          prioritizedLearners: guests.map(({ learner }) => learner),
+          prioritizedLearnerIds: guests.map(({ learner }) => learner),
           notices: guests
             .filter(({ isAttending }) => isAttending)
             .map(({ learner }) => ({ kind: 'cannot-post', recipient: learner })),

@@ -51,7 +51,7 @@ export function cancelMeetingFor({ guests, revision }: Meeting, guest: MeetingAt
     endReason: 'cancelled',
     revision: revision + 1,
     guests: [{ ...guest, isAttending: false }],
-    prioritizedLearners: others.map(({ learner }) => learner),
+    prioritizedLearnerIds: others.map(({ learner }) => learner),
     notices: [guest, ...others].map(({ learner }) => ({ kind: 'cancelled', recipient: learner })),
   };
 }
@@ -88,7 +88,7 @@ const endMeeting = (
   stage: 'over',
   endReason,
   revision: revision + 1,
-  prioritizedLearners: guests.map(({ learner }) => learner),
+  prioritizedLearnerIds: guests.map(({ learner }) => learner),
 });
 
 /** Handles a meeting whose guests have been called but whose first interview has not started. */
@@ -111,7 +111,7 @@ function advanceCheckIn(meeting: Meeting, now: number): MeetingChange | undefine
     return { lastTickAt: now };
   return {
     ...endMeeting(meeting, 'no-show'),
-    prioritizedLearners: present.map(({ learner }) => learner),
+    prioritizedLearnerIds: present.map(({ learner }) => learner),
     notices: guests.map(({ learner, checkedInAt }) => ({
       kind: checkedInAt !== undefined ? ('partner-absent' as const) : ('no-show' as const),
       recipient: learner,

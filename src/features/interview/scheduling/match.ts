@@ -43,10 +43,10 @@ function listStartTimes({ timezone, availableHours }: PracticePartner, now: numb
   return starts;
 }
 
-interface StartTime {
-  readonly at: number;
+interface ProposedMeetingTime {
+  readonly startsAt: number;
   /** The partner in whose time zone this time is on the hour. */
-  readonly anchor: PracticePartner;
+  readonly anchorPartner: PracticePartner;
 }
 
 /**
@@ -70,19 +70,25 @@ export function matchPracticePartners(
     ]),
   );
   const paired = new Set<PracticePartner>();
-  const findCommonStart = (partner: PracticePartner, other: PracticePartner): StartTime | undefined => {
+  const findCommonStart = (
+    partner: PracticePartner,
+    other: PracticePartner,
+  ): ProposedMeetingTime | undefined => {
     const earliest = Math.max(
       now + MIN_NOTICE_MS,
       (getLastMeetingTime(partner.learner, other.learner) ?? 0) + MIN_REMATCH_GAP_MS,
     );
-    const findFirstStart = (anchor: PracticePartner, counterpart: PracticePartner): StartTime[] => {
-      const at = getOrThrow(starts, anchor).find(
+    const findFirstStart = (
+      anchorPartner: PracticePartner,
+      counterpart: PracticePartner,
+    ): ProposedMeetingTime[] => {
+      const startsAt = getOrThrow(starts, anchorPartner).find(
         (start) => start >= earliest && getOrThrow(quarters, counterpart).has(start),
       );
-      return at === undefined ? [] : [{ at, anchor }];
+      return startsAt === undefined ? [] : [{ startsAt, anchorPartner }];
     };
     return [...findFirstStart(partner, other), ...findFirstStart(other, partner)].sort(
-      (a, b) => a.at - b.at,
+      (a, b) => a.startsAt - b.startsAt,
     )[0];
   };
   /** Prefers the channel of whoever joined the queue last, because it was active more recently. */
@@ -118,7 +124,8 @@ export function matchPracticePartners(
           : [];
       })
       .sort(
-        (a, b) => a.levelGap - b.levelGap || a.priorMeetings - b.priorMeetings || a.start.at - b.start.at,
+        (a, b) =>
+          a.levelGap - b.levelGap || a.priorMeetings - b.priorMeetings || a.start.startsAt - b.start.startsAt,
       );
     if (!best) continue;
     paired.add(partner).add(best.other);
@@ -139,17 +146,17 @@ const orderByWaitingTime = (partner: PracticePartner, other: PracticePartner, no
 function createPairMeeting(
   partners: readonly PracticePartner[],
   channelRef: ChannelRef,
-  { at, anchor }: StartTime,
+  { startsAt, anchorPartner }: ProposedMeetingTime,
   now: number,
 ): NewMeeting {
-  const { timezone } = anchor;
+  const { timezone } = anchorPartner;
   return {
     kind: 'pair',
     channelRef,
-    day: formatIsoDate(toLocalTimeMs(timezone, at)),
-    minuteOfDay: getLocalMinuteOfDay(timezone, at),
+    day: formatIsoDate(toLocalTimeMs(timezone, startsAt)),
+    minuteOfDay: getLocalMinuteOfDay(timezone, startsAt),
     timezone,
-    at,
+    at: startsAt,
     createdAt: now,
     guests: partners.map((guest) => ({
       learner: guest.learner,

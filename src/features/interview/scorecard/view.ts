@@ -112,7 +112,7 @@ function buildVotesView({
         anchors: shortAnchors,
         ...(quote && { quote }),
         raters: panelScore?.levels ?? [],
-        spread: panelScore?.spread ?? 0,
+        spread: panelScore?.levelSpread ?? 0,
       };
     }),
   };
@@ -134,7 +134,7 @@ function summarizeVotes(debrief: PanelBallotSummary): Pick<ScorecardView, 'headl
   const headline = formatHireDecision(debrief);
   const jointlyScored = debrief.dimensions.filter(({ levels }) => levels.length > 1);
   if (jointlyScored.length === 0) return { headline };
-  const agreedCount = jointlyScored.filter(({ spread }) => spread <= 1).length;
+  const agreedCount = jointlyScored.filter(({ levelSpread }) => levelSpread <= 1).length;
   return {
     headline,
     badge: {

@@ -14,7 +14,7 @@ import {
   fetchFirstRowOrThrow,
   lockRows,
 } from '../../../infra/db/sql/index.ts';
-import { endRound, type RoundState } from '../behavioral/round.ts';
+import { type BehavioralRoundState, endRound } from '../behavioral/round.ts';
 import { upgradeBehavioralState } from './legacy-interviews.ts';
 
 export interface BehavioralRound {
@@ -22,7 +22,7 @@ export interface BehavioralRound {
   /** The candidate. */
   readonly learner: number;
   readonly channelRef: ChannelRef;
-  readonly state: RoundState;
+  readonly state: BehavioralRoundState;
   /** When the round started, in epoch milliseconds. */
   readonly at: number;
   readonly partner?: { readonly learner: number; readonly name: string; readonly feedback: string | null };
@@ -38,7 +38,7 @@ export const behavioralTables = defineTables((schema) => {
       /** The candidate. */
       learner: defineLearnerForeignKey(schema).notNull(),
       channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
-      state: json<RoundState>({ upgrade: upgradeBehavioralState }).notNull(),
+      state: json<BehavioralRoundState>({ upgrade: upgradeBehavioralState }).notNull(),
       /** This is copied from `state` to find the rounds that may still be running. It is null once a round has ended. */
       activeAt: integer(),
       at: integer().notNull(),
@@ -66,7 +66,10 @@ export const behavioralTables = defineTables((schema) => {
   return { behavioralRounds, behavioralPartners };
 });
 
-const toStateColumns = (state: RoundState) => ({ state, activeAt: state.isEnded ? null : state.activeAt });
+const toStateColumns = (state: BehavioralRoundState) => ({
+  state,
+  activeAt: state.isEnded ? null : state.activeAt,
+});
 
 export type BehavioralRoundRepository = ReturnType<typeof createBehavioralRoundRepository>;
 
@@ -99,7 +102,7 @@ export function createBehavioralRoundRepository(database: Database) {
     );
   }
 
-  const saveState = (db: DatabaseConnection, id: number, state: RoundState) =>
+  const saveState = (db: DatabaseConnection, id: number, state: BehavioralRoundState) =>
     db.update(rounds).set(toStateColumns(state)).where(eq(rounds.id, id));
 
   return {
@@ -136,7 +139,7 @@ export function createBehavioralRoundRepository(database: Database) {
      * @param decide Must be pure, because the transaction may be retried.
      * @returns The updated round with the result of `decide`, or undefined if the round no longer exists.
      */
-    update: <Result extends { readonly state: RoundState }>(
+    update: <Result extends { readonly state: BehavioralRoundState }>(
       id: number,
       decide: (round: BehavioralRound) => Result,
     ): Promise<{ readonly round: BehavioralRound; readonly result: Result } | undefined> =>

@@ -1,8 +1,8 @@
 /** Converts the interviews and behavioral rounds that earlier versions stored. Current values stay as they are. */
 import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
 import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
-import type { RoundState } from '../behavioral/round.ts';
-import { createInterviewState, type InterviewState, type OpenQuestion } from '../interview.ts';
+import type { BehavioralRoundState } from '../behavioral/round.ts';
+import { createInterviewState, type InterviewState, type OpenInterviewQuestion } from '../interview.ts';
 import type { InterviewerBallot } from '../participants.ts';
 import type { Scorecard } from '../score.ts';
 
@@ -24,7 +24,7 @@ const STATE_FIELDS = {
   story: 'behavioralAnswer',
 };
 
-const upgradeQuestion = (stored: OpenQuestion) => renameLegacyFields(stored, { about: 'kind' });
+const upgradeQuestion = (stored: OpenInterviewQuestion) => renameLegacyFields(stored, { about: 'kind' });
 const upgradeQuote = <Quote extends object>(stored: Quote) =>
   renameLegacyFields(stored, { message: 'messageNumber' });
 
@@ -109,7 +109,7 @@ export const upgradeScorecard = (stored: Scorecard): Scorecard =>
 export const upgradeBallot = (stored: InterviewerBallot): InterviewerBallot =>
   renameLegacyFields(stored, { because: 'evidence' });
 
-export const upgradeBehavioralState = (stored: RoundState): RoundState => ({
+export const upgradeBehavioralState = (stored: BehavioralRoundState): BehavioralRoundState => ({
   ...renameLegacyFields(stored, { handled: 'handledEvents' }),
   stories: stored.stories.map((story) => renameLegacyFields(story, { asked: 'askedFollowUps' })),
 });

@@ -145,7 +145,7 @@ export interface MeetingChange
   readonly guests?: readonly MeetingAttendee[];
   readonly notices?: readonly NewMeetingNotice[];
   /** The learners who get priority the next time they join the queue, because this meeting fell through. */
-  readonly prioritizedLearners?: readonly number[];
+  readonly prioritizedLearnerIds?: readonly number[];
 }
 
 /** Returns the time of two learners' latest meeting in epoch milliseconds, whether or not it took place. */
@@ -409,7 +409,7 @@ export function createMeetingRepository(database: Database) {
         const {
           guests: changedGuests = [],
           notices: newNotices = [],
-          prioritizedLearners: stoodUp = [],
+          prioritizedLearnerIds: stoodUp = [],
           ...changes
         } = decision;
         if (Object.keys(changes).length > 0)

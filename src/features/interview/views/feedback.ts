@@ -9,12 +9,12 @@ import {
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { capitalize } from '../../../lib/text.ts';
 import { findQuote } from '../conversation/next-question.ts';
-import type { CheckResult, InterviewState } from '../interview.ts';
+import type { InterviewCheckResult, InterviewState } from '../interview.ts';
 import { listFalseClaims, listUncheckedPoints, type Scorecard, scoreStage } from '../score.ts';
 import { formatCheckTally } from '../scorecard/view.ts';
 import { findRubricPoint, INTERVIEW_STAGES, LEVEL_NAMES } from '../stages.ts';
 
-const OUTCOME_LABELS: Readonly<Record<CheckResult['outcome'], string>> = {
+const OUTCOME_LABELS: Readonly<Record<InterviewCheckResult['outcome'], string>> = {
   right: '✓ Verified',
   wrong: '✗ Wrong',
   skipped: '– Skipped',
@@ -50,7 +50,7 @@ function summarizeStage(interview: InterviewState, problem: Problem, stage: Inte
   );
   const tally = scoreStage(interview, problem, stage);
   const isScored = tally.total > 0 && !interview.uncheckedStages?.includes(stage);
-  const listTitles = (outcome: CheckResult['outcome']) =>
+  const listTitles = (outcome: InterviewCheckResult['outcome']) =>
     formatList(
       outcome === 'right' ? '✓ Checks passed' : OUTCOME_LABELS[outcome],
       checks.filter((check) => check.outcome === outcome).map(({ title }) => title),
@@ -72,7 +72,7 @@ function summarizeStage(interview: InterviewState, problem: Problem, stage: Inte
   ].join('\n');
 }
 
-const formatWrongAnswer = ({ title, answer, feedback, isDisputed }: CheckResult): string =>
+const formatWrongAnswer = ({ title, answer, feedback, isDisputed }: InterviewCheckResult): string =>
   `✗ **${capitalize(title)}**${isDisputed ? ' (disputed)' : ''}: ${answer === undefined ? '' : `You answered “${answer.replace(/\.$/, '')}.” `}${feedback}`;
 
 function summarizeModelReview(
@@ -124,7 +124,7 @@ export function formatStageFeedback(
     answer,
     feedback,
     isDisputed,
-  }: CheckResult) => {
+  }: InterviewCheckResult) => {
     const point = findRubricPoint(problem, pointId);
     const quote = kind === 'question' ? findQuote(interview, pointId) : answer;
     return [

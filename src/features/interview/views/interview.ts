@@ -12,7 +12,7 @@ import {
   getInterviewTimeLeft,
   getQuestionPointId,
   type InterviewState,
-  type OpenQuestion,
+  type OpenInterviewQuestion,
 } from '../interview.ts';
 import { DESIGN_STAGES } from '../lab/design-check.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
@@ -72,13 +72,17 @@ function encodeQuestionSubject({ stage, openQuestion, seed }: InterviewState, { 
 export function decodeQuestionSubject(subject: string, problem: Problem | undefined): QuestionContext {
   const [stageId, about, position, index, seed] = subject.split('.');
   const point = problem?.rubric.points[Number(position)]?.id;
-  const questions: OpenQuestion[] = [
+  const questions: OpenInterviewQuestion[] = [
     ...(['design', 'prediction', 'twist', 'principle'] as const).map((type) => ({ kind: type })),
     ...(point === undefined
       ? []
       : (['point', 'check', 'estimate'] as const).map(
           (type) =>
-            ({ kind: type, point, ...(type === 'estimate' && { index: Number(index) }) }) as OpenQuestion,
+            ({
+              kind: type,
+              point,
+              ...(type === 'estimate' && { index: Number(index) }),
+            }) as OpenInterviewQuestion,
         )),
   ];
   return {

@@ -14,7 +14,7 @@ export const buildRubricBlocks = (): MessageBlock[] => [
       `- **A load test** of the design that you enter, which counts as ${DESIGN_RUN_WEIGHT} checks, and your prediction of what a fault does to it.`,
       '- **Multiple-choice checks** on your claims. A wrong answer costs a third of a check, so guessing gains nothing. “Not sure” costs nothing extra.',
       '',
-      `The sections are worth: ${INTERVIEW_STAGE_IDS.map((id) => `${INTERVIEW_STAGES[id].title} ${INTERVIEW_STAGES[id].weight}`).join(', ')}. A section that you skip earns nothing, and each hint reduces a check’s credit by 25%.`,
+      `The sections are worth: ${INTERVIEW_STAGE_IDS.map((id) => `${INTERVIEW_STAGES[id].title} ${INTERVIEW_STAGES[id].scoreWeight}`).join(', ')}. A section that you skip earns nothing, and each hint reduces a check’s credit by 25%.`,
     ].join('\n'),
   ),
   text(

@@ -97,7 +97,7 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
     zone: {
       policy: allowAll,
       ackMode: 'update',
-      async run({ args, values: [choice = ''] }, context) {
+      async run({ args, selectedValues: [choice = ''] }, context) {
         const show = args.next === 'mock' ? showMockOptions : showToday;
         return show(await changeTimezone(choice, context));
       },

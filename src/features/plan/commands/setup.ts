@@ -112,7 +112,7 @@ export async function saveGoalForm(
     ...notes,
     text(`${placement.reason} Your plan will give more time to the topics that you miss.`),
     buttons(
-      { action: placement.action, label: placement.label, style: 'primary' },
+      { action: placement.actionId, label: placement.label, style: 'primary' },
       { action: planActions.refresh.id(), label: 'Skip to my plan' },
     ),
   ];

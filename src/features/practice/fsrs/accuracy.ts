@@ -20,8 +20,8 @@ export interface RecallForecastAccuracy {
   readonly baselineLogLoss: number;
   /** The predicted and observed recall rates for each probability bin. */
   readonly calibration: readonly {
-    readonly predicted: number;
-    readonly observed: number;
+    readonly predictedRecall: number;
+    readonly observedRecall: number;
     readonly sampleSize: number;
   }[];
   /** How the last training performed on held-out answers. */
@@ -55,11 +55,11 @@ export async function computeForecastAccuracy(
   if (defaultPredictions.length < MIN_PREDICTIONS_FOR_ACCURACY) return undefined;
   const recorded = getRecordedPredictions(log, model);
   let recalledCount = 0;
-  const baseline = recorded.map(({ recalled }, i) => {
+  const baseline = recorded.map(({ wasRecalled }, i) => {
     // Laplace's rule of succession (1774) avoids predicting a probability of 0 or 1.
-    const predicted = (recalledCount + 1) / (i + 2);
-    if (recalled) recalledCount++;
-    return { predicted, recalled };
+    const predictedRecall = (recalledCount + 1) / (i + 2);
+    if (wasRecalled) recalledCount++;
+    return { predictedRecall, wasRecalled };
   });
   return {
     sampleSize: recorded.length,
@@ -68,13 +68,14 @@ export async function computeForecastAccuracy(
     baselineLogLoss: computeLogLoss(baseline),
     calibration: CALIBRATION_BIN_EDGES.slice(1).flatMap((end, i) => {
       const bin = recorded.filter(
-        ({ predicted }) => predicted >= getElementOrThrow(CALIBRATION_BIN_EDGES, i) && predicted < end,
+        ({ predictedRecall }) =>
+          predictedRecall >= getElementOrThrow(CALIBRATION_BIN_EDGES, i) && predictedRecall < end,
       );
       if (bin.length < MIN_BIN_SIZE) return [];
       return [
         {
-          predicted: meanBy(bin, (f) => f.predicted),
-          observed: meanBy(bin, (f) => Number(f.recalled)),
+          predictedRecall: meanBy(bin, (f) => f.predictedRecall),
+          observedRecall: meanBy(bin, (f) => Number(f.wasRecalled)),
           sampleSize: bin.length,
         },
       ];
@@ -89,6 +90,6 @@ const getRecordedPredictions = (log: readonly Review[], { countDaysBetween }: Fs
     undoneAt === undefined &&
     predictedRecall !== undefined &&
     countDaysBetween(cardBefore?.lastReview ?? at, at) >= 1
-      ? [{ predicted: predictedRecall, recalled: grade > 1 }]
+      ? [{ predictedRecall, wasRecalled: grade > 1 }]
       : [],
   );

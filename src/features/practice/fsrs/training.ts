@@ -36,10 +36,10 @@ const POLL_INTERVAL_MS = 10;
 
 /** A prediction for one answer. First answers and repeats within a day are not predicted. */
 export interface RecallPrediction {
-  readonly at: number;
+  readonly reviewedAt: number;
   /** The predicted probability of recall, from 0 to 1. */
-  readonly predicted: number;
-  readonly recalled: boolean;
+  readonly predictedRecall: number;
+  readonly wasRecalled: boolean;
 }
 
 const excludeUndone = (log: readonly Review[]) => log.filter((review) => review.undoneAt === undefined);
@@ -55,7 +55,11 @@ export async function replayRecallPredictions(
     if (i % REVIEWS_PER_YIELD === 0) await setImmediate();
     const card = cards.get(question);
     if (card?.lastReview != null && model.countDaysBetween(card.lastReview, at) >= 1)
-      predictions.push({ at, predicted: model.predictRecall(card, at), recalled: grade > 1 });
+      predictions.push({
+        reviewedAt: at,
+        predictedRecall: model.predictRecall(card, at),
+        wasRecalled: grade > 1,
+      });
     cards.set(question, model.scheduleCard(card, at, grade));
   }
   return predictions;
@@ -63,17 +67,17 @@ export async function replayRecallPredictions(
 
 /** Returns the mean log loss using the natural logarithm, or 0 for an empty list. */
 export function computeLogLoss(
-  predictions: readonly Pick<RecallPrediction, 'predicted' | 'recalled'>[],
+  predictions: readonly Pick<RecallPrediction, 'predictedRecall' | 'wasRecalled'>[],
 ): number {
-  const sum = predictions.reduce((total, { predicted, recalled }) => {
-    const p = clamp(recalled ? predicted : 1 - predicted, 1e-6, 1 - 1e-6);
+  const sum = predictions.reduce((total, { predictedRecall, wasRecalled }) => {
+    const p = clamp(wasRecalled ? predictedRecall : 1 - predictedRecall, 1e-6, 1 - 1e-6);
     return total - Math.log(p);
   }, 0);
   return predictions.length === 0 ? 0 : sum / predictions.length;
 }
 
 const computeRecallRate = (predictions: readonly RecallPrediction[]): number =>
-  predictions.length === 0 ? 0.9 : predictions.filter((f) => f.recalled).length / predictions.length;
+  predictions.length === 0 ? 0.9 : predictions.filter((f) => f.wasRecalled).length / predictions.length;
 
 /**
  * Returns trained parameters with their evaluation, or `undefined` if there is too little data. It rejects if
@@ -90,9 +94,9 @@ export async function trainFsrsParameters(
   const splitAt = getElementOrThrow(
     defaultPredictions,
     Math.floor(defaultPredictions.length * TRAINING_FRACTION),
-  ).at;
+  ).reviewedAt;
   const selectHeldOut = (predictions: readonly RecallPrediction[]) =>
-    predictions.filter((f) => f.at >= splitAt);
+    predictions.filter((f) => f.reviewedAt >= splitAt);
   const weights = await fitWeights(
     log.filter((review) => review.at < splitAt),
     defaultModel,
@@ -101,7 +105,7 @@ export async function trainFsrsParameters(
     log,
     createFsrsMemoryModel({ ...DEFAULT_FSRS_LEARNING_STEPS, w: [...weights] }, { timezone }),
   );
-  const baselineRate = computeRecallRate(defaultPredictions.filter((f) => f.at < splitAt));
+  const baselineRate = computeRecallRate(defaultPredictions.filter((f) => f.reviewedAt < splitAt));
   const measured = {
     at: now,
     reviews: log.length,
@@ -109,7 +113,7 @@ export async function trainFsrsParameters(
     trainedLogLoss: computeLogLoss(selectHeldOut(trainedPredictions)),
     defaultLogLoss: computeLogLoss(selectHeldOut(defaultPredictions)),
     baselineLogLoss: computeLogLoss(
-      selectHeldOut(defaultPredictions).map((f) => ({ ...f, predicted: baselineRate })),
+      selectHeldOut(defaultPredictions).map((f) => ({ ...f, predictedRecall: baselineRate })),
     ),
   };
   const isBetter = measured.trainedLogLoss < measured.defaultLogLoss;

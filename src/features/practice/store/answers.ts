@@ -19,7 +19,7 @@ import {
   type AnswerSubmission,
   loadCardAndAttemptStatus,
   type PriorAnswerState,
-  type RecordResult,
+  type RecordAnswerResult,
 } from './recording.ts';
 import {
   type NewAnswer,
@@ -41,7 +41,7 @@ export type AnswerRepository = ReturnType<typeof createAnswerRepository>;
 
 export function createAnswerRepository(
   database: Database,
-  answerQueue: GroupCommit<AnswerSubmission, RecordResult>,
+  answerQueue: GroupCommit<AnswerSubmission, RecordAnswerResult>,
   crossFeature: CrossFeatureQueries,
 ) {
   const { reviews } = reviewTables(database);
@@ -114,7 +114,7 @@ export function createAnswerRepository(
     record: (
       answer: NewAnswer,
       decide: (history: PriorAnswerState) => AnswerGradeAndPoints,
-    ): Promise<RecordResult> => answerQueue.add([answer, decide]),
+    ): Promise<RecordAnswerResult> => answerQueue.add([answer, decide]),
     /** Returns the local date and the time of each answer to a daily question that has not been graded yet. */
     listUngraded: (learner: number) => database.read((db) => crossFeature.selectUngraded(db, learner)),
     /** Recomputes the date of every answer and the daily activity, once the learner's time zone is known. */
@@ -124,7 +124,10 @@ export function createAnswerRepository(
       await database.transaction((tx) => crossFeature.recomputeDates(tx, learner, toLocalDate));
     },
     /** Returns the learner's current history for a question. */
-    getHistory: (learner: number, question: string): Promise<Omit<PriorAnswerState, 'followCount'>> =>
+    getHistory: (
+      learner: number,
+      question: string,
+    ): Promise<Omit<PriorAnswerState, 'closelyFollowedAnswerCount'>> =>
       database.read((db) => loadCardAndAttemptStatus(db, learner, question)),
     get: (id: number): Promise<Review | undefined> =>
       fetchFirstRow(readReviews((db) => selectReview(db, { id }))),

@@ -32,7 +32,7 @@ export interface PriorAnswerState {
    * How many of the learner's recent answers, including this one, closely followed the same other learner. It
    * is 0 if this answer follows nobody. See `COLLUSION_WINDOW`.
    */
-  readonly followCount: number;
+  readonly closelyFollowedAnswerCount: number;
 }
 
 /**
@@ -53,18 +53,18 @@ export interface AnswerGradeAndPoints {
 /** An answer, and the function that decides its grade, card and points. */
 export type AnswerSubmission = readonly [NewAnswer, (history: PriorAnswerState) => AnswerGradeAndPoints];
 
-export interface RecordResult {
+export interface RecordAnswerResult {
   readonly review: Review;
   readonly isNew: boolean;
 }
 
-type PriorState = Omit<PriorAnswerState, 'followCount'>;
+type PriorState = Omit<PriorAnswerState, 'closelyFollowedAnswerCount'>;
 
 interface NewReview {
   readonly review: Omit<Review, 'id'>;
   readonly card?: FsrsCardState;
   /** The learner who saw the solution shortly before this answer. */
-  readonly predecessor?: number;
+  readonly predecessorLearnerId?: number;
   readonly isHidden: boolean;
 }
 
@@ -77,7 +77,7 @@ const isNewReview = (outcome: Outcome) => typeof outcome !== 'number';
 export async function recordAnswers(
   tx: Transaction,
   submissions: readonly AnswerSubmission[],
-): Promise<RecordResult[]> {
+): Promise<RecordAnswerResult[]> {
   const answers = submissions.map(([answer]) => answer);
   const [firstBatch = [], ...laterBatches] = splitIntoIndependentBatches(submissions);
   const [, firstOutcomes, boardIds] = await pipelineQueries([
@@ -88,7 +88,7 @@ export async function recordAnswers(
     decideOutcomes(tx, firstBatch),
     findLeaderboardIds(tx, answers),
   ]);
-  const results: RecordResult[] = [];
+  const results: RecordAnswerResult[] = [];
   let unwritten = firstOutcomes;
   const awards = listAwards(unwritten);
   for (const batch of laterBatches) {
@@ -217,7 +217,7 @@ async function decideOutcomes(tx: Transaction, batch: readonly AnswerSubmission[
     const repeats = context.recentPredecessors?.filter((learner) => learner === predecessor).length ?? 0;
     const { card, ...decision } = decide({
       ...prior,
-      followCount: predecessor === undefined ? 0 : 1 + repeats,
+      closelyFollowedAnswerCount: predecessor === undefined ? 0 : 1 + repeats,
     });
     earlierAnswers.push(answer);
     const review = {
@@ -226,7 +226,7 @@ async function decideOutcomes(tx: Transaction, batch: readonly AnswerSubmission[
       derivedGrade: decision.grade,
       ...(prior.card && { cardBefore: prior.card }),
     };
-    return { review, card, predecessor, isHidden: context.isHidden };
+    return { review, card, predecessorLearnerId: predecessor, isHidden: context.isHidden };
   });
 }
 
@@ -260,12 +260,12 @@ const insertReviews = prepareBatchQuery((db) => {
   return buildBatchInsert(db, reviews).returning({ id: reviews.id, learner: reviews.learner });
 });
 
-async function writeOutcomes(tx: Transaction, outcomes: readonly Outcome[]): Promise<RecordResult[]> {
+async function writeOutcomes(tx: Transaction, outcomes: readonly Outcome[]): Promise<RecordAnswerResult[]> {
   const newReviews = outcomes.filter(isNewReview);
-  const rows = newReviews.map(({ review, predecessor }) => ({
+  const rows = newReviews.map(({ review, predecessorLearnerId }) => ({
     ...review,
     channel: review.channel ?? '',
-    precedingLearner: predecessor,
+    precedingLearner: predecessorLearnerId,
     undoneAt: null,
   }));
   const cards = newReviews.flatMap(({ review: { learner, question, topic }, card }) =>

@@ -83,14 +83,14 @@ export const leaderboardTables = defineTables((schema) => {
 });
 
 /** The properties of an answer that determine which boards it counts for. */
-interface PointSource {
+interface PointAwardSource {
   readonly scope: string;
   readonly channel?: string;
   readonly topic: string;
   readonly at: number;
 }
 
-interface Award extends PointSource {
+interface PointAward extends PointAwardSource {
   readonly learner: number;
   /** Negative points take back an earlier award. */
   readonly points: number;
@@ -108,7 +108,7 @@ type TallyRow = RowOf<typeof leaderboardTables, 'pointHistograms'>;
 const toBoardKey = ({ scope, period, topic }: BoardName) => `${period} ${topic} ${scope}`;
 
 /** An answer counts for four periods, both for its topic and overall, in its workspace and in its channel. */
-function listBoards({ scope: workspace, channel, topic, at }: PointSource): BoardName[] {
+function listBoards({ scope: workspace, channel, topic, at }: PointAwardSource): BoardName[] {
   const boards: BoardName[] = [];
   for (const period of LEADERBOARD_PERIODS.map((kind) => getLeaderboardPeriodKey(kind, at)))
     for (const scope of channel ? [workspace, getChannelLeaderboardScope(workspace, channel)] : [workspace])
@@ -148,8 +148,10 @@ async function lookUpBoards(tx: Transaction, boards: readonly BoardName[]): Prom
 }
 
 /** Looks up the boards that already exist. This can run before the points are known, which saves a round trip. */
-export const findLeaderboardIds = (tx: Transaction, sources: readonly PointSource[]): Promise<BoardIds> =>
-  lookUpBoards(tx, deduplicate(sources.flatMap(listBoards)));
+export const findLeaderboardIds = (
+  tx: Transaction,
+  sources: readonly PointAwardSource[],
+): Promise<BoardIds> => lookUpBoards(tx, deduplicate(sources.flatMap(listBoards)));
 
 /**
  * Adds points to every board they count for, and creates the boards that are missing. Call it once per transaction and
@@ -157,7 +159,7 @@ export const findLeaderboardIds = (tx: Transaction, sources: readonly PointSourc
  */
 export async function addPointsToLeaderboards(
   tx: Transaction,
-  awards: readonly Award[],
+  awards: readonly PointAward[],
   knownIds?: BoardIds,
 ): Promise<void> {
   const existingIds = knownIds ?? (await findLeaderboardIds(tx, awards));

@@ -11,7 +11,7 @@ import { formatMinutesAndSeconds } from '../../../lib/format.ts';
 import type { RoundArgs } from '../actions.ts';
 import { assertRoundOpen } from '../game-rules.ts';
 import type { RoundContext, RoundServices } from '../services.ts';
-import type { RoundRecord } from '../store/rounds.ts';
+import type { GroupRoundRecord } from '../store/rounds.ts';
 
 export const createNoOpenRoundError = ({ channelRef }: RoundContext): UserError =>
   new UserError(
@@ -21,30 +21,30 @@ export const createNoOpenRoundError = ({ channelRef }: RoundContext): UserError 
 async function loadRoundFromInteraction(
   { args }: ActionInteraction<RoundArgs>,
   context: RoundContext,
-): Promise<RoundRecord> {
+): Promise<GroupRoundRecord> {
   const round = await context.store.rounds.get(args.roundId);
   if (!round || !isRequestFromChannel(round.channelRef, context)) throw createNoOpenRoundError(context);
   return round;
 }
 
-export async function requireOpenRound(context: RoundContext): Promise<RoundRecord> {
+export async function requireOpenRound(context: RoundContext): Promise<GroupRoundRecord> {
   const [last] = await context.store.rounds.listRecent(context.channelRef, 1);
   if (!last || last.endReason) throw createNoOpenRoundError(context);
   return last;
 }
 
-export const isRoundHost = ({ playerActions }: RoundRecord, { learner }: RoundContext): boolean =>
+export const isRoundHost = ({ playerActions }: GroupRoundRecord, { learner }: RoundContext): boolean =>
   playerActions.some((play) => play.action === 'start' && play.learner === learner.id);
 
 export const roundPlayerPolicy: AuthorizationPolicy<RoundServices, ActionInteraction<RoundArgs>> = {
-  audience: 'members of the round’s channel',
+  audienceDescription: 'members of the round’s channel',
   check: loadRoundFromInteraction,
 };
 
 const createHostPolicy = <Input>(
-  findRound: (input: Input, context: RoundContext) => Promise<RoundRecord>,
+  findRound: (input: Input, context: RoundContext) => Promise<GroupRoundRecord>,
 ): AuthorizationPolicy<RoundServices, Input> => ({
-  audience: 'the person who started the round and channel managers',
+  audienceDescription: 'the person who started the round and channel managers',
   async check(input, context) {
     const round = await findRound(input, context);
     if (isRoundHost(round, context) || canManageChannel(round.channelRef, context)) return;

@@ -26,7 +26,7 @@ import {
   requestIncidentEvidence,
 } from '../game-rules.ts';
 import type { RoundContext } from '../services.ts';
-import type { RoundChange, RoundRecord } from '../store/rounds.ts';
+import type { GroupRoundChange, GroupRoundRecord } from '../store/rounds.ts';
 import { buildRoundControls, renderRoundImageBlock } from '../views/question.ts';
 import { createNoOpenRoundError, isRoundHost, requireOpenRound } from './access.ts';
 import { createRevealRoundButton } from './start.ts';
@@ -38,8 +38,8 @@ import { createRevealRoundButton } from './start.ts';
 async function updateRound(
   id: number,
   context: RoundContext,
-  decide: (round: RoundRecord) => RoundChange,
-): Promise<RoundRecord> {
+  decide: (round: GroupRoundRecord) => GroupRoundChange,
+): Promise<GroupRoundRecord> {
   let due: number | null = null;
   const round = await context.store.rounds.update(id, (stored) => {
     due = stored.dueAt;
@@ -51,12 +51,14 @@ async function updateRound(
 }
 
 export async function handleRoundVote(
-  { args, values }: ActionInteraction<ActionArgs<typeof roundActions.vote>>,
+  { args, selectedValues }: ActionInteraction<ActionArgs<typeof roundActions.vote>>,
   context: RoundContext,
 ): Promise<Reply> {
   const now = context.now();
-  const getChosenOption = ({ puzzle }: RoundRecord) =>
-    puzzle.kind === 'duel' ? puzzle.options.findIndex(({ move }) => move?.id === values[0]) : args.index;
+  const getChosenOption = ({ puzzle }: GroupRoundRecord) =>
+    puzzle.kind === 'duel'
+      ? puzzle.options.findIndex(({ move }) => move?.id === selectedValues[0])
+      : args.index;
   const round = await updateRound(args.roundId, context, (stored) =>
     castRoundVote(stored, context.learner.id, getChosenOption(stored), now),
   );
@@ -82,7 +84,7 @@ export async function handleLeaveRound(
 ): Promise<Reply> {
   await updateRound(args.roundId, context, (round) => {
     assertRoundOpen(round, context.now(), 'you can’t withdraw your vote');
-    return { withdrawnVoter: context.learner.id };
+    return { withdrawnVoterId: context.learner.id };
   });
   return privateReply(text('You left the round, and your vote was removed. Vote again to rejoin.'));
 }
@@ -92,11 +94,11 @@ export async function handleLeaveRound(
  * shown.
  */
 export async function handleEvidenceRequest(
-  { args, values }: ActionInteraction<RoundArgs>,
+  { args, selectedValues }: ActionInteraction<RoundArgs>,
   context: RoundContext,
 ): Promise<Reply> {
   const { learner, chatEvent, now } = context;
-  const index = Number(values[0]);
+  const index = Number(selectedValues[0]);
   const clue = (await updateRound(args.roundId, context, () => ({}))).puzzle.clues?.[index];
   if (!clue)
     throw new UserError('That evidence isn’t available. Select an item from the list under the incident.');
@@ -104,7 +106,7 @@ export async function handleEvidenceRequest(
     ? await renderRoundImageBlock(clue.scene, context)
     : code(clue.lines.join('\n'));
   const round = await updateRound(args.roundId, context, (stored) =>
-    chatEvent.crashCount &&
+    chatEvent.crashedAttemptCount &&
     stored.playerActions.some((play) => play.learner === learner.id && play.action === `ask ${index}`)
       ? {}
       : requestIncidentEvidence(stored, learner.id, index, now()),

@@ -12,7 +12,7 @@ import { roundImageJob, roundPuzzleJob } from '../jobs.ts';
 import { getIncidents } from '../library.ts';
 import { ROUND_KINDS, type RoundKind } from '../puzzle.ts';
 import type { RoundContext } from '../services.ts';
-import type { RoundRecord } from '../store/rounds.ts';
+import type { GroupRoundRecord } from '../store/rounds.ts';
 import { buildRoundQuestion, getRoundMessageDedupeKey } from '../views/question.ts';
 
 export const ROUND_KIND_IDS = Object.keys(ROUND_KINDS) as [RoundKind, ...RoundKind[]];
@@ -68,7 +68,7 @@ export async function startChannelGameRound(
 
 /** Checks whether this learner started the round but its question was never posted. */
 const isUnpostedByHost = (
-  { messageId, playerActions, closesAt }: RoundRecord,
+  { messageId, playerActions, closesAt }: GroupRoundRecord,
   { learner, now }: RoundContext,
 ): boolean =>
   messageId === null &&
@@ -88,7 +88,7 @@ async function requireOutbox({ channelRef, outbox: getOutbox }: RoundContext): P
 }
 
 const createAlreadyRunningError = (
-  { puzzle, closesAt }: RoundRecord,
+  { puzzle, closesAt }: GroupRoundRecord,
   { now, channelRef }: RoundContext,
 ): UserError =>
   new UserError(
@@ -96,22 +96,22 @@ const createAlreadyRunningError = (
   );
 
 /** Posts the question. The round's timer starts only once the question is visible. */
-async function postQuestion(round: RoundRecord, outbox: Outbox, context: RoundContext): Promise<Reply> {
+async function postQuestion(round: GroupRoundRecord, outbox: Outbox, context: RoundContext): Promise<Reply> {
   const { store, now, chatEvent } = context;
   const { id, channelRef, puzzle } = round;
   if (round.messageId === null)
     try {
-      const isRetry = chatEvent.crashCount || round.event !== context.eventKey;
+      const isRetry = chatEvent.crashedAttemptCount || round.event !== context.eventKey;
       const existing = isRetry
         ? await outbox.findByDedupeKey(channelRef, getRoundMessageDedupeKey(round, 'ask'))
         : undefined;
-      const { message } =
+      const { messageId } =
         existing ?? (await outbox.post(channelRef, await buildRoundQuestion(round, context)));
       const started = await store.rounds.update(id, ({ endReason, closesAt }) =>
         endReason || closesAt !== round.closesAt
-          ? { messageId: message }
+          ? { messageId }
           : {
-              messageId: message,
+              messageId,
               at: now(),
               ...createRoundClosingChange(now() + ROUND_KINDS[puzzle.kind].durationMs),
             },

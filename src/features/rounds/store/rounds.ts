@@ -19,7 +19,7 @@ import { upgradePuzzle } from './legacy-rounds.ts';
 /** Points from rounds within this window add up in the standings. */
 export const ROUND_STANDINGS_WINDOW_MS = 12 * 3_600_000;
 
-export interface RoundRecord extends RoundState {
+export interface GroupRoundRecord extends GroupRoundState {
   readonly id: number;
   readonly channelRef: ChannelRef;
   readonly puzzle: RoundPuzzle;
@@ -32,7 +32,7 @@ export interface RoundRecord extends RoundState {
   })[];
 }
 
-interface RoundState {
+interface GroupRoundState {
   readonly at: number;
   /** Votes at or after this time do not count. */
   readonly closesAt: number;
@@ -61,11 +61,11 @@ interface RoundPlayerAction {
   readonly points?: number | null;
 }
 
-export interface RoundChange extends Partial<RoundState> {
+export interface GroupRoundChange extends Partial<GroupRoundState> {
   /** Each action replaces the same player's earlier action of that type. */
   readonly playerActions?: readonly RoundPlayerAction[];
   /** The learner whose vote is withdrawn. */
-  readonly withdrawnVoter?: number;
+  readonly withdrawnVoterId?: number;
 }
 
 export const roundTables = defineTables((schema) => {
@@ -78,18 +78,21 @@ export const roundTables = defineTables((schema) => {
       id: permanentId(),
       /** The platform, workspace, channel and thread, separated by spaces. */
       channel: text().notNull(),
-      channelRef: json<RoundRecord['channelRef']>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
+      channelRef: json<GroupRoundRecord['channelRef']>({
+        name: 'place',
+        upgrade: upgradeChannelRef,
+      }).notNull(),
       event: text().notNull(),
       at: integer().notNull(),
       closesAt: integer('closes').notNull(),
-      endReason: text('ended').$type<NonNullable<RoundRecord['endReason']>>(),
+      endReason: text('ended').$type<NonNullable<GroupRoundRecord['endReason']>>(),
       winningOption: integer('carried'),
-      requestedClues: json<RoundRecord['requestedClues']>({ name: 'asked' }).notNull(),
+      requestedClues: json<GroupRoundRecord['requestedClues']>({ name: 'asked' }).notNull(),
       messageId: text('message'),
       resultMessageIds: json<readonly string[]>({ name: 'result' }),
       dueAt: integer('due'),
       attemptCount: integer('tries').notNull().default(0),
-      puzzle: json<RoundRecord['puzzle']>({ upgrade: upgradePuzzle }).notNull(),
+      puzzle: json<GroupRoundRecord['puzzle']>({ upgrade: upgradePuzzle }).notNull(),
     },
     (t) => [
       uniqueIndex('rounds_open').on(t.channel).where(sql`ended is null`),
@@ -146,7 +149,7 @@ export function createRoundRepository(database: Database) {
       .orderBy(playerActions.at, playerActions.learner, playerActions.action),
   );
 
-  async function getRound(db: DatabaseConnection, id: number): Promise<RoundRecord | undefined> {
+  async function getRound(db: DatabaseConnection, id: number): Promise<GroupRoundRecord | undefined> {
     const [row, playRows] = await pipelineQueries([
       fetchFirstRow(selectById(db, { id })),
       selectPlays(db, { id }),
@@ -157,9 +160,9 @@ export function createRoundRepository(database: Database) {
   async function applyChange(
     tx: Transaction,
     round: number,
-    change: RoundChange,
-  ): Promise<RoundRecord | undefined> {
-    const { playerActions: newPlays = [], withdrawnVoter, ...state } = change;
+    change: GroupRoundChange,
+  ): Promise<GroupRoundRecord | undefined> {
+    const { playerActions: newPlays = [], withdrawnVoterId, ...state } = change;
     if (Object.keys(state).length > 0) await tx.update(rounds).set(state).where(eq(rounds.id, round));
     for (const { learner, action, at, option, points } of newPlays)
       await tx
@@ -169,13 +172,13 @@ export function createRoundRepository(database: Database) {
           target: [playerActions.round, playerActions.learner, playerActions.action],
           set: { at, option, points },
         });
-    if (withdrawnVoter !== undefined)
+    if (withdrawnVoterId !== undefined)
       await tx
         .delete(playerActions)
         .where(
           and(
             eq(playerActions.round, round),
-            eq(playerActions.learner, withdrawnVoter),
+            eq(playerActions.learner, withdrawnVoterId),
             eq(playerActions.action, 'vote'),
           ),
         );
@@ -185,9 +188,9 @@ export function createRoundRepository(database: Database) {
   return {
     /** Creates a round. Returns undefined if the channel or thread already has an open one. */
     create: (
-      round: Pick<RoundRecord, 'channelRef' | 'puzzle' | 'event' | 'at' | 'closesAt'>,
+      round: Pick<GroupRoundRecord, 'channelRef' | 'puzzle' | 'event' | 'at' | 'closesAt'>,
       host: number,
-    ): Promise<RoundRecord | undefined> =>
+    ): Promise<GroupRoundRecord | undefined> =>
       database.transaction(async (tx) => {
         const values = {
           ...round,
@@ -204,9 +207,9 @@ export function createRoundRepository(database: Database) {
           applyChange(tx, inserted.id, { playerActions: [{ learner: host, action: 'start', at: round.at }] })
         );
       }),
-    get: (id: number): Promise<RoundRecord | undefined> => database.read((db) => getRound(db, id)),
+    get: (id: number): Promise<GroupRoundRecord | undefined> => database.read((db) => getRound(db, id)),
     /** Returns the latest rounds in the channel or thread, newest first. */
-    listRecent: (channelRef: ChannelRef, limit: number): Promise<readonly RoundRecord[]> =>
+    listRecent: (channelRef: ChannelRef, limit: number): Promise<readonly GroupRoundRecord[]> =>
       database.read(async (db) => {
         const rows = await db
           .select({ id: rounds.id })
@@ -224,8 +227,8 @@ export function createRoundRepository(database: Database) {
      */
     update: (
       id: number,
-      decide: (round: RoundRecord) => RoundChange | undefined,
-    ): Promise<RoundRecord | undefined> =>
+      decide: (round: GroupRoundRecord) => GroupRoundChange | undefined,
+    ): Promise<GroupRoundRecord | undefined> =>
       database.transaction(async (tx) => {
         await lockRows(tx, rounds.id, [id]);
         const round = await getRound(tx, id);
@@ -249,7 +252,7 @@ export function createRoundRepository(database: Database) {
       id,
       channelRef,
       at,
-    }: RoundRecord): Promise<
+    }: GroupRoundRecord): Promise<
       readonly { readonly learner: number; readonly name: string; readonly points: number }[]
     > {
       const points = sql`sum(${playerActions.points})`.mapWith(Number);

@@ -10,7 +10,7 @@ import { ROUND_PLAYER_LIMITS, ROUND_POINTS } from '../game-rules.ts';
 import { roundImageJob } from '../jobs.ts';
 import { ROUND_KINDS, type RoundImageSpec, type RoundPuzzle } from '../puzzle.ts';
 import type { RoundServices } from '../services.ts';
-import type { RoundRecord } from '../store/rounds.ts';
+import type { GroupRoundRecord } from '../store/rounds.ts';
 
 /** Every platform accepts alt text of this length. */
 const MAX_ALT_TEXT_LENGTH = 1000;
@@ -19,7 +19,7 @@ export const getOptionLetter = (option: number): string => String.fromCharCode(6
 
 /** The key includes part of the event id, because a channel may contain rounds from a different database. */
 export const getRoundMessageDedupeKey = (
-  { id, event }: RoundRecord,
+  { id, event }: GroupRoundRecord,
   messageKind: 'ask' | 'why' | 'end',
 ): string => `${messageKind} ${id} ${event.slice(-8)}`;
 
@@ -45,7 +45,7 @@ export async function renderRoundImageBlock(
 
 const getFaultOptions = ({ options }: RoundPuzzle) => options.flatMap(({ move }) => move ?? []);
 
-export async function buildRoundQuestion(round: RoundRecord, services: RoundServices): Promise<Reply> {
+export async function buildRoundQuestion(round: GroupRoundRecord, services: RoundServices): Promise<Reply> {
   const { puzzle, endReason } = round;
   const { title, durationMs } = ROUND_KINDS[puzzle.kind];
   const durationText =
@@ -80,7 +80,7 @@ const buildOptionList = ({ kind, options }: RoundPuzzle): MessageBlock[] =>
     : [text(options.map((option, i) => `**${getOptionLetter(i)}** · ${option.text}`).join('\n'))];
 
 /** Builds the voting controls and a menu of the evidence that has not been requested yet. */
-export function buildRoundControls({ id, puzzle, requestedClues }: RoundRecord): MessageBlock[] {
+export function buildRoundControls({ id, puzzle, requestedClues }: GroupRoundRecord): MessageBlock[] {
   if (puzzle.kind === 'duel')
     return buildFaultPicker((index) => roundActions.vote.id({ roundId: id, index }), getFaultOptions(puzzle));
   const options = (puzzle.clues ?? []).flatMap(({ title }, i) =>

@@ -21,7 +21,7 @@ import { roundActions } from '../actions.ts';
 import { getRoundVotes, ROUND_PLAYER_LIMITS } from '../game-rules.ts';
 import { ROUND_KINDS, type RoundImageSpec } from '../puzzle.ts';
 import type { RoundServices } from '../services.ts';
-import { ROUND_STANDINGS_WINDOW_MS, type RoundRecord, type RoundRepository } from '../store/rounds.ts';
+import { type GroupRoundRecord, ROUND_STANDINGS_WINDOW_MS, type RoundRepository } from '../store/rounds.ts';
 import {
   createRoundImageBlock,
   getOptionLetter,
@@ -39,7 +39,7 @@ const MAX_MESSAGE_LENGTH = 1900;
  * rendering or upload and can be posted immediately.
  */
 export async function buildRoundResultMessages(
-  stored: RoundRecord,
+  stored: GroupRoundRecord,
   services: RoundServices,
   includeImages: boolean,
 ): Promise<Reply[]> {
@@ -109,7 +109,7 @@ function truncateToFit({ blocks, dedupeKey }: Reply): Reply {
 const formatName = (name: string): string => escapeDisplayName(shortenDisplayName(name));
 
 export async function renderRoundOutcomeImage(
-  { puzzle }: RoundRecord,
+  { puzzle }: GroupRoundRecord,
   scene: RoundImageSpec,
   services: RoundServices,
 ): Promise<MessageBlock> {
@@ -120,11 +120,11 @@ export async function renderRoundOutcomeImage(
   return createRoundImageBlock('round', picture, formatRunAltText(summary));
 }
 
-function getWinningOption({ winningOption }: RoundRecord): number {
+function getWinningOption({ winningOption }: GroupRoundRecord): number {
   return requireDefined(winningOption, 'the winning option of a played round');
 }
 
-function formatHeadline(round: RoundRecord): string {
+function formatHeadline(round: GroupRoundRecord): string {
   const { kind, options } = round.puzzle;
   const { credit, text: optionText } = getElementOrThrow(options, getWinningOption(round));
   const votes = getRoundVotes(round);
@@ -135,7 +135,7 @@ function formatHeadline(round: RoundRecord): string {
   return `The answer is ${getOptionLetter(getWinningOption(round))} (${correctVotes.length} of ${votes.length} correct)`;
 }
 
-function formatPlayerNames(people: RoundRecord['playerActions']): string {
+function formatPlayerNames(people: GroupRoundRecord['playerActions']): string {
   const names = people
     .filter(({ hidden }) => !hidden)
     .slice(0, DISPLAY_LIMITS.names)
@@ -146,7 +146,7 @@ function formatPlayerNames(people: RoundRecord['playerActions']): string {
 }
 
 /** Lists the chosen options and the correct one, best first. */
-function formatChoices(round: RoundRecord): string {
+function formatChoices(round: GroupRoundRecord): string {
   const isDuel = round.puzzle.kind === 'duel';
   const relevantOptions = round.puzzle.options
     .map((option, i) => ({ ...option, i, voters: getRoundVotes(round).filter((vote) => vote.option === i) }))
@@ -167,7 +167,7 @@ function formatChoices(round: RoundRecord): string {
 }
 
 /** Times are on the incident's clock, which advances by a minute for each piece of evidence. */
-function formatTimeline(round: RoundRecord): string {
+function formatTimeline(round: GroupRoundRecord): string {
   const { requestedClues, playerActions, puzzle, closesAt } = round;
   const votes = getRoundVotes(round);
   const firstVotes = votes.filter((vote) => vote === votes.find(({ option }) => option === vote.option));
@@ -196,7 +196,7 @@ function formatTimeline(round: RoundRecord): string {
 }
 
 async function buildStandingsBlocks(
-  round: RoundRecord,
+  round: GroupRoundRecord,
   ranked: Awaited<ReturnType<RoundRepository['getStandings']>>,
   { workers }: RoundServices,
   includeImage: boolean,

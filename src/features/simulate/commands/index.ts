@@ -58,8 +58,8 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
   readOnly: true,
   summary: 'Simulate a protocol or AWS service and see what happens, step by step.',
   assistantTool: {
-    rank: 1,
-    guide:
+    listOrder: 1,
+    usageGuide:
       'Call it without arguments to list the scenarios. Example: {"scenario":"raft","preset":"leader-crash","set":"nodes=3 faults=crash:n1:430,restart:n1:800"}. Times are in ms.',
   },
   policy: allowAll,
@@ -160,7 +160,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
     list: {
       policy: allowAll,
       ackMode: 'update',
-      run: ({ values: [id] }, context) =>
+      run: ({ selectedValues: [id] }, context) =>
         reply(
           ...(id === undefined
             ? buildScenarioCatalog(context)
@@ -170,9 +170,14 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
     preset: {
       policy: allowAll,
       ackMode: 'reply',
-      run: ({ args, values }, context) =>
+      run: ({ args, selectedValues }, context) =>
         simulateAndShowRun(
-          createComparisonBaseConfig(context.scenarios.get(args.scenarioId), values[0], undefined, {}),
+          createComparisonBaseConfig(
+            context.scenarios.get(args.scenarioId),
+            selectedValues[0],
+            undefined,
+            {},
+          ),
           context,
         ),
     },
@@ -208,7 +213,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
     },
     share: {
       policy: {
-        audience: runRequesterPolicy.audience,
+        audienceDescription: runRequesterPolicy.audienceDescription,
         async check(interaction, context) {
           await runRequesterPolicy.check(interaction, context);
           const { platform, workspaceId, isDirect } = context.channelRef;
@@ -241,7 +246,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       run: async (interaction, context) =>
         compareRuns(
           await loadRunConfig(interaction.args.runId, context),
-          interaction.values[0] ?? '',
+          interaction.selectedValues[0] ?? '',
           context,
         ),
     },
@@ -367,13 +372,16 @@ async function shareRunWithChannel(
     const key = [
       'shown',
       platform,
-      interaction.message ?? originalContext.eventKey,
+      interaction.messageId ?? originalContext.eventKey,
       runId,
       stepOrRunId,
       view,
       ...from,
     ].join(':');
-    if (!originalContext.chatEvent.crashCount && (await originalContext.store.deliveries.isHandled(key)))
+    if (
+      !originalContext.chatEvent.crashedAttemptCount &&
+      (await originalContext.store.deliveries.isHandled(key))
+    )
       throw new UserError('This run has already been shared in this channel.');
     await originalContext.store.deliveries.markHandled(key, originalContext.now());
     return { blocks };
@@ -430,5 +438,9 @@ async function reopenRun(
   context: SimulateCommandContext,
 ): Promise<Reply> {
   const isEventIndex = typeof step === 'number' && Number.isSafeInteger(step) && step >= 0;
-  return simulateAndShowRun(await loadRunConfig(runId, context), context, isEventIndex ? { step } : {});
+  return simulateAndShowRun(
+    await loadRunConfig(runId, context),
+    context,
+    isEventIndex ? { stepIndex: step } : {},
+  );
 }

@@ -66,7 +66,7 @@ export const deliveryTables = defineTables((schema) => {
       /** The reply as JSON, once it is ready. */
       storedReply: text('answer'),
       /** The number of processes that died while they owned this event. */
-      crashCount: integer('ends').notNull().default(0),
+      crashedAttemptCount: integer('ends').notNull().default(0),
       conversation: text().notNull().default(''),
       /** The ID of the process that is handling the event. */
       owner: text().notNull().default(''),
@@ -165,7 +165,7 @@ export function createDeliveryRepository(database: Database) {
       .update(inbox)
       .set({
         owner: placeholderFor(inbox.owner, 'newOwner'),
-        crashCount: sql`ends + ${placeholderFor(inbox.crashCount)}`,
+        crashedAttemptCount: sql`ends + ${placeholderFor(inbox.crashedAttemptCount)}`,
         isNonBlocking: sql`passed | ${placeholderFor(inbox.isNonBlocking)}`,
       })
       .where(isOwned)
@@ -270,7 +270,7 @@ export function createDeliveryRepository(database: Database) {
     async recordCleanShutdown(owner: string): Promise<void> {
       // The process that takes over cannot tell a shutdown from a crash and always adds one, so this offsets it.
       await database.write((db) =>
-        db.update(inbox).set({ crashCount: sql`ends - 1` }).where(eq(inbox.owner, owner)),
+        db.update(inbox).set({ crashedAttemptCount: sql`ends - 1` }).where(eq(inbox.owner, owner)),
       );
     },
     /** Removes the delivery from the inbox if this owner still holds it. It is as durable as `markHandled`. */
@@ -308,17 +308,17 @@ export function createDeliveryRepository(database: Database) {
         key,
         owner,
         newOwner,
-        crashCount: Number(reason === 'ended'),
+        crashedAttemptCount: Number(reason === 'ended'),
         isNonBlocking: Number(reason === 'failed'),
       };
       const row = await database.write((db) => fetchFirstRow(changeOwner(db, values)));
       if (!row) return undefined;
-      const { conversation, event, crashCount, replyContext, at } = row;
+      const { conversation, event, crashedAttemptCount, replyContext, at } = row;
       return {
         key,
         conversation,
         owner: newOwner,
-        event: { ...event, crashCount: Math.max(crashCount, 1) },
+        event: { ...event, crashedAttemptCount: Math.max(crashedAttemptCount, 1) },
         replyContext,
         at,
       };

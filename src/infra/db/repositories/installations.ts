@@ -41,7 +41,7 @@ export function createSlackInstallationStore(database: Database): SlackInstallat
     reencrypt: (changes) =>
       database.transaction(async (tx) => {
         for (const change of changes)
-          await tx.update(installations).set(change.to).where(isUnchanged(change.read));
+          await tx.update(installations).set(change.replacement).where(isUnchanged(change.expected));
       }),
     async countByKeyId() {
       const rows = await database.read((db) =>

@@ -296,7 +296,7 @@ describe('multiple Slack workspaces', () => {
       kind: 'message',
       id: 'left',
       text: 'hi',
-      crashCount: 1,
+      crashedAttemptCount: 1,
       channelRef,
       user: { ...channelRef, id, name },
     } as const;

@@ -30,7 +30,7 @@ const probeCommand: Command = {
     'probe/secret': {
       input: z.object({}),
       policy: {
-        audience: 'nobody',
+        audienceDescription: 'nobody',
         check() {
           throw new PermissionError('This is not for you.');
         },

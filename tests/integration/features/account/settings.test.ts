@@ -26,7 +26,7 @@ const outbox: Partial<Outbox> = {
     notifiedUserIds.push(person.id);
     return {
       channelRef: { platform: 'page', workspaceId: 'page', channel: `@${person.id}`, isDirect: true },
-      message: 'm',
+      messageId: 'm',
     };
   },
 };

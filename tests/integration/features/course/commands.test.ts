@@ -133,7 +133,7 @@ describe('course commands', () => {
           .toEqual([true]);
       }
       const runLines = [...lesson.pages, ...collectLessonPassages(lesson, course, learning.bank)].flatMap(
-        ({ runs }) => runs,
+        ({ runCommands }) => runCommands,
       );
       for (const line of new Set(runLines))
         expect

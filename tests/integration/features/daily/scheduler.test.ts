@@ -164,7 +164,7 @@ describe('out-of-order time', () => {
     // An answer given before the skew is repaired causes no error and still gets a ten-minute interval.
     now = START - DAY_MS;
     const secondAnswer = await answerQuestion('Ana', false);
-    expect(secondAnswer.dueByGrade[1] - now).toBe(10 * MINUTE_MS);
+    expect(secondAnswer.dueAtByGrade[1] - now).toBe(10 * MINUTE_MS);
     now = START;
     await advanceTo(START + 3 * DAY_MS);
     expect(platform.posts.map((p) => new Date(p.at).toISOString().slice(8, 16))).toEqual([

@@ -159,7 +159,7 @@ describe('local time', () => {
   });
 
   it('lists cities with the same name by size and autocompletes a prefix', () => {
-    expect(findCityTimeZones('Hyderabad').map((s) => s.zone)).toEqual(['Asia/Kolkata', 'Asia/Karachi']);
+    expect(findCityTimeZones('Hyderabad').map((s) => s.timezone)).toEqual(['Asia/Kolkata', 'Asia/Karachi']);
     expect(listTimeZoneCompletions('seat')[0]).toEqual({
       value: 'America/Los_Angeles',
       label: 'Seattle, Washington, United States of America (America/Los_Angeles)',

@@ -135,7 +135,10 @@ it('gives the same reply and changes nothing when a restart replays an event', a
     // This bot has no record of earlier deliveries, like one that crashed just before it stored its reply.
     const empty = await createTestApp('file::memory:', [mock], () => now);
     const restarted = { ...services, store: { ...store, deliveries: empty.store.deliveries } };
-    const reply = await createBot([mock], restarted, silentLog).handle({ ...ana.lastEvent!, crashCount: 1 });
+    const reply = await createBot([mock], restarted, silentLog).handle({
+      ...ana.lastEvent!,
+      crashedAttemptCount: 1,
+    });
     await empty.store.close();
     expect(toPlainText(reply!.blocks)).toBe(ana.replyText);
     expect(await store.behavioralRounds.listByLearner((await ana.learner()).id, 10)).toEqual(before);

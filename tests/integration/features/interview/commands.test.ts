@@ -134,7 +134,7 @@ it('repeats its reply to a redelivered message without changing state', async ()
   await startMockInterview(ana, problem.id);
   await writeInThread(ana, requirement.question);
   const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  const event = { ...ana.lastEvent!, crashCount: 1 };
+  const event = { ...ana.lastEvent!, crashedAttemptCount: 1 };
   const replayed = await site.bot.handle(event);
   expect(toPlainText(replayed?.blocks ?? [])).toContain(requirement.answer);
   expect(

@@ -78,7 +78,7 @@ it('never runs a design that the candidate only described', async () => {
     ana,
     'The gateway keeps its counters in Redis and its rules in Postgres, and it fails open.',
   );
-  expect(await skipToStage(ana, 'failure')).toContain(INTERVIEW_STAGES.failure.opening[0]);
+  expect(await skipToStage(ana, 'failure')).toContain(INTERVIEW_STAGES.failure.openingPrompts[0]);
   expect(run).not.toHaveBeenCalledWith(designJob, expect.anything());
 
   // A design that arrives late is still the one that is tested and then broken.
@@ -126,7 +126,7 @@ it('stops at the fault, and grades the prediction by the run that it then reveal
   expect(revealed).toMatch(
     /That’s right\. During the fault.*Here is what happened.*Bottleneck: the orders database/s,
   );
-  expect(revealed).toContain(INTERVIEW_STAGES.failure.opening[0]);
+  expect(revealed).toContain(INTERVIEW_STAGES.failure.openingPrompts[0]);
   expect([countImages(), await listOutcomes('prediction')]).toEqual([1, ['right']]);
   await writeInThread(ana, 'We should have alarms.');
   expect(countImages()).toBe(0);
@@ -168,7 +168,7 @@ it('continues without a verdict when a simulation times out', async () => {
   site.workers.stub(designJob, () => Promise.reject(new JobTimeoutError(10_000)));
   const opening = await skipToStage(ana, 'failure');
   expect(opening).toContain('I couldn’t run the simulation');
-  expect(opening).toContain(INTERVIEW_STAGES.failure.opening[0]);
+  expect(opening).toContain(INTERVIEW_STAGES.failure.openingPrompts[0]);
   expect(await writeInThread(ana, createShopDesign())).toContain('it doesn’t count for or against you');
   expect([await listOutcomes('design'), await listOutcomes('prediction')]).toEqual([['undetermined'], []]);
 });

@@ -88,7 +88,9 @@ it('replies once after a restart that interrupted its wait', async () => {
   const second = await writeInThread(requirement.question);
   const oldSite = site;
   site = await openTestSite();
-  const redeliveries = [first, second].map(({ event }) => site.bot.handle({ ...event, crashCount: 1 }));
+  const redeliveries = [first, second].map(({ event }) =>
+    site.bot.handle({ ...event, crashedAttemptCount: 1 }),
+  );
   await expect.poll(() => pendingWaits.length).toBe(1);
   advanceSeconds(10);
   const [firstReply, secondReply] = (await Promise.all(redeliveries)).map((reply) =>

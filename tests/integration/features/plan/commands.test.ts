@@ -177,7 +177,7 @@ describe('following a plan', () => {
     await user.runCommand('/mock end');
     await user.sendEvent({
       kind: 'press',
-      action: (await listTasks(user)).find(({ kind }) => kind === 'behavioral')!.action,
+      action: (await listTasks(user)).find(({ kind }) => kind === 'behavioral')!.actionId,
     });
     await pressPrimary(user);
     const [round] = await store.behavioralRounds.listByLearner(id, 1);

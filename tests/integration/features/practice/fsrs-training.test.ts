@@ -123,7 +123,7 @@ describe('personalized FSRS parameters', () => {
       log,
       createFsrsMemoryModel(DEFAULT_FSRS_LEARNING_STEPS),
     );
-    const cutoff = predictions[Math.floor(predictions.length * 0.75)]!.at;
+    const cutoff = predictions[Math.floor(predictions.length * 0.75)]!.reviewedAt;
     const flipped = log.map((entry) =>
       entry.at >= cutoff ? { ...entry, grade: (entry.grade === 1 ? 3 : 1) as FsrsGrade } : entry,
     );
@@ -137,7 +137,9 @@ describe('personalized FSRS parameters', () => {
     });
     // Evaluating the same weights on the flipped answers gives exactly the loss that was reported for them.
     expect(
-      computeLogLoss((await replayRecallPredictions(flipped, personalModel)).filter((f) => f.at >= cutoff)),
+      computeLogLoss(
+        (await replayRecallPredictions(flipped, personalModel)).filter((f) => f.reviewedAt >= cutoff),
+      ),
     ).toBeCloseTo(retrained!.report.trainedLogLoss!, 12);
   });
 
@@ -197,8 +199,8 @@ describe('forecast accuracy', () => {
     const good = (await computeForecastAccuracy(simulateReviewLog(60, 120, undefined)))!;
     expect(good.logLoss).toBeCloseTo(good.defaultLogLoss, 3);
     expect(good.logLoss).toBeLessThan(good.baselineLogLoss);
-    for (const { predicted, observed } of good.calibration)
-      expect(Math.abs(predicted - observed)).toBeLessThan(0.15);
+    for (const { predictedRecall, observedRecall } of good.calibration)
+      expect(Math.abs(predictedRecall - observedRecall)).toBeLessThan(0.15);
     const bad = (await computeForecastAccuracy(simulateReviewLog(60, 120, FAST_FORGETTING_WEIGHTS)))!;
     expect(bad.logLoss).toBeGreaterThan(bad.baselineLogLoss);
     expect(describeForecastAccuracy(bad)).toContain('So far, the baseline is more accurate');

@@ -380,13 +380,13 @@ describe('grading', () => {
   it('awards points only for first attempts and due reviews, and more for harder questions', () => {
     const question = getQuestion('choice');
     const given = { kind: 'choice', option: 0 } as const;
-    const first = { isFirstAttempt: true, wasUndone: false, followCount: 0 };
+    const first = { isFirstAttempt: true, wasUndone: false, closelyFollowedAnswerCount: 0 };
     const now = 1_000_000;
     const createCardHistory = (due: number, state: 1 | 2 = 2, undone = false) => ({
       card: createCardState({ due, state }),
       isFirstAttempt: false,
       wasUndone: undone,
-      followCount: 0,
+      closelyFollowedAnswerCount: 0,
     });
     expect(computeEarnedPoints(question, given, 'right', false, first, now)).toBe(20);
     expect(computeEarnedPoints({ ...question, level: 5 }, given, 'right', false, first, now)).toBe(50);
@@ -411,7 +411,7 @@ describe('grading', () => {
         given,
         'right',
         false,
-        { isFirstAttempt: false, wasUndone: true, followCount: 0 },
+        { isFirstAttempt: false, wasUndone: true, closelyFollowedAnswerCount: 0 },
         now,
       ),
     ).toBe(0);
@@ -476,7 +476,8 @@ describe('grading', () => {
       const question = getQuestion(kind);
       const hint = getQuestionKindHandler(question).getHint(question, getShuffledOptionOrder(question, 'x'));
       expect(hint.text).not.toBe('');
-      if (question.kind === 'choice') expect(question.options[hint.ruledOut!]?.isCorrect).toBe(false);
+      if (question.kind === 'choice')
+        expect(question.options[hint.ruledOutPartIndex!]?.isCorrect).toBe(false);
       if (question.kind === 'number') expect(hint.text).toBe('The answer is between 100 and 1000 ms.');
     }
   });
@@ -533,7 +534,7 @@ describe('learner days', () => {
       computeStreak(
         days.map((day) => ({ day })),
         '2026-03-01',
-      ).length,
+      ).lengthDays,
     ).toBe(length);
   });
 });

@@ -38,7 +38,8 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 const loadReviewLog = async (user = ana) => site.store.answers.listByLearner((await user.learner()).id);
-const getStreakLength = async () => (await loadCurrentStreak(site.store, await ana.learner(), now)).length;
+const getStreakLength = async () =>
+  (await loadCurrentStreak(site.store, await ana.learner(), now)).lengthDays;
 const pressTwice = async (label: string) => {
   const { action } = ana.button(label);
   await ana.press(label);
@@ -208,7 +209,7 @@ describe('study habits', () => {
         { due: 140, done: 0, forecast: [] },
         FRIDAY,
       ),
-    ).toMatchObject({ today: 40, backlogDays: 4 });
+    ).toMatchObject({ dueTodayCount: 40, daysToClearBacklog: 4 });
   });
 
   it.each([

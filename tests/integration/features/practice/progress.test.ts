@@ -101,8 +101,8 @@ describe('a streak', () => {
     const days = [...pattern].flatMap((symbol, i) =>
       symbol === 'x' ? [{ day: subtractDays(today, pattern.length - 1 - i) }] : [],
     );
-    const { length, frozen, freezes } = computeStreak(days.reverse(), today);
-    return [length, frozen.length, freezes];
+    const { lengthDays, frozenDays, remainingFreezes } = computeStreak(days.reverse(), today);
+    return [lengthDays, frozenDays.length, remainingFreezes];
   };
   it.each([
     ['', 0, 0, 0],
@@ -147,7 +147,7 @@ describe('a streak', () => {
       now = Date.parse(`2026-11-${time}`);
       await ana.runCommand(`/settings timezone=${zone}`);
       await ana.answerQuiz(true);
-      expect([time, (await loadCurrentStreak(site.store, await ana.learner(), now)).length]).toEqual([
+      expect([time, (await loadCurrentStreak(site.store, await ana.learner(), now)).lengthDays]).toEqual([
         time,
         length,
       ]);
@@ -186,6 +186,6 @@ describe('a streak', () => {
     await ana.answerQuiz(true);
     now = Date.UTC(2026, 10, 22, 11, 30);
     await ana.answerQuiz(true);
-    expect(await loadCurrentStreak(site.store, await ana.learner(), now)).toMatchObject({ length: 2 });
+    expect(await loadCurrentStreak(site.store, await ana.learner(), now)).toMatchObject({ lengthDays: 2 });
   });
 });

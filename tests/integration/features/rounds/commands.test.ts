@@ -40,11 +40,11 @@ beforeEach(async () => {
   posts = [];
   outbox = {
     platform: 'page',
-    post: async (channelRef, reply) => ({ channelRef, message: String(posts.push(reply) - 1) }),
-    edit: async ({ message }, reply) => void posts.splice(Number(message), 1, reply),
+    post: async (channelRef, reply) => ({ channelRef, messageId: String(posts.push(reply) - 1) }),
+    edit: async ({ messageId }, reply) => void posts.splice(Number(messageId), 1, reply),
     async findByDedupeKey(channelRef, marker) {
       const index = posts.findIndex((post) => post.dedupeKey === marker);
-      return index < 0 ? undefined : { channelRef, message: String(index) };
+      return index < 0 ? undefined : { channelRef, messageId: String(index) };
     },
     sendDirect: async () => undefined,
     checkCanPost: async () => undefined,
@@ -140,8 +140,8 @@ it('replays the replies to leaving and revealing after a restart', async () => {
   await advanceSeconds(1);
   expect(replies[1]).toContain('Voting closed with 1 vote');
   expect([
-    await sendEvent({ ...leaveEvent, crashCount: 1 }),
-    await sendEvent({ ...revealEvent, crashCount: 1 }),
+    await sendEvent({ ...leaveEvent, crashedAttemptCount: 1 }),
+    await sendEvent({ ...revealEvent, crashedAttemptCount: 1 }),
   ]).toEqual(replies);
 });
 
@@ -152,7 +152,7 @@ it('continues after a restart and does not repeat a post whose response was lost
   vi.clearAllTimers();
   await tools.store.close();
   await startServices();
-  expect(await sendEvent({ ...start, crashCount: 1 })).toContain('Your round has started');
+  expect(await sendEvent({ ...start, crashedAttemptCount: 1 })).toContain('Your round has started');
   await castVote('Ben', 0);
   await advanceSeconds(300);
   expect(await castVote('Cy', 1)).toContain('wasn’t counted');

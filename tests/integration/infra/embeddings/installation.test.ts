@@ -15,7 +15,7 @@ import { silentLog } from '../../../support/log.ts';
 import { runCliAsync } from '../../../support/process.ts';
 
 const WEIGHTS = Buffer.alloc(1000, 'weights');
-const files = [{ path: 'onnx/model.onnx', bytes: WEIGHTS.length, sha256: hash('sha256', WEIGHTS) }];
+const files = [{ path: 'onnx/model.onnx', sizeBytes: WEIGHTS.length, sha256: hash('sha256', WEIGHTS) }];
 
 let respond: (response: ServerResponse) => void;
 let requestCount = 0;

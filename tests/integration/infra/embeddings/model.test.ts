@@ -27,7 +27,7 @@ function createRecordingModel(overrides: Partial<EmbeddingModelParts> = {}) {
       await setImmediate();
       return Float32Array.of(text.length, 1);
     },
-    corpora: createCorpusStore(folder),
+    corpusStore: createCorpusStore(folder),
     timeoutMs: 60_000,
     ...overrides,
   });
@@ -75,7 +75,7 @@ describe('embedding calls', () => {
   it('reuses a saved corpus after a restart, unless its texts changed or the file is damaged', async () => {
     const countInferences = async (texts: string[]) => {
       const { model, inferred } = createRecordingModel();
-      expect(await model.embed(texts, { corpus: 'test' })).toEqual(
+      expect(await model.embed(texts, { corpusName: 'test' })).toEqual(
         texts.map((text) => Float32Array.of(text.length, 1)),
       );
       return inferred.length;

@@ -166,7 +166,7 @@ describe('fairness between users', () => {
   let createHourLongRun: (seed: number) => RunConfig;
   let shortRun: RunConfig;
   beforeAll(async () => {
-    workers = await startWorkers({ slowBudgetMs: 1500 });
+    workers = await startWorkers({ slowJobBudgetMs: 1500 });
     const raft = (await loadScenarios()).get('raft');
     const settings = { duration: '3600000', nodes: '15', clients: '9', think: 'fixed:1' };
     createHourLongRun = (seed) => createRunConfig(raft, undefined, { seed, settings });
@@ -177,7 +177,7 @@ describe('fairness between users', () => {
   });
 
   it("keeps rendering for others during one user's long run", async ({ onTestFinished }) => {
-    const generousPool = await startWorkers({ slowBudgetMs: 600_000 });
+    const generousPool = await startWorkers({ slowJobBudgetMs: 600_000 });
     onTestFinished(generousPool.close);
     const stop = new AbortController();
     const onLongRun = vi.fn();

@@ -161,7 +161,7 @@ describe('encoding', () => {
         fc.array(action, { minLength: 1, maxLength: 25 }),
         fc.option(fc.string({ minLength: 1, maxLength: 25, unit: 'grapheme-ascii' }), { nil: undefined }),
         (actions, dedupeKey) => {
-          const { parts, mainIndex } = encodeDiscordReply(
+          const { parts, mainPartIndex } = encodeDiscordReply(
             [buttons(...actions.map((a) => ({ action: a, label: 'x' })))],
             {
               extras: 'last',
@@ -180,7 +180,7 @@ describe('encoding', () => {
             .map((id) => parseDiscordCustomId(id).dedupeKey)
             .filter((m) => m !== undefined);
           expect(decodedKeys).toEqual(dedupeKey === undefined ? [] : [dedupeKey]);
-          expect(mainIndex).toBe(0);
+          expect(mainPartIndex).toBe(0);
         },
       ),
       { numRuns: 200 },

@@ -67,8 +67,8 @@ describe('command autocomplete', () => {
   it('replaces only the word under the caret', () => {
     const line = '/simulate scenario=c seed=7';
     const caret = '/simulate scenario=c'.length;
-    const { from, suggestions } = getCommandCompletions(line, caret, commands);
-    expect(line.slice(0, from) + suggestions[0]!.insert + line.slice(caret)).toBe(
+    const { replaceFromIndex, suggestions } = getCommandCompletions(line, caret, commands);
+    expect(line.slice(0, replaceFromIndex) + suggestions[0]!.insertText + line.slice(caret)).toBe(
       '/simulate scenario=cap  seed=7',
     );
   });

@@ -62,7 +62,7 @@ it('includes the legacy web database when migrating to another database without 
   await (await openStore(from)).close();
   new Database(join(folder, 'page.db')).exec(LEGACY_DATABASE_SQL).close();
   expect(await copyStoreToDatabase(from, to)).toContainEqual(
-    expect.objectContaining({ table: 'page_messages', rows: 2 }),
+    expect.objectContaining({ table: 'page_messages', rowCount: 2 }),
   );
 });
 

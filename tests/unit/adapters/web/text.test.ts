@@ -45,7 +45,7 @@ describe('text handling in the web app', () => {
     const getImageUrl = (owner?: string, bytes = 'abc') => {
       const [block] = encodeWebBlocks(
         [{ kind: 'image', name: 'a.png', bytes: Buffer.from(bytes), mime: 'image/png', alt: '' }],
-        { secret, at: 0, onlyUserId: owner },
+        { signingSecret: secret, createdAt: 0, onlyUserId: owner },
       ).blocks;
       return block?.kind === 'image' ? block.url : '';
     };
@@ -54,7 +54,7 @@ describe('text handling in the web app', () => {
       new Set([getImageUrl(), getImageUrl('ana'), getImageUrl('ben'), getImageUrl(undefined, 'abd')]).size,
     ).toBe(4);
     expect(getImageUrl()).toMatch(/^\/images\/[\w-]{32}$/);
-    expect(encodeWebBlocks([text('hi')], { secret, at: 0 }).blocks).toEqual([
+    expect(encodeWebBlocks([text('hi')], { signingSecret: secret, createdAt: 0 }).blocks).toEqual([
       { kind: 'text', words: [{ tag: 'p', has: ['hi'] }] },
     ]);
   });

@@ -78,7 +78,7 @@ describe('a daily question fits in one message on every platform, both open and 
   const scenarios = await loadScenarios();
   const workers = createFakeWorkers(scenarios);
   const services = { workers };
-  const previousResult = { postId: 1, tally: { answered: 40, right: 12 } };
+  const previousResult = { postId: 1, tally: { answerCount: 40, correctCount: 12 } };
   it.each(sampleSweep(bank.questions, 60).map((question) => ({ id: question.id, question })))(
     'for the bank question $id',
     async ({ question }) => {

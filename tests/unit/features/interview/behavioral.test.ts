@@ -8,15 +8,15 @@ import {
   searchPrinciples,
 } from '../../../../src/features/interview/behavioral/question-bank.ts';
 import {
+  type BehavioralRoundState,
   createRound,
   getCurrentStory,
-  type RoundState,
   requireQuestion,
 } from '../../../../src/features/interview/behavioral/round.ts';
 import { findStoryEvidence } from '../../../../src/features/interview/behavioral/star.ts';
 import {
   applyRoundMove,
-  type RoundMove,
+  type BehavioralRoundInput,
 } from '../../../../src/features/interview/behavioral/state-machine.ts';
 import { parseTypedControl } from '../../../../src/features/interview/behavioral/turn.ts';
 
@@ -109,16 +109,16 @@ describe('follow-ups', () => {
 });
 
 describe('a round', () => {
-  const start = (pastRounds: RoundState[] = []) =>
+  const start = (pastRounds: BehavioralRoundState[] = []) =>
     createRound({ level: 3, pastRounds, random: () => 0.5 }, 'start', 0);
   let eventCount = 0;
-  const apply = (state: RoundState, move: RoundMove, eventKey = `e${++eventCount}`) =>
+  const apply = (state: BehavioralRoundState, move: BehavioralRoundInput, eventKey = `e${++eventCount}`) =>
     applyRoundMove(state, move, { eventKey, now: 0, hasPartner: false });
-  const answer = (state: RoundState, text: string) =>
+  const answer = (state: BehavioralRoundState, text: string) =>
     apply(state, { type: 'answer', text, storyIndex: state.stories.length - 1 }).state;
 
   it('covers every principle before it repeats one', () => {
-    const rounds: RoundState[] = [];
+    const rounds: BehavioralRoundState[] = [];
     while (rounds.length < 6) {
       let state = start(rounds);
       while (!state.isEnded) state = apply(answer(state, ACTION), { type: 'next' }).state;

@@ -51,8 +51,12 @@ describe('findQuantities', () => {
     ['two hundred and fifty thousand', 'number', 250_000, undefined],
     ['a quarter of a million', 'number', 250_000, undefined],
     ['$\\frac{10^8}{2.6 \\times 10^{6}} \\approx 38 \\text{ writes/s}$', 'number', 38, 1],
-  ])('reads %s', (text, kind, value, period) => {
-    expect(findQuantities(text).at(-1)).toMatchObject({ kind, value: expect.closeTo(value, 2), period });
+  ])('reads %s', (text, kind, value, periodSeconds) => {
+    expect(findQuantities(text).at(-1)).toMatchObject({
+      kind,
+      value: expect.closeTo(value, 2),
+      periodSeconds,
+    });
   });
 });
 

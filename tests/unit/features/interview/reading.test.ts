@@ -88,7 +88,7 @@ describe('matchRubricPoints', () => {
 
 describe('findClarifyingQuestions', () => {
   const findFacts = (message: string, stage: InterviewStageId) =>
-    findClarifyingQuestions(message, problem, { stage }).map(({ facts }) => facts.toSorted());
+    findClarifyingQuestions(message, problem, { stage }).map(({ factIds }) => factIds.toSorted());
 
   it.each<[string, string[][]]>([
     ['What scale are we designing for?', [['traffic']]],

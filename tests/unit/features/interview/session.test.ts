@@ -48,7 +48,7 @@ const mention = (message: string, ...ids: string[]) =>
   say(message, { mentions: ids.map((point) => ({ point, quote: message })), possiblyCoveredPoints: ids });
 const askForFact = (leadIn = '') =>
   say(`${leadIn}${requirement.question}`, {
-    questions: [{ quote: requirement.question, facts: [requirement.factId] }],
+    questions: [{ quote: requirement.question, factIds: [requirement.factId] }],
   });
 const submitDesign = (outcome: 'right' | 'wrong' | 'undetermined'): InterviewMove => ({
   type: 'submit-design',
@@ -101,7 +101,7 @@ function finishStage(initial: InterviewState, openAnswer: Step = VAGUE_ANSWER): 
 describe('clarifying questions', () => {
   it('get their answers from the fact sheet, or an admission that there is none', () => {
     expect(play(startAt('clarify'), askForFact()).replyText).toContain(requirement.answer);
-    const offTopic = say('Is it raining?', { questions: [{ quote: 'Is it raining?', facts: [] }] });
+    const offTopic = say('Is it raining?', { questions: [{ quote: 'Is it raining?', factIds: [] }] });
     expect(play(startAt('clarify'), offTopic).replyText).toMatch(/^I don’t have a requirement for that/);
   });
 
@@ -170,7 +170,7 @@ describe('a check', () => {
     expect(replyText.startsWith(leadIn)).toBe(true);
     expect(replyText).toContain(getOpenPoint(before).check!.explanation);
     expect(interview.checks).toMatchObject([{ outcome }]);
-    expect(scoreStage(interview, problem, 'api').share).toBeCloseTo(credit);
+    expect(scoreStage(interview, problem, 'api').scoreFraction).toBeCloseTo(credit);
   });
 
   it('asks once for a letter, and never guesses which option was meant', () => {
@@ -185,7 +185,8 @@ describe('a check', () => {
   it('loses a quarter of its credit for each of at most three hints', () => {
     const takeHints = (count: number) => play(startAtCheck('api'), ...Array<Step>(count).fill(hint));
     const shares = [0, 1, 2, 3].map(
-      (count) => scoreStage(play(takeHints(count).interview, answerRight).interview, problem, 'api').share,
+      (count) =>
+        scoreStage(play(takeHints(count).interview, answerRight).interview, problem, 'api').scoreFraction,
     );
     expect(shares).toEqual([1, 0.75, 0.5, 0.25]);
     expect(takeHints(3).replyText).toContain(getOpenPoint(startAtCheck('api')).text);
@@ -252,7 +253,9 @@ describe('the conversation', () => {
   });
 
   it('rephrases an opening question and a follow-up', () => {
-    expect(play(startAt('dive'), 'Can you rephrase?').replyText).toContain(INTERVIEW_STAGES.dive.opening[1]);
+    expect(play(startAt('dive'), 'Can you rephrase?').replyText).toContain(
+      INTERVIEW_STAGES.dive.openingPrompts[1],
+    );
     const { interview, replyText } = play(startAtCheck(), answerRight, 'Can you rephrase?');
     expect(replyText).toContain(getOpenPoint(interview).followUp![1]);
   });
@@ -333,7 +336,7 @@ it('asks more at a higher level, and only about points up to that level', () => 
 it('counts a load test that cannot be judged neither for nor against the candidate', () => {
   const answered = finishStage(startAt('design'));
   const getShare = (...steps: Step[]) =>
-    scoreStage(play(answered, ...steps).interview, problem, 'design').share;
+    scoreStage(play(answered, ...steps).interview, problem, 'design').scoreFraction;
   expect([getShare(), getShare(submitDesign('wrong'))]).toEqual([0.5, 0.5]);
   expect([getShare(submitDesign('right')), getShare(submitDesign('undetermined'))]).toEqual([1, 1]);
 });

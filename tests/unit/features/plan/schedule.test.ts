@@ -2,34 +2,38 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   buildSchedule,
-  type ScheduleInput,
+  type StudyScheduleInput,
+  type StudyTask,
   sumMinutes,
-  type Task,
 } from '../../../../src/features/plan/schedule.ts';
 import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
 
 const START = '2027-01-04';
-const createTask = (kind: Task['kind'], id: string, minutes: number): Task => ({
+const createTask = (kind: StudyTask['kind'], id: string, durationMinutes: number): StudyTask => ({
   kind,
   id,
   title: id,
-  minutes,
-  action: '',
+  durationMinutes,
+  actionId: '',
 });
 const OPEN_TASKS = Array.from({ length: 20 }, (_, i) => [
   createTask('lesson', `lesson-${i}`, 15 + (i % 4) * 8),
   createTask('design', `design-${i}`, 20),
-  { ...createTask('exercise', `exercise-${i}`, 45), prerequisite: `lesson-${i}` },
+  { ...createTask('exercise', `exercise-${i}`, 45), prerequisiteTaskId: `lesson-${i}` },
 ]).flat();
 
-const createInput = (days: number, hoursPerWeek: number, daysOff: readonly number[] = []): ScheduleInput => ({
+const createInput = (
+  days: number,
+  hoursPerWeek: number,
+  daysOff: readonly number[] = [],
+): StudyScheduleInput => ({
   today: START,
   startedOn: START,
   interviewDate: addDays(START, days),
   hoursPerWeek,
   getDayWeight: (day) => Number(day === START || !daysOff.includes(getIsoWeekday(day))),
-  open: OPEN_TASKS,
-  completed: [],
+  openTasks: OPEN_TASKS,
+  completedTasks: [],
   getMock: () => createTask('mock', 'mock', 45),
   behavioralRound: createTask('behavioral', 'behavioral', 30),
   bookings: [],
@@ -41,7 +45,7 @@ const inputs = fc
     fc.subarray([1, 2, 3, 4, 5, 6, 7], { maxLength: 6 }),
   )
   .map((args) => createInput(...args));
-const listTasks = (input: ScheduleInput) =>
+const listTasks = (input: StudyScheduleInput) =>
   buildSchedule(input).days.flatMap(({ day, tasks }) => tasks.map((task) => ({ ...task, day })));
 
 describe('a schedule', () => {
@@ -56,13 +60,13 @@ describe('a schedule', () => {
         for (let week = 0; week < 10; week++)
           expect(sumMinutes(getWeek(week))).toBeLessThanOrEqual(0.8 * 60 * input.hoursPerWeek);
         expect(tasks.filter(({ day }) => input.getDayWeight(day) === 0)).toEqual([]);
-        const all = [...tasks, ...buildSchedule(input).omitted].filter(({ kind }) => kind !== 'mock');
+        const all = [...tasks, ...buildSchedule(input).omittedTasks].filter(({ kind }) => kind !== 'mock');
         expect(all.map(({ id }) => id).sort()).toEqual(
           ['behavioral', ...OPEN_TASKS.map(({ id }) => id)].sort(),
         );
         const ids = tasks.map(({ id }) => id);
-        for (const { id, prerequisite } of tasks)
-          if (prerequisite) expect(ids.slice(0, ids.indexOf(id))).toContain(prerequisite);
+        for (const { id, prerequisiteTaskId } of tasks)
+          if (prerequisiteTaskId) expect(ids.slice(0, ids.indexOf(id))).toContain(prerequisiteTaskId);
       }),
       { numRuns: 60, seed: 1 },
     );
@@ -72,10 +76,10 @@ describe('a schedule', () => {
     fc.assert(
       fc.property(inputs, fc.nat(), (input, position) => {
         const tasks = listTasks(input);
-        const completed = tasks.slice(0, 1 + (position % tasks.length));
-        const open = OPEN_TASKS.filter(({ id }) => !completed.some((task) => task.id === id));
-        expect(listTasks({ ...input, open, completed, today: completed.at(-1)!.day })).toEqual(
-          tasks.slice(completed.length),
+        const completedTasks = tasks.slice(0, 1 + (position % tasks.length));
+        const openTasks = OPEN_TASKS.filter(({ id }) => !completedTasks.some((task) => task.id === id));
+        expect(listTasks({ ...input, openTasks, completedTasks, today: completedTasks.at(-1)!.day })).toEqual(
+          tasks.slice(completedTasks.length),
         );
       }),
       { numRuns: 60, seed: 1 },
@@ -88,8 +92,8 @@ describe('a schedule', () => {
     const getMeanMinutes = ({ days }: typeof late) =>
       sumMinutes(days.flatMap(({ tasks }) => tasks)) / days.length;
     expect(getMeanMinutes(late)).toBeLessThan(1.1 * getMeanMinutes(onTime));
-    expect(late.omitted.length).toBeGreaterThan(onTime.omitted.length);
-    expect(late.omitted.map(({ id }) => id)).not.toContain('lesson-0');
+    expect(late.omittedTasks.length).toBeGreaterThan(onTime.omittedTasks.length);
+    expect(late.omittedTasks.map(({ id }) => id)).not.toContain('lesson-0');
   });
 
   it('moves a mock interview to the day for which it is booked', () => {

@@ -25,7 +25,11 @@ it('matched partners are free at that local time, even in weeks with a daylight 
   const partnerArbitrary = fc.record({
     zone: fc.constantFrom(...ZONES),
     level: fc.constantFrom(3, 4, 5),
-    given: fc.record({ workdays: hours, weekend: hours, daysOff: fc.subarray([1, 2, 3, 4, 5, 6, 7]) }),
+    given: fc.record({
+      workdayHours: hours,
+      weekendHours: hours,
+      daysOff: fc.subarray([1, 2, 3, 4, 5, 6, 7]),
+    }),
     waited: fc.nat(48),
   });
   // The range covers March 8 and 29, 2026, when New York skips 02:30 and Lisbon skips 01:30.
@@ -75,7 +79,7 @@ it('matched partners are free at that local time, even in weeks with a daylight 
 });
 
 it('availability round-trips through its weekly representation', () => {
-  const given = { workdays: [18, 19], weekend: [9], daysOff: [3, 7] };
+  const given = { workdayHours: [18, 19], weekendHours: [9], daysOff: [3, 7] };
   expect(toWeeklyAvailability(toHoursOfWeek(given))).toEqual(given);
 });
 

@@ -6,7 +6,7 @@ import { type ActionInteraction, getFormFieldValue } from '../../../../bot/comma
 import type { Form } from '../../../../chat/index.ts';
 import type { Learner } from '../../../../infra/db/index.ts';
 import { formatTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
-import type { Schedule } from '../../../daily/index.ts';
+import type { DailySchedule } from '../../../daily/index.ts';
 import type { SettingsFormArgs } from '../../actions.ts';
 import { settingsActions } from '../../actions.ts';
 import { type LearnerSettingsInput, WEEKDAY_NAMES } from './parse-settings.ts';
@@ -17,10 +17,10 @@ import { type LearnerSettingsInput, WEEKDAY_NAMES } from './parse-settings.ts';
  */
 export function buildEditSettingsActionId(
   learner: Learner,
-  reminder: Schedule | undefined,
-  personal: Schedule | undefined,
+  reminder: DailySchedule | undefined,
+  personal: DailySchedule | undefined,
 ): string {
-  const formatScheduleTime = (schedule: Schedule | undefined) =>
+  const formatScheduleTime = (schedule: DailySchedule | undefined) =>
     schedule?.nextDueAt === undefined ? '' : formatTimeOfDay(schedule.minuteOfDay).replace(':', '');
   return settingsActions.edit.id({
     timezone: learner.timezone ?? 'UTC',

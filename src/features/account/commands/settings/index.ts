@@ -40,10 +40,10 @@ import {
   formatWeekdays,
 } from '../../../../lib/time/parse-and-format.ts';
 import {
+  type DailySchedule,
   getPersonalScheduleOptions,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
-  type Schedule,
   startPersonalSchedule,
   stopPersonalSchedule,
 } from '../../../daily/index.ts';
@@ -175,7 +175,7 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
     hour: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ values }, context) => applySettingsChanges({ timezone: values[0] }, context),
+      run: ({ selectedValues }, context) => applySettingsChanges({ timezone: selectedValues[0] }, context),
     },
     link: {
       policy: allowAll,
@@ -327,7 +327,7 @@ function formatInterviewNote(learner: Learner, now: number): string {
   return daysLeft === 0 ? '. Good luck today!' : ' (this date has passed)';
 }
 
-const formatScheduleTime = (existing: Schedule | undefined): string =>
+const formatScheduleTime = (existing: DailySchedule | undefined): string =>
   existing?.nextDueAt === undefined
     ? 'off'
     : `${formatWeekdayPrefix(existing.weekdays)}${formatTimeOfDay(existing.minuteOfDay)} (${existing.timezone})${existing.lastError === undefined ? '' : `. The last message failed: ${existing.lastError}`}`;
@@ -345,7 +345,9 @@ const buildCityPicker = (input: string, cities: readonly CityTimeZone[]): Reply 
       kind: 'select',
       action: settingsActions.hour.id(),
       placeholder: 'Select your city',
-      options: cities.slice(0, 25).map(({ zone, name }) => ({ value: zone, label: name.slice(0, 75) })),
+      options: cities
+        .slice(0, 25)
+        .map(({ timezone, cityName }) => ({ value: timezone, label: cityName.slice(0, 75) })),
     },
     footnote('Your settings haven’t changed yet.'),
   );

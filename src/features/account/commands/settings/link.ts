@@ -92,10 +92,10 @@ export async function redeemAccountLinkCode(code: string, context: AccountContex
   const answerCount = (await store.answers.listByLearner(result)).filter(
     (r) => r.undoneAt === undefined,
   ).length;
-  const { length } = await loadCurrentStreak(store, mergedLearner, now());
+  const { lengthDays } = await loadCurrentStreak(store, mergedLearner, now());
   return privateReply(
     text(
-      `Your accounts are linked. You now have **${answerCount}** ${answerCount === 1 ? 'answer' : 'answers'} and ${length === 0 ? 'no active streak' : `a **${length}-day** streak`}.`,
+      `Your accounts are linked. You now have **${answerCount}** ${answerCount === 1 ? 'answer' : 'answers'} and ${lengthDays === 0 ? 'no active streak' : `a **${lengthDays}-day** streak`}.`,
     ),
     footnote('Questions that you answered on both accounts earn points only once.'),
     buttons({ action: settingsActions.show.id(), label: 'Settings' }),

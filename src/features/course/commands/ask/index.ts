@@ -38,8 +38,8 @@ const askCommand: Command<CourseServices> = defineCommand({
   name: 'ask',
   summary: 'Ask a question or look up a term, and get an answer from the lessons.',
   assistantTool: {
-    rank: 4,
-    guide: 'Pass one question in plain English, such as "What is a fencing token?"',
+    listOrder: 4,
+    usageGuide: 'Pass one question in plain English, such as "What is a fencing token?"',
   },
   readOnly: true,
   policy: allowAll,
@@ -145,7 +145,9 @@ async function answerQuestion(
     );
   const { lesson, page, isDefinition } = best.passage;
   const run =
-    best.run === undefined ? undefined : await runAndRenderLessonSimulation(best.run, question, context);
+    best.runCommand === undefined
+      ? undefined
+      : await runAndRenderLessonSimulation(best.runCommand, question, context);
   const furtherButtons = findFurtherReading(best, others, context).map((location) =>
     createPageButton(location, openAction, `See ${formatLocationTitle(location)}`),
   );
@@ -161,7 +163,7 @@ async function answerQuestion(
     ),
     buttons(
       { ...createPageButton(best.passage, openAction, 'Read the lesson'), style: 'primary' },
-      ...(run?.open ?? []),
+      ...(run?.openButtons ?? []),
       {
         action: buildLessonQuizActionId(lesson),
         label: 'Quiz me',
@@ -222,17 +224,17 @@ function findFurtherReading(
   if (others.length > 0) return others.slice(0, 2).map(({ passage }) => passage);
   const outgoingLinks = getCurriculum(context)
     .getLinks(lesson)
-    .filter(({ from }) => from === lesson);
-  return outgoingLinks.slice(0, 2).map(({ to }) => ({ lesson: to }));
+    .filter(({ sourceLesson }) => sourceLesson === lesson);
+  return outgoingLinks.slice(0, 2).map(({ targetLesson }) => ({ lesson: targetLesson }));
 }
 
 /**
  * Quotes an explanation together with its question. A very short paragraph is replaced by its whole page,
  * unless it is a side note.
  */
-function formatPassage({ question, page, markdown, weight, isDefinition }: LessonPassage): string {
+function formatPassage({ question, page, markdown, searchWeight, isDefinition }: LessonPassage): string {
   if (isDefinition) return markdown;
   if (question)
     return `> ${truncateAtWord(stripMarkdown(question.prompt).replace(/\s+/g, ' '), 450)}\n\n${truncateAtWord(markdown, 950)}`;
-  return page && weight >= 1 && markdown.length < 300 ? page.markdown : markdown;
+  return page && searchWeight >= 1 && markdown.length < 300 ? page.markdown : markdown;
 }

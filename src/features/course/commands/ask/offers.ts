@@ -140,5 +140,5 @@ async function findSubject(
     getGlossary(context).findEntry(subject)?.location?.lesson;
   if (lesson) return { lesson };
   const [best] = (await (await getLessonSearch(context)).ask(subject, context.embeddings)).answers;
-  return { lesson: best?.passage.lesson, run: best?.run };
+  return { lesson: best?.passage.lesson, run: best?.runCommand };
 }

@@ -39,8 +39,8 @@ export const buildSelectMenuIfNotEmpty = (
 
 const buildNextStepText = ({ label, reason }: CourseRecommendation): MessageBlock =>
   text(`**Next: ${label}.** ${reason}`);
-const buildNextStepButton = ({ label, action }: CourseRecommendation): Button => ({
-  action,
+const buildNextStepButton = ({ label, actionId }: CourseRecommendation): Button => ({
+  action: actionId,
   label: truncateAtWord(label, 70),
   style: 'primary',
 });
@@ -49,7 +49,7 @@ const createPlanButton = (label: string): Button => ({ action: crossFeatureActio
 export async function buildCourseHome(context: CourseContext): Promise<MessageBlock[]> {
   const { learner, chatEvent, now } = context;
   const progress = await loadCourseProgress(context);
-  const { course, pageViews, cards, dueCount } = progress;
+  const { course, pageViews, cards, dueReviewCount } = progress;
   const plannedTask = await context.planAdvisor.recommendNextTask(learner, now());
   const step = plannedTask ?? recommendNextCourseStep(progress);
   const lastLesson = getLastOpenedLesson(progress);
@@ -62,8 +62,8 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
           },
         ]
       : []),
-    ...(dueCount > 0
-      ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${dueCount} due` }]
+    ...(dueReviewCount > 0
+      ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${dueReviewCount} due` }]
       : []),
     plannedTask ? createPlanButton('Today’s plan') : SET_UP_PLAN_BUTTON,
   ];
@@ -80,7 +80,7 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
         : 'Your course',
     ),
     buildNextStepText(step),
-    buttons(buildNextStepButton(step), ...shortcuts.filter(({ action }) => action !== step.action)),
+    buttons(buildNextStepButton(step), ...shortcuts.filter(({ action }) => action !== step.actionId)),
     text(rows.join('\n')),
     ...buildSelectMenuIfNotEmpty(
       learnActions.topic.id(),

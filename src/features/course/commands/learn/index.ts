@@ -44,8 +44,8 @@ const learnCommand: Command<CourseServices> = defineCommand({
   name: 'learn',
   summary: 'Browse the lessons, track your progress and see what to study next.',
   assistantTool: {
-    rank: 7,
-    guide: 'Pass a topic such as raft to open its lesson, or nothing to list the lessons.',
+    listOrder: 7,
+    usageGuide: 'Pass a topic such as raft to open its lesson, or nothing to list the lessons.',
   },
   private: true,
   readOnly: true,
@@ -73,8 +73,8 @@ const learnCommand: Command<CourseServices> = defineCommand({
   endpoints: courseEndpoints,
   actions: bindActionHandlers(learnActions, {
     home: createViewHandler('update', (_interaction, context) => buildCourseHome(context)),
-    topic: createViewHandler('update', ({ values, args }, context) =>
-      showTopicOrLesson(values[0] ?? args.topicId ?? '', context),
+    topic: createViewHandler('update', ({ selectedValues, args }, context) =>
+      showTopicOrLesson(selectedValues[0] ?? args.topicId ?? '', context),
     ),
     /** `read` replaces the message, while `open` is for messages that must stay. */
     read: createViewHandler('update', showPage),
@@ -87,9 +87,9 @@ const learnCommand: Command<CourseServices> = defineCommand({
       );
     }),
     /** Embeds the selected run in the page, or the page's first run if none was selected. */
-    run: createViewHandler('update', async ({ args, values }, context) =>
+    run: createViewHandler('update', async ({ args, selectedValues }, context) =>
       renderAndBookmarkLessonPage(await resolveLessonPage(args, context), context, {
-        runIndex: Number(values[0] ?? 0),
+        runIndex: Number(selectedValues[0] ?? 0),
       }),
     ),
     answer: createViewHandler('update', async ({ args }, context) =>
@@ -116,7 +116,7 @@ const learnCommand: Command<CourseServices> = defineCommand({
 export default learnCommand;
 
 async function showPage(
-  { args, values: [selected] }: ActionInteraction<LessonPageArgs>,
+  { args, selectedValues: [selected] }: ActionInteraction<LessonPageArgs>,
   context: CourseContext,
 ): Promise<MessageBlock[]> {
   const [lessonId = '', pageId] = selected?.split(':') ?? [];

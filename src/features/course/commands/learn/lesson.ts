@@ -50,18 +50,18 @@ export async function renderAndBookmarkLessonPage(
   const { store, learner, commands, channelRef, now } = context;
   await store.pageViews.save(learner.id, { lesson: lesson.id, page: page.id, at: now() });
   const { markdown, diagram, design, selfCheck } = page;
-  const commandLine = (runIndex === undefined ? undefined : page.runs[runIndex]) ?? diagram?.command;
+  const commandLine = (runIndex === undefined ? undefined : page.runCommands[runIndex]) ?? diagram?.command;
   const shownDiagram = commandLine === diagram?.command ? diagram : undefined;
   const run =
     commandLine === undefined
       ? design && (await runAndRenderLessonDesign(design, context))
       : await runAndRenderLessonSimulation(commandLine, shownDiagram ?? '', context);
-  const offset = (commandLine === undefined ? design : shownDiagram)?.offset ?? markdown.length;
+  const offset = (commandLine === undefined ? design : shownDiagram)?.markdownOffset ?? markdown.length;
   const buildPageActionId = (actionName: 'run' | 'answer' | 'related') =>
     learnActions[actionName].id({ lessonId: lesson.id, pageId: page.id });
   const { pages } = lesson;
   const pageIndex = pages.indexOf(page);
-  const otherRuns = page.runs.flatMap((one, i) =>
+  const otherRuns = page.runCommands.flatMap((one, i) =>
     one === commandLine
       ? []
       : {
@@ -80,7 +80,7 @@ export async function renderAndBookmarkLessonPage(
     buttons(
       ...buildPageTurnButtons(lesson, pageIndex),
       ...(selfCheck && !isAnswerShown ? [{ action: buildPageActionId('answer'), label: 'Show answer' }] : []),
-      ...(run?.open ?? []),
+      ...(run?.openButtons ?? []),
     ),
     buttons(
       { action: buildLessonQuizActionId(lesson), label: 'Quiz me' },
@@ -151,9 +151,9 @@ export async function findLessonPageForPreset(
   context: CourseContext,
 ): Promise<LessonPage> {
   const mentioningPage = lesson.pages.find(
-    ({ isAppendix, runs }) =>
+    ({ isAppendix, runCommands }) =>
       !isAppendix &&
-      runs
+      runCommands
         .map((commandLine) => parseSimulateCommandLine(commandLine, context).runConfig)
         .some((run) => run.scenario === lesson.scenario?.id && run.preset === preset),
   );
@@ -172,10 +172,10 @@ export function buildRelatedLessons({ lesson, page }: LessonPageRef, context: Co
   const lessonLinks = getCurriculum(context).getLinks(lesson);
   const buildLinkSection = (title: string, placeholder: string, isOutgoing: boolean): MessageBlock[] => {
     const options = lessonLinks
-      .filter(({ from }) => (from === lesson) === isOutgoing)
-      .map(({ from, to, page: linkPage }) => ({
-        value: isOutgoing ? to.id : `${from.id}:${linkPage.id}`,
-        label: truncateAtWord((isOutgoing ? to : from).title, 70),
+      .filter(({ sourceLesson }) => (sourceLesson === lesson) === isOutgoing)
+      .map(({ sourceLesson, targetLesson, sourcePage: linkPage }) => ({
+        value: isOutgoing ? targetLesson.id : `${sourceLesson.id}:${linkPage.id}`,
+        label: truncateAtWord((isOutgoing ? targetLesson : sourceLesson).title, 70),
         description: truncateAtWord(`Mentioned in “${linkPage.title}”`, 70),
       }));
     const summaryBlock = text(`**${title}:** ${options.map(({ label }) => label).join(' · ')}`);

@@ -74,17 +74,17 @@ export const breakItActionHandlers = {
   break: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ values, args }, context) =>
-      privateReply(...(await openTask(values[0] ?? args.taskId, context))),
+    run: async ({ selectedValues, args }, context) =>
+      privateReply(...(await openTask(selectedValues[0] ?? args.taskId, context))),
   },
   moment: {
     policy: allowAll,
     ackMode: 'update',
-    run: async ({ values, args }, context) =>
+    run: async ({ selectedValues, args }, context) =>
       reply(
         ...(await renderBreakItGame(
           restoreBreakItGame(getOwnVariant(args.taskId, context), args.encodedMoves),
-          Number(values[0] ?? args.atUs),
+          Number(selectedValues[0] ?? args.atUs),
           context,
         )),
       ),

@@ -117,7 +117,7 @@ function describeMiss({ task, run }: BreakItGame): string {
 }
 
 function renderControls(
-  { task, moves, moments, encodedMoves, previous }: BreakItGame,
+  { task, moves, moments, encodedMoves, beforeLastMove }: BreakItGame,
   current: RunMoment,
 ): MessageBlock {
   const index = moments.indexOf(current);
@@ -139,7 +139,7 @@ function renderControls(
   return buttons(
     createStepButton('◀ Step', encodedMoves, moments[index - 1]),
     createStepButton('Step ▶', encodedMoves, moments[index + 1]),
-    createStepButton('Undo', previous?.encodedMoves ?? encodedMoves, moves.at(-1)),
+    createStepButton('Undo', beforeLastMove?.encodedMoves ?? encodedMoves, moves.at(-1)),
     { action: exerciseActions.clue.id({ taskId: task.id }), label: 'Hint' },
     { action: exerciseActions.breakers.id({ taskId: task.id }), label: 'Leaderboard' },
   );

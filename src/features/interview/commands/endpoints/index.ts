@@ -41,7 +41,7 @@ const designInput = interviewInput.extend({
 const reuseButtonPolicy = (
   policy: AuthorizationPolicy<InterviewServices, { readonly args: InterviewIdArgs }>,
 ): AuthorizationPolicy<InterviewServices, InterviewIdArgs> => ({
-  audience: policy.audience,
+  audienceDescription: policy.audienceDescription,
   async check(args, context) {
     const { channelRef } = await loadInterview(args.interviewId, context);
     await policy.check({ args }, enterOpenChannel(channelRef, context));
@@ -70,14 +70,14 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
   'mock/behavioral-room': {
     input: z.object({ roundId: counter }),
     policy: {
-      audience: roundRoomPolicy.audience,
+      audienceDescription: roundRoomPolicy.audienceDescription,
       async check(args, context) {
-        const { channelRef } = await loadRound({ args, values: [] }, context);
-        await roundRoomPolicy.check({ args, values: [] }, enterOpenChannel(channelRef, context));
+        const { channelRef } = await loadRound({ args, selectedValues: [] }, context);
+        await roundRoomPolicy.check({ args, selectedValues: [] }, enterOpenChannel(channelRef, context));
       },
     },
     run: async (args, context) =>
-      describeBehavioralRoom(await loadRound({ args, values: [] }, context), context),
+      describeBehavioralRoom(await loadRound({ args, selectedValues: [] }, context), context),
   },
   'mock/kit': {
     input: interviewInput,

@@ -23,7 +23,7 @@ const createMeetingPolicy = (
   description: string,
   isAllowed: (meeting: Meeting, guest: MeetingAttendee | undefined, isInChannel: boolean) => boolean,
 ): AuthorizationPolicy<InterviewServices, ActionInteraction<MeetingIdArgs>> => ({
-  audience: description,
+  audienceDescription: description,
   async check(interaction, context) {
     const meeting = await loadMeetingById(interaction, context);
     if (
@@ -49,7 +49,7 @@ const hostOrPartnerPolicy = createMeetingPolicy(
 
 /** A partner who has left the channel may still cancel, but a former member may not cancel a team's meeting. */
 export const meetingHostOrPartnerPolicy: typeof hostOrPartnerPolicy = {
-  audience: hostOrPartnerPolicy.audience,
+  audienceDescription: hostOrPartnerPolicy.audienceDescription,
   async check(interaction, context) {
     await hostOrPartnerPolicy.check(interaction, context);
     const { kind, channelRef } = await loadMeetingById(interaction, context);

@@ -68,10 +68,10 @@ export const meetingHandlers = {
 } satisfies Partial<ActionHandlers<typeof mockInterviewActions, InterviewServices>>;
 
 async function handleTimezoneChoice(
-  { values, args }: ActionInteraction<MockInterviewActionArgs<'zone'>>,
+  { selectedValues, args }: ActionInteraction<MockInterviewActionArgs<'zone'>>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const timezone = resolveTimeZone(values[0] ?? '');
+  const timezone = resolveTimeZone(selectedValues[0] ?? '');
   if (timezone === undefined) throw new UserError('Select your current local time.');
   await setLearnerTimezone(context.learner, timezone, context.store);
   const updatedContext = { ...context, learner: { ...context.learner, timezone } };

@@ -22,12 +22,7 @@ import type { InterviewContext, InterviewServices } from '../../services.ts';
 import type { Meeting } from '../../store/meetings.ts';
 import type { PracticePartner } from '../../store/partners.ts';
 import { deliverMeetingNotices } from '../deliver.ts';
-import {
-  formatAvailability,
-  toHoursOfWeek,
-  toWeeklyAvailability,
-  type WeeklyAvailability,
-} from '../index.ts';
+import { formatAvailability, toHoursOfWeek, toWeeklyAvailability } from '../index.ts';
 import { matchWaitingPartners } from '../matchmaking.ts';
 import { buildMeetingConfirmation, formatMeetingAttendeeName } from '../notices.ts';
 import { requireMeetingChannel } from '../venue.ts';
@@ -132,13 +127,13 @@ function createAvailabilityButton(
   label: string,
   style?: 'primary',
 ): Button {
-  const { workdays, weekend, daysOff } = toWeeklyAvailability(partner?.availableHours ?? []);
+  const { workdayHours, weekendHours, daysOff } = toWeeklyAvailability(partner?.availableHours ?? []);
   const encodeHours = (hours: readonly number[]) =>
     hours.map((hour) => String.fromCharCode(97 + hour)).join('');
   return {
     action: mockInterviewActions.hours.id({
-      workdayHours: encodeHours(workdays),
-      weekendHours: encodeHours(weekend),
+      workdayHours: encodeHours(workdayHours),
+      weekendHours: encodeHours(weekendHours),
       daysOff: daysOff.join(''),
       level: partner?.level ?? DEFAULT_LEVEL,
     }),
@@ -152,7 +147,7 @@ const HOURS = Array.from({ length: 24 }, (_, i) => (i + FIRST_LISTED_HOUR) % 24)
 
 export function buildAvailabilityForm({ args }: ActionInteraction<MockInterviewActionArgs<'hours'>>): Form {
   const { workdayHours: workdays, weekendHours: weekend, daysOff: off, level } = args;
-  const createHoursField = (name: keyof WeeklyAvailability, label: string, letters: string) => ({
+  const createHoursField = (name: 'workdays' | 'weekend', label: string, letters: string) => ({
     kind: 'several' as const,
     name,
     label,
@@ -195,8 +190,8 @@ export async function handleJoinPartnerQueue(
   const { store, learner, user, now } = context;
   const readNumbers = (name: string) => [fields[name] ?? []].flat().map(Number);
   const availableHours = toHoursOfWeek({
-    workdays: readNumbers('workdays'),
-    weekend: readNumbers('weekend'),
+    workdayHours: readNumbers('workdays'),
+    weekendHours: readNumbers('weekend'),
     daysOff: readNumbers('off'),
   });
   if (availableHours.length === 0)

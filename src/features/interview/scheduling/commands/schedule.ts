@@ -86,10 +86,10 @@ const TEAM_INTRO =
   'One person is the candidate, two to five are interviewers, and everyone else observes. I’ll announce the interview in this channel, send reminders and open a thread when it starts.';
 
 export function buildTeamScheduleForm(
-  { args: { timezone, problemId }, values }: ActionInteraction<MockInterviewActionArgs<'plan'>>,
+  { args: { timezone, problemId }, selectedValues }: ActionInteraction<MockInterviewActionArgs<'plan'>>,
   { now }: InterviewServices,
 ): Form {
-  const problem = values[0] ?? problemId;
+  const problem = selectedValues[0] ?? problemId;
   const title = getProblemCatalog().find(problem)?.title;
   const today = formatIsoDate(toLocalTimeMs(timezone, now()));
   return {

@@ -107,7 +107,7 @@ async function loadLeaderboard(
   const rows = await Promise.all(
     disambiguateNames(visibleRows).map(async (row) => {
       const owner = await store.learners.get(row.learner);
-      const { length: days } = await loadCurrentStreak(store, owner ?? { id: row.learner }, at);
+      const { lengthDays: days } = await loadCurrentStreak(store, owner ?? { id: row.learner }, at);
       return {
         rank: row.rank,
         name: row.name,

@@ -24,22 +24,25 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
         workload,
         getLearnerStudyDate(learner, at),
       );
-      const recalledCount = sumBy(progress.topics, ({ readiness, total }) => readiness * total);
+      const recalledCount = sumBy(
+        progress.topics,
+        ({ readiness, questionCount }) => readiness * questionCount,
+      );
       return {
-        topics: progress.topics.map(({ topic, seen, total }, i) => ({
+        topics: progress.topics.map(({ topic, seenCount, questionCount }, i) => ({
           ...getElementOrThrow(topics, i),
           id: topic.id,
-          seen,
-          total,
+          seen: seenCount,
+          total: questionCount,
         })),
-        readiness: recalledCount / Math.max(1, progress.total),
-        seen: progress.seen,
-        total: progress.total,
-        due: workload.today,
+        readiness: recalledCount / Math.max(1, progress.questionCount),
+        seen: progress.seenCount,
+        total: progress.questionCount,
+        due: workload.dueTodayCount,
         forecast,
         days,
         weakest,
-        streak: { length: progress.streak.length, freezes: progress.streak.freezes },
+        streak: { length: progress.streak.lengthDays, freezes: progress.streak.remainingFreezes },
         points: progress.points,
       };
     },

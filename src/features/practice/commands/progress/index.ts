@@ -54,8 +54,8 @@ const progressCommand: Command<PracticeServices> = defineCommandGroup({
     me: defineSubcommand({
       summary: 'View your progress or another member’s',
       assistantTool: {
-        rank: 13,
-        guide: 'Use it to decide what the user should study next.',
+        listOrder: 13,
+        usageGuide: 'Use it to decide what the user should study next.',
       },
       private: true,
       policy: allowAll,
@@ -95,10 +95,10 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
   const at = now();
   const progress = await learning.getProgress(learner, getWorkspaceScope(context.channelRef), at);
   const exerciseBlocks = await buildExerciseSummary(context);
-  if (progress.seen === 0)
+  if (progress.seenCount === 0)
     return privateReply(
       text(
-        `You haven’t answered any of the ${progress.total} questions yet. After you answer one, it comes back for review just before you’re likely to forget it. You can track your progress here.`,
+        `You haven’t answered any of the ${progress.questionCount} questions yet. After you answer one, it comes back for review just before you’re likely to forget it. You can track your progress here.`,
       ),
       ...exerciseBlocks,
       buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
@@ -113,7 +113,7 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
     workers.run(chartRenderJob, { name: 'progress', view }),
     learning.getForecastAccuracy(learner),
   ]);
-  const { points, weakest } = progress;
+  const { points, weakestQuestions } = progress;
   const blocks: MessageBlock[] = [
     {
       kind: 'image',
@@ -128,13 +128,13 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
   ];
   if (learner.timezone === undefined) blocks.push(...buildTimezonePrompt(at));
   const actions: Button[] = [];
-  if (workload.today > 0)
+  if (workload.dueTodayCount > 0)
     actions.push({
       action: reviewActions.start.id(),
-      label: `Review ${workload.today} due`,
+      label: `Review ${workload.dueTodayCount} due`,
       style: 'primary',
     });
-  const drill = buildDrillActionId(weakest.map((w) => w.question.id));
+  const drill = buildDrillActionId(weakestQuestions.map((w) => w.question.id));
   if (drill !== undefined) actions.push({ action: drill, label: 'Practice weak spots' });
   actions.push(
     { action: quizActions.start.id(), label: 'New questions' },
@@ -166,16 +166,16 @@ async function buildExerciseSummary({
 async function showGroupProgress(context: PracticeContext): Promise<Reply> {
   const { learning, workers, now } = context;
   const groupProgress = await learning.getGroupProgress(getWorkspaceScope(context.channelRef), now());
-  if (groupProgress.members < MIN_GROUP_SIZE_FOR_PRIVACY)
+  if (groupProgress.memberCount < MIN_GROUP_SIZE_FOR_PRIVACY)
     return privateReply(
       text(
-        `To protect individual privacy, group progress needs at least ${MIN_GROUP_SIZE_FOR_PRIVACY} members on the leaderboard. This group has ${groupProgress.members}.`,
+        `To protect individual privacy, group progress needs at least ${MIN_GROUP_SIZE_FOR_PRIVACY} members on the leaderboard. This group has ${groupProgress.memberCount}.`,
       ),
       buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
     );
   const view = buildGroupProgressChart(groupProgress);
   const { bytes, mime } = await workers.run(chartRenderJob, { name: 'group', view });
-  const drill = buildDrillActionId(groupProgress.forgotten.map((f) => f.question.id));
+  const drill = buildDrillActionId(groupProgress.forgottenQuestions.map((f) => f.question.id));
   return reply(
     {
       kind: 'image',
@@ -186,7 +186,7 @@ async function showGroupProgress(context: PracticeContext): Promise<Reply> {
       title: view.title,
     },
     footnote(
-      `This covers the ${groupProgress.members} members on the leaderboard and excludes hidden members. A question is listed only if at least ${MIN_GROUP_SIZE_FOR_PRIVACY} members have seen it.`,
+      `This covers the ${groupProgress.memberCount} members on the leaderboard and excludes hidden members. A question is listed only if at least ${MIN_GROUP_SIZE_FOR_PRIVACY} members have seen it.`,
     ),
     buttons(
       ...(drill === undefined ? [] : [{ action: drill, label: 'Practice these', style: 'primary' as const }]),
@@ -247,7 +247,7 @@ function buildMemberProgressBlocks(progress: LearnerProgress, other: Learner): M
     heading(`${disambiguateName(other)}’s progress`),
     text(
       [
-        `**${progress.seen} of ${progress.total}** questions seen. ${formatStreakSentence(progress.streak)}`,
+        `**${progress.seenCount} of ${progress.questionCount}** questions seen. ${formatStreakSentence(progress.streak)}`,
         `Points: **${progress.points.week}** this week, **${progress.points.all}** total`,
         ...formatTopicLines(progress),
       ].join('\n'),
@@ -255,8 +255,8 @@ function buildMemberProgressBlocks(progress: LearnerProgress, other: Learner): M
   ];
 }
 
-const formatStreakSentence = ({ length }: LearnerProgress['streak']): string =>
-  length === 0 ? 'No active streak.' : `Streak: **${length} ${length === 1 ? 'day' : 'days'}**.`;
+const formatStreakSentence = ({ lengthDays }: LearnerProgress['streak']): string =>
+  lengthDays === 0 ? 'No active streak.' : `Streak: **${lengthDays} ${lengthDays === 1 ? 'day' : 'days'}**.`;
 
 /** Includes as many questions as fit in an action id. */
 function buildDrillActionId(ids: readonly string[]): string | undefined {

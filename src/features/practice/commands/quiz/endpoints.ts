@@ -57,7 +57,7 @@ async function requireOwnSessionItem(
 }
 
 const ownerPolicy: AuthorizationPolicy<PracticeServices, QuizItemRef> = {
-  audience: 'the person taking the quiz',
+  audienceDescription: 'the person taking the quiz',
   check: requireOwnSessionItem,
 };
 
@@ -183,10 +183,10 @@ async function startSession(
   if (mode === 'quiz')
     return { item: toQuizItemArgs(await startQuizOrThrow(quizOptionsSchema.parse(options), context)) };
   if (mode === 'weak') {
-    const { weakest } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
+    const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
     const item = await learning.startDrill(
       learner,
-      weakest.map(({ question }) => question.id),
+      weakestQuestions.map(({ question }) => question.id),
       now(),
     );
     return item ? { item: toQuizItemArgs(item) } : { message: 'You have no weak spots right now.' };
@@ -196,7 +196,7 @@ async function startSession(
   const item = await learning.startReview(learner, count, now(), isExtra);
   if (item) return { item: toQuizItemArgs(item) };
   const load = await learning.getReviewLoad(learner, now());
-  if (load.backlog > 0 && !isExtra)
+  if (load.backlogCount > 0 && !isExtra)
     return { message: `You’re done for today. ${formatReviewBacklog(load)}`, hasBacklog: true };
   return {
     message:

@@ -44,7 +44,7 @@ export async function requireSessionItem(
 }
 
 export const quizItemOwnerPolicy: AuthorizationPolicy<PracticeServices, ActionInteraction<QuizItemArgs>> = {
-  audience: 'the person taking the quiz',
+  audienceDescription: 'the person taking the quiz',
   prefetch: lookUpSessionItem,
   async check(interaction, context) {
     if ((await requireSessionItem(interaction, context)).session.learner !== context.learner.id)
@@ -151,7 +151,7 @@ export async function showAnswerResult(
   const [runActionId, runBlocks, sessionSummary] = await Promise.all([
     getQuestionRunActionId(answered.question, context),
     renderFullQuestionRun(answered.question, context),
-    answered.isLast ? buildSessionSummary(answered.sessionItem.session, context) : undefined,
+    answered.isLastInSession ? buildSessionSummary(answered.sessionItem.session, context) : undefined,
   ]);
   const rating = sessionSummary ? await buildWeeklyRatingPrompt(answered.sessionItem.session, context) : [];
   return reply(

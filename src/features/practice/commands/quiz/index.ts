@@ -43,8 +43,8 @@ const quizCommand: Command<PracticeServices> = defineCommand({
   readOnly: true,
   summary: 'Take a quiz. New questions come first, from easiest to hardest.',
   assistantTool: {
-    rank: 6,
-    guide: 'Show each question to the user, and press the button for the answer that they give.',
+    listOrder: 6,
+    usageGuide: 'Show each question to the user, and press the button for the answer that they give.',
   },
   private: true,
   policy: allowAll,

@@ -40,7 +40,7 @@ import {
 } from './flow.ts';
 
 const sharedChannelPolicy: AuthorizationPolicy<PracticeServices, ActionInteraction<QuizItemArgs>> = {
-  audience: 'members of the channel where the answer was shared',
+  audienceDescription: 'members of the channel where the answer was shared',
   async check(interaction, context) {
     if (
       (await requireSessionItem(interaction, context)).sharedChannel !== getChannelScope(context.channelRef)
@@ -112,7 +112,7 @@ async function postOnce(
 ) {
   const platformOutbox = outbox(channelRef.platform);
   const dedupeKey = `${keyPrefix}${sessionItem.session.id}-${sessionItem.position}`;
-  if (!chatEvent.crashCount || !(await platformOutbox?.findByDedupeKey(channelRef, dedupeKey)))
+  if (!chatEvent.crashedAttemptCount || !(await platformOutbox?.findByDedupeKey(channelRef, dedupeKey)))
     await platformOutbox?.post(channelRef, { blocks, dedupeKey });
 }
 

@@ -28,7 +28,7 @@ export const reviewSessionOwnerPolicy: AuthorizationPolicy<
   PracticeServices,
   ActionInteraction<{ readonly sessionId: number }>
 > = {
-  audience: 'the person who did the review',
+  audienceDescription: 'the person who did the review',
   async check(interaction, context) {
     const { session } = (await context.store.practiceSessions.getItem(interaction.args.sessionId, 0)) ?? {};
     if (session?.learner !== context.learner.id || session.mode !== 'review')

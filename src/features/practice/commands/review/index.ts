@@ -15,8 +15,8 @@ const reviewCommand: Command<PracticeServices> = defineCommand({
   readOnly: true,
   summary: 'Review the questions you’re most likely to forget.',
   assistantTool: {
-    rank: 12,
-    guide: 'It asks the questions that are due, in the same way as quiz.',
+    listOrder: 12,
+    usageGuide: 'It asks the questions that are due, in the same way as quiz.',
   },
   private: true,
   policy: allowAll,
@@ -55,13 +55,13 @@ async function startReviewSession(
   const { learning, learner, now, workers } = context;
   const item = await learning.startReview(learner, count, now(), shouldExceedLimit);
   const load = await learning.getReviewLoad(learner, now());
-  const backlog = load.backlog > 0 && !shouldExceedLimit ? formatReviewBacklog(load) : undefined;
+  const backlog = load.backlogCount > 0 && !shouldExceedLimit ? formatReviewBacklog(load) : undefined;
   if (item)
     return privateReply(
-      ...(backlog ? [footnote(`You have ${load.today} to review today. ${backlog}`)] : []),
+      ...(backlog ? [footnote(`You have ${load.dueTodayCount} to review today. ${backlog}`)] : []),
       ...(await renderQuizItem(item, { workers })),
     );
-  if (backlog && load.today === 0)
+  if (backlog && load.dueTodayCount === 0)
     return privateReply(
       text(`**You’re done for today.** ${backlog}`),
       footnote('You can change your daily limit in `/settings`.'),

@@ -89,10 +89,10 @@ export function createWebChatReadMethods(
     get: (id, viewer) => findMessage((db) => selectWebMessage(db, { id, viewer })),
     findByIdempotencyKey: (idempotencyKey) =>
       findMessage((db) => selectWebMessageByIdempotencyKey(db, { idempotencyKey })),
-    async listRecentMessages({ channel, thread = '', viewer, before = Number.MAX_SAFE_INTEGER, limit }) {
+    async listRecentMessages({ channel, thread = '', viewerId, beforeSeq = Number.MAX_SAFE_INTEGER, limit }) {
       // One extra row reveals whether there are older messages.
       const rows = await database.read((db) =>
-        selectRecent(db, { channel, thread, viewer, before, limit: limit + 1 }),
+        selectRecent(db, { channel, thread, viewer: viewerId, before: beforeSeq, limit: limit + 1 }),
       );
       return { messages: rows.slice(0, limit).reverse().map(webMessageFromRow), more: rows.length > limit };
     },
