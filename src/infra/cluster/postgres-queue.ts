@@ -177,5 +177,5 @@ const QUEUE_DEPTHS_SQL = `
 
 const DEAD_LETTERS_SQL = `
   select id, source_name as queue, data as job, created_on as "failedAt",
-    coalesce(source_output->>'message', source_output#>>'{value,message}', 'unknown') as why
+    coalesce(source_output->>'message', source_output#>>'{value,message}', 'unknown') as "failureReason"
   from pgboss.job where name = '${DEAD_LETTER_QUEUE}' order by created_on`;
