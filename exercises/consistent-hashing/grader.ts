@@ -6,7 +6,7 @@ import { booleanParam, intParam, type ParamValues } from '../../src/sim/params.t
 import type { NodeContext } from '../../src/sim/protocol.ts';
 import { parseDistribution, shuffleList } from '../../src/sim/random.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
-import { formatKey, properties, type Server } from './properties.ts';
+import { formatKey, properties, type WeightedServer } from './properties.ts';
 
 const REQUEST_TIMEOUT_MS = 30;
 /** Some names are prefixes of others, which exposes virtual node names that have no separator. */
@@ -28,7 +28,7 @@ type Context = NodeContext<ParamValues<typeof params>>;
 function* configureAndQuery(
   ctx: Context,
   router: string,
-  servers: readonly Server[],
+  servers: readonly WeightedServer[],
   firstKey: number,
 ): ClientScript {
   const value = shuffleList(servers, () => ctx.random());

@@ -20,8 +20,8 @@ import type { OperationValue } from '../../src/sim/trace.ts';
 interface CartRead {
   readonly read: RequestWithVectorClock;
   readonly cart: OperationValue;
-  readonly adds: readonly RequestWithVectorClock[];
-  readonly removes: readonly RequestWithVectorClock[];
+  readonly addRequests: readonly RequestWithVectorClock[];
+  readonly removeRequests: readonly RequestWithVectorClock[];
   mustHaveSeen(change: RequestWithVectorClock, at: RequestWithVectorClock): boolean;
 }
 
@@ -57,8 +57,8 @@ const defineReadProperty = (
         return checkRead({
           read,
           cart,
-          adds: filterByOperation('add'),
-          removes: filterByOperation('remove'),
+          addRequests: filterByOperation('add'),
+          removeRequests: filterByOperation('remove'),
           mustHaveSeen,
         });
       },
@@ -72,12 +72,12 @@ const getItems = (cart: OperationValue): readonly OperationValue[] => (Array.isA
 export const noAddLostProperty = defineReadProperty(
   'An item stays in the cart as long as it has an add that no remove has observed (Shapiro et al. 2011, §3.3.5).',
   () =>
-    ({ read, cart, adds, removes, mustHaveSeen }) => {
+    ({ read, cart, addRequests, removeRequests, mustHaveSeen }) => {
       if (!Array.isArray(cart))
         return `${read.node} returned an invalid cart: a read must return an array of items, but it returned ${formatSubmissionValue(cart)}`;
       const findVisibleRemoves = (add: RequestWithVectorClock) =>
-        removes.filter((remove) => remove.key === add.key && happenedBefore(remove, read));
-      const lost = adds.findLast(
+        removeRequests.filter((remove) => remove.key === add.key && happenedBefore(remove, read));
+      const lost = addRequests.findLast(
         (add) =>
           !cart.includes(add.key) &&
           mustHaveSeen(add, read) &&
@@ -99,12 +99,12 @@ export const noAddLostProperty = defineReadProperty(
 export const removedItemsStayRemovedProperty = defineReadProperty(
   'An item leaves the cart once every one of its adds has been observed by a remove.',
   () =>
-    ({ read, cart, adds, removes, mustHaveSeen }) => {
+    ({ read, cart, addRequests, removeRequests, mustHaveSeen }) => {
       for (const item of getItems(cart)) {
-        const matchingRemoves = adds
+        const matchingRemoves = addRequests
           .filter((add) => add.key === item && happenedBefore(add, read))
           .map((add) =>
-            removes.findLast(
+            removeRequests.findLast(
               (remove) => remove.key === item && mustHaveSeen(add, remove) && mustHaveSeen(remove, read),
             ),
           );
@@ -125,8 +125,8 @@ export const replicasAgreeProperty = defineReadProperty(
   'Replicas that have received the same changes return the same cart (Shapiro et al. 2011, §2.3).',
   () => {
     const firstReads = new Map<number, { read: RequestWithVectorClock; items: string[] }>();
-    return ({ read, cart, adds, removes, mustHaveSeen }) => {
-      const changes = [...adds, ...removes];
+    return ({ read, cart, addRequests, removeRequests, mustHaveSeen }) => {
+      const changes = [...addRequests, ...removeRequests];
       if (!changes.every((change) => mustHaveSeen(change, read))) return undefined;
       const items = getItems(cart).map(formatSubmissionValue);
       const other = firstReads.get(changes.length) ?? { read, items };

@@ -31,13 +31,16 @@ export const getItemReadUnits = (consistent: boolean): number =>
 
 interface TableState {
   /** The price history of each item, with the time from which every replica has each price. */
-  readonly items: Map<string, { readonly value: OperationValue; readonly replicatedAtUs: number }[]>;
+  readonly priceHistoryByItem: Map<
+    string,
+    { readonly value: OperationValue; readonly replicatedAtUs: number }[]
+  >;
   /**
    * How many consecutive calls for these keys went unanswered. It never reaches three, so a solution that
    * retries cannot fail by bad luck.
    */
   readonly ignoredCounts: Map<string, number>;
-  readonly partitions: readonly ThroughputAllowance[];
+  readonly partitionAllowances: readonly ThroughputAllowance[];
 }
 type TableContext = NodeContext<{
   readonly hot: boolean;
@@ -86,14 +89,14 @@ function handleRead(
   const items: { key: string; value: OperationValue }[] = [];
   const unprocessed: string[] = [];
   for (const key of keys) {
-    const partition = getElementOrThrow(state.partitions, key.length % 2);
+    const partition = getElementOrThrow(state.partitionAllowances, key.length % 2);
     if (!partition.has(unitsPerItem)) {
       unprocessed.push(key);
       continue;
     }
     partition.take(unitsPerItem);
     const isUpToDate = call.consistent || ctx.random() < 0.5;
-    const version = state.items
+    const version = state.priceHistoryByItem
       .get(key)
       ?.findLast(({ replicatedAtUs }) => isUpToDate || replicatedAtUs <= ctx.uptimeUs);
     if (version) items.splice(ctx.randomInt(0, items.length), 0, { key, value: version.value });
@@ -130,10 +133,12 @@ function findHotPartition({ params, uptimeUs }: TableContext): number | undefine
 }
 
 function startNextSecond(state: TableState, ctx: TableContext): HandlerResult<TableState, ProtocolMessage> {
-  for (const partition of state.partitions) partition.tick();
+  for (const partition of state.partitionAllowances) partition.tick();
   const hotPartition = findHotPartition(ctx);
   if (hotPartition !== undefined)
-    getElementOrThrow(state.partitions, hotPartition).take(DYNAMODB_CAPACITY_LIMITS.partitionReads.value);
+    getElementOrThrow(state.partitionAllowances, hotPartition).take(
+      DYNAMODB_CAPACITY_LIMITS.partitionReads.value,
+    );
   return [
     state,
     hotPartition === undefined
@@ -153,8 +158,8 @@ function handlePut(
     throw new SubmittedProgramError(
       `${from} has read-only access to the table. Use GetItem or BatchGetItem.`,
     );
-  state.items.set(key, [
-    ...(state.items.get(key) ?? []),
+  state.priceHistoryByItem.set(key, [
+    ...(state.priceHistoryByItem.get(key) ?? []),
     { value, replicatedAtUs: ctx.uptimeUs + ctx.randomInt(...REPLICA_LAG_RANGE_MS) * US_PER_MS },
   ]);
   return [state, sendResponse(from, serial, null)];
@@ -165,9 +170,9 @@ const readProtocol = withMessageValidation(
     start: (ctx) =>
       startNextSecond(
         {
-          items: new Map(),
+          priceHistoryByItem: new Map(),
           ignoredCounts: new Map(),
-          partitions: [0, 1].map(
+          partitionAllowances: [0, 1].map(
             () => new ThroughputAllowance(DYNAMODB_CAPACITY_LIMITS.partitionReads.value, 0, 0),
           ),
         },

@@ -32,7 +32,7 @@ export const EVENT_STORE_EXERCISE_RULES = {
 
 interface AccountRequest extends TraceEventOfKind<'invoke'> {
   /** The version of the stream when the request was made. */
-  readonly version: number;
+  readonly streamVersionAtRequest: number;
   isAppended?: true;
   isAnswered?: true;
 }
@@ -59,7 +59,10 @@ export class EventStoreRuleMonitor implements ExerciseRuleMonitor {
 
   onEvent(event: TraceEvent, world: LiveSimulationState<AuditedStates>): void {
     if (event.kind === 'invoke')
-      this.#requests.set(event.op, { ...event, version: getBalances(world, event.key).length - 1 });
+      this.#requests.set(event.op, {
+        ...event,
+        streamVersionAtRequest: getBalances(world, event.key).length - 1,
+      });
     if (event.kind === 'return') this.#checkReply(getOrThrow(this.#requests, event.op), event, world);
     if (event.kind === 'fault' && event.fault === 'restart')
       for (const node of event.nodes) this.#readVersionsAtCrash[node] = { ...this.#readVersions[node] };
@@ -126,7 +129,7 @@ export class EventStoreRuleMonitor implements ExerciseRuleMonitor {
       return;
     }
     request.isAnswered = true;
-    const balancesDuringRequest = getBalances(world, request.key).slice(request.version);
+    const balancesDuringRequest = getBalances(world, request.key).slice(request.streamVersionAtRequest);
     const replyText = `${describeRequest(request)} returned ${formatSubmissionValue(value)}`;
     const evidence = `${replyText}, but the balance in the log was ${balancesDuringRequest.slice(0, 5).join(', then ')}`;
     if (request.f === 'balance') {

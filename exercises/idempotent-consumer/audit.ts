@@ -93,21 +93,21 @@ export class IdempotentConsumerRuleMonitor implements ExerciseRuleMonitor {
   onEnd(world: LiveSimulationState<AuditedStates>): void {
     if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
     const { messages, deadLetters } = requireDefined(world.getState('queue'), 'the running queue');
-    for (const { body, receives } of [...deadLetters, ...messages]) {
+    for (const { body, receiveCount } of [...deadLetters, ...messages]) {
       if (body.key === this.#poisonKey) continue;
       const headline = this.#creditedBy.has(body.key)
         ? 'A processed message was never deleted'
         : 'A payment was never credited';
       this.#report(
         'the queue is drained',
-        `${headline}: a message for ${body.key} still existed after 10 minutes and ${formatCountWithNoun(receives, 'receive')}`,
+        `${headline}: a message for ${body.key} still existed after 10 minutes and ${formatCountWithNoun(receiveCount, 'receive')}`,
       );
     }
     const stuck = messages.find(({ body }) => body.key === this.#poisonKey);
     if (stuck)
       this.#report(
         'poison messages are dead-lettered',
-        `A poison message never left the queue: ${this.#poisonKey} had ${formatCountWithNoun(stuck.receives, 'receive')} in 10 minutes, and it needs 5 to move to the dead-letter queue`,
+        `A poison message never left the queue: ${this.#poisonKey} had ${formatCountWithNoun(stuck.receiveCount, 'receive')} in 10 minutes, and it needs 5 to move to the dead-letter queue`,
       );
   }
 }

@@ -11,9 +11,9 @@ import { formatOperationCall } from '../../src/sim/summary.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
 
 /** One node's report of one entry. */
-interface Application extends AppliedEntry {
-  readonly node: string;
-  readonly at: number;
+interface EntryApplication extends AppliedEntry {
+  readonly nodeId: string;
+  readonly appliedAtUs: number;
   readonly leaderTerm: number | undefined;
   /** The last entry that the node applied in the same handler call. */
   readonly lastInBatch: AppliedEntry;
@@ -25,12 +25,12 @@ const isCrash = (event: TraceEvent): event is TraceEventOfKind<'fault'> =>
   event.kind === 'fault' && event.fault === 'crash';
 
 /** A node that skips an index that was reported before must have restored a snapshot. */
-function listApplications(events: readonly TraceEvent[]): Application[] {
-  const applications: Application[] = [];
+function listApplications(events: readonly TraceEvent[]): EntryApplication[] {
+  const applications: EntryApplication[] = [];
   /** This maps an index to the one reported before it, since solutions may leave out entries such as no-ops. */
   const predecessors = new Map<number, number>();
   let highestIndex = -1;
-  const latestByNode = new Map<string, Application>();
+  const latestByNode = new Map<string, EntryApplication>();
   for (const event of events) {
     if (isCrash(event)) for (const node of event.nodes) latestByNode.delete(node);
     const applied = matchApplyEvent(event);
@@ -43,7 +43,7 @@ function listApplications(events: readonly TraceEvent[]): Application[] {
       const predecessor = predecessors.get(entry.index) ?? -1;
       const latest = latestByNode.get(node);
       const restoredIndex = predecessor > (latest?.index ?? -1) ? predecessor : latest?.restoredIndex;
-      const application = { ...entry, node, at, leaderTerm, lastInBatch, restoredIndex };
+      const application = { ...entry, nodeId: node, appliedAtUs: at, leaderTerm, lastInBatch, restoredIndex };
       latestByNode.set(node, application);
       applications.push(application);
     }
@@ -69,7 +69,7 @@ const containsValue = (data: unknown, value: unknown): boolean =>
 interface FailedRun {
   readonly stage: string;
   readonly events: readonly TraceEvent[];
-  readonly applications: readonly Application[];
+  readonly applications: readonly EntryApplication[];
 }
 
 /**
@@ -88,8 +88,10 @@ function rankStages(
 const hasCrashedBy = ({ events }: FailedRun, atUs: number): boolean =>
   events.some((event) => isCrash(event) && event.at <= atUs);
 
-function findConflict(applications: readonly Application[]): readonly [Application, Application] | undefined {
-  const firstByIndex = new Map<number, Application>();
+function findConflict(
+  applications: readonly EntryApplication[],
+): readonly [EntryApplication, EntryApplication] | undefined {
+  const firstByIndex = new Map<number, EntryApplication>();
   for (const application of applications) {
     const first = firstByIndex.get(application.index);
     if (!first) firstByIndex.set(application.index, application);
@@ -101,8 +103,8 @@ function findConflict(applications: readonly Application[]): readonly [Applicati
 function diagnoseConflict(run: FailedRun): FailureDiagnosis {
   const [first, second] = requireDefined(findConflict(run.applications), 'the conflicting entries');
   const { index } = first;
-  const earlier = run.applications.filter(({ at }) => at <= second.at);
-  const findLeader = (entry: Application) =>
+  const earlier = run.applications.filter(({ appliedAtUs }) => appliedAtUs <= second.appliedAtUs);
+  const findLeader = (entry: EntryApplication) =>
     earlier.find(
       (other) => other.index === index && other.leaderTerm !== undefined && isSameCommand(other, entry),
     );
@@ -111,19 +113,19 @@ function diagnoseConflict(run: FailedRun): FailureDiagnosis {
   if (!oldLeader || !newLeader)
     return {
       stages: rankStages(run, { replication: true, snapshots }),
-      evidence: `${(oldLeader ? second : first).node} was a follower, and no leader had applied its entry at index ${index}. A follower may commit only entries that it knows match the leader's log (§5.3).`,
+      evidence: `${(oldLeader ? second : first).nodeId} was a follower, and no leader had applied its entry at index ${index}. A follower may commit only entries that it knows match the leader's log (§5.3).`,
     };
   const { term } = splitTerm(oldLeader.lastInBatch);
   const isTermKnown = typeof term === 'number';
   const isOldEntry = isTermKnown && term < (oldLeader.leaderTerm ?? 0);
-  const committed = `${oldLeader.node} committed index ${index} as the leader in term ${oldLeader.leaderTerm}`;
-  const lost = `${newLeader.node}, the leader in term ${newLeader.leaderTerm}, had a different entry there`;
+  const committed = `${oldLeader.nodeId} committed index ${index} as the leader in term ${oldLeader.leaderTerm}`;
+  const lost = `${newLeader.nodeId}, the leader in term ${newLeader.leaderTerm}, had a different entry there`;
   return {
     stages: rankStages(
       run,
       {
         replication: true,
-        persistence: hasCrashedBy(run, second.at),
+        persistence: hasCrashedBy(run, second.appliedAtUs),
         'figure-8': isOldEntry || !isTermKnown,
         snapshots,
       },
@@ -140,14 +142,17 @@ function diagnoseHistory(run: FailedRun, { ops = [] }: PropertyVerdict): Failure
   const blamed = events.filter((event) => 'op' in event && ops.includes(event.op));
   const endUs = blamed.findLast((event) => event.kind === 'return' && event.outcome === 'ok')?.at ?? 0;
   const persistence = hasCrashedBy(run, endUs);
-  const latest = applications.findLast(({ at, leaderTerm }) => at <= endUs && leaderTerm !== undefined);
+  const latest = applications.findLast(
+    ({ appliedAtUs, leaderTerm }) => appliedAtUs <= endUs && leaderTerm !== undefined,
+  );
   if (!latest)
     return {
       stages: rankStages(run, { replication: true, persistence, 'figure-8': true, snapshots: true }),
       evidence: '',
     };
   const leaders = applications.filter(
-    ({ at, leaderTerm }) => at >= (blamed[0]?.at ?? 0) && at <= endUs && leaderTerm !== undefined,
+    ({ appliedAtUs, leaderTerm }) =>
+      appliedAtUs >= (blamed[0]?.at ?? 0) && appliedAtUs <= endUs && leaderTerm !== undefined,
   );
   const restored = [...leaders, latest].findLast(({ restoredIndex }) => restoredIndex !== undefined);
   const retry = blamed
@@ -162,7 +167,7 @@ function diagnoseHistory(run: FailedRun, { ops = [] }: PropertyVerdict): Failure
     ? ` The client retried ${formatOperationCall(retry.put)}, so it is at both index ${firstIndex} and index ${repeatIndex ?? repeats.at(-1)}, and it must take effect only once (§8).`
     : '';
   const snapshotText = restored
-    ? ` ${restored.node} had restored a snapshot up to index ${restoredIndex}.`
+    ? ` ${restored.nodeId} had restored a snapshot up to index ${restoredIndex}.`
     : '';
   return {
     stages: rankStages(
@@ -170,14 +175,14 @@ function diagnoseHistory(run: FailedRun, { ops = [] }: PropertyVerdict): Failure
       { replication: true, persistence, snapshots: restored !== undefined },
       isRetrySplitBySnapshot ? 'snapshots' : undefined,
     ),
-    evidence: `The nodes applied the same commands, and the leader, ${latest.node}, had reached log index ${latest.index}.${retryText}${snapshotText}`,
+    evidence: `The nodes applied the same commands, and the leader, ${latest.nodeId}, had reached log index ${latest.index}.${retryText}${snapshotText}`,
   };
 }
 
 /** Finds the entries that contain a put. Its value is unique within the run, although it may equal a term. */
 function listIndexesOf(
   { key, value }: TraceEventOfKind<'invoke'>,
-  applications: readonly Application[],
+  applications: readonly EntryApplication[],
   maxIndex: number,
 ): number[] {
   const indexes = new Set<number>();

@@ -27,7 +27,7 @@ const CATCH_UP_US = 5_000_000;
 const MAX_REPROCESSED_RECORDS = 20;
 
 /** What the services know. Nothing here relies on what a worker reports about itself. */
-interface ServiceView {
+interface StreamGroundTruth {
   readonly world: LiveSimulationState<ShardServiceStates>;
   readonly shards: StreamShardsById;
   /** Returns the highest sequence number of the shard that the sink has received. */
@@ -36,16 +36,16 @@ interface ServiceView {
 
 interface ShardObserver {
   /** Called before the record counts as processed. */
-  onProcess?(worker: string, shard: string, record: ShardRecord, view: ServiceView): ViolationMessage;
-  onLeaseWrite?(before: KclLease, after: KclLease, view: ServiceView): ViolationMessage;
+  onProcess?(worker: string, shard: string, record: ShardRecord, view: StreamGroundTruth): ViolationMessage;
+  onLeaseWrite?(before: KclLease, after: KclLease, view: StreamGroundTruth): ViolationMessage;
   onFault?(fault: TraceEventOfKind<'fault'>): void;
-  onEnd?(view: ServiceView): ViolationMessage;
+  onEnd?(view: StreamGroundTruth): ViolationMessage;
 }
 
 function createShardMonitor(observer: ShardObserver): PropertyMonitor<ShardServiceStates> {
   const highest = new Map<string, number>();
   const getProcessedSeq = (shard: string) => highest.get(shard) ?? 0;
-  const createView = (world: LiveSimulationState<ShardServiceStates>): ServiceView => ({
+  const createView = (world: LiveSimulationState<ShardServiceStates>): StreamGroundTruth => ({
     world,
     shards: requireDefined(world.getState('stream'), 'the running stream'),
     getProcessedSeq,
@@ -82,7 +82,7 @@ const defineSafetyProperty = (
   monitor: () => createShardMonitor(createObserver()),
 });
 
-const findLeaseRow = (shard: string, { world }: ServiceView) =>
+const findLeaseRow = (shard: string, { world }: StreamGroundTruth) =>
   world.getState('leases')?.rows.find((row) => row.shard === shard);
 
 export const noRecordSkippedProperty = defineSafetyProperty(
@@ -96,11 +96,11 @@ export const noRecordSkippedProperty = defineSafetyProperty(
         : undefined;
     },
     onLeaseWrite(_before, { shard, owner, checkpoint, ended }, { shards, getProcessedSeq }) {
-      const { closes, records } = getOrThrow(shards, shard);
+      const { willClose, records } = getOrThrow(shards, shard);
       if (checkpoint > getProcessedSeq(shard))
         return `The checkpoint for ${shard} is ahead of the sink: ${owner} checkpointed record ${checkpoint} when the sink was at record ${getProcessedSeq(shard)}, so the next owner would skip records`;
-      if (!ended || (closes && getProcessedSeq(shard) === records.length)) return undefined;
-      return `${owner} marked ${shard} as ended too early: ${closes ? `the sink has only ${getProcessedSeq(shard)} of its ${records.length} records` : 'the shard is still open'}, and no worker will read it again`;
+      if (!ended || (willClose && getProcessedSeq(shard) === records.length)) return undefined;
+      return `${owner} marked ${shard} as ended too early: ${willClose ? `the sink has only ${getProcessedSeq(shard)} of its ${records.length} records` : 'the shard is still open'}, and no worker will read it again`;
     },
   }),
 );
@@ -204,7 +204,7 @@ export const parentShardsFirstProperty = defineSafetyProperty(
     onProcess(worker, shard, _record, { shards, getProcessedSeq }) {
       const countRemaining = (parent: string) =>
         getOrThrow(shards, parent).records.length - getProcessedSeq(parent);
-      const parent = shards.get(shard)?.parents.find((id) => countRemaining(id) > 0);
+      const parent = shards.get(shard)?.parentShardIds.find((id) => countRemaining(id) > 0);
       return (
         parent &&
         `${worker} started ${shard} before its parent ${parent} was finished: newer records were processed ahead of the ${countRemaining(parent)} remaining in the parent`

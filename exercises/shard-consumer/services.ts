@@ -40,40 +40,44 @@ const IDLE_PERIOD = { shard: 's2', until: 2200 };
 const planShards = (split: boolean) =>
   split
     ? [
-        { shard: 's1', parents: [], from: -3000, to: 500, closes: true },
-        { shard: 's2', parents: ['s1'], from: 500, to: 3000, closes: false },
-        { shard: 's3', parents: ['s1'], from: 500, to: 3000, closes: false },
+        { shard: 's1', parentShardIds: [], from: -3000, to: 500, willClose: true },
+        { shard: 's2', parentShardIds: ['s1'], from: 500, to: 3000, willClose: false },
+        { shard: 's3', parentShardIds: ['s1'], from: 500, to: 3000, willClose: false },
       ]
     : [
-        { shard: 's1', parents: [], from: -500, to: LAST_RECORD_AT_MS, closes: false },
-        { shard: 's2', parents: [], from: -500, to: LAST_RECORD_AT_MS, closes: false },
+        { shard: 's1', parentShardIds: [], from: -500, to: LAST_RECORD_AT_MS, willClose: false },
+        { shard: 's2', parentShardIds: [], from: -500, to: LAST_RECORD_AT_MS, willClose: false },
       ];
 
 export interface StreamShard {
-  readonly parents: readonly string[];
-  readonly closes: boolean;
+  readonly parentShardIds: readonly string[];
+  readonly willClose: boolean;
   /**
    * Every record that the shard will ever have, each with the time in microseconds at which it becomes
    * readable.
    */
-  readonly records: readonly (ShardRecord & { readonly at: number })[];
-  readonly reads: KinesisShardWriteLimiter;
+  readonly records: readonly (ShardRecord & { readonly availableAtUs: number })[];
+  readonly readLimiter: KinesisShardWriteLimiter;
 }
 export type StreamShardsById = ReadonlyMap<string, StreamShard>;
 
 function generateShards(ctx: NodeContext<{ readonly split: boolean }>): StreamShardsById {
   return new Map(
     planShards(ctx.params.split).map(({ shard, from, to, ...lineage }) => {
-      const records: (ShardRecord & { at: number })[] = [];
+      const records: (ShardRecord & { availableAtUs: number })[] = [];
       for (let at = from; at < to; at += ctx.randomInt(50, 200))
         if (ctx.params.split || shard !== IDLE_PERIOD.shard || at < 0 || at > IDLE_PERIOD.until)
-          records.push({ seq: records.length + 1, data: ctx.randomInt(0, 999_999), at: at * US_PER_MS });
+          records.push({
+            seq: records.length + 1,
+            data: ctx.randomInt(0, 999_999),
+            availableAtUs: at * US_PER_MS,
+          });
       return [
         shard,
         {
           ...lineage,
           records,
-          reads: new KinesisShardWriteLimiter(
+          readLimiter: new KinesisShardWriteLimiter(
             KINESIS_LIMITS.readsPerSecond.value,
             KINESIS_LIMITS.readBytesPerSecond.value,
           ),
@@ -96,14 +100,14 @@ const shardStreamProtocol = withMessageValidation(
           throw new SubmittedProgramError(
             `${from} tried to read the unknown shard ${shard}. The shards are ${[...shards.keys()].join(', ')}. Scan the lease table to list them.`,
           );
-        if (!shardState.reads.fits(ctx.uptimeUs, 0))
+        if (!shardState.readLimiter.fits(ctx.uptimeUs, 0))
           return [shards, send(from, { type: 'Exceeded', shard }, shard)];
-        shardState.reads.take(0);
+        shardState.readLimiter.take(0);
         const records = shardState.records
           .slice(after, after + BATCH_SIZE)
-          .filter(({ at }) => at <= ctx.uptimeUs)
+          .filter(({ availableAtUs }) => availableAtUs <= ctx.uptimeUs)
           .map(({ seq, data }) => ({ seq, data }));
-        const end = shardState.closes && after + records.length >= shardState.records.length;
+        const end = shardState.willClose && after + records.length >= shardState.records.length;
         return [
           shards,
           send(from, { type: 'Records', shard, after, records, end }, `${records.length} from ${shard}`),
@@ -144,9 +148,9 @@ const recordSinkProtocol = withMessageValidation(
 
 const baseLeaseTable = createLeaseTableProtocol(DEFAULT_LEASE_TABLE_RULES);
 const createUnownedLeases = (split: boolean): LeaseTableState => ({
-  rows: planShards(split).map(({ shard, parents }) => ({
+  rows: planShards(split).map(({ shard, parentShardIds }) => ({
     shard,
-    parents,
+    parents: parentShardIds,
     owner: null,
     counter: 0,
     epoch: 0,

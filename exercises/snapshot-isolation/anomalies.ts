@@ -4,29 +4,32 @@ import { getElementOrThrow } from '../../src/lib/invariants.ts';
 import { checkTransactions, formatAnomalyTitle } from '../../src/sim/history.ts';
 import type { Level } from './client.ts';
 import {
-  type Call,
   findLastWrite,
   INITIAL_VALUE,
+  type IsolationViolation,
   type RunHistory,
   type Transaction,
-  type Violation,
+  type TransactionOperation,
 } from './history.ts';
 
 /** The dependencies of a longer cycle would not fit into a chat message. The diagram still shows their requests. */
 const MAX_EXPLAINED_DEPENDENCIES = 3;
 
-const listAccesses = ({ calls }: Transaction): Call[] =>
+const listAccesses = ({ calls }: Transaction): TransactionOperation[] =>
   calls.filter(({ f }) => f === 'read' || f === 'write');
 
 /** Runs the transaction checker on the committed transactions, whose commit order is also each key's version order. */
-export function findIsolationAnomaly({ commits }: RunHistory, isolation: Level): Violation | undefined {
-  const history = commits.map((transaction, id) => ({
+export function findIsolationAnomaly(
+  { committedTransactions }: RunHistory,
+  isolation: Level,
+): IsolationViolation | undefined {
+  const history = committedTransactions.map((transaction, id) => ({
     id,
     name: transaction.id,
     process: transaction.id,
     outcome: 'ok' as const,
-    invoke: transaction.first.at,
-    return: transaction.end,
+    invoke: transaction.firstCall.at,
+    return: transaction.endUs,
     ops: listAccesses(transaction).map(({ f, key, value, response }) =>
       f === 'read'
         ? { f: 'read' as const, key, value: Number(response) }
@@ -35,7 +38,9 @@ export function findIsolationAnomaly({ commits }: RunHistory, isolation: Level):
   }));
   const keys = new Set(history.flatMap(({ ops }) => ops.map(({ key }) => key)));
   const listVersions = (key: string) =>
-    commits.flatMap((transaction) => findLastWrite(transaction, key) ?? []).map(({ value }) => Number(value));
+    committedTransactions
+      .flatMap((transaction) => findLastWrite(transaction, key) ?? [])
+      .map(({ value }) => Number(value));
   const { anomalies } = checkTransactions(history, {
     model: 'rw-register',
     isolation,
@@ -52,9 +57,9 @@ export function findIsolationAnomaly({ commits }: RunHistory, isolation: Level):
     detail: `${formatAnomalyTitle(anomaly)}: ${[detail, ...reasons].join(' ')}`,
     calls: [
       ...evidence.map(({ transaction, index }) =>
-        getElementOrThrow(listAccesses(getElementOrThrow(commits, transaction)), index),
+        getElementOrThrow(listAccesses(getElementOrThrow(committedTransactions, transaction)), index),
       ),
-      ...transactions.map(({ id }) => getElementOrThrow(commits, id).last),
+      ...transactions.map(({ id }) => getElementOrThrow(committedTransactions, id).lastCall),
     ],
   };
 }
@@ -63,16 +68,18 @@ export function findIsolationAnomaly({ commits }: RunHistory, isolation: Level):
  * Checks that the first committer wins. The transaction checker can't see this if the second writer never read the
  * key, because the same reads could have come from a later snapshot.
  */
-export function findConcurrentOverwrite({ commits }: RunHistory): Violation | undefined {
-  for (const [index, second] of commits.entries()) {
+export function findConcurrentOverwrite({
+  committedTransactions,
+}: RunHistory): IsolationViolation | undefined {
+  for (const [index, second] of committedTransactions.entries()) {
     const accesses = listAccesses(second);
-    for (const first of commits.slice(0, index))
+    for (const first of committedTransactions.slice(0, index))
       for (const write of accesses.filter(({ f }) => f === 'write')) {
         const overwritten = findLastWrite(first, write.key);
-        if (overwritten && first.last.at > getElementOrThrow(accesses, 0).end)
+        if (overwritten && first.lastCall.at > getElementOrThrow(accesses, 0).endUs)
           return {
             detail: `Both writers committed: ${first.id} committed a write to ${write.key} after ${second.id} took its snapshot, so ${second.id}, which also wrote ${write.key}, had to abort`,
-            calls: [overwritten, first.last, second.first, write, second.last],
+            calls: [overwritten, first.lastCall, second.firstCall, write, second.lastCall],
           };
       }
   }

@@ -48,20 +48,20 @@ type ClientContext = NodeContext<{
   readonly spacing: number;
 }>;
 
-interface Step {
+interface ScriptedTransactionStep {
   /** The earliest time at which the request is sent. */
   readonly atMs: number;
-  readonly op: string;
+  readonly operationName: string;
   readonly key: string;
 }
 
-function parseSchedule(schedule: string): Map<string, Step[]> {
-  const stepsByClient = new Map<string, Step[]>();
+function parseSchedule(schedule: string): Map<string, ScriptedTransactionStep[]> {
+  const stepsByClient = new Map<string, ScriptedTransactionStep[]>();
   let slot = 0;
   for (const text of schedule.split(', ')) {
-    const [client = '', op = '', key = ''] = text.split(' ');
-    const steps = stepsByClient.get(client) ?? [{ atMs: ++slot * SLOT_MS, op: 'begin', key: '' }];
-    stepsByClient.set(client, [...steps, { atMs: ++slot * SLOT_MS, op, key }]);
+    const [client = '', operationName = '', key = ''] = text.split(' ');
+    const steps = stepsByClient.get(client) ?? [{ atMs: ++slot * SLOT_MS, operationName: 'begin', key: '' }];
+    stepsByClient.set(client, [...steps, { atMs: ++slot * SLOT_MS, operationName, key }]);
   }
   return stepsByClient;
 }
@@ -70,14 +70,14 @@ export const countTransactions = (workload: Workload): number =>
   workload === 'random' ? RANDOM_TRANSACTION_COUNT : parseSchedule(SCHEDULES[workload]).size;
 
 /** Plans a random transaction. The last one reads every key, which reveals what the others left behind. */
-function planRandomSteps(ctx: ClientContext, clientNumber: number): Step[] {
+function planRandomSteps(ctx: ClientContext, clientNumber: number): ScriptedTransactionStep[] {
   const keys = KEYS.slice(0, ctx.params.keys);
   const pickKey = () => getElementOrThrow(keys, ctx.randomInt(0, keys.length - 1));
   const isLast = clientNumber === RANDOM_TRANSACTION_COUNT;
   let atMs = (isLast ? 200 : 0) + ctx.params.spacing * (clientNumber - ctx.random());
-  const steps: Step[] = [];
-  const addStep = (op: string, key = '') => {
-    steps.push({ atMs, op, key });
+  const steps: ScriptedTransactionStep[] = [];
+  const addStep = (operationName: string, key = '') => {
+    steps.push({ atMs, operationName, key });
     atMs += ctx.randomInt(12, 50);
   };
   addStep('begin');
@@ -98,10 +98,10 @@ export const transactionClientProtocol = createScriptedClient(function* (ctx: Cl
       ? planRandomSteps(ctx, clientNumber)
       : (parseSchedule(SCHEDULES[workload]).get(ctx.nodeId) ?? []);
   let lastValue = clientNumber * 10;
-  for (const { atMs, op, key } of steps) {
+  for (const { atMs, operationName, key } of steps) {
     yield* sleep(Math.max(0, Math.round(atMs - ctx.uptimeUs / US_PER_MS)));
-    const call = { f: op, key, value: op === 'write' ? ++lastValue : null };
-    const request = op === 'begin' ? { ...call, value: level } : call;
+    const call = { f: operationName, key, value: operationName === 'write' ? ++lastValue : null };
+    const request = operationName === 'begin' ? { ...call, value: level } : call;
     const timeoutMs = RESPONSE_DEADLINE_MS + 2 * MESSAGE_LATENCY_MS + 1;
     const response = yield* callAndWait(ctx, STORE_NODE_ID, request, timeoutMs, call);
     if (response === undefined || response === 'aborted') return;

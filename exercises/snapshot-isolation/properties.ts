@@ -11,16 +11,16 @@ import { findConcurrentOverwrite, findIsolationAnomaly } from './anomalies.ts';
 import { type Level, MESSAGE_LATENCY_MS, RESPONSE_DEADLINE_MS } from './client.ts';
 import {
   buildRunHistory,
-  type Call,
   findLastWrite,
   findOutage,
   findReadFrom,
   INITIAL_VALUE,
+  type IsolationViolation,
   isSourceOf,
   listReads,
   type RunHistory,
   type Transaction,
-  type Violation,
+  type TransactionOperation,
 } from './history.ts';
 
 const MAX_WAIT_MS = 50;
@@ -32,14 +32,17 @@ const EXPECTED_RESPONSES: Readonly<Record<string, string>> = {
   rollback: 'aborted',
 };
 
-interface Params {
+interface IsolationCheckParams {
   readonly level: Level;
   readonly fsync: DistributionSampler & { readonly mean: number };
 }
 
-type Check = (history: RunHistory, params: Params) => Violation | undefined;
+type Check = (history: RunHistory, params: IsolationCheckParams) => IsolationViolation | undefined;
 
-function findFirst<T>(items: readonly T[], check: (item: T) => Violation | undefined): Violation | undefined {
+function findFirst<T>(
+  items: readonly T[],
+  check: (item: T) => IsolationViolation | undefined,
+): IsolationViolation | undefined {
   for (const item of items) {
     const violation = check(item);
     if (violation) return violation;
@@ -50,11 +53,11 @@ function findFirst<T>(items: readonly T[], check: (item: T) => Violation | undef
 const checkEachCall =
   (
     check: (
-      call: Call,
+      call: TransactionOperation,
       transaction: Transaction,
       history: RunHistory,
-      params: Params,
-    ) => Violation | undefined,
+      params: IsolationCheckParams,
+    ) => IsolationViolation | undefined,
   ): Check =>
   (history, params) =>
     findFirst(history.transactions, (transaction) =>
@@ -63,7 +66,13 @@ const checkEachCall =
 
 /** Checks the reads of keys that the transaction had not written itself. */
 const checkEachExternalRead =
-  (check: (read: Call, reader: Transaction, history: RunHistory) => Violation | undefined): Check =>
+  (
+    check: (
+      read: TransactionOperation,
+      reader: Transaction,
+      history: RunHistory,
+    ) => IsolationViolation | undefined,
+  ): Check =>
   (history) =>
     findFirst(history.transactions, (reader) =>
       findFirst(listReads(reader), (read) =>
@@ -71,8 +80,10 @@ const checkEachExternalRead =
       ),
     );
 
-const describeRead = ({ process, key, response }: Call) => `${process} read ${key}=${response}`;
-const describeRequest = (call: Call) => `${call.process}’s request “${formatOperationCall(call)}”`;
+const describeRead = ({ process, key, response }: TransactionOperation) =>
+  `${process} read ${key}=${response}`;
+const describeRequest = (call: TransactionOperation) =>
+  `${call.process}’s request “${formatOperationCall(call)}”`;
 
 const findInvalidResponse = checkEachCall((call, _transaction, { transactions }) => {
   const { f, response } = call;
@@ -110,15 +121,15 @@ const findDirtyRead = checkEachExternalRead((read, _reader, { transactions }) =>
   findFirst(transactions, (writer) => {
     const write = writer.calls.find((call) => isSourceOf(call, read));
     if (!write) return undefined;
-    const { id, last, outcome } = writer;
-    const report = (reason: string, ...evidence: Call[]) => ({
+    const { id, lastCall, outcome } = writer;
+    const report = (reason: string, ...evidence: TransactionOperation[]) => ({
       detail: `Dirty read: ${describeRead(read)}, which ${id} wrote ${reason}`,
       calls: [write, read, ...evidence],
     });
     if (outcome === 'aborted' || outcome === 'rolled back')
-      return report(`but never committed, because it ${outcome}`, last);
-    if (last.f !== 'commit') return report('but never committed');
-    if (last.at > read.end) return report('but had not committed yet', last);
+      return report(`but never committed, because it ${outcome}`, lastCall);
+    if (lastCall.f !== 'commit') return report('but never committed');
+    if (lastCall.at > read.endUs) return report('but had not committed yet', lastCall);
     const finalWrite = findLastWrite(writer, read.key) ?? write;
     return finalWrite === write ? undefined : report('but replaced before it committed', finalWrite);
   }),
@@ -126,24 +137,26 @@ const findDirtyRead = checkEachExternalRead((read, _reader, { transactions }) =>
 
 /** Finds a read that missed an earlier commit. A crash between the two makes it a failure of durability. */
 const findMissedCommit = (isAcrossCrash: boolean) =>
-  checkEachExternalRead((read, reader, { transactions, commits, outages }) => {
-    const sourceIndex = commits.findIndex(({ calls }) => calls.some((call) => isSourceOf(call, read)));
+  checkEachExternalRead((read, reader, { transactions, committedTransactions, outages }) => {
+    const sourceIndex = committedTransactions.findIndex(({ calls }) =>
+      calls.some((call) => isSourceOf(call, read)),
+    );
     if (sourceIndex < 0 && read.response !== INITIAL_VALUE) return undefined;
-    return findFirst(commits.slice(sourceIndex + 1).reverse(), (writer) => {
+    return findFirst(committedTransactions.slice(sourceIndex + 1).reverse(), (writer) => {
       const write = findLastWrite(writer, read.key);
-      if (!write || writer.end > reader.first.at) return undefined;
-      if ((findOutage(outages, write.at, read.end) !== undefined) !== isAcrossCrash) return undefined;
+      if (!write || writer.endUs > reader.firstCall.at) return undefined;
+      if ((findOutage(outages, write.at, read.endUs) !== undefined) !== isAcrossCrash) return undefined;
       const commit = `${writer.id} committed ${write.key}=${write.value}`;
       if (!isAcrossCrash)
         return {
           detail: `Stale read: ${describeRead(read)}, although ${commit} before ${reader.id} began`,
-          calls: [write, writer.last, reader.first, read],
+          calls: [write, writer.lastCall, reader.firstCall, read],
         };
       const loss = `but after a crash, ${describeRead(read)}`;
       if (writer.outcome === 'committed')
         return {
           detail: `A committed write was lost: ${commit}, ${loss}`,
-          calls: [write, writer.last, read],
+          calls: [write, writer.lastCall, read],
         };
       const witness = requireDefined(findReadFrom(writer, transactions), 'a read of the unanswered commit');
       return {
@@ -160,7 +173,7 @@ function haveConflict(
   level: Level,
   until = Number.POSITIVE_INFINITY,
 ): boolean {
-  if (a === b || a.end < b.first.at || b.end < a.first.at) return false;
+  if (a === b || a.endUs < b.firstCall.at || b.endUs < a.firstCall.at) return false;
   return a.calls.some((one) =>
     b.calls.some((other) => {
       const writeCount = [one, other].filter(({ f }) => f === 'write').length;
@@ -179,11 +192,11 @@ const describeNoConflict = ({ id }: Transaction, level: Level) =>
     : `${id} had no write conflict, which is the only kind at ${level.replace('-', ' ')}`;
 
 const findNeedlessAbort: Check = ({ transactions, outages }, { level }) => {
-  const isStoreDecision = ({ outcome, first, end }: Transaction) =>
-    outcome === 'aborted' && !findOutage(outages, first.at, end);
+  const isStoreDecision = ({ outcome, firstCall, endUs }: Transaction) =>
+    outcome === 'aborted' && !findOutage(outages, firstCall.at, endUs);
   return findFirst(transactions.filter(isStoreDecision), (transaction) => {
-    const { id, calls, end } = transaction;
-    if (!transactions.some((other) => haveConflict(transaction, other, level, end)))
+    const { id, calls, endUs } = transaction;
+    if (!transactions.some((other) => haveConflict(transaction, other, level, endUs)))
       return {
         detail: `Needless abort: ${id} was aborted, although ${describeNoConflict(transaction, level)}`,
         calls,
@@ -193,7 +206,7 @@ const findNeedlessAbort: Check = ({ transactions, outages }, { level }) => {
     for (const member of group)
       for (const other of transactions) if (haveConflict(member, other, level)) group.add(other);
     if (![...group].every(isStoreDecision)) return undefined;
-    const aborts = [...group].map((member) => `${member.id} at “${formatOperationCall(member.last)}”`);
+    const aborts = [...group].map((member) => `${member.id} at “${formatOperationCall(member.lastCall)}”`);
     return {
       detail: `Every conflicting transaction was aborted: ${aborts.join(', ')}. At least one of them must be allowed to commit`,
       calls: [...group].flatMap((member) => member.calls.slice(1)),
@@ -202,10 +215,10 @@ const findNeedlessAbort: Check = ({ transactions, outages }, { level }) => {
 };
 
 const findNeedlessWait = checkEachCall((call, transaction, { transactions }, { level, fsync }) => {
-  const waitUs = call.end - call.at - 2 * MESSAGE_LATENCY_MS * US_PER_MS;
+  const waitUs = call.endUs - call.at - 2 * MESSAGE_LATENCY_MS * US_PER_MS;
   if (fsync.mean > NORMAL_DISK_MS || call.response === undefined || waitUs <= MAX_WAIT_MS * US_PER_MS)
     return undefined;
-  if (transactions.some((other) => haveConflict(transaction, other, level, call.end))) return undefined;
+  if (transactions.some((other) => haveConflict(transaction, other, level, call.endUs))) return undefined;
   return {
     detail: `Needless wait: ${describeRequest(call)} waited ${formatUsAsMs(waitUs)}, although ${describeNoConflict(transaction, level)}. The limit is ${MAX_WAIT_MS} ms`,
     calls: [call],
@@ -213,7 +226,7 @@ const findNeedlessWait = checkEachCall((call, transaction, { transactions }, { l
 });
 
 const findUnansweredRequest = checkEachCall((call, _transaction, { outages }) =>
-  call.response === undefined && Number.isFinite(call.end) && !findOutage(outages, call.at, call.end)
+  call.response === undefined && Number.isFinite(call.endUs) && !findOutage(outages, call.at, call.endUs)
     ? {
         detail: `A request got no response: ${describeRequest(call)} was still unanswered after ${RESPONSE_DEADLINE_MS} ms`,
         calls: [call],
@@ -222,12 +235,12 @@ const findUnansweredRequest = checkEachCall((call, _transaction, { outages }) =>
 );
 
 /** Each check runs when the run ends, because a transaction's outcome decides what its earlier requests meant. */
-const defineProperty = (description: string, check: Check): CorrectnessProperty<Params> => ({
+const defineProperty = (description: string, check: Check): CorrectnessProperty<IsolationCheckParams> => ({
   kind: 'always',
   description,
   monitor(params) {
     const events: TraceEvent[] = [];
-    let violation: Violation | undefined;
+    let violation: IsolationViolation | undefined;
     return {
       eventKinds: ['invoke', 'return', 'fault'],
       event: (event) => void events.push(event),

@@ -12,7 +12,7 @@ import { US_PER_MS } from '../../src/sim/protocol.ts';
 import type { LiveSimulationState } from '../../src/sim/scenario.ts';
 import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
 import type { TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
-import { matchEvent, type Outcome, PARTICIPANTS, type ParticipantAction } from './participant.ts';
+import { matchEvent, PARTICIPANTS, type ParticipantAction, type TransactionOutcome } from './participant.ts';
 
 export const RESPONSE_DEADLINE_MS = 2000;
 const MIN_VOTE_TIMEOUT_MS = 200;
@@ -38,14 +38,14 @@ export const COMMIT_EXERCISE_RULES = {
 
 type Reporter = ViolationReporter<ExerciseRuleName<typeof COMMIT_EXERCISE_RULES>>;
 
-interface Transaction {
+interface AuditedTransaction {
   readonly id: string;
   readonly request: TraceEventOfKind<'invoke'>;
   readonly yesVoters: Set<string>;
-  readonly inDoubt: Set<string>;
+  readonly inDoubtParticipants: Set<string>;
   /** The first participant to reach each outcome. */
-  readonly firstToReach: Partial<Record<Outcome, string>>;
-  response?: Outcome;
+  readonly firstParticipantByOutcome: Partial<Record<TransactionOutcome, string>>;
+  response?: TransactionOutcome;
   /** Whether a no vote or a coordinator crash allows an abort at any time. */
   mayAbort: boolean;
 }
@@ -53,8 +53,8 @@ interface Transaction {
 /** Checks what the participants did and what the clients were told. */
 export class CommitRuleMonitor implements ExerciseRuleMonitor {
   readonly #report: Reporter;
-  readonly #transactions = new Map<string, Transaction>();
-  readonly #transactionsByOp = new Map<number, Transaction>();
+  readonly #transactions = new Map<string, AuditedTransaction>();
+  readonly #transactionsByOp = new Map<number, AuditedTransaction>();
   readonly #stablePeriod = new FaultFreePeriodTracker();
   #couldMissMessages: boolean;
 
@@ -81,11 +81,11 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
 
   onEnd(world: LiveSimulationState<SubmissionStates>): void {
     if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
-    for (const { id, request, inDoubt } of this.#transactions.values())
-      if (inDoubt.size > 0)
+    for (const { id, request, inDoubtParticipants } of this.#transactions.values())
+      if (inDoubtParticipants.size > 0)
         this.#report(
           'termination',
-          `A participant was left in doubt: ${[...inDoubt].join(', ')} voted yes on ${id} and never got a decision`,
+          `A participant was left in doubt: ${[...inDoubtParticipants].join(', ')} voted yes on ${id} and never got a decision`,
           request.op,
         );
     const { diskValueCount } = requireDefined(world.getState('server'), 'the running coordinator');
@@ -97,23 +97,28 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
   }
 
   #addTransaction(request: TraceEventOfKind<'invoke'>): void {
-    const transaction: Transaction = {
+    const transaction: AuditedTransaction = {
       id: request.key,
       request,
       yesVoters: new Set(),
-      inDoubt: new Set(),
-      firstToReach: {},
+      inDoubtParticipants: new Set(),
+      firstParticipantByOutcome: {},
       mayAbort: false,
     };
     this.#transactions.set(request.key, transaction);
     this.#transactionsByOp.set(request.op, transaction);
   }
 
-  #checkAction(transaction: Transaction, participant: string, action: ParticipantAction, atUs: number): void {
-    const { id, request, yesVoters, inDoubt, firstToReach } = transaction;
+  #checkAction(
+    transaction: AuditedTransaction,
+    participant: string,
+    action: ParticipantAction,
+    atUs: number,
+  ): void {
+    const { id, request, yesVoters, inDoubtParticipants, firstParticipantByOutcome } = transaction;
     if (action === 'vote yes') {
       yesVoters.add(participant);
-      inDoubt.add(participant);
+      inDoubtParticipants.add(participant);
     } else if (action === 'inquire') {
       if (!this.#couldMissMessages)
         this.#report(
@@ -124,8 +129,8 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
     } else {
       const outcome = action === 'commit' ? 'committed' : 'aborted';
       if (action === 'vote no') transaction.mayAbort = true;
-      inDoubt.delete(participant);
-      firstToReach[outcome] ??= participant;
+      inDoubtParticipants.delete(participant);
+      firstParticipantByOutcome[outcome] ??= participant;
       this.#checkOutcome(transaction, outcome, participant, atUs);
     }
   }
@@ -154,10 +159,16 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
   }
 
   /** Checks an outcome that `recipient`, a participant or the client, has just learned. */
-  #checkOutcome(transaction: Transaction, outcome: Outcome, recipient: string, atUs: number): void {
-    const { id, request, yesVoters, firstToReach, response, mayAbort } = transaction;
+  #checkOutcome(
+    transaction: AuditedTransaction,
+    outcome: TransactionOutcome,
+    recipient: string,
+    atUs: number,
+  ): void {
+    const { id, request, yesVoters, firstParticipantByOutcome, response, mayAbort } = transaction;
     const missingVoters = PARTICIPANTS.filter((participant) => !yesVoters.has(participant));
-    const contradictor = response && firstToReach[response === 'committed' ? 'aborted' : 'committed'];
+    const contradictor =
+      response && firstParticipantByOutcome[response === 'committed' ? 'aborted' : 'committed'];
     const waitedMs = (atUs - request.at) / US_PER_MS;
     const mayTimeOut = this.#couldMissMessages && waitedMs >= MIN_VOTE_TIMEOUT_MS;
     if (outcome === 'committed' && missingVoters.length > 0)
@@ -166,10 +177,10 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
         `A transaction committed without every vote: ${recipient} was told that ${id} committed, but ${missingVoters.join(' and ')} had not voted yes`,
         request.op,
       );
-    else if (firstToReach.committed && firstToReach.aborted)
+    else if (firstParticipantByOutcome.committed && firstParticipantByOutcome.aborted)
       this.#report(
         'atomicity',
-        `A transaction both committed and aborted: ${firstToReach.committed} was told to commit ${id}, and ${firstToReach.aborted} aborted it`,
+        `A transaction both committed and aborted: ${firstParticipantByOutcome.committed} was told to commit ${id}, and ${firstParticipantByOutcome.aborted} aborted it`,
         request.op,
       );
     else if (contradictor)

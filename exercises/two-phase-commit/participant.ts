@@ -19,15 +19,17 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 export const PARTICIPANTS = ['p1', 'p2', 'p3'];
 const INQUIRY_INTERVAL_US = 300 * US_PER_MS;
 
-export type Outcome = 'committed' | 'aborted';
-type Status = 'in doubt' | Outcome;
+export type TransactionOutcome = 'committed' | 'aborted';
+type ParticipantStatus = 'in doubt' | TransactionOutcome;
 /** Maps each transaction that the participant has heard of to its status. */
-type ParticipantState = Readonly<Record<string, Status>>;
+type ParticipantState = Readonly<Record<string, ParticipantStatus>>;
 
-type Command = 'Prepare' | 'Commit' | 'Abort';
-type MessageType = Command | 'Yes' | 'No' | 'Ack' | 'Inquire';
-type Message = { [T in MessageType]: { readonly type: T; readonly tx: string } }[MessageType];
-type Result = HandlerResult<ParticipantState, Message, 'inquire'>;
+type CoordinatorCommand = 'Prepare' | 'Commit' | 'Abort';
+type CommitMessageType = CoordinatorCommand | 'Yes' | 'No' | 'Ack' | 'Inquire';
+type CommitMessage = {
+  [T in CommitMessageType]: { readonly type: T; readonly tx: string };
+}[CommitMessageType];
+type Result = HandlerResult<ParticipantState, CommitMessage, 'inquire'>;
 
 const ACTION_TEXT = {
   'vote yes': 'votes yes on',
@@ -47,22 +49,28 @@ export const { matchEvent } = eventHelpers;
 
 const logAction = (action: ParticipantAction, tx: string) =>
   eventHelpers.logEvent(`${ACTION_TEXT[action]} ${tx}`, { eventType: 'act', action, tx });
-const sendToCoordinator = (type: MessageType, tx: string) =>
-  send<Message>(COORDINATOR_NODE_ID, { type, tx }, tx);
+const sendToCoordinator = (type: CommitMessageType, tx: string) =>
+  send<CommitMessage>(COORDINATOR_NODE_ID, { type, tx }, tx);
 const scheduleInquiry = (tx: string) => scheduleUncancelableTimer('inquire', INQUIRY_INTERVAL_US, tx);
 
 /** The write is instant, so every action that the audit sees is already durable. */
 function recordStatus(
   state: ParticipantState,
   tx: string,
-  status: Status,
+  status: ParticipantStatus,
   action: ParticipantAction,
 ): Result {
   const next = { ...state, [tx]: status };
   return [next, saveToDisk(next, 0), setStateLabel(status, tx), logAction(action, tx)];
 }
 
-const participant: Protocol<ParticipantState, Message, 'inquire', { readonly noRate: number }, Command> = {
+const participant: Protocol<
+  ParticipantState,
+  CommitMessage,
+  'inquire',
+  { readonly noRate: number },
+  CoordinatorCommand
+> = {
   start(_ctx, disk) {
     const state = (disk ?? {}) as ParticipantState;
     const inDoubt = Object.keys(state).filter((tx) => state[tx] === 'in doubt');

@@ -27,8 +27,8 @@ const SAMPLES_PER_RUN = 160;
 
 interface BulkheadServiceState {
   readonly service: BulkheadService;
-  readonly sliceUs: number;
-  readonly status: string;
+  readonly timeSliceUs: number;
+  readonly statusLabel: string;
 }
 
 export function createBulkheadProtocol(
@@ -36,11 +36,11 @@ export function createBulkheadProtocol(
 ): Protocol<BulkheadServiceState, never, 'timeSlice', BulkheadParams> {
   return {
     start(ctx) {
-      const sliceUs = Math.max(1000, Math.floor((ctx.params.simSeconds * 1e6) / SAMPLES_PER_RUN));
+      const timeSliceUs = Math.max(1000, Math.floor((ctx.params.simSeconds * 1e6) / SAMPLES_PER_RUN));
       return [
-        { service: new BulkheadService(ctx, rules), sliceUs, status: 'serving' },
+        { service: new BulkheadService(ctx, rules), timeSliceUs, statusLabel: 'serving' },
         setStateLabel('serving'),
-        setTimer('timeSlice', sliceUs),
+        setTimer('timeSlice', timeSliceUs),
       ];
     },
     onMessage: {},
@@ -49,7 +49,7 @@ export function createBulkheadProtocol(
         const service = state.service;
         service.advance(ctx.uptimeUs);
         service.auditor.checkPermitBalance(service.now, service.permitsInUse);
-        const perSecond = 1e6 / state.sliceUs;
+        const perSecond = 1e6 / state.timeSliceUs;
         const [catalogRejections, reportsRejections] = [
           service.sliceRejections[CATALOG_DEPENDENCY_INDEX],
           service.sliceRejections[REPORTS_DEPENDENCY_INDEX],
@@ -57,12 +57,12 @@ export function createBulkheadProtocol(
         // The threshold for entering a status is higher than the one for staying in it, so the timeline does
         // not flicker.
         const isRejectingCatalog =
-          catalogRejections * (state.status === 'rejecting' ? 20 : 5) >
+          catalogRejections * (state.statusLabel === 'rejecting' ? 20 : 5) >
           service.sliceArrivals[CATALOG_DEPENDENCY_INDEX];
         const isShedding =
-          (catalogRejections + reportsRejections) * (state.status === 'shedding' ? 50 : 15) >
+          (catalogRejections + reportsRejections) * (state.statusLabel === 'shedding' ? 50 : 15) >
           service.sliceArrivals[CATALOG_DEPENDENCY_INDEX];
-        const status = isRejectingCatalog ? 'rejecting' : isShedding ? 'shedding' : 'serving';
+        const statusLabel = isRejectingCatalog ? 'rejecting' : isShedding ? 'shedding' : 'serving';
         const effects: ProtocolEffect<never, 'timeSlice'>[] = [
           recordSample('catalog in use', service.countInFlight(CATALOG_DEPENDENCY_INDEX)),
           recordSample(
@@ -82,23 +82,24 @@ export function createBulkheadProtocol(
             ? [recordSample('waiting', service.countQueued(CATALOG_DEPENDENCY_INDEX))]
             : []),
         ];
-        if (status !== state.status) {
+        if (statusLabel !== state.statusLabel) {
           const rejectedCalls = reportsRejections > catalogRejections ? 'calls to reports' : 'some calls';
           effects.push(
-            status === 'shedding'
+            statusLabel === 'shedding'
               ? setStateLabel(`rejecting ${rejectedCalls}`)
-              : setStateLabel(status, status === 'rejecting' ? 'calls to catalog' : ''),
+              : setStateLabel(statusLabel, statusLabel === 'rejecting' ? 'calls to catalog' : ''),
           );
-          if (status === 'rejecting')
+          if (statusLabel === 'rejecting')
             effects.push(
               logEvent(
                 `starts rejecting calls to catalog; catalog holds ${service.countInFlight(CATALOG_DEPENDENCY_INDEX)} permits and reports holds ${service.countInFlight(REPORTS_DEPENDENCY_INDEX)}`,
                 { eventType: 'start rejecting' },
               ),
             );
-          else if (state.status === 'rejecting') effects.push(addTraceNote('accepts calls to catalog again'));
+          else if (state.statusLabel === 'rejecting')
+            effects.push(addTraceNote('accepts calls to catalog again'));
         }
-        return [{ ...state, status }, ...effects, setTimer('timeSlice', state.sliceUs)];
+        return [{ ...state, statusLabel }, ...effects, setTimer('timeSlice', state.timeSliceUs)];
       },
     },
   };

@@ -29,10 +29,10 @@ export const CORRECT_BULKHEAD_RULES: BulkheadRules = {
 };
 
 interface PermitPool {
-  readonly permits: number;
+  readonly permitCount: number;
   readonly queueCapacity: number;
-  inUse: number;
-  readonly waiting: BulkheadCallQueue;
+  permitsInUse: number;
+  readonly waitingCalls: BulkheadCallQueue;
 }
 
 /**
@@ -90,11 +90,11 @@ export class BulkheadService {
     this.inSystem = new TimeWeightedAverage(this.#warmupEndUs);
     this.auditor = new BulkheadAuditor(params);
     const isShared = params.pool === 'shared' || !rules.isolatesPools;
-    const createPool = (permits: number, queueCapacity: number): PermitPool => ({
-      permits,
+    const createPool = (permitCount: number, queueCapacity: number): PermitPool => ({
+      permitCount,
       queueCapacity,
-      inUse: 0,
-      waiting: new BulkheadCallQueue(),
+      permitsInUse: 0,
+      waitingCalls: new BulkheadCallQueue(),
     });
     const catalogPool = createPool(
       params.servers + (isShared ? params.otherServers : 0),
@@ -131,7 +131,7 @@ export class BulkheadService {
     return this.auditor.countInFlight(dependency);
   }
   countQueued(dependency: BulkheadDependencyIndex): number {
-    return this.#pools[dependency].waiting.size;
+    return this.#pools[dependency].waitingCalls.size;
   }
 
   /**
@@ -171,14 +171,14 @@ export class BulkheadService {
       else this.otherOffered++;
     }
     const pool = this.#pools[dependency];
-    if (pool.inUse < pool.permits) {
+    if (pool.permitsInUse < pool.permitCount) {
       if (isCatalog) this.#adjustCallsInSystem(1);
       if (isCatalog && isMeasured) this.queueWait.add(0);
       this.#startCall(pool, now, id, serviceUs, dependency, false);
-    } else if (pool.waiting.size < pool.queueCapacity || !this.#rules.boundsQueue) {
+    } else if (pool.waitingCalls.size < pool.queueCapacity || !this.#rules.boundsQueue) {
       if (isCatalog) this.#adjustCallsInSystem(1);
       if (isCatalog && isMeasured) this.queuedCalls++;
-      pool.waiting.push(now, id, serviceUs, dependency);
+      pool.waitingCalls.push(now, id, serviceUs, dependency);
       this.auditor.onQueued(now, dependency);
     } else {
       this.sliceRejections[dependency]++;
@@ -198,7 +198,7 @@ export class BulkheadService {
     dependency: BulkheadDependencyIndex,
     wasQueued: boolean,
   ): void {
-    pool.inUse++;
+    pool.permitsInUse++;
     this.auditor.onStarted(this.now, id, dependency, wasQueued);
     const slot = this.#freeSlots.pop() ?? this.#slotCount++;
     if (slot >= this.#arrivedAt.length) this.#grow();
@@ -227,18 +227,18 @@ export class BulkheadService {
         if (failed) this.failed++;
       }
     }
-    if (!failed || this.#rules.releasesPermitOnError) pool.inUse--;
-    while (pool.inUse < pool.permits && pool.waiting.size > 0) {
-      const i = pool.waiting.take(this.#rules.isFifo);
-      const arrivedAt = pool.waiting.getArrivalTime(i);
-      const nextDependency = pool.waiting.getDependency(i);
+    if (!failed || this.#rules.releasesPermitOnError) pool.permitsInUse--;
+    while (pool.permitsInUse < pool.permitCount && pool.waitingCalls.size > 0) {
+      const i = pool.waitingCalls.take(this.#rules.isFifo);
+      const arrivedAt = pool.waitingCalls.getArrivalTime(i);
+      const nextDependency = pool.waitingCalls.getDependency(i);
       if (nextDependency === CATALOG_DEPENDENCY_INDEX && arrivedAt >= this.#warmupEndUs)
         this.queueWait.add(at - arrivedAt);
       this.#startCall(
         pool,
         arrivedAt,
-        pool.waiting.getId(i),
-        pool.waiting.getServiceUs(i),
+        pool.waitingCalls.getId(i),
+        pool.waitingCalls.getServiceUs(i),
         nextDependency,
         true,
       );
@@ -253,7 +253,7 @@ export class BulkheadService {
 
   /** The size of the pool that `catalog` calls draw on. */
   get permits(): number {
-    return this.#pools[CATALOG_DEPENDENCY_INDEX].permits;
+    return this.#pools[CATALOG_DEPENDENCY_INDEX].permitCount;
   }
   get queueCapacity(): number {
     return this.#pools[CATALOG_DEPENDENCY_INDEX].queueCapacity;
@@ -262,7 +262,9 @@ export class BulkheadService {
   /** The number of permits that the pools count as acquired. */
   get permitsInUse(): number {
     const [catalogPool, reportsPool] = this.#pools;
-    return catalogPool === reportsPool ? catalogPool.inUse : catalogPool.inUse + reportsPool.inUse;
+    return catalogPool === reportsPool
+      ? catalogPool.permitsInUse
+      : catalogPool.permitsInUse + reportsPool.permitsInUse;
   }
 
   #grow(): void {

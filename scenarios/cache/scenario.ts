@@ -9,19 +9,19 @@ import { singleKeyVariant } from './single-key/scenario.ts';
 
 /** What the live simulator shows about each node. */
 const describeNode = describeNodesByRole<EvictionStates & SingleKeyStates>({
-  app: ({ reads }) => ({
+  app: ({ pendingReads }) => ({
     fields: {
-      'Reads in progress': reads.length,
-      'Waiting for the database': reads.filter(({ waitsFor }) => waitsFor === 'query').length,
+      'Reads in progress': pendingReads.length,
+      'Waiting for the database': pendingReads.filter(({ waitsFor }) => waitsFor === 'query').length,
     },
   }),
-  cache: ({ entry, lease }) => ({
-    fields: { 'Cached price': entry?.price ?? null, Expired: entry?.isExpired, Lease: lease },
+  cache: ({ entry, leaseToken }) => ({
+    fields: { 'Cached price': entry?.price ?? null, Expired: entry?.isExpired, Lease: leaseToken },
   }),
   database: ({ price, runningQueries }) => ({
     fields: { Price: price, 'Running queries': runningQueries },
   }),
-  writer: ({ op }) => ({ fields: { Writing: op !== undefined } }),
+  writer: ({ pendingOperationId }) => ({ fields: { Writing: pendingOperationId !== undefined } }),
   policies({ caches, hitRatios }) {
     const latest = hitRatios.at(-1);
     return {

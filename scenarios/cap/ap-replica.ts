@@ -50,7 +50,7 @@ export interface VectorClockedVersion {
 
 export interface ApReplicaState {
   /** The concurrent versions of each key. A key has more than one only when there is a conflict. */
-  readonly data: Readonly<Record<string, readonly VectorClockedVersion[]>>;
+  readonly versionsByKey: Readonly<Record<string, readonly VectorClockedVersion[]>>;
   readonly latestAttempts: LatestAttemptByClient;
 }
 
@@ -81,15 +81,15 @@ export function createApReplicaProtocol(
   rules: ApReplicaRules = AP_REPLICA_RULES,
 ): Protocol<ApReplicaState, ApReplicaMessage, 'sync', CapParams, 'Request' | 'Share'> {
   const broadcastData = (state: ApReplicaState, ctx: Context, label?: string) =>
-    broadcast<ApReplicaMessage>(ctx.peers, { type: 'Share', data: state.data }, label);
+    broadcast<ApReplicaMessage>(ctx.peers, { type: 'Share', data: state.versionsByKey }, label);
   // The jitter keeps replicas that start together from always synchronizing at the same moment.
   const scheduleSync = (ctx: Context) => setTimer('sync', ctx.randomInt(500, 1500) * ctx.params.sync);
   return {
     start(ctx, disk) {
-      const data = (disk as ApReplicaState['data'] | undefined) ?? {};
-      const effects: Effects = [setReplicaDataLabel('serving', formatData(data))];
+      const versionsByKey = (disk as ApReplicaState['versionsByKey'] | undefined) ?? {};
+      const effects: Effects = [setReplicaDataLabel('serving', formatData(versionsByKey))];
       if (rules.hasAntiEntropy) effects.push(scheduleSync(ctx));
-      return [{ data, latestAttempts: {} }, ...effects];
+      return [{ versionsByKey, latestAttempts: {} }, ...effects];
     },
     onMessage: {
       Request(state, message, from, ctx) {
@@ -97,7 +97,7 @@ export function createApReplicaProtocol(
         if (!latestAttempts) return [state];
         const deduplicatedState = { ...state, latestAttempts };
         if (!rules.canAnswerLocally) return [deduplicatedState, sendRejection(from, message, null)];
-        const versions = state.data[message.key] ?? [];
+        const versions = state.versionsByKey[message.key] ?? [];
         if (message.f === 'get')
           return [deduplicatedState, sendResponse(from, message.serial, toReadResult(versions))];
         const version: VectorClockedVersion = {
@@ -111,37 +111,37 @@ export function createApReplicaProtocol(
         };
         const next: ApReplicaState = {
           ...deduplicatedState,
-          data: { ...state.data, [message.key]: [version] },
+          versionsByKey: { ...state.versionsByKey, [message.key]: [version] },
         };
         return [
           next,
-          setReplicaDataLabel(...describeReplica(next.data)),
-          saveToDisk(next.data),
+          setReplicaDataLabel(...describeReplica(next.versionsByKey)),
+          saveToDisk(next.versionsByKey),
           sendResponse(from, message.serial, null),
           ...broadcastData(next, ctx, `${message.key}=${message.value}`),
         ];
       },
       Share(state, message, from, ctx) {
-        const data = { ...state.data };
+        const versionsByKey = { ...state.versionsByKey };
         let changed = false;
         for (const [key, remoteVersions] of Object.entries(message.data)) {
-          const localVersions = data[key] ?? [];
+          const localVersions = versionsByKey[key] ?? [];
           const merged = rules.resolveConflict(
             findLatestVersions([...localVersions, ...remoteVersions]),
             ctx.params.merge,
             remoteVersions,
           );
           if (areSameVersions(localVersions, merged)) continue;
-          data[key] = merged;
+          versionsByKey[key] = merged;
           changed = true;
         }
         if (!changed) return [state];
-        const next: ApReplicaState = { ...state, data };
+        const next: ApReplicaState = { ...state, versionsByKey };
         return [
           next,
-          setReplicaDataLabel(...describeReplica(data)),
-          ...reportConflicts(state.data, data, from),
-          saveToDisk(data),
+          setReplicaDataLabel(...describeReplica(versionsByKey)),
+          ...reportConflicts(state.versionsByKey, versionsByKey, from),
+          saveToDisk(versionsByKey),
         ];
       },
     },
@@ -199,8 +199,8 @@ const toReadResult = (versions: readonly VectorClockedVersion[]): OperationValue
       : versions.map((version) => version.value);
 
 function reportConflicts(
-  before: ApReplicaState['data'],
-  after: ApReplicaState['data'],
+  before: ApReplicaState['versionsByKey'],
+  after: ApReplicaState['versionsByKey'],
   from: string,
 ): Effects {
   const effects: Effects = [];
@@ -225,12 +225,12 @@ function reportConflicts(
   return effects;
 }
 
-const describeReplica = (data: ApReplicaState['data']): [string, string] => [
+const describeReplica = (data: ApReplicaState['versionsByKey']): [string, string] => [
   Object.values(data).some((versions) => versions.length > 1) ? 'siblings' : 'serving',
   formatData(data),
 ];
 
-const formatData = (data: ApReplicaState['data']): string =>
+const formatData = (data: ApReplicaState['versionsByKey']): string =>
   Object.entries(data)
     .map(([key, versions]) => `${key}=${versions.map((c) => c.value).join('|')}`)
     .join(' ');

@@ -56,20 +56,20 @@ const isNewerAbdVersion = (a: AbdVersion, b: AbdVersion): boolean =>
   a.count > b.count || (a.count === b.count && a.op > b.op);
 
 export interface CpReplicaState {
-  readonly data: Readonly<Record<string, AbdVersion>>;
-  readonly rounds: readonly AbdOperation[];
+  readonly versionsByKey: Readonly<Record<string, AbdVersion>>;
+  readonly activeOperations: readonly AbdOperation[];
   readonly latestAttempts: LatestAttemptByClient;
   /** Whether the last request that this replica coordinated failed to reach a majority. */
-  readonly isRefusing: boolean;
+  readonly isRefusingRequests: boolean;
 }
 
 /** A read or write that this replica is coordinating. */
 interface AbdOperation {
   readonly id: number;
-  readonly from: string;
+  readonly clientId: string;
   readonly request: OperationRequest;
   /** Whether the store phase has begun. From then on, a write that times out may still take effect. */
-  readonly isStoring: boolean;
+  readonly isInStorePhase: boolean;
   readonly newestVersion: AbdVersion;
   /** The replicas that have responded in the current phase, including the coordinator. */
   readonly responders: readonly string[];
@@ -92,8 +92,8 @@ export const CP_REPLICA_RULES: CpReplicaRules = {
   shouldReadFromQuorum: true,
 };
 
-type Timer = 'timeout';
-type Effects = ProtocolEffect<CpReplicaMessage, Timer>[];
+type CpReplicaTimer = 'timeout';
+type Effects = ProtocolEffect<CpReplicaMessage, CpReplicaTimer>[];
 type Transition = readonly [CpReplicaState, ...Effects];
 type Context = NodeContext<CapParams>;
 
@@ -102,7 +102,7 @@ export function createCpReplicaProtocol(
 ): Protocol<
   CpReplicaState,
   CpReplicaMessage,
-  Timer,
+  CpReplicaTimer,
   CapParams,
   'Request' | 'Query' | 'Version' | 'Store' | 'Stored'
 > {
@@ -120,7 +120,7 @@ export function createCpReplicaProtocol(
       : { count: round.newestVersion.count + 1, op: request.serial, value: request.value };
     const storeRound: AbdOperation = {
       ...round,
-      isStoring: true,
+      isInStorePhase: true,
       newestVersion: version,
       responders: [ctx.nodeId],
     };
@@ -138,39 +138,39 @@ export function createCpReplicaProtocol(
     hasMajority(round, ctx) ? finish(state, round, ctx) : [withRound(state, round)];
 
   const finish = (state: CpReplicaState, round: AbdOperation, _ctx: Context): Transition => {
-    const { request, from, newestVersion } = round;
+    const { request, clientId, newestVersion } = round;
     const effects: Effects = [
-      sendResponse(from, request.serial, request.f === 'get' ? newestVersion.value : null),
+      sendResponse(clientId, request.serial, request.f === 'get' ? newestVersion.value : null),
     ];
-    if (state.isRefusing)
+    if (state.isRefusingRequests)
       effects.push(
-        setReplicaDataLabel('serving', formatData(state.data)),
+        setReplicaDataLabel('serving', formatData(state.versionsByKey)),
         addTraceNote('can reach a majority again'),
       );
-    return [{ ...withoutRound(state, round.id), isRefusing: false }, ...effects];
+    return [{ ...withoutRound(state, round.id), isRefusingRequests: false }, ...effects];
   };
 
   return {
     start(_ctx, disk) {
-      const data = (disk as CpReplicaState['data'] | undefined) ?? {};
+      const versionsByKey = (disk as CpReplicaState['versionsByKey'] | undefined) ?? {};
       return [
-        { data, rounds: [], latestAttempts: {}, isRefusing: false },
-        setReplicaDataLabel('serving', formatData(data)),
+        { versionsByKey, activeOperations: [], latestAttempts: {}, isRefusingRequests: false },
+        setReplicaDataLabel('serving', formatData(versionsByKey)),
       ];
     },
     onMessage: {
-      Request(state, message, from, ctx) {
-        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
+      Request(state, message, clientId, ctx) {
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, clientId, message);
         if (!latestAttempts) return [state];
         const deduplicatedState = { ...state, latestAttempts };
-        const best = state.data[message.key] ?? INITIAL_VERSION;
+        const best = state.versionsByKey[message.key] ?? INITIAL_VERSION;
         if (message.f === 'get' && !rules.shouldReadFromQuorum)
-          return [deduplicatedState, sendResponse(from, message.serial, best.value)];
+          return [deduplicatedState, sendResponse(clientId, message.serial, best.value)];
         const round: AbdOperation = {
           id: ctx.nextId(),
-          from,
+          clientId,
           request: message,
-          isStoring: false,
+          isInStorePhase: false,
           newestVersion: best,
           responders: [ctx.nodeId],
           isUnanimous: true,
@@ -192,12 +192,12 @@ export function createCpReplicaProtocol(
         send(from, {
           type: 'Version',
           round: message.round,
-          version: state.data[message.key] ?? INITIAL_VERSION,
+          version: state.versionsByKey[message.key] ?? INITIAL_VERSION,
         } as const),
       ],
       Version(state, message, from, ctx) {
-        const round = state.rounds.find((r) => r.id === message.round);
-        if (!round || round.isStoring || round.responders.includes(from)) return [state];
+        const round = state.activeOperations.find((r) => r.id === message.round);
+        if (!round || round.isInStorePhase || round.responders.includes(from)) return [state];
         const isSameVersion =
           message.version.count === round.newestVersion.count &&
           message.version.op === round.newestVersion.op;
@@ -219,32 +219,32 @@ export function createCpReplicaProtocol(
         return [
           next,
           ...effects,
-          saveToDisk(next.data),
+          saveToDisk(next.versionsByKey),
           send(from, { type: 'Stored', round: message.round } as const),
         ];
       },
       Stored(state, message, from, ctx) {
-        const round = state.rounds.find((r) => r.id === message.round);
-        if (!round?.isStoring || round.responders.includes(from)) return [state];
+        const round = state.activeOperations.find((r) => r.id === message.round);
+        if (!round?.isInStorePhase || round.responders.includes(from)) return [state];
         return advanceStorePhase(state, { ...round, responders: [...round.responders, from] }, ctx);
       },
     },
     onTimer: {
       timeout(state, _ctx, id) {
-        const round = state.rounds.find((r) => r.id === id);
+        const round = state.activeOperations.find((r) => r.id === id);
         if (!round) return [state];
-        const { request, from, isStoring } = round;
+        const { request, clientId, isInStorePhase } = round;
         // If no new version was stored, the operation definitely had no effect and can be refused.
-        const hasNoEffect = !isStoring || request.f === 'get';
+        const hasNoEffect = !isInStorePhase || request.f === 'get';
         const effects: Effects = [
-          hasNoEffect ? sendRejection(from, request, null) : sendUnknownOutcome(from, request),
+          hasNoEffect ? sendRejection(clientId, request, null) : sendUnknownOutcome(clientId, request),
         ];
-        if (!state.isRefusing)
+        if (!state.isRefusingRequests)
           effects.push(
-            setReplicaDataLabel('rejecting', formatData(state.data)),
+            setReplicaDataLabel('rejecting', formatData(state.versionsByKey)),
             addTraceNote('cannot reach a majority and rejects requests'),
           );
-        return [{ ...withoutRound(state, round.id), isRefusing: true }, ...effects];
+        return [{ ...withoutRound(state, round.id), isRefusingRequests: true }, ...effects];
       },
     },
   };
@@ -252,25 +252,26 @@ export function createCpReplicaProtocol(
 
 /** Keeps the version if it is newer, and syncs to disk either way so that no reply precedes durability. */
 function storeIfNewer(state: CpReplicaState, key: string, version: AbdVersion): Transition {
-  if (!isNewerAbdVersion(version, state.data[key] ?? INITIAL_VERSION)) return [state, saveToDisk(state.data)];
-  const data = { ...state.data, [key]: version };
+  if (!isNewerAbdVersion(version, state.versionsByKey[key] ?? INITIAL_VERSION))
+    return [state, saveToDisk(state.versionsByKey)];
+  const versionsByKey = { ...state.versionsByKey, [key]: version };
   return [
-    { ...state, data },
-    setReplicaDataLabel(state.isRefusing ? 'rejecting' : 'serving', formatData(data)),
-    saveToDisk(data),
+    { ...state, versionsByKey },
+    setReplicaDataLabel(state.isRefusingRequests ? 'rejecting' : 'serving', formatData(versionsByKey)),
+    saveToDisk(versionsByKey),
   ];
 }
 
 const withRound = (state: CpReplicaState, round: AbdOperation): CpReplicaState => ({
   ...state,
-  rounds: [...state.rounds.filter((r) => r.id !== round.id), round],
+  activeOperations: [...state.activeOperations.filter((r) => r.id !== round.id), round],
 });
 const withoutRound = (state: CpReplicaState, id: number): CpReplicaState => ({
   ...state,
-  rounds: state.rounds.filter((r) => r.id !== id),
+  activeOperations: state.activeOperations.filter((r) => r.id !== id),
 });
 
-const formatData = (data: CpReplicaState['data']): string =>
+const formatData = (data: CpReplicaState['versionsByKey']): string =>
   Object.entries(data)
     .map(([key, version]) => `${key}=${version.value}`)
     .join(' ');

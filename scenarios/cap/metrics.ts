@@ -70,7 +70,7 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
       writeTracker.onStateChange(change);
       if (role === 'client' || !after) return undefined;
       if (role === 'eventual')
-        for (const copies of Object.values(after.data))
+        for (const copies of Object.values(after.versionsByKey))
           if (copies.length > 1) values.siblings = Math.max(values.siblings ?? 0, copies.length);
       if (healedAt === undefined || values.converged_ms !== undefined) return undefined;
       const replicaContents = world

@@ -21,7 +21,7 @@ const linearizable: CorrectnessProperty<CapParams, CapStates> = {
 };
 
 interface TrackedRequest {
-  readonly f: string;
+  readonly operationName: string;
   readonly key: string;
   hasReachedReplica: boolean;
   isExempt: boolean;
@@ -47,7 +47,7 @@ const available: CorrectnessProperty<CapParams, CapStates> = {
           case 'invoke':
             clientByOp.set(event.op, event.process);
             requestByClient.set(event.process, {
-              f: event.f,
+              operationName: event.f,
               key: event.key,
               hasReachedReplica: false,
               isExempt: false,
@@ -76,7 +76,7 @@ const available: CorrectnessProperty<CapParams, CapStates> = {
             if (client !== undefined) requestByClient.delete(client);
             if (event.outcome === 'ok' || !request?.hasReachedReplica || request.isExempt) break;
             if (world.actors.some((a) => a.role !== 'client' && !world.isUp(a.id))) break;
-            return `${client}’s ${request.f === 'get' ? 'read of' : 'write to'} ${request.key} reached a live replica but ${event.outcome === 'fail' ? 'was rejected' : 'got no response'}`;
+            return `${client}’s ${request.operationName === 'get' ? 'read of' : 'write to'} ${request.key} reached a live replica but ${event.outcome === 'fail' ? 'was rejected' : 'got no response'}`;
           }
         }
         return undefined;
@@ -122,7 +122,7 @@ const converged: CorrectnessProperty<CapParams, CapStates> = {
 };
 
 export const formatCapReplicaData = (state: CpReplicaState | ApReplicaState): string =>
-  Object.entries(state.data)
+  Object.entries(state.versionsByKey)
     .map(
       ([key, versions]) =>
         `${key}=${Array.isArray(versions) ? versions.map((c: VectorClockedVersion) => c.value).join('|') : versions.value}`,
@@ -145,12 +145,12 @@ export class AcknowledgedWriteTracker {
 
   onStateChange({ role, before, after }: StateChange<CapStates>): void {
     if (role !== 'eventual' || !after) return;
-    for (const [key, versions] of Object.entries(after.data))
+    for (const [key, versions] of Object.entries(after.versionsByKey))
       for (const version of versions) {
         // A version first appears at the replica that accepted the write.
         if (this.#versions.has(version.op)) continue;
         this.#versions.set(version.op, version);
-        const previous = before?.data[key];
+        const previous = before?.versionsByKey[key];
         for (const old of previous ?? []) this.#replaced.add(old.op);
       }
   }
@@ -161,7 +161,7 @@ export class AcknowledgedWriteTracker {
   findLostWrites(world: LiveSimulationState<CapStates>): VectorClockedVersion[] {
     const storedVersions = world
       .listStates('eventual')
-      .flatMap(({ state }) => Object.values(state.data).flat());
+      .flatMap(({ state }) => Object.values(state.versionsByKey).flat());
     const accountedOps = new Set([...this.#replaced, ...storedVersions.map((version) => version.op)]);
     return [...this.#versions.values()].filter(
       (version) => this.#acknowledged.has(version.op) && !accountedOps.has(version.op),
@@ -213,7 +213,7 @@ const minorityRefuses = createSometimesProperty(
   'A replica that cannot reach a majority rejects requests.',
   () => ({
     changed: ({ role, node, after }) =>
-      role === 'quorum' && after?.isRefusing ? `${node} rejects requests` : undefined,
+      role === 'quorum' && after?.isRefusingRequests ? `${node} rejects requests` : undefined,
   }),
 );
 
@@ -221,7 +221,9 @@ const siblingsOccur = createSometimesProperty(
   'A replica stores concurrent versions of a key as siblings.',
   () => ({
     changed: ({ role, node, after }) =>
-      role === 'eventual' && after && Object.values(after.data).some((versions) => versions.length > 1)
+      role === 'eventual' &&
+      after &&
+      Object.values(after.versionsByKey).some((versions) => versions.length > 1)
         ? `${node} has siblings`
         : undefined,
   }),

@@ -45,17 +45,17 @@ export type CapStates = StatesByRole<typeof capRoles>;
 
 /** What the live simulator shows about each node. */
 export const describeNode = describeNodesByRole<CapStates>({
-  quorum: ({ data, rounds, isRefusing }) => ({
+  quorum: ({ versionsByKey, activeOperations, isRefusingRequests }) => ({
     fields: {
-      Data: listAssignments(data, ({ value, count }) => `${value} (version ${count})`),
-      'Waiting for a quorum': rounds.length,
-      'Rejecting requests': isRefusing,
+      Data: listAssignments(versionsByKey, ({ value, count }) => `${value} (version ${count})`),
+      'Waiting for a quorum': activeOperations.length,
+      'Rejecting requests': isRefusingRequests,
     },
   }),
-  eventual: ({ data }) => ({
+  eventual: ({ versionsByKey }) => ({
     fields: {
-      Data: listAssignments(data, (versions) => versions.map(({ value }) => value).join(' | ')),
-      'Keys with siblings': Object.keys(data).filter((key) => (data[key]?.length ?? 0) > 1),
+      Data: listAssignments(versionsByKey, (versions) => versions.map(({ value }) => value).join(' | ')),
+      'Keys with siblings': Object.keys(versionsByKey).filter((key) => (versionsByKey[key]?.length ?? 0) > 1),
     },
   }),
   client: describeRetryingClient,

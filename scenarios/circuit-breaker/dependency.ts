@@ -17,7 +17,7 @@ import type { CircuitBreakerMessage } from './protocol.ts';
 interface FlakyDependencyState {
   readonly isDegraded: boolean;
   readonly activeCalls: number;
-  readonly queue: readonly { readonly id: number; readonly from: string }[];
+  readonly queue: readonly { readonly id: number; readonly callerId: string }[];
 }
 
 export const flakyDependencyProtocol: Protocol<
@@ -35,10 +35,10 @@ export const flakyDependencyProtocol: Protocol<
       : []),
   ],
   onMessage: {
-    Call: (state, { id }, from, ctx) =>
+    Call: (state, { id }, callerId, ctx) =>
       state.activeCalls < ctx.params.servers
-        ? [{ ...state, activeCalls: state.activeCalls + 1 }, startCall(state, id, from, ctx)]
-        : [{ ...state, queue: [...state.queue, { id, from }] }],
+        ? [{ ...state, activeCalls: state.activeCalls + 1 }, startCall(state, id, callerId, ctx)]
+        : [{ ...state, queue: [...state.queue, { id, callerId }] }],
   },
   onTimer: {
     degrade(state, ctx) {
@@ -65,18 +65,18 @@ export const flakyDependencyProtocol: Protocol<
       ];
     },
     done(state, ctx, data) {
-      const { id, from, isDegraded } = data as { id: number; from: string; isDegraded: boolean };
+      const { id, callerId, isDegraded } = data as { id: number; callerId: string; isDegraded: boolean };
       const isClientError = ctx.random() < ctx.params.clientErrors;
       const failed = ctx.random() < ctx.params.degradedErrorRate && isDegraded;
       const [first, ...queue] = state.queue;
       const answer = send<CircuitBreakerMessage>(
-        from,
+        callerId,
         { type: 'Answer', id, result: failed ? 'failed' : isClientError ? 'wrong' : 'done' },
         failed ? 'error' : undefined,
       );
       return first === undefined
         ? [{ ...state, activeCalls: state.activeCalls - 1 }, answer]
-        : [{ ...state, queue }, answer, startCall(state, first.id, first.from, ctx)];
+        : [{ ...state, queue }, answer, startCall(state, first.id, first.callerId, ctx)];
     },
   },
 };
@@ -84,7 +84,7 @@ export const flakyDependencyProtocol: Protocol<
 const startCall = (
   state: FlakyDependencyState,
   id: number,
-  from: string,
+  callerId: string,
   ctx: Parameters<typeof flakyDependencyProtocol.start>[0],
 ) =>
   scheduleUncancelableTimer(
@@ -92,7 +92,7 @@ const startCall = (
     ctx.sampleUs(state.isDegraded ? ctx.params.degradedService : ctx.params.service),
     {
       id,
-      from,
+      callerId,
       isDegraded: state.isDegraded,
     },
   );

@@ -34,7 +34,7 @@ import type { CircuitBreakerParams } from './params.ts';
  */
 type CircuitBreakerState =
   | { readonly status: 'closed'; readonly window: readonly BreakerCallOutcome[] }
-  | { readonly status: 'open'; readonly until: number }
+  | { readonly status: 'open'; readonly openUntilUs: number }
   | {
       readonly status: 'half-open';
       readonly permittedCalls: number;
@@ -57,7 +57,7 @@ export interface BreakerCallerState {
    * Counts the breaker's state transitions, so that results of calls made in an earlier state can be ignored.
    */
   readonly generation: number;
-  readonly inFlight: Readonly<Record<number, { readonly at: number; readonly generation: number }>>;
+  readonly inFlight: Readonly<Record<number, { readonly sentAtUs: number; readonly generation: number }>>;
   readonly callCount: number;
   /** The number of outcomes recorded so far. When it grows, monitors read `lastOutcome`. */
   readonly outcomeCount: number;
@@ -66,7 +66,7 @@ export interface BreakerCallerState {
   /** The counts when the charts were last sampled, from which the rates are computed. */
   readonly countsAtLastSample: BreakerCallCounts;
   /** Draws the time until the next call in µs. The closure remembers its position in the arrival process. */
-  readonly drawGapUs: () => number | undefined;
+  readonly drawArrivalGapUs: () => number | undefined;
 }
 
 interface BreakerCallCounts {
@@ -80,8 +80,8 @@ interface BreakerCallCounts {
 
 /** The rules that a correct circuit breaker follows. Each mutant changes one of them. */
 export interface CircuitBreakerRules {
-  readonly halfOpens: boolean;
-  readonly waitsForMinimum: boolean;
+  readonly entersHalfOpen: boolean;
+  readonly waitsForMinimumCalls: boolean;
   readonly limitsProbes: boolean;
   readonly countsTimeouts: boolean;
   readonly rejectsWhileOpen: boolean;
@@ -89,8 +89,8 @@ export interface CircuitBreakerRules {
   readonly releasesIgnoredProbes: boolean;
 }
 export const CORRECT_BREAKER_RULES: CircuitBreakerRules = {
-  halfOpens: true,
-  waitsForMinimum: true,
+  entersHalfOpen: true,
+  waitsForMinimumCalls: true,
   limitsProbes: true,
   countsTimeouts: true,
   rejectsWhileOpen: true,
@@ -99,8 +99,8 @@ export const CORRECT_BREAKER_RULES: CircuitBreakerRules = {
 };
 
 const SAMPLE_INTERVAL_US = 150_000;
-type Timer = 'arrive' | 'timeout' | 'timeSlice';
-type Effects = ProtocolEffect<CircuitBreakerMessage, Timer>[];
+type BreakerCallerTimer = 'arrive' | 'timeout' | 'timeSlice';
+type Effects = ProtocolEffect<CircuitBreakerMessage, BreakerCallerTimer>[];
 type Context = NodeContext<CircuitBreakerParams>;
 
 /** Returns whether the failure rate or the slow-call rate of these calls has reached its threshold. */
@@ -115,9 +115,9 @@ export const hasReachedFailureOrSlowRate = (
 /** Creates the protocol of a web service that calls its dependency through a circuit breaker. */
 export function createBreakerCallerProtocol(
   rules: CircuitBreakerRules,
-): Protocol<BreakerCallerState, CircuitBreakerMessage, Timer, CircuitBreakerParams, 'Answer'> {
+): Protocol<BreakerCallerState, CircuitBreakerMessage, BreakerCallerTimer, CircuitBreakerParams, 'Answer'> {
   const scheduleNextCall = (state: BreakerCallerState): Effects => {
-    const gapUs = state.drawGapUs();
+    const gapUs = state.drawArrivalGapUs();
     return gapUs === undefined ? [] : [setTimer('arrive', gapUs)];
   };
 
@@ -161,7 +161,7 @@ export function createBreakerCallerProtocol(
     if (breaker.status === 'closed') {
       const window = [...breaker.window, outcome].slice(-params.window);
       const hasMinimumCalls =
-        window.length >= Math.min(params.minimumCalls, params.window) || !rules.waitsForMinimum;
+        window.length >= Math.min(params.minimumCalls, params.window) || !rules.waitsForMinimumCalls;
       if (!hasMinimumCalls || !hasReachedFailureOrSlowRate(window, params))
         return [{ ...recorded, breaker: { status: 'closed', window } }];
       return openBreaker(recorded, ctx, `opens the breaker because ${describeTripReason(window)}`);
@@ -190,7 +190,7 @@ export function createBreakerCallerProtocol(
     {
       ...state,
       generation: state.generation + 1,
-      breaker: { status: 'open', until: ctx.uptimeUs + ctx.params.openFor * 1000 },
+      breaker: { status: 'open', openUntilUs: ctx.uptimeUs + ctx.params.openFor * 1000 },
     },
     setStateLabel('open'),
     addTraceNote(reason),
@@ -205,7 +205,7 @@ export function createBreakerCallerProtocol(
     if (ctx.params.breaker === 'off' || breaker.status === 'closed') return [state, true];
     if (breaker.status === 'open') {
       if (!rules.rejectsWhileOpen) return [state, true];
-      if (ctx.uptimeUs < breaker.until || !rules.halfOpens) return [state, false];
+      if (ctx.uptimeUs < breaker.openUntilUs || !rules.entersHalfOpen) return [state, false];
       const halfOpen: BreakerCallerState = {
         ...state,
         generation: state.generation + 1,
@@ -238,7 +238,7 @@ export function createBreakerCallerProtocol(
   return {
     start(ctx) {
       // Arrivals use their own random stream so that every configuration sees the same calls.
-      const drawGapUs = ctx.params.arrivals.start(
+      const drawArrivalGapUs = ctx.params.arrivals.start(
         createRandomStream(ctx.randomInt(0, 2 ** 31 - 1), 'arrivals'),
       );
       const zeroCounts: BreakerCallCounts = { ok: 0, failed: 0, rejected: 0, clientErrors: 0, timedOut: 0 };
@@ -251,7 +251,7 @@ export function createBreakerCallerProtocol(
         lastOutcome: null,
         counts: zeroCounts,
         countsAtLastSample: zeroCounts,
-        drawGapUs,
+        drawArrivalGapUs,
       };
       return [
         state,
@@ -264,7 +264,7 @@ export function createBreakerCallerProtocol(
       Answer(state, { id, result }, _from, ctx) {
         const call = state.inFlight[id];
         if (!call) return [state];
-        const slow = ctx.uptimeUs - call.at >= ctx.params.slowCall * 1000;
+        const slow = ctx.uptimeUs - call.sentAtUs >= ctx.params.slowCall * 1000;
         if (result === 'wrong')
           return finishCall(
             state,
@@ -289,9 +289,9 @@ export function createBreakerCallerProtocol(
           const rejected: BreakerCallerState = { ...admitted, callCount: id, counts };
           if (!rules.countsRejections) return [rejected, ...effects, ...scheduleNextCall(state)];
           // This mutant counts a rejection as a failure, which keeps an open breaker open forever.
-          const until = ctx.uptimeUs + ctx.params.openFor * 1000;
+          const openUntilUs = ctx.uptimeUs + ctx.params.openFor * 1000;
           return [
-            { ...rejected, breaker: { status: 'open', until } },
+            { ...rejected, breaker: { status: 'open', openUntilUs } },
             ...effects,
             ...scheduleNextCall(state),
           ];
@@ -299,7 +299,10 @@ export function createBreakerCallerProtocol(
         const started: BreakerCallerState = {
           ...admitted,
           callCount: id,
-          inFlight: { ...admitted.inFlight, [id]: { at: ctx.uptimeUs, generation: admitted.generation } },
+          inFlight: {
+            ...admitted.inFlight,
+            [id]: { sentAtUs: ctx.uptimeUs, generation: admitted.generation },
+          },
         };
         if (ctx.params.bulkhead > 0 && Object.keys(state.inFlight).length >= ctx.params.bulkhead) {
           const [rejected, ...breakerEffects] = rejectAtBulkhead(started, id, ctx);

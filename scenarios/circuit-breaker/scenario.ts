@@ -122,13 +122,15 @@ export default defineScenario({
     'never-half-opens': {
       description: 'the breaker never goes half-open, so it stays open forever',
       breaks: 'closes after recovery',
-      roles: { caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, halfOpens: false }) },
+      roles: { caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, entersHalfOpen: false }) },
       preset: 'trip-and-recover',
     },
     'no-minimum': {
       description: 'the breaker evaluates the failure rate without waiting for the minimum number of calls',
       breaks: 'no premature opening',
-      roles: { caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, waitsForMinimum: false }) },
+      roles: {
+        caller: createBreakerCallerProtocol({ ...CORRECT_BREAKER_RULES, waitsForMinimumCalls: false }),
+      },
       preset: 'flapping',
     },
     'floods-when-half-open': {
@@ -266,7 +268,7 @@ function createMetricsCollector(params: CircuitBreakerParams): MetricsCollector<
       )
         recoveryUs = world.now - params.degradedUntil * 1000;
       for (const [id, call] of Object.entries(before.inFlight))
-        if (!(id in after.inFlight)) totalWaitUs += world.now - call.at;
+        if (!(id in after.inFlight)) totalWaitUs += world.now - call.sentAtUs;
       return undefined;
     },
     end(world) {

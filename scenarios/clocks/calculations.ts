@@ -6,7 +6,7 @@ import { type CausalEvent, HappensBeforeOracle } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { formatClockTimestamp } from './timestamps.ts';
 
-const happensBefore = (a: CausalEvent, b: CausalEvent) => (b.causalPast.get(a.node) ?? 0) >= a.index;
+const happensBefore = (a: CausalEvent, b: CausalEvent) => (b.causalPast.get(a.node) ?? 0) >= a.positionOnNode;
 const VECTOR_CLOCK_PREAMBLE = 'Vector clocks start at 0 and count every local event, send and receive.';
 
 /** Lists every event with those that happened before it, derived from the trace and not from timestamps. */

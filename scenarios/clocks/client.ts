@@ -21,29 +21,29 @@ import { type ClockTimestamp, formatClockTimestamp, isTimestampBefore } from './
 interface LwwClientState {
   readonly highestStamp: ClockTimestamp | null;
   /** The id of the operation in progress. */
-  readonly op: number | null;
+  readonly operationId: number | null;
   /** The most recently completed operation and the replica that answered it. */
-  readonly lastResponse: { readonly op: number; readonly by: string } | null;
+  readonly lastResponse: { readonly operationId: number; readonly replicaId: string } | null;
 }
 
 const REQUEST_TIMEOUT_US = 400_000;
 
-type Timer = 'next' | 'giveUp';
+type LwwClientTimer = 'next' | 'giveUp';
 
 export const lwwClientProtocol: Protocol<
   LwwClientState,
   LwwRegisterMessage,
-  Timer,
+  LwwClientTimer,
   ClocksParams,
   'Written' | 'Value'
 > = {
   start: (ctx) => [
-    { highestStamp: null, op: null, lastResponse: null },
+    { highestStamp: null, operationId: null, lastResponse: null },
     setTimer('next', ctx.sampleUs(ctx.params.think)),
   ],
   onMessage: {
     Written: (state, message, from, ctx) =>
-      state.op === message.op
+      state.operationId === message.op
         ? finishOperation(
             state,
             message.op,
@@ -54,7 +54,7 @@ export const lwwClientProtocol: Protocol<
           )
         : [state],
     Value(state, message, from, ctx) {
-      if (state.op !== message.op) return [state];
+      if (state.operationId !== message.op) return [state];
       const { version } = message;
       const text = version
         ? `${version.value} @${formatClockTimestamp(version.stamp, ctx.params.clock)}`
@@ -67,23 +67,23 @@ export const lwwClientProtocol: Protocol<
       if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * 1000) return [state];
       const replicas = ctx.nodesWithRole('replica');
       const to = pickRandomElement(ctx, replicas);
-      const op = ctx.nextId();
+      const operationId = ctx.nextId();
       const isRead = ctx.random() < ctx.params.reads;
       const request: LwwRegisterMessage = isRead
-        ? { type: 'Read', op }
-        : { type: 'Write', op, value: op, clientStamp: state.highestStamp };
+        ? { type: 'Read', op: operationId }
+        : { type: 'Write', op: operationId, value: operationId, clientStamp: state.highestStamp };
       return [
-        { ...state, op },
-        recordInvocation(op, isRead ? 'get' : 'put', 'x', isRead ? null : op),
-        send<LwwRegisterMessage>(to, request, isRead ? 'x?' : `x=${op}`),
-        setTimer<Timer>('giveUp', REQUEST_TIMEOUT_US),
+        { ...state, operationId },
+        recordInvocation(operationId, isRead ? 'get' : 'put', 'x', isRead ? null : operationId),
+        send<LwwRegisterMessage>(to, request, isRead ? 'x?' : `x=${operationId}`),
+        setTimer<LwwClientTimer>('giveUp', REQUEST_TIMEOUT_US),
       ];
     },
     giveUp(state, ctx) {
-      if (state.op === null) return [state];
+      if (state.operationId === null) return [state];
       return [
-        { ...state, op: null },
-        recordReturn(state.op, 'unknown'),
+        { ...state, operationId: null },
+        recordReturn(state.operationId, 'unknown'),
         setTimer('next', ctx.sampleUs(ctx.params.think)),
       ];
     },
@@ -92,22 +92,22 @@ export const lwwClientProtocol: Protocol<
 
 function finishOperation(
   state: LwwClientState,
-  op: number,
-  by: string,
+  operationId: number,
+  replicaId: string,
   stamp: ClockTimestamp | null,
   value: string | null,
   ctx: NodeContext<ClocksParams>,
-): HandlerResult<LwwClientState, LwwRegisterMessage, Timer> {
+): HandlerResult<LwwClientState, LwwRegisterMessage, LwwClientTimer> {
   const isNewer =
     stamp && (!state.highestStamp || isTimestampBefore(state.highestStamp, stamp, ctx.params.clock));
   return [
     {
       highestStamp: isNewer ? stamp : state.highestStamp,
-      op: null,
-      lastResponse: { op, by },
+      operationId: null,
+      lastResponse: { operationId, replicaId },
     },
-    recordReturn(op, 'ok', value),
-    cancelTimer<Timer>('giveUp'),
+    recordReturn(operationId, 'ok', value),
+    cancelTimer<LwwClientTimer>('giveUp'),
     setTimer('next', ctx.sampleUs(ctx.params.think)),
   ];
 }

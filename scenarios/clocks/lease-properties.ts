@@ -16,11 +16,13 @@ export const singleLeaseHolderProperty: CorrectnessProperty<ClocksParams, Clocks
     changed(latestGrant: { grant: number; to: string }, { role, node, before, after }) {
       if (!after) return latestGrant;
       if (role === 'lock')
-        return after.grant > latestGrant.grant ? { grant: after.grant, to: after.holder ?? '' } : latestGrant;
+        return after.latestGrantNumber > latestGrant.grant
+          ? { grant: after.latestGrantNumber, to: after.holder ?? '' }
+          : latestGrant;
       if (role !== 'holder' || !after.lastTask) return latestGrant;
       const isNewWork = before?.lastTask !== after.lastTask;
-      return isNewWork && after.lastTask.grant < latestGrant.grant
-        ? `${node} is still working under lease #${after.lastTask.grant} after #${latestGrant.grant} was granted to ${latestGrant.to}`
+      return isNewWork && after.lastTask.grantNumber < latestGrant.grant
+        ? `${node} is still working under lease #${after.lastTask.grantNumber} after #${latestGrant.grant} was granted to ${latestGrant.to}`
         : latestGrant;
     },
   }),
@@ -71,12 +73,13 @@ export const ntpErrorBoundProperty: CorrectnessProperty<ClocksParams, ClocksStat
         if (role !== 'holder' || !after?.lastMeasurement) return undefined;
         if (before?.lastMeasurement === after.lastMeasurement) return undefined;
         clocks ??= new WallClockReconstructor(listNonClientNodes(world));
-        const { offset, roundTrip, correction } = after.lastMeasurement;
-        const trueOffset = clocks.read('ntp', world.now) - (clocks.read(node, world.now) + correction);
-        const error = Math.abs(offset - trueOffset);
+        const { offsetUs, roundTripUs, activeCorrectionUs } = after.lastMeasurement;
+        const trueOffset =
+          clocks.read('ntp', world.now) - (clocks.read(node, world.now) + activeCorrectionUs);
+        const error = Math.abs(offsetUs - trueOffset);
         // The slack allows for rounding to whole microseconds and for drift while the response is in flight.
-        return error > roundTrip / 2 + 2 + roundTrip / 1000
-          ? `${node} measures an offset of ${formatUsAsMs(offset)} with a round trip of ${formatUsAsMs(roundTrip)}, but the real offset is ${formatUsAsMs(trueOffset)}`
+        return error > roundTripUs / 2 + 2 + roundTripUs / 1000
+          ? `${node} measures an offset of ${formatUsAsMs(offsetUs)} with a round trip of ${formatUsAsMs(roundTripUs)}, but the real offset is ${formatUsAsMs(trueOffset)}`
           : undefined;
       },
     };

@@ -55,7 +55,7 @@ export const ntpServerProtocol: Protocol<null, ClocksLeaseMessage, never, Clocks
 
 interface LeaseServerState {
   /** The number of the latest grant, starting at 1. */
-  readonly grant: number;
+  readonly latestGrantNumber: number;
   readonly holder: string | null;
 }
 
@@ -68,15 +68,15 @@ export const leaseServerProtocol: Protocol<
   'Acquire'
 > = {
   start(ctx, disk) {
-    const state = (disk as LeaseServerState | undefined) ?? { grant: 0, holder: null };
+    const state = (disk as LeaseServerState | undefined) ?? { latestGrantNumber: 0, holder: null };
     if (!state.holder) return [state, setStateLabel('free')];
     // The server cannot know how long it was down, so it assumes that the lease has only just begun.
     return [
       state,
       setStateLabel(
         'lease granted',
-        `${state.holder} #${state.grant}`,
-        toEventData({ eventType: 'grant', to: state.holder, grant: state.grant }),
+        `${state.holder} #${state.latestGrantNumber}`,
+        toEventData({ eventType: 'grant', to: state.holder, grant: state.latestGrantNumber }),
       ),
       setTimer('leaseExpiry', ctx.params.lease * 1000),
     ];
@@ -85,22 +85,22 @@ export const leaseServerProtocol: Protocol<
     Acquire(state, message, from, ctx) {
       if (state.holder)
         return [state, send(from, { type: 'Busy', requestId: message.requestId } as const, 'busy')];
-      const grant = state.grant + 1;
+      const latestGrantNumber = state.latestGrantNumber + 1;
       const durationUs = ctx.params.lease * 1000;
-      const next: LeaseServerState = { ...state, grant, holder: from };
+      const next: LeaseServerState = { ...state, latestGrantNumber, holder: from };
       return [
         next,
         setTimer('leaseExpiry', durationUs),
         saveToDisk(next),
         setStateLabel(
           'lease granted',
-          `${from} #${grant}`,
-          toEventData({ eventType: 'grant', to: from, grant }),
+          `${from} #${latestGrantNumber}`,
+          toEventData({ eventType: 'grant', to: from, grant: latestGrantNumber }),
         ),
         send(
           from,
-          { type: 'Granted', requestId: message.requestId, grant, durationUs } as const,
-          `#${grant}`,
+          { type: 'Granted', requestId: message.requestId, grant: latestGrantNumber, durationUs } as const,
+          `#${latestGrantNumber}`,
         ),
       ];
     },
@@ -112,7 +112,7 @@ export const leaseServerProtocol: Protocol<
         next,
         saveToDisk(next),
         setStateLabel('free'),
-        addTraceNote(`expires ${state.holder}’s lease #${state.grant}`),
+        addTraceNote(`expires ${state.holder}’s lease #${state.latestGrantNumber}`),
       ];
     },
   },
@@ -121,7 +121,7 @@ export const leaseServerProtocol: Protocol<
 interface LeaseHolderState {
   readonly correction: NtpCorrection;
   /** The wall-clock time (t0, in µs) at which the outstanding NTP poll was sent. */
-  readonly pollSentAt: number | null;
+  readonly pollSentAtUs: number | null;
   readonly lastMeasurement: NtpMeasurement | null;
   /** The outstanding lease request, with both clock readings at the time it was sent. */
   readonly pendingRequest: {
@@ -131,7 +131,7 @@ interface LeaseHolderState {
   } | null;
   /** The lease that this node believes it holds, with its start time on both clocks. */
   readonly lease: {
-    readonly grant: number;
+    readonly grantNumber: number;
     readonly wallUs: number;
     readonly monotonicUs: number;
     readonly durationUs: number;
@@ -143,7 +143,7 @@ interface LeaseHolderState {
     readonly monotonicUs: number;
   } | null;
   /** The last task that this node completed, and the grant under which it did so. */
-  readonly lastTask: { readonly taskId: number; readonly grant: number } | null;
+  readonly lastTask: { readonly taskId: number; readonly grantNumber: number } | null;
   /** The duration that this node measured for its last task. */
   readonly lastDuration: { readonly taskId: number; readonly durationUs: number } | null;
 }
@@ -151,7 +151,7 @@ interface LeaseHolderState {
 /** The protocol rules that a mutant can disable or replace. */
 export interface LeaseHolderRules {
   /** Whether the lease is counted from when it was requested, and not from when the grant arrived. */
-  readonly shouldCountFromRequest: boolean;
+  readonly shouldStartLeaseAtRequestTime: boolean;
   /** Whether the holder checks for lease expiry before each task. */
   readonly shouldCheckExpiry: boolean;
   /** Whether tasks are timed with the clock that the `timer` parameter selects. */
@@ -160,21 +160,27 @@ export interface LeaseHolderRules {
 }
 
 export const LEASE_HOLDER_RULES: LeaseHolderRules = {
-  shouldCountFromRequest: true,
+  shouldStartLeaseAtRequestTime: true,
   shouldCheckExpiry: true,
   shouldUseConfiguredClock: true,
   computeOffset: computeNtpOffset,
 };
 
-type Timer = 'acquire' | 'work' | 'checkLeaseExpiry' | 'poll';
-type Transition = HandlerResult<LeaseHolderState, ClocksLeaseMessage, Timer>;
-type Effects = ProtocolEffect<ClocksLeaseMessage, Timer>[];
+type LeaseHolderTimer = 'acquire' | 'work' | 'checkLeaseExpiry' | 'poll';
+type Transition = HandlerResult<LeaseHolderState, ClocksLeaseMessage, LeaseHolderTimer>;
+type Effects = ProtocolEffect<ClocksLeaseMessage, LeaseHolderTimer>[];
 
 const RETRY_DELAY_US = 45_000;
 
 export function createLeaseHolderProtocol(
   rules: LeaseHolderRules = LEASE_HOLDER_RULES,
-): Protocol<LeaseHolderState, ClocksLeaseMessage, Timer, ClocksParams, 'Granted' | 'Busy' | 'Time'> {
+): Protocol<
+  LeaseHolderState,
+  ClocksLeaseMessage,
+  LeaseHolderTimer,
+  ClocksParams,
+  'Granted' | 'Busy' | 'Time'
+> {
   const readClocks = (state: LeaseHolderState, ctx: NodeContext<ClocksParams>) => ({
     wallUs: readCorrectedClockUs(state.correction, ctx),
     monotonicUs: ctx.uptimeUs,
@@ -191,7 +197,7 @@ export function createLeaseHolderProtocol(
   const releaseLease = (state: LeaseHolderState): Transition => [
     { ...state, lease: null, currentTask: null },
     setStateLabel('waiting'),
-    ...(state.lease ? [addTraceNote(`considers lease #${state.lease.grant} expired`)] : []),
+    ...(state.lease ? [addTraceNote(`considers lease #${state.lease.grantNumber} expired`)] : []),
     setTimer('acquire', RETRY_DELAY_US),
   ];
   const startTask = (state: LeaseHolderState, ctx: NodeContext<ClocksParams>): Transition => {
@@ -208,7 +214,7 @@ export function createLeaseHolderProtocol(
     start: (ctx) => [
       {
         correction: NO_NTP_CORRECTION,
-        pollSentAt: null,
+        pollSentAtUs: null,
         lastMeasurement: null,
         pendingRequest: null,
         lease: null,
@@ -223,10 +229,10 @@ export function createLeaseHolderProtocol(
     onMessage: {
       Granted(state, message, _from, ctx) {
         if (state.pendingRequest?.requestId !== message.requestId) return [state];
-        const since = rules.shouldCountFromRequest
+        const since = rules.shouldStartLeaseAtRequestTime
           ? { wallUs: state.pendingRequest.wallUs, monotonicUs: state.pendingRequest.monotonicUs }
           : readClocks(state, ctx);
-        const lease = { grant: message.grant, durationUs: message.durationUs, ...since };
+        const lease = { grantNumber: message.grant, durationUs: message.durationUs, ...since };
         const [next, ...effects] = startTask({ ...state, pendingRequest: null, lease }, ctx);
         const remainingUs = getRemainingLeaseUs(next, ctx);
         if (remainingUs <= 0) return releaseLease({ ...state, pendingRequest: null });
@@ -247,30 +253,30 @@ export function createLeaseHolderProtocol(
           ? [{ ...state, pendingRequest: null }, setTimer('acquire', RETRY_DELAY_US)]
           : [state],
       Time(state, message, _from, ctx) {
-        if (state.pollSentAt !== message.t0) return [state];
+        if (state.pollSentAtUs !== message.t0) return [state];
         const t3 = readClocks(state, ctx).wallUs;
-        const offset = rules.computeOffset(message.t0, message.t1, message.t2, t3);
-        const roundTrip = t3 - message.t0 - (message.t2 - message.t1);
-        const { next, isStep } = applyNtpOffset(state.correction, offset, ctx);
-        const measured: NtpMeasurement = { offset, roundTrip, correction: t3 - ctx.clockUs };
+        const offsetUs = rules.computeOffset(message.t0, message.t1, message.t2, t3);
+        const roundTripUs = t3 - message.t0 - (message.t2 - message.t1);
+        const { next, isStep } = applyNtpOffset(state.correction, offsetUs, ctx);
+        const measured: NtpMeasurement = { offsetUs, roundTripUs, activeCorrectionUs: t3 - ctx.clockUs };
         const effects: Effects = [];
         if (isStep) {
-          const offsetText = formatUsAsMs(Math.abs(offset));
+          const offsetText = formatUsAsMs(Math.abs(offsetUs));
           effects.push(
             addTraceNote(
-              `learns from NTP that it is ${offsetText} ${offset < 0 ? 'ahead' : 'behind'} and steps its wall clock`,
+              `learns from NTP that it is ${offsetText} ${offsetUs < 0 ? 'ahead' : 'behind'} and steps its wall clock`,
             ),
           );
           if (state.lease)
             effects.push(
               setStateLabel(
                 'holds the lease',
-                `#${state.lease.grant}, ${offset < 0 ? '−' : '+'}${offsetText}`,
-                toEventData({ eventType: 'hold lease', grant: state.lease.grant }),
+                `#${state.lease.grantNumber}, ${offsetUs < 0 ? '−' : '+'}${offsetText}`,
+                toEventData({ eventType: 'hold lease', grant: state.lease.grantNumber }),
               ),
             );
         }
-        return [{ ...state, pollSentAt: null, lastMeasurement: measured, correction: next }, ...effects];
+        return [{ ...state, pollSentAtUs: null, lastMeasurement: measured, correction: next }, ...effects];
       },
     },
     onTimer: {
@@ -307,7 +313,7 @@ export function createLeaseHolderProtocol(
         }
         const recordedState: LeaseHolderState = {
           ...finishedState,
-          lastTask: { taskId: currentTask.taskId, grant: lease.grant },
+          lastTask: { taskId: currentTask.taskId, grantNumber: lease.grantNumber },
         };
         const [next, ...effects] = startTask(recordedState, ctx);
         return [next, ...notes, ...effects];
@@ -322,7 +328,7 @@ export function createLeaseHolderProtocol(
         if (isSettling(ctx)) return [state];
         const t0 = readClocks(state, ctx).wallUs;
         return [
-          { ...state, pollSentAt: t0 },
+          { ...state, pollSentAtUs: t0 },
           send<ClocksLeaseMessage>('ntp', { type: 'Poll', t0 }, 'poll'),
           setTimer('poll', ctx.params.poll * 1000),
         ];

@@ -92,7 +92,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
         add('events', 1);
         for (const [node, count] of current.causalPast) {
           const predecessor =
-            oracle.history.get(node)?.[(node === current.node ? current.index - 1 : count) - 1];
+            oracle.history.get(node)?.[(node === current.node ? current.positionOnNode - 1 : count) - 1];
           if (!predecessor || isTimestampBefore(predecessor.stamp, current.stamp, params.clock)) continue;
           add('inversions', 1);
           break;
@@ -118,11 +118,11 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
         if (after.lastCommitWaitUs === previousWaitUs || after.lastCommitWaitUs === 0) return undefined;
         commitWaits.sum += after.lastCommitWaitUs;
         commitWaits.n++;
-      } else if (role === 'lock' && after.grant > grant.n) {
-        grant = { n: after.grant, at: world.now };
-        values.grants = after.grant;
+      } else if (role === 'lock' && after.latestGrantNumber > grant.n) {
+        grant = { n: after.latestGrantNumber, at: world.now };
+        values.grants = after.latestGrantNumber;
       } else if (role === 'holder') {
-        if (after.lastTask && after.lastTask !== before?.lastTask && after.lastTask.grant < grant.n)
+        if (after.lastTask && after.lastTask !== before?.lastTask && after.lastTask.grantNumber < grant.n)
           recordMax('overlap_ms', (world.now - grant.at) / 1000);
         const start = taskByNode.get(node);
         if (

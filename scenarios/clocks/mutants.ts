@@ -190,7 +190,7 @@ export const clocksMutants: Readonly<Record<string, ClocksMutant>> = {
   'times-lease-from-grant': {
     description: 'a holder times its lease from when the grant arrived instead of when it sent the request',
     breaks: 'one lease holder at a time',
-    roles: mutateHolder({ shouldCountFromRequest: false }),
+    roles: mutateHolder({ shouldStartLeaseAtRequestTime: false }),
     preset: 'ntp-step',
     settings: { timer: 'monotonic', margin: 0, think: 'uniform:1:4', latency: 'uniform:2:40' },
   },

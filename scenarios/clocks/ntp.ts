@@ -13,32 +13,33 @@ import type { ClocksParams } from './params.ts';
  */
 export interface NtpCorrection {
   /** The correction in effect right after the last adjustment. */
-  readonly startUs: number;
+  readonly initialOffsetUs: number;
   /** The correction that slewing will eventually reach. */
-  readonly targetUs: number;
+  readonly targetOffsetUs: number;
   /** The monotonic clock reading at the last adjustment. */
   readonly setAtUptimeUs: number;
 }
 
 export interface NtpMeasurement {
   /** How far the holder's clock is measured to be behind the server's, in µs. */
-  readonly offset: number;
+  readonly offsetUs: number;
   /** The round-trip delay, in µs. */
-  readonly roundTrip: number;
+  readonly roundTripUs: number;
   /** The correction that was in effect during the measurement, in µs. */
-  readonly correction: number;
+  readonly activeCorrectionUs: number;
 }
 
 /** The maximum rate at which NTP slews a clock: 500 ppm (RFC 5905, §11.3). */
 const MAX_SLEW_RATE = 500e-6;
 
-export const NO_NTP_CORRECTION: NtpCorrection = { startUs: 0, targetUs: 0, setAtUptimeUs: 0 };
+export const NO_NTP_CORRECTION: NtpCorrection = { initialOffsetUs: 0, targetOffsetUs: 0, setAtUptimeUs: 0 };
 
 /** Returns the correction to add to the hardware clock at the given uptime (in µs). */
 export function getNtpCorrectionUs(correction: NtpCorrection, uptime: number): number {
   const maxSlewUs = (uptime - correction.setAtUptimeUs) * MAX_SLEW_RATE;
   return Math.round(
-    correction.startUs + Math.min(maxSlewUs, Math.max(-maxSlewUs, correction.targetUs - correction.startUs)),
+    correction.initialOffsetUs +
+      Math.min(maxSlewUs, Math.max(-maxSlewUs, correction.targetOffsetUs - correction.initialOffsetUs)),
   );
 }
 
@@ -58,6 +59,13 @@ export function applyNtpOffset(
 ): { next: NtpCorrection; isStep: boolean } {
   const currentUs = getNtpCorrectionUs(correction, ctx.uptimeUs);
   const isStep = Math.abs(offset) > ctx.params.step * 1000;
-  const targetUs = currentUs + offset;
-  return { next: { startUs: isStep ? targetUs : currentUs, targetUs, setAtUptimeUs: ctx.uptimeUs }, isStep };
+  const targetOffsetUs = currentUs + offset;
+  return {
+    next: {
+      initialOffsetUs: isStep ? targetOffsetUs : currentUs,
+      targetOffsetUs,
+      setAtUptimeUs: ctx.uptimeUs,
+    },
+    isStep,
+  };
 }

@@ -11,8 +11,8 @@ export interface CausalEvent {
   readonly node: string;
   readonly kind: string;
   /** The position of this event among its node's events, starting at 1. */
-  readonly index: number;
-  readonly at: number;
+  readonly positionOnNode: number;
+  readonly atUs: number;
   readonly text: string;
   readonly stamp: ClockTimestamp;
   /**
@@ -102,12 +102,12 @@ export class HappensBeforeOracle {
     );
     const past = this.#getPast(node);
     for (const [other, count] of senderPast ?? []) past.set(other, Math.max(past.get(other) ?? 0, count));
-    const index = (past.get(node) ?? 0) + 1;
-    past.set(node, index);
+    const positionOnNode = (past.get(node) ?? 0) + 1;
+    past.set(node, positionOnNode);
     const predecessorCount = sum([...past.values()]) - 1;
     this.#orderedPairs += predecessorCount;
     this.#eventCount++;
-    const causalEvent = { node, kind, index, at, text, stamp, causalPast: new Map(past) };
+    const causalEvent = { node, kind, positionOnNode, atUs: at, text, stamp, causalPast: new Map(past) };
     const nodeEvents = this.history.get(node);
     if (nodeEvents) nodeEvents.push(causalEvent);
     else this.history.set(node, [causalEvent]);

@@ -51,7 +51,9 @@ const clockIsStepped = createSometimesProperty(
   isLeaseWorkload,
   () => ({
     changed: ({ role, node, after }) =>
-      role === 'holder' && after && after.correction.startUs !== 0 ? `${node} steps its clock` : undefined,
+      role === 'holder' && after && after.correction.initialOffsetUs !== 0
+        ? `${node} steps its clock`
+        : undefined,
   }),
 );
 

@@ -19,7 +19,7 @@ interface ReceiveEvent extends CausalEvent {
   /** The receiver's timestamp just before the message arrived. */
   readonly localStamp: ClockTimestamp;
   readonly remoteStamp: ClockTimestamp;
-  readonly from: string;
+  readonly senderId: string;
 }
 
 /** Returns all process events of a run, and the receive events with the timestamps that they merged. */
@@ -35,19 +35,19 @@ function collectEvents(run: SimulationRun<ClocksParams>): { all: CausalEvent[]; 
     const causalEvent = oracle.observe(event);
     if (!causalEvent) continue;
     all.push(causalEvent);
-    const previous = oracle.history.get(causalEvent.node)?.[causalEvent.index - 2];
+    const previous = oracle.history.get(causalEvent.node)?.[causalEvent.positionOnNode - 2];
     if (causalEvent.kind === RECEIVE_EVENT_LABEL && delivered?.to === causalEvent.node && previous)
       received.push({
         ...causalEvent,
         localStamp: previous.stamp,
         remoteStamp: requireDefined(matchEvent(delivered, 'timestamp'), 'the timestamp of a message').stamp,
-        from: delivered.from,
+        senderId: delivered.from,
       });
   }
   return { all, received };
 }
 
-interface Choice {
+interface AnswerChoice {
   readonly text: string;
   readonly isCorrect: boolean;
   readonly explanation: string;
@@ -56,7 +56,7 @@ interface Choice {
 /**
  * Removes duplicate choices, keeping the first, and sorts them so that the order does not reveal the answer.
  */
-function normalizeChoices(list: readonly Choice[]): readonly Choice[] {
+function normalizeChoices(list: readonly AnswerChoice[]): readonly AnswerChoice[] {
   const unique = list.filter((c, i) => list.findIndex((d) => d.text === c.text) === i);
   return unique.toSorted((a, b) => (a.text < b.text ? -1 : 1));
 }
@@ -75,8 +75,8 @@ const lamportReceiveQuestion: QuestionGenerator<ClocksParams> = {
     const localStamp = receipt.localStamp[0];
     const remoteStamp = receipt.remoteStamp[0];
     return {
-      until: receipt.at - 1,
-      prompt: `At ${formatUsAsMs(receipt.at)}, ${receipt.node}’s Lamport clock is ${localStamp}. A message with timestamp ${remoteStamp} arrives from ${receipt.from}. What timestamp does the receive event get?`,
+      until: receipt.atUs - 1,
+      prompt: `At ${formatUsAsMs(receipt.atUs)}, ${receipt.node}’s Lamport clock is ${localStamp}. A message with timestamp ${remoteStamp} arrives from ${receipt.senderId}. What timestamp does the receive event get?`,
       choices: normalizeChoices([
         {
           text: `${remoteStamp + 1}`,
@@ -113,7 +113,7 @@ const concurrentEventQuestion: QuestionGenerator<ClocksParams> = {
   generate(run, rng) {
     const { all } = collectEvents(run);
     const happensBefore = (a: CausalEvent, b: CausalEvent) =>
-      a !== b && (b.causalPast.get(a.node) ?? 0) >= a.index;
+      a !== b && (b.causalPast.get(a.node) ?? 0) >= a.positionOnNode;
     const candidates = all.flatMap((b) => {
       const concurrent = all.filter((a) => a !== b && !happensBefore(a, b) && !happensBefore(b, a));
       const related = all.filter((a) => a.node !== b.node && (happensBefore(a, b) || happensBefore(b, a)));
@@ -129,7 +129,7 @@ const concurrentEventQuestion: QuestionGenerator<ClocksParams> = {
       getElementOrThrow(candidate.related, -1),
     ];
     const describeEvent = (event: CausalEvent) => `${event.text} on ${event.node}`;
-    const lastEventAt = Math.max(...[b, right, ...wrong].map((event) => event.at));
+    const lastEventAt = Math.max(...[b, right, ...wrong].map((event) => event.atUs));
     if (lastEventAt >= run.durationUs) return undefined;
     return {
       until: lastEventAt,
@@ -162,19 +162,20 @@ const hybridReceiveQuestion: QuestionGenerator<ClocksParams> = {
   preset: 'hybrid',
   generate(run, rng) {
     const clocks = new WallClockReconstructor(run.actors.map((a) => a.id));
-    const wallClockMsByTime = new Map<CausalEvent['at'], number>();
+    const wallClockMsByTime = new Map<CausalEvent['atUs'], number>();
     const { received } = collectEvents(run);
     for (const event of [...run.events]) {
       if (event.kind === 'fault') clocks.observe(event.at, event);
       for (const r of received)
-        if (r.at === event.at) wallClockMsByTime.set(r.at, Math.floor(clocks.read(r.node, r.at) / 1000));
+        if (r.atUs === event.at)
+          wallClockMsByTime.set(r.atUs, Math.floor(clocks.read(r.node, r.atUs) / 1000));
     }
     const receipt = pickRandom(
       received.filter((r) => getElementOrThrow(r.stamp, 1) > 0),
       rng,
     );
     if (!receipt) return undefined;
-    const physicalTimeMs = getOrThrow(wallClockMsByTime, receipt.at);
+    const physicalTimeMs = getOrThrow(wallClockMsByTime, receipt.atUs);
     const local = { physicalTimeMs, nodeIndex: 0 };
     const formatHybrid = (stamp: ClockTimestamp) => formatClockTimestamp(stamp, 'hybrid');
     const [l = 0, c = 0] = receipt.stamp;
@@ -184,7 +185,7 @@ const hybridReceiveQuestion: QuestionGenerator<ClocksParams> = {
     )
       return undefined;
     return {
-      until: receipt.at - 1,
+      until: receipt.atUs - 1,
       prompt: `${receipt.node}’s last hybrid timestamp is ${formatHybrid(receipt.localStamp)}, written as l.c (time, then counter). Its wall clock reads ${physicalTimeMs} when a message with timestamp ${formatHybrid(receipt.remoteStamp)} arrives. What timestamp does the receive event get?`,
       choices: normalizeChoices([
         {

@@ -95,14 +95,14 @@ export function createLostWriteMonitor(
       if (event.kind !== 'return') return undefined;
       const write = writes.recordReturn(event);
       const client = write && world.getState('client', write.process);
-      if (!write || client?.lastResponse?.op !== write.op) return undefined;
-      const current = world.getState('replica', client.lastResponse.by)?.current;
+      if (!write || client?.lastResponse?.operationId !== write.op) return undefined;
+      const current = world.getState('replica', client.lastResponse.replicaId)?.currentVersion;
       if (!current) return undefined;
       const returnedAt = writes.returnTimeByOp.get(current.op);
       if (current.op === write.op || returnedAt === undefined || returnedAt >= write.invokedAt)
         return undefined;
       return onLostWrite(
-        `x=${write.op} was acknowledged at ${formatMs(event.at)} but then lost, because ${client.lastResponse.by} kept x=${current.op}, a write that had finished ${formatMs(write.invokedAt - returnedAt)} before this one started`,
+        `x=${write.op} was acknowledged at ${formatMs(event.at)} but then lost, because ${client.lastResponse.replicaId} kept x=${current.op}, a write that had finished ${formatMs(write.invokedAt - returnedAt)} before this one started`,
         write.op,
       );
     },
@@ -156,7 +156,9 @@ export const registerConvergenceProperty: CorrectnessProperty<ClocksParams, Cloc
         const since = stablePeriod.getStableSinceUs(world);
         if (since === undefined || world.now - Math.max(since, lastOperationAt) < requiredUs)
           return undefined;
-        const replicas = world.listStates('replica').map(({ id, state }) => ({ id, op: state.current?.op }));
+        const replicas = world
+          .listStates('replica')
+          .map(({ id, state }) => ({ id, op: state.currentVersion?.op }));
         const other = replicas.find((h) => h.op !== replicas[0]?.op);
         return other
           ? `${replicas[0]?.id} ends with x=${replicas[0]?.op}, but ${other.id} ends with x=${other.op}`

@@ -55,20 +55,20 @@ interface LwwVersion {
   readonly op: number;
 }
 
-interface PendingCommit {
+interface WriteInCommitWait {
   readonly version: LwwVersion;
-  readonly client: string;
-  readonly since: number;
+  readonly clientId: string;
+  readonly waitingSinceUs: number;
 }
 
 interface LwwReplicaState {
-  readonly current: LwwVersion | null;
+  readonly currentVersion: LwwVersion | null;
   /** The latest timestamp that this replica has issued or received. */
-  readonly stamp: ClockTimestamp;
+  readonly latestTimestamp: ClockTimestamp;
   /** The last write accepted from each client, so that a duplicated request is not applied twice. */
   readonly lastOpByClient: Readonly<Record<string, number>>;
   /** Writes that have a timestamp but are not yet acknowledged. A crash may safely lose them. */
-  readonly pendingCommits: readonly PendingCommit[];
+  readonly pendingCommits: readonly WriteInCommitWait[];
   /** How long the last commit waited, measured with the monotonic clock. */
   readonly lastCommitWaitUs: number;
 }
@@ -78,7 +78,7 @@ export interface LwwReplicaRules {
   readonly algorithm: ClockAlgorithm | undefined;
   /** Whether a replica advances its clock past the timestamp that the client has seen. */
   readonly shouldMergeClientStamp: boolean;
-  /** Returns whether `candidate` should replace `current`. */
+  /** Returns whether `candidate` should replace `currentVersion`. */
   isLater(candidate: LwwVersion, current: LwwVersion, clock: ClocksParams['clock']): boolean;
   /** Returns how much longer to wait until the timestamp has definitely passed. */
   getCommitWaitUs(stampMs: number, clockUs: number, uncertaintyUs: number): number;
@@ -108,9 +108,9 @@ export const LWW_REPLICA_RULES: LwwReplicaRules = {
   getCommitTimestampUs: (clockUs, uncertaintyUs) => clockUs + uncertaintyUs,
 };
 
-type Timer = 'sync' | 'commitWaitEnd';
-type Transition = HandlerResult<LwwReplicaState, LwwRegisterMessage, Timer>;
-type Effects = ProtocolEffect<LwwRegisterMessage, Timer>[];
+type LwwReplicaTimer = 'sync' | 'commitWaitEnd';
+type Transition = HandlerResult<LwwReplicaState, LwwRegisterMessage, LwwReplicaTimer>;
+type Effects = ProtocolEffect<LwwRegisterMessage, LwwReplicaTimer>[];
 
 export const WINNING_WRITE_LABEL = 'winning write';
 export const LOST_WRITE_LABEL = 'loses a write';
@@ -118,14 +118,18 @@ export const COMMIT_WAIT_LABEL = 'commit wait';
 
 export function createLwwReplicaProtocol(
   rules: LwwReplicaRules = LWW_REPLICA_RULES,
-): Protocol<LwwReplicaState, LwwRegisterMessage, Timer, ClocksParams, 'Write' | 'Read' | 'Share'> {
+): Protocol<LwwReplicaState, LwwRegisterMessage, LwwReplicaTimer, ClocksParams, 'Write' | 'Read' | 'Share'> {
   const formatStampLabel = (stamp: ClockTimestamp, ctx: NodeContext<ClocksParams>) =>
     `@${formatClockTimestamp(stamp, ctx.params.clock)}`;
   const formatVersion = (version: LwwVersion, ctx: NodeContext<ClocksParams>) =>
     `x=${version.value} ${formatStampLabel(version.stamp, ctx)}`;
   const broadcastVersion = (state: LwwReplicaState, ctx: NodeContext<ClocksParams>): Effects =>
-    state.current
-      ? broadcast(ctx.peers, { type: 'Share', version: state.current }, formatVersion(state.current, ctx))
+    state.currentVersion
+      ? broadcast(
+          ctx.peers,
+          { type: 'Share', version: state.currentVersion },
+          formatVersion(state.currentVersion, ctx),
+        )
       : [];
   const showStatus = (state: LwwReplicaState, ctx: NodeContext<ClocksParams>): Effects => {
     const first = state.pendingCommits[0];
@@ -136,8 +140,8 @@ export function createLwwReplicaProtocol(
           `x=${first.version.value} ${formatStampLabel(first.version.stamp, ctx)}`,
         ),
       ];
-    return state.current
-      ? [setStateLabel(WINNING_WRITE_LABEL, formatVersion(state.current, ctx))]
+    return state.currentVersion
+      ? [setStateLabel(WINNING_WRITE_LABEL, formatVersion(state.currentVersion, ctx))]
       : [setStateLabel('empty')];
   };
   const persist = (state: LwwReplicaState) => saveToDisk({ ...state, pendingCommits: [] });
@@ -150,13 +154,13 @@ export function createLwwReplicaProtocol(
     const { clock, uncertainty } = ctx.params;
     if (clock === 'truetime') {
       const latest = Math.ceil(rules.getCommitTimestampUs(ctx.clockUs, uncertainty * 1000) / 1000);
-      return [Math.max(latest, state.stamp[0] + 1)];
+      return [Math.max(latest, state.latestTimestamp[0] + 1)];
     }
     const algorithm = rules.algorithm ?? CLOCK_ALGORITHMS[clock];
     const mergedStamp =
       clientStamp && rules.shouldMergeClientStamp
-        ? algorithm.receive(state.stamp, clientStamp, getLocalClockInputs(ctx))
-        : state.stamp;
+        ? algorithm.receive(state.latestTimestamp, clientStamp, getLocalClockInputs(ctx))
+        : state.latestTimestamp;
     return algorithm.tick(mergedStamp, getLocalClockInputs(ctx));
   };
 
@@ -167,8 +171,8 @@ export function createLwwReplicaProtocol(
     client: string,
     ctx: NodeContext<ClocksParams>,
   ): Transition => {
-    const isWinner = !state.current || rules.isLater(version, state.current, ctx.params.clock);
-    const next: LwwReplicaState = { ...state, current: isWinner ? version : state.current };
+    const isWinner = !state.currentVersion || rules.isLater(version, state.currentVersion, ctx.params.clock);
+    const next: LwwReplicaState = { ...state, currentVersion: isWinner ? version : state.currentVersion };
     const reply = send<LwwRegisterMessage>(
       client,
       { type: 'Written', op: version.op, stamp: version.stamp },
@@ -177,7 +181,7 @@ export function createLwwReplicaProtocol(
     );
     if (isWinner)
       return [next, persist(next), ...showStatus(next, ctx), reply, ...broadcastVersion(next, ctx)];
-    const current = requireDefined(state.current, 'the version that won');
+    const current = requireDefined(state.currentVersion, 'the version that won');
     const lossNote = addTraceNote(
       `acknowledges ${formatVersion(version, ctx)} but keeps ${formatVersion(current, ctx)}, which has the later timestamp`,
     );
@@ -196,7 +200,7 @@ export function createLwwReplicaProtocol(
 
   const commitIfWaitIsOver = (state: LwwReplicaState, ctx: NodeContext<ClocksParams>): Transition => {
     const { uncertainty } = ctx.params;
-    const getRemainingWaitUs = (w: PendingCommit) =>
+    const getRemainingWaitUs = (w: WriteInCommitWait) =>
       rules.getCommitWaitUs(w.version.stamp[0], ctx.clockUs, uncertainty * 1000);
     const due = state.pendingCommits.find((w) => getRemainingWaitUs(w) <= 0);
     // The clock may have been set back in the meantime, in which case the wait continues.
@@ -209,9 +213,9 @@ export function createLwwReplicaProtocol(
     const remainingState: LwwReplicaState = {
       ...state,
       pendingCommits: state.pendingCommits.filter((w) => w !== due),
-      lastCommitWaitUs: ctx.uptimeUs - due.since,
+      lastCommitWaitUs: ctx.uptimeUs - due.waitingSinceUs,
     };
-    const [next, ...effects] = commit(remainingState, due.version, due.client, ctx);
+    const [next, ...effects] = commit(remainingState, due.version, due.clientId, ctx);
     return remainingState.pendingCommits.length > 0
       ? [next, ...effects, setTimer('commitWaitEnd', 1)]
       : [next, ...effects];
@@ -221,8 +225,8 @@ export function createLwwReplicaProtocol(
     start(ctx, disk) {
       const algorithm = rules.algorithm ?? CLOCK_ALGORITHMS[ctx.params.clock];
       const empty: LwwReplicaState = {
-        current: null,
-        stamp: algorithm.createInitial(ctx.peers.length + 1),
+        currentVersion: null,
+        latestTimestamp: algorithm.createInitial(ctx.peers.length + 1),
         lastOpByClient: {},
         pendingCommits: [],
         lastCommitWaitUs: 0,
@@ -233,16 +237,24 @@ export function createLwwReplicaProtocol(
     onMessage: {
       Write(state, message, from, ctx) {
         if ((state.lastOpByClient[from] ?? 0) >= message.op) return [state];
-        const stamp = assignTimestamp(state, message.clientStamp, ctx);
-        const version: LwwVersion = { value: message.value, stamp, replica: ctx.nodeId, op: message.op };
+        const latestTimestamp = assignTimestamp(state, message.clientStamp, ctx);
+        const version: LwwVersion = {
+          value: message.value,
+          stamp: latestTimestamp,
+          replica: ctx.nodeId,
+          op: message.op,
+        };
         const acceptedState: LwwReplicaState = {
           ...state,
-          stamp,
+          latestTimestamp,
           lastOpByClient: { ...state.lastOpByClient, [from]: message.op },
         };
         if (ctx.params.clock !== 'truetime' || !ctx.params.wait)
           return commit(acceptedState, version, from, ctx);
-        const pendingCommits = [...state.pendingCommits, { version, client: from, since: ctx.uptimeUs }];
+        const pendingCommits = [
+          ...state.pendingCommits,
+          { version, clientId: from, waitingSinceUs: ctx.uptimeUs },
+        ];
         const [next, ...effects] = commitIfWaitIsOver({ ...acceptedState, pendingCommits }, ctx);
         return [next, ...showStatus(next, ctx), ...effects];
       },
@@ -250,24 +262,24 @@ export function createLwwReplicaProtocol(
         state,
         send(
           from,
-          { type: 'Value', op: message.op, version: state.current } as const,
-          state.current ? formatVersion(state.current, ctx) : 'nothing',
+          { type: 'Value', op: message.op, version: state.currentVersion } as const,
+          state.currentVersion ? formatVersion(state.currentVersion, ctx) : 'nothing',
         ),
       ],
       Share(state, message, _from, ctx) {
         const { version } = message;
         const algorithm = rules.algorithm ?? CLOCK_ALGORITHMS[ctx.params.clock];
         const isLogicalClock = ctx.params.clock === 'lamport' || ctx.params.clock === 'hybrid';
-        const stamp = isLogicalClock
-          ? algorithm.receive(state.stamp, version.stamp, getLocalClockInputs(ctx))
-          : state.stamp;
-        const advancedState: LwwReplicaState = { ...state, stamp };
+        const latestTimestamp = isLogicalClock
+          ? algorithm.receive(state.latestTimestamp, version.stamp, getLocalClockInputs(ctx))
+          : state.latestTimestamp;
+        const advancedState: LwwReplicaState = { ...state, latestTimestamp };
         if (
-          state.current?.op === version.op ||
-          (state.current && !rules.isLater(version, state.current, ctx.params.clock))
+          state.currentVersion?.op === version.op ||
+          (state.currentVersion && !rules.isLater(version, state.currentVersion, ctx.params.clock))
         )
           return [advancedState, persist(advancedState)];
-        const next: LwwReplicaState = { ...advancedState, current: version };
+        const next: LwwReplicaState = { ...advancedState, currentVersion: version };
         return [next, persist(next), ...showStatus(next, ctx)];
       },
     },

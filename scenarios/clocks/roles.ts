@@ -24,27 +24,27 @@ export const describeNode = describeNodesByRole<ClocksStates, ClocksParams>({
   process: ({ stamp }, { clock }) => ({
     fields: { Timestamp: formatClockTimestamp(stamp, clock) },
   }),
-  replica: ({ current, stamp, pendingCommits }, { clock }) => ({
+  replica: ({ currentVersion, latestTimestamp, pendingCommits }, { clock }) => ({
     fields: {
-      Value: current?.value ?? null,
-      'Write timestamp': current && formatClockTimestamp(current.stamp, clock),
-      'Written at': current?.replica,
-      'Latest timestamp': formatClockTimestamp(stamp, clock),
+      Value: currentVersion?.value ?? null,
+      'Write timestamp': currentVersion && formatClockTimestamp(currentVersion.stamp, clock),
+      'Written at': currentVersion?.replica,
+      'Latest timestamp': formatClockTimestamp(latestTimestamp, clock),
       'In commit wait': pendingCommits.length || undefined,
     },
   }),
   client: ({ highestStamp }, { clock }) => ({
     fields: { 'Highest timestamp seen': highestStamp && formatClockTimestamp(highestStamp, clock) },
   }),
-  lock: ({ holder, grant }) => ({
-    fields: { 'Lease holder': holder, 'Leases granted': grant },
+  lock: ({ holder, latestGrantNumber }) => ({
+    fields: { 'Lease holder': holder, 'Leases granted': latestGrantNumber },
   }),
   holder: ({ lease, currentTask, lastMeasurement }) => ({
     fields: {
-      Lease: lease?.grant ?? null,
+      Lease: lease?.grantNumber ?? null,
       Working: currentTask !== null,
-      'Last NTP offset': lastMeasurement ? formatUsAsMs(lastMeasurement.offset) : undefined,
-      'NTP round trip': lastMeasurement ? formatUsAsMs(lastMeasurement.roundTrip) : undefined,
+      'Last NTP offset': lastMeasurement ? formatUsAsMs(lastMeasurement.offsetUs) : undefined,
+      'NTP round trip': lastMeasurement ? formatUsAsMs(lastMeasurement.roundTripUs) : undefined,
     },
   }),
 });

@@ -13,11 +13,11 @@ import type { ClocksStates } from './roles.ts';
 import { isTimestampBefore } from './timestamps.ts';
 
 const describeEvent = (event: CausalEvent) =>
-  `${event.node}’s event ${event.index} (timestamp ${event.text})`;
+  `${event.node}’s event ${event.positionOnNode} (timestamp ${event.text})`;
 /** Yields, for each node, the latest event that happened before the given event. */
 function* getCausalFrontier(event: CausalEvent, history: ReadonlyMap<string, readonly CausalEvent[]>) {
   for (const [node, count] of event.causalPast) {
-    const before = history.get(node)?.[(node === event.node ? event.index - 1 : count) - 1];
+    const before = history.get(node)?.[(node === event.node ? event.positionOnNode - 1 : count) - 1];
     if (before) yield before;
   }
 }
@@ -86,7 +86,7 @@ export const monotonicTimestampsProperty: CorrectnessProperty<ClocksParams, Cloc
   isGuaranteed: (params) => params.clock === 'hybrid',
   monitor: (params) =>
     createCausalMonitor((b, { history }) => {
-      const before = history.get(b.node)?.[b.index - 2];
+      const before = history.get(b.node)?.[b.positionOnNode - 2];
       return before && !isTimestampBefore(before.stamp, b.stamp, params.clock)
         ? `${b.node} issues timestamp ${b.text} after ${before.text}`
         : undefined;

@@ -36,10 +36,10 @@ import {
  */
 export interface SessionClientState {
   readonly progress: SessionWorkloadProgress;
-  readonly token: SessionToken;
+  readonly sessionToken: SessionToken;
   /** The index of the replica that the client currently talks to. */
   readonly replicaIndex: number;
-  readonly op: {
+  readonly activeOperation: {
     readonly id: number;
     readonly operation: PlannedSessionOperation;
     readonly value: OperationValue;
@@ -49,15 +49,15 @@ export interface SessionClientState {
 
 interface SessionToken {
   readonly lamportCounter: number;
-  readonly position: number;
+  readonly seenLogLength: number;
   readonly dependencies: DependencyVector;
-  /** The newest version of each key that the session has read; `writes` holds the same for its writes. */
-  readonly reads: Readonly<Record<string, LamportStamp>>;
-  readonly writes: Readonly<Record<string, LamportStamp>>;
+  /** The newest version of each key that the session has read; `writeStampByKey` holds the same for its writes. */
+  readonly readStampByKey: Readonly<Record<string, LamportStamp>>;
+  readonly writeStampByKey: Readonly<Record<string, LamportStamp>>;
 }
 
 type ClientMessage = SessionRequest | SessionResponse;
-type Timer = 'think' | 'responseTimeout';
+type SessionClientTimer = 'think' | 'responseTimeout';
 
 /** A get fails after it has tried every replica this many times. */
 const MAX_PASSES = 3;
@@ -75,7 +75,11 @@ function getMinimumStamp(
 ): LamportStamp {
   const { level } = ctx.params;
   const stampByKey =
-    level === 'read-your-writes' ? token.writes : level === 'monotonic-reads' ? token.reads : {};
+    level === 'read-your-writes'
+      ? token.writeStampByKey
+      : level === 'monotonic-reads'
+        ? token.readStampByKey
+        : {};
   return stampByKey[key] ?? ZERO_LAMPORT_STAMP;
 }
 
@@ -83,13 +87,13 @@ const pickNewerStamp = (a: LamportStamp | undefined, b: LamportStamp): LamportSt
   a && isLaterLamportStamp(a, b) ? a : b;
 
 function sendRequest(state: SessionClientState, ctx: NodeContext<ConsistencyParams>) {
-  const { id, operation, value } = requireDefined(state.op, 'the pending operation');
-  const { lamportCounter, position, dependencies } = state.token;
+  const { id, operation, value } = requireDefined(state.activeOperation, 'the pending operation');
+  const { lamportCounter, seenLogLength, dependencies } = state.sessionToken;
   const requirements: SessionCatchUpRequirements = {
     count: lamportCounter,
-    position,
+    position: seenLogLength,
     dependencies,
-    minStamp: getMinimumStamp(state.token, operation.key, ctx),
+    minStamp: getMinimumStamp(state.sessionToken, operation.key, ctx),
   };
   const to = getElementOrThrow(listReplicas(ctx), state.replicaIndex);
   return [
@@ -99,59 +103,68 @@ function sendRequest(state: SessionClientState, ctx: NodeContext<ConsistencyPara
       { type: 'Request', serial: id, ...operation, value, requirements },
       operation.f === 'put' ? `put ${operation.key}=${value}` : `get ${operation.key}`,
     ),
-    setTimer<Timer>('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
+    setTimer<SessionClientTimer>('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
   ] as const;
 }
 
 export const sessionClientProtocol: Protocol<
   SessionClientState,
   ClientMessage,
-  Timer,
+  SessionClientTimer,
   ConsistencyParams,
   'Answer'
 > = {
   start(ctx) {
     const state: SessionClientState = {
-      progress: { startedCount: 0, lastValueByKey: {}, writtenKeys: [], polls: 0 },
-      token: { lamportCounter: 0, position: 0, dependencies: {}, reads: {}, writes: {} },
+      progress: { startedCount: 0, lastValueByKey: {}, writtenKeys: [], consecutivePollCount: 0 },
+      sessionToken: {
+        lamportCounter: 0,
+        seenLogLength: 0,
+        dependencies: {},
+        readStampByKey: {},
+        writeStampByKey: {},
+      },
       replicaIndex: getSessionClientIndex(ctx) % listReplicas(ctx).length,
-      op: null,
+      activeOperation: null,
     };
     // A session that was interrupted by a crash does not resume.
     return ctx.uptimeUs > 0 ? [state] : [state, setTimer('think', ctx.sampleUs(ctx.params.think))];
   },
   onMessage: {
     Answer(state, message, _from, ctx) {
-      const { op, token, progress } = state;
-      if (op?.id !== message.serial) return [state];
-      const { f, key } = op.operation;
-      const stampByKey = f === 'put' ? token.writes : token.reads;
+      const { activeOperation, sessionToken, progress } = state;
+      if (activeOperation?.id !== message.serial) return [state];
+      const { f, key } = activeOperation.operation;
+      const stampByKey = f === 'put' ? sessionToken.writeStampByKey : sessionToken.readStampByKey;
       const updatedStamps = { ...stampByKey, [key]: pickNewerStamp(stampByKey[key], message.stamp) };
       const hasFoundValue = f === 'get' && message.value !== null && progress.lastValueByKey[key] == null;
       const replicaCount = listReplicas(ctx).length;
       return [
         {
           ...state,
-          op: null,
+          activeOperation: null,
           replicaIndex: doesClientSwitchReplicas(ctx.params, getSessionClientIndex(ctx))
             ? (state.replicaIndex + 1) % replicaCount
             : state.replicaIndex,
-          token: {
-            lamportCounter: Math.max(token.lamportCounter, message.stamp.count),
-            position: Math.max(token.position, message.observed.position ?? 0),
-            dependencies: mergeDependencyVectors(token.dependencies, message.observed.dependencies ?? {}),
-            reads: f === 'get' ? updatedStamps : token.reads,
-            writes: f === 'put' ? updatedStamps : token.writes,
+          sessionToken: {
+            lamportCounter: Math.max(sessionToken.lamportCounter, message.stamp.count),
+            seenLogLength: Math.max(sessionToken.seenLogLength, message.observed.position ?? 0),
+            dependencies: mergeDependencyVectors(
+              sessionToken.dependencies,
+              message.observed.dependencies ?? {},
+            ),
+            readStampByKey: f === 'get' ? updatedStamps : sessionToken.readStampByKey,
+            writeStampByKey: f === 'put' ? updatedStamps : sessionToken.writeStampByKey,
           },
           progress: {
             ...progress,
             lastValueByKey:
               f === 'get' ? { ...progress.lastValueByKey, [key]: message.value } : progress.lastValueByKey,
             writtenKeys: f === 'put' ? [...progress.writtenKeys, key] : progress.writtenKeys,
-            polls: f === 'put' || hasFoundValue ? 0 : progress.polls + 1,
+            consecutivePollCount: f === 'put' || hasFoundValue ? 0 : progress.consecutivePollCount + 1,
           },
         },
-        recordReturn(op.id, 'ok', f === 'get' ? message.value : null),
+        recordReturn(activeOperation.id, 'ok', f === 'get' ? message.value : null),
         cancelTimer('responseTimeout'),
         setTimer('think', ctx.sampleUs(ctx.params.think)),
       ];
@@ -165,31 +178,35 @@ export const sessionClientProtocol: Protocol<
       const value = operation.f === 'put' ? id : null;
       const progress = { ...state.progress, startedCount: state.progress.startedCount + 1 };
       const [nextState, ...effects] = sendRequest(
-        { ...state, progress, op: { id, operation, value, attempts: 1 } },
+        { ...state, progress, activeOperation: { id, operation, value, attempts: 1 } },
         ctx,
       );
       return [nextState, recordInvocation(id, operation.f, operation.key, value), ...effects];
     },
     responseTimeout(state, ctx) {
-      const { op } = state;
-      if (!op) return [state];
+      const { activeOperation } = state;
+      if (!activeOperation) return [state];
       const replicas = listReplicas(ctx);
       const silentReplica = getElementOrThrow(replicas, state.replicaIndex);
-      if (op.operation.f === 'put')
+      if (activeOperation.operation.f === 'put')
         return [
-          { ...state, op: null },
+          { ...state, activeOperation: null },
           addTraceNote(`times out on its put to ${silentReplica} and ends the session`),
-          recordReturn(op.id, 'unknown', null),
+          recordReturn(activeOperation.id, 'unknown', null),
         ];
       const replicaIndex = (state.replicaIndex + 1) % replicas.length;
-      if (op.attempts >= MAX_PASSES * replicas.length)
+      if (activeOperation.attempts >= MAX_PASSES * replicas.length)
         return [
-          { ...state, op: null, replicaIndex },
-          recordReturn(op.id, 'fail', null),
+          { ...state, activeOperation: null, replicaIndex },
+          recordReturn(activeOperation.id, 'fail', null),
           setTimer('think', ctx.sampleUs(ctx.params.think)),
         ];
       const [nextState, ...effects] = sendRequest(
-        { ...state, replicaIndex, op: { ...op, attempts: op.attempts + 1 } },
+        {
+          ...state,
+          replicaIndex,
+          activeOperation: { ...activeOperation, attempts: activeOperation.attempts + 1 },
+        },
         ctx,
       );
       const replica = getElementOrThrow(replicas, replicaIndex);

@@ -48,22 +48,22 @@ interface ReplicatedWrite {
 
 export interface LazyReplicaState {
   readonly kind: 'mailed';
-  readonly disk: Disk;
+  readonly disk: LazyReplicaDurableState;
   /** The key `n2 3` means that n2 has acknowledged this replica's third write. */
-  readonly acknowledged: Readonly<Record<string, true>>;
+  readonly acknowledgedWrites: Readonly<Record<string, true>>;
   readonly blockedRequests: readonly { readonly request: SessionRequest; readonly client: string }[];
 }
 
-interface Disk {
+interface LazyReplicaDurableState {
   readonly store: VersionedKeyValueStore;
   readonly lamportCounter: number;
   /** The highest sequence number applied from each replica. With level=causal there are no gaps below it. */
-  readonly applied: DependencyVector;
+  readonly appliedSeqByReplica: DependencyVector;
   readonly localWrites: readonly ReplicatedWrite[];
   /** Writes that are waiting for their dependencies. */
   readonly deferredWrites: readonly ReplicatedWrite[];
   /** The key `n2 3` means that the third write of n2 has arrived. */
-  readonly received: Readonly<Record<string, true>>;
+  readonly receivedWrites: Readonly<Record<string, true>>;
   /** The last put executed for each client, used to ignore duplicates. */
   readonly lastPutByClient: Readonly<Record<string, number>>;
 }
@@ -75,7 +75,7 @@ export interface LazyReplicaRules {
   /** Whether the version with the higher timestamp is kept, instead of the last to arrive. */
   readonly shouldCompareStamps: boolean;
   /** Whether a request waits until the replica has caught up with its session. */
-  readonly shouldWaitForSession: boolean;
+  readonly shouldWaitForSessionCatchUp: boolean;
   /** Whether unacknowledged writes are sent again. */
   readonly shouldRetransmit: boolean;
 }
@@ -83,21 +83,21 @@ export interface LazyReplicaRules {
 export const LAZY_REPLICA_RULES: LazyReplicaRules = {
   getDependencies: (applied) => applied,
   shouldCompareStamps: true,
-  shouldWaitForSession: true,
+  shouldWaitForSessionCatchUp: true,
   shouldRetransmit: true,
 };
 
-type Timer = 'sendUpdate' | 'retransmit';
-type Effects = ProtocolEffect<LazyReplicaMessage, Timer>[];
+type LazyReplicaTimer = 'sendUpdate' | 'retransmit';
+type Effects = ProtocolEffect<LazyReplicaMessage, LazyReplicaTimer>[];
 type Transition = readonly [LazyReplicaState, ...Effects];
 
-const EMPTY_DISK: Disk = {
+const EMPTY_DISK: LazyReplicaDurableState = {
   store: {},
   lamportCounter: 0,
-  applied: {},
+  appliedSeqByReplica: {},
   localWrites: [],
   deferredWrites: [],
-  received: {},
+  receivedWrites: {},
   lastPutByClient: {},
 };
 
@@ -105,7 +105,7 @@ const areDependenciesMet = (applied: DependencyVector, dependencies: DependencyV
   Object.entries(dependencies).every(([id, count]) => (applied[id] ?? 0) >= count);
 
 /** Shows the deferred writes if there are any, because they are more informative than the stored data. */
-const showStatus = (disk: Disk) =>
+const showStatus = (disk: LazyReplicaDurableState) =>
   disk.deferredWrites.length > 0
     ? setStateLabel('buffering', disk.deferredWrites.map(formatWrite).join(' '))
     : setStoreContentsLabel(disk.store);
@@ -114,8 +114,14 @@ const formatWrite = (write: ReplicatedWrite) => `${write.key}=${write.value}`;
 
 export function createLazyReplicaProtocol(
   rules: LazyReplicaRules = LAZY_REPLICA_RULES,
-): Protocol<LazyReplicaState, LazyReplicaMessage, Timer, ConsistencyParams, 'Request' | 'Update' | 'Got'> {
-  const applyWrite = (disk: Disk, write: ReplicatedWrite): Disk => {
+): Protocol<
+  LazyReplicaState,
+  LazyReplicaMessage,
+  LazyReplicaTimer,
+  ConsistencyParams,
+  'Request' | 'Update' | 'Got'
+> {
+  const applyWrite = (disk: LazyReplicaDurableState, write: ReplicatedWrite): LazyReplicaDurableState => {
     const current = disk.store[write.key] ?? UNWRITTEN_VERSION;
     const isNewer = !rules.shouldCompareStamps || isLaterLamportStamp(write.stamp, current.stamp);
     const version = { stamp: write.stamp, value: write.value };
@@ -123,14 +129,16 @@ export function createLazyReplicaProtocol(
       ...disk,
       store: isNewer ? { ...disk.store, [write.key]: version } : disk.store,
       lamportCounter: Math.max(disk.lamportCounter, write.stamp.count),
-      applied: mergeDependencyVectors(disk.applied, { [write.origin]: write.seq }),
+      appliedSeqByReplica: mergeDependencyVectors(disk.appliedSeqByReplica, { [write.origin]: write.seq }),
       deferredWrites: disk.deferredWrites.filter((w) => w !== write),
     };
   };
 
   /** Repeatedly applies deferred writes whose dependencies are met, until none is left. */
-  const applyReadyWrites = (disk: Disk): Disk => {
-    const readyWrite = disk.deferredWrites.find((w) => areDependenciesMet(disk.applied, w.dependencies));
+  const applyReadyWrites = (disk: LazyReplicaDurableState): LazyReplicaDurableState => {
+    const readyWrite = disk.deferredWrites.find((w) =>
+      areDependenciesMet(disk.appliedSeqByReplica, w.dependencies),
+    );
     return readyWrite ? applyReadyWrites(applyWrite(disk, readyWrite)) : disk;
   };
 
@@ -139,9 +147,9 @@ export function createLazyReplicaProtocol(
     request: SessionRequest,
     ctx: NodeContext<ConsistencyParams>,
   ): boolean => {
-    if (!rules.shouldWaitForSession) return true;
+    if (!rules.shouldWaitForSessionCatchUp) return true;
     if (ctx.params.level === 'causal')
-      return areDependenciesMet(state.disk.applied, request.requirements.dependencies);
+      return areDependenciesMet(state.disk.appliedSeqByReplica, request.requirements.dependencies);
     if (request.f === 'put') return true;
     return !isLaterLamportStamp(
       request.requirements.minStamp,
@@ -157,7 +165,7 @@ export function createLazyReplicaProtocol(
         serial: request.serial,
         value: request.f === 'get' ? value : null,
         stamp,
-        observed: { dependencies: state.disk.applied },
+        observed: { dependencies: state.disk.appliedSeqByReplica },
       }),
     ];
   };
@@ -177,9 +185,10 @@ export function createLazyReplicaProtocol(
       key: request.key,
       value: request.value,
       stamp: { count: Math.max(disk.lamportCounter, request.requirements.count) + 1, by: ctx.nodeId },
-      dependencies: ctx.params.level === 'causal' ? rules.getDependencies(disk.applied, ctx.nodeId) : {},
+      dependencies:
+        ctx.params.level === 'causal' ? rules.getDependencies(disk.appliedSeqByReplica, ctx.nodeId) : {},
     };
-    const updatedDisk: Disk = {
+    const updatedDisk: LazyReplicaDurableState = {
       ...applyWrite(disk, write),
       localWrites: [...disk.localWrites, write],
       lastPutByClient: { ...disk.lastPutByClient, [client]: request.serial },
@@ -190,7 +199,7 @@ export function createLazyReplicaProtocol(
       serial: request.serial,
       value: null,
       stamp: write.stamp,
-      observed: { dependencies: updatedDisk.applied },
+      observed: { dependencies: updatedDisk.appliedSeqByReplica },
     });
     return [
       next,
@@ -198,7 +207,7 @@ export function createLazyReplicaProtocol(
       saveToDisk(updatedDisk),
       reply,
       ...ctx.peers.map((peer) =>
-        scheduleUncancelableTimer<Timer>('sendUpdate', ctx.sampleUs(ctx.params.lag), {
+        scheduleUncancelableTimer<LazyReplicaTimer>('sendUpdate', ctx.sampleUs(ctx.params.lag), {
           peer,
           seq: write.seq,
         }),
@@ -228,7 +237,7 @@ export function createLazyReplicaProtocol(
 
   const sendUpdate = (state: LazyReplicaState, seq: number, peer: string): Effects => {
     const write = state.disk.localWrites[seq - 1];
-    if (!write || state.acknowledged[`${peer} ${seq}`]) return [];
+    if (!write || state.acknowledgedWrites[`${peer} ${seq}`]) return [];
     return [
       send(
         peer,
@@ -241,11 +250,13 @@ export function createLazyReplicaProtocol(
 
   return {
     start(_ctx, stored) {
-      const disk = (stored as Disk | undefined) ?? EMPTY_DISK;
+      const disk = (stored as LazyReplicaDurableState | undefined) ?? EMPTY_DISK;
       return [
-        { kind: 'mailed', disk, acknowledged: {}, blockedRequests: [] },
+        { kind: 'mailed', disk, acknowledgedWrites: {}, blockedRequests: [] },
         showStatus(disk),
-        ...(disk.localWrites.length > 0 && rules.shouldRetransmit ? [setTimer<Timer>('retransmit', 0)] : []),
+        ...(disk.localWrites.length > 0 && rules.shouldRetransmit
+          ? [setTimer<LazyReplicaTimer>('retransmit', 0)]
+          : []),
       ];
     },
     onMessage: {
@@ -265,11 +276,11 @@ export function createLazyReplicaProtocol(
         const { disk } = state;
         const ack = send<LazyReplicaMessage>(from, { type: 'Got', seq: write.seq });
         const writeId = `${write.origin} ${write.seq}`;
-        if (disk.received[writeId]) return [state, saveToDisk(disk), ack];
-        const received = { ...disk.received, [writeId]: true as const };
+        if (disk.receivedWrites[writeId]) return [state, saveToDisk(disk), ack];
+        const receivedWrites = { ...disk.receivedWrites, [writeId]: true as const };
         const next = applyReadyWrites({
           ...disk,
-          received,
+          receivedWrites,
           deferredWrites: [...disk.deferredWrites, write],
         });
         const isDeferred = next.deferredWrites.includes(write);
@@ -292,7 +303,7 @@ export function createLazyReplicaProtocol(
         ];
       },
       Got: (state, message, from) => [
-        { ...state, acknowledged: { ...state.acknowledged, [`${from} ${message.seq}`]: true } },
+        { ...state, acknowledgedWrites: { ...state.acknowledgedWrites, [`${from} ${message.seq}`]: true } },
       ],
     },
     onTimer: {
@@ -311,7 +322,7 @@ export function createLazyReplicaProtocol(
               state,
               saveToDisk(state.disk),
               ...retransmissions,
-              setTimer<Timer>('retransmit', ctx.params.sync * 1000),
+              setTimer<LazyReplicaTimer>('retransmit', ctx.params.sync * 1000),
             ];
       },
     },

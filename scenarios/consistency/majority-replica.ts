@@ -39,21 +39,21 @@ export type MajorityReplicaMessage =
 
 export interface MajorityReplicaState {
   readonly kind: 'majority';
-  readonly disk: Disk;
-  readonly rounds: readonly Round[];
+  readonly disk: MajorityReplicaDurableState;
+  readonly rounds: readonly QuorumRound[];
 }
 
-interface Disk {
+interface MajorityReplicaDurableState {
   readonly store: VersionedKeyValueStore;
   /** The last put started for each client, so that a late duplicate is not executed again. */
   readonly lastPutByClient: Readonly<Record<string, number>>;
 }
 
-interface Round {
+interface QuorumRound {
   readonly id: number;
-  readonly from: string;
+  readonly clientId: string;
   readonly request: SessionRequest;
-  readonly isStoring: boolean;
+  readonly isInStorePhase: boolean;
   readonly newestVersion: LamportStampedValue;
   /** The replicas that have responded in the current phase, including the coordinator. */
   readonly responders: readonly string[];
@@ -86,7 +86,7 @@ export function createMajorityReplicaProtocol(
   ConsistencyParams,
   'Request' | 'Query' | 'Newest' | 'Store' | 'Stored'
 > {
-  const withRound = (state: MajorityReplicaState, round: Round): MajorityReplicaState => ({
+  const withRound = (state: MajorityReplicaState, round: QuorumRound): MajorityReplicaState => ({
     ...state,
     rounds: [...state.rounds.filter((r) => r.id !== round.id), round],
   });
@@ -102,8 +102,8 @@ export function createMajorityReplicaProtocol(
     return [{ ...state, disk }, setStoreContentsLabel(disk.store), saveToDisk(disk)];
   };
 
-  const sendPhaseMessages = (round: Round, to: readonly string[]): Effects =>
-    round.isStoring
+  const sendPhaseMessages = (round: QuorumRound, to: readonly string[]): Effects =>
+    round.isInStorePhase
       ? broadcast<MajorityReplicaMessage>(
           to,
           { type: 'Store', round: round.id, key: round.request.key, version: round.newestVersion },
@@ -117,14 +117,14 @@ export function createMajorityReplicaProtocol(
 
   const advanceRound = (
     state: MajorityReplicaState,
-    round: Round,
+    round: QuorumRound,
     ctx: NodeContext<ConsistencyParams>,
   ): Transition => {
     if (round.responders.length < rules.getQuorumSize(ctx.peers.length + 1)) return [withRound(state, round)];
     const { request, newestVersion } = round;
     const isRead = request.f === 'get';
-    if (round.isStoring || (isRead && (round.isUnanimous || !rules.shouldWriteBack))) {
-      const reply = send<MajorityReplicaMessage>(round.from, {
+    if (round.isInStorePhase || (isRead && (round.isUnanimous || !rules.shouldWriteBack))) {
+      const reply = send<MajorityReplicaMessage>(round.clientId, {
         type: 'Answer',
         serial: request.serial,
         value: isRead ? newestVersion.value : null,
@@ -138,7 +138,12 @@ export function createMajorityReplicaProtocol(
     const localStamp = (state.disk.store[request.key] ?? UNWRITTEN_VERSION).stamp;
     const count = Math.max(newestVersion.stamp.count, localStamp.count) + 1;
     const version = isRead ? newestVersion : { stamp: { count, by: ctx.nodeId }, value: request.value };
-    const storeRound: Round = { ...round, isStoring: true, newestVersion: version, responders: [ctx.nodeId] };
+    const storeRound: QuorumRound = {
+      ...round,
+      isInStorePhase: true,
+      newestVersion: version,
+      responders: [ctx.nodeId],
+    };
     const [storedState, ...effects] = storeIfNewer(state, request.key, version);
     const [next, ...moreEffects] = advanceRound(withRound(storedState, storeRound), storeRound, ctx);
     return [
@@ -158,27 +163,28 @@ export function createMajorityReplicaProtocol(
 
   return {
     start(_ctx, stored) {
-      const disk = (stored as Disk | undefined) ?? { store: {}, lastPutByClient: {} };
+      const disk = (stored as MajorityReplicaDurableState | undefined) ?? { store: {}, lastPutByClient: {} };
       return [{ kind: 'majority', disk, rounds: [] }, setStoreContentsLabel(disk.store)];
     },
     onMessage: {
-      Request(state, message, from, ctx) {
-        if (message.f === 'put' && message.serial <= (state.disk.lastPutByClient[from] ?? 0)) return [state];
+      Request(state, message, clientId, ctx) {
+        if (message.f === 'put' && message.serial <= (state.disk.lastPutByClient[clientId] ?? 0))
+          return [state];
         const recordedState =
           message.f === 'put'
             ? {
                 ...state,
                 disk: {
                   ...state.disk,
-                  lastPutByClient: { ...state.disk.lastPutByClient, [from]: message.serial },
+                  lastPutByClient: { ...state.disk.lastPutByClient, [clientId]: message.serial },
                 },
               }
             : state;
-        const round: Round = {
+        const round: QuorumRound = {
           id: message.serial,
-          from,
+          clientId,
           request: message,
-          isStoring: false,
+          isInStorePhase: false,
           newestVersion: state.disk.store[message.key] ?? UNWRITTEN_VERSION,
           responders: [ctx.nodeId],
           isUnanimous: true,
@@ -203,7 +209,7 @@ export function createMajorityReplicaProtocol(
       ],
       Newest(state, message, from, ctx) {
         const round = state.rounds.find((r) => r.id === message.round);
-        if (!round || round.isStoring || round.responders.includes(from)) return [state];
+        if (!round || round.isInStorePhase || round.responders.includes(from)) return [state];
         const { stamp } = message.version;
         return advanceRound(
           state,
@@ -224,14 +230,14 @@ export function createMajorityReplicaProtocol(
       },
       Stored(state, message, from, ctx) {
         const round = state.rounds.find((r) => r.id === message.round);
-        if (!round?.isStoring || round.responders.includes(from)) return [state];
+        if (!round?.isInStorePhase || round.responders.includes(from)) return [state];
         return advanceRound(state, { ...round, responders: [...round.responders, from] }, ctx);
       },
     },
     onTimer: {
       retransmit(state, ctx) {
         if (state.rounds.length === 0) return [state];
-        const listSilentPeers = (round: Round) =>
+        const listSilentPeers = (round: QuorumRound) =>
           ctx.peers.filter((peer) => !round.responders.includes(peer));
         return [
           state,

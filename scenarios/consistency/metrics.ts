@@ -33,11 +33,11 @@ export const consistencyMetrics: Readonly<Record<string, MetricDefinition>> = {
   messages: { unit: 'messages', description: 'messages between replicas' },
 };
 
-interface Call {
-  readonly f: string;
+interface InvokedOperation {
+  readonly operationName: string;
   readonly key: string;
   readonly value: unknown;
-  readonly at: number;
+  readonly invokedAtUs: number;
   /** The values of this key that had already been overwritten when the call began. */
   readonly overwrittenValues: ReadonlySet<unknown>;
 }
@@ -45,7 +45,7 @@ interface Call {
 export function createConsistencyMetricsCollector(
   _params: ConsistencyParams,
 ): MetricsCollector<ConsistencyStates> {
-  const calls = new Map<number, Call>();
+  const calls = new Map<number, InvokedOperation>();
   const latenciesMs: Record<'put' | 'get', number[]> = { put: [], get: [] };
   const outcomes = { ok: 0, fail: 0, unknown: 0 };
   /** The acknowledged puts of each key, with their invocation and return times in µs. */
@@ -75,21 +75,24 @@ export function createConsistencyMetricsCollector(
       if (event.kind === 'invoke') {
         const { op, f, key, value, at } = event;
         calls.set(op, {
-          f,
+          operationName: f,
           key,
           value,
-          at,
+          invokedAtUs: at,
           overwrittenValues: f === 'get' ? getOverwrittenValues(key) : new Set(),
         });
       } else if (event.kind === 'return') {
         const call = calls.get(event.op);
         outcomes[event.outcome]++;
         if (!call || event.outcome !== 'ok') return undefined;
-        latenciesMs[call.f === 'put' ? 'put' : 'get'].push((event.at - call.at) / 1000);
-        if (call.f === 'put') {
+        latenciesMs[call.operationName === 'put' ? 'put' : 'get'].push((event.at - call.invokedAtUs) / 1000);
+        if (call.operationName === 'put') {
           lastPutAt = event.at;
           const keyPuts = puts.get(call.key) ?? [];
-          puts.set(call.key, [...keyPuts, { value: call.value, invokedAt: call.at, returnedAt: event.at }]);
+          puts.set(call.key, [
+            ...keyPuts,
+            { value: call.value, invokedAt: call.invokedAtUs, returnedAt: event.at },
+          ]);
         } else if (call.overwrittenValues.has(event.value)) staleGets++;
       }
       return undefined;

@@ -44,14 +44,14 @@ export const consistencyMutants: Readonly<Record<string, Mutant<typeof consisten
   'acks-before-ordering': {
     description: 'a put is acknowledged before the sequencer has ordered it',
     breaks: 'sequential consistency',
-    roles: mutateSequencedReplica({ shouldWaitForOrder: false }),
+    roles: mutateSequencedReplica({ shouldWaitForSequencer: false }),
     preset: 'sequential',
     settings: { think: 'uniform:1:10', operations: 8 },
   },
   'ignores-session-position': {
     description: 'a replica serves a get even though it is behind what the client has already seen',
     breaks: 'sequential consistency',
-    roles: mutateSequencedReplica({ shouldWaitForSession: false }),
+    roles: mutateSequencedReplica({ shouldWaitForSessionCatchUp: false }),
     preset: 'sequential',
     settings: { roaming: 'all', think: 'uniform:1:10', operations: 8 },
   },
@@ -91,13 +91,13 @@ export const consistencyMutants: Readonly<Record<string, Mutant<typeof consisten
   'forgets-own-writes': {
     description: 'a replica serves a get immediately, ignoring what the session has written',
     breaks: 'read-your-writes',
-    roles: mutateLazyReplica({ shouldWaitForSession: false }),
+    roles: mutateLazyReplica({ shouldWaitForSessionCatchUp: false }),
     preset: 'read-your-writes',
   },
   'ignores-session-reads': {
     description: 'a replica serves a get immediately, ignoring what the session has already read',
     breaks: 'monotonic reads',
-    roles: mutateLazyReplica({ shouldWaitForSession: false }),
+    roles: mutateLazyReplica({ shouldWaitForSessionCatchUp: false }),
     preset: 'monotonic-reads',
   },
   'last-to-arrive-wins': {

@@ -7,7 +7,7 @@ import type { ConsistencyParams } from './params.ts';
 
 type ConsistencyRun = SimulationRun<ConsistencyParams>;
 
-interface Span {
+interface HighlightedTimeSpan {
   readonly from: number;
   readonly to: number;
   readonly label: string;
@@ -17,7 +17,7 @@ interface Span {
 interface RunHighlight {
   readonly headline: string;
   readonly checks?: readonly string[];
-  readonly span?: Span | undefined;
+  readonly span?: HighlightedTimeSpan | undefined;
 }
 
 const isPropertyViolated = (run: ConsistencyRun, property: string) =>
@@ -31,7 +31,7 @@ const hasDiverged = (run: ConsistencyRun) =>
  * not provide.
  */
 export function chooseConsistencyHighlight(run: ConsistencyRun): RunHighlight {
-  const describeViolation = (check: string, headline: string, span?: Span) =>
+  const describeViolation = (check: string, headline: string, span?: HighlightedTimeSpan) =>
     isPropertyViolated(run, check) ? { headline, checks: [check], span } : undefined;
   if (hasDiverged(run))
     return {
@@ -122,7 +122,7 @@ const listSuccessfulOperations = (run: ConsistencyRun, f: 'get' | 'put') =>
   getCompletedOperations(run).filter(({ call, end }) => call.f === f && end.outcome === 'ok');
 
 /** Finds the interval from the last change at any replica to the end of the diagram. */
-function findDivergenceSpan(run: ConsistencyRun): Span | undefined {
+function findDivergenceSpan(run: ConsistencyRun): HighlightedTimeSpan | undefined {
   const lastChange = getEventsOfKind(run, 'state').at(-1);
   return (
     lastChange && {
@@ -134,7 +134,7 @@ function findDivergenceSpan(run: ConsistencyRun): Span | undefined {
 }
 
 /** Finds the first read that sees a flag. Each client reads only a flag that another client sets. */
-function findFlagReadSpan(run: ConsistencyRun): Span | undefined {
+function findFlagReadSpan(run: ConsistencyRun): HighlightedTimeSpan | undefined {
   const get = listSuccessfulOperations(run, 'get').find(({ end }) => end.value !== null);
   const put = listSuccessfulOperations(run, 'put').find(({ call }) => call.value === get?.end.value);
   if (!get || !put) return undefined;
@@ -145,7 +145,7 @@ function findFlagReadSpan(run: ConsistencyRun): Span | undefined {
   };
 }
 
-function findStaleReadSpan(run: ConsistencyRun): Span | undefined {
+function findStaleReadSpan(run: ConsistencyRun): HighlightedTimeSpan | undefined {
   const ops = run.verdicts.find((v) => v.property === 'linearizable')?.ops ?? [];
   const counterexample = getCompletedOperations(run).filter(({ call }) => ops.includes(call.op));
   const get = counterexample.findLast(({ call }) => call.f === 'get');
@@ -159,7 +159,7 @@ function findStaleReadSpan(run: ConsistencyRun): Span | undefined {
 }
 
 /** Finds the first period in which a replica holds a write back until its dependencies arrive. */
-function findBufferingSpan(run: ConsistencyRun): Span | undefined {
+function findBufferingSpan(run: ConsistencyRun): HighlightedTimeSpan | undefined {
   const [held] = findEvents(run, 'defer write');
   if (!held) return undefined;
   const released = getEventsOfKind(run, 'state').find(
@@ -173,7 +173,7 @@ function findBufferingSpan(run: ConsistencyRun): Span | undefined {
   };
 }
 
-function findSlowestReadSpan(run: ConsistencyRun): Span | undefined {
+function findSlowestReadSpan(run: ConsistencyRun): HighlightedTimeSpan | undefined {
   return listSuccessfulOperations(run, 'get')
     .map(({ call, end }) => ({
       from: call.at,

@@ -26,9 +26,9 @@ export type ConsistencyStates = StatesByRole<typeof consistencyRoles>;
 const listVersions = (store: VersionedKeyValueStore) =>
   listAssignments(store, ({ value, stamp }) => `${value} (version ${stamp.count})`);
 
-const describeClient = ({ op, progress }: SessionClientState): NodeDescription => ({
+const describeClient = ({ activeOperation, progress }: SessionClientState): NodeDescription => ({
   fields: {
-    Request: op && `${op.operation.f} ${op.operation.key}`,
+    Request: activeOperation && `${activeOperation.operation.f} ${activeOperation.operation.key}`,
     'Last values seen': listAssignments(progress.lastValueByKey),
   },
 });
@@ -48,7 +48,7 @@ export const describeNode = describeNodesByRole<ConsistencyStates>({
   mailed: ({ disk, blockedRequests }) => ({
     fields: {
       Data: listVersions(disk.store),
-      'Version vector': listAssignments(disk.applied),
+      'Version vector': listAssignments(disk.appliedSeqByReplica),
       'Deferred writes': disk.deferredWrites.length,
       'Blocked requests': blockedRequests.length,
     },

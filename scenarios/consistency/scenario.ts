@@ -29,7 +29,7 @@ function findReplicaWithUnreplicatedWrite(world: LiveSimulationState<Consistency
   const replicas = world.listStates('mailed');
   return replicas.find(({ id, state }) =>
     state.disk.localWrites.some((write) =>
-      replicas.every((other) => other.id === id || !other.state.disk.received[`${id} ${write.seq}`]),
+      replicas.every((other) => other.id === id || !other.state.disk.receivedWrites[`${id} ${write.seq}`]),
     ),
   )?.id;
 }

@@ -53,14 +53,14 @@ export interface SequencedReplicaState {
 /** The protocol rules that a mutant can disable or replace. */
 export interface SequencedReplicaRules {
   /** Whether a put is acknowledged only after it has been sequenced. */
-  readonly shouldWaitForOrder: boolean;
+  readonly shouldWaitForSequencer: boolean;
   /** Whether a get waits until this replica has caught up with its session. */
-  readonly shouldWaitForSession: boolean;
+  readonly shouldWaitForSessionCatchUp: boolean;
 }
 
 export const SEQUENCED_REPLICA_RULES: SequencedReplicaRules = {
-  shouldWaitForOrder: true,
-  shouldWaitForSession: true,
+  shouldWaitForSequencer: true,
+  shouldWaitForSessionCatchUp: true,
 };
 
 type Effects = ProtocolEffect<SequencedReplicaMessage, 'replicate' | 'retransmit'>[];
@@ -113,7 +113,7 @@ export function createSequencedReplicaProtocol(
       },
       setStoreContentsLabel(replayLog(state.log)),
       saveToDisk(state.log),
-      ...(rules.shouldWaitForOrder
+      ...(rules.shouldWaitForSequencer
         ? sequencedPuts.map((put) => sendAnswer(put.client, put.entry.serial, null, state.log.length))
         : []),
       ...servableGets.map((get) => serveGet(state, get.request, get.client)),
@@ -163,7 +163,7 @@ export function createSequencedReplicaProtocol(
     onMessage: {
       Request(state, message, from, ctx) {
         if (message.f === 'get') {
-          if (!rules.shouldWaitForSession || state.log.length >= message.requirements.position)
+          if (!rules.shouldWaitForSessionCatchUp || state.log.length >= message.requirements.position)
             return [state, saveToDisk(state.log), serveGet(state, message, from)];
           return [
             { ...state, blockedGets: [...state.blockedGets, { request: message, client: from }] },
@@ -177,7 +177,7 @@ export function createSequencedReplicaProtocol(
           return [state, saveToDisk(state.log), sendAnswer(from, message.serial, null, state.log.length)];
         const entry = { serial: message.serial, key: message.key, value: message.value, origin: ctx.nodeId };
         const pendingState = { ...state, pendingPuts: [...state.pendingPuts, { entry, client: from }] };
-        const earlyAnswers = rules.shouldWaitForOrder
+        const earlyAnswers = rules.shouldWaitForSequencer
           ? []
           : [sendAnswer(from, message.serial, null, state.log.length)];
         if (ctx.nodeId === getSequencer(ctx)) {

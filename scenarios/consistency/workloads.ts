@@ -17,7 +17,7 @@ export interface SessionWorkloadProgress {
   readonly lastValueByKey: Readonly<Record<string, OperationValue>>;
   readonly writtenKeys: readonly string[];
   /** The number of gets since the client last wrote or found a new key. */
-  readonly polls: number;
+  readonly consecutivePollCount: number;
 }
 
 const KEYS = ['x', 'y', 'z', 'u', 'v', 'w'];
@@ -70,9 +70,9 @@ function chooseReplyOperation(
   if (clientIndex === 1) {
     if (progress.writtenKeys.includes('reply')) return undefined;
     if (progress.lastValueByKey.post != null) return { f: 'put', key: 'reply' };
-    return progress.polls < MAX_POLLS ? { f: 'get', key: 'post' } : undefined;
+    return progress.consecutivePollCount < MAX_POLLS ? { f: 'get', key: 'post' } : undefined;
   }
   if (progress.lastValueByKey.reply == null)
-    return progress.polls < MAX_POLLS ? { f: 'get', key: 'reply' } : undefined;
-  return progress.polls < POST_READS ? { f: 'get', key: 'post' } : undefined;
+    return progress.consecutivePollCount < MAX_POLLS ? { f: 'get', key: 'reply' } : undefined;
+  return progress.consecutivePollCount < POST_READS ? { f: 'get', key: 'post' } : undefined;
 }

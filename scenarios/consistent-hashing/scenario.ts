@@ -9,10 +9,10 @@ import { reshardingVariant } from './resharding/scenario.ts';
 
 /** What the live simulator shows about each node. */
 const describeNode = describeNodesByRole<PlacementStates & ReshardingStates>({
-  cluster: ({ before, after, coldKeys }) => ({
+  cluster: ({ previousAssignment, currentAssignment, coldKeys }) => ({
     fields: {
-      Servers: (after ?? before).servers,
-      Keys: before.owners.length,
+      Servers: (currentAssignment ?? previousAssignment).servers,
+      Keys: previousAssignment.keyOwners.length,
       'Keys not cached yet': coldKeys.size,
     },
   }),

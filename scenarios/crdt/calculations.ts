@@ -48,10 +48,10 @@ const gCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
       ),
     );
     return {
-      prompt: `A G-Counter reads ${merge.before} at ${merge.to}. ${merge.from} sends its state, which totals ${remote}. Both replicas already include increments totaling ${shared}. What is the value at ${merge.to} after the merge?`,
-      answer: Number(merge.before) + remote - shared,
-      measured: Number(merge.after),
-      explanation: `Each increment is counted once, so the value is ${merge.before} + ${remote} − ${shared}. Two totals alone do not reveal how much they overlap, which is why a G-Counter keeps a separate entry for each replica.`,
+      prompt: `A G-Counter reads ${merge.valueBefore} at ${merge.receiverId}. ${merge.senderId} sends its state, which totals ${remote}. Both replicas already include increments totaling ${shared}. What is the value at ${merge.receiverId} after the merge?`,
+      answer: Number(merge.valueBefore) + remote - shared,
+      measured: Number(merge.valueAfter),
+      explanation: `Each increment is counted once, so the value is ${merge.valueBefore} + ${remote} − ${shared}. Two totals alone do not reveal how much they overlap, which is why a G-Counter keeps a separate entry for each replica.`,
     };
   },
 };
@@ -63,7 +63,7 @@ const pnCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
   preset: 'pn-counter',
   generate(run, rng) {
     const merge = pickOverlappingMerge(run, rng);
-    if (!merge || merge.after === merge.before) return undefined;
+    if (!merge || merge.valueAfter === merge.valueBefore) return undefined;
     const { localUpdateIds, remoteUpdateIds, getSlots } = merge;
     const formatSlots = (ops: readonly number[]) =>
       `increments [${getSlots(ops, 'inc').join(', ')}] and decrements [${getSlots(ops, 'dec').join(', ')}]`;
@@ -75,9 +75,9 @@ const pnCounterMergeCalculation: NumericQuestionGenerator<CrdtParams> = {
       );
     if (sumMergedSlots('dec') === 0) return undefined;
     return {
-      prompt: `A PN-Counter has one entry per replica. ${merge.to} has ${formatSlots(localUpdateIds)}, and it receives ${formatSlots(remoteUpdateIds)} from ${merge.from}. What is the counter’s value at ${merge.to} after the merge?`,
+      prompt: `A PN-Counter has one entry per replica. ${merge.receiverId} has ${formatSlots(localUpdateIds)}, and it receives ${formatSlots(remoteUpdateIds)} from ${merge.senderId}. What is the counter’s value at ${merge.receiverId} after the merge?`,
       answer: sumMergedSlots('inc') - sumMergedSlots('dec'),
-      measured: Number(merge.after),
+      measured: Number(merge.valueAfter),
       explanation: `Both vectors only grow, so the merge takes the maximum of each entry, even for decrements. The value is the difference of their sums, ${sumMergedSlots('inc')} − ${sumMergedSlots('dec')}. Nothing in the merge stops the value from going negative.`,
     };
   },

@@ -54,7 +54,7 @@ export interface CrdtUpdate {
 }
 
 export interface CrdtDefinition<D> {
-  readonly empty: D;
+  readonly initialState: D;
   update(data: D, update: CrdtUpdate): D;
   merge(local: D, remote: D): D;
   delta(data: D, base: CrdtVersionVector, current: CrdtVersionVector): D;
@@ -97,7 +97,7 @@ const toSortedEntries = <T>(record: Readonly<Record<string, T>> = {}) =>
   Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1));
 
 const gCounter: CrdtDefinition<CrdtCounterState> = {
-  empty: { inc: {} },
+  initialState: { inc: {} },
   update: (data, update) => ({ ...data, inc: incrementSlot(data.inc, update.by, Number(update.arg)) }),
   merge: (local, remote) => ({ inc: joinVersionVectors(local.inc, remote.inc) }),
   delta: (data, base, current) => ({
@@ -108,7 +108,7 @@ const gCounter: CrdtDefinition<CrdtCounterState> = {
 };
 
 const pnCounter: CrdtDefinition<CrdtCounterState> = {
-  empty: { inc: {}, dec: {} },
+  initialState: { inc: {}, dec: {} },
   update: (data, update) =>
     update.f === 'inc'
       ? { ...data, inc: incrementSlot(data.inc, update.by, Number(update.arg)) }
@@ -131,7 +131,7 @@ const listElements = (data: OrSetState): string[] =>
   ].sort();
 
 const orSet: CrdtDefinition<OrSetState> = {
-  empty: { adds: {}, gone: {} },
+  initialState: { adds: {}, gone: {} },
   update(data, update) {
     if (update.f === 'add') return { ...data, adds: { ...data.adds, [update.dot]: String(update.arg) } };
     const gone: Record<string, string> = { ...data.gone };
@@ -159,7 +159,7 @@ const isLaterLwwWrite = (a: LwwRegisterWrite, b: LwwRegisterWrite): boolean =>
   a.time === b.time ? (a.by === b.by ? a.dot > b.dot : a.by > b.by) : a.time > b.time;
 
 const lwwRegister: CrdtDefinition<LwwRegisterState> = {
-  empty: { latest: null },
+  initialState: { latest: null },
   update: (_data, update) => ({
     latest: { value: String(update.arg), time: update.time, by: update.by, dot: update.dot },
   }),

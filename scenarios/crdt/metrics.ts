@@ -82,7 +82,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
     changed({ role, before, after }, world) {
       if (role !== 'replica' || !after) return undefined;
       const lost = findOverwrittenConcurrentWrite(registry, before, after);
-      if (lost) overwritten.add(lost[0].op);
+      if (lost) overwritten.add(lost[0].operationId);
       const updatedRegistry = withNewLocalUpdate(registry, before, after);
       if (updatedRegistry !== registry) {
         registry = updatedRegistry;
@@ -100,7 +100,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
       params.type === 'or-set'
         ? {
             text: 'Survives a concurrent remove',
-            ops: findAddsSurvivingConcurrentRemoves(registry).map(({ op }) => op),
+            ops: findAddsSurvivingConcurrentRemoves(registry).map(({ operationId }) => operationId),
             isExpected: true,
           }
         : { text: 'Lost to a concurrent write', ops: [...overwritten] },

@@ -81,7 +81,7 @@ export const crdtMutants: Readonly<Record<string, Mutant<typeof crdtParams>>> = 
     breaks: 'correct merged value',
     roles: mutateReplica({
       isStable: (state, ctx, dot) =>
-        ctx.peers.some((peer) => hasSeenCrdtUpdateId(state.peerVersions[peer]?.versions ?? {}, dot)),
+        ctx.peers.some((peer) => hasSeenCrdtUpdateId(state.peerVersions[peer]?.versionVector ?? {}, dot)),
     }),
     preset: 'or-set',
   },

@@ -26,15 +26,19 @@ export function withNewLocalUpdate(
   after: CrdtReplicaState,
 ): CrdtUpdateRegistry {
   const { lastLocalUpdate } = after;
-  if (!lastLocalUpdate || registry[lastLocalUpdate.op] || before?.lastLocalUpdate === lastLocalUpdate)
+  if (
+    !lastLocalUpdate ||
+    registry[lastLocalUpdate.operationId] ||
+    before?.lastLocalUpdate === lastLocalUpdate
+  )
     return registry;
   return {
     ...registry,
-    [lastLocalUpdate.op]: { ...lastLocalUpdate, observedOps: before?.appliedUpdateIds ?? [] },
+    [lastLocalUpdate.operationId]: { ...lastLocalUpdate, observedOps: before?.appliedUpdateIds ?? [] },
   };
 }
 
-interface Observations {
+interface ConvergenceObservations {
   readonly registry: CrdtUpdateRegistry;
   /**
    * Each replica's observable state and the ids of the updates it has seen, both serialized for comparison.
@@ -46,9 +50,13 @@ interface Observations {
 
 /** Builds a property fold that checks each replica change against all updates made so far. */
 function foldOverUpdates(
-  findViolation: (node: string, state: CrdtReplicaState, observations: Observations) => string | undefined,
+  findViolation: (
+    node: string,
+    state: CrdtReplicaState,
+    observations: ConvergenceObservations,
+  ) => string | undefined,
   params: CrdtParams,
-): PureMonitorReducer<Observations, CrdtStates> {
+): PureMonitorReducer<ConvergenceObservations, CrdtStates> {
   return {
     start: { registry: {}, replicas: {} },
     changed(observations, { role, node, before, after }) {
@@ -59,7 +67,7 @@ function foldOverUpdates(
       }
       if (before?.data === after.data && before.appliedUpdateIds === after.appliedUpdateIds)
         return observations;
-      const next: Observations = {
+      const next: ConvergenceObservations = {
         registry: withNewLocalUpdate(observations.registry, before, after),
         replicas: {
           ...observations.replicas,

@@ -64,10 +64,10 @@ export interface CrdtReplicaState {
   readonly id: string;
   readonly data: CrdtState;
   /** The number of updates seen from each identity. The replica's own entry numbers its next update. */
-  readonly versions: CrdtVersionVector;
+  readonly versionVector: CrdtVersionVector;
   /** The version vector that each peer last reported. */
   readonly peerVersions: Readonly<
-    Record<string, { readonly id: string; readonly versions: CrdtVersionVector }>
+    Record<string, { readonly id: string; readonly versionVector: CrdtVersionVector }>
   >;
   /** The last operation accepted from each client, so that a duplicated request is not applied twice. */
   readonly lastOpByClient: Readonly<Record<string, number>>;
@@ -79,7 +79,7 @@ export interface CrdtReplicaState {
 }
 
 export interface AppliedCrdtUpdate extends CrdtUpdate {
-  readonly op: number;
+  readonly operationId: number;
 }
 
 /** The protocol rules that a mutant can disable or replace. */
@@ -102,7 +102,7 @@ export const CRDT_REPLICA_RULES: CrdtReplicaRules = {
   isStable: (state, ctx, dot) =>
     ctx.peers.every((peer) => {
       const peerState = state.peerVersions[peer];
-      return peerState !== undefined && hasSeenCrdtUpdateId(peerState.versions, dot);
+      return peerState !== undefined && hasSeenCrdtUpdateId(peerState.versionVector, dot);
     }),
   shouldKeepGossiping: true,
   assumesDelivery: false,
@@ -148,7 +148,9 @@ export function createCrdtReplicaProtocol(
   ) => {
     const before = state.peerVersions[from];
     return (
-      shouldCollectTombstones(ctx) && before?.id === id && !dominatesVersionVector(versions, before.versions)
+      shouldCollectTombstones(ctx) &&
+      before?.id === id &&
+      !dominatesVersionVector(versions, before.versionVector)
     );
   };
   const recordPeerVersions = (
@@ -157,10 +159,10 @@ export function createCrdtReplicaProtocol(
     id: string,
     reported: CrdtVersionVector,
   ): CrdtReplicaState => {
-    const versions = rules.assumesDelivery
-      ? joinVersionVectors(state.peerVersions[from]?.versions ?? {}, reported)
+    const versionVector = rules.assumesDelivery
+      ? joinVersionVectors(state.peerVersions[from]?.versionVector ?? {}, reported)
       : reported;
-    return { ...state, peerVersions: { ...state.peerVersions, [from]: { id, versions } } };
+    return { ...state, peerVersions: { ...state.peerVersions, [from]: { id, versionVector } } };
   };
 
   return {
@@ -168,8 +170,8 @@ export function createCrdtReplicaProtocol(
       const restored = disk as CrdtReplicaState | undefined;
       const state: CrdtReplicaState = restored ?? {
         id: rules.createIdentity(ctx),
-        data: rules.getDefinition(ctx.params.type).empty,
-        versions: {},
+        data: rules.getDefinition(ctx.params.type).initialState,
+        versionVector: {},
         peerVersions: {},
         lastOpByClient: {},
         gossipCount: 0,
@@ -204,9 +206,9 @@ export function createCrdtReplicaProtocol(
           Number(definition.value(state.data)) < Number(message.value)
         )
           return [recordedState, saveToDisk(recordedState), sendRejection(from, message, null)];
-        const counter = (state.versions[state.id] ?? 0) + 1;
+        const counter = (state.versionVector[state.id] ?? 0) + 1;
         const update: AppliedCrdtUpdate = {
-          op: message.serial,
+          operationId: message.serial,
           f: message.f,
           arg: message.f === 'inc' || message.f === 'dec' ? Number(message.value) : String(message.value),
           dot: formatCrdtUpdateId(state.id, counter),
@@ -216,7 +218,7 @@ export function createCrdtReplicaProtocol(
         const next: CrdtReplicaState = {
           ...recordedState,
           data: definition.update(state.data, update),
-          versions: { ...state.versions, [state.id]: counter },
+          versionVector: { ...state.versionVector, [state.id]: counter },
           appliedUpdateIds: [...state.appliedUpdateIds, message.serial].sort((a, b) => a - b),
           lastLocalUpdate: update,
         };
@@ -230,13 +232,13 @@ export function createCrdtReplicaProtocol(
       State(state, message, from, ctx) {
         if (isStale(state, from, message.id, message.versions, ctx)) return [state];
         // A delta can be merged only into a state that includes the base it was computed against.
-        if (message.base && !dominatesVersionVector(state.versions, message.base)) return [state];
+        if (message.base && !dominatesVersionVector(state.versionVector, message.base)) return [state];
         const definition = rules.getDefinition(ctx.params.type);
         const before = definition.value(state.data);
         const merged: CrdtReplicaState = {
           ...recordPeerVersions(state, from, message.id, message.versions),
           data: definition.merge(state.data, message.data),
-          versions: joinVersionVectors(state.versions, message.versions),
+          versionVector: joinVersionVectors(state.versionVector, message.versions),
           appliedUpdateIds: union(state.appliedUpdateIds, message.seen),
         };
         const next = collectTombstones(merged, ctx);
@@ -260,34 +262,37 @@ export function createCrdtReplicaProtocol(
         const to = pickRoundRobin(ctx.peers, state.gossipCount);
         const definition = rules.getDefinition(ctx.params.type);
         const advancedState: CrdtReplicaState = { ...state, gossipCount: state.gossipCount + 1 };
-        const peerVersions = state.peerVersions[to]?.versions ?? {};
-        const { id, versions, appliedUpdateIds } = state;
-        if (ctx.params.sync === 'delta' && dominatesVersionVector(peerVersions, versions)) {
-          const digest = send<CrdtReplicaMessage>(to, { type: 'Digest', id, versions });
+        const peerVersions = state.peerVersions[to]?.versionVector ?? {};
+        const { id, versionVector, appliedUpdateIds } = state;
+        if (ctx.params.sync === 'delta' && dominatesVersionVector(peerVersions, versionVector)) {
+          const digest = send<CrdtReplicaMessage>(to, { type: 'Digest', id, versions: versionVector });
           return [
             advancedState,
             saveToDisk(advancedState),
             digest,
-            recordSample('bytes', countBytes(versions)),
+            recordSample('bytes', countBytes(versionVector)),
             scheduleGossip(ctx),
           ];
         }
         const base = ctx.params.sync === 'delta' ? peerVersions : null;
-        const data = base ? definition.delta(state.data, base, versions) : state.data;
+        const data = base ? definition.delta(state.data, base, versionVector) : state.data;
         const next: CrdtReplicaState =
           rules.assumesDelivery && state.peerVersions[to]
             ? {
                 ...advancedState,
                 peerVersions: {
                   ...state.peerVersions,
-                  [to]: { ...state.peerVersions[to], versions: joinVersionVectors(peerVersions, versions) },
+                  [to]: {
+                    ...state.peerVersions[to],
+                    versionVector: joinVersionVectors(peerVersions, versionVector),
+                  },
                 },
               }
             : advancedState;
         const message: CrdtReplicaMessage = {
           type: 'State',
           id,
-          versions,
+          versions: versionVector,
           base,
           data,
           seen: appliedUpdateIds,
@@ -295,7 +300,7 @@ export function createCrdtReplicaProtocol(
         const effects: Effects = [
           saveToDisk(next),
           send(to, message, definition.value(state.data)),
-          recordSample('bytes', countBytes(versions, base, data)),
+          recordSample('bytes', countBytes(versionVector, base, data)),
         ];
         if (rules.shouldKeepGossiping || state.gossipCount + 1 < ctx.peers.length)
           effects.push(scheduleGossip(ctx));

@@ -8,7 +8,7 @@ import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 import { extractCrdtUpdatesAndMerges, type TracedCrdtUpdate } from './replay.ts';
 
-interface Choice {
+interface AnswerChoice {
   readonly text: string;
   readonly isCorrect: boolean;
   readonly explanation: string;
@@ -17,7 +17,7 @@ interface Choice {
 /**
  * Removes duplicate choices, keeping the first, and sorts them so that the order does not reveal the answer.
  */
-function normalizeChoices(list: readonly Choice[]): readonly Choice[] {
+function normalizeChoices(list: readonly AnswerChoice[]): readonly AnswerChoice[] {
   const unique = list.filter((c, i) => list.findIndex((d) => d.text === c.text) === i);
   return unique.toSorted((a, b) => (a.text < b.text ? -1 : 1));
 }
@@ -46,8 +46,8 @@ const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
         return (
           merge.localUpdateIds.length > 1 &&
           merge.remoteUpdateIds.length > 1 &&
-          merge.after !== merge.before &&
-          Number(merge.after) !== remote
+          merge.valueAfter !== merge.valueBefore &&
+          Number(merge.valueAfter) !== remote
         );
       }),
       rng,
@@ -55,13 +55,13 @@ const mergedCountQuestion: QuestionGenerator<CrdtParams> = {
     if (!chosenMerge) return undefined;
     const local = getSlots(chosenMerge.localUpdateIds);
     const remote = getSlots(chosenMerge.remoteUpdateIds);
-    if (String(sumSlots(local)) !== chosenMerge.before) return undefined;
+    if (String(sumSlots(local)) !== chosenMerge.valueBefore) return undefined;
     return {
-      until: chosenMerge.at - 1,
-      prompt: `A G-Counter has one entry per replica. ${chosenMerge.to} has ${formatSlots(local)}, so its value is ${chosenMerge.before}. It then receives ${formatSlots(remote)} from ${chosenMerge.from}. What is its value after the merge?`,
+      until: chosenMerge.atUs - 1,
+      prompt: `A G-Counter has one entry per replica. ${chosenMerge.receiverId} has ${formatSlots(local)}, so its value is ${chosenMerge.valueBefore}. It then receives ${formatSlots(remote)} from ${chosenMerge.senderId}. What is its value after the merge?`,
       choices: normalizeChoices([
         {
-          text: chosenMerge.after,
+          text: chosenMerge.valueAfter,
           isCorrect: true,
           explanation: 'The merge takes the maximum of each entry, and the value is their sum.',
         },
@@ -104,7 +104,7 @@ const addWinsQuestion: QuestionGenerator<CrdtParams> = {
         .flatMap((op) => updates.get(op) ?? []);
       return local.flatMap((remove) => {
         const add = remote.find((u) => u.f === 'add' && u.arg === remove.arg && areConcurrent(u, remove));
-        return remove.f === 'remove' && add && !hasElement(merge.before, add.arg)
+        return remove.f === 'remove' && add && !hasElement(merge.valueBefore, add.arg)
           ? [{ m: merge, add, remove }]
           : [];
       });
@@ -112,10 +112,10 @@ const addWinsQuestion: QuestionGenerator<CrdtParams> = {
     const chosenCase = pickRandom(cases, rng);
     if (!chosenCase) return undefined;
     const { m: merge, add, remove } = chosenCase;
-    const isPresent = hasElement(merge.after, add.arg);
+    const isPresent = hasElement(merge.valueAfter, add.arg);
     return {
-      until: merge.at - 1,
-      prompt: `In an OR-Set, ${merge.to} has ${merge.before} after ${remove.replica} removed ${add.arg}. It now receives ${merge.from}’s state, which includes an add of ${add.arg} at ${add.replica} that was concurrent with that remove. Does ${merge.to} contain ${add.arg} after the merge?`,
+      until: merge.atUs - 1,
+      prompt: `In an OR-Set, ${merge.receiverId} has ${merge.valueBefore} after ${remove.replica} removed ${add.arg}. It now receives ${merge.senderId}’s state, which includes an add of ${add.arg} at ${add.replica} that was concurrent with that remove. Does ${merge.receiverId} contain ${add.arg} after the merge?`,
       choices: normalizeChoices([
         {
           text: 'Yes, a remove only deletes observed tags',

@@ -16,11 +16,11 @@ export interface TracedCrdtUpdate {
 
 /** A merge in which one replica's state reached another and changed its value. */
 export interface TracedCrdtMerge {
-  readonly at: number;
-  readonly from: string;
-  readonly to: string;
-  readonly before: string;
-  readonly after: string;
+  readonly atUs: number;
+  readonly senderId: string;
+  readonly receiverId: string;
+  readonly valueBefore: string;
+  readonly valueAfter: string;
   /** The ids of the updates that the receiver had seen; `remoteUpdateIds` lists those that the message carried. */
   readonly localUpdateIds: readonly number[];
   readonly remoteUpdateIds: readonly number[];
@@ -49,11 +49,11 @@ export function extractCrdtUpdatesAndMerges(run: SimulationRun<CrdtParams>): {
       const localUpdateIds = seen.get(arrived.to) ?? [];
       seen.set(arrived.to, [...new Set([...localUpdateIds, ...arrived.seen])]);
       merges.push({
-        at: event.at,
-        from: arrived.from,
-        to: arrived.to,
-        before: valueByNode.get(arrived.to) ?? '',
-        after: '',
+        atUs: event.at,
+        senderId: arrived.from,
+        receiverId: arrived.to,
+        valueBefore: valueByNode.get(arrived.to) ?? '',
+        valueAfter: '',
         localUpdateIds,
         remoteUpdateIds: arrived.seen,
       });
@@ -72,10 +72,10 @@ export function extractCrdtUpdatesAndMerges(run: SimulationRun<CrdtParams>): {
       valueByNode.set(event.node, getDisplayedCrdtValue(event));
     } else if (event.kind === 'state' && event.state === MERGED_STATE_LABEL) {
       const last = merges.at(-1);
-      if (last && last.at === event.at && last.to === event.node)
-        merges[merges.length - 1] = { ...last, after: getDisplayedCrdtValue(event) };
+      if (last && last.atUs === event.at && last.receiverId === event.node)
+        merges[merges.length - 1] = { ...last, valueAfter: getDisplayedCrdtValue(event) };
       valueByNode.set(event.node, getDisplayedCrdtValue(event));
     }
   }
-  return { updates, merges: merges.filter((merge) => merge.after !== '') };
+  return { updates, merges: merges.filter((merge) => merge.valueAfter !== '') };
 }

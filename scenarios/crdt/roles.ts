@@ -48,10 +48,10 @@ export type CrdtStates = StatesByRole<typeof crdtRoles>;
 
 /** What the live simulator shows about each node. */
 export const describeNode = describeNodesByRole<CrdtStates, CrdtParams>({
-  replica: ({ data, versions }, { type }) => ({
+  replica: ({ data, versionVector }, { type }) => ({
     fields: {
       Value: CRDT_DEFINITIONS[type].value(data),
-      'Version vector': listAssignments(versions),
+      'Version vector': listAssignments(versionVector),
       ...('inc' in data && {
         Increments: listAssignments(data.inc),
         Decrements: data.dec && listAssignments(data.dec),

@@ -28,7 +28,9 @@ export function computeExpectedCrdtValue(
       const live = updates.filter(
         (update) =>
           update.f === 'add' &&
-          !removes.some((remove) => remove.arg === update.arg && remove.observedOps.includes(update.op)),
+          !removes.some(
+            (remove) => remove.arg === update.arg && remove.observedOps.includes(update.operationId),
+          ),
       );
       return `{${[...new Set(live.map((update) => String(update.arg)))].sort().join(' ')}}`;
     }
@@ -46,7 +48,7 @@ const isLaterWrite = (a: RegisteredCrdtUpdate, b: RegisteredCrdtUpdate) =>
   a.time > b.time || (a.time === b.time && a.by > b.by);
 
 const areUpdatesConcurrent = (a: RegisteredCrdtUpdate, b: RegisteredCrdtUpdate): boolean =>
-  !a.observedOps.includes(b.op) && !b.observedOps.includes(a.op);
+  !a.observedOps.includes(b.operationId) && !b.observedOps.includes(a.operationId);
 
 /**
  * Returns `[loser, winner]` if the register's write was replaced by a concurrent one, and otherwise
@@ -73,6 +75,6 @@ export function findAddsSurvivingConcurrentRemoves(registry: CrdtUpdateRegistry)
     (add) =>
       add.f === 'add' &&
       listRemovesOfElement(add).some((remove) => areUpdatesConcurrent(add, remove)) &&
-      !listRemovesOfElement(add).some((remove) => remove.observedOps.includes(add.op)),
+      !listRemovesOfElement(add).some((remove) => remove.observedOps.includes(add.operationId)),
   );
 }

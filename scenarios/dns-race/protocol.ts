@@ -68,11 +68,11 @@ const dnsPlannerProtocol: Protocol<{ plan: number }, DnsRaceMessage, 'plan', Dns
   onTimer: { plan: ({ plan }, ctx) => publishPlan(plan + 1, ctx) },
 };
 
-interface EnactorState {
+interface DnsEnactorState {
   /** The plan that this Enactor is applying. */
-  readonly plan?: number;
+  readonly planNumber?: number;
   /** Set once the write is acknowledged. The Enactor deletes old plans only after that. */
-  readonly applied?: true;
+  readonly isApplied?: true;
   /** True until this Enactor has experienced its one long delay. */
   readonly hasPendingDelay: boolean;
 }
@@ -81,7 +81,7 @@ const scheduleFetch = (ctx: NodeContext<DnsRaceParams>) =>
   setTimer('fetch', Math.max(100 * US_PER_MS, ctx.sampleUs(ctx.params.rest)));
 
 const dnsEnactorProtocol: Protocol<
-  EnactorState,
+  DnsEnactorState,
   DnsRaceMessage,
   'fetch' | 'write' | 'clean',
   DnsRaceParams,
@@ -97,9 +97,9 @@ const dnsEnactorProtocol: Protocol<
   },
   onMessage: {
     Plan: (state, { plan }) => [state, send(DNS_NODE_ID, { type: 'Check', plan })],
-    Applied: (state, { plan }) => [plan === state.plan ? { ...state, applied: true } : state],
+    Applied: (state, { plan }) => [plan === state.planNumber ? { ...state, isApplied: true } : state],
     Checked(state, { plan, record }, _, ctx) {
-      if (state.plan !== undefined) return [state];
+      if (state.planNumber !== undefined) return [state];
       if (record.empty)
         return [
           state,
@@ -109,7 +109,7 @@ const dnsEnactorProtocol: Protocol<
       if (plan <= record.plan) return [state];
       const delayUs = state.hasPendingDelay ? ctx.params.delay * US_PER_MS : 0;
       return [
-        { plan, hasPendingDelay: false },
+        { planNumber: plan, hasPendingDelay: false },
         setStateLabel(delayUs > 0 ? 'delayed' : 'applies', `plan ${plan}`),
         logEvent(`checks that plan ${plan} is newer than plan ${record.plan}`, { eventType: 'check', plan }),
         setTimer('write', ctx.sampleUs(ctx.params.work) + delayUs),
@@ -118,19 +118,19 @@ const dnsEnactorProtocol: Protocol<
   },
   onTimer: {
     fetch: (state, ctx) =>
-      state.plan === undefined
+      state.planNumber === undefined
         ? [state, send(PLANNER_NODE_ID, { type: 'Fetch' }), scheduleFetch(ctx)]
         : [state],
     write: (state, ctx) => [
       state,
-      addTraceNote(`writes plan ${state.plan}`),
-      send(DNS_NODE_ID, { type: 'Apply', plan: requireDefined(state.plan, 'the plan being applied') }),
+      addTraceNote(`writes plan ${state.planNumber}`),
+      send(DNS_NODE_ID, { type: 'Apply', plan: requireDefined(state.planNumber, 'the plan being applied') }),
       setTimer('clean', ctx.sampleUs(ctx.params.work)),
     ],
     clean(state, ctx) {
-      const below = requireDefined(state.plan, 'the plan being applied') - ctx.params.keep;
+      const below = requireDefined(state.planNumber, 'the plan being applied') - ctx.params.keep;
       const cleanupEffects =
-        state.applied && below > 1
+        state.isApplied && below > 1
           ? [
               addTraceNote(`deletes plans older than plan ${below}`),
               send<DnsRaceMessage>(DNS_NODE_ID, { type: 'Clean', below }),

@@ -23,8 +23,11 @@ import {
 /** What the live simulator shows about each node. */
 const describeNode = describeNodesByRole<DnsRaceStates>({
   planner: ({ plan }) => ({ fields: { 'Latest plan': plan } }),
-  enactor: ({ plan, applied }) => ({
-    fields: { 'Current plan': plan ?? null, Applied: plan === undefined ? undefined : applied === true },
+  enactor: ({ planNumber, isApplied }) => ({
+    fields: {
+      'Current plan': planNumber ?? null,
+      Applied: planNumber === undefined ? undefined : isApplied === true,
+    },
   }),
   dns: ({ plan, empty }) => ({
     fields: { 'Active plan': plan, 'Record is empty': empty },

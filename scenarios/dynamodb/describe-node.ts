@@ -47,12 +47,12 @@ export const describeNode = describeNodesByRole<
     },
   }),
   partition: ({ contents }) => ({ fields: { Holds: contents || undefined } }),
-  replica: ({ role, disk, commit, leader }) => ({
+  replica: ({ role, disk, commitIndex, leader }) => ({
     fields: {
       Role: role,
       Term: disk.term,
       'Voted for': disk.votedFor,
-      'Commit index': commit,
+      'Commit index': commitIndex,
       Leader: leader,
     },
     log: describeList(
@@ -61,12 +61,15 @@ export const describeNode = describeNodesByRole<
       ({ term, op, key, value }, position) => ({
         label: op === 0 ? 'no-op' : formatAssignment(key, value),
         group: term,
-        status: getCommitStatus(position < commit),
+        status: getCommitStatus(position < commitIndex),
       }),
     ),
   }),
-  base: ({ items, outbox }) => ({
-    fields: { Items: listItems(items), 'Updates not in the index': Object.values(outbox).flat().length },
+  base: ({ items, unconfirmedIndexUpdates }) => ({
+    fields: {
+      Items: listItems(items),
+      'Updates not in the index': Object.values(unconfirmedIndexUpdates).flat().length,
+    },
   }),
   gsi: ({ items }) => ({ fields: { Items: listItems(items) } }),
   coordinator({ ledger }) {
@@ -79,8 +82,12 @@ export const describeNode = describeNodesByRole<
       })),
     };
   },
-  account: ({ balance, version, pending }) => ({
-    fields: { Balance: balance, Version: version, 'Prepared transactions': pending.map(({ tx }) => tx) },
+  account: ({ balance, version, preparedTransactions }) => ({
+    fields: {
+      Balance: balance,
+      Version: version,
+      'Prepared transactions': preparedTransactions.map(({ transactionId }) => transactionId),
+    },
   }),
   region: ({ items, outbox }) => ({
     fields: {
@@ -91,7 +98,7 @@ export const describeNode = describeNodesByRole<
   strong: ({ registers, rounds, isIsolated }) => ({
     fields: {
       'Accepted values': listAssignments(registers, ({ accepted }) => accepted.value),
-      'Promised ballots': listAssignments(registers, ({ promised }) => promised.n),
+      'Promised ballots': listAssignments(registers, ({ promisedBallot }) => promisedBallot.n),
       'Waiting for a quorum': rounds.length,
       Isolated: isIsolated,
     },

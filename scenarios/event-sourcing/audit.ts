@@ -77,7 +77,7 @@ export const isProjectionChange = (change: StateChange<EventSourcingStates>) =>
 /** Returns the highest log position that a node has observed. */
 export function getHighestSeenLogPosition(change: StateChange<EventSourcingStates>): number {
   if (isProjectionChange(change))
-    return Math.max(change.after?.handledPosition ?? 0, change.after?.inbox.at(-1)?.position ?? 0);
+    return Math.max(change.after?.handledPosition ?? 0, change.after?.unappliedEvents.at(-1)?.position ?? 0);
   if (change.role === 'client') return change.after?.lastResult?.position ?? 0;
   return getActiveAccountCommand(change)?.eventsAfterBase.at(-1)?.position ?? 0;
 }

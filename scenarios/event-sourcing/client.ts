@@ -28,7 +28,7 @@ import { type AccountCommandMessage, BALANCE_PROJECTION_NODE, type BalanceQueryM
 interface AccountClientState {
   /** The number of commands started so far. It is persisted because command ids include it. */
   readonly commandCount: number;
-  readonly pending: PendingRequest | null;
+  readonly pending: PendingAccountRequest | null;
   /** The result of the most recent command. */
   readonly lastResult: AccountCommandResult | null;
   /**
@@ -37,7 +37,7 @@ interface AccountClientState {
   readonly lastRead: BalanceRead | null;
 }
 
-type PendingRequest = { readonly op: number; readonly attempts: number } & (
+type PendingAccountRequest = { readonly operationId: number; readonly attempts: number } & (
   | { readonly kind: 'command'; readonly command: AccountCommand }
   | { readonly kind: 'query'; readonly account: string; readonly requiredVersion: number }
 );
@@ -51,7 +51,7 @@ export interface AccountCommandResult {
 }
 
 export interface BalanceRead {
-  readonly op: number;
+  readonly operationId: number;
   readonly account: string;
   readonly cents: number;
   readonly version: number;
@@ -59,8 +59,8 @@ export interface BalanceRead {
 }
 
 type Message = AccountCommandMessage | BalanceQueryMessage;
-type Timer = 'next' | 'retry';
-type ClientStep = HandlerResult<AccountClientState, Message, Timer>;
+type AccountClientTimer = 'next' | 'retry';
+type ClientStep = HandlerResult<AccountClientState, Message, AccountClientTimer>;
 
 /** After this many attempts the client gives up and the outcome is unknown. */
 const MAX_ATTEMPTS = 8;
@@ -70,11 +70,11 @@ const getClientIndex = (ctx: NodeContext<EventSourcingParams>): number => Number
 /** Sends the pending request and starts its retry timer. */
 function sendRequest(
   state: AccountClientState,
-  pending: PendingRequest,
+  pending: PendingAccountRequest,
   ctx: NodeContext<EventSourcingParams>,
-  ...extraEffects: ProtocolEffect<never, Timer>[]
+  ...extraEffects: ProtocolEffect<never, AccountClientTimer>[]
 ): ClientStep {
-  const next: PendingRequest = { ...pending, attempts: pending.attempts + 1 };
+  const next: PendingAccountRequest = { ...pending, attempts: pending.attempts + 1 };
   const handlers = ctx.nodesWithRole('handler');
   const handler = handlers[(getClientIndex(ctx) + pending.attempts) % handlers.length] as string;
   const effect: ProtocolEffect<Message, never> =
@@ -90,7 +90,7 @@ function sendRequest(
             type: 'Query',
             account: next.account,
             minVersion: ctx.params.wait ? next.requiredVersion : 0,
-            requestId: next.op,
+            requestId: next.operationId,
           },
           ctx.params.wait
             ? formatStreamVersion({ stream: next.account, version: next.requiredVersion })
@@ -104,13 +104,14 @@ function sendRequest(
   ];
 }
 
-const scheduleNextCommand = (ctx: NodeContext<EventSourcingParams>): ProtocolEffect<never, Timer> =>
-  setTimer('next', ctx.sampleUs(ctx.params.pause));
+const scheduleNextCommand = (
+  ctx: NodeContext<EventSourcingParams>,
+): ProtocolEffect<never, AccountClientTimer> => setTimer('next', ctx.sampleUs(ctx.params.pause));
 
 export const accountClientProtocol: Protocol<
   AccountClientState,
   Message,
-  Timer,
+  AccountClientTimer,
   EventSourcingParams,
   'Result' | 'View' | 'Busy'
 > = {
@@ -135,27 +136,27 @@ export const accountClientProtocol: Protocol<
         position: message.position,
       };
       const returnEffect = recordReturn(
-        pending.op,
+        pending.operationId,
         message.kind === 'Declined' ? 'fail' : 'ok',
         formatStreamVersion({ stream: account, version: message.version }),
       );
       const next: AccountClientState = { ...state, pending: null, lastResult };
       if (!ctx.params.reads) return [next, returnEffect, cancelTimer('retry'), scheduleNextCommand(ctx)];
-      const op = ctx.nextId();
+      const operationId = ctx.nextId();
       const [queryState, ...effects] = sendRequest(
         next,
-        { op, attempts: 0, kind: 'query', account, requiredVersion: message.version },
+        { operationId, attempts: 0, kind: 'query', account, requiredVersion: message.version },
         ctx,
-        recordInvocation(op, 'read', account),
+        recordInvocation(operationId, 'read', account),
       );
       return [queryState, returnEffect, ...effects];
     },
     View(state, message, _from, ctx) {
       const { pending } = state;
-      if (pending?.kind !== 'query' || pending.op !== message.requestId) return [state];
-      const { op, account, requiredVersion } = pending;
+      if (pending?.kind !== 'query' || pending.operationId !== message.requestId) return [state];
+      const { operationId, account, requiredVersion } = pending;
       const read: BalanceRead = {
-        op,
+        operationId,
         account,
         cents: message.cents,
         version: message.version,
@@ -163,7 +164,7 @@ export const accountClientProtocol: Protocol<
       };
       return [
         { ...state, pending: null, lastRead: read },
-        recordReturn(op, 'ok', message.cents / 100),
+        recordReturn(operationId, 'ok', message.cents / 100),
         ...(message.version < requiredVersion
           ? [
               addTraceNote(
@@ -187,13 +188,13 @@ export const accountClientProtocol: Protocol<
       const account = names[ctx.randomInt(0, names.length - 1)] as string;
       const operation = ctx.random() < withdraw ? 'withdraw' : 'deposit';
       const cents = Math.max(1, Math.round(amount.sample(() => ctx.random()))) * 100;
-      const op = ctx.nextId();
+      const operationId = ctx.nextId();
       const command: AccountCommand = { id: `${ctx.nodeId}-${commandCount}`, account, operation, cents };
       const [next, ...effects] = sendRequest(
         { ...state, commandCount },
-        { op, attempts: 0, kind: 'command', command },
+        { operationId, attempts: 0, kind: 'command', command },
         ctx,
-        recordInvocation(op, operation, account, cents / 100),
+        recordInvocation(operationId, operation, account, cents / 100),
       );
       return [next, saveToDisk(commandCount, 0), ...effects];
     },
@@ -201,7 +202,11 @@ export const accountClientProtocol: Protocol<
       const { pending } = state;
       if (!pending) return [state];
       if (pending.attempts < MAX_ATTEMPTS) return sendRequest(state, pending, ctx);
-      return [{ ...state, pending: null }, recordReturn(pending.op, 'unknown'), scheduleNextCommand(ctx)];
+      return [
+        { ...state, pending: null },
+        recordReturn(pending.operationId, 'unknown'),
+        scheduleNextCommand(ctx),
+      ];
     },
   },
 };

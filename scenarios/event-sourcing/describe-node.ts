@@ -15,14 +15,14 @@ const listBalances = (accounts: Readonly<Record<string, { cents: number; version
 const describeProjection = ({
   disk,
   handledPosition,
-  inbox,
+  unappliedEvents,
   duplicateCount,
 }: ProjectionState): NodeDescription => ({
   fields: {
-    Balances: listBalances(disk.view),
+    Balances: listBalances(disk.balanceByAccount),
     Position: handledPosition,
     Checkpoint: disk.checkpoint,
-    'Events waiting': inbox.length,
+    'Events waiting': unappliedEvents.length,
     Duplicates: duplicateCount,
   },
 });
@@ -45,9 +45,9 @@ export const describeNode = describeNodesByRole<EventSourcingStates>({
   }),
   projection: describeProjection,
   mailer: describeProjection,
-  provider: ({ sent }) => ({
-    fields: { 'Emails sent': sent.length },
-    log: describeList({ title: 'Emails' }, sent, ({ eventName }) => ({ label: eventName })),
+  provider: ({ sentEmails }) => ({
+    fields: { 'Emails sent': sentEmails.length },
+    log: describeList({ title: 'Emails' }, sentEmails, ({ eventName }) => ({ label: eventName })),
   }),
   client: ({ commandCount, lastRead }) => ({
     fields: {

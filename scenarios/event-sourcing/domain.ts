@@ -4,7 +4,7 @@ import type { EventSourcingParams } from './params.ts';
  * The pure domain model: an account whose balance may not go below zero. Its state is the fold of its events.
  * Amounts are whole cents (schema v2) or whole euros (schema v1, from an earlier release).
  */
-interface EventEnvelope {
+interface AccountEventEnvelope {
   /** The position in the global log, starting at 1. Checkpoints refer to it. */
   readonly position: number;
   readonly stream: string;
@@ -21,22 +21,22 @@ interface EventEnvelope {
 
 export type AccountEventType = 'Deposited' | 'Withdrawn' | 'Declined';
 
-interface PayloadV1 {
+interface AccountEventPayloadV1 {
   readonly schema: 1;
   readonly type: 'Moved';
   /** The amount is negative for a withdrawal. */
   readonly euros: number;
 }
-interface PayloadV2 {
+interface AccountEventPayloadV2 {
   readonly schema: 2;
   readonly type: AccountEventType;
   readonly cents: number;
 }
 
 /** An immutable event as it is stored, in the schema it was written with. */
-export type StoredAccountEvent = EventEnvelope & (PayloadV1 | PayloadV2);
+export type StoredAccountEvent = AccountEventEnvelope & (AccountEventPayloadV1 | AccountEventPayloadV2);
 /** An event converted to the current schema. */
-export type CurrentSchemaAccountEvent = EventEnvelope & PayloadV2;
+export type CurrentSchemaAccountEvent = AccountEventEnvelope & AccountEventPayloadV2;
 /** An event that has not been appended yet, so it has no position or version. */
 export type UncommittedAccountEvent = Omit<CurrentSchemaAccountEvent, 'position' | 'version'>;
 

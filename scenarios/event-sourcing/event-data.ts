@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /** Structured data attached to this scenario's trace events. */
-type EventData =
+type EventSourcingEventData =
   /** The store rejected a handler's append because the stream has a newer version. */
   | { readonly eventType: 'conflict' }
   /** An append timed out, so the handler reloads the stream to learn whether it was stored. */
@@ -21,4 +21,4 @@ type EventData =
   /** A projection finished rebuilding its view. */
   | { readonly eventType: 'rebuilt' };
 
-export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, findEvents } = createScenarioEventHelpers<EventSourcingEventData>();

@@ -39,7 +39,7 @@ export interface CommandHandlerState {
 
 export interface QueuedAccountCommand {
   readonly command: AccountCommand;
-  readonly from: string;
+  readonly senderId: string;
 }
 
 export interface ActiveAccountCommand extends QueuedAccountCommand {
@@ -68,7 +68,7 @@ export interface CommandHandlerRules {
   readonly respondsWhen: 'appended' | 'decided';
   /** This is added to the version that a snapshot is labeled with. Only 0 is correct. */
   readonly snapshotVersionOffset: 0 | -1;
-  readonly readsTail: boolean;
+  readonly readsEventsAfterSnapshot: boolean;
 }
 export const DEFAULT_COMMAND_HANDLER_RULES: CommandHandlerRules = {
   upcast: upcastEvent,
@@ -76,7 +76,7 @@ export const DEFAULT_COMMAND_HANDLER_RULES: CommandHandlerRules = {
   deduplicatesCommands: true,
   respondsWhen: 'appended',
   snapshotVersionOffset: 0,
-  readsTail: true,
+  readsEventsAfterSnapshot: true,
 };
 
 export type CommandHandlerMessage = AccountCommandMessage | EventStoreMessage | SnapshotCacheMessage;
@@ -165,7 +165,7 @@ export const sendCommandResult = (
   position: number,
 ): CommandHandlerEffect =>
   send(
-    active.from,
+    active.senderId,
     { type: 'Result', id: active.command.id, kind, version, position },
     `${kind === 'Declined' ? 'declined' : 'done'}, ${formatStreamVersion({ stream: active.command.account, version })}`,
   );

@@ -116,7 +116,7 @@ export function createCommandHandlerProtocol(
         state,
         ctx,
         addTraceNote(`fails ${id} after ${tries} attempts`),
-        send(activeCommand.from, { type: 'Busy', id }, 'busy'),
+        send(activeCommand.senderId, { type: 'Busy', id }, 'busy'),
       );
     // Events are immutable, so the state folded earlier is still valid and only newer events need to be read.
     return requestStreamEvents(
@@ -144,8 +144,8 @@ export function createCommandHandlerProtocol(
   return {
     start: () => [{ activeCommand: null, queue: [] }, setStateLabel('idle')],
     onMessage: {
-      Command(state, message, from, ctx) {
-        const queued: QueuedAccountCommand = { command: message.command, from };
+      Command(state, message, senderId, ctx) {
+        const queued: QueuedAccountCommand = { command: message.command, senderId };
         const isSameCommand = (a: QueuedAccountCommand | null) => a?.command.id === message.command.id;
         if (isSameCommand(state.activeCommand) || state.queue.some(isSameCommand)) return [state];
         if (state.activeCommand) return [{ ...state, queue: [...state.queue, queued] }];
@@ -167,7 +167,9 @@ export function createCommandHandlerProtocol(
         const head = message.events.at(-1)?.version ?? activeCommand.baseAggregate.version;
         const eventsAfterBase = message.events.flatMap((e) => rules.upcast(e) ?? []);
         const folded = (
-          rules.readsTail || activeCommand.baseAggregate === EMPTY_ACCOUNT ? eventsAfterBase : []
+          rules.readsEventsAfterSnapshot || activeCommand.baseAggregate === EMPTY_ACCOUNT
+            ? eventsAfterBase
+            : []
         ).reduce(applyAccountEvent, activeCommand.baseAggregate);
         const account: AccountAggregate = { ...folded, version: head };
         const next: CommandHandlerState = {

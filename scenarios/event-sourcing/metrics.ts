@@ -71,7 +71,7 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
   const reads = new Map<number, BalanceRead>();
   const results = new Map<string, AccountCommandResult>();
   const loads: { cached: boolean; count: number }[] = [];
-  let sentMails: MailProviderState['sent'] = [];
+  let sentMails: MailProviderState['sentEmails'] = [];
   const duplicateCounts = new Map<string, number>();
   const invokedAtUs = new Map<number, number>();
   const latenciesMs: number[] = [];
@@ -93,7 +93,7 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
     changed({ role, node, before, after }, { now }) {
       if (after === undefined) return undefined;
       if (role === 'store' && after.log !== log) recordStoreState(after, now);
-      if (role === 'provider') sentMails = after.sent;
+      if (role === 'provider') sentMails = after.sentEmails;
       if (
         role === 'handler' &&
         after.activeCommand?.phase === 'decide' &&
@@ -110,7 +110,7 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
         const newDuplicates = after.duplicateCount - (before?.duplicateCount ?? 0);
         duplicateCounts.set(node, (duplicateCounts.get(node) ?? 0) + Math.max(0, newDuplicates));
         const at = after.handledPosition;
-        if (before && at > before.handledPosition && before.replayTo > 0)
+        if (before && at > before.handledPosition && before.replayEndPosition > 0)
           replayed += at - before.handledPosition;
         if (node === BALANCE_PROJECTION_NODE) {
           handled = at;
@@ -120,7 +120,7 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
       }
       maxLagEvents = Math.max(maxLagEvents, log.length - handled);
       if (role !== 'client') return undefined;
-      if (after.lastRead) reads.set(after.lastRead.op, after.lastRead);
+      if (after.lastRead) reads.set(after.lastRead.operationId, after.lastRead);
       if (after.lastResult) results.set(after.lastResult.id, after.lastResult);
       return undefined;
     },

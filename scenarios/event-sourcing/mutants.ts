@@ -75,7 +75,9 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
   'checkpoint-first': {
     description: 'the projection saves its checkpoint before it applies the event',
     breaks: 'safe checkpoints',
-    roles: { projection: createProjectionProtocol({ ...DEFAULT_PROJECTION_RULES, checkpoint: 'before' }) },
+    roles: {
+      projection: createProjectionProtocol({ ...DEFAULT_PROJECTION_RULES, checkpointTiming: 'before' }),
+    },
     preset: 'projection-crash',
   },
   'never-resubscribes': {
@@ -96,7 +98,12 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
   'snapshot-without-tail': {
     description: 'the handler treats a snapshot as current and ignores the events after it',
     breaks: 'snapshots match the log',
-    roles: { handler: createCommandHandlerProtocol({ ...DEFAULT_COMMAND_HANDLER_RULES, readsTail: false }) },
+    roles: {
+      handler: createCommandHandlerProtocol({
+        ...DEFAULT_COMMAND_HANDLER_RULES,
+        readsEventsAfterSnapshot: false,
+      }),
+    },
     preset: 'snapshot',
   },
   'replay-resends-emails': {
@@ -110,14 +117,14 @@ export const mutants: Readonly<Record<string, Mutant<typeof eventSourcingParams>
   'new-key-per-retry': {
     description: 'each email retry uses a new idempotency key, so the provider cannot detect duplicates',
     breaks: 'no duplicate emails',
-    roles: { mailer: createProjectionProtocol({ ...MAILER_RULES, idempotencyKey: 'fresh' }) },
+    roles: { mailer: createProjectionProtocol({ ...MAILER_RULES, idempotencyKeySource: 'fresh' }) },
     preset: 'replay',
     settings: { loss: 0.2 },
   },
   'reads-the-clock': {
     description: 'the projection timestamps rows with its own clock instead of the event time',
     breaks: 'deterministic replay',
-    roles: { projection: createProjectionProtocol({ ...DEFAULT_PROJECTION_RULES, clock: 'own' }) },
+    roles: { projection: createProjectionProtocol({ ...DEFAULT_PROJECTION_RULES, timestampSource: 'own' }) },
     preset: 'replay',
   },
   'drops-v1': {

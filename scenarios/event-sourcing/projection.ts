@@ -49,7 +49,7 @@ export function createProjectionProtocol(
   'Events' | 'Query' | 'Mailed'
 > {
   const sendReceipt = (eventName: string, ctx: NodeContext<EventSourcingParams>): ProjectionEffect => {
-    const key = rules.idempotencyKey === 'event' ? eventName : `${eventName}#${ctx.nextId()}`;
+    const key = rules.idempotencyKeySource === 'event' ? eventName : `${eventName}#${ctx.nextId()}`;
     return send(MAIL_PROVIDER_NODE, { type: 'Mail', eventName, key }, eventName);
   };
 
@@ -59,7 +59,8 @@ export function createProjectionProtocol(
     event: StoredAccountEvent,
     ctx: NodeContext<EventSourcingParams>,
   ): readonly [ProjectionState, ...ProjectionEffect[]] => {
-    const isDuplicate = event.version <= (previous.disk.view[event.stream] ?? EMPTY_BALANCE_ROW).version;
+    const isDuplicate =
+      event.version <= (previous.disk.balanceByAccount[event.stream] ?? EMPTY_BALANCE_ROW).version;
     const shouldSkip = isDuplicate && rules.isIdempotent;
     const handled = event.position;
     const isCheckpointDue = handled - previous.disk.checkpoint >= ctx.params.checkpointEvery;
@@ -67,26 +68,28 @@ export function createProjectionProtocol(
       rules.sendsReceipts &&
       !shouldSkip &&
       (handled > previous.disk.highWaterMark || !rules.suppressesMailOnReplay);
-    const { view, outbox } = previous.disk;
+    const { balanceByAccount, unconfirmedReceipts } = previous.disk;
     const disk: ProjectionDurableState = {
       ...previous.disk,
-      view: shouldSkip ? view : applyEventToBalanceView(view, event, rules, ctx),
-      checkpoint: rules.checkpoint === 'after' && isCheckpointDue ? handled : previous.disk.checkpoint,
+      balanceByAccount: shouldSkip
+        ? balanceByAccount
+        : applyEventToBalanceView(balanceByAccount, event, rules, ctx),
+      checkpoint: rules.checkpointTiming === 'after' && isCheckpointDue ? handled : previous.disk.checkpoint,
       highWaterMark: Math.max(previous.disk.highWaterMark, handled),
-      outbox:
-        shouldMail && !outbox.includes(formatStreamVersion(event))
-          ? [...outbox, formatStreamVersion(event)]
-          : outbox,
+      unconfirmedReceipts:
+        shouldMail && !unconfirmedReceipts.includes(formatStreamVersion(event))
+          ? [...unconfirmedReceipts, formatStreamVersion(event)]
+          : unconfirmedReceipts,
     };
     const state: ProjectionState = {
       ...previous,
       disk,
       handledPosition: handled,
-      inbox: previous.inbox.slice(1),
+      unappliedEvents: previous.unappliedEvents.slice(1),
       isApplying: false,
       pendingQueries: previous.pendingQueries.filter((query) => !canAnswerBalanceQuery(query, disk, rules)),
       duplicateCount: previous.duplicateCount + (shouldSkip ? 1 : 0),
-      replayTo: handled >= previous.replayTo ? 0 : previous.replayTo,
+      replayEndPosition: handled >= previous.replayEndPosition ? 0 : previous.replayEndPosition,
     };
     return [
       state,
@@ -97,15 +100,21 @@ export function createProjectionProtocol(
               : addTraceNote(`applies ${formatStreamVersion(event)} a second time`),
           ]
         : []),
-      ...(previous.replayTo > 0 && state.replayTo === 0
-        ? [logEvent(describeFinishedReplay(previous.replayTo, disk, rules), { eventType: 'rebuilt' })]
+      ...(previous.replayEndPosition > 0 && state.replayEndPosition === 0
+        ? [
+            logEvent(describeFinishedReplay(previous.replayEndPosition, disk, rules), {
+              eventType: 'rebuilt',
+            }),
+          ]
         : []),
       showProjectionStatus(state),
       ...recordBalanceChartSample(disk, ctx),
       ...(shouldMail ? [sendReceipt(formatStreamVersion(event), ctx)] : []),
       ...previous.pendingQueries
         .filter((query) => canAnswerBalanceQuery(query, disk, rules))
-        .map((query) => sendBalanceQueryResult(query, disk.view[query.account] ?? EMPTY_BALANCE_ROW)),
+        .map((query) =>
+          sendBalanceQueryResult(query, disk.balanceByAccount[query.account] ?? EMPTY_BALANCE_ROW),
+        ),
     ];
   };
 
@@ -151,15 +160,15 @@ export function createProjectionProtocol(
     start(ctx, saved) {
       const createInitialDisk = (): ProjectionDurableState => {
         const history = createInitialEventLog(ctx.params);
-        const view = history.reduce<ProjectionDurableState['view']>(
+        const balanceByAccount = history.reduce<ProjectionDurableState['balanceByAccount']>(
           (rows, event) => applyEventToBalanceView(rows, event, rules, ctx),
           {},
         );
         return {
-          view,
+          balanceByAccount,
           checkpoint: history.length,
           highWaterMark: history.length,
-          outbox: [],
+          unconfirmedReceipts: [],
           wasRebuilt: false,
         };
       };
@@ -167,11 +176,11 @@ export function createProjectionProtocol(
       const state: ProjectionState = {
         disk,
         handledPosition: disk.checkpoint,
-        inbox: [],
+        unappliedEvents: [],
         isApplying: false,
         pendingQueries: [],
         duplicateCount: 0,
-        replayTo: 0,
+        replayEndPosition: 0,
       };
       const { rebuildAt } = ctx.params;
       return [
@@ -188,7 +197,7 @@ export function createProjectionProtocol(
               }),
             ]),
         subscribeToEventStore(disk.checkpoint),
-        ...disk.outbox.map((eventName) => sendReceipt(eventName, ctx)),
+        ...disk.unconfirmedReceipts.map((eventName) => sendReceipt(eventName, ctx)),
         scheduleResubscribe(ctx),
         ...(rebuildAt > 0 && !disk.wasRebuilt
           ? [setTimer<ProjectionTimer>('rebuild', Math.max(0, Math.round(rebuildAt * 1000) - ctx.uptimeUs))]
@@ -199,7 +208,8 @@ export function createProjectionProtocol(
       Events(state, message, _from, ctx) {
         const newEvents = message.events.filter(
           (event) =>
-            event.position > state.handledPosition && !state.inbox.some((x) => x.position === event.position),
+            event.position > state.handledPosition &&
+            !state.unappliedEvents.some((x) => x.position === event.position),
         );
         const hasMore = message.events.length === CATCH_UP_BATCH_SIZE;
         if (newEvents.length === 0)
@@ -207,14 +217,16 @@ export function createProjectionProtocol(
             { ...state, duplicateCount: state.duplicateCount + message.events.length },
             ...(hasMore ? [subscribeToEventStore(getLastContiguousPosition(state))] : []),
           ];
-        const inbox = [...state.inbox, ...newEvents].sort((a, b) => a.position - b.position);
+        const unappliedEvents = [...state.unappliedEvents, ...newEvents].sort(
+          (a, b) => a.position - b.position,
+        );
         const buffered: ProjectionState = {
           ...state,
-          inbox,
+          unappliedEvents,
           duplicateCount: state.duplicateCount + message.events.length - newEvents.length,
         };
         const checkpointed: ProjectionState =
-          rules.checkpoint === 'before'
+          rules.checkpointTiming === 'before'
             ? {
                 ...buffered,
                 disk: {
@@ -232,9 +244,9 @@ export function createProjectionProtocol(
           ...(hasMore ? [subscribeToEventStore(getLastContiguousPosition(next))] : []),
         ];
       },
-      Query(state, message, from) {
+      Query(state, message, clientId) {
         const query: PendingBalanceQuery = {
-          from,
+          clientId,
           account: message.account,
           minVersion: message.minVersion,
           requestId: message.requestId,
@@ -242,22 +254,24 @@ export function createProjectionProtocol(
         if (canAnswerBalanceQuery(query, state.disk, rules))
           return [
             state,
-            sendBalanceQueryResult(query, state.disk.view[message.account] ?? EMPTY_BALANCE_ROW),
+            sendBalanceQueryResult(query, state.disk.balanceByAccount[message.account] ?? EMPTY_BALANCE_ROW),
           ];
-        if (state.pendingQueries.some((w) => w.from === from && w.requestId === message.requestId))
+        if (state.pendingQueries.some((w) => w.clientId === clientId && w.requestId === message.requestId))
           return [state];
         return [
           { ...state, pendingQueries: [...state.pendingQueries, query] },
           addTraceNote(
-            `blocks ${from}’s query until it has applied ${formatStreamVersion({ stream: message.account, version: message.minVersion })}`,
+            `blocks ${clientId}’s query until it has applied ${formatStreamVersion({ stream: message.account, version: message.minVersion })}`,
           ),
         ];
       },
       Mailed(state, message) {
-        if (!state.disk.outbox.includes(message.eventName)) return [state];
+        if (!state.disk.unconfirmedReceipts.includes(message.eventName)) return [state];
         const disk = {
           ...state.disk,
-          outbox: state.disk.outbox.filter((eventName) => eventName !== message.eventName),
+          unconfirmedReceipts: state.disk.unconfirmedReceipts.filter(
+            (eventName) => eventName !== message.eventName,
+          ),
         };
         return [{ ...state, disk }, saveToDisk(disk)];
       },
@@ -270,19 +284,27 @@ export function createProjectionProtocol(
           ? [subscribeToEventStore(getLastContiguousPosition(state)), scheduleResubscribe(ctx)]
           : []),
         // A receipt must be on disk before it is sent. Otherwise a crash would cause it to be queued again.
-        ...(rules.resubscribes && state.disk.outbox.length > 0
-          ? [saveToDisk(state.disk), ...state.disk.outbox.map((eventName) => sendReceipt(eventName, ctx))]
+        ...(rules.resubscribes && state.disk.unconfirmedReceipts.length > 0
+          ? [
+              saveToDisk(state.disk),
+              ...state.disk.unconfirmedReceipts.map((eventName) => sendReceipt(eventName, ctx)),
+            ]
           : []),
       ],
       rebuild(state, ctx) {
-        const disk: ProjectionDurableState = { ...state.disk, view: {}, checkpoint: 0, wasRebuilt: true };
+        const disk: ProjectionDurableState = {
+          ...state.disk,
+          balanceByAccount: {},
+          checkpoint: 0,
+          wasRebuilt: true,
+        };
         const next: ProjectionState = {
           ...state,
           disk,
           handledPosition: 0,
-          inbox: [],
+          unappliedEvents: [],
           isApplying: false,
-          replayTo: disk.highWaterMark,
+          replayEndPosition: disk.highWaterMark,
         };
         return [
           next,

@@ -59,8 +59,8 @@ const checkAppendOnly = (): PureMonitorReducer<ExposedLog, EventSourcingStates> 
 });
 
 /** Describes a row, including every field that could differ between two folds. */
-const describeRow = ({ cents, declined, at }: BalanceRow): string =>
-  `${formatCentsAsEuros(cents)} (${declined} declined, last event at ${Math.round(at / 1000)} ms)`;
+const describeRow = ({ cents, declinedCount, lastEventAtUs }: BalanceRow): string =>
+  `${formatCentsAsEuros(cents)} (${declinedCount} declined, last event at ${Math.round(lastEventAtUs / 1000)} ms)`;
 
 /**
  * Remembers the row that each projection had at each version, and checks that a replay produces the same row.
@@ -73,8 +73,8 @@ const checkDeterministicReplay = (): PureMonitorReducer<
   changed(observed, change) {
     if (!isProjectionChange(change)) return observed;
     const { node, before, after } = change;
-    const view = after?.disk.view;
-    if (!view || view === before?.disk.view) return observed;
+    const view = after?.disk.balanceByAccount;
+    if (!view || view === before?.disk.balanceByAccount) return observed;
     let next = observed;
     for (const [stream, row] of Object.entries(view)) {
       const key = `${node} ${stream}@${row.version}`;
@@ -144,8 +144,8 @@ export const eventSourcingProperties: Record<
     fold: createStateMatchesLogMonitor((log, change) => {
       if (!isProjectionChange(change)) return undefined;
       const { node, before, after } = change;
-      const view = after?.disk.view;
-      if (!view || view === before?.disk.view) return undefined;
+      const view = after?.disk.balanceByAccount;
+      if (!view || view === before?.disk.balanceByAccount) return undefined;
       for (const [stream, row] of Object.entries(view)) {
         const { cents } = rebuildAccountAtVersion(log, stream, row.version);
         if (row.cents !== cents)
@@ -164,7 +164,7 @@ export const eventSourcingProperties: Record<
       const disk = after?.disk;
       if (!disk || disk === before?.disk) return undefined;
       const lost = log.find(
-        (e) => e.position <= disk.checkpoint && e.version > (disk.view[e.stream]?.version ?? 0),
+        (e) => e.position <= disk.checkpoint && e.version > (disk.balanceByAccount[e.stream]?.version ?? 0),
       );
       return lost
         ? `${node} checkpointed position ${disk.checkpoint} before applying ${formatStreamVersion(lost)}, so a crash now would lose that event`
@@ -185,7 +185,7 @@ export const eventSourcingProperties: Record<
       changed(sentReceipts: readonly string[], change) {
         if (!isProjectionChange(change)) return sentReceipts;
         const { node, before, after } = change;
-        const [previous, current] = [before?.disk.outbox, after?.disk.outbox];
+        const [previous, current] = [before?.disk.unconfirmedReceipts, after?.disk.unconfirmedReceipts];
         if (!previous || !current || previous === current) return sentReceipts;
         const requeued = current.find(
           (eventName) => !previous.includes(eventName) && sentReceipts.includes(eventName),
@@ -208,8 +208,10 @@ export const eventSourcingProperties: Record<
       start: null,
       changed(observed, { role, after }) {
         if (role !== 'provider' || !after) return observed;
-        const { sent } = after;
-        const duplicate = sent.find((mail, i) => sent.findIndex((x) => x.eventName === mail.eventName) < i);
+        const { sentEmails } = after;
+        const duplicate = sentEmails.find(
+          (mail, i) => sentEmails.findIndex((x) => x.eventName === mail.eventName) < i,
+        );
         return duplicate ? `the receipt for ${duplicate.eventName} was sent twice` : observed;
       },
     }),
@@ -296,9 +298,9 @@ export const eventSourcingProperties: Record<
             return undefined;
           for (const { id, state } of world.listStates('projection', 'mailer')) {
             const { disk } = state;
-            const unapplied = log.find((e) => (disk.view[e.stream]?.version ?? 0) < e.version);
+            const unapplied = log.find((e) => (disk.balanceByAccount[e.stream]?.version ?? 0) < e.version);
             if (unapplied) return `${id} never applies ${formatStreamVersion(unapplied)}`;
-            const unsent = world.getState('mailer', id)?.disk.outbox[0];
+            const unsent = world.getState('mailer', id)?.disk.unconfirmedReceipts[0];
             if (unsent) return `the receipt for ${unsent} is never sent`;
           }
           return undefined;

@@ -53,10 +53,10 @@ export const DEFAULT_EVENT_STORE_RULES: EventStoreRules = {
 /** The maximum number of events in one message of a catch-up subscription. */
 export const CATCH_UP_BATCH_SIZE = 8;
 
-interface ReadRequest {
-  readonly to: string;
+interface StreamReadRequest {
+  readonly requesterId: string;
   readonly account: string;
-  readonly after: number;
+  readonly afterVersion: number;
   readonly requestId: string;
 }
 
@@ -94,18 +94,20 @@ export function createEventStoreProtocol(
     effects: readonly StoreEffect[],
   ): StoreEffect[] =>
     rules.savesBeforeReplying ? [saveToDisk(log), ...effects] : [...effects, saveToDisk(log)];
-  const respondToRead = (state: EventStoreState, request: ReadRequest): StoreEffect[] => {
-    const events = getStreamEvents(state.log, request.account).filter((e) => e.version > request.after);
+  const respondToRead = (state: EventStoreState, request: StreamReadRequest): StoreEffect[] => {
+    const events = getStreamEvents(state.log, request.account).filter(
+      (e) => e.version > request.afterVersion,
+    );
     const schemaSuffix = events.some((e) => e.schema === 1) ? ', v1' : '';
     const label =
       events.length === 0 ? 'no new events' : `${formatCountWithNoun(events.length, 'event')}${schemaSuffix}`;
     return withSavedLog(state.log, [
       send(
-        request.to,
+        request.requesterId,
         {
           type: 'Stream',
           account: request.account,
-          after: request.after,
+          after: request.afterVersion,
           events,
           requestId: request.requestId,
         },
@@ -120,10 +122,10 @@ export function createEventStoreProtocol(
     },
     onMessage: {
       Read(state, message, from, ctx) {
-        const request: ReadRequest = {
-          to: from,
+        const request: StreamReadRequest = {
+          requesterId: from,
           account: message.account,
-          after: message.after,
+          afterVersion: message.after,
           requestId: message.requestId,
         };
         const count = getStreamEvents(state.log, message.account).filter(
@@ -191,7 +193,7 @@ export function createEventStoreProtocol(
         ];
       },
     },
-    onTimer: { read: (state, _ctx, data) => [state, ...respondToRead(state, data as ReadRequest)] },
+    onTimer: { read: (state, _ctx, data) => [state, ...respondToRead(state, data as StreamReadRequest)] },
   };
 }
 
@@ -236,10 +238,14 @@ export const snapshotCacheProtocol: Protocol<
 
 /** The mail provider cannot recall a sent mail. It deduplicates by idempotency key for a limited time. */
 export interface MailProviderState {
-  readonly sent: readonly { readonly eventName: string; readonly key: string; readonly at: number }[];
+  readonly sentEmails: readonly {
+    readonly eventName: string;
+    readonly idempotencyKey: string;
+    readonly sentAtUs: number;
+  }[];
 }
 
-const showProviderStatus = (sent: MailProviderState['sent']): ProtocolEffect<never, never> =>
+const showProviderStatus = (sent: MailProviderState['sentEmails']): ProtocolEffect<never, never> =>
   sent.length === 0
     ? setStateLabel('idle')
     : setStateLabel('sent', formatCountWithNoun(sent.length, 'email'));
@@ -249,7 +255,10 @@ const isDuplicateKey = (
   key: string,
   ctx: NodeContext<EventSourcingParams>,
 ): boolean =>
-  state.sent.some((mail) => mail.key === key && ctx.uptimeUs - mail.at < ctx.params.idempotencyKeyTtl * 1000);
+  state.sentEmails.some(
+    (mail) =>
+      mail.idempotencyKey === key && ctx.uptimeUs - mail.sentAtUs < ctx.params.idempotencyKeyTtl * 1000,
+  );
 
 export const mailProviderProtocol: Protocol<
   MailProviderState,
@@ -259,19 +268,22 @@ export const mailProviderProtocol: Protocol<
   'Mail'
 > = {
   start(_ctx, disk) {
-    const sent = (disk as MailProviderState['sent'] | undefined) ?? [];
-    return [{ sent }, showProviderStatus(sent)];
+    const sentEmails = (disk as MailProviderState['sentEmails'] | undefined) ?? [];
+    return [{ sentEmails }, showProviderStatus(sentEmails)];
   },
   onMessage: {
     Mail(state, message, from, ctx) {
       const mailed = send(from, { type: 'Mailed', eventName: message.eventName } as const, '');
-      if (isDuplicateKey(state, message.key, ctx)) return [state, saveToDisk(state.sent), mailed];
-      const isResend = state.sent.some((mail) => mail.eventName === message.eventName);
-      const sent = [...state.sent, { eventName: message.eventName, key: message.key, at: ctx.uptimeUs }];
+      if (isDuplicateKey(state, message.key, ctx)) return [state, saveToDisk(state.sentEmails), mailed];
+      const isResend = state.sentEmails.some((mail) => mail.eventName === message.eventName);
+      const sentEmails = [
+        ...state.sentEmails,
+        { eventName: message.eventName, idempotencyKey: message.key, sentAtUs: ctx.uptimeUs },
+      ];
       return [
-        { sent },
-        saveToDisk(sent),
-        showProviderStatus(sent),
+        { sentEmails },
+        saveToDisk(sentEmails),
+        showProviderStatus(sentEmails),
         addTraceNote(`sends the receipt for ${message.eventName}${isResend ? ' a second time' : ''}`),
         mailed,
       ];

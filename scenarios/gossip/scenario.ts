@@ -8,9 +8,9 @@ import type { SwimStates } from './swim/protocol.ts';
 import { swimScenarioVariant } from './swim/scenario.ts';
 
 /** What the live simulator shows about each node. */
-function describeMember({ incarnation, view, probe }: SwimMemberState): NodeDescription {
+function describeMember({ incarnation, membershipView, probe }: SwimMemberState): NodeDescription {
   const listPeers = (status: SwimPeerStatus['status']) =>
-    Object.keys(view).filter((peer) => view[peer]?.status === status);
+    Object.keys(membershipView).filter((peer) => membershipView[peer]?.status === status);
   return {
     fields: {
       Incarnation: incarnation,
@@ -30,7 +30,7 @@ const describeNode = describeNodesByRole<RumorStates & SwimStates>({
       Spreading: isInfective,
     },
   }),
-  writer: ({ writes }) => ({ fields: { Writes: writes } }),
+  writer: ({ writeCount }) => ({ fields: { Writes: writeCount } }),
   member: describeMember,
 });
 

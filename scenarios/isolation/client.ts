@@ -15,23 +15,23 @@ import {
 } from '../../src/sim/protocol.ts';
 import { getTurnOrder, type IsolationParams, TURN_MS } from './params.ts';
 import { DATABASE_ID, type IsolationMessage, logEvent } from './protocol.ts';
-import { formatResult, type Statement, type StatementResult } from './sql.ts';
+import { formatResult, type SqlStatement, type StatementResult } from './sql.ts';
 import { getNextStatement, shouldRetry } from './workloads.ts';
 
-interface ClientState {
+interface SqlClientState {
   /** Counted from 1. */
   readonly attempt: number;
   /** The results of this attempt's statements. */
   readonly results: readonly StatementResult[];
-  readonly pending?: Statement;
+  readonly pendingStatement?: SqlStatement;
   readonly isStalled?: boolean;
   /** It is set once the client has nothing more to send. */
   readonly outcome?: 'committed' | 'rolled back' | 'aborted' | 'in doubt';
 }
 
-type Timer = 'turn' | 'stall' | 'retransmit';
+type SqlClientTimer = 'turn' | 'stall' | 'retransmit';
 type Context = NodeContext<IsolationParams>;
-type Step = HandlerResult<ClientState, IsolationMessage, Timer>;
+type ClientTransition = HandlerResult<SqlClientState, IsolationMessage, SqlClientTimer>;
 
 /** A result that takes longer than this is shown as a wait. */
 const STALL_US = 300 * US_PER_MS;
@@ -57,7 +57,7 @@ function scheduleTurn(ctx: Context) {
   return setTimer('turn', (turn + 0.5) * turnUs - ctx.uptimeUs);
 }
 
-function sendQuery({ attempt, results }: ClientState, statement: Statement, ctx: Context) {
+function sendQuery({ attempt, results }: SqlClientState, statement: SqlStatement, ctx: Context) {
   const transaction = getTransactionName(ctx.nodeId, attempt);
   return [
     send<IsolationMessage>(DATABASE_ID, { type: 'Query', transaction, index: results.length, statement }),
@@ -65,7 +65,7 @@ function sendQuery({ attempt, results }: ClientState, statement: Statement, ctx:
   ];
 }
 
-function describeResult(statement: Statement, result: StatementResult): string {
+function describeResult(statement: SqlStatement, result: StatementResult): string {
   if (result.error) return `aborts: ${formatResult(result)}`;
   switch (statement.kind) {
     case 'select':
@@ -79,14 +79,19 @@ function describeResult(statement: Statement, result: StatementResult): string {
   }
 }
 
-function getOutcome({ kind }: Statement, { error }: StatementResult): ClientState['outcome'] {
+function getOutcome({ kind }: SqlStatement, { error }: StatementResult): SqlClientState['outcome'] {
   if (error) return error === '08006' && kind === 'commit' ? 'in doubt' : 'aborted';
   return kind === 'commit' ? 'committed' : kind === 'rollback' ? 'rolled back' : undefined;
 }
 
-function handleResult(state: ClientState, statement: Statement, result: StatementResult, ctx: Context): Step {
+function handleResult(
+  state: SqlClientState,
+  statement: SqlStatement,
+  result: StatementResult,
+  ctx: Context,
+): ClientTransition {
   const outcome = getOutcome(statement, result);
-  const next: ClientState =
+  const next: SqlClientState =
     shouldRetry(statement, result) && state.attempt <= ctx.params.retries
       ? { attempt: state.attempt + 1, results: [] }
       : { attempt: state.attempt, results: [...state.results, result], outcome };
@@ -105,37 +110,43 @@ function handleResult(state: ClientState, statement: Statement, result: Statemen
 }
 
 /** A transaction belongs to its connection, so a client that restarts cannot continue it. */
-function recover(saved: ClientState, ctx: Context): Step {
+function recover(saved: SqlClientState, ctx: Context): ClientTransition {
   if (saved.outcome) return [saved, setStateLabel(saved.outcome)];
-  const outcome = saved.pending?.kind === 'commit' ? 'in doubt' : 'aborted';
+  const outcome = saved.pendingStatement?.kind === 'commit' ? 'in doubt' : 'aborted';
   return [
-    { ...saved, pending: undefined, outcome },
+    { ...saved, pendingStatement: undefined, outcome },
     addTraceNote('has lost its connection and abandons its transaction'),
     setStateLabel(outcome),
     send(DATABASE_ID, { type: 'Disconnect', transaction: getTransactionName(ctx.nodeId, saved.attempt) }),
   ];
 }
 
-export const clientProtocol: Protocol<ClientState, IsolationMessage, Timer, IsolationParams, 'Result'> = {
+export const clientProtocol: Protocol<
+  SqlClientState,
+  IsolationMessage,
+  SqlClientTimer,
+  IsolationParams,
+  'Result'
+> = {
   start: (ctx, disk) =>
     disk
-      ? recover(disk as ClientState, ctx)
+      ? recover(disk as SqlClientState, ctx)
       : [{ attempt: 1, results: [] }, setStateLabel('idle'), scheduleTurn(ctx)],
   onMessage: {
     Result: (state, { transaction, index, result }, _from, ctx) =>
-      state.pending &&
+      state.pendingStatement &&
       transaction === getTransactionName(ctx.nodeId, state.attempt) &&
       index === state.results.length
-        ? handleResult(state, state.pending, result, ctx)
+        ? handleResult(state, state.pendingStatement, result, ctx)
         : [state],
   },
   onTimer: {
     turn(state, ctx) {
       if (state.outcome) return [state];
-      if (state.pending) return [state, scheduleTurn(ctx)];
+      if (state.pendingStatement) return [state, scheduleTurn(ctx)];
       const program = getElementOrThrow(ctx.params.workload.programs, getIndex(ctx));
-      const pending = getNextStatement(program, state.results);
-      const next = { ...state, pending };
+      const pendingStatement = getNextStatement(program, state.results);
+      const next = { ...state, pendingStatement };
       const isRetry = state.attempt > 1 && state.results.length === 0;
       return [
         next,
@@ -145,11 +156,13 @@ export const clientProtocol: Protocol<ClientState, IsolationMessage, Timer, Isol
           ? [logEvent(`retries as ${getTransactionName(ctx.nodeId, state.attempt)}`, { eventType: 'retry' })]
           : []),
         ...(state.results.length === 0 ? [setStateLabel('open')] : []),
-        ...sendQuery(state, pending, ctx),
+        ...sendQuery(state, pendingStatement, ctx),
         setTimer('stall', STALL_US),
       ];
     },
-    stall: (state) => (state.pending ? [{ ...state, isStalled: true }, setStateLabel('waiting')] : [state]),
-    retransmit: (state, ctx) => (state.pending ? [state, ...sendQuery(state, state.pending, ctx)] : [state]),
+    stall: (state) =>
+      state.pendingStatement ? [{ ...state, isStalled: true }, setStateLabel('waiting')] : [state],
+    retransmit: (state, ctx) =>
+      state.pendingStatement ? [state, ...sendQuery(state, state.pendingStatement, ctx)] : [state],
   },
 };

@@ -1,7 +1,7 @@
 /** The database's state as plain data, and the MVCC visibility rules that read it. */
 
 import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import { type Row, type Statement, type StatementResult, sortById } from './sql.ts';
+import { type Row, type SqlStatement, type StatementResult, sortById } from './sql.ts';
 
 /** From weakest to strongest. */
 export const ISOLATION_LEVELS = [
@@ -20,13 +20,13 @@ export interface RowVersion {
   readonly position: number;
   readonly row: Row;
   /** The transaction that wrote it. The rows that the table starts with have none. */
-  readonly writer?: string;
+  readonly writerTransaction?: string;
   /** The position of the version that it replaces. */
-  readonly previous?: number;
+  readonly previousPosition?: number;
 }
 
 export interface StatementExecution {
-  readonly statement: Statement;
+  readonly statement: SqlStatement;
   /** The position of the version that the statement saw of each row, whether or not the row matched. */
   readonly visibleVersionByRow: Record<string, number>;
   /** The positions of the matching versions that it has yet to process. */
@@ -42,12 +42,12 @@ export interface Transaction {
   readonly client: string;
   status: 'active' | 'committed' | 'aborted';
   /** The transaction sees the commits up to this number. */
-  snapshot: number;
+  snapshotCommitNumber: number;
   /** Commits are numbered from 1. */
   commitNumber?: number;
   readonly executions: StatementExecution[];
   /** `queuePosition` counts all of the database's waits, so it gives the order of the queue. */
-  wait?: { readonly holder: string; readonly rowId: string; readonly queuePosition: number };
+  lockWait?: { readonly holder: string; readonly rowId: string; readonly queuePosition: number };
   /** What a serializable transaction has read (PostgreSQL's SIREAD locks). These locks never block anyone. */
   readonly readLocks: { table: boolean; index: boolean; versions: number[] };
   /** Another transaction has chosen this one to abort, which it does at its next read, write or commit. */
@@ -61,7 +61,7 @@ export interface Database {
   /** The holder of each locked row, by row id. */
   readonly rowLocks: Record<string, string>;
   /** In each read/write conflict, the reader missed a write, so it must precede the writer in a serial order. */
-  readonly conflicts: { readonly reader: string; readonly writer: string }[];
+  readonly readWriteConflicts: { readonly reader: string; readonly writer: string }[];
   commitCount: number;
   waitCount: number;
 }
@@ -70,7 +70,7 @@ export const createDatabase = (rows: readonly Row[]): Database => ({
   versions: rows.map((row, position) => ({ position, row })),
   transactions: [],
   rowLocks: {},
-  conflicts: [],
+  readWriteConflicts: [],
   commitCount: 0,
   waitCount: 0,
 });
@@ -86,19 +86,19 @@ export const getTransaction = (db: Database, name: string): Transaction =>
 export const getVersion = (db: Database, position: number): RowVersion =>
   getElementOrThrow(db.versions, position);
 
-export const getVersionStatus = (db: Database, { writer }: RowVersion): Transaction['status'] =>
-  findTransaction(db, writer)?.status ?? 'committed';
+export const getVersionStatus = (db: Database, { writerTransaction }: RowVersion): Transaction['status'] =>
+  findTransaction(db, writerTransaction)?.status ?? 'committed';
 
 /** Returns the version that replaces this one, unless its writer has aborted. */
 export const findSuccessor = (db: Database, { position }: RowVersion): RowVersion | undefined =>
-  db.versions.find((next) => next.previous === position && getVersionStatus(db, next) !== 'aborted');
+  db.versions.find((next) => next.previousPosition === position && getVersionStatus(db, next) !== 'aborted');
 
 /** Returns a row's newest version that has not been rolled back. */
 export const findLatestVersion = (db: Database, rowId: string): RowVersion | undefined =>
   db.versions.findLast((version) => version.row.id === rowId && getVersionStatus(db, version) !== 'aborted');
 
 export const isInSnapshot = (writer: Transaction, reader: Transaction): boolean =>
-  writer === reader || (writer.commitNumber ?? Number.POSITIVE_INFINITY) <= reader.snapshot;
+  writer === reader || (writer.commitNumber ?? Number.POSITIVE_INFINITY) <= reader.snapshotCommitNumber;
 
 /** Returns the newest of each row's versions that pass the test, in table order. */
 function listNewestVersions(db: Database, isIncluded: (version: RowVersion) => boolean): RowVersion[] {
@@ -108,7 +108,7 @@ function listNewestVersions(db: Database, isIncluded: (version: RowVersion) => b
 
 export const listVisibleVersions = (db: Database, reader: Transaction, level: IsolationLevel): RowVersion[] =>
   listNewestVersions(db, (version) => {
-    const writer = findTransaction(db, version.writer);
+    const writer = findTransaction(db, version.writerTransaction);
     if (writer === undefined) return true;
     return level === 'read-uncommitted' ? writer.status !== 'aborted' : isInSnapshot(writer, reader);
   });
@@ -119,7 +119,7 @@ export const listCommittedRows = (db: Database): Row[] =>
   );
 
 export const hasWritten = (db: Database, { name }: Transaction): boolean =>
-  db.versions.some(({ writer }) => writer === name);
+  db.versions.some(({ writerTransaction }) => writerTransaction === name);
 
 /** Thrown inside the engine to abort the transaction whose statement is running. */
 export class AbortError extends Error {

@@ -16,8 +16,8 @@ const VERSION_STATUSES = { active: 'uncommitted', committed: 'committed', aborte
 
 const formatVersion = ({ id, ...columns }: Row) => `${id}=${Object.values(columns).join('/')}`;
 
-function describeSnapshot(db: Database, { name, snapshot }: Transaction): string {
-  const latest = db.transactions.find(({ commitNumber }) => commitNumber === snapshot);
+function describeSnapshot(db: Database, { name, snapshotCommitNumber }: Transaction): string {
+  const latest = db.transactions.find(({ commitNumber }) => commitNumber === snapshotCommitNumber);
   return `${name} ${latest ? `after ${latest.name}` : 'before any commit'}`;
 }
 
@@ -34,10 +34,10 @@ function describeReadLocks(
 }
 
 export const describeNode = describeNodesByRole<IsolationStates, IsolationParams>({
-  client: ({ attempt, pending, results }, { workload, retries }) => ({
+  client: ({ attempt, pendingStatement, results }, { workload, retries }) => ({
     fields: {
       'Rows read': results.flatMap((result) => (result.rows ? formatResult(result) : [])).join('; ') || null,
-      Running: pending ? formatSql(pending, workload.table) : null,
+      Running: pendingStatement ? formatSql(pendingStatement, workload.table) : null,
       Attempt: retries > 0 ? attempt : undefined,
     },
   }),
@@ -48,11 +48,11 @@ export const describeNode = describeNodesByRole<IsolationStates, IsolationParams
     return {
       fields: {
         'Row locks': Object.entries(db.rowLocks).map(([id, holder]) => `${holder} on ${id}`),
-        Waits: active.flatMap(({ name, wait }) => (wait ? `${name} for ${wait.holder}` : [])),
+        Waits: active.flatMap(({ name, lockWait }) => (lockWait ? `${name} for ${lockWait.holder}` : [])),
         Snapshots: level === 'read-uncommitted' ? undefined : active.map((one) => describeSnapshot(db, one)),
         ...(level === 'serializable' && {
           'SIREAD locks': tracked.flatMap((one) => describeReadLocks(db, one)),
-          'Read/write conflicts': db.conflicts
+          'Read/write conflicts': db.readWriteConflicts
             .filter(({ reader, writer }) => isTracked(reader) && isTracked(writer))
             .map(({ reader, writer }) => `${reader} → ${writer}`),
         }),
@@ -60,7 +60,10 @@ export const describeNode = describeNodesByRole<IsolationStates, IsolationParams
       },
       log: describeList({ title: 'Row versions', groupName: 'client' }, db.versions, (version) => ({
         label: formatVersion(version.row),
-        group: version.writer === undefined ? undefined : Number.parseInt(version.writer.slice(1), 10),
+        group:
+          version.writerTransaction === undefined
+            ? undefined
+            : Number.parseInt(version.writerTransaction.slice(1), 10),
         status: VERSION_STATUSES[getVersionStatus(db, version)],
       })),
     };

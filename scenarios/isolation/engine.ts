@@ -22,17 +22,17 @@ import {
 import {
   applyAssignments,
   matchesPredicate,
-  type Predicate,
   type Row,
+  type RowPredicate,
   type SqlState,
-  type Statement,
+  type SqlStatement,
   type StatementResult,
   selectColumns,
 } from './sql.ts';
 import { ConflictTracker } from './ssi.ts';
 
 /** The rules that a mutant can remove. */
-export type EngineRule =
+export type ConcurrencyControlRule =
   | 'transaction-snapshot'
   | 'row-locks'
   | 'recheck'
@@ -42,7 +42,7 @@ export type EngineRule =
   | 'deadlock-detection';
 
 export type EngineEvent = { readonly transaction: Transaction } & (
-  | { readonly kind: 'wait'; readonly wait: NonNullable<Transaction['wait']> }
+  | { readonly kind: 'wait'; readonly wait: NonNullable<Transaction['lockWait']> }
   /** `reason` explains an error. */
   | { readonly kind: 'result'; readonly result: StatementResult; readonly reason?: string }
 );
@@ -52,10 +52,10 @@ export class Engine {
   readonly events: EngineEvent[] = [];
   readonly #db: Database;
   readonly #level: IsolationLevel;
-  readonly #removedRule: EngineRule | undefined;
+  readonly #removedRule: ConcurrencyControlRule | undefined;
   readonly #tracker: ConflictTracker | undefined;
 
-  constructor(db: Database, level: IsolationLevel, removedRule?: EngineRule) {
+  constructor(db: Database, level: IsolationLevel, removedRule?: ConcurrencyControlRule) {
     this.#db = db;
     this.#level = level;
     this.#removedRule = removedRule;
@@ -69,7 +69,7 @@ export class Engine {
       name,
       client,
       status: 'active',
-      snapshot: this.#db.commitCount,
+      snapshotCommitNumber: this.#db.commitCount,
       executions: [],
       readLocks: { table: false, index: false, versions: [] },
     };
@@ -78,9 +78,9 @@ export class Engine {
   }
 
   /** The transaction must be active and not waiting. */
-  execute(transaction: Transaction, statement: Statement): void {
+  execute(transaction: Transaction, statement: SqlStatement): void {
     if (!isAtLeast(this.#level, 'repeatable-read') || this.#removedRule === 'transaction-snapshot')
-      transaction.snapshot = this.#db.commitCount;
+      transaction.snapshotCommitNumber = this.#db.commitCount;
     const execution: StatementExecution = {
       statement,
       visibleVersionByRow: {},
@@ -97,10 +97,10 @@ export class Engine {
   checkForDeadlock(transaction: Transaction): void {
     if (this.#removedRule === 'deadlock-detection') return;
     const holders: string[] = [];
-    let holder = transaction.wait?.holder;
+    let holder = transaction.lockWait?.holder;
     while (holder !== undefined && !holders.includes(holder)) {
       holders.push(holder);
-      holder = findTransaction(this.#db, holder)?.wait?.holder;
+      holder = findTransaction(this.#db, holder)?.lockWait?.holder;
     }
     if (holders.includes(transaction.name))
       this.abort(transaction, '40P01', `of a deadlock: it waits for ${holders.join(', which waits for ')}`);
@@ -132,7 +132,7 @@ export class Engine {
   #scan(
     transaction: Transaction,
     { visibleVersionByRow, remainingVersions }: StatementExecution,
-    where: Predicate,
+    where: RowPredicate,
   ): void {
     const visible = listVisibleVersions(this.#db, transaction, this.#level);
     for (const { row, position } of visible) {
@@ -180,7 +180,7 @@ export class Engine {
   #lockMatches(
     transaction: Transaction,
     { remainingVersions, processedVersions, visibleVersionByRow }: StatementExecution,
-    where: Predicate,
+    where: RowPredicate,
     processVersion: (version: RowVersion) => number,
   ): boolean {
     const db = this.#db;
@@ -209,7 +209,10 @@ export class Engine {
     if (!isAtLeast(this.#level, 'repeatable-read') || this.#removedRule === 'first-updater-wins') return;
     const successor = findSuccessor(this.#db, version);
     if (successor && getVersionStatus(this.#db, successor) === 'committed')
-      throw new AbortError('40001', `${successor.writer} changed row ${version.row.id} after its snapshot`);
+      throw new AbortError(
+        '40001',
+        `${successor.writerTransaction} changed row ${version.row.id} after its snapshot`,
+      );
   }
 
   #insert(
@@ -220,7 +223,7 @@ export class Engine {
     this.#tracker?.recordWrite(transaction, 'table');
     // The unique index ignores snapshots. If the key's row is uncommitted, the outcome depends on its writer.
     const existing = findLatestVersion(this.#db, row.id);
-    const writer = findTransaction(this.#db, existing?.writer);
+    const writer = findTransaction(this.#db, existing?.writerTransaction);
     if (writer?.status === 'active' && writer !== transaction) {
       this.#startWaiting(transaction, writer.name, row.id);
       return undefined;
@@ -232,27 +235,27 @@ export class Engine {
     return { count: 1 };
   }
 
-  #write({ name }: Transaction, row: Row, previous?: number): number {
+  #write({ name }: Transaction, row: Row, previousPosition?: number): number {
     const position = this.#db.versions.length;
-    this.#db.versions.push({ position, row, writer: name, previous });
+    this.#db.versions.push({ position, row, writerTransaction: name, previousPosition });
     return position;
   }
 
   #startWaiting(transaction: Transaction, holder: string, rowId: string): void {
-    transaction.wait = { holder, rowId, queuePosition: ++this.#db.waitCount };
-    this.events.push({ kind: 'wait', transaction, wait: transaction.wait });
+    transaction.lockWait = { holder, rowId, queuePosition: ++this.#db.waitCount };
+    this.events.push({ kind: 'wait', transaction, wait: transaction.lockWait });
   }
 
   /** Frees the rows of a transaction that has ended, and resumes its waiters in the order in which they arrived. */
   #releaseLocks(ended: Transaction): void {
     const { rowLocks, transactions } = this.#db;
-    ended.wait = undefined;
+    ended.lockWait = undefined;
     for (const [id, holder] of Object.entries(rowLocks)) if (holder === ended.name) delete rowLocks[id];
     const waiters = transactions
-      .filter(({ wait }) => wait?.holder === ended.name)
-      .sort((a, b) => (a.wait?.queuePosition ?? 0) - (b.wait?.queuePosition ?? 0));
+      .filter(({ lockWait }) => lockWait?.holder === ended.name)
+      .sort((a, b) => (a.lockWait?.queuePosition ?? 0) - (b.lockWait?.queuePosition ?? 0));
     for (const waiter of waiters) {
-      waiter.wait = undefined;
+      waiter.lockWait = undefined;
       this.#advance(waiter);
     }
   }

@@ -12,16 +12,16 @@ import {
   type RowVersion,
   type StatementExecution,
 } from './database.ts';
-import { formatPredicate, matchesPredicate, type Predicate } from './sql.ts';
+import { formatPredicate, matchesPredicate, type RowPredicate } from './sql.ts';
 
-interface Register {
+interface HistoryRegister {
   readonly key: string;
   readonly rowId: string;
   /** It is missing if the register is the row itself. */
-  readonly predicate?: Predicate;
+  readonly predicate?: RowPredicate;
 }
 
-function listRegisters(db: Database): Register[] {
+function listRegisters(db: Database): HistoryRegister[] {
   const searches = new Map(
     db.transactions
       .flatMap(({ executions }) => executions)
@@ -39,17 +39,17 @@ function listRegisters(db: Database): Register[] {
   ]);
 }
 
-const findPrevious = (db: Database, { previous }: RowVersion) =>
-  previous === undefined ? undefined : getVersion(db, previous);
+const findPrevious = (db: Database, { previousPosition }: RowVersion) =>
+  previousPosition === undefined ? undefined : getVersion(db, previousPosition);
 
-const isWriteTo = (db: Database, { rowId, predicate }: Register, version: RowVersion): boolean =>
-  version.writer !== undefined &&
+const isWriteTo = (db: Database, { rowId, predicate }: HistoryRegister, version: RowVersion): boolean =>
+  version.writerTransaction !== undefined &&
   version.row.id === rowId &&
   (!predicate ||
     matchesPredicate(version.row, predicate) !== matchesPredicate(findPrevious(db, version)?.row, predicate));
 
 /** Returns the position of the write that gave the register its value as of a version, or null if there was none. */
-function findWrite(db: Database, register: Register, version: RowVersion | undefined): number | null {
+function findWrite(db: Database, register: HistoryRegister, version: RowVersion | undefined): number | null {
   if (version === undefined) return null;
   return isWriteTo(db, register, version)
     ? version.position
@@ -59,7 +59,7 @@ function findWrite(db: Database, register: Register, version: RowVersion | undef
 function createOperation(
   db: Database,
   f: 'read' | 'write',
-  register: Register,
+  register: HistoryRegister,
   position?: number,
 ): MicroOperation {
   const version = position === undefined ? undefined : getVersion(db, position);
@@ -69,7 +69,7 @@ function createOperation(
 
 function listOperations(
   db: Database,
-  registers: readonly Register[],
+  registers: readonly HistoryRegister[],
   { statement, visibleVersionByRow, processedVersions }: StatementExecution,
 ): MicroOperation[] {
   const text = 'where' in statement ? formatPredicate(statement.where) : undefined;

@@ -1,7 +1,7 @@
 import { InvalidInputError } from '../../src/lib/errors.ts';
 import { choiceParam, intParam, type ParamDefinition, type ParamValues } from '../../src/sim/params.ts';
 import { ISOLATION_LEVELS } from './database.ts';
-import { WORKLOADS, type Workload } from './workloads.ts';
+import { type IsolationWorkload, WORKLOADS } from './workloads.ts';
 
 /** Longer than the deadlock timeout, so that each statement settles before the next one is sent. */
 export const TURN_MS = 2000;
@@ -14,7 +14,7 @@ const workloadName = choiceParam({
   default: 'on-call',
 });
 
-const workload: ParamDefinition<Workload & { readonly text: string }> = {
+const workload: ParamDefinition<IsolationWorkload & { readonly text: string }> = {
   ...workloadName,
   parse(text, name) {
     const chosen = workloadName.parse(text, name);

@@ -1,5 +1,5 @@
 import type { Mutant, ScenarioPreset } from '../../src/sim/scenario.ts';
-import type { EngineRule } from './engine.ts';
+import type { ConcurrencyControlRule } from './engine.ts';
 import type { isolationParams } from './params.ts';
 import { CHECKS } from './properties.ts';
 import { createServerProtocol } from './server.ts';
@@ -84,7 +84,7 @@ export const presets: Record<string, ScenarioPreset<Params>> = {
   },
 };
 
-const removeRule = (rule: EngineRule) => ({ database: createServerProtocol(rule) });
+const removeRule = (rule: ConcurrencyControlRule) => ({ database: createServerProtocol(rule) });
 
 export const mutants: Record<string, Mutant<Params>> = {
   'snapshot-per-statement': {

@@ -1,7 +1,7 @@
 /** The messages between the clients and the database, and the events that they record. */
 
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
-import type { Row, Statement, StatementResult } from './sql.ts';
+import type { Row, SqlStatement, StatementResult } from './sql.ts';
 
 export const DATABASE_ID = 'db';
 
@@ -11,7 +11,7 @@ export type IsolationMessage =
       readonly type: 'Query';
       readonly transaction: string;
       readonly index: number;
-      readonly statement: Statement;
+      readonly statement: SqlStatement;
     }
   | {
       readonly type: 'Result';
@@ -25,7 +25,7 @@ interface StatementEvent {
   readonly client: string;
   readonly transaction: string;
   /** It is missing if the database ends an idle transaction. */
-  readonly statement?: Statement;
+  readonly statement?: SqlStatement;
   /** Whether the statement has already waited for a lock. */
   readonly hasWaited: boolean;
 }

@@ -20,21 +20,21 @@ import {
   getTransaction,
   listCommittedRows,
 } from './database.ts';
-import { Engine, type EngineEvent, type EngineRule } from './engine.ts';
+import { type ConcurrencyControlRule, Engine, type EngineEvent } from './engine.ts';
 import { DEADLOCK_TIMEOUT_MS, type IsolationParams } from './params.ts';
 import { type IsolationMessage, logEvent, toEventData } from './protocol.ts';
 import type { SqlState, StatementResult } from './sql.ts';
 
-interface ServerState {
+interface DatabaseServerState {
   readonly db: Database;
   /** Why each closed connection was closed, by transaction. */
   readonly closeReasons: Readonly<Record<string, SqlState>>;
 }
 
-type Timer = 'deadlock' | 'idle';
+type DatabaseServerTimer = 'deadlock' | 'idle';
 type Context = NodeContext<IsolationParams>;
-type Effect = ProtocolEffect<IsolationMessage, Timer>;
-type Step = HandlerResult<ServerState, IsolationMessage, Timer>;
+type Effect = ProtocolEffect<IsolationMessage, DatabaseServerTimer>;
+type ServerTransition = HandlerResult<DatabaseServerState, IsolationMessage, DatabaseServerTimer>;
 
 /** A timer's transaction, with the number of its wait or its statements, which shows whether it has moved on since. */
 type TimerData = readonly [name: string, progress: number];
@@ -47,7 +47,7 @@ function reportEvent(event: EngineEvent, before: Database, { params }: Context):
   const { name, client, executions } = event.transaction;
   const execution = executions.at(-1);
   const earlier = findTransaction(before, name);
-  const hasWaited = earlier?.wait !== undefined;
+  const hasWaited = earlier?.lockWait !== undefined;
   const wasIdle = !hasWaited && earlier?.executions.length === executions.length;
   const details = {
     client,
@@ -81,10 +81,20 @@ function reportEvent(event: EngineEvent, before: Database, { params }: Context):
 }
 
 export function createServerProtocol(
-  removedRule?: EngineRule,
-): Protocol<ServerState, IsolationMessage, Timer, IsolationParams, 'Query' | 'Disconnect'> {
+  removedRule?: ConcurrencyControlRule,
+): Protocol<
+  DatabaseServerState,
+  IsolationMessage,
+  DatabaseServerTimer,
+  IsolationParams,
+  'Query' | 'Disconnect'
+> {
   /** Runs the engine on a copy of the database. Nothing is reported before it is on disk. */
-  function runEngine(state: ServerState, ctx: Context, action: (engine: Engine, db: Database) => void): Step {
+  function runEngine(
+    state: DatabaseServerState,
+    ctx: Context,
+    action: (engine: Engine, db: Database) => void,
+  ): ServerTransition {
     const db = copyDatabase(state.db);
     const engine = new Engine(db, ctx.params.level, removedRule);
     action(engine, db);
@@ -97,12 +107,12 @@ export function createServerProtocol(
   }
 
   function closeConnection(
-    state: ServerState,
+    state: DatabaseServerState,
     ctx: Context,
     name: string,
     error: SqlState,
     reason: string,
-  ): Step {
+  ): ServerTransition {
     if (findTransaction(state.db, name)?.status !== 'active') return [state];
     return runEngine(
       { ...state, closeReasons: { ...state.closeReasons, [name]: error } },
@@ -116,7 +126,7 @@ export function createServerProtocol(
       const db = disk ? copyDatabase(disk as Database) : createDatabase(ctx.params.workload.rows);
       const interrupted = db.transactions.filter(({ status }) => status === 'active');
       for (const transaction of interrupted)
-        Object.assign(transaction, { status: 'aborted', wait: undefined });
+        Object.assign(transaction, { status: 'aborted', lockWait: undefined });
       return [
         {
           db: { ...db, rowLocks: {} },
@@ -136,7 +146,7 @@ export function createServerProtocol(
     },
     onMessage: {
       Query(state, { transaction: name, index, statement }, client, ctx) {
-        const reply = (result: StatementResult | undefined): Step =>
+        const reply = (result: StatementResult | undefined): ServerTransition =>
           result
             ? [
                 state,
@@ -160,7 +170,7 @@ export function createServerProtocol(
     onTimer: {
       deadlock(state, ctx, data) {
         const [name, waitNumber] = data as TimerData;
-        if (findTransaction(state.db, name)?.wait?.queuePosition !== waitNumber) return [state];
+        if (findTransaction(state.db, name)?.lockWait?.queuePosition !== waitNumber) return [state];
         return runEngine(state, ctx, (engine, db) => engine.checkForDeadlock(getTransaction(db, name)));
       },
       idle(state, ctx, data) {

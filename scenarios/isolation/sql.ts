@@ -6,18 +6,18 @@ export type Value = string | number | boolean;
 export type Row = { readonly id: string } & Readonly<Record<string, Value>>;
 
 /** Every listed column must equal its value, or be at least `atLeast`. */
-export type Predicate = Readonly<Record<string, Value | { readonly atLeast: number }>>;
+export type RowPredicate = Readonly<Record<string, Value | { readonly atLeast: number }>>;
 /** Each listed column gets its value, or has `add` added to it. */
-export type Assignments = Readonly<Record<string, Value | { readonly add: number }>>;
+export type ColumnAssignments = Readonly<Record<string, Value | { readonly add: number }>>;
 
-export type Statement =
+export type SqlStatement =
   | {
       readonly kind: 'select';
       readonly columns: readonly string[];
-      readonly where: Predicate;
+      readonly where: RowPredicate;
       readonly forUpdate?: boolean;
     }
-  | { readonly kind: 'update'; readonly set: Assignments; readonly where: Predicate }
+  | { readonly kind: 'update'; readonly set: ColumnAssignments; readonly where: RowPredicate }
   | { readonly kind: 'insert'; readonly row: Row }
   | { readonly kind: 'commit' }
   | { readonly kind: 'rollback'; readonly shouldRetry?: boolean };
@@ -40,13 +40,13 @@ export interface StatementResult {
   readonly error?: SqlState;
 }
 
-export const matchesPredicate = (row: Row | undefined, where: Predicate): boolean =>
+export const matchesPredicate = (row: Row | undefined, where: RowPredicate): boolean =>
   row !== undefined &&
   Object.entries(where).every(([column, test]) =>
     typeof test === 'object' ? Number(row[column]) >= test.atLeast : row[column] === test,
   );
 
-export const applyAssignments = (row: Row, set: Assignments): Row => ({
+export const applyAssignments = (row: Row, set: ColumnAssignments): Row => ({
   ...row,
   ...Object.fromEntries(
     Object.entries(set).map(([column, value]) => [
@@ -64,7 +64,7 @@ export const selectColumns = (rows: readonly Row[], columns: readonly string[]):
   );
 
 /** Formats a statement as SQL that PostgreSQL accepts. */
-export function formatSql(statement: Statement, table: string): string {
+export function formatSql(statement: SqlStatement, table: string): string {
   switch (statement.kind) {
     case 'select':
       return `SELECT ${statement.columns.join(', ')} FROM ${table}${formatWhere(statement.where)}${statement.forUpdate ? ' FOR UPDATE' : ''}`;
@@ -79,15 +79,15 @@ export function formatSql(statement: Statement, table: string): string {
 
 const formatLiteral = (value: Value) => (typeof value === 'string' ? `'${value}'` : String(value));
 
-const formatAssignment = ([column, value]: [string, Assignments[string]]) =>
+const formatAssignment = ([column, value]: [string, ColumnAssignments[string]]) =>
   typeof value === 'object'
     ? `${column} = ${column} ${value.add < 0 ? '-' : '+'} ${Math.abs(value.add)}`
     : `${column} = ${formatLiteral(value)}`;
 
-const formatWhere = (where: Predicate) =>
+const formatWhere = (where: RowPredicate) =>
   Object.keys(where).length === 0 ? '' : ` WHERE ${formatPredicate(where)}`;
 
-export function formatPredicate(where: Predicate): string {
+export function formatPredicate(where: RowPredicate): string {
   const conditions = Object.entries(where).map(([column, test]) => {
     if (typeof test === 'object') return `${column} >= ${test.atLeast}`;
     return test === true ? column : `${column} = ${formatLiteral(test)}`;

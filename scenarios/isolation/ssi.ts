@@ -44,11 +44,14 @@ export class ConflictTracker {
       if (reader.isDoomed) throw createSerializationFailure();
       if (getVersionStatus(db, version) === 'aborted') continue;
       const isVisible = visible.includes(version);
-      const writer = findTransaction(db, (isVisible ? findSuccessor(db, version) : version)?.writer);
+      const writer = findTransaction(
+        db,
+        (isVisible ? findSuccessor(db, version) : version)?.writerTransaction,
+      );
       if (writer && canCommit(writer) && !isInSnapshot(writer, reader))
         this.#addConflict(reader, writer, reader);
       if (rowId === undefined || !isVisible) continue;
-      if (version.writer !== reader.name && !readLocks.versions.includes(version.position))
+      if (version.writerTransaction !== reader.name && !readLocks.versions.includes(version.position))
         readLocks.versions.push(version.position);
       if (readLocks.versions.length > MAX_ROW_READ_LOCKS) readLocks.table = true;
       // A lookup stops at the version that it can see.
@@ -89,7 +92,7 @@ export class ConflictTracker {
     if (isDangerous && (writer === caller || writer.status === 'committed'))
       throw createSerializationFailure();
     if (isDangerous) writer.isDoomed = true;
-    this.#db.conflicts.push({ reader: reader.name, writer: writer.name });
+    this.#db.readWriteConflicts.push({ reader: reader.name, writer: writer.name });
   }
 
   #isDangerous(first: Transaction, pivot: Transaction, last: Transaction): boolean {
@@ -104,14 +107,14 @@ export class ConflictTracker {
 
   /** Lists the transactions that missed a write of this one. */
   #listReaders({ name }: Transaction): Transaction[] {
-    return this.#db.conflicts.flatMap(({ reader, writer }) =>
+    return this.#db.readWriteConflicts.flatMap(({ reader, writer }) =>
       writer === name ? getTransaction(this.#db, reader) : [],
     );
   }
 
   /** Lists the transactions whose writes this one missed. */
   #listWriters({ name }: Transaction): Transaction[] {
-    return this.#db.conflicts.flatMap(({ reader, writer }) =>
+    return this.#db.readWriteConflicts.flatMap(({ reader, writer }) =>
       reader === name ? getTransaction(this.#db, writer) : [],
     );
   }

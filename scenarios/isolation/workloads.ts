@@ -2,10 +2,10 @@
 
 import { sumBy } from 'es-toolkit/math';
 import type { IsolationLevel } from './database.ts';
-import type { Assignments, Predicate, Row, Statement, StatementResult } from './sql.ts';
+import type { ColumnAssignments, Row, RowPredicate, SqlStatement, StatementResult } from './sql.ts';
 
 /** A transaction's statements. A function chooses its statement from the results so far. */
-export type Program = readonly (Statement | ((results: readonly StatementResult[]) => Statement))[];
+export type Program = readonly (SqlStatement | ((results: readonly StatementResult[]) => SqlStatement))[];
 
 export interface CommittedState {
   readonly rows: readonly Row[];
@@ -13,7 +13,7 @@ export interface CommittedState {
   readonly results: Readonly<Record<string, readonly StatementResult[] | undefined>>;
 }
 
-export interface Workload {
+export interface IsolationWorkload {
   readonly table: string;
   readonly rows: readonly Row[];
   /** The programs of T1, T2 and so on. */
@@ -29,27 +29,31 @@ export interface Workload {
 export const getClientId = (index: number): string => `T${index + 1}`;
 
 /** Returns the statement that follows the results. A program commits after its last one. */
-export function getNextStatement(program: Program, results: readonly StatementResult[]): Statement {
+export function getNextStatement(program: Program, results: readonly StatementResult[]): SqlStatement {
   const step = program[results.length] ?? COMMIT;
   return typeof step === 'function' ? step(results) : step;
 }
 
 /** Returns whether the statement ended its transaction in a way that another attempt could avoid. */
-export const shouldRetry = (statement: Statement, { error }: StatementResult): boolean =>
+export const shouldRetry = (statement: SqlStatement, { error }: StatementResult): boolean =>
   error
     ? error === '40001' || error === '40P01'
     : statement.kind === 'rollback' && statement.shouldRetry === true;
 
-const COMMIT: Statement = { kind: 'commit' };
-const ROLLBACK: Statement = { kind: 'rollback' };
-const select = (columns: string, where: Predicate, forUpdate = false): Statement => ({
+const COMMIT: SqlStatement = { kind: 'commit' };
+const ROLLBACK: SqlStatement = { kind: 'rollback' };
+const select = (columns: string, where: RowPredicate, forUpdate = false): SqlStatement => ({
   kind: 'select',
   columns: columns.split(', '),
   where,
   forUpdate,
 });
-const update = (set: Assignments, where: Predicate): Statement => ({ kind: 'update', set, where });
-const insert = (row: Row): Statement => ({ kind: 'insert', row });
+const update = (set: ColumnAssignments, where: RowPredicate): SqlStatement => ({
+  kind: 'update',
+  set,
+  where,
+});
+const insert = (row: Row): SqlStatement => ({ kind: 'insert', row });
 
 const readNumber = (result: StatementResult | undefined, column: string) =>
   Number(result?.rows?.[0]?.[column]);
@@ -68,7 +72,7 @@ const defineSale = (
   turnOrder: string,
   weakestSafeLevel: IsolationLevel,
   columns = {},
-): Workload => ({
+): IsolationWorkload => ({
   table: 'items',
   rows: [{ ...TV, stock: 10, ...columns }],
   programs: [program, program],
@@ -96,7 +100,7 @@ const sellIfUnchanged: Program = [
 
 const sellIfInStock: Program = [update({ stock: { add: -1 } }, { ...TV, stock: { atLeast: 1 } })];
 
-const transfer = (amount: number, from: Predicate, to: Predicate): Program => [
+const transfer = (amount: number, from: RowPredicate, to: RowPredicate): Program => [
   update({ balance: { add: -amount } }, from),
   update({ balance: { add: amount } }, to),
 ];
@@ -109,7 +113,7 @@ const ACCOUNTS = {
   ],
 };
 
-const goOffCall = (doctor: Predicate): Program => [
+const goOffCall = (doctor: RowPredicate): Program => [
   select('id', { on_call: true }),
   ([onCall]) => (countRows(onCall) >= 2 ? update({ on_call: false }, doctor) : COMMIT),
 ];
@@ -118,9 +122,9 @@ const goOffCall = (doctor: Predicate): Program => [
 const defineBooking = (
   otherBooking: Row,
   createRow: (guest: string) => Row,
-  where: Predicate,
+  where: RowPredicate,
   weakestSafeLevel: IsolationLevel,
-): Workload => ({
+): IsolationWorkload => ({
   table: 'bookings',
   rows: [otherBooking],
   programs: ['alice', 'bob'].map((guest) => [
@@ -243,4 +247,4 @@ export const WORKLOADS = {
     weakestSafeLevel: 'read-uncommitted',
     findViolation: ({ rows }) => sumColumn(rows, 'balance') !== 100 && 'the balances no longer add up to 100',
   },
-} satisfies Record<string, Workload>;
+} satisfies Record<string, IsolationWorkload>;

@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
 import { describeList, describeNodesByRole, getCommitStatus } from '../../src/sim/node-description.ts';
-import type { Partition } from './consumers/cluster.ts';
+import type { TopicPartitionState } from './consumers/cluster.ts';
 import type { ConsumerGroupStates } from './consumers/roles.ts';
 import type { PartitionMetadata } from './replication/protocol.ts';
 import type { ReplicationStates } from './replication/roles.ts';
@@ -13,8 +13,8 @@ const describeMetadata = ({ leader, epoch, isr }: PartitionMetadata) => ({
 });
 
 const listByPartition = (
-  partitions: readonly Partition[],
-  getValue: (partition: Partition) => string | number,
+  partitions: readonly TopicPartitionState[],
+  getValue: (partition: TopicPartitionState) => string | number,
 ) => partitions.map((partition, i) => `p${i}=${getValue(partition)}`);
 
 export const describeNode = describeNodesByRole<ConsumerGroupStates & ReplicationStates>({
@@ -31,8 +31,8 @@ export const describeNode = describeNodesByRole<ConsumerGroupStates & Replicatio
     ),
   }),
   controller: ({ metadata }) => ({ fields: describeMetadata(metadata) }),
-  producer: ({ metadata, completed }) => ({
-    fields: { Leader: metadata.leader, 'Sends completed': completed },
+  producer: ({ metadata, acknowledgedRecordCount }) => ({
+    fields: { Leader: metadata.leader, 'Sends completed': acknowledgedRecordCount },
   }),
   cluster: ({ partitions, members }) => ({
     fields: {

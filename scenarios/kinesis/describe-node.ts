@@ -48,8 +48,8 @@ export const describeNode = describeNodesByRole<KinesisLoadStates & KclStates>({
   reader: describeConsumer,
   enhanced: describeConsumer,
   'enhanced reader': describeConsumer,
-  writer: ({ storedCount, plan }) => ({
-    fields: { 'Records stored': `${storedCount} of ${plan.length}` },
+  writer: ({ storedCount, plannedRecords }) => ({
+    fields: { 'Records stored': `${storedCount} of ${plannedRecords.length}` },
   }),
   log: ({ shards }) => ({
     fields: {
@@ -64,11 +64,11 @@ export const describeNode = describeNodesByRole<KinesisLoadStates & KclStates>({
       'Lease counters': rows.map(({ shard, counter }) => `${shard}=${counter}`),
     },
   }),
-  worker: ({ leases, processed }) => ({
+  worker: ({ leases, processedRecords }) => ({
     fields: {
       Leases: Object.keys(leases),
-      Positions: listAssignments(leases, ({ position }) => position),
-      'Records processed': processed.length,
+      Positions: listAssignments(leases, ({ batchStartSequence }) => batchStartSequence),
+      'Records processed': processedRecords.length,
     },
   }),
 });

@@ -61,8 +61,8 @@ export const describeNode = describeNodesByRole<
       Attempt: batch?.attempt,
     },
   }),
-  consumer: ({ processed, blockingShard }) => ({
-    fields: { 'Batches processed': processed.length, 'Blocked shard': blockingShard ?? null },
+  consumer: ({ processedBatches, blockingShard }) => ({
+    fields: { 'Batches processed': processedBatches.length, 'Blocked shard': blockingShard ?? null },
   }),
   dlq: ({ items }) => ({
     fields: { 'Queue depth': items.length },

@@ -23,17 +23,17 @@ import {
 } from './protocol.ts';
 
 export interface LockClientLease {
-  readonly token: number;
+  readonly fencingToken: number;
   /** The expiry by this client's own clock, counted from when it sent the request. */
   readonly expiresAtUs: number;
 }
 
 /** One read-modify-write of the storage: read, compute, check the lease, write. */
 interface StorageUpdate {
-  readonly op: number;
+  readonly operationId: number;
   /** Identifies the requests to the storage. */
   readonly requestId: number;
-  readonly token: number;
+  readonly fencingToken: number;
   readonly step: 'reading' | 'computing' | 'sending' | 'writing';
   readonly version: number;
   readonly value: number;
@@ -41,7 +41,7 @@ interface StorageUpdate {
 
 export interface LockClientState {
   /** The index of the server that this client sends its requests to. */
-  readonly server: number;
+  readonly serverIndex: number;
   readonly pendingAcquire: {
     readonly requestId: number;
     readonly sentAtUs: number;
@@ -57,20 +57,20 @@ export interface LockClientState {
 
 /** The client's safety rules. A mutant turns one of them off. */
 export interface LockClientRules {
-  readonly keepsMargin: boolean;
+  readonly keepsSafetyMargin: boolean;
   /** The lease is counted from when the request was sent, not from when the grant arrived. */
-  readonly countsFromRequest: boolean;
-  readonly stopsInTime: boolean;
+  readonly startsLeaseAtRequestTime: boolean;
+  readonly stopsBeforeLeaseExpires: boolean;
 }
 
 export const DEFAULT_LOCK_CLIENT_RULES: LockClientRules = {
-  keepsMargin: true,
-  countsFromRequest: true,
-  stopsInTime: true,
+  keepsSafetyMargin: true,
+  startsLeaseAtRequestTime: true,
+  stopsBeforeLeaseExpires: true,
 };
 
-type Timer = 'acquire' | 'retry' | 'renew' | 'leaseExpiry' | 'compute' | 'write' | 'retransmit';
-type NodeEffect = ProtocolEffect<LockMessage, Timer>;
+type LockClientTimer = 'acquire' | 'retry' | 'renew' | 'leaseExpiry' | 'compute' | 'write' | 'retransmit';
+type NodeEffect = ProtocolEffect<LockMessage, LockClientTimer>;
 type Transition = readonly [LockClientState, ...NodeEffect[]];
 
 /** An unanswered storage request is retried after this long. */
@@ -78,32 +78,35 @@ const STORAGE_RETRY_US = 45_000;
 
 export function createLockClientProtocol(
   rules: LockClientRules = DEFAULT_LOCK_CLIENT_RULES,
-): Protocol<LockClientState, LockMessage, Timer, LockParams, MessageToLockClient['type']> {
+): Protocol<LockClientState, LockMessage, LockClientTimer, LockParams, MessageToLockClient['type']> {
   const readClock = (ctx: NodeContext<LockParams>) => readDriftedClockUs(ctx, 'client');
   const getServers = (ctx: NodeContext<LockParams>) => ctx.nodesWithRole('server');
   const getLeaseUs = (params: LockParams) =>
-    Math.floor(params.lease * 1000 * (rules.keepsMargin ? 1 - params.margin : 1));
+    Math.floor(params.lease * 1000 * (rules.keepsSafetyMargin ? 1 - params.margin : 1));
   const becomeIdle = (state: LockClientState, ctx: NodeContext<LockParams>): Transition => [
     { ...state, pendingAcquire: null, pendingRenew: null, lease: null, completedUpdates: 0 },
     setStateLabel('idle'),
-    cancelTimer<Timer>('leaseExpiry'),
-    cancelTimer<Timer>('renew'),
-    ...(state.update ? [] : [setTimer<Timer>('acquire', ctx.sampleUs(ctx.params.think))]),
+    cancelTimer<LockClientTimer>('leaseExpiry'),
+    cancelTimer<LockClientTimer>('renew'),
+    ...(state.update ? [] : [setTimer<LockClientTimer>('acquire', ctx.sampleUs(ctx.params.think))]),
   ];
 
   const requestLock = (state: LockClientState, ctx: NodeContext<LockParams>): Transition => {
     const requestId = ctx.nextId();
     return [
       { ...state, pendingAcquire: { requestId, sentAtUs: readClock(ctx), hasResponse: false } },
-      send<LockMessage>(getElementOrThrow(getServers(ctx), state.server), { type: 'Acquire', requestId }),
-      setTimer<Timer>('retry', ctx.params.retry * 1000),
+      send<LockMessage>(getElementOrThrow(getServers(ctx), state.serverIndex), {
+        type: 'Acquire',
+        requestId,
+      }),
+      setTimer<LockClientTimer>('retry', ctx.params.retry * 1000),
     ];
   };
 
   const scheduleExpiry = (state: LockClientState, ctx: NodeContext<LockParams>): NodeEffect[] =>
-    state.lease && rules.stopsInTime
+    state.lease && rules.stopsBeforeLeaseExpires
       ? [
-          setTimer<Timer>(
+          setTimer<LockClientTimer>(
             'leaseExpiry',
             convertDriftedToTimerDelayUs(ctx, 'client', state.lease.expiresAtUs - readClock(ctx)),
           ),
@@ -112,25 +115,29 @@ export function createLockClientProtocol(
 
   const startNextUpdate = (state: LockClientState, ctx: NodeContext<LockParams>): Transition => {
     if (!state.lease) return becomeIdle(state, ctx);
-    const { token } = state.lease;
+    const { fencingToken } = state.lease;
     if (state.completedUpdates >= ctx.params.rounds) {
       const [next, ...effects] = becomeIdle(state, ctx);
       const requestId = ctx.nextId();
-      const server = getElementOrThrow(getServers(ctx), state.server);
+      const server = getElementOrThrow(getServers(ctx), state.serverIndex);
       return [
         next,
         logEvent('finishes its work and releases the lock', { eventType: 'release' }),
-        send<LockMessage>(server, { type: 'Release', requestId, token }),
+        send<LockMessage>(server, { type: 'Release', requestId, token: fencingToken }),
         ...effects,
       ];
     }
-    const op = ctx.nextId();
+    const operationId = ctx.nextId();
     const requestId = ctx.nextId();
     return [
-      { ...state, update: { op, requestId, token, step: 'reading', version: 0, value: 0 } },
-      recordInvocation(op, 'add', '', 1),
-      send<LockMessage>(STORAGE_NODE_ID, { type: 'Read', requestId, token }, `token ${token}`),
-      setTimer<Timer>('retransmit', STORAGE_RETRY_US),
+      { ...state, update: { operationId, requestId, fencingToken, step: 'reading', version: 0, value: 0 } },
+      recordInvocation(operationId, 'add', '', 1),
+      send<LockMessage>(
+        STORAGE_NODE_ID,
+        { type: 'Read', requestId, token: fencingToken },
+        `token ${fencingToken}`,
+      ),
+      setTimer<LockClientTimer>('retransmit', STORAGE_RETRY_US),
     ];
   };
 
@@ -138,9 +145,9 @@ export function createLockClientProtocol(
     { ...state, update: null },
     ...(state.update
       ? [
-          recordReturn(state.update.op, 'fail'),
-          cancelTimer<Timer>('compute'),
-          cancelTimer<Timer>('retransmit'),
+          recordReturn(state.update.operationId, 'fail'),
+          cancelTimer<LockClientTimer>('compute'),
+          cancelTimer<LockClientTimer>('retransmit'),
         ]
       : []),
   ];
@@ -164,28 +171,32 @@ export function createLockClientProtocol(
   ): Transition => {
     if (!state.pendingAcquire) return [state];
     const leaderIndex = leader === null ? -1 : getServers(ctx).indexOf(leader);
-    if (leaderIndex >= 0 && leaderIndex !== state.server)
-      return requestLock({ ...state, server: leaderIndex }, ctx);
+    if (leaderIndex >= 0 && leaderIndex !== state.serverIndex)
+      return requestLock({ ...state, serverIndex: leaderIndex }, ctx);
     return [{ ...state, pendingAcquire: { ...state.pendingAcquire, hasResponse: leader !== null } }];
   };
 
   return {
     start(ctx) {
       const state = {
-        server: 0,
+        serverIndex: 0,
         pendingAcquire: null,
         pendingRenew: null,
         lease: null,
         update: null,
         completedUpdates: 0,
       };
-      return [state, setStateLabel('idle'), setTimer<Timer>('acquire', ctx.sampleUs(ctx.params.think))];
+      return [
+        state,
+        setStateLabel('idle'),
+        setTimer<LockClientTimer>('acquire', ctx.sampleUs(ctx.params.think)),
+      ];
     },
     onMessage: {
       Granted(state, { requestId, token }, from, ctx) {
         const { pendingAcquire } = state;
         const expiresAtUs =
-          (pendingAcquire && rules.countsFromRequest ? pendingAcquire.sentAtUs : readClock(ctx)) +
+          (pendingAcquire && rules.startsLeaseAtRequestTime ? pendingAcquire.sentAtUs : readClock(ctx)) +
           getLeaseUs(ctx.params);
         if (
           pendingAcquire?.requestId !== requestId ||
@@ -193,20 +204,20 @@ export function createLockClientProtocol(
         )
           // The grant came too late to use, or answers an abandoned request. Release it so that another
           // client can have it.
-          return state.lease?.token === token
+          return state.lease?.fencingToken === token
             ? [state]
             : [state, send<LockMessage>(from, { type: 'Release', requestId, token }, `token ${token}`)];
-        const lease = { token, expiresAtUs };
+        const lease = { fencingToken: token, expiresAtUs };
         const holder = { ...state, pendingAcquire: null, lease, completedUpdates: 0 };
         const [next, ...effects] = startNextUpdate(holder, ctx);
         return [
           next,
           setStateLabel('holds', `token ${token}`),
-          cancelTimer<Timer>('retry'),
+          cancelTimer<LockClientTimer>('retry'),
           ...scheduleExpiry(holder, ctx),
           ...(ctx.params.renew
             ? [
-                setTimer<Timer>(
+                setTimer<LockClientTimer>(
                   'renew',
                   convertDriftedToTimerDelayUs(ctx, 'client', (ctx.params.lease * 1000) / 3),
                 ),
@@ -224,12 +235,12 @@ export function createLockClientProtocol(
         if (state.pendingAcquire?.requestId === requestId) return followRedirect(state, leader, ctx);
         const leaderIndex = leader === null ? -1 : getServers(ctx).indexOf(leader);
         return state.pendingRenew?.requestId === requestId && leaderIndex >= 0
-          ? [{ ...state, server: leaderIndex }]
+          ? [{ ...state, serverIndex: leaderIndex }]
           : [state];
       },
       Renewed(state, { requestId }, _from, ctx) {
         if (!state.lease || state.pendingRenew?.requestId !== requestId) return [state];
-        const leaseStartUs = rules.countsFromRequest ? state.pendingRenew.sentAtUs : readClock(ctx);
+        const leaseStartUs = rules.startsLeaseAtRequestTime ? state.pendingRenew.sentAtUs : readClock(ctx);
         const next = {
           ...state,
           pendingRenew: null,
@@ -238,15 +249,15 @@ export function createLockClientProtocol(
         return [next, ...scheduleExpiry(next, ctx)];
       },
       Lost(state, { token }, _from, ctx) {
-        if (state.lease?.token !== token) return [state];
+        if (state.lease?.fencingToken !== token) return [state];
         return loseLease(state, addTraceNote(`learns that token ${token} is no longer valid and stops`), ctx);
       },
       Value(state, { requestId, version, value }, _from, ctx) {
         if (state.update?.requestId !== requestId || state.update.step !== 'reading') return [state];
         return [
           { ...state, update: { ...state.update, step: 'computing', version, value } },
-          cancelTimer<Timer>('retransmit'),
-          setTimer<Timer>('compute', ctx.sampleUs(ctx.params.compute)),
+          cancelTimer<LockClientTimer>('retransmit'),
+          setTimer<LockClientTimer>('compute', ctx.sampleUs(ctx.params.compute)),
         ];
       },
       Written(state, { requestId }, _from, ctx) {
@@ -255,15 +266,27 @@ export function createLockClientProtocol(
           { ...state, update: null, completedUpdates: state.completedUpdates + 1 },
           ctx,
         );
-        return [next, recordReturn(state.update.op, 'ok'), cancelTimer<Timer>('retransmit'), ...effects];
+        return [
+          next,
+          recordReturn(state.update.operationId, 'ok'),
+          cancelTimer<LockClientTimer>('retransmit'),
+          ...effects,
+        ];
       },
       Fenced(state, { requestId }, _from, ctx) {
         if (state.update?.requestId !== requestId) return [state];
         const [next, ...effects] = abandonUpdate(state);
-        const { token } = state.update;
+        const { fencingToken } = state.update;
         const [last, ...moreEffects] =
-          next.lease?.token === token || !next.lease ? becomeIdle(next, ctx) : ([next] as Transition);
-        return [last, ...effects, addTraceNote(`learns that its token ${token} is stale`), ...moreEffects];
+          next.lease?.fencingToken === fencingToken || !next.lease
+            ? becomeIdle(next, ctx)
+            : ([next] as Transition);
+        return [
+          last,
+          ...effects,
+          addTraceNote(`learns that its token ${fencingToken} is stale`),
+          ...moreEffects,
+        ];
       },
     },
     onTimer: {
@@ -274,25 +297,27 @@ export function createLockClientProtocol(
       },
       retry(state, ctx) {
         if (!state.pendingAcquire) return [state];
-        const server = state.pendingAcquire.hasResponse
-          ? state.server
-          : (state.server + 1) % getServers(ctx).length;
-        return requestLock({ ...state, server }, ctx);
+        const serverIndex = state.pendingAcquire.hasResponse
+          ? state.serverIndex
+          : (state.serverIndex + 1) % getServers(ctx).length;
+        return requestLock({ ...state, serverIndex }, ctx);
       },
       renew(state, ctx) {
         if (!state.lease) return [state];
         const requestId = ctx.nextId();
         // If the previous renewal went unanswered, try another server.
-        const server = state.pendingRenew ? (state.server + 1) % getServers(ctx).length : state.server;
-        const { token } = state.lease;
+        const serverIndex = state.pendingRenew
+          ? (state.serverIndex + 1) % getServers(ctx).length
+          : state.serverIndex;
+        const { fencingToken } = state.lease;
         return [
-          { ...state, server, pendingRenew: { requestId, sentAtUs: readClock(ctx) } },
+          { ...state, serverIndex, pendingRenew: { requestId, sentAtUs: readClock(ctx) } },
           send<LockMessage>(
-            getElementOrThrow(getServers(ctx), server),
-            { type: 'Renew', requestId, token },
-            `token ${token}`,
+            getElementOrThrow(getServers(ctx), serverIndex),
+            { type: 'Renew', requestId, token: fencingToken },
+            `token ${fencingToken}`,
           ),
-          setTimer<Timer>(
+          setTimer<LockClientTimer>(
             'renew',
             convertDriftedToTimerDelayUs(ctx, 'client', (ctx.params.lease * 1000) / 3),
           ),
@@ -301,13 +326,13 @@ export function createLockClientProtocol(
       leaseExpiry(state, ctx) {
         if (!state.lease) return [state];
         if (readClock(ctx) < state.lease.expiresAtUs) return [state, ...scheduleExpiry(state, ctx)];
-        const explanation = `stops because its lease (token ${state.lease.token}) has expired according to its own clock`;
+        const explanation = `stops because its lease (token ${state.lease.fencingToken}) has expired according to its own clock`;
         return loseLease(state, logEvent(explanation, { eventType: 'lease expired' }), ctx);
       },
       compute(state, ctx) {
         if (state.update?.step !== 'computing') return [state];
         const remainingUs = state.lease ? state.lease.expiresAtUs - readClock(ctx) : 0;
-        if (rules.stopsInTime && remainingUs <= ctx.params.guard * 1000) {
+        if (rules.stopsBeforeLeaseExpires && remainingUs <= ctx.params.guard * 1000) {
           const [next, ...effects] = abandonUpdate(state);
           const [last, ...moreEffects] = state.lease
             ? loseLease(
@@ -322,7 +347,11 @@ export function createLockClientProtocol(
         }
         return [
           { ...state, update: { ...state.update, step: 'sending' } },
-          scheduleUncancelableTimer<Timer>('write', ctx.sampleUs(ctx.params.gap), state.update.requestId),
+          scheduleUncancelableTimer<LockClientTimer>(
+            'write',
+            ctx.sampleUs(ctx.params.gap),
+            state.update.requestId,
+          ),
         ];
       },
       write(state, ctx, requestId) {
@@ -333,9 +362,9 @@ export function createLockClientProtocol(
           { ...state, update: { ...update, step: 'writing' } },
           ...(isExpired
             ? [
-                logEvent(`writes with token ${update.token}, unaware that its lease has expired`, {
+                logEvent(`writes with token ${update.fencingToken}, unaware that its lease has expired`, {
                   eventType: 'write late',
-                  token: update.token,
+                  token: update.fencingToken,
                   readValue: update.value,
                 }),
               ]
@@ -345,13 +374,13 @@ export function createLockClientProtocol(
             {
               type: 'Write',
               requestId: update.requestId,
-              token: update.token,
+              token: update.fencingToken,
               baseVersion: update.version,
               value: update.value + 1,
             },
-            `token ${update.token}`,
+            `token ${update.fencingToken}`,
           ),
-          setTimer<Timer>('retransmit', STORAGE_RETRY_US),
+          setTimer<LockClientTimer>('retransmit', STORAGE_RETRY_US),
         ];
       },
       retransmit(state) {
@@ -361,10 +390,10 @@ export function createLockClientProtocol(
             state,
             send<LockMessage>(
               STORAGE_NODE_ID,
-              { type: 'Read', requestId: update.requestId, token: update.token },
-              `token ${update.token}`,
+              { type: 'Read', requestId: update.requestId, token: update.fencingToken },
+              `token ${update.fencingToken}`,
             ),
-            setTimer<Timer>('retransmit', STORAGE_RETRY_US),
+            setTimer<LockClientTimer>('retransmit', STORAGE_RETRY_US),
           ];
         if (update?.step !== 'writing') return [state];
         return [
@@ -374,13 +403,13 @@ export function createLockClientProtocol(
             {
               type: 'Write',
               requestId: update.requestId,
-              token: update.token,
+              token: update.fencingToken,
               baseVersion: update.version,
               value: update.value + 1,
             },
-            `token ${update.token}`,
+            `token ${update.fencingToken}`,
           ),
-          setTimer<Timer>('retransmit', STORAGE_RETRY_US),
+          setTimer<LockClientTimer>('retransmit', STORAGE_RETRY_US),
         ];
       },
     },

@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /** Structured data attached to the lock scenario's trace events. */
-type EventData =
+type LockEventData =
   /** A lock server becomes leader. */
   | { readonly eventType: 'become leader' }
   | { readonly eventType: 'grant'; readonly token: number }
@@ -19,4 +19,4 @@ type EventData =
   /** The storage rejects a write because it has seen a newer fencing token. */
   | { readonly eventType: 'fence'; readonly highestToken: number };
 
-export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, findEvents } = createScenarioEventHelpers<LockEventData>();

@@ -54,14 +54,14 @@ export function commitLockChangeAndRespond(
       setStateLabel('held', `token ${lock.token}, ${lock.holder}`),
       ...(request.action === 'acquire'
         ? [
-            logEvent(`grants the lock to ${request.from} with token ${lock.token}`, {
+            logEvent(`grants the lock to ${request.clientId} with token ${lock.token}`, {
               eventType: 'grant',
               token: lock.token,
             }),
           ]
         : []),
       send<LockMessage>(
-        request.from,
+        request.clientId,
         { type, requestId: request.requestId, token: lock.token },
         `token ${lock.token}`,
       ),
@@ -104,13 +104,13 @@ function handleRequest(
 ): LockServerTransition {
   const { lock, expiresAtUs } = role;
   const isHeld = lock.holder !== null && readLockServerClockUs(ctx) < expiresAtUs;
-  const isHolder = lock.holder === request.from;
+  const isHolder = lock.holder === request.clientId;
   switch (request.action) {
     case 'acquire': {
       if (isHolder && request.requestId === lock.requestId && isHeld)
         return [
           state,
-          send<LockMessage>(request.from, {
+          send<LockMessage>(request.clientId, {
             type: 'Granted',
             requestId: request.requestId,
             token: lock.token,
@@ -118,14 +118,20 @@ function handleRequest(
         ];
       // This is a duplicate of a request that was already answered.
       if (isHolder && request.requestId <= lock.requestId) return [state];
-      const waiting = updateWaiters(role.waiting, request, ctx);
-      if ((isHeld && !isHolder) || waiting[0]?.from !== request.from)
+      const waitingClients = updateWaiters(role.waitingClients, request, ctx);
+      if ((isHeld && !isHolder) || waitingClients[0]?.clientId !== request.clientId)
         return [
-          { ...state, role: { ...role, waiting } },
-          send<LockMessage>(request.from, { type: 'Busy', requestId: request.requestId }),
+          { ...state, role: { ...role, waitingClients } },
+          send<LockMessage>(request.clientId, { type: 'Busy', requestId: request.requestId }),
         ];
-      const next = { token: lock.token + 1, holder: request.from, requestId: request.requestId };
-      return proposeLockChange(state, { ...role, waiting: waiting.slice(1) }, next, request, ctx);
+      const next = { token: lock.token + 1, holder: request.clientId, requestId: request.requestId };
+      return proposeLockChange(
+        state,
+        { ...role, waitingClients: waitingClients.slice(1) },
+        next,
+        request,
+        ctx,
+      );
     }
     case 'renew': {
       const renewsFromMemory = ctx.params.renewedBy === 'leader';
@@ -133,14 +139,18 @@ function handleRequest(
       if (!isHolder || request.token !== lock.token || (renewsFromMemory && !isHeld))
         return [
           state,
-          send<LockMessage>(request.from, { type: 'Lost', token: request.token }, `token ${request.token}`),
+          send<LockMessage>(
+            request.clientId,
+            { type: 'Lost', token: request.token },
+            `token ${request.token}`,
+          ),
         ];
       // Replicating a renewal like any other change keeps a deposed leader from extending a lease.
       if (!renewsFromMemory) return proposeLockChange(state, role, lock, request, ctx);
       const [next, ...effects] = commitLockChangeAndRespond(state, role, lock, request, rules, ctx);
       return [
         next,
-        logEvent(`renews ${request.from}’s lease from memory`, { eventType: 'renew from memory' }),
+        logEvent(`renews ${request.clientId}’s lease from memory`, { eventType: 'renew from memory' }),
         ...effects,
       ];
     }
@@ -153,14 +163,16 @@ function handleRequest(
 /** Waiters are served in order of arrival. One that stops retrying loses its place. */
 function updateWaiters(
   waiting: readonly LockWaiter[],
-  { from, receivedAtUs }: LockRequest,
+  { clientId, receivedAtUs }: LockRequest,
   ctx: NodeContext<LockParams>,
 ): readonly LockWaiter[] {
   const waiterTimeoutUs = 3 * ctx.params.retry * 1000;
-  const active = waiting.filter((w) => w.from === from || receivedAtUs - w.receivedAtUs < waiterTimeoutUs);
-  return active.some((w) => w.from === from)
-    ? active.map((w) => (w.from === from ? { from, receivedAtUs } : w))
-    : [...active, { from, receivedAtUs }];
+  const active = waiting.filter(
+    (w) => w.clientId === clientId || receivedAtUs - w.receivedAtUs < waiterTimeoutUs,
+  );
+  return active.some((w) => w.clientId === clientId)
+    ? active.map((w) => (w.clientId === clientId ? { clientId, receivedAtUs } : w))
+    : [...active, { clientId, receivedAtUs }];
 }
 
 /** Queues a client request. A server that is not the leader redirects the client. */
@@ -175,14 +187,14 @@ export function enqueueOrRedirectLockRequest(
       ? [state]
       : [
           state,
-          send<LockMessage>(request.from, {
+          send<LockMessage>(request.clientId, {
             type: 'Elsewhere',
             requestId: request.requestId,
             leader: state.leader,
           }),
         ];
   const queue = [
-    ...state.role.queue.filter((a) => a.from !== request.from || a.action !== request.action),
+    ...state.role.queue.filter((a) => a.clientId !== request.clientId || a.action !== request.action),
     request,
   ];
   return processQueue({ ...state, role: { ...state.role, queue } }, rules, ctx);

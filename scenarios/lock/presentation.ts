@@ -9,19 +9,19 @@ import { getLeaseDriftMarginFraction, type LockParams } from './params.ts';
 
 export interface LockHoldInterval {
   readonly node: string;
-  readonly from: number;
+  readonly startUs: number;
   /** When the client stopped believing that it held the lock, or the end of the run. */
-  readonly to: number;
+  readonly endUs: number;
 }
 
 /** Lists every interval in which a client believed that it held the lock. */
 export function listLockHoldIntervals(run: SimulationRun<LockParams>): LockHoldInterval[] {
   const open = new Map<string, number>();
   const holds: LockHoldInterval[] = [];
-  const close = (node: string, to: number) => {
-    const from = open.get(node);
+  const close = (node: string, endUs: number) => {
+    const startUs = open.get(node);
     open.delete(node);
-    if (from !== undefined) holds.push({ node, from, to });
+    if (startUs !== undefined) holds.push({ node, startUs, endUs });
   };
   for (const event of run.events) {
     if (event.kind === 'state' && event.node.startsWith('c')) {
@@ -31,14 +31,14 @@ export function listLockHoldIntervals(run: SimulationRun<LockParams>): LockHoldI
       for (const node of event.nodes) close(node, event.at);
   }
   for (const node of [...open.keys()]) close(node, run.durationUs);
-  return holds.sort((a, b) => a.from - b.from);
+  return holds.sort((a, b) => a.startUs - b.startUs);
 }
 
 export interface LockHoldOverlap {
   readonly first: LockHoldInterval;
   readonly second: LockHoldInterval;
-  readonly from: number;
-  readonly to: number;
+  readonly startUs: number;
+  readonly endUs: number;
 }
 
 /** Finds the longest interval in which two clients both believed that they held the lock. */
@@ -47,10 +47,10 @@ export function findLongestHoldOverlap(run: SimulationRun<LockParams>): LockHold
   let best: LockHoldOverlap | undefined;
   for (const first of holds)
     for (const second of holds) {
-      if (second.from <= first.from || second.node === first.node) continue;
-      const to = Math.min(first.to, second.to);
-      if (to > second.from && to - second.from > (best ? best.to - best.from : 0))
-        best = { first, second, from: second.from, to };
+      if (second.startUs <= first.startUs || second.node === first.node) continue;
+      const endUs = Math.min(first.endUs, second.endUs);
+      if (endUs > second.startUs && endUs - second.startUs > (best ? best.endUs - best.startUs : 0))
+        best = { first, second, startUs: second.startUs, endUs };
     }
   return best;
 }
@@ -82,7 +82,7 @@ export function formatLockHeadline(run: SimulationRun<LockParams>): string {
   if (overlap && getMetric('updates_lost') > 0)
     return `${overlap.first.node} pauses past its lease and overwrites a newer update`;
   if (overlap)
-    return `Two clients both believe they hold the lock for ${formatUsAsMs(overlap.to - overlap.from)}`;
+    return `Two clients both believe they hold the lock for ${formatUsAsMs(overlap.endUs - overlap.startUs)}`;
   const gap = findLongestUnheldGap(run);
   const leaders = new Set(findEvents(run, 'become leader').map((lead) => lead.node)).size;
   if (leaders > 1 && gap) return 'Only the majority side of the partition can grant the lock';
@@ -117,9 +117,14 @@ function findLongestUnheldGap(run: SimulationRun<LockParams>) {
   const released = new Set(findEvents(run, 'release').map((n) => `${n.node} ${n.at}`));
   const gaps = holds.flatMap((hold, i) => {
     const next = holds[i + 1];
-    if (!next || next.node === hold.node || next.from <= hold.to || released.has(`${hold.node} ${hold.to}`))
+    if (
+      !next ||
+      next.node === hold.node ||
+      next.startUs <= hold.endUs ||
+      released.has(`${hold.node} ${hold.endUs}`)
+    )
       return [];
-    return [{ node: hold.node, next: next.node, from: hold.to, to: next.from }];
+    return [{ node: hold.node, next: next.node, from: hold.endUs, to: next.startUs }];
   });
   return gaps.sort((a, b) => b.to - b.from - (a.to - a.from))[0];
 }
@@ -128,9 +133,9 @@ export function findLockHighlightSpan(run: SimulationRun<LockParams>) {
   const overlap = findLongestHoldOverlap(run);
   if (overlap)
     return {
-      from: overlap.from,
-      to: overlap.to,
-      label: `${formatUsAsMs(overlap.to - overlap.from)} with two holders`,
+      from: overlap.startUs,
+      to: overlap.endUs,
+      label: `${formatUsAsMs(overlap.endUs - overlap.startUs)} with two holders`,
     };
   const wait = findEvents(run, 'wait for old lease').at(-1);
   const grant = wait && findEvents(run, 'grant').find(({ node, at }) => node === wait.node && at > wait.at);

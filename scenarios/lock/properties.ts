@@ -17,7 +17,7 @@ import {
 } from './params.ts';
 import type { LockStates } from './roles.ts';
 /** Returns the grant that a server made in this state change, if any. */
-export function detectLockGrant({ role, before, after }: StateChange<LockStates>): Grant | undefined {
+export function detectLockGrant({ role, before, after }: StateChange<LockStates>): LockGrant | undefined {
   if (role !== 'server' || !before || !after) return undefined;
   const oldRole = before.role;
   const newRole = after.role;
@@ -29,7 +29,7 @@ export function detectLockGrant({ role, before, after }: StateChange<LockStates>
     : undefined;
 }
 
-interface Grant {
+interface LockGrant {
   readonly token: number;
   readonly holder: string;
   readonly requestId: number;
@@ -41,7 +41,7 @@ const tokensGrow: CorrectnessProperty<LockParams, LockStates> = {
   description:
     'No token is issued twice, and later terms issue higher tokens, so the lock service has one holder at a time.',
   isGuaranteed: isLockSplitBrainImpossible,
-  fold: (): PureMonitorReducer<readonly Grant[], LockStates> => ({
+  fold: (): PureMonitorReducer<readonly LockGrant[], LockStates> => ({
     start: [],
     changed(grants, change) {
       const grant = detectLockGrant(change);
@@ -108,7 +108,7 @@ const mutualExclusion: CorrectnessProperty<LockParams, LockStates> = {
   fold: (): PureMonitorReducer<Readonly<Record<string, number>>, LockStates> => ({
     start: {},
     changed(holding, { role, node, after }) {
-      const token = role === 'client' ? after?.lease?.token : undefined;
+      const token = role === 'client' ? after?.lease?.fencingToken : undefined;
       if (holding[node] === token) return holding;
       const { [node]: _previous, ...others } = holding;
       if (token === undefined) return others;
@@ -166,7 +166,7 @@ const leasesDoNotOverlap: CorrectnessProperty<LockParams, LockStates> = {
         if (!holders.onStateChange(change)) return undefined;
         for (const [other, lease] of holders.leases)
           if (other !== change.node && !holders.isPausedOrJustResumed(other, world.now))
-            return `${change.node} acquires the lock with token ${holders.leases.get(change.node)?.token} while ${other} is running and still holds it with token ${lease.token}`;
+            return `${change.node} acquires the lock with token ${holders.leases.get(change.node)?.fencingToken} while ${other} is running and still holds it with token ${lease.fencingToken}`;
         return undefined;
       },
     };

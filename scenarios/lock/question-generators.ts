@@ -112,11 +112,14 @@ const partitionedHolder: QuestionGenerator<LockParams> = {
     const partition = getFaultEvents(run, 'partition')[0];
     const heal = getFaultEvents(run, 'heal')[0];
     if (!partition || !heal) return undefined;
-    const holding = listLockHoldIntervals(run).find((h) => h.from < partition.at && h.to > partition.at);
-    const next = holding && listLockHoldIntervals(run).find((h) => h.from > holding.to);
+    const holding = listLockHoldIntervals(run).find(
+      (h) => h.startUs < partition.at && h.endUs > partition.at,
+    );
+    const next = holding && listLockHoldIntervals(run).find((h) => h.startUs > holding.endUs);
     const stopped =
-      holding && findEvents(run, 'lease expired', 'skip write').find((n) => n.at === holding.to);
-    if (!holding || !next || !stopped || next.node === holding.node || next.from >= heal.at) return undefined;
+      holding && findEvents(run, 'lease expired', 'skip write').find((n) => n.at === holding.endUs);
+    if (!holding || !next || !stopped || next.node === holding.node || next.startUs >= heal.at)
+      return undefined;
     return {
       until: partition.at + 20_000,
       prompt: `At ${formatUsAsMs(partition.at)}, ${holding.node} holds the lock when a network partition separates it and the old leader from the majority of the lock servers. It can still reach storage. How long can it safely keep writing?`,
@@ -124,7 +127,7 @@ const partitionedHolder: QuestionGenerator<LockParams> = {
         {
           text: 'Until its lease expires according to its own clock',
           isCorrect: true,
-          explanation: `It stops at ${formatUsAsMs(holding.to)}, and the majority does not grant the lock to ${next.node} until ${formatUsAsMs(next.from)}.`,
+          explanation: `It stops at ${formatUsAsMs(holding.endUs)}, and the majority does not grant the lock to ${next.node} until ${formatUsAsMs(next.startUs)}.`,
         },
         {
           text: 'For as long as the old leader keeps renewing its lease',

@@ -21,12 +21,12 @@ import {
 /** The lock as a register that the servers replicate with leader-based Paxos. */
 
 export interface LockServerDurableState {
-  readonly promised: number;
+  readonly promisedBallot: number;
   readonly accepted: AcceptedLockChange;
 }
 
 export interface LockRequest {
-  readonly from: string;
+  readonly clientId: string;
   readonly action: 'acquire' | 'renew' | 'release';
   readonly requestId: number;
   readonly token: number;
@@ -55,11 +55,11 @@ export interface LockLeaderRole {
   readonly proposal: LockProposal | null;
   readonly queue: readonly LockRequest[];
   /** The clients that were told to wait, in order, with the time of each one's latest request. */
-  readonly waiting: readonly LockWaiter[];
+  readonly waitingClients: readonly LockWaiter[];
 }
 
 export interface LockWaiter {
-  readonly from: string;
+  readonly clientId: string;
   readonly receivedAtUs: number;
 }
 
@@ -98,7 +98,7 @@ export type LockServerTransition = readonly [LockServerState, ...LockServerEffec
 
 export const UNHELD_LOCK: LockRecord = { token: 0, holder: null, requestId: 0 };
 export const EMPTY_LOCK_SERVER_DURABLE_STATE: LockServerDurableState = {
-  promised: 0,
+  promisedBallot: 0,
   accepted: { ballot: 0, seq: 0, lock: UNHELD_LOCK },
 };
 
@@ -130,8 +130,8 @@ export function startLockLeaderElection(
   state: LockServerState,
   ctx: NodeContext<LockParams>,
 ): LockServerTransition {
-  const ballot = (Math.floor(state.disk.promised / 10) + 1) * 10 + Number(ctx.nodeId.slice(1));
-  const disk = { ...state.disk, promised: ballot };
+  const ballot = (Math.floor(state.disk.promisedBallot / 10) + 1) * 10 + Number(ctx.nodeId.slice(1));
+  const disk = { ...state.disk, promisedBallot: ballot };
   const promises = { [ctx.nodeId]: disk.accepted };
   const next: LockServerState = {
     disk,
@@ -168,7 +168,7 @@ export function becomeLockLeader(
     expiresAtUs: 0,
     proposal: null,
     queue: [],
-    waiting: [],
+    waitingClients: [],
   };
   const [next, ...effects] = proposeLockChange(
     { ...state, leader: ctx.nodeId },
@@ -217,7 +217,7 @@ export function becomeLockFollower(
   leader: string | null,
   ctx: NodeContext<LockParams>,
 ): LockServerTransition {
-  const disk = ballot > state.disk.promised ? { ...state.disk, promised: ballot } : state.disk;
+  const disk = ballot > state.disk.promisedBallot ? { ...state.disk, promisedBallot: ballot } : state.disk;
   const oldRole = state.role.kind;
   return [
     { disk, role: { kind: 'follower' }, leader },

@@ -14,20 +14,20 @@ export type LockStates = StatesByRole<typeof lockRoles>;
 
 /** What the live simulator shows about each node. */
 export const describeNode = describeNodesByRole<LockStates>({
-  server: ({ role, leader, disk: { promised, accepted } }) => ({
+  server: ({ role, leader, disk: { promisedBallot, accepted } }) => ({
     fields: {
       Role: role.kind,
       'Lock holder': accepted.lock.holder,
       'Fencing token': accepted.lock.token || null,
       Leader: leader,
-      'Promised ballot': promised,
-      Waiting: role.kind === 'leader' ? role.waiting.map(({ from }) => from) : undefined,
+      'Promised ballot': promisedBallot,
+      Waiting: role.kind === 'leader' ? role.waitingClients.map(({ clientId }) => clientId) : undefined,
     },
   }),
   client: ({ lease, update, completedUpdates }) => ({
     fields: {
       'Believes it holds the lock': lease !== null,
-      'Fencing token': lease?.token ?? update?.token ?? null,
+      'Fencing token': lease?.fencingToken ?? update?.fencingToken ?? null,
       Update: update?.step ?? null,
       'Updates completed': completedUpdates,
     },

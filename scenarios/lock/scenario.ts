@@ -17,7 +17,7 @@ const findLeader = (world: LiveSimulationState<LockStates>) =>
   world
     .listStates('server')
     .filter((s) => s.state.role.kind === 'leader')
-    .sort((a, b) => b.state.disk.promised - a.state.disk.promised)[0]?.id;
+    .sort((a, b) => b.state.disk.promisedBallot - a.state.disk.promisedBallot)[0]?.id;
 
 const listHolders = (world: LiveSimulationState<LockStates>, step?: string) =>
   world
@@ -236,21 +236,25 @@ export default defineScenario({
     'no-margin': {
       description: 'the holder uses its entire lease, with no margin for clock drift',
       breaks: 'no overlapping leases',
-      roles: { client: createLockClientProtocol({ ...DEFAULT_LOCK_CLIENT_RULES, keepsMargin: false }) },
+      roles: { client: createLockClientProtocol({ ...DEFAULT_LOCK_CLIENT_RULES, keepsSafetyMargin: false }) },
       preset: 'drift',
     },
     'times-lease-from-grant': {
       description:
         'the holder times its lease from when the grant arrived instead of when it sent the request',
       breaks: 'no overlapping leases',
-      roles: { client: createLockClientProtocol({ ...DEFAULT_LOCK_CLIENT_RULES, countsFromRequest: false }) },
+      roles: {
+        client: createLockClientProtocol({ ...DEFAULT_LOCK_CLIENT_RULES, startsLeaseAtRequestTime: false }),
+      },
       preset: 'drift',
       settings: { drift: 0, margin: 0, retry: 100, latency: 'mix:0.5*fixed:3+0.5*fixed:40' },
     },
     'no-expiry-check': {
       description: 'the holder never checks whether its lease has expired',
       breaks: 'no overlapping leases',
-      roles: { client: createLockClientProtocol({ ...DEFAULT_LOCK_CLIENT_RULES, stopsInTime: false }) },
+      roles: {
+        client: createLockClientProtocol({ ...DEFAULT_LOCK_CLIENT_RULES, stopsBeforeLeaseExpires: false }),
+      },
       preset: 'drift',
     },
   },

@@ -67,30 +67,30 @@ export function createLockServerProtocol(
       ];
     },
     onMessage: {
-      Acquire: (state, { requestId }, from, ctx) =>
+      Acquire: (state, { requestId }, clientId, ctx) =>
         enqueueOrRedirectLockRequest(
           state,
-          { from, action: 'acquire', requestId, token: 0, receivedAtUs: readLockServerClockUs(ctx) },
+          { clientId, action: 'acquire', requestId, token: 0, receivedAtUs: readLockServerClockUs(ctx) },
           rules,
           ctx,
         ),
-      Renew: (state, { requestId, token }, from, ctx) =>
+      Renew: (state, { requestId, token }, clientId, ctx) =>
         enqueueOrRedirectLockRequest(
           state,
-          { from, action: 'renew', requestId, token, receivedAtUs: readLockServerClockUs(ctx) },
+          { clientId, action: 'renew', requestId, token, receivedAtUs: readLockServerClockUs(ctx) },
           rules,
           ctx,
         ),
-      Release: (state, { requestId, token }, from, ctx) =>
+      Release: (state, { requestId, token }, clientId, ctx) =>
         enqueueOrRedirectLockRequest(
           state,
-          { from, action: 'release', requestId, token, receivedAtUs: readLockServerClockUs(ctx) },
+          { clientId, action: 'release', requestId, token, receivedAtUs: readLockServerClockUs(ctx) },
           rules,
           ctx,
         ),
       Prepare(state, { ballot }, from, ctx) {
-        if (ballot <= state.disk.promised)
-          return [state, send<LockMessage>(from, { type: 'Nack', promised: state.disk.promised })];
+        if (ballot <= state.disk.promisedBallot)
+          return [state, send<LockMessage>(from, { type: 'Nack', promised: state.disk.promisedBallot })];
         const [next, ...effects] = becomeLockFollower(state, ballot, null, ctx);
         return [
           next,
@@ -112,8 +112,8 @@ export function createLockServerProtocol(
         return becomeLockLeader(state, ballot, promises, ctx);
       },
       Accept(state, { accepted }, from, ctx) {
-        if (accepted.ballot < state.disk.promised)
-          return [state, send<LockMessage>(from, { type: 'Nack', promised: state.disk.promised })];
+        if (accepted.ballot < state.disk.promisedBallot)
+          return [state, send<LockMessage>(from, { type: 'Nack', promised: state.disk.promisedBallot })];
         const [next, ...effects] = becomeLockFollower(state, accepted.ballot, from, ctx);
         const disk = isNewerLockChange(accepted, next.disk.accepted) ? { ...next.disk, accepted } : next.disk;
         // If two Accepts were reordered, the older one gets no response, because the leader has moved on.
@@ -132,8 +132,8 @@ export function createLockServerProtocol(
         return [next, ...effects, saveToDisk(next.disk)];
       },
       Heartbeat(state, { ballot }, from, ctx) {
-        if (ballot < state.disk.promised)
-          return [state, send<LockMessage>(from, { type: 'Nack', promised: state.disk.promised })];
+        if (ballot < state.disk.promisedBallot)
+          return [state, send<LockMessage>(from, { type: 'Nack', promised: state.disk.promisedBallot })];
         const [next, ...effects] = becomeLockFollower(state, ballot, from, ctx);
         return next.disk === state.disk ? [next, ...effects] : [next, ...effects, saveToDisk(next.disk)];
       },

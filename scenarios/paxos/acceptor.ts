@@ -11,7 +11,7 @@ export function createPaxosAcceptor(
     start(ctx, persisted) {
       const disk: PaxosAcceptorDurableState =
         persisted === undefined
-          ? { promised: 0, accepted: {} }
+          ? { promisedBallot: 0, acceptedVoteBySlot: {} }
           : rules.recoverDisk(persisted as PaxosAcceptorDurableState);
       const state: PaxosAcceptorState = { disk };
       if (persisted === undefined) return [state, setStateLabel('idle')];
@@ -23,10 +23,11 @@ export function createPaxosAcceptor(
     },
     onMessage: {
       Prepare(state, message, from, ctx) {
-        const { promised, accepted } = state.disk;
-        if (!rules.canPromise(message.ballot, promised)) return rejectBallot(state, from, message.ballot);
-        const disk: PaxosAcceptorDurableState = { promised: message.ballot, accepted };
-        const votes = Object.entries(accepted)
+        const { promisedBallot, acceptedVoteBySlot } = state.disk;
+        if (!rules.canPromise(message.ballot, promisedBallot))
+          return rejectBallot(state, from, message.ballot);
+        const disk: PaxosAcceptorDurableState = { promisedBallot: message.ballot, acceptedVoteBySlot };
+        const votes = Object.entries(acceptedVoteBySlot)
           .map(([slot, vote]) => ({ slot: Number(slot), ...vote }))
           .filter((vote) => vote.slot >= message.fromSlot);
         const response = { type: 'Promise', ballot: message.ballot, votes } as const;
@@ -41,8 +42,9 @@ export function createPaxosAcceptor(
         ];
       },
       Accept(state, message, from, ctx) {
-        const { promised, accepted } = state.disk;
-        if (!rules.canAccept(message.ballot, promised)) return rejectBallot(state, from, message.ballot);
+        const { promisedBallot, acceptedVoteBySlot } = state.disk;
+        if (!rules.canAccept(message.ballot, promisedBallot))
+          return rejectBallot(state, from, message.ballot);
         const { type: _, slot, ...vote } = message;
         const response = { type: 'Accepted', slot, ...vote } as const;
         // In Multi-Paxos only the leader counts acceptances. In basic Paxos every learner gets them directly
@@ -54,24 +56,26 @@ export function createPaxosAcceptor(
           ctx.params.multi ? `${slot}` : formatVote(vote),
         );
         if (
-          promised === message.ballot &&
-          accepted[slot]?.ballot === message.ballot &&
-          accepted[slot].command.id === message.command.id
+          promisedBallot === message.ballot &&
+          acceptedVoteBySlot[slot]?.ballot === message.ballot &&
+          acceptedVoteBySlot[slot].command.id === message.command.id
         )
           return [state, ...persistPaxosStateBeforeEffects(state.disk, responses, rules)];
         const disk: PaxosAcceptorDurableState = {
-          promised: Math.max(promised, message.ballot),
-          accepted: { ...accepted, [slot]: vote },
+          promisedBallot: Math.max(promisedBallot, message.ballot),
+          acceptedVoteBySlot: { ...acceptedVoteBySlot, [slot]: vote },
         };
         const stateLabels =
-          ctx.params.multi && promised === message.ballot ? [] : [showAcceptorState(disk, ctx.params.multi)];
+          ctx.params.multi && promisedBallot === message.ballot
+            ? []
+            : [showAcceptorState(disk, ctx.params.multi)];
         return [
           { ...state, disk },
           ...persistPaxosStateBeforeEffects(disk, [...stateLabels, ...responses], rules),
         ];
       },
       Missing(state, message, from) {
-        const vote = state.disk.accepted[message.fromSlot];
+        const vote = state.disk.acceptedVoteBySlot[message.fromSlot];
         if (!vote) return [state];
         return [
           state,
@@ -93,8 +97,8 @@ const rejectBallot = (state: PaxosAcceptorState, to: string, ballot: number) =>
     state,
     send(
       to,
-      { type: 'Refused', ballot, promised: state.disk.promised } as const,
-      `promised ${state.disk.promised}`,
+      { type: 'Refused', ballot, promised: state.disk.promisedBallot } as const,
+      `promised ${state.disk.promisedBallot}`,
     ),
   ] as const;
 
@@ -105,17 +109,19 @@ const formatVote = (vote: PaxosVote) => `${vote.command.id} in ballot ${vote.bal
  * (Multi-Paxos).
  */
 function showAcceptorState(disk: PaxosAcceptorDurableState, multi: boolean) {
-  const vote = disk.accepted[1];
+  const vote = disk.acceptedVoteBySlot[1];
   if (multi || !vote)
-    return disk.promised === 0 ? setStateLabel('idle') : setStateLabel('promised', `ballot ${disk.promised}`);
-  return disk.promised > vote.ballot
-    ? setStateLabel('promised', `ballot ${disk.promised}`)
+    return disk.promisedBallot === 0
+      ? setStateLabel('idle')
+      : setStateLabel('promised', `ballot ${disk.promisedBallot}`);
+  return disk.promisedBallot > vote.ballot
+    ? setStateLabel('promised', `ballot ${disk.promisedBallot}`)
     : setStateLabel('accepted', vote.command.id);
 }
 
 function describeRecoveredState(disk: PaxosAcceptorDurableState, multi: boolean): string {
-  if (disk.promised === 0) return 'with no promises on disk';
-  const vote = disk.accepted[1];
+  if (disk.promisedBallot === 0) return 'with no promises on disk';
+  const vote = disk.acceptedVoteBySlot[1];
   const acceptedText = vote && !multi ? ` and its acceptance of ${formatVote(vote)}` : '';
-  return `its promise for ballot ${disk.promised}${acceptedText} from disk`;
+  return `its promise for ballot ${disk.promisedBallot}${acceptedText} from disk`;
 }

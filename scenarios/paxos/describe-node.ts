@@ -37,18 +37,20 @@ const describeSlots = (
       : LOG_GAP;
   });
 
-function describeAcceptor({ disk: { promised, accepted } }: PaxosAcceptorState): NodeDescription {
-  const length = getLastSlot(accepted);
-  const latest = accepted[length] ?? accepted[0];
+function describeAcceptor({
+  disk: { promisedBallot, acceptedVoteBySlot },
+}: PaxosAcceptorState): NodeDescription {
+  const length = getLastSlot(acceptedVoteBySlot);
+  const latest = acceptedVoteBySlot[length] ?? acceptedVoteBySlot[0];
   return {
     fields: {
-      'Promised ballot': promised || null,
+      'Promised ballot': promisedBallot || null,
       'Accepted ballot': latest?.ballot ?? null,
       'Accepted value': latest ? formatCommand(latest.command) : null,
     },
     // An acceptor does not know which of its votes were chosen, so they have no status.
     log: describeLog({ title: 'Accepted', groupName: 'ballot', length }, (position) => {
-      const vote = accepted[position + 1];
+      const vote = acceptedVoteBySlot[position + 1];
       return vote ? { label: formatCommand(vote.command), group: vote.ballot } : LOG_GAP;
     }),
   };
@@ -71,13 +73,16 @@ export const describeNode = describeNodesByRole<PaxosStates>({
       Role: role,
       Ballot: ballot || null,
       Leader: leader,
-      'Applied slots': replica.applied.length,
+      'Applied slots': replica.appliedDecisions.length,
       Data: listAssignments(replica.data),
     },
     log: describeSlots(replica, inFlight),
   }),
   learner: ({ replica }) => ({
-    fields: { 'Chosen slots': Object.keys(replica.log).length, 'Applied slots': replica.applied.length },
+    fields: {
+      'Chosen slots': Object.keys(replica.log).length,
+      'Applied slots': replica.appliedDecisions.length,
+    },
     log: describeSlots(replica),
   }),
   client: describeRetryingClient,

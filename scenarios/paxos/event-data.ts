@@ -2,7 +2,7 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 import type { PaxosProposerState } from './state.ts';
 
 /** Structured data attached to Paxos trace events. `value` is a command id. */
-type EventData =
+type PaxosEventData =
   /** Phase 2 begins with the value that the promises allow. */
   | {
       readonly eventType: 'propose';
@@ -28,4 +28,4 @@ type EventData =
   /** A learner applies several slots at once. */
   | { readonly eventType: 'apply'; readonly from: number; readonly to: number };
 
-export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, findEvents } = createScenarioEventHelpers<PaxosEventData>();

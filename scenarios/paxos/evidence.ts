@@ -9,18 +9,18 @@ import type { StateChange } from '../../src/sim/scenario.ts';
 import type { PaxosStates } from './protocol.ts';
 import { PAXOS_NO_OP_COMMAND, type PaxosAcceptorDurableState } from './state.ts';
 
-type Votes = ReadonlyMap<string, PaxosAcceptorDurableState['accepted']>;
+type Votes = ReadonlyMap<string, PaxosAcceptorDurableState['acceptedVoteBySlot']>;
 
 /**
  * Records what the acceptors held each time a new leader took over. Their state is immutable, so nothing is
  * copied.
  */
 export class PaxosLeaderChangeVoteRecorder {
-  readonly #currentVotes = new Map<string, PaxosAcceptorDurableState['accepted']>();
+  readonly #currentVotes = new Map<string, PaxosAcceptorDurableState['acceptedVoteBySlot']>();
   readonly #takeovers = new Map<number, Votes>();
 
   onStateChange({ role, node, after }: StateChange<PaxosStates>): void {
-    if (role === 'acceptor' && after) this.#currentVotes.set(node, after.disk.accepted);
+    if (role === 'acceptor' && after) this.#currentVotes.set(node, after.disk.acceptedVoteBySlot);
   }
 
   recordTakeover(at: number): void {

@@ -38,7 +38,7 @@ import {
   sendToAcceptors,
 } from './state.ts';
 
-type Timer = 'election' | 'heartbeat';
+type MultiPaxosLeaderTimer = 'election' | 'heartbeat';
 type HandledMessageType = 'Promise' | 'Refused' | 'Accepted' | 'Chosen' | 'Heartbeat' | 'Missing' | 'Request';
 
 /**
@@ -48,7 +48,7 @@ type HandledMessageType = 'Promise' | 'Refused' | 'Accepted' | 'Chosen' | 'Heart
  */
 export function createMultiPaxosLeader(
   rules: PaxosRules,
-): PaxosRoleProtocol<MultiPaxosLeaderState, Timer, HandledMessageType> {
+): PaxosRoleProtocol<MultiPaxosLeaderState, MultiPaxosLeaderTimer, HandledMessageType> {
   return {
     start(ctx, persisted) {
       const disk = (persisted ?? INITIAL_BALLOT_RESERVATION) as BallotReservation;
@@ -74,14 +74,14 @@ export function createMultiPaxosLeader(
       ];
     },
     onMessage: {
-      Promise(state, message, from, ctx) {
+      Promise(state, message, acceptorId, ctx) {
         if (
           state.role !== 'preparing' ||
           message.ballot !== state.ballot ||
-          state.promises.some((p) => p.from === from)
+          state.promises.some((p) => p.acceptorId === acceptorId)
         )
           return [state];
-        const promises = [...state.promises, { from, votes: message.votes }];
+        const promises = [...state.promises, { acceptorId, votes: message.votes }];
         if (promises.length < rules.getPhase1QuorumSize(ctx.params)) return [{ ...state, promises }];
         return becomeLeader({ ...state, promises }, ctx, rules);
       },
@@ -94,7 +94,7 @@ export function createMultiPaxosLeader(
       Accepted: (state, message, from, ctx) =>
         onAccepted(state, message.ballot, message.slot, from, ctx, rules),
       Chosen(state, message) {
-        const effects: PaxosEffects<Timer> = [];
+        const effects: PaxosEffects<MultiPaxosLeaderTimer> = [];
         return [
           message.decisions.reduce((next, decision) => recordDecision(next, decision, rules, effects), state),
           ...effects,
@@ -179,7 +179,10 @@ const formatSlotRange = (decisions: readonly PaxosDecision[]) =>
 
 const getRecipients = (ctx: PaxosContext) => [...ctx.peers, ...ctx.nodesWithRole('learner')];
 
-const sendHeartbeats = (state: MultiPaxosLeaderState, ctx: PaxosContext): PaxosEffects<Timer> => [
+const sendHeartbeats = (
+  state: MultiPaxosLeaderState,
+  ctx: PaxosContext,
+): PaxosEffects<MultiPaxosLeaderTimer> => [
   ...broadcast(getRecipients(ctx), {
     type: 'Heartbeat',
     ballot: state.ballot,
@@ -193,7 +196,7 @@ function startPhase1(
   state: MultiPaxosLeaderState,
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<MultiPaxosLeaderState, Timer> {
+): PaxosTransition<MultiPaxosLeaderState, MultiPaxosLeaderTimer> {
   const { ballot, disk } = allocateBallot(state, ctx, rules);
   const from = getNextSlotToApply(state.replica);
   const requests = sendToAcceptors(ctx, { type: 'Prepare', ballot, fromSlot: from }, `ballot ${ballot}`);
@@ -223,7 +226,7 @@ function becomeLeader(
   state: MultiPaxosLeaderState,
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<MultiPaxosLeaderState, Timer> {
+): PaxosTransition<MultiPaxosLeaderState, MultiPaxosLeaderTimer> {
   const reported = state.promises.flatMap((p) => p.votes);
   const last = Math.max(
     getHighestChosenSlot(state.replica),
@@ -276,7 +279,8 @@ const sendAccept = (
   slot: number,
   command: PaxosCommand,
   ctx: PaxosContext,
-): PaxosEffects<Timer> => sendToAcceptors(ctx, { type: 'Accept', ballot, slot, command }, `${slot}`);
+): PaxosEffects<MultiPaxosLeaderTimer> =>
+  sendToAcceptors(ctx, { type: 'Accept', ballot, slot, command }, `${slot}`);
 
 function onClientRequest(
   state: MultiPaxosLeaderState,
@@ -284,7 +288,7 @@ function onClientRequest(
   from: string,
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<MultiPaxosLeaderState, Timer> {
+): PaxosTransition<MultiPaxosLeaderState, MultiPaxosLeaderTimer> {
   if (state.role !== 'leading') return [state, sendRejection(from, message, state.leader)];
   const session = state.replica.sessions[from];
   if (session && session.serial >= message.serial)
@@ -316,7 +320,7 @@ function onAccepted(
   from: string,
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<MultiPaxosLeaderState, Timer> {
+): PaxosTransition<MultiPaxosLeaderState, MultiPaxosLeaderTimer> {
   const proposal = state.inFlight[slot];
   if (state.role !== 'leading' || ballot !== state.ballot || !proposal || proposal.acks.includes(from))
     return [state];
@@ -327,7 +331,7 @@ function onAccepted(
   };
   if (acks.length < rules.getPhase2QuorumSize(ctx.params)) return [counted];
   const decision = { slot, command: proposal.command };
-  const effects: PaxosEffects<Timer> = broadcast(
+  const effects: PaxosEffects<MultiPaxosLeaderTimer> = broadcast(
     getRecipients(ctx),
     { type: 'Chosen', decisions: [decision] } as const,
     `${slot}`,
@@ -349,12 +353,12 @@ function recordDecision(
   state: MultiPaxosLeaderState,
   decision: PaxosDecision,
   rules: PaxosRules,
-  effects: PaxosEffects<Timer>,
+  effects: PaxosEffects<MultiPaxosLeaderTimer>,
 ): MultiPaxosLeaderState {
   const replica = recordAndApplyPaxosDecision(state.replica, decision, rules);
   if (replica === state.replica) return state;
   if (state.role === 'leading')
-    for (const { command } of replica.applied.slice(state.replica.applied.length)) {
+    for (const { command } of replica.appliedDecisions.slice(state.replica.appliedDecisions.length)) {
       const { op } = command;
       const session = op && replica.sessions[op.client];
       if (session && session.serial === op.serial)
@@ -369,7 +373,7 @@ function stepDown(
   state: MultiPaxosLeaderState,
   leader: string | null,
   ctx: PaxosContext,
-): PaxosTransition<MultiPaxosLeaderState, Timer> {
+): PaxosTransition<MultiPaxosLeaderState, MultiPaxosLeaderTimer> {
   return [
     { ...state, role: 'standby', leader, promises: [], inFlight: {} },
     setStateLabel('standby'),

@@ -22,7 +22,7 @@ import {
   sendToAcceptors,
 } from './state.ts';
 
-type Timer = 'catchUp';
+type PaxosLearnerTimer = 'catchUp';
 
 /**
  * Creates a learner. In basic Paxos it counts acceptances itself, and in Multi-Paxos the leader tells it what
@@ -30,7 +30,7 @@ type Timer = 'catchUp';
  */
 export function createPaxosLearner(
   rules: PaxosRules,
-): PaxosRoleProtocol<PaxosLearnerState, Timer, 'Accepted' | 'Chosen' | 'Heartbeat'> {
+): PaxosRoleProtocol<PaxosLearnerState, PaxosLearnerTimer, 'Accepted' | 'Chosen' | 'Heartbeat'> {
   return {
     start: (ctx) => [
       { votes: [], replica: EMPTY_PAXOS_REPLICA, leader: null, highestChosenSlot: 0 },
@@ -93,7 +93,7 @@ export function createPaxosLearner(
             ...scheduleCatchUp(ctx, to),
           ];
         }
-        if (state.replica.applied.length > 0) return [state];
+        if (state.replica.appliedDecisions.length > 0) return [state];
         return [
           state,
           ...sendToAcceptors(ctx, { type: 'Missing', fromSlot: from }, 'accepted?'),
@@ -103,7 +103,7 @@ export function createPaxosLearner(
     },
   };
 
-  function scheduleCatchUp(ctx: PaxosContext, previousTarget?: string): PaxosEffects<Timer> {
+  function scheduleCatchUp(ctx: PaxosContext, previousTarget?: string): PaxosEffects<PaxosLearnerTimer> {
     return rules.catchesUp
       ? [setTimer('catchUp', Math.round(ctx.params.catchUp * 1000), previousTarget)]
       : [];
@@ -119,7 +119,7 @@ function learnDecisions(
   decisions: readonly PaxosDecision[],
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<PaxosLearnerState, Timer> {
+): PaxosTransition<PaxosLearnerState, PaxosLearnerTimer> {
   const replica = decisions.reduce<PaxosLogAndStateMachine>(
     (r, decision) => recordAndApplyPaxosDecision(r, decision, rules),
     state.replica,
@@ -136,10 +136,10 @@ function learnDecisions(
       cancelTimer('catchUp'),
     ];
   }
-  const effects: PaxosEffects<Timer> = [];
-  const newlyApplied = replica.applied.length - state.replica.applied.length;
+  const effects: PaxosEffects<PaxosLearnerTimer> = [];
+  const newlyApplied = replica.appliedDecisions.length - state.replica.appliedDecisions.length;
   if (newlyApplied > 1) {
-    const [from, to] = [getNextSlotToApply(state.replica), replica.applied.length];
+    const [from, to] = [getNextSlotToApply(state.replica), replica.appliedDecisions.length];
     effects.push(logEvent(`applies slots ${from} to ${to} in order`, { eventType: 'apply', from, to }));
   }
   if (!isBehind(next))

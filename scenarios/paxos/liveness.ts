@@ -105,7 +105,7 @@ export const paxosLivenessProperties: Readonly<
         if (!hasSucceeded) return `no proposer has completed a ballot after ${formatUsAsMs(world.now)}`;
         const uninformed = world
           .listStates('learner')
-          .find(({ state }) => state.replica.applied.length === 0);
+          .find(({ state }) => state.replica.appliedDecisions.length === 0);
         return (
           uninformed &&
           `${uninformed.id} still has not learned the chosen value at ${formatUsAsMs(world.now)}`
@@ -144,13 +144,13 @@ export const paxosLivenessProperties: Readonly<
           (world) => {
             const target = progress.findLast((r) => r.at <= world.now - graceUs)?.slots ?? 0;
             for (const { id, state } of world.listStates('learner'))
-              if (state.replica.applied.length < target)
-                return `${id} has applied ${state.replica.applied.length} slots, but another replica had applied ${target} as of ${formatUsAsMs(graceUs)} ago`;
+              if (state.replica.appliedDecisions.length < target)
+                return `${id} has applied ${state.replica.appliedDecisions.length} slots, but another replica had applied ${target} as of ${formatUsAsMs(graceUs)} ago`;
             return undefined;
           },
         )(params),
         changed({ role, after }, world) {
-          const slots = role === 'leader' && after ? after.replica.applied.length : 0;
+          const slots = role === 'leader' && after ? after.replica.appliedDecisions.length : 0;
           if (slots > (progress.at(-1)?.slots ?? 0)) progress.push({ at: world.now, slots });
           return undefined;
         },

@@ -96,8 +96,8 @@ export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollect
         uninformed.size === 0
       )
         if (firstBallotUs !== undefined) counts.learned_ms = (world.now - firstBallotUs) / 1000;
-      if (role === 'proposer' && after && before && after.abandonedBallots > before.abandonedBallots)
-        tally.add('ballots_lost', after.abandonedBallots - before.abandonedBallots);
+      if (role === 'proposer' && after && before && after.abandonedBallotCount > before.abandonedBallotCount)
+        tally.add('ballots_lost', after.abandonedBallotCount - before.abandonedBallotCount);
       if (role === 'leader' && before?.role === 'leading' && !after) leaderLostUs ??= world.now;
       if (role === 'leader' && after?.role === 'leading' && before?.role !== 'leading') {
         slotRecorder.recordTakeover(world.now);

@@ -12,9 +12,9 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
     description: 'an acceptor persists accepted values but loses its promises when it restarts',
     breaks: 'promises survive restarts',
     roles: mutateRules({
-      recoverDisk: ({ accepted }) => ({
-        accepted,
-        promised: Math.max(0, ...Object.values(accepted).map((v) => v.ballot)),
+      recoverDisk: ({ acceptedVoteBySlot }) => ({
+        acceptedVoteBySlot,
+        promisedBallot: Math.max(0, ...Object.values(acceptedVoteBySlot).map((v) => v.ballot)),
       }),
     }),
     preset: 'acceptor-crash',
@@ -23,7 +23,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof params>>> = {
   'no-durable-state': {
     description: 'an acceptor persists nothing and loses all its state when it restarts',
     breaks: 'agreement',
-    roles: mutateRules({ recoverDisk: () => ({ promised: 0, accepted: {} }) }),
+    roles: mutateRules({ recoverDisk: () => ({ promisedBallot: 0, acceptedVoteBySlot: {} }) }),
     preset: 'acceptor-crash',
   },
   'responds-before-fsync': {

@@ -24,32 +24,32 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
   'learners catch up': 'A learner never catches up',
 };
 
-interface Timeline {
-  readonly states: readonly TraceEventOfKind<'state'>[];
+interface PaxosRunTimeline {
+  readonly stateChanges: readonly TraceEventOfKind<'state'>[];
   readonly firstPrepareUs: number | undefined;
   readonly ballotCount: number;
   readonly leaders: readonly TraceEventOfKind<'state'>[];
   /** The first crash of a leader. */
-  readonly leaderCrash: { readonly at: number; readonly node: string } | undefined;
+  readonly leaderCrash: { readonly atUs: number; readonly node: string } | undefined;
   /** The first leader after that crash. */
-  readonly successor: TraceEventOfKind<'state'> | undefined;
+  readonly leaderAfterCrash: TraceEventOfKind<'state'> | undefined;
   readonly healedAtUs: number | undefined;
 }
 
-function buildTimeline(run: SimulationRun<PaxosParams>): Timeline {
-  const states = getEventsOfKind(run, 'state');
-  const leaders = states.filter((e) => e.state === 'leader');
+function buildTimeline(run: SimulationRun<PaxosParams>): PaxosRunTimeline {
+  const stateChanges = getEventsOfKind(run, 'state');
+  const leaders = stateChanges.filter((e) => e.state === 'leader');
   const crash = getFaultEvents(run, 'crash').find((e) =>
     leaders.some((l) => l.at < e.at && e.nodes.includes(l.node)),
   );
-  const ballotStarts = states.filter((e) => e.state === 'phase 1' || e.state === 'preparing');
+  const ballotStarts = stateChanges.filter((e) => e.state === 'phase 1' || e.state === 'preparing');
   return {
-    states,
+    stateChanges,
     firstPrepareUs: ballotStarts[0]?.at,
     ballotCount: ballotStarts.length,
     leaders,
-    leaderCrash: crash && { at: crash.at, node: getElementOrThrow(crash.nodes, 0) },
-    successor: crash && leaders.find((l) => l.at > crash.at),
+    leaderCrash: crash && { atUs: crash.at, node: getElementOrThrow(crash.nodes, 0) },
+    leaderAfterCrash: crash && leaders.find((l) => l.at > crash.at),
     healedAtUs: getFaultEvents(run, 'heal')[0]?.at,
   };
 }
@@ -62,7 +62,7 @@ export function formatPaxosHeadline(run: SimulationRun<PaxosParams>): string {
   return run.params.multi ? formatMultiHeadline(run, timeline) : formatBasicHeadline(run, timeline);
 }
 
-function formatBasicHeadline(run: SimulationRun<PaxosParams>, timeline: Timeline): string {
+function formatBasicHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRunTimeline): string {
   const [success] = findEvents(run, 'succeed');
   if (!success)
     return `No value is chosen after ${timeline.ballotCount} ballot${timeline.ballotCount === 1 ? '' : 's'}`;
@@ -73,20 +73,20 @@ function formatBasicHeadline(run: SimulationRun<PaxosParams>, timeline: Timeline
   }
   if (timeline.ballotCount > 1)
     return `Value ${success.value} is chosen after ${timeline.ballotCount} ballots`;
-  const informedLearners = timeline.states.filter((e) => e.state === 'knows').length;
+  const informedLearners = timeline.stateChanges.filter((e) => e.state === 'knows').length;
   return `Value ${success.value} is chosen in two round trips${informedLearners > 0 ? ` and reaches ${informedLearners} learner${informedLearners > 1 ? 's' : ''}` : ''}`;
 }
 
-function formatMultiHeadline(run: SimulationRun<PaxosParams>, timeline: Timeline): string {
-  const { leaderCrash, successor, leaders } = timeline;
-  if (leaderCrash && !successor) return `${leaderCrash.node} crashes and no new leader is elected`;
-  if (leaderCrash && successor) {
+function formatMultiHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRunTimeline): string {
+  const { leaderCrash, leaderAfterCrash, leaders } = timeline;
+  if (leaderCrash && !leaderAfterCrash) return `${leaderCrash.node} crashes and no new leader is elected`;
+  if (leaderCrash && leaderAfterCrash) {
     const hasFlexibleQuorums = getPhase1QuorumSize(run.params) !== getPhase2QuorumSize(run.params);
     if (hasFlexibleQuorums)
       return `Flexible Paxos: ${getPhase2QuorumSize(run.params)} acceptors to commit, ${getPhase1QuorumSize(run.params)} to elect a leader`;
     const gap = findHeadlineNoOpSlots(run);
-    if (gap) return `${successor.node} takes over and fills ${formatSlotList(gap.slots)} with a no-op`;
-    return `${successor.node} takes over ${formatUsAsMs(successor.at - leaderCrash.at)} after the crash`;
+    if (gap) return `${leaderAfterCrash.node} takes over and fills ${formatSlotList(gap.slots)} with a no-op`;
+    return `${leaderAfterCrash.node} takes over ${formatUsAsMs(leaderAfterCrash.at - leaderCrash.atUs)} after the crash`;
   }
   const catchUp = findLargestCatchUp(run);
   if (catchUp)
@@ -104,9 +104,10 @@ export function findHeadlineNoOpSlots(run: SimulationRun<PaxosParams>) {
     getPhase1QuorumSize(run.params) !== getPhase2QuorumSize(run.params)
   )
     return undefined;
-  const { successor } = buildTimeline(run);
+  const { leaderAfterCrash } = buildTimeline(run);
   return (
-    successor && findEvents(run, 'fill gaps').find((n) => n.node === successor.node && n.at === successor.at)
+    leaderAfterCrash &&
+    findEvents(run, 'fill gaps').find((n) => n.node === leaderAfterCrash.node && n.at === leaderAfterCrash.at)
   );
 }
 
@@ -132,7 +133,7 @@ export function findPaxosHighlightSpan(run: SimulationRun<PaxosParams>) {
         label: `${timeline.ballotCount} failed ballots in ${formatUsAsMs(run.durationUs - timeline.firstPrepareUs)}`,
       };
     const { node } = findAdoptedProposal(run) ?? {};
-    const from = timeline.states.find((e) => e.node === node && e.state === 'phase 1')?.at;
+    const from = timeline.stateChanges.find((e) => e.node === node && e.state === 'phase 1')?.at;
     const to = successes.find((e) => e.node === node)?.at;
     if (from !== undefined && to !== undefined && successes[0].at < from)
       return { from, to, label: `${formatUsAsMs(to - from)} for a later ballot to choose the same value` };
@@ -142,12 +143,12 @@ export function findPaxosHighlightSpan(run: SimulationRun<PaxosParams>) {
       label: `${formatUsAsMs(successes[0].at - timeline.firstPrepareUs)} until a ballot succeeds`,
     };
   }
-  const { leaderCrash, successor, healedAtUs } = timeline;
-  if (leaderCrash && successor)
+  const { leaderCrash, leaderAfterCrash, healedAtUs } = timeline;
+  if (leaderCrash && leaderAfterCrash)
     return {
-      from: leaderCrash.at,
-      to: successor.at,
-      label: `${formatUsAsMs(successor.at - leaderCrash.at)} without a leader`,
+      from: leaderCrash.atUs,
+      to: leaderAfterCrash.at,
+      label: `${formatUsAsMs(leaderAfterCrash.at - leaderCrash.atUs)} without a leader`,
     };
   const catchUp = findLargestCatchUp(run);
   if (healedAtUs !== undefined && catchUp && catchUp.at > healedAtUs)

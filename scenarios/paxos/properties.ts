@@ -55,7 +55,7 @@ const checkChangedSlots =
 
 const formatSlotSuffix = (slot: number, params: PaxosParams) => (params.multi ? ` in slot ${slot}` : '');
 const formatBallot = (ballot: PaxosBallotRecord) =>
-  `${ballot.id} (ballot ${ballot.ballot}, accepted by ${ballot.acceptedBy.join(' and ')})`;
+  `${ballot.commandId} (ballot ${ballot.ballot}, accepted by ${ballot.acceptedBy.join(' and ')})`;
 
 const agreement = defineInvariant(
   'Only one value is ever chosen. A value is chosen when a phase 2 quorum accepts it in the same ballot (Lamport 2001, §2.1).',
@@ -64,7 +64,7 @@ const agreement = defineInvariant(
       (b) => b.acceptedBy.length >= getPhase2QuorumSize(params),
     );
     if (!first) return undefined;
-    const other = later.find((b) => b.id !== first.id);
+    const other = later.find((b) => b.commandId !== first.commandId);
     return (
       other &&
       `two values are chosen${formatSlotSuffix(slot, params)}: ${formatBallot(first)} and ${formatBallot(other)}`
@@ -78,10 +78,13 @@ const staysChosen = defineInvariant(
   checkChangedSlots((slot, history, _before, params) => {
     const first = findChosenBallot(history, slot, getPhase2QuorumSize(params));
     const other =
-      first && history.votes[slot]?.find((b) => b.isProposed && b.ballot > first.ballot && b.id !== first.id);
+      first &&
+      history.votes[slot]?.find(
+        (b) => b.isProposed && b.ballot > first.ballot && b.commandId !== first.commandId,
+      );
     return (
       other &&
-      `${formatBallot(first)} was chosen${formatSlotSuffix(slot, params)}, but ballot ${other.ballot} proposes ${other.id}`
+      `${formatBallot(first)} was chosen${formatSlotSuffix(slot, params)}, but ballot ${other.ballot} proposes ${other.commandId}`
     );
   }),
   hasIntersectingQuorums,
@@ -95,7 +98,7 @@ const oneValuePerBallot = defineInvariant(
     const other = duplicate && ballots.find((b) => b.ballot === duplicate.ballot && b !== duplicate);
     return (
       other &&
-      `ballot ${other.ballot} proposes both ${duplicate.id} and ${other.id}${formatSlotSuffix(slot, params)}`
+      `ballot ${other.ballot} proposes both ${duplicate.commandId} and ${other.commandId}${formatSlotSuffix(slot, params)}`
     );
   }),
 );
@@ -108,13 +111,13 @@ const durablePromises = defineInvariant(
       const { role, node, before, after } = change;
       if (role === 'acceptor' && after) {
         const { disk } = after;
-        if (before && before.disk.promised > disk.promised)
-          return `${node} promised ballot ${before.disk.promised} but reverted to ballot ${disk.promised}`;
-        const acknowledged = before ? undefined : history.acknowledged[node];
-        if (acknowledged && acknowledged.promised > disk.promised)
-          return `${node} promised ballot ${acknowledged.promised} but recovered ${disk.promised ? `only ballot ${disk.promised}` : 'no promise'} after a restart`;
-        for (const [slot, ballot] of Object.entries(acknowledged?.accepted ?? {}))
-          if ((disk.accepted[Number(slot)]?.ballot ?? 0) < ballot)
+        if (before && before.disk.promisedBallot > disk.promisedBallot)
+          return `${node} promised ballot ${before.disk.promisedBallot} but reverted to ballot ${disk.promisedBallot}`;
+        const acknowledged = before ? undefined : history.acknowledgmentsByAcceptor[node];
+        if (acknowledged && acknowledged.highestPromisedBallot > disk.promisedBallot)
+          return `${node} promised ballot ${acknowledged.highestPromisedBallot} but recovered ${disk.promisedBallot ? `only ballot ${disk.promisedBallot}` : 'no promise'} after a restart`;
+        for (const [slot, ballot] of Object.entries(acknowledged?.highestAcceptedBallotBySlot ?? {}))
+          if ((disk.acceptedVoteBySlot[Number(slot)]?.ballot ?? 0) < ballot)
             return `${node} reported accepting a value in ballot ${ballot} but lost it in a restart`;
       }
       return updatePaxosVoteHistory(history, change);
@@ -122,21 +125,23 @@ const durablePromises = defineInvariant(
   }),
 );
 
-interface ProposedIds {
+interface ProposedCommandIds {
   readonly ids: readonly string[];
 }
 
 const validity = defineInvariant(
   'Acceptors only accept values that were proposed, or no-ops in Multi-Paxos (Lamport 2001, §2.1).',
   () => ({
-    start: { ids: [PAXOS_NO_OP_COMMAND.id] } as ProposedIds,
-    changed(proposed: ProposedIds, { role, node, before, after }) {
+    start: { ids: [PAXOS_NO_OP_COMMAND.id] } as ProposedCommandIds,
+    changed(proposed: ProposedCommandIds, { role, node, before, after }) {
       const add = (id: string) => (proposed.ids.includes(id) ? proposed : { ids: [...proposed.ids, id] });
       if (role === 'proposer' && after) return add(after.ownCommand.id);
       if (role === 'client' && after?.pending) return add(`${node}.${after.pending.op}`);
       if (role !== 'acceptor' || !after || !before) return proposed;
-      if (before.disk.accepted === after.disk.accepted) return proposed;
-      const unproposed = Object.values(after.disk.accepted).find((v) => !proposed.ids.includes(v.command.id));
+      if (before.disk.acceptedVoteBySlot === after.disk.acceptedVoteBySlot) return proposed;
+      const unproposed = Object.values(after.disk.acceptedVoteBySlot).find(
+        (v) => !proposed.ids.includes(v.command.id),
+      );
       return unproposed ? `${node} accepts ${unproposed.command.id}, which was never proposed` : proposed;
     },
   }),
@@ -151,7 +156,7 @@ const learnedMeansChosen = defineInvariant(
       const history = updatePaxosVoteHistory(previous, change);
       const checkChosen = (slot: number, id: string) => {
         const acceptanceCounts =
-          history.votes[slot]?.filter((b) => b.id === id).map((b) => b.acceptedBy.length) ?? [];
+          history.votes[slot]?.filter((b) => b.commandId === id).map((b) => b.acceptedBy.length) ?? [];
         return Math.max(0, ...acceptanceCounts) >= getPhase2QuorumSize(params)
           ? undefined
           : `${node} treats ${id} as chosen${formatSlotSuffix(slot, params)}, but it was never accepted by ${getPhase2QuorumSize(params)} acceptors in the same ballot`;
@@ -182,7 +187,10 @@ const appliedInOrder: CorrectnessProperty<PaxosParams, PaxosStates> = {
       start: [] as Applied,
       changed(appliedIds: Applied, { role, node, before, after }) {
         if (role !== 'learner' && role !== 'leader') return appliedIds;
-        const [applied, previouslyApplied] = [after?.replica.applied, before?.replica.applied];
+        const [applied, previouslyApplied] = [
+          after?.replica.appliedDecisions,
+          before?.replica.appliedDecisions,
+        ];
         if (!applied || applied === previouslyApplied) return appliedIds;
         let next = appliedIds;
         for (let i = previouslyApplied?.length ?? 0; i < applied.length; i++) {
@@ -232,7 +240,7 @@ const valueAdopted = defineReachability('A proposer has to adopt another propose
 const ballotRefused = defineReachability('A ballot is preempted by a higher one.', () => ({
   start: 0,
   changed: (unchanged: number, { role, node, before, after }) =>
-    role === 'proposer' && after && before && after.abandonedBallots > before.abandonedBallots
+    role === 'proposer' && after && before && after.abandonedBallotCount > before.abandonedBallotCount
       ? `${node} abandons ballot ${before.ballot}`
       : unchanged,
 }));

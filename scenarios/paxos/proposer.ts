@@ -16,7 +16,7 @@ import {
 /** Basic Paxos decides a single value, which is stored in this slot. */
 const SINGLE_SLOT = 1;
 
-type Timer = 'begin' | 'roundTimeout';
+type PaxosProposerTimer = 'begin' | 'roundTimeout';
 
 /**
  * Creates a basic Paxos proposer. It learns in phase 1 what may already be chosen, and proposes in phase 2
@@ -24,7 +24,7 @@ type Timer = 'begin' | 'roundTimeout';
  */
 export function createPaxosProposer(
   rules: PaxosRules,
-): PaxosRoleProtocol<PaxosProposerState, Timer, 'Promise' | 'Refused' | 'Accepted'> {
+): PaxosRoleProtocol<PaxosProposerState, PaxosProposerTimer, 'Promise' | 'Refused' | 'Accepted'> {
   return {
     start(ctx, persisted) {
       const disk = (persisted ?? INITIAL_BALLOT_RESERVATION) as BallotReservation;
@@ -38,7 +38,7 @@ export function createPaxosProposer(
         promises: [],
         command: null,
         acceptedBy: [],
-        abandonedBallots: 0,
+        abandonedBallotCount: 0,
       };
       const startDelayMs = persisted === undefined ? index * ctx.params.gap : 0;
       return [
@@ -122,7 +122,7 @@ function startPhase1(
   state: PaxosProposerState,
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<PaxosProposerState, Timer> {
+): PaxosTransition<PaxosProposerState, PaxosProposerTimer> {
   const { ballot, disk } = allocateBallot(state, ctx, rules);
   const next: PaxosProposerState = {
     ...state,
@@ -151,12 +151,12 @@ function startPhase2(
   state: PaxosProposerState,
   ctx: PaxosContext,
   rules: PaxosRules,
-): PaxosTransition<PaxosProposerState, Timer> {
+): PaxosTransition<PaxosProposerState, PaxosProposerTimer> {
   const reported = state.promises.flatMap((p) => (p.vote ? [p.vote] : []));
   const command = rules.chooseValue(reported, state.ownCommand);
   const { ballot } = state;
   const isAdopted = command.id !== state.ownCommand.id;
-  const effects: PaxosEffects<Timer> = [
+  const effects: PaxosEffects<PaxosProposerTimer> = [
     setStateLabel('phase 2', `ballot ${ballot}`),
     logEvent(
       isAdopted
@@ -190,7 +190,7 @@ function abandonBallot(
   rules: PaxosRules,
   reason: string,
   promised: number | null,
-): PaxosTransition<PaxosProposerState, Timer> {
+): PaxosTransition<PaxosProposerState, PaxosProposerTimer> {
   const eventData = {
     eventType: 'abandon ballot',
     ballot: state.ballot,
@@ -200,14 +200,14 @@ function abandonBallot(
   const next: PaxosProposerState = {
     ...state,
     phase: 'waiting',
-    abandonedBallots: state.abandonedBallots + 1,
+    abandonedBallotCount: state.abandonedBallotCount + 1,
   };
   if (ctx.params.backoff === 'none') {
     const [retried, ...effects] = startPhase1(next, ctx, rules);
     return [retried, logEvent(reason, eventData), ...effects];
   }
   const backoffUs = rules.chooseBackoffUs(
-    ctx.sampleUs(ctx.params.wait) * 2 ** Math.min(state.abandonedBallots, 5),
+    ctx.sampleUs(ctx.params.wait) * 2 ** Math.min(state.abandonedBallotCount, 5),
   );
   return [
     next,

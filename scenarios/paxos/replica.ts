@@ -1,9 +1,15 @@
 import type { PaxosRules } from './rules.ts';
 import type { PaxosDecision, PaxosLogAndStateMachine } from './state.ts';
 
-export const EMPTY_PAXOS_REPLICA: PaxosLogAndStateMachine = { log: {}, applied: [], data: {}, sessions: {} };
+export const EMPTY_PAXOS_REPLICA: PaxosLogAndStateMachine = {
+  log: {},
+  appliedDecisions: [],
+  data: {},
+  sessions: {},
+};
 
-export const getNextSlotToApply = (replica: PaxosLogAndStateMachine): number => replica.applied.length + 1;
+export const getNextSlotToApply = (replica: PaxosLogAndStateMachine): number =>
+  replica.appliedDecisions.length + 1;
 
 /**
  * Records a chosen value and applies every slot that is now ready. Returns the same object if nothing is new.
@@ -23,14 +29,14 @@ export function recordAndApplyPaxosDecision(
 }
 
 function applyDecision(replica: PaxosLogAndStateMachine, decision: PaxosDecision): PaxosLogAndStateMachine {
-  const applied = [...replica.applied, decision];
+  const appliedDecisions = [...replica.appliedDecisions, decision];
   const op = decision.command.op;
-  if (!op || (replica.sessions[op.client]?.serial ?? 0) >= op.serial) return { ...replica, applied };
+  if (!op || (replica.sessions[op.client]?.serial ?? 0) >= op.serial) return { ...replica, appliedDecisions };
   const reply = op.f === 'get' ? (replica.data[op.key] ?? null) : null;
   const data = op.f === 'put' ? { ...replica.data, [op.key]: op.value } : replica.data;
   return {
     ...replica,
-    applied,
+    appliedDecisions,
     data,
     sessions: { ...replica.sessions, [op.client]: { serial: op.serial, reply } },
   };

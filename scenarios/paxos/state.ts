@@ -59,9 +59,9 @@ export type PaxosMessage =
 
 /** The acceptor state that must survive a crash. It is written before any response that depends on it. */
 export interface PaxosAcceptorDurableState {
-  readonly promised: number;
+  readonly promisedBallot: number;
   /** The latest proposal accepted in each slot. */
-  readonly accepted: Readonly<Record<number, PaxosVote>>;
+  readonly acceptedVoteBySlot: Readonly<Record<number, PaxosVote>>;
 }
 
 export interface PaxosAcceptorState {
@@ -83,7 +83,7 @@ export interface PaxosProposerState {
   /** The value that this ballot proposes. It is null until phase 2. */
   readonly command: PaxosCommand | null;
   readonly acceptedBy: readonly string[];
-  readonly abandonedBallots: number;
+  readonly abandonedBallotCount: number;
 }
 
 /**
@@ -94,7 +94,7 @@ export interface PaxosLogAndStateMachine {
   /** The commands known to be chosen, by slot. */
   readonly log: Readonly<Record<number, PaxosCommand>>;
   /** The applied slots, in order of application. */
-  readonly applied: readonly PaxosDecision[];
+  readonly appliedDecisions: readonly PaxosDecision[];
   readonly data: Readonly<Record<string, OperationValue>>;
   /** Each client's last command and reply, so that a command chosen in two slots is executed once. */
   readonly sessions: Readonly<Record<string, { readonly serial: number; readonly reply: OperationValue }>>;
@@ -110,7 +110,7 @@ export interface MultiPaxosLeaderState {
   /** The first slot that its Prepare covers. */
   readonly fromSlot: number;
   readonly promises: readonly {
-    readonly from: string;
+    readonly acceptorId: string;
     readonly votes: readonly (PaxosVote & { slot: number })[];
   }[];
   /** The first slot with no proposal yet. */

@@ -19,26 +19,29 @@ export interface PaxosVoteHistory {
    */
   readonly votes: Readonly<Record<number, readonly PaxosBallotRecord[]>>;
   /** By acceptor, what a proposer or learner has received from it. The acceptor must never forget this. */
-  readonly acknowledged: Readonly<Record<string, Acknowledged>>;
+  readonly acknowledgmentsByAcceptor: Readonly<Record<string, AcceptorAcknowledgments>>;
 }
 
 export interface PaxosBallotRecord {
   readonly ballot: number;
-  readonly id: string;
+  readonly commandId: string;
   /** True once a proposer has sent Accept for this ballot. */
   readonly isProposed: boolean;
   readonly acceptedBy: readonly string[];
 }
 
-interface Acknowledged {
+interface AcceptorAcknowledgments {
   /** The highest ballot promised. */
-  readonly promised: number;
+  readonly highestPromisedBallot: number;
   /** The highest ballot accepted, by slot. */
-  readonly accepted: Readonly<Record<number, number>>;
+  readonly highestAcceptedBallotBySlot: Readonly<Record<number, number>>;
 }
 
-export const EMPTY_PAXOS_VOTE_HISTORY: PaxosVoteHistory = { votes: {}, acknowledged: {} };
-const NOTHING_ACKNOWLEDGED: Acknowledged = { promised: 0, accepted: {} };
+export const EMPTY_PAXOS_VOTE_HISTORY: PaxosVoteHistory = { votes: {}, acknowledgmentsByAcceptor: {} };
+const NOTHING_ACKNOWLEDGED: AcceptorAcknowledgments = {
+  highestPromisedBallot: 0,
+  highestAcceptedBallotBySlot: {},
+};
 
 /** Adds one node's state change to the history. Returns the same object if nothing relevant changed. */
 export function updatePaxosVoteHistory(
@@ -60,17 +63,17 @@ function observeAcceptor(
   after: PaxosAcceptorState,
 ): PaxosVoteHistory {
   let next = history;
-  const { accepted } = after.disk;
+  const { acceptedVoteBySlot } = after.disk;
   if (!before) {
     // The acceptor has restarted. An acceptance that it lost without acknowledging was never durable, so it
     // does not count.
-    const acknowledged = history.acknowledged[node] ?? NOTHING_ACKNOWLEDGED;
+    const acknowledged = history.acknowledgmentsByAcceptor[node] ?? NOTHING_ACKNOWLEDGED;
     for (const [slot, ballots] of Object.entries(history.votes)) {
-      const recoveredBallot = accepted[Number(slot)]?.ballot ?? 0;
+      const recoveredBallot = acceptedVoteBySlot[Number(slot)]?.ballot ?? 0;
       const isLost = (b: PaxosBallotRecord) =>
         b.acceptedBy.includes(node) &&
         b.ballot > recoveredBallot &&
-        b.ballot > (acknowledged.accepted[Number(slot)] ?? 0);
+        b.ballot > (acknowledged.highestAcceptedBallotBySlot[Number(slot)] ?? 0);
       if (!ballots.some(isLost)) continue;
       const remaining = ballots.map((b) =>
         isLost(b) ? { ...b, acceptedBy: b.acceptedBy.filter((id) => id !== node) } : b,
@@ -79,9 +82,9 @@ function observeAcceptor(
     }
     return next;
   }
-  if (before.disk.accepted === accepted) return next;
-  for (const [slot, vote] of Object.entries(accepted)) {
-    if (before.disk.accepted[Number(slot)] === vote) continue;
+  if (before.disk.acceptedVoteBySlot === acceptedVoteBySlot) return next;
+  for (const [slot, vote] of Object.entries(acceptedVoteBySlot)) {
+    if (before.disk.acceptedVoteBySlot[Number(slot)] === vote) continue;
     next = recordVote(next, Number(slot), vote.ballot, vote.command, node);
   }
   return next;
@@ -96,13 +99,20 @@ function recordVote(
   voter: string | null,
 ): PaxosVoteHistory {
   const ballots = history.votes[slot] ?? [];
-  const known = ballots.find((b) => b.ballot === ballot && b.id === command.id);
-  const old: PaxosBallotRecord = known ?? { ballot, id: command.id, isProposed: false, acceptedBy: [] };
+  const known = ballots.find((b) => b.ballot === ballot && b.commandId === command.id);
+  const old: PaxosBallotRecord = known ?? {
+    ballot,
+    commandId: command.id,
+    isProposed: false,
+    acceptedBy: [],
+  };
   if (voter === null ? old.isProposed : old.acceptedBy.includes(voter)) return history;
   const updated =
     voter === null ? { ...old, isProposed: true } : { ...old, acceptedBy: [...old.acceptedBy, voter].sort() };
   const others = ballots.filter((b) => b !== known);
-  const sorted = [...others, updated].sort((a, b) => a.ballot - b.ballot || (a.id < b.id ? -1 : 1));
+  const sorted = [...others, updated].sort(
+    (a, b) => a.ballot - b.ballot || (a.commandId < b.commandId ? -1 : 1),
+  );
   return { ...history, votes: { ...history.votes, [slot]: sorted } };
 }
 
@@ -112,14 +122,19 @@ function recordAcknowledgment(
   promised: number,
   slot?: number,
 ): PaxosVoteHistory {
-  const old = history.acknowledged[node] ?? NOTHING_ACKNOWLEDGED;
-  const isNewAcceptance = slot !== undefined && (old.accepted[slot] ?? 0) < promised;
-  if (old.promised >= promised && !isNewAcceptance) return history;
-  const acknowledged: Acknowledged = {
-    promised: Math.max(old.promised, promised),
-    accepted: isNewAcceptance ? { ...old.accepted, [slot]: promised } : old.accepted,
+  const old = history.acknowledgmentsByAcceptor[node] ?? NOTHING_ACKNOWLEDGED;
+  const isNewAcceptance = slot !== undefined && (old.highestAcceptedBallotBySlot[slot] ?? 0) < promised;
+  if (old.highestPromisedBallot >= promised && !isNewAcceptance) return history;
+  const acknowledged: AcceptorAcknowledgments = {
+    highestPromisedBallot: Math.max(old.highestPromisedBallot, promised),
+    highestAcceptedBallotBySlot: isNewAcceptance
+      ? { ...old.highestAcceptedBallotBySlot, [slot]: promised }
+      : old.highestAcceptedBallotBySlot,
   };
-  return { ...history, acknowledged: { ...history.acknowledged, [node]: acknowledged } };
+  return {
+    ...history,
+    acknowledgmentsByAcceptor: { ...history.acknowledgmentsByAcceptor, [node]: acknowledged },
+  };
 }
 
 function observeProposer(
@@ -144,7 +159,7 @@ function observeLeader(
 ): PaxosVoteHistory {
   let next = history;
   if (after.promises !== before?.promises)
-    for (const { from } of after.promises) next = recordAcknowledgment(next, from, after.ballot);
+    for (const { acceptorId } of after.promises) next = recordAcknowledgment(next, acceptorId, after.ballot);
   if (after.inFlight !== before?.inFlight)
     for (const [slot, proposal] of Object.entries(after.inFlight)) {
       const old = before?.ballot === after.ballot ? before.inFlight[Number(slot)] : undefined;

@@ -16,10 +16,10 @@ import { multicastToReplicas, type PbftStepContext } from './step-context.ts';
 /** Snapshots the state machine and multicasts its digest. */
 export function takeAndMulticastCheckpoint(state: PbftReplicaState, step: PbftStepContext): PbftReplicaState {
   const seq = state.lastExecutedSeq;
-  const digest = computeStateDigest(state.machine);
+  const digest = computeStateDigest(state.stateMachine);
   const signature = createSimulatedSignature(step.ctx.nodeId, serializePbftCheckpoint(seq, digest));
   multicastToReplicas(step, { type: 'Checkpoint', seq, digest, signature }, `#${seq}`);
-  const next: PbftReplicaState = { ...state, snapshots: { ...state.snapshots, [seq]: state.machine } };
+  const next: PbftReplicaState = { ...state, snapshots: { ...state.snapshots, [seq]: state.stateMachine } };
   return recordCheckpointVote(next, { type: 'Checkpoint', seq, digest, signature }, step.ctx.nodeId, step);
 }
 

@@ -30,7 +30,7 @@ function describeReplica(state: PbftReplicaState): NodeDescription {
         (seq) => state.log[seq]?.isPrepared && !state.log[seq].isCommitted,
       ),
       'Stable checkpoint': state.stableCheckpoint.seq,
-      Data: listAssignments(state.machine.data),
+      Data: listAssignments(state.stateMachine.data),
     },
     log: describeLog({ title: 'Log', firstIndex, length }, (position) => {
       const entry = state.log[firstIndex + position];

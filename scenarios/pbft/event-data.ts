@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /** Structured data attached to PBFT's trace events. */
-type EventData =
+type PbftEventData =
   /** The primary assigns a sequence number to a client's request. */
   | {
       readonly eventType: 'assign sequence number';
@@ -20,4 +20,4 @@ type EventData =
   /** A replica that fell behind installs state that a quorum has signed. */
   | { readonly eventType: 'catch up' };
 
-export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();
+export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<PbftEventData>();

@@ -43,18 +43,19 @@ function executeNext(
     next = { ...next, executions: [...state.executions, { seq, request, value: null, isDuplicate: false }] };
   } else if (
     step.rules.deduplicatesRequests &&
-    (state.machine.lastReplies[request.client]?.serial ?? 0) >= request.serial
+    (state.stateMachine.lastReplies[request.client]?.serial ?? 0) >= request.serial
   ) {
     // A later view may assign the same request a second sequence number, but it is executed only once.
     next = { ...next, executions: [...state.executions, { seq, request, value: null, isDuplicate: true }] };
   } else {
-    const { machine, value } = applyRequest(state.machine, request);
-    const { [request.client]: waiting, ...others } = state.pending;
+    const { machine, value } = applyRequest(state.stateMachine, request);
+    const { [request.client]: waiting, ...others } = state.pendingRequestByClient;
     next = {
       ...next,
-      machine,
+      stateMachine: machine,
       executions: [...state.executions, { seq, request, value, isDuplicate: false }],
-      pending: waiting && waiting.serial <= request.serial ? others : state.pending,
+      pendingRequestByClient:
+        waiting && waiting.serial <= request.serial ? others : state.pendingRequestByClient,
     };
     sendPbftReply(next, request, value, step);
   }
@@ -105,7 +106,11 @@ export function startViewChangeTimerIfNeeded(
   state: PbftReplicaState,
   step: PbftStepContext,
 ): PbftReplicaState {
-  if (state.isTimerRunning || Object.keys(state.pending).length === 0 || !step.rules.suspectsPrimary)
+  if (
+    state.isTimerRunning ||
+    Object.keys(state.pendingRequestByClient).length === 0 ||
+    !step.rules.suspectsPrimary
+  )
     return state;
   step.effects.push(createViewChangeTimerEffect(state, step.ctx));
   return { ...state, isTimerRunning: true };
@@ -115,12 +120,12 @@ export function startViewChangeTimerIfNeeded(
 export function installTransferredState(
   state: PbftReplicaState,
   seq: number,
-  machine: PbftStateMachine,
+  stateMachine: PbftStateMachine,
   from: string,
   step: PbftStepContext,
 ): PbftReplicaState {
   if (seq <= state.lastExecutedSeq) return state;
-  const digest = computeStateDigest(machine);
+  const digest = computeStateDigest(stateMachine);
   const isVerified =
     (state.stableCheckpoint.seq === seq && state.stableCheckpoint.digest === digest) ||
     countMatchingPbftVotes(state.checkpoints[seq] ?? {}, (v) => v.digest === digest) >=
@@ -128,9 +133,9 @@ export function installTransferredState(
   if (!isVerified) return state;
   const stable =
     state.stableCheckpoint.seq >= seq ? state.stableCheckpoint : buildStableCheckpoint(state, seq, digest);
-  const pending = Object.fromEntries(
-    Object.entries(state.pending).filter(
-      ([client, request]) => (machine.lastReplies[client]?.serial ?? 0) < request.serial,
+  const pendingRequestByClient = Object.fromEntries(
+    Object.entries(state.pendingRequestByClient).filter(
+      ([client, request]) => (stateMachine.lastReplies[client]?.serial ?? 0) < request.serial,
     ),
   );
   step.effects.push(
@@ -141,9 +146,9 @@ export function installTransferredState(
   const next: PbftReplicaState = {
     ...state,
     lastExecutedSeq: seq,
-    machine,
-    pending,
-    snapshots: { ...state.snapshots, [seq]: machine },
+    stateMachine,
+    pendingRequestByClient,
+    snapshots: { ...state.snapshots, [seq]: stateMachine },
   };
   return executeCommittedRequests(
     restartViewChangeTimer(adoptCheckpointAndTrimLog(next, stable), step),

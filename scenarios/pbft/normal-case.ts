@@ -33,13 +33,16 @@ export function handlePbftClientRequest(
   step: PbftStepContext,
 ): PbftReplicaState {
   if (!hasValidClientSignature(request, step)) return state;
-  const last = state.machine.lastReplies[request.client];
+  const last = state.stateMachine.lastReplies[request.client];
   if (last && last.serial >= request.serial) {
     if (last.serial === request.serial && from === request.client)
       sendPbftReply(state, request, last.value, step);
     return state;
   }
-  const next: PbftReplicaState = { ...state, pending: { ...state.pending, [request.client]: request } };
+  const next: PbftReplicaState = {
+    ...state,
+    pendingRequestByClient: { ...state.pendingRequestByClient, [request.client]: request },
+  };
   if (state.mode === 'changing') return next;
   if (isActivePrimary(state, step.ctx))
     return startViewChangeTimerIfNeeded(assignSequenceNumber(next, request, step), step);
@@ -137,10 +140,13 @@ export function handlePbftPrePrepare(
     step,
   );
   const { client, serial } = message.request;
-  if ((state.machine.lastReplies[client]?.serial ?? 0) >= serial)
+  if ((state.stateMachine.lastReplies[client]?.serial ?? 0) >= serial)
     return advancePbftAgreementPhase(next, message.seq, step);
   return advancePbftAgreementPhase(
-    startViewChangeTimerIfNeeded({ ...next, pending: { ...next.pending, [client]: message.request } }, step),
+    startViewChangeTimerIfNeeded(
+      { ...next, pendingRequestByClient: { ...next.pendingRequestByClient, [client]: message.request } },
+      step,
+    ),
     message.seq,
     step,
   );
@@ -283,5 +289,8 @@ export function advancePbftAgreementPhase(
 /** As primary, proposes the requests that could not get a sequence number earlier. */
 export const proposePendingRequests = (state: PbftReplicaState, step: PbftStepContext): PbftReplicaState =>
   isActivePrimary(state, step.ctx)
-    ? Object.values(state.pending).reduce((next, request) => assignSequenceNumber(next, request, step), state)
+    ? Object.values(state.pendingRequestByClient).reduce(
+        (next, request) => assignSequenceNumber(next, request, step),
+        state,
+      )
     : state;

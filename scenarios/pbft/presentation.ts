@@ -20,24 +20,24 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
   liveness: 'A client request never completes',
 };
 
-interface Timeline {
-  readonly byzantine: (Timed<'fault'> & { behavior: string }) | undefined;
+interface PbftRunTimeline {
+  readonly byzantineFault: (Timed<'fault'> & { behavior: string }) | undefined;
   readonly crash: Timed<'fault'> | undefined;
   /** The first honest replica to become primary after view 0. */
-  readonly successor: Timed<'state'> | undefined;
+  readonly nextHonestPrimary: Timed<'state'> | undefined;
   readonly partition: Timed<'fault'> | undefined;
 }
 
-function buildTimeline(run: SimulationRun<PbftParams>): Timeline {
+function buildTimeline(run: SimulationRun<PbftParams>): PbftRunTimeline {
   const faults = getEventsOfKind(run, 'fault');
   const byzantineNodes = faults.flatMap((e) => (e.fault === 'byzantine' ? e.nodes : []));
   return {
-    byzantine: faults.find(
+    byzantineFault: faults.find(
       (e): e is Timed<'fault'> & { fault: 'byzantine'; behavior: string; nodes: string[] } =>
         e.fault === 'byzantine',
     ),
     crash: faults.find((e) => e.fault === 'crash'),
-    successor: run.events.find(
+    nextHonestPrimary: run.events.find(
       (e): e is Timed<'state'> =>
         e.kind === 'state' &&
         e.state === 'primary' &&
@@ -50,24 +50,25 @@ function buildTimeline(run: SimulationRun<PbftParams>): Timeline {
 
 export function formatPbftHeadline(run: SimulationRun<PbftParams>): string {
   const violation = run.verdicts.find((v) => !v.holds);
-  const { byzantine, crash, successor } = buildTimeline(run);
+  const { byzantineFault, crash, nextHonestPrimary } = buildTimeline(run);
   const reproposal = findEvents(run, 'start view').find((e) => e.reproposedCount > 0);
   if (violation?.property === 'agreement') {
     const seq = /#(\d+)/.exec(violation.detail)?.[1];
     return `Two honest replicas execute different requests as #${seq}`;
   }
   if (violation) return VIOLATION_HEADLINES[violation.property] ?? `Check failed: ${violation.property}`;
-  const faultyNodes = byzantine?.nodes.join(', ');
-  if (byzantine && successor) {
-    if (byzantine.behavior === 'silent')
-      return `${faultyNodes} stops responding; a view change makes ${successor.node} primary`;
-    if (byzantine.behavior === 'equivocate')
+  const faultyNodes = byzantineFault?.nodes.join(', ');
+  if (byzantineFault && nextHonestPrimary) {
+    if (byzantineFault.behavior === 'silent')
+      return `${faultyNodes} stops responding; a view change makes ${nextHonestPrimary.node} primary`;
+    if (byzantineFault.behavior === 'equivocate')
       return `${faultyNodes} equivocates, but no conflicting request is executed`;
-    return `${faultyNodes} is caught lying, and ${successor.node} becomes the primary`;
+    return `${faultyNodes} is caught lying, and ${nextHonestPrimary.node} becomes the primary`;
   }
-  if (byzantine) return `The cluster tolerates Byzantine behavior from ${faultyNodes}`;
+  if (byzantineFault) return `The cluster tolerates Byzantine behavior from ${faultyNodes}`;
   if (reproposal) return `${reproposal.node} takes over and re-proposes the prepared requests`;
-  if (crash && successor) return `${successor.node} takes over from ${crash.nodes.join(', ')}`;
+  if (crash && nextHonestPrimary)
+    return `${nextHonestPrimary.node} takes over from ${crash.nodes.join(', ')}`;
   const { executed = 0, agreement_messages: messagesPerRequest } = run.metrics;
   if (executed === 0) return 'No requests have been executed yet';
   return messagesPerRequest === undefined
@@ -76,18 +77,18 @@ export function formatPbftHeadline(run: SimulationRun<PbftParams>): string {
 }
 
 export function findPbftHighlightSpan(run: SimulationRun<PbftParams>) {
-  const { byzantine, crash, partition, successor } = buildTimeline(run);
+  const { byzantineFault, crash, partition, nextHonestPrimary } = buildTimeline(run);
   const calls = getEventsOfKind(run, 'invoke');
   // A faulty primary causes no outage until a client sends a request.
-  const firstAffectedCall = byzantine && calls.find((c) => c.at >= byzantine.at);
+  const firstAffectedCall = byzantineFault && calls.find((c) => c.at >= byzantineFault.at);
   const outageStartUs = crash?.at ?? partition?.at ?? firstAffectedCall?.at;
-  if (successor && outageStartUs !== undefined && outageStartUs < successor.at)
+  if (nextHonestPrimary && outageStartUs !== undefined && outageStartUs < nextHonestPrimary.at)
     return {
       from: outageStartUs,
-      to: successor.at,
-      label: `${formatUsAsMs(successor.at - outageStartUs)} to replace the primary`,
+      to: nextHonestPrimary.at,
+      label: `${formatUsAsMs(nextHonestPrimary.at - outageStartUs)} to replace the primary`,
     };
-  if (byzantine || crash) return undefined;
+  if (byzantineFault || crash) return undefined;
   const first = calls[0];
   const firstReturn = first && run.events.find((e) => e.kind === 'return' && e.op === first.op);
   return (

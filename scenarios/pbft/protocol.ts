@@ -77,13 +77,17 @@ export function createPbftReplica(rules: PbftRules = DEFAULT_PBFT_RULES): PbftRe
   };
   /** Processes the messages that arrived before their view had started. */
   const replayBufferedMessages = (state: PbftReplicaState, step: PbftStepContext): PbftReplicaState => {
-    if (state.mode === 'changing' || !state.buffered.some((e) => e.message.view <= state.view)) return state;
-    const ready = state.buffered.filter((e) => e.message.view === state.view);
-    const buffered = state.buffered.filter((e) => e.message.view > state.view);
-    return ready.reduce<PbftReplicaState>((next, e) => onAgreementMessage(next, e.message, e.from, step), {
-      ...state,
-      buffered,
-    });
+    if (state.mode === 'changing' || !state.futureViewMessages.some((e) => e.message.view <= state.view))
+      return state;
+    const ready = state.futureViewMessages.filter((e) => e.message.view === state.view);
+    const futureViewMessages = state.futureViewMessages.filter((e) => e.message.view > state.view);
+    return ready.reduce<PbftReplicaState>(
+      (next, e) => onAgreementMessage(next, e.message, e.senderId, step),
+      {
+        ...state,
+        futureViewMessages,
+      },
+    );
   };
 
   return {
@@ -140,11 +144,16 @@ const MAX_BUFFERED_MESSAGES = 400;
 const bufferMessage = (
   state: PbftReplicaState,
   message: PbftPrePrepareMessage | PbftPrepareOrCommitMessage,
-  from: string,
+  senderId: string,
 ): PbftReplicaState =>
   message.view < state.view
     ? state
-    : { ...state, buffered: [...state.buffered, { from, message }].slice(-MAX_BUFFERED_MESSAGES) };
+    : {
+        ...state,
+        futureViewMessages: [...state.futureViewMessages, { senderId, message }].slice(
+          -MAX_BUFFERED_MESSAGES,
+        ),
+      };
 
 const EMPTY_STATE_MACHINE: PbftStateMachine = { data: {}, lastReplies: {} };
 const INITIAL_STATE: PbftReplicaState = {
@@ -154,18 +163,18 @@ const INITIAL_STATE: PbftReplicaState = {
   log: {},
   certificates: {},
   lastExecutedSeq: 0,
-  machine: EMPTY_STATE_MACHINE,
+  stateMachine: EMPTY_STATE_MACHINE,
   executions: [],
   stableCheckpoint: { seq: 0, digest: computeStateDigest(EMPTY_STATE_MACHINE), proof: [] },
   snapshots: {},
   checkpoints: {},
-  pending: {},
+  pendingRequestByClient: {},
   viewChanges: {},
   futureViewChanges: {},
   ownViewChanges: [],
   newView: null,
   lastRejectedView: 0,
-  buffered: [],
+  futureViewMessages: [],
   failedViewChanges: 0,
   isTimerRunning: false,
 };

@@ -166,7 +166,7 @@ export interface PbftReplicaState {
   /** The latest certificate for each sequence number, from any view. */
   readonly certificates: Readonly<Record<number, PreparedCertificate>>;
   readonly lastExecutedSeq: number;
-  readonly machine: PbftStateMachine;
+  readonly stateMachine: PbftStateMachine;
   /** The requests that this replica executed itself, oldest first. */
   readonly executions: readonly PbftExecution[];
   /** The low watermark, with its proof. */
@@ -177,7 +177,7 @@ export interface PbftReplicaState {
     Record<number, Readonly<Record<string, { readonly digest: string; readonly signature: string }>>>
   >;
   /** The known requests that are not executed yet, by client. */
-  readonly pending: Readonly<Record<string, PbftClientRequest>>;
+  readonly pendingRequestByClient: Readonly<Record<string, PbftClientRequest>>;
   /** The valid ViewChange messages for the view that it is waiting for, by sender. */
   readonly viewChanges: Readonly<Record<string, PbftViewChangeMessage>>;
   /** Each replica's latest valid ViewChange for a later view. */
@@ -192,8 +192,8 @@ export interface PbftReplicaState {
   /** The last view whose NewView it rejected, or 0 if there is none. */
   readonly lastRejectedView: number;
   /** Messages for views that it has not entered yet. */
-  readonly buffered: readonly {
-    readonly from: string;
+  readonly futureViewMessages: readonly {
+    readonly senderId: string;
     readonly message: PbftPrePrepareMessage | PbftPrepareOrCommitMessage;
   }[];
   /** The number of consecutive view changes without an executed request. */

@@ -32,8 +32,8 @@ import {
   type QuorumMessage,
 } from './protocol.ts';
 
-type Timer = 'write' | 'read' | 'hintTimeout' | 'timeout';
-type CoordinatorEffect = ProtocolEffect<QuorumMessage, Timer>;
+type QuorumCoordinatorTimer = 'write' | 'read' | 'hintTimeout' | 'timeout';
+type CoordinatorEffect = ProtocolEffect<QuorumMessage, QuorumCoordinatorTimer>;
 type Transition = readonly [QuorumCoordinatorState, ...CoordinatorEffect[]];
 
 const formatShare = (total: number, count: number) => `${count} of ${total}`;
@@ -44,7 +44,7 @@ const formatShare = (total: number, count: number) => `${count} of ${total}`;
  */
 export function createQuorumCoordinatorProtocol(
   rules: QuorumCoordinatorRules = DEFAULT_QUORUM_COORDINATOR_RULES,
-): Protocol<QuorumCoordinatorState, QuorumMessage, Timer, QuorumParams, 'Ack' | 'Reply'> {
+): Protocol<QuorumCoordinatorState, QuorumMessage, QuorumCoordinatorTimer, QuorumParams, 'Ack' | 'Reply'> {
   const listHomeReplicas = (ctx: NodeContext<QuorumParams>) => ctx.nodesWithRole('replica');
   const getClientIndex = (ctx: NodeContext<QuorumParams>) => Number(ctx.nodeId.slice(1)) - 1;
   const toUs = (ms: number) => Math.round(ms * US_PER_MS);
@@ -63,35 +63,46 @@ export function createQuorumCoordinatorProtocol(
 
   const beginOperation = (
     state: QuorumCoordinatorState,
-    op: QuorumOperation,
+    activeOperation: QuorumOperation,
     ctx: NodeContext<QuorumParams>,
   ): Transition => [
-    { ...state, op },
-    recordInvocation(op.id, op.f, QUORUM_ITEM_KEY, op.f === 'write' ? op.value : null),
+    { ...state, activeOperation },
+    recordInvocation(
+      activeOperation.id,
+      activeOperation.f,
+      QUORUM_ITEM_KEY,
+      activeOperation.f === 'write' ? activeOperation.value : null,
+    ),
     ...(ctx.params.timeout > 0
-      ? [scheduleUncancelableTimer<Timer>('timeout', toUs(ctx.params.timeout), op.id)]
+      ? [
+          scheduleUncancelableTimer<QuorumCoordinatorTimer>(
+            'timeout',
+            toUs(ctx.params.timeout),
+            activeOperation.id,
+          ),
+        ]
       : []),
   ];
 
   const sendReads = (
     state: QuorumCoordinatorState,
-    op: QuorumOperation,
+    activeOperation: QuorumOperation,
     ctx: NodeContext<QuorumParams>,
   ): Transition => [
-    { ...state, op },
-    ...broadcast<QuorumMessage>(listHomeReplicas(ctx), { type: 'Read', op: op.id }),
-    ...scheduleSuspicion(op.id, op.stage, ctx),
+    { ...state, activeOperation },
+    ...broadcast<QuorumMessage>(listHomeReplicas(ctx), { type: 'Read', op: activeOperation.id }),
+    ...scheduleSuspicion(activeOperation.id, activeOperation.stage, ctx),
   ];
 
   const sendWrites = (
     state: QuorumCoordinatorState,
     op: QuorumOperation,
-    stamp: number,
+    lastWriteTimestamp: number,
     ctx: NodeContext<QuorumParams>,
   ): Transition => {
-    const version = { stamp, by: ctx.nodeId, value: op.value };
+    const version = { stamp: lastWriteTimestamp, by: ctx.nodeId, value: op.value };
     return [
-      { ...state, stamp, op: { ...op, stage: 'store', version } },
+      { ...state, lastWriteTimestamp, activeOperation: { ...op, stage: 'store', version } },
       ...broadcast<QuorumMessage>(
         listHomeReplicas(ctx),
         { type: 'Write', op: op.id, version },
@@ -103,22 +114,30 @@ export function createQuorumCoordinatorProtocol(
 
   const advanceAfterReply = (
     state: QuorumCoordinatorState,
-    op: QuorumOperation,
+    activeOperation: QuorumOperation,
     ctx: NodeContext<QuorumParams>,
   ): Transition => {
-    const versions = op.replies.map((reply) => reply.version);
-    if (versions.length < (op.stage === 'ask' ? rules.getStampQuorum(ctx.params) : ctx.params.r))
-      return [{ ...state, op }];
-    if (op.stage === 'ask')
-      return sendWrites(state, op, Math.max(findNewestQuorumVersion(versions).stamp, state.stamp) + 1, ctx);
+    const versions = activeOperation.replies.map((reply) => reply.version);
+    if (versions.length < (activeOperation.stage === 'ask' ? rules.getStampQuorum(ctx.params) : ctx.params.r))
+      return [{ ...state, activeOperation }];
+    if (activeOperation.stage === 'ask')
+      return sendWrites(
+        state,
+        activeOperation,
+        Math.max(findNewestQuorumVersion(versions).stamp, state.lastWriteTimestamp) + 1,
+        ctx,
+      );
     const version = rules.pickReadResult(versions);
-    if (!ctx.params.writeBack || !rules.shouldWriteBack) return finishRead(state, { ...op, version }, ctx);
-    const holders = op.replies.filter((r) => !isNewerQuorumVersion(version, r.version)).map((r) => r.from);
-    const writeBackOp: QuorumOperation = { ...op, stage: 'back', version, acks: holders };
+    if (!ctx.params.writeBack || !rules.shouldWriteBack)
+      return finishRead(state, { ...activeOperation, version }, ctx);
+    const holders = activeOperation.replies
+      .filter((r) => !isNewerQuorumVersion(version, r.version))
+      .map((r) => r.replicaId);
+    const writeBackOp: QuorumOperation = { ...activeOperation, stage: 'back', version, acks: holders };
     if (holders.length >= ctx.params.w) return finishRead(state, writeBackOp, ctx);
     const missing = listHomeReplicas(ctx).filter((home) => !holders.includes(home));
     return [
-      { ...state, op: writeBackOp },
+      { ...state, activeOperation: writeBackOp },
       logEvent(
         `finds ${formatQuorumKeyValue(version)} on ${formatShare(ctx.params.n, holders.length)} replicas and writes it back before returning`,
         {
@@ -127,7 +146,7 @@ export function createQuorumCoordinatorProtocol(
       ),
       ...broadcast<QuorumMessage>(
         missing,
-        { type: 'WriteBack', op: op.id, version },
+        { type: 'WriteBack', op: activeOperation.id, version },
         formatQuorumKeyValue(version),
       ),
     ];
@@ -144,12 +163,13 @@ export function createQuorumCoordinatorProtocol(
     return replies
       .filter(
         (reply) =>
-          isNewerQuorumVersion(newestVersion, reply.version) && listHomeReplicas(ctx).includes(reply.from),
+          isNewerQuorumVersion(newestVersion, reply.version) &&
+          listHomeReplicas(ctx).includes(reply.replicaId),
       )
       .flatMap((reply): CoordinatorEffect[] => [
-        addTraceNote(`repairs ${reply.from} with ${formatQuorumKeyValue(repairVersion)}`),
+        addTraceNote(`repairs ${reply.replicaId} with ${formatQuorumKeyValue(repairVersion)}`),
         send<QuorumMessage>(
-          reply.from,
+          reply.replicaId,
           { type: 'Repair', version: repairVersion },
           `repair ${formatQuorumKeyValue(repairVersion)}`,
         ),
@@ -167,7 +187,7 @@ export function createQuorumCoordinatorProtocol(
     return [
       {
         ...state,
-        op: null,
+        activeOperation: null,
         completedReads: ctx.params.readRepair
           ? [...state.completedReads, completedRead]
           : state.completedReads,
@@ -178,7 +198,9 @@ export function createQuorumCoordinatorProtocol(
       ),
       recordReturn(op.id, 'ok', version.value),
       ...repairStaleReplicas(op.replies, ctx),
-      ...(state.readCount < getReadCount(ctx) ? [setTimer<Timer>('read', toUs(readEvery))] : []),
+      ...(state.readCount < getReadCount(ctx)
+        ? [setTimer<QuorumCoordinatorTimer>('read', toUs(readEvery))]
+        : []),
     ];
   };
 
@@ -192,10 +214,15 @@ export function createQuorumCoordinatorProtocol(
     const watchedWrites =
       ctx.params.sloppy && op.acks.length < n ? [...state.watchedWrites, op] : state.watchedWrites;
     return [
-      { ...state, op: null, watchedWrites, committed: [...state.committed, version] },
+      {
+        ...state,
+        activeOperation: null,
+        watchedWrites,
+        committedVersions: [...state.committedVersions, version],
+      },
       addTraceNote(`commits ${formatQuorumKeyValue(version)} after ${formatShare(n, op.acks.length)} acks`),
       recordReturn(op.id, 'ok', null),
-      ...(op.value === writes ? [setTimer<Timer>('read', toUs(readAfter))] : []),
+      ...(op.value === writes ? [setTimer<QuorumCoordinatorTimer>('read', toUs(readAfter))] : []),
     ];
   };
 
@@ -206,14 +233,14 @@ export function createQuorumCoordinatorProtocol(
     ctx: NodeContext<QuorumParams>,
   ): Transition => {
     const read = state.completedReads.find((r) => r.id === id);
-    if (!read || read.replies.some((r) => r.from === reply.from)) return [state];
+    if (!read || read.replies.some((r) => r.replicaId === reply.replicaId)) return [state];
     const replies = [...read.replies, reply];
     // A replica that was already repaired is repaired again only if this reply is newer than all earlier
     // ones.
     const newestKnown = findNewestQuorumVersion(read.replies.map((r) => r.version));
     const repairCandidates = isNewerQuorumVersion(reply.version, newestKnown)
       ? replies
-      : [reply, { from: '', version: newestKnown }];
+      : [reply, { replicaId: '', version: newestKnown }];
     return [
       { ...state, completedReads: state.completedReads.map((r) => (r === read ? { ...r, replies } : r)) },
       ...repairStaleReplicas(repairCandidates, ctx),
@@ -223,11 +250,11 @@ export function createQuorumCoordinatorProtocol(
   return {
     start(ctx) {
       const state: QuorumCoordinatorState = {
-        stamp: 0,
+        lastWriteTimestamp: 0,
         readCount: 0,
-        op: null,
+        activeOperation: null,
         watchedWrites: [],
-        committed: [],
+        committedVersions: [],
         completedReads: [],
       };
       // A client that restarts after a crash does not resume its workload, and its operation never completes.
@@ -241,36 +268,42 @@ export function createQuorumCoordinatorProtocol(
       return [
         state,
         ...ownWrites.map((j) =>
-          scheduleUncancelableTimer<Timer>('write', toUs(FIRST_OPERATION_AT_MS + j * writeEvery), j + 1),
+          scheduleUncancelableTimer<QuorumCoordinatorTimer>(
+            'write',
+            toUs(FIRST_OPERATION_AT_MS + j * writeEvery),
+            j + 1,
+          ),
         ),
       ];
     },
     onMessage: {
       Ack(state, message, from, ctx) {
         const op =
-          state.op?.id === message.op ? state.op : state.watchedWrites.find((w) => w.id === message.op);
+          state.activeOperation?.id === message.op
+            ? state.activeOperation
+            : state.watchedWrites.find((w) => w.id === message.op);
         if (!op || op.acks.includes(from)) return [state];
         const next = { ...op, acks: [...op.acks, from] };
-        if (op !== state.op)
+        if (op !== state.activeOperation)
           return [{ ...state, watchedWrites: state.watchedWrites.map((w) => (w === op ? next : w)) }];
         if (op.stage === 'store' && next.acks.length >= rules.getWriteQuorum(ctx.params))
           return finishWrite(state, next, ctx);
         if (op.stage === 'back' && next.acks.length >= ctx.params.w) return finishRead(state, next, ctx);
-        return [{ ...state, op: next }];
+        return [{ ...state, activeOperation: next }];
       },
-      Reply(state, message, from, ctx) {
-        const reply = { from, version: message.version };
-        const op = state.op;
+      Reply(state, message, replicaId, ctx) {
+        const reply = { replicaId, version: message.version };
+        const op = state.activeOperation;
         if (op?.id !== message.op) return onLateReply(state, message.op, reply, ctx);
         const isCollectingReplies = op.stage === 'ask' || op.stage === 'read';
-        if (!isCollectingReplies || op.replies.some((r) => r.from === from)) return [state];
+        if (!isCollectingReplies || op.replies.some((r) => r.replicaId === replicaId)) return [state];
         return advanceAfterReply(state, { ...op, replies: [...op.replies, reply] }, ctx);
       },
     },
     onTimer: {
       write(state, ctx, data) {
         // A client runs one operation at a time, so a write that is due waits for the current operation.
-        if (state.op) return [state, scheduleUncancelableTimer('write', 5 * US_PER_MS, data)];
+        if (state.activeOperation) return [state, scheduleUncancelableTimer('write', 5 * US_PER_MS, data)];
         const op = createQuorumOperation(
           ctx,
           'write',
@@ -281,11 +314,11 @@ export function createQuorumCoordinatorProtocol(
         const [next, ...moreEffects] =
           op.stage === 'ask'
             ? sendReads(started, op, ctx)
-            : sendWrites(started, op, Math.max(ctx.clockUs, state.stamp + 1), ctx);
+            : sendWrites(started, op, Math.max(ctx.clockUs, state.lastWriteTimestamp + 1), ctx);
         return [next, ...effects, ...moreEffects];
       },
       read(state, ctx) {
-        if (state.op) return [state, setTimer('read', 5 * US_PER_MS)];
+        if (state.activeOperation) return [state, setTimer('read', 5 * US_PER_MS)];
         const op = createQuorumOperation(ctx, 'read', 'read', 0);
         const [started, ...effects] = beginOperation({ ...state, readCount: state.readCount + 1 }, op, ctx);
         const [next, ...moreEffects] = sendReads(started, op, ctx);
@@ -296,9 +329,9 @@ export function createQuorumCoordinatorProtocol(
         // A write is watched even after it commits, because a home replica that is down still needs a hint
         // (Dynamo, §4.6).
         const watchedWrite = state.watchedWrites.find((w) => w.id === id);
-        const op = watchedWrite ?? state.op;
+        const op = watchedWrite ?? state.activeOperation;
         if (op?.id !== id || op.stage !== stage) return [state];
-        const responders = stage === 'store' ? op.acks : op.replies.map((r) => r.from);
+        const responders = stage === 'store' ? op.acks : op.replies.map((r) => r.replicaId);
         const silent = listHomeReplicas(ctx).filter((home) => !responders.includes(home));
         const spares = ctx.nodesWithRole('standin');
         const getSpare = (i: number) => pickRoundRobin(spares, i);
@@ -325,12 +358,12 @@ export function createQuorumCoordinatorProtocol(
         ];
       },
       timeout(state, ctx, id) {
-        const op = state.op;
+        const op = state.activeOperation;
         if (!op || op.id !== id) return [state];
         const isWrite = op.f === 'write';
         const missing = isWrite ? ctx.params.w - op.acks.length : ctx.params.r - op.replies.length;
         return [
-          { ...state, op: null },
+          { ...state, activeOperation: null },
           addTraceNote(
             `times out on ${op.f} ${isWrite ? `${QUORUM_ITEM_KEY}=${op.value} ` : ''}while waiting for ${missing} more response${missing === 1 ? '' : 's'}`,
           ),
@@ -338,7 +371,7 @@ export function createQuorumCoordinatorProtocol(
           recordReturn(op.id, isWrite ? 'unknown' : 'fail', null),
           ...(isWrite || state.readCount >= getReadCount(ctx)
             ? []
-            : [setTimer<Timer>('read', toUs(ctx.params.readEvery))]),
+            : [setTimer<QuorumCoordinatorTimer>('read', toUs(ctx.params.readEvery))]),
         ];
       },
     },

@@ -18,9 +18,9 @@ export class QuorumStaleReadTracker {
       if (f === 'write') this.#writes.set(value, { invokedAt: at, committedAt: undefined });
       this.#pending.set(op, {
         process,
-        f,
+        operationName: f,
         value,
-        invokedAt: at,
+        invokedAtUs: at,
         committedValues: this.listCommittedValues(),
       });
       return undefined;
@@ -29,14 +29,21 @@ export class QuorumStaleReadTracker {
     const pending = this.#pending.get(event.op);
     this.#pending.delete(event.op);
     if (!pending || event.outcome !== 'ok') return undefined;
-    const { process, f, invokedAt } = pending;
-    if (f === 'write') {
+    const { process, operationName, invokedAtUs } = pending;
+    if (operationName === 'write') {
       getOrThrow(this.#writes, pending.value).committedAt = event.at;
-      return { process, f, value: pending.value, invokedAt, returnedAt: event.at, missedValue: undefined };
+      return {
+        process,
+        operationName,
+        value: pending.value,
+        invokedAtUs,
+        returnedAtUs: event.at,
+        missedValue: undefined,
+      };
     }
     const value = Number(event.value);
     const missedValue = pending.committedValues.find((committedValue) => this.isOlder(value, committedValue));
-    return { process, f: 'read', value, invokedAt, returnedAt: event.at, missedValue };
+    return { process, operationName: 'read', value, invokedAtUs, returnedAtUs: event.at, missedValue };
   }
 
   /** Returns the values of all committed writes, most recent commit first. */
@@ -62,18 +69,18 @@ export class QuorumStaleReadTracker {
 
 interface PendingOperation {
   readonly process: string;
-  readonly f: string;
+  readonly operationName: string;
   readonly value: number;
-  readonly invokedAt: number;
+  readonly invokedAtUs: number;
   readonly committedValues: readonly number[];
 }
 
 export interface CompletedRegisterOperation {
   readonly process: string;
-  readonly f: 'read' | 'write';
+  readonly operationName: 'read' | 'write';
   readonly value: number;
-  readonly invokedAt: number;
-  readonly returnedAt: number;
+  readonly invokedAtUs: number;
+  readonly returnedAtUs: number;
   /** For a stale read, the committed value that it missed. */
   readonly missedValue: number | undefined;
 }

@@ -81,8 +81,8 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
         copiesAtRead ??= holders.size;
       const operation = history.observe(event);
       if (!operation) return undefined;
-      const durationMs = (operation.returnedAt - operation.invokedAt) / 1000;
-      if (operation.f === 'write') {
+      const durationMs = (operation.returnedAtUs - operation.invokedAtUs) / 1000;
+      if (operation.operationName === 'write') {
         if (operation.value !== lastValue) return undefined;
         values.write_ms = durationMs;
         writer = operation.process;
@@ -91,7 +91,7 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
       if (operation.missedValue !== undefined) staleReads++;
       if (operation.process !== writer || values.fresh !== undefined) return undefined;
       const committedAt = history.getCommitTime(lastValue);
-      if (committedAt === undefined || operation.invokedAt < committedAt) return undefined;
+      if (committedAt === undefined || operation.invokedAtUs < committedAt) return undefined;
       values.fresh = operation.missedValue === undefined ? 1 : 0;
       values.read_ms = durationMs;
       return undefined;

@@ -56,7 +56,7 @@ export const quorumMutants: Readonly<Record<string, Mutant<typeof quorumParams>>
   'hint-dropped': {
     description: 'a fallback node deletes a hint after sending it, without waiting for an ack',
     breaks: 'no lost writes',
-    roles: mutateReplicas({ shouldKeepHintUntilTaken: false }),
+    roles: mutateReplicas({ shouldKeepHintUntilAcknowledged: false }),
     preset: 'sloppy',
     settings: { handoff: 40 },
   },

@@ -8,13 +8,13 @@ import { findNewestQuorumVersion, isNewerQuorumVersion, type QuorumVersionedValu
  */
 export interface QuorumCoordinatorState {
   /** The timestamp of this client's last write. */
-  readonly stamp: number;
+  readonly lastWriteTimestamp: number;
   /** The number of reads started so far. */
   readonly readCount: number;
-  readonly op: QuorumOperation | null;
+  readonly activeOperation: QuorumOperation | null;
   /** Committed writes that some home replica has not acknowledged, so that a hint may still be needed. */
   readonly watchedWrites: readonly QuorumOperation[];
-  readonly committed: readonly QuorumVersionedValue[];
+  readonly committedVersions: readonly QuorumVersionedValue[];
   /** Completed reads are remembered because a late reply may reveal a replica that needs repair. */
   readonly completedReads: readonly CompletedQuorumRead[];
 }
@@ -35,7 +35,7 @@ export interface QuorumOperation {
 }
 
 export interface QuorumReadReply {
-  readonly from: string;
+  readonly replicaId: string;
   readonly version: QuorumVersionedValue;
 }
 

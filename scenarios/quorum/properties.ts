@@ -44,8 +44,8 @@ const freshReads: CorrectnessProperty<QuorumParams, QuorumStates> = {
           history.getCommitTime(operation.missedValue),
           'the commit time of the missed write',
         );
-        const delayUs = operation.invokedAt - committedAt;
-        return `${operation.process} reads x=${operation.value} at ${formatUsAsMs(operation.returnedAt)}, ${delayUs < 500 ? 'right' : formatUsAsMs(delayUs)} after x=${operation.missedValue} was committed`;
+        const delayUs = operation.invokedAtUs - committedAt;
+        return `${operation.process} reads x=${operation.value} at ${formatUsAsMs(operation.returnedAtUs)}, ${delayUs < 500 ? 'right' : formatUsAsMs(delayUs)} after x=${operation.missedValue} was committed`;
       },
     };
   },
@@ -60,7 +60,7 @@ const writeQuorumBeforeAck: CorrectnessProperty<QuorumParams, QuorumStates> = {
       if (role !== 'client' && after)
         return { stored: { ...tracked.stored, [node]: listStoredVersions(after) } };
       if (role !== 'client' || !after || !before) return tracked;
-      const version = after.committed[before.committed.length];
+      const version = after.committedVersions[before.committedVersions.length];
       if (version === undefined) return tracked;
       const holders = Object.values(tracked.stored).filter((versions) =>
         versions.some((v) => !isNewerQuorumVersion(version, v)),
@@ -72,10 +72,10 @@ const writeQuorumBeforeAck: CorrectnessProperty<QuorumParams, QuorumStates> = {
 };
 
 interface DurabilityTracking {
-  readonly stored: VersionsByNode;
+  readonly storedVersions: VersionsByNode;
   /** For each write that has started, the values that were committed before it began. */
-  readonly committedBefore: Readonly<Record<number, readonly number[]>>;
-  readonly committed: readonly number[];
+  readonly valuesCommittedBeforeWrite: Readonly<Record<number, readonly number[]>>;
+  readonly committedValues: readonly number[];
 }
 
 const noAcknowledgedWriteLost: CorrectnessProperty<QuorumParams, QuorumStates> = {
@@ -84,25 +84,37 @@ const noAcknowledgedWriteLost: CorrectnessProperty<QuorumParams, QuorumStates> =
     'Every acknowledged write is stored on some node, unless a concurrent or later write replaced it.',
   isGuaranteed: doWriteStampsFollowRealTime,
   fold: (): PureMonitorReducer<DurabilityTracking, QuorumStates> => ({
-    start: { stored: {}, committedBefore: {}, committed: [] },
+    start: { storedVersions: {}, valuesCommittedBeforeWrite: {}, committedValues: [] },
     changed(tracked, { role, node, before, after }) {
       let next = tracked;
       if (role !== 'client' && after)
-        next = { ...tracked, stored: { ...tracked.stored, [node]: listStoredVersions(after) } };
+        next = {
+          ...tracked,
+          storedVersions: { ...tracked.storedVersions, [node]: listStoredVersions(after) },
+        };
       else if (role === 'client' && after) {
-        const op = after.op;
-        if (op?.f === 'write' && tracked.committedBefore[op.value] === undefined)
-          next = { ...next, committedBefore: { ...next.committedBefore, [op.value]: next.committed } };
-        const knownCount = before?.committed.length ?? 0;
-        const newlyCommitted = after.committed.slice(knownCount).map((v) => v.value);
-        if (newlyCommitted.length > 0) next = { ...next, committed: [...next.committed, ...newlyCommitted] };
+        const op = after.activeOperation;
+        if (op?.f === 'write' && tracked.valuesCommittedBeforeWrite[op.value] === undefined)
+          next = {
+            ...next,
+            valuesCommittedBeforeWrite: {
+              ...next.valuesCommittedBeforeWrite,
+              [op.value]: next.committedValues,
+            },
+          };
+        const knownCount = before?.committedVersions.length ?? 0;
+        const newlyCommitted = after.committedVersions.slice(knownCount).map((v) => v.value);
+        if (newlyCommitted.length > 0)
+          next = { ...next, committedValues: [...next.committedValues, ...newlyCommitted] };
       }
       if (next === tracked) return tracked;
-      const storedVersions = Object.values(next.stored).flat();
-      const lost = next.committed.find(
+      const storedVersions = Object.values(next.storedVersions).flat();
+      const lost = next.committedValues.find(
         (value) =>
           !storedVersions.some(
-            (v) => v.value === value || (v.value !== 0 && !next.committedBefore[value]?.includes(v.value)),
+            (v) =>
+              v.value === value ||
+              (v.value !== 0 && !next.valuesCommittedBeforeWrite[value]?.includes(v.value)),
           ),
       );
       if (lost === undefined) return next;
@@ -201,7 +213,7 @@ const uncommittedWriteIsRead = createSometimesProperty(
       event(event) {
         const operation = history.observe(event);
         const isDirtyRead =
-          operation?.f === 'read' &&
+          operation?.operationName === 'read' &&
           operation.value !== 0 &&
           history.getCommitTime(operation.value) === undefined;
         return isDirtyRead ? 'an uncommitted write is read' : undefined;

@@ -20,16 +20,16 @@ import {
 
 /** The state of a home replica, or of a stand-in that stores hints for unreachable home replicas. */
 export interface QuorumReplicaState {
-  readonly disk: Disk;
+  readonly disk: QuorumReplicaDurableState;
 }
 
-interface Disk {
+interface QuorumReplicaDurableState {
   readonly version: QuorumVersionedValue;
-  readonly hints: readonly Hint[];
+  readonly hints: readonly HandoffHint[];
 }
 
-interface Hint {
-  readonly home: string;
+interface HandoffHint {
+  readonly homeReplicaId: string;
   readonly version: QuorumVersionedValue;
 }
 
@@ -38,14 +38,14 @@ export interface QuorumReplicaRules {
   /** Whether timestamps are compared, so that an older version never replaces a newer one. */
   readonly shouldCompareStamps: boolean;
   /** Whether a hint is deleted only after its home replica has confirmed it. */
-  readonly shouldKeepHintUntilTaken: boolean;
+  readonly shouldKeepHintUntilAcknowledged: boolean;
   /** Whether a write is persisted before it is acknowledged. */
   readonly isDurable: boolean;
 }
 
 export const DEFAULT_QUORUM_REPLICA_RULES: QuorumReplicaRules = {
   shouldCompareStamps: true,
-  shouldKeepHintUntilTaken: true,
+  shouldKeepHintUntilAcknowledged: true,
   isDurable: true,
 };
 
@@ -53,13 +53,16 @@ type Effects = ProtocolEffect<QuorumMessage, 'handoff'>[];
 
 const isStandIn = (ctx: NodeContext<QuorumParams>) => !ctx.nodesWithRole('replica').includes(ctx.nodeId);
 
-function showStatus(ctx: NodeContext<QuorumParams>, disk: Disk): ProtocolEffect<never, never> {
+function showStatus(
+  ctx: NodeContext<QuorumParams>,
+  disk: QuorumReplicaDurableState,
+): ProtocolEffect<never, never> {
   if (!isStandIn(ctx)) return setStateLabel('storing', formatQuorumKeyValue(disk.version));
   const [hint] = disk.hints;
   if (hint === undefined) return setStateLabel('empty');
   return setStateLabel(
     'storing',
-    `${formatQuorumKeyValue(hint.version)} for ${disk.hints.map((h) => h.home).join(' ')}`,
+    `${formatQuorumKeyValue(hint.version)} for ${disk.hints.map((h) => h.homeReplicaId).join(' ')}`,
   );
 }
 
@@ -72,7 +75,7 @@ export function createQuorumReplicaProtocol(
   QuorumParams,
   'Write' | 'WriteBack' | 'Repair' | 'Read' | 'Hint' | 'Handoff' | 'Taken'
 > {
-  const persist = (disk: Disk): Effects => (rules.isDurable ? [saveToDisk(disk)] : []);
+  const persist = (disk: QuorumReplicaDurableState): Effects => (rules.isDurable ? [saveToDisk(disk)] : []);
 
   const storeIfNewer = (
     state: QuorumReplicaState,
@@ -110,7 +113,10 @@ export function createQuorumReplicaProtocol(
 
   return {
     start(ctx, stored) {
-      const disk = (stored as Disk | undefined) ?? { version: INITIAL_QUORUM_VERSION, hints: [] };
+      const disk = (stored as QuorumReplicaDurableState | undefined) ?? {
+        version: INITIAL_QUORUM_VERSION,
+        hints: [],
+      };
       return [{ disk }, showStatus(ctx, disk), ...(disk.hints.length > 0 ? scheduleHandoff(ctx) : [])];
     },
     onMessage: {
@@ -132,10 +138,10 @@ export function createQuorumReplicaProtocol(
       },
       Hint(state, message, from, ctx) {
         const ack = send<QuorumMessage>(from, { type: 'Ack', op: message.op });
-        const existingHint = state.disk.hints.find((h) => h.home === message.home);
+        const existingHint = state.disk.hints.find((h) => h.homeReplicaId === message.home);
         if (existingHint && !isNewerQuorumVersion(message.version, existingHint.version))
           return [state, ...persist(state.disk), ack];
-        const hint = { home: message.home, version: message.version };
+        const hint = { homeReplicaId: message.home, version: message.version };
         const disk = {
           ...state.disk,
           hints: [...state.disk.hints.filter((h) => h !== existingHint), hint],
@@ -148,7 +154,7 @@ export function createQuorumReplicaProtocol(
       },
       Taken(state, message, from, ctx) {
         const hints = state.disk.hints.filter(
-          (h) => h.home !== from || isNewerQuorumVersion(h.version, message.version),
+          (h) => h.homeReplicaId !== from || isNewerQuorumVersion(h.version, message.version),
         );
         if (hints.length === state.disk.hints.length) return [state];
         const disk = { ...state.disk, hints };
@@ -165,12 +171,12 @@ export function createQuorumReplicaProtocol(
         if (state.disk.hints.length === 0) return [state];
         const sends = state.disk.hints.map((h) =>
           send<QuorumMessage>(
-            h.home,
+            h.homeReplicaId,
             { type: 'Handoff', version: h.version },
             `hint ${formatQuorumKeyValue(h.version)}`,
           ),
         );
-        if (rules.shouldKeepHintUntilTaken) return [state, ...sends, ...scheduleHandoff(ctx)];
+        if (rules.shouldKeepHintUntilAcknowledged) return [state, ...sends, ...scheduleHandoff(ctx)];
         const disk = { ...state.disk, hints: [] };
         return [{ ...state, disk }, showStatus(ctx, disk), ...persist(disk), ...sends];
       },

@@ -17,7 +17,7 @@ const describeReplica = ({ disk: { version, hints } }: QuorumReplicaState): Node
     Value: version.value,
     Timestamp: version.stamp,
     'Written by': version.by || null,
-    'Hints for': hints.length > 0 ? hints.map(({ home }) => home) : undefined,
+    'Hints for': hints.length > 0 ? hints.map(({ homeReplicaId }) => homeReplicaId) : undefined,
   },
 });
 
@@ -26,12 +26,12 @@ const STAGE_NAMES = { ask: 'reading timestamps', store: 'writing', read: 'readin
 export const describeNode = describeNodesByRole<QuorumStates>({
   replica: describeReplica,
   standin: describeReplica,
-  client: ({ op }) => ({
+  client: ({ activeOperation }) => ({
     fields: {
-      Request: op && (op.f === 'write' ? `write ${op.value}` : 'read'),
-      Phase: op ? STAGE_NAMES[op.stage] : undefined,
-      Replies: op?.replies.length,
-      'Acknowledged by': op?.acks,
+      Request: activeOperation && (activeOperation.f === 'write' ? `write ${activeOperation.value}` : 'read'),
+      Phase: activeOperation ? STAGE_NAMES[activeOperation.stage] : undefined,
+      Replies: activeOperation?.replies.length,
+      'Acknowledged by': activeOperation?.acks,
     },
   }),
 });

@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /** Structured data attached to Raft's trace events. */
-type EventData =
+type RaftEventData =
   /** A server starts a pre-vote, without incrementing its term. */
   | { readonly eventType: 'start pre-vote' }
   | { readonly eventType: 'start election'; readonly term: number }
@@ -18,4 +18,4 @@ type EventData =
   /** A leader appends a membership change to its log. */
   | { readonly eventType: 'propose members'; readonly members: readonly string[] };
 
-export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();
+export const { logEvent, findEvents, matchEvent } = createScenarioEventHelpers<RaftEventData>();

@@ -8,16 +8,16 @@ import type { RaftParams } from './params.ts';
 
 type RaftRun = SimulationRun<RaftParams>;
 
-export interface LabeledSpan {
+export interface LabeledTimeSpan {
   readonly from: number;
   readonly to: number;
   readonly label: string;
 }
 
-export interface KeyEvent {
+export interface HeadlineEvent {
   readonly headline: string;
   /** Without a span, the diagram marks the election. */
-  readonly span?: LabeledSpan | undefined;
+  readonly span?: LabeledTimeSpan | undefined;
 }
 
 interface NodeAtTime {
@@ -63,7 +63,7 @@ export function findStaleRead(run: RaftRun) {
   };
 }
 
-export function findSnapshotInstall(run: RaftRun): KeyEvent | undefined {
+export function findSnapshotInstall(run: RaftRun): HeadlineEvent | undefined {
   const [install] = findEvents(run, 'install snapshot');
   if (!install) return undefined;
   const delivered = new Set(
@@ -82,7 +82,7 @@ export function findSnapshotInstall(run: RaftRun): KeyEvent | undefined {
   };
 }
 
-export function findMembershipChange(run: RaftRun): KeyEvent | undefined {
+export function findMembershipChange(run: RaftRun): HeadlineEvent | undefined {
   const changes = findEvents(run, 'change members');
   // A later leader reports the same change again, so the first report of the final size is the commit.
   const commit = changes.find(({ members }) => members === changes.at(-1)?.members);
@@ -101,7 +101,7 @@ export function findMembershipChange(run: RaftRun): KeyEvent | undefined {
 export function findOverwriteSpan(
   run: RaftRun,
   removal: NodeAtTime & { readonly index: number },
-): LabeledSpan | undefined {
+): LabeledTimeSpan | undefined {
   const leader = findEvents(run, 'become leader').findLast(({ at }) => at < removal.at);
   return (
     leader && {
@@ -113,7 +113,7 @@ export function findOverwriteSpan(
 }
 
 /** Finds the last pre-vote that a server started while `leader` stayed in charge. */
-export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): KeyEvent | undefined {
+export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): HeadlineEvent | undefined {
   const preVote = findEvents(run, 'start pre-vote').findLast(({ at }) => at > leader.at);
   if (!preVote) return undefined;
   const response = listSends(run, 'PreVoteResponse').findLast(
@@ -130,7 +130,7 @@ export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): KeyEvent | 
 }
 
 /** Finds a server that votes, restarts and then rejects another candidate in the same term. */
-export function findVoteKeptAcrossRestart(run: RaftRun): KeyEvent | undefined {
+export function findVoteKeptAcrossRestart(run: RaftRun): HeadlineEvent | undefined {
   const candidacies = findEvents(run, 'start election');
   const rejections = listSends(run, 'RequestVoteResponse').filter(({ label }) => label === 'no');
   for (const vote of findEvents(run, 'vote')) {
@@ -156,7 +156,7 @@ export function findVoteKeptAcrossRestart(run: RaftRun): KeyEvent | undefined {
   return undefined;
 }
 
-export function findFirstReadAfterElection(run: RaftRun, leader: NodeAtTime): KeyEvent | undefined {
+export function findFirstReadAfterElection(run: RaftRun, leader: NodeAtTime): HeadlineEvent | undefined {
   const readAt = listReadResponseTimes(run, leader.node).find((at) => at > leader.at);
   if (readAt === undefined) return undefined;
   return {
@@ -174,7 +174,7 @@ export function findLastLeaseRead(
   run: RaftRun,
   loss: NodeAtTime,
   successor: NodeAtTime,
-): KeyEvent | undefined {
+): HeadlineEvent | undefined {
   const readAt = listReadResponseTimes(run, loss.node).at(-1);
   if (readAt === undefined || readAt < loss.at || readAt > successor.at) return undefined;
   return {

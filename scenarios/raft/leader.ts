@@ -187,30 +187,36 @@ function handleRead(
   state: RaftServerState,
   role: RaftLeaderRole,
   message: OperationRequest,
-  from: string,
+  clientId: string,
   ctx: RaftContext,
   rules: RaftRules,
 ): RaftTransition {
   const { reads } = ctx.params;
   const nowUs = ctx.uptimeUs;
   if (reads === 'local')
-    return [state, sendResponse(from, message.serial, state.machine.data[message.key] ?? null)];
+    return [state, sendResponse(clientId, message.serial, state.machine.data[message.key] ?? null)];
   if (reads === 'lease' && state.commitIndex >= rules.getReadIndex(state.commitIndex, role.noopIndex)) {
     const leaseStartUs = getMajorityValue(state, role, ctx, rules, nowUs, 'lastContactUs');
     if (leaseStartUs >= 0 && nowUs < leaseStartUs + ctx.params.lease * getMinElectionTimeoutUs(ctx.params))
-      return [state, sendResponse(from, message.serial, state.machine.data[message.key] ?? null)];
+      return [state, sendResponse(clientId, message.serial, state.machine.data[message.key] ?? null)];
   }
   const pendingRead = {
     readIndex: rules.getReadIndex(state.commitIndex, role.noopIndex),
     receivedAtUs: nowUs,
-    from,
+    clientId,
     request: message,
   };
   const effects: RaftEffects = [];
-  const { noopIndex, peers, quorumCheckedAtUs, joining } = role;
+  const { noopIndex, peers, quorumCheckedAtUs, joiningServer } = role;
   const withRead = replaceRaftRole(
     state,
-    createRaftLeaderRole(noopIndex, peers, [...role.pendingReads, pendingRead], quorumCheckedAtUs, joining),
+    createRaftLeaderRole(
+      noopIndex,
+      peers,
+      [...role.pendingReads, pendingRead],
+      quorumCheckedAtUs,
+      joiningServer,
+    ),
   );
   const next = broadcastAppendEntries(withRead, ctx, rules, effects);
   return [serveConfirmedReads(next, ctx, rules, effects), ...effects];
@@ -235,14 +241,17 @@ function serveConfirmedReads(
   for (const pendingRead of ready)
     effects.push(
       sendResponse(
-        pendingRead.from,
+        pendingRead.clientId,
         pendingRead.request.serial,
         state.machine.data[pendingRead.request.key] ?? null,
       ),
     );
-  const { noopIndex, peers, pendingReads, quorumCheckedAtUs, joining } = state.role;
+  const { noopIndex, peers, pendingReads, quorumCheckedAtUs, joiningServer } = state.role;
   const waiting = pendingReads.filter((pendingRead) => !ready.includes(pendingRead));
-  return replaceRaftRole(state, createRaftLeaderRole(noopIndex, peers, waiting, quorumCheckedAtUs, joining));
+  return replaceRaftRole(
+    state,
+    createRaftLeaderRole(noopIndex, peers, waiting, quorumCheckedAtUs, joiningServer),
+  );
 }
 
 /**
@@ -268,7 +277,7 @@ export function stepDownIfQuorumLost(
           state.role.peers,
           state.role.pendingReads,
           now,
-          state.role.joining,
+          state.role.joiningServer,
         ),
       ),
       nextCheck,
@@ -294,7 +303,7 @@ function changeMembers(
   state: RaftServerState,
   role: RaftLeaderRole,
   message: OperationRequest,
-  from: string,
+  clientId: string,
   ctx: RaftContext,
   rules: RaftRules,
 ): RaftTransition {
@@ -302,18 +311,21 @@ function changeMembers(
   const { log } = state.disk;
   const isApplied = log.members.includes(server) === (message.f === 'add');
   if (isApplied && state.commitIndex >= log.membership.index)
-    return [state, sendResponse(from, message.serial, server)];
-  if (role.joining || !rules.canChangeMembership(state.commitIndex, role.noopIndex, log.membership.index))
-    return [state, sendRejection(from, message, ctx.nodeId)];
+    return [state, sendResponse(clientId, message.serial, server)];
+  if (
+    role.joiningServer ||
+    !rules.canChangeMembership(state.commitIndex, role.noopIndex, log.membership.index)
+  )
+    return [state, sendRejection(clientId, message, ctx.nodeId)];
   if (message.f === 'remove') {
     const members = log.members.filter((id) => id !== server);
-    return proposeMembership(state, members, server, from, message, ctx, rules);
+    return proposeMembership(state, members, server, clientId, message, ctx, rules);
   }
-  const joining: RaftJoiningServer = {
-    from,
+  const joiningServer: RaftJoiningServer = {
+    clientId,
     request: message,
     server,
-    round: 1,
+    catchUpRound: 1,
     targetIndex: log.lastIndex,
     roundStartUs: ctx.uptimeUs,
   };
@@ -322,7 +334,7 @@ function changeMembers(
   ];
   const progress = createPeerProgress(server, log.lastIndex + 1, 0, 0, -1);
   const sent = replicateToPeer(state, progress, ctx, effects);
-  return [{ ...state, role: { ...role, joining, peers: [...role.peers, sent] } }, ...effects];
+  return [{ ...state, role: { ...role, joiningServer, peers: [...role.peers, sent] } }, ...effects];
 }
 
 /** When a new server finishes a catch-up round, adds it to the cluster or starts another round (§4.2.1). */
@@ -334,30 +346,43 @@ function advanceCatchUp(
   effects: RaftEffects,
 ): RaftServerState {
   if (state.role.kind !== 'leader') return state;
-  const { joining } = state.role;
-  if (!joining || joining.server !== progress.id || progress.matchIndex < joining.targetIndex) return state;
+  const { joiningServer } = state.role;
+  if (
+    !joiningServer ||
+    joiningServer.server !== progress.id ||
+    progress.matchIndex < joiningServer.targetIndex
+  )
+    return state;
   const now = ctx.uptimeUs;
-  if (now - joining.roundStartUs < ctx.params.electionTimeout.mean * 1000) {
-    const members = [...state.disk.log.members, joining.server];
-    const caughtUp: RaftServerState = { ...state, role: { ...state.role, joining: null } };
-    const { server, from, request } = joining;
-    const [next, ...moreEffects] = proposeMembership(caughtUp, members, server, from, request, ctx, rules);
+  if (now - joiningServer.roundStartUs < ctx.params.electionTimeout.mean * 1000) {
+    const members = [...state.disk.log.members, joiningServer.server];
+    const caughtUp: RaftServerState = { ...state, role: { ...state.role, joiningServer: null } };
+    const { server, clientId, request } = joiningServer;
+    const [next, ...moreEffects] = proposeMembership(
+      caughtUp,
+      members,
+      server,
+      clientId,
+      request,
+      ctx,
+      rules,
+    );
     effects.push(...moreEffects);
     return next;
   }
-  if (joining.round >= MAX_CATCH_UP_ROUNDS) {
-    effects.push(sendRejection(joining.from, joining.request, ctx.nodeId));
-    effects.push(addTraceNote(`cancels adding ${joining.server}, which is too slow to catch up`));
-    const peers = state.role.peers.filter((peer) => peer.id !== joining.server);
-    return { ...state, role: { ...state.role, joining: null, peers } };
+  if (joiningServer.catchUpRound >= MAX_CATCH_UP_ROUNDS) {
+    effects.push(sendRejection(joiningServer.clientId, joiningServer.request, ctx.nodeId));
+    effects.push(addTraceNote(`cancels adding ${joiningServer.server}, which is too slow to catch up`));
+    const peers = state.role.peers.filter((peer) => peer.id !== joiningServer.server);
+    return { ...state, role: { ...state.role, joiningServer: null, peers } };
   }
   const nextRound = {
-    ...joining,
-    round: joining.round + 1,
+    ...joiningServer,
+    catchUpRound: joiningServer.catchUpRound + 1,
     targetIndex: state.disk.log.lastIndex,
     roundStartUs: now,
   };
-  return { ...state, role: { ...state.role, joining: nextRound } };
+  return { ...state, role: { ...state.role, joiningServer: nextRound } };
 }
 
 function proposeMembership(

@@ -19,33 +19,33 @@ import {
   findSnapshotInstall,
   findStaleRead,
   findVoteKeptAcrossRestart,
-  type KeyEvent,
-  type LabeledSpan,
+  type HeadlineEvent,
+  type LabeledTimeSpan,
 } from './key-events.ts';
 import { findLastMatchingLogIndex, type RaftLog } from './log.ts';
 import type { RaftParams } from './params.ts';
 import type { RaftStates } from './roles.ts';
 import type { RaftServerState } from './server.ts';
 
-interface Leadership {
+interface ElectedLeader {
   readonly at: number;
   readonly node: string;
   readonly term: number;
 }
 
-interface LeaderLoss extends Leadership {
+interface LeaderLoss extends ElectedLeader {
   readonly cause: 'crash' | 'partition' | 'pause';
 }
 
 export interface RaftElectionHistory {
-  readonly leaderships: readonly Leadership[];
+  readonly leaderships: readonly ElectedLeader[];
   /**
    * The first time the leader crashed, was paused or was partitioned from the majority. If the learner injected
    * such a fault, it is the last of those, since they want to see what it did.
    */
   readonly leaderLoss: LeaderLoss | undefined;
   /** The first leader elected after that loss. */
-  readonly successor: Leadership | undefined;
+  readonly successor: ElectedLeader | undefined;
   /**
    * The candidates of each term. A server that crashes before persisting a term may run in that term again.
    */
@@ -55,14 +55,14 @@ export interface RaftElectionHistory {
 /**
  * Compares by term, not by time: the last vote of an older term can arrive after a newer term has a leader.
  */
-const findLatestLeadership = (leaderships: readonly Leadership[]): Leadership | undefined =>
-  leaderships.reduce<Leadership | undefined>(
+const findLatestLeadership = (leaderships: readonly ElectedLeader[]): ElectedLeader | undefined =>
+  leaderships.reduce<ElectedLeader | undefined>(
     (latest, leadership) => (latest && latest.term > leadership.term ? latest : leadership),
     undefined,
   );
 
 export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElectionHistory {
-  const leaderships: Leadership[] = [];
+  const leaderships: ElectedLeader[] = [];
   const candidatesByTerm = new Map<number, string[]>();
   let leaderLoss: LeaderLoss | undefined;
   const injectedTimes = new Set(run.runConfig.interventions.map(({ atUs }) => atUs));
@@ -115,10 +115,10 @@ export const formatRaftHeadline = (run: SimulationRun<RaftParams>): string => su
 /** Returns the kind of log change that the headline is about, if any. */
 export const findHeadlineLogChangeKind = (run: SimulationRun<RaftParams>): RaftLogChangeKind | undefined =>
   summarizeRun(run).logChange;
-export const findRaftHighlightSpan = (run: SimulationRun<RaftParams>): LabeledSpan | undefined =>
+export const findRaftHighlightSpan = (run: SimulationRun<RaftParams>): LabeledTimeSpan | undefined =>
   summarizeRun(run).span ?? findElectionSpan(run);
 
-interface RunSummary extends KeyEvent {
+interface RunSummary extends HeadlineEvent {
   readonly logChange?: RaftLogChangeKind | undefined;
 }
 
@@ -172,7 +172,7 @@ function summarizeViolation(run: SimulationRun<RaftParams>, property: string): R
 function summarizeLeaderLoss(
   run: SimulationRun<RaftParams>,
   loss: LeaderLoss,
-  successor: Leadership | undefined,
+  successor: ElectedLeader | undefined,
 ): RunSummary {
   if (!successor)
     return {
@@ -239,7 +239,7 @@ function findSplitVote({ leaderships, candidatesByTerm }: RaftElectionHistory) {
   return undefined;
 }
 
-function findElectionSpan(run: SimulationRun<RaftParams>): LabeledSpan | undefined {
+function findElectionSpan(run: SimulationRun<RaftParams>): LabeledTimeSpan | undefined {
   const { leaderships, leaderLoss, successor, candidatesByTerm } = getElectionHistory(run);
   // After many leader changes, no single one is worth highlighting.
   if (leaderships.length > 3) return undefined;
@@ -277,12 +277,12 @@ export const formatRaftAssumptionsFooter = (params: RaftParams): string =>
 export type RaftLogChangeKind = 'removal' | 'snapshot' | 'election';
 
 interface LogChange {
-  readonly at: number;
+  readonly atUs: number;
   readonly logs: ReadonlyMap<string, RaftLog>;
-  /** The index of the affected entry. `nodes` holds the affected servers. */
-  readonly index: number;
+  /** The index of the affected entry. `affectedNodes` holds the affected servers. */
+  readonly entryIndex: number;
   readonly term: number | undefined;
-  readonly nodes: Set<string>;
+  readonly affectedNodes: Set<string>;
 }
 
 /** Records every server's log just before each notable change. Logs are immutable, so nothing is copied. */
@@ -319,24 +319,24 @@ export class RaftLogChangeRecorder {
     run: SimulationRun<RaftParams>,
   ): HeadlineEvidence | undefined {
     const all = this.#changes[kind];
-    const [widest] = all.toSorted((a, b) => b.nodes.size - a.nodes.size);
-    const affectsMajority = kind === 'removal' && widest && widest.nodes.size * 2 > widest.logs.size;
+    const [widest] = all.toSorted((a, b) => b.affectedNodes.size - a.affectedNodes.size);
+    const affectsMajority = kind === 'removal' && widest && widest.affectedNodes.size * 2 > widest.logs.size;
     const electedBy = run.verdicts.find((v) => !v.holds)?.at ?? getElectionHistory(run).successor?.at ?? 0;
-    const election = kind === 'election' ? all.findLast(({ at }) => at <= electedBy) : undefined;
+    const election = kind === 'election' ? all.findLast(({ atUs }) => atUs <= electedBy) : undefined;
     const change = election ?? (affectsMajority ? widest : all[0]);
     if (!change) return undefined;
-    const { at, index, term, nodes } = change;
-    const nodeList = [...nodes].sort().join(', ');
+    const { atUs: at, entryIndex, term, affectedNodes } = change;
+    const nodeList = [...affectedNodes].sort().join(', ');
     const isRecovery = kind === 'election' && hadTotalOutage(run) && run.verdicts.every((v) => v.holds);
     const caption = {
-      removal: `Entry ${index} of term ${term} is removed from ${nodeList}.`,
-      snapshot: `${nodeList}’s log ends at entry ${index}. S means compacted into a snapshot.`,
+      removal: `Entry ${entryIndex} of term ${term} is removed from ${nodeList}.`,
+      snapshot: `${nodeList}’s log ends at entry ${entryIndex}. S means compacted into a snapshot.`,
       election: isRecovery
         ? 'The servers recovered these logs from disk.'
         : `Each voter compares its last entry with ${nodeList}’s.`,
     }[kind];
     const drawLogs = (title: string, logs: LogChange['logs'], shouldMark: boolean): ReplicaLogsAtMoment => {
-      const firstIndex = Math.max(1, index - 3);
+      const firstIndex = Math.max(1, entryIndex - 3);
       const rows = [...logs].map(([node, log]) => {
         const length = Math.max(0, log.lastIndex - firstIndex + 1);
         const cells = Array.from({ length: Math.min(length, MAX_VISIBLE_LOG_ENTRIES) }, (_, i) => {
@@ -344,7 +344,8 @@ export class RaftLogChangeRecorder {
           return {
             text: String(era ?? 'S'),
             term: era,
-            isHighlighted: shouldMark && firstIndex + i === index && era === term && nodes.has(node),
+            isHighlighted:
+              shouldMark && firstIndex + i === entryIndex && era === term && affectedNodes.has(node),
           };
         });
         return { node, cells, hiddenEntryCount: length - cells.length };
@@ -365,19 +366,21 @@ export class RaftLogChangeRecorder {
     kind: RaftLogChangeKind,
     node: string,
     oldLog: RaftLog,
-    index: number,
+    entryIndex: number,
     world: LiveSimulationState<RaftStates>,
   ): void {
-    const term = oldLog.termAt(index);
-    const existing = this.#changes[kind].find((change) => change.index === index && change.term === term);
-    if (existing && kind !== 'election') existing.nodes.add(node);
+    const term = oldLog.termAt(entryIndex);
+    const existing = this.#changes[kind].find(
+      (change) => change.entryIndex === entryIndex && change.term === term,
+    );
+    if (existing && kind !== 'election') existing.affectedNodes.add(node);
     else
       this.#changes[kind].push({
-        at: world.now,
+        atUs: world.now,
         logs: this.#collectLogs(world).set(node, oldLog),
-        index,
+        entryIndex,
         term,
-        nodes: new Set([node]),
+        affectedNodes: new Set([node]),
       });
   }
 

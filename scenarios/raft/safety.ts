@@ -131,7 +131,7 @@ const logMatching = defineInvariant(
 interface CommittedEntry {
   readonly entry: RaftLogEntry;
   /** The term in which the entry was committed. */
-  readonly term: number;
+  readonly commitTerm: number;
 }
 
 /**
@@ -168,18 +168,18 @@ class CommittedLog {
         return `${node} applies ${formatEntry(entry)} at index ${i}, but another server applied ${formatEntry(known.entry)} at that index`;
       if (i !== length + 1) continue;
       if (entries.length > length) entries = entries.slice(0, length);
-      entries.push({ entry, term: currentTerm });
+      entries.push({ entry, commitTerm: currentTerm });
       length++;
     }
     return length === this.length ? this : new CommittedLog(entries, length);
   }
 
-  /** Returns the index of the first entry that was committed before `term` and is missing from `log`. */
+  /** Returns the index of the first entry that was committed before `commitTerm` and is missing from `log`. */
   findMissingIndex(log: RaftLog, term: number): number | undefined {
     for (let i = log.base.index + 1; i <= this.length; i++) {
       const known = getElementOrThrow(this.#entries, i - 1);
       const existing = log.entryAt(i);
-      if (known.term < term && !(existing && isSameRaftLogEntry(existing, known.entry))) return i;
+      if (known.commitTerm < term && !(existing && isSameRaftLogEntry(existing, known.entry))) return i;
     }
     return undefined;
   }

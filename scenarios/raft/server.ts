@@ -124,7 +124,7 @@ export interface RaftLeaderRole {
   readonly pendingReads: readonly RaftPendingRead[];
   /** The local time when the leader last verified that a majority is responding. */
   readonly quorumCheckedAtUs: number;
-  readonly joining: RaftJoiningServer | null;
+  readonly joiningServer: RaftJoiningServer | null;
 }
 
 /** What the leader knows about the replication state of one follower. */
@@ -141,7 +141,7 @@ export interface RaftPeerProgress {
 export interface RaftPendingRead {
   readonly readIndex: number;
   readonly receivedAtUs: number;
-  readonly from: string;
+  readonly clientId: string;
   readonly request: OperationRequest;
 }
 
@@ -183,14 +183,14 @@ export const createRaftLeaderRole = (
   peers: readonly RaftPeerProgress[],
   pendingReads: readonly RaftPendingRead[],
   quorumCheckedAtUs: number,
-  joining: RaftJoiningServer | null,
-): RaftLeaderRole => ({ kind: 'leader', noopIndex, peers, pendingReads, quorumCheckedAtUs, joining });
+  joiningServer: RaftJoiningServer | null,
+): RaftLeaderRole => ({ kind: 'leader', noopIndex, peers, pendingReads, quorumCheckedAtUs, joiningServer });
 
 export const replacePeerProgress = (
   role: RaftLeaderRole,
   peers: readonly RaftPeerProgress[],
 ): RaftLeaderRole =>
-  createRaftLeaderRole(role.noopIndex, peers, role.pendingReads, role.quorumCheckedAtUs, role.joining);
+  createRaftLeaderRole(role.noopIndex, peers, role.pendingReads, role.quorumCheckedAtUs, role.joiningServer);
 
 export const createPeerProgress = (
   id: string,
@@ -202,10 +202,10 @@ export const createPeerProgress = (
 
 /** A new server that must catch up, in rounds, before it can vote (§4.2.1). */
 export interface RaftJoiningServer {
-  readonly from: string;
+  readonly clientId: string;
   readonly request: OperationRequest;
   readonly server: string;
-  readonly round: number;
+  readonly catchUpRound: number;
   readonly targetIndex: number;
   readonly roundStartUs: number;
 }
@@ -295,7 +295,7 @@ export function becomeRaftFollower(
     effects.push(cancelTimer('heartbeat'), cancelTimer('checkQuorum'), resetRaftElectionTimer(ctx, rules));
     // A pending read has no side effects, so it can safely be refused. A command in the log might still
     // commit.
-    for (const read of role.pendingReads) effects.push(sendRejection(read.from, read.request, null));
+    for (const read of role.pendingReads) effects.push(sendRejection(read.clientId, read.request, null));
   }
   return [next, ...effects];
 }

@@ -43,7 +43,7 @@ const eventHelpers = createScenarioEventHelpers<
 export const { findEvents, countEvents, matchEvent } = eventHelpers;
 const { toEventData } = eventHelpers;
 
-type Message =
+type RateLimiterMessage =
   | { readonly type: 'Request'; readonly id: number }
   | { readonly type: 'Allowed'; readonly id: number }
   | { readonly type: 'Rejected'; readonly id: number }
@@ -52,9 +52,9 @@ type Message =
   | { readonly type: 'Decision'; readonly id: number; readonly decision: LimiterDecision }
   | { readonly type: 'Value'; readonly id: number; readonly limiter: LimiterState }
   | { readonly type: 'Set'; readonly limiter: LimiterState };
-type RoleProtocol<S, T extends string, Handled extends Message['type']> = Protocol<
+type RoleProtocol<S, T extends string, Handled extends RateLimiterMessage['type']> = Protocol<
   S,
-  Message,
+  RateLimiterMessage,
   T,
   RateLimiterParams,
   Handled
@@ -65,33 +65,35 @@ const SAMPLE_INTERVAL_US = 20 * US_PER_MS;
 /** Rejections that are closer together than this are one episode in the narrative. */
 const THROTTLING_EPISODE_GAP_US = 200 * US_PER_MS;
 
-interface ClientState {
-  readonly nextId: number;
+interface RateLimitedClientState {
+  readonly nextRequestId: number;
   /** The requests of the last second, for the chart. */
-  readonly recent: { readonly sent: number; readonly allowed: number };
-  readonly drawGapUs: () => number | undefined;
+  readonly lastSecondCounts: { readonly sent: number; readonly allowed: number };
+  readonly drawArrivalGapUs: () => number | undefined;
 }
-type RecentSeries = keyof ClientState['recent'];
+type RecentSeries = keyof RateLimitedClientState['lastSecondCounts'];
 
-function scheduleNextRequest({ drawGapUs }: ClientState, ctx: Context) {
-  const gapUs = drawGapUs();
+function scheduleNextRequest({ drawArrivalGapUs }: RateLimitedClientState, ctx: Context) {
+  const gapUs = drawArrivalGapUs();
   const isInRun = gapUs !== undefined && ctx.uptimeUs + gapUs <= ctx.params.simSeconds * 1e6;
   return isInRun ? [setTimer('send', gapUs)] : [];
 }
 
-function changeRecentCount(state: ClientState, series: RecentSeries, change: 1 | -1) {
-  const count = state.recent[series] + change;
+function changeRecentCount(state: RateLimitedClientState, series: RecentSeries, change: 1 | -1) {
+  const count = state.lastSecondCounts[series] + change;
   return [
-    { ...state, recent: { ...state.recent, [series]: count } },
+    { ...state, lastSecondCounts: { ...state.lastSecondCounts, [series]: count } },
     recordSample(series, count),
     ...(change > 0 ? [scheduleUncancelableTimer('expire', WINDOW_US, series)] : []),
   ] as const;
 }
 
-const clientProtocol: RoleProtocol<ClientState, 'send' | 'expire', 'Allowed' | 'Rejected'> = {
+const clientProtocol: RoleProtocol<RateLimitedClientState, 'send' | 'expire', 'Allowed' | 'Rejected'> = {
   start(ctx) {
-    const drawGapUs = ctx.params.traffic.start(createRandomStream(ctx.randomInt(0, 2 ** 31 - 1), 'arrivals'));
-    const state = { nextId: 1, recent: { sent: 0, allowed: 0 }, drawGapUs };
+    const drawArrivalGapUs = ctx.params.traffic.start(
+      createRandomStream(ctx.randomInt(0, 2 ** 31 - 1), 'arrivals'),
+    );
+    const state = { nextRequestId: 1, lastSecondCounts: { sent: 0, allowed: 0 }, drawArrivalGapUs };
     return [state, recordSample('sent', 0), recordSample('allowed', 0), ...scheduleNextRequest(state, ctx)];
   },
   onMessage: {
@@ -100,10 +102,10 @@ const clientProtocol: RoleProtocol<ClientState, 'send' | 'expire', 'Allowed' | '
   },
   onTimer: {
     send(state, ctx) {
-      const id = state.nextId;
+      const id = state.nextRequestId;
       const gateway = pickRoundRobin(ctx.nodesWithRole('gateway'), id - 1);
       return [
-        ...changeRecentCount({ ...state, nextId: id + 1 }, 'sent', 1),
+        ...changeRecentCount({ ...state, nextRequestId: id + 1 }, 'sent', 1),
         send(gateway, { type: 'Request', id }, '', toEventData({ eventType: 'request', id })),
         ...scheduleNextRequest(state, ctx),
       ];
@@ -150,7 +152,7 @@ interface GatewayState {
   readonly lastRejectionUs?: number;
 }
 type GatewayTimer = 'release' | 'timeout' | 'sample';
-type GatewayResult = readonly [GatewayState, ...ProtocolEffect<Message, GatewayTimer>[]];
+type GatewayResult = readonly [GatewayState, ...ProtocolEffect<RateLimiterMessage, GatewayTimer>[]];
 
 const FALLBACK_LABELS = { open: 'failing open', closed: 'failing closed', local: 'limiting locally' };
 
@@ -160,7 +162,7 @@ function respond(state: GatewayState, id: number, decision: LimiterDecision, ctx
   const isFallback = state.isFallingBack;
   if (isAllowed) {
     const data = toEventData({ eventType: 'allow', id, delayUs, isFallback });
-    const response = send<Message>('client', { type: 'Allowed', id }, '', data);
+    const response = send<RateLimiterMessage>('client', { type: 'Allowed', id }, '', data);
     return [state, delayUs > 0 ? scheduleUncancelableTimer('release', delayUs, response) : response];
   }
   const isNewEpisode = ctx.uptimeUs - (state.lastRejectionUs ?? -Infinity) > THROTTLING_EPISODE_GAP_US;
@@ -228,7 +230,7 @@ function createGatewayProtocol(
         }),
     },
     onTimer: {
-      release: (state, _ctx, response) => [state, response as ProtocolEffect<Message, never>],
+      release: (state, _ctx, response) => [state, response as ProtocolEffect<RateLimiterMessage, never>],
       timeout(state, ctx, data) {
         const id = data as number;
         const { fallback } = ctx.params;

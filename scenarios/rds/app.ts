@@ -43,7 +43,11 @@ interface AppServerState {
    */
   readonly arrivalsPerTick: readonly number[];
   readonly connection: DbDriverConnection;
-  readonly inFlight: readonly { readonly op: number; readonly count: number; readonly to: string }[];
+  readonly inFlight: readonly {
+    readonly operationId: number;
+    readonly transactionCount: number;
+    readonly targetId: string;
+  }[];
   readonly committedInTick: number;
   readonly failedInTick: number;
   /**
@@ -52,7 +56,11 @@ interface AppServerState {
    */
   readonly recentFailures: readonly number[];
   /** Transaction counts for the whole run. */
-  readonly total: { readonly committed: number; readonly refused: number; readonly unknown: number };
+  readonly transactionTotals: {
+    readonly committed: number;
+    readonly refused: number;
+    readonly unknown: number;
+  };
   readonly isHealthy: boolean;
 }
 
@@ -78,7 +86,7 @@ export function createAppServerProtocol(
   ): AppServerState => ({
     ...state,
     failedInTick: state.failedInTick + count,
-    total: { ...state.total, [kind]: state.total[kind] + count },
+    transactionTotals: { ...state.transactionTotals, [kind]: state.transactionTotals[kind] + count },
   });
 
   return {
@@ -90,7 +98,7 @@ export function createAppServerProtocol(
         committedInTick: 0,
         failedInTick: 0,
         recentFailures: [0, 0],
-        total: { committed: 0, refused: 0, unknown: 0 },
+        transactionTotals: { committed: 0, refused: 0, unknown: 0 },
         isHealthy: true,
       },
       setStateLabel('connected', 'db1'),
@@ -112,15 +120,18 @@ export function createAppServerProtocol(
         ];
       },
       Done(state, message, from, ctx): RdsNodeStep<AppServerState, AppServerTimer> {
-        const group = state.inFlight.find((o) => o.op === message.op);
+        const group = state.inFlight.find((o) => o.operationId === message.op);
         if (!group) return [state];
         return [
           {
             ...state,
             connection: markConnectionVerified(state.connection, from),
-            inFlight: state.inFlight.filter((o) => o.op !== message.op),
-            committedInTick: state.committedInTick + group.count,
-            total: { ...state.total, committed: state.total.committed + group.count },
+            inFlight: state.inFlight.filter((o) => o.operationId !== message.op),
+            committedInTick: state.committedInTick + group.transactionCount,
+            transactionTotals: {
+              ...state.transactionTotals,
+              committed: state.transactionTotals.committed + group.transactionCount,
+            },
             isHealthy: true,
           },
           ...showStatusChange(state, true, from, ctx),
@@ -137,14 +148,14 @@ export function createAppServerProtocol(
         ];
       },
       Refused(state, message, from, ctx): RdsNodeStep<AppServerState, AppServerTimer> {
-        const group = state.inFlight.find((o) => o.op === message.op);
+        const group = state.inFlight.find((o) => o.operationId === message.op);
         if (!group) return [state];
-        const next = recordFailures(state, group.count, message.isInDoubt ? 'unknown' : 'refused');
+        const next = recordFailures(state, group.transactionCount, message.isInDoubt ? 'unknown' : 'refused');
         return [
           {
             ...next,
             connection: markConnectionLost(state.connection, from),
-            inFlight: state.inFlight.filter((o) => o.op !== message.op),
+            inFlight: state.inFlight.filter((o) => o.operationId !== message.op),
             isHealthy: false,
           },
           ...showStatusChange(state, false, from, ctx),
@@ -156,7 +167,8 @@ export function createAppServerProtocol(
         const params = ctx.params;
         const series = getSeriesSuffix(ctx);
         const seconds = params.tick / 1000;
-        const count = state.arrivalsPerTick[Math.round(ctx.uptimeUs / (params.tick * US_PER_MS)) - 1] ?? 0;
+        const transactionCount =
+          state.arrivalsPerTick[Math.round(ctx.uptimeUs / (params.tick * US_PER_MS)) - 1] ?? 0;
         const recent = [...state.recentFailures, state.failedInTick];
         const failureRate = computeMean(recent) / seconds;
         const base: AppServerState = {
@@ -170,53 +182,61 @@ export function createAppServerProtocol(
           recordSample(`committed${series}`, Math.round((state.committedInTick / seconds) * 10) / 10),
           recordSample(`failed${series}`, Math.round(failureRate * 10) / 10),
         ];
-        if (count === 0) return [base, ...effects];
+        if (transactionCount === 0) return [base, ...effects];
         const connectResult = connectOrQueryDns(base.connection, false, ctx, rules);
         const { connection } = connectResult;
         const isProbing =
-          connection.to !== null &&
-          !connection.isVerified &&
-          state.inFlight.some((o) => o.to === connection.to);
-        if (connection.to === null || isProbing)
+          connection.connectedNodeId !== null &&
+          !connection.isRoleVerified &&
+          state.inFlight.some((o) => o.targetId === connection.connectedNodeId);
+        if (connection.connectedNodeId === null || isProbing)
           return [
-            { ...recordFailures({ ...base, connection }, count, 'refused'), isHealthy: false },
+            { ...recordFailures({ ...base, connection }, transactionCount, 'refused'), isHealthy: false },
             ...effects,
             ...connectResult.effects,
-            ...showStatusChange(state, false, connection.to ?? 'no address', ctx),
+            ...showStatusChange(state, false, connection.connectedNodeId ?? 'no address', ctx),
           ];
-        const op = ctx.nextId();
+        const operationId = ctx.nextId();
         // A proxy holds requests instead of failing them, so two unanswered groups are the only sign of an
         // outage.
         const isHealthy = state.isHealthy && !(params.proxy && state.inFlight.length > 1);
         return [
-          { ...base, isHealthy, connection, inFlight: [...state.inFlight, { op, count, to: connection.to }] },
+          {
+            ...base,
+            isHealthy,
+            connection,
+            inFlight: [
+              ...state.inFlight,
+              { operationId, transactionCount, targetId: connection.connectedNodeId },
+            ],
+          },
           ...effects,
-          ...showStatusChange(state, isHealthy, connection.to, ctx),
+          ...showStatusChange(state, isHealthy, connection.connectedNodeId, ctx),
           send(
-            connection.to,
-            { type: 'Write', op, transactionCount: count, key: '', value: op },
-            formatCountWithNoun(count, 'commit'),
-            toEventData({ eventType: 'send commits', count }),
+            connection.connectedNodeId,
+            { type: 'Write', op: operationId, transactionCount, key: '', value: operationId },
+            formatCountWithNoun(transactionCount, 'commit'),
+            toEventData({ eventType: 'send commits', count: transactionCount }),
           ),
-          scheduleUncancelableTimer('timeout', getCallerTimeoutMs(params) * US_PER_MS, op),
+          scheduleUncancelableTimer('timeout', getCallerTimeoutMs(params) * US_PER_MS, operationId),
         ];
       },
       timeout(state, ctx, op): RdsNodeStep<AppServerState, AppServerTimer> {
-        const group = state.inFlight.find((o) => o.op === op);
+        const group = state.inFlight.find((o) => o.operationId === op);
         if (!group) return [state];
-        const next = recordFailures(state, group.count, 'unknown');
+        const next = recordFailures(state, group.transactionCount, 'unknown');
         return [
           {
             ...next,
-            connection: markConnectionLost(state.connection, group.to),
-            inFlight: state.inFlight.filter((o) => o.op !== op),
+            connection: markConnectionLost(state.connection, group.targetId),
+            inFlight: state.inFlight.filter((o) => o.operationId !== op),
             isHealthy: false,
           },
-          ...showStatusChange(state, false, group.to, ctx),
+          ...showStatusChange(state, false, group.targetId, ctx),
           ...(state.isHealthy
             ? [
                 addTraceNote(
-                  `gets no response from ${group.to}, leaving ${formatCountWithNoun(group.count, 'commit')} in doubt`,
+                  `gets no response from ${group.targetId}, leaving ${formatCountWithNoun(group.transactionCount, 'commit')} in doubt`,
                 ),
               ]
             : []),

@@ -29,11 +29,11 @@ interface DbClientState {
   readonly operationCount: number;
   readonly writer: DbDriverConnection;
   readonly reader: DbDriverConnection;
-  readonly pending: {
-    readonly op: number;
+  readonly pendingOperation: {
+    readonly operationId: number;
     readonly operation: 'put' | 'get';
     readonly endpoint: 'writer' | 'reader';
-    readonly to: string | null;
+    readonly targetId: string | null;
   } | null;
 }
 
@@ -53,35 +53,35 @@ export function createDbClientProtocol(
    * and waits.
    */
   const sendPendingOperation = (state: DbClientState, ctx: RdsNodeContext): ClientStep => {
-    const { pending } = state;
-    if (!pending) return [state];
+    const { pendingOperation } = state;
+    if (!pendingOperation) return [state];
     const { connection, effects } = connectOrQueryDns(
-      state[pending.endpoint],
-      pending.endpoint === 'reader',
+      state[pendingOperation.endpoint],
+      pendingOperation.endpoint === 'reader',
       ctx,
       rules,
     );
     const next: DbClientState = {
       ...state,
-      [pending.endpoint]: connection,
-      pending: { ...pending, to: connection.to },
+      [pendingOperation.endpoint]: connection,
+      pendingOperation: { ...pendingOperation, targetId: connection.connectedNodeId },
     };
-    if (connection.to === null) return [next, ...effects];
+    if (connection.connectedNodeId === null) return [next, ...effects];
     const message: RdsMessage =
-      pending.operation === 'put'
+      pendingOperation.operation === 'put'
         ? {
             type: 'Write',
-            op: pending.op,
+            op: pendingOperation.operationId,
             transactionCount: 1,
             key: getRowKey(ctx.nodeId),
-            value: pending.op,
+            value: pendingOperation.operationId,
           }
-        : { type: 'Read', op: pending.op, key: getRowKey(ctx.nodeId) };
-    return [next, send(connection.to, message, pending.operation)];
+        : { type: 'Read', op: pendingOperation.operationId, key: getRowKey(ctx.nodeId) };
+    return [next, send(connection.connectedNodeId, message, pendingOperation.operation)];
   };
   const finishOperation = (state: DbClientState): DbClientState => ({
     ...state,
-    pending: null,
+    pendingOperation: null,
     operationCount: state.operationCount + 1,
   });
 
@@ -91,7 +91,7 @@ export function createDbClientProtocol(
         operationCount: 0,
         writer: NO_DB_CONNECTION,
         reader: NO_DB_CONNECTION,
-        pending: null,
+        pendingOperation: null,
       },
       scheduleNextOperation(ctx),
     ],
@@ -107,33 +107,33 @@ export function createDbClientProtocol(
             ctx,
           ),
         };
-        return updated.pending?.endpoint === endpoint && updated.pending.to === null
+        return updated.pendingOperation?.endpoint === endpoint && updated.pendingOperation.targetId === null
           ? sendPendingOperation(updated, ctx)
           : [updated];
       },
       Done(state, message, from, ctx): ClientStep {
-        if (state.pending?.op !== message.op) return [state];
-        const connection = markConnectionVerified(state[state.pending.endpoint], from);
+        if (state.pendingOperation?.operationId !== message.op) return [state];
+        const connection = markConnectionVerified(state[state.pendingOperation.endpoint], from);
         return [
-          { ...finishOperation(state), [state.pending.endpoint]: connection },
+          { ...finishOperation(state), [state.pendingOperation.endpoint]: connection },
           recordReturn(message.op, 'ok'),
           scheduleNextOperation(ctx),
         ];
       },
       Value(state, message, from, ctx): ClientStep {
-        if (state.pending?.op !== message.op) return [state];
-        const connection = markConnectionVerified(state[state.pending.endpoint], from);
+        if (state.pendingOperation?.operationId !== message.op) return [state];
+        const connection = markConnectionVerified(state[state.pendingOperation.endpoint], from);
         return [
-          { ...finishOperation(state), [state.pending.endpoint]: connection },
+          { ...finishOperation(state), [state.pendingOperation.endpoint]: connection },
           recordReturn(message.op, 'ok', message.value),
           scheduleNextOperation(ctx),
         ];
       },
       Refused(state, message, from, ctx): ClientStep {
-        if (state.pending?.op !== message.op) return [state];
-        const connection = markConnectionLost(state[state.pending.endpoint], from);
+        if (state.pendingOperation?.operationId !== message.op) return [state];
+        const connection = markConnectionLost(state[state.pendingOperation.endpoint], from);
         return [
-          { ...finishOperation(state), [state.pending.endpoint]: connection },
+          { ...finishOperation(state), [state.pendingOperation.endpoint]: connection },
           recordReturn(message.op, message.isInDoubt ? 'unknown' : 'fail'),
           scheduleNextOperation(ctx),
         ];
@@ -141,31 +141,37 @@ export function createDbClientProtocol(
     },
     onTimer: {
       next(state, ctx): ClientStep {
-        const op = ctx.nextId();
+        const operationId = ctx.nextId();
         const operation = state.operationCount % 2 === 0 ? 'put' : 'get';
         const endpoint = operation === 'get' && ctx.params.reads === 'reader' ? 'reader' : 'writer';
         const [sending, ...effects] = sendPendingOperation(
-          { ...state, pending: { op, operation, endpoint, to: null } },
+          { ...state, pendingOperation: { operationId, operation, endpoint, targetId: null } },
           ctx,
         );
         return [
           sending,
-          recordInvocation(op, operation, getRowKey(ctx.nodeId), operation === 'put' ? op : null),
+          recordInvocation(
+            operationId,
+            operation,
+            getRowKey(ctx.nodeId),
+            operation === 'put' ? operationId : null,
+          ),
           ...effects,
-          scheduleUncancelableTimer('giveUp', getCallerTimeoutMs(ctx.params) * US_PER_MS, op),
+          scheduleUncancelableTimer('giveUp', getCallerTimeoutMs(ctx.params) * US_PER_MS, operationId),
         ];
       },
       giveUp(state, ctx, op): ClientStep {
-        const { pending } = state;
-        if (!pending || pending.op !== op) return [state];
+        const { pendingOperation } = state;
+        if (!pendingOperation || pendingOperation.operationId !== op) return [state];
         const connection =
-          pending.to === null
-            ? state[pending.endpoint]
-            : markConnectionLost(state[pending.endpoint], pending.to);
-        const outcome = pending.operation === 'put' && pending.to !== null ? 'unknown' : 'fail';
+          pendingOperation.targetId === null
+            ? state[pendingOperation.endpoint]
+            : markConnectionLost(state[pendingOperation.endpoint], pendingOperation.targetId);
+        const outcome =
+          pendingOperation.operation === 'put' && pendingOperation.targetId !== null ? 'unknown' : 'fail';
         return [
-          { ...finishOperation(state), [pending.endpoint]: connection },
-          recordReturn(pending.op, outcome),
+          { ...finishOperation(state), [pendingOperation.endpoint]: connection },
+          recordReturn(pendingOperation.operationId, outcome),
           scheduleNextOperation(ctx),
         ];
       },

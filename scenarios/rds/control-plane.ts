@@ -42,15 +42,15 @@ export function createRdsControlPlaneProtocol(
       const disk = (saved as RdsControlPlaneDurableState | undefined) ?? {
         generation: 1,
         writer: 'db1',
-        view: 0,
-        inSync: listWriterCandidates(params),
+        viewNumber: 0,
+        inSyncReplicas: listWriterCandidates(params),
         phase: 'watching',
         endpoints: getInitialEndpoints(params),
       };
       const state: RdsControlPlaneState = {
         disk,
         logsByInstance: {},
-        live: getInitialEndpoints(params).readers,
+        liveNodeIds: getInitialEndpoints(params).readers,
         confirmedDnsVersion: saved ? 0 : 1,
         phaseStartUs: ctx.uptimeUs,
       };
@@ -71,12 +71,16 @@ export function createRdsControlPlaneProtocol(
         const { disk } = state;
         const params = ctx.params;
         if (message.generation < disk.generation) {
-          const { generation, writer, view, inSync } = disk;
+          const { generation, writer, viewNumber, inSyncReplicas } = disk;
           return params.mode === 'replica'
             ? [state]
             : [
                 state,
-                send(from, { type: 'Assign', generation, writer, view, inSync }, `writer is ${writer}`),
+                send(
+                  from,
+                  { type: 'Assign', generation, writer, view: viewNumber, inSync: inSyncReplicas },
+                  `writer is ${writer}`,
+                ),
               ];
         }
         if (message.generation !== disk.generation || from !== disk.writer || disk.phase === 'fencing')
@@ -85,7 +89,8 @@ export function createRdsControlPlaneProtocol(
           disk.phase === 'alarm' ? enterFailoverPhase(state, { phase: 'watching' }, ctx) : state;
         const updated = {
           ...alarmCleared,
-          live: message.live.length > 0 || disk.phase === 'watching' ? message.live : alarmCleared.live,
+          liveNodeIds:
+            message.live.length > 0 || disk.phase === 'watching' ? message.live : alarmCleared.liveNodeIds,
         };
         const readers = listReaderInstances(updated, disk.writer, params);
         const haveReadersChanged =
@@ -113,14 +118,19 @@ export function createRdsControlPlaneProtocol(
         const sendView = (current: RdsControlPlaneDurableState) =>
           send<RdsMessage>(
             from,
-            { type: 'View', generation: current.generation, view: current.view, inSync: current.inSync },
-            current.inSync.join('+'),
+            {
+              type: 'View',
+              generation: current.generation,
+              view: current.viewNumber,
+              inSync: current.inSyncReplicas,
+            },
+            current.inSyncReplicas.join('+'),
           );
-        if (message.view !== disk.view) return [state, saveToDisk(disk), sendView(disk)];
+        if (message.view !== disk.viewNumber) return [state, saveToDisk(disk), sendView(disk)];
         const next: RdsControlPlaneDurableState = {
           ...disk,
-          view: disk.view + 1,
-          inSync: message.isSynchronous ? listWriterCandidates(ctx.params) : [disk.writer],
+          viewNumber: disk.viewNumber + 1,
+          inSyncReplicas: message.isSynchronous ? listWriterCandidates(ctx.params) : [disk.writer],
         };
         return [{ ...state, disk: next }, saveToDisk(next), sendView(next)];
       },
@@ -141,19 +151,23 @@ export function createRdsControlPlaneProtocol(
           );
         if (from !== disk.writer || !isWriterActive) {
           if (disk.phase === 'fencing') return [state];
-          const { generation, writer, view, inSync } = disk;
+          const { generation, writer, viewNumber, inSyncReplicas } = disk;
           return [
             state,
             saveToDisk(disk),
-            send(from, { type: 'Assign', generation, writer, view, inSync }, `writer is ${writer}`),
+            send(
+              from,
+              { type: 'Assign', generation, writer, view: viewNumber, inSync: inSyncReplicas },
+              `writer is ${writer}`,
+            ),
           ];
         }
         const next: RdsControlPlaneDurableState = {
           ...disk,
-          view: disk.view + 1,
+          viewNumber: disk.viewNumber + 1,
           phase: 'watching',
         };
-        const { generation, writer, view, inSync } = next;
+        const { generation, writer, viewNumber: view, inSyncReplicas: inSync } = next;
         return [
           { ...state, disk: next },
           saveToDisk(next),
@@ -198,7 +212,7 @@ export function createRdsControlPlaneProtocol(
         const { disk } = state;
         if (message.generation !== disk.generation || from !== disk.writer || disk.phase !== 'promoting')
           return [state];
-        const withoutNewWriter = { ...state, live: state.live.filter((id) => id !== from) };
+        const withoutNewWriter = { ...state, liveNodeIds: state.liveNodeIds.filter((id) => id !== from) };
         const endpoints: RdsEndpoints = {
           version: disk.endpoints.version + 1,
           writer: rules.updatesDns ? from : disk.endpoints.writer,
@@ -259,7 +273,7 @@ export function createRdsControlPlaneProtocol(
         const { disk } = state;
         if (disk.phase !== 'alarm') return [state];
         const replica =
-          listReadReplicas(ctx.params).find((id) => state.live.includes(id)) ??
+          listReadReplicas(ctx.params).find((id) => state.liveNodeIds.includes(id)) ??
           listReadReplicas(ctx.params)[0];
         if (replica === undefined) return [state];
         return startWriterPromotion(

@@ -72,8 +72,8 @@ export function createDbInstanceProtocol(
           isReady: isInitialPrimary,
           disk: {
             generation: 1,
-            view: 0,
-            inSync: memberIds,
+            viewNumber: 0,
+            inSyncReplicas: memberIds,
             log: [],
             seenRequests: {},
             wasPrimary: isInitialPrimary,
@@ -179,7 +179,7 @@ export function createDbInstanceProtocol(
             {
               type: 'Ask',
               generation: advanced.disk.generation,
-              view: advanced.disk.view,
+              view: advanced.disk.viewNumber,
               isSynchronous: true,
             },
             'in sync',
@@ -187,14 +187,15 @@ export function createDbInstanceProtocol(
         ];
       },
       Lease(state, message, _from, ctx) {
-        const renewal = state.renewals.find((r) => r.renewalId === message.renewalId);
+        const renewal = state.leaseRenewals.find((r) => r.renewalId === message.renewalId);
         if (state.role !== 'primary' || message.generation !== state.disk.generation || !renewal)
           return [state];
-        const until = Math.max(state.leaseExpiresAtUs, renewal.at + ctx.params.lease * US_PER_MS);
+        const until = Math.max(state.leaseExpiresAtUs, renewal.sentAtUs + ctx.params.lease * US_PER_MS);
         return [{ ...state, leaseExpiresAtUs: until }, setTimer('lease', Math.max(0, until - ctx.uptimeUs))];
       },
       View(state, message, _from, ctx) {
-        if (message.generation !== state.disk.generation || message.view <= state.disk.view) return [state];
+        if (message.generation !== state.disk.generation || message.view <= state.disk.viewNumber)
+          return [state];
         const peer = listWriterCandidates(ctx.params).find((id) => id !== ctx.nodeId);
         const isSynchronous = peer !== undefined && message.inSync.includes(peer);
         const next = { ...adoptInSyncSet(state, message), isSynchronous };

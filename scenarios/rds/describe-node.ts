@@ -40,7 +40,12 @@ function describeInstance(state: DbInstanceState): NodeDescription {
 }
 
 const describeControlPlane = ({ disk }: RdsControlPlaneState): NodeDescription => ({
-  fields: { Phase: disk.phase, Writer: disk.writer, Generation: disk.generation, 'In sync': disk.inSync },
+  fields: {
+    Phase: disk.phase,
+    Writer: disk.writer,
+    Generation: disk.generation,
+    'In sync': disk.inSyncReplicas,
+  },
 });
 
 const describeDns = ({ record }: EndpointDnsState): NodeDescription => ({
@@ -60,19 +65,19 @@ export const describeNode = describeNodesByRole<RdsStates>({
   proxy: ({ writer, inFlight, waiting }) => ({
     fields: { Writer: writer, 'Requests in flight': inFlight.length, 'Requests waiting': waiting.length },
   }),
-  app: ({ connection, total }) => ({
+  app: ({ connection, transactionTotals }) => ({
     fields: {
-      'Connected to': connection.to,
-      Committed: total.committed,
-      Rejected: total.refused,
-      'Outcome unknown': total.unknown,
+      'Connected to': connection.connectedNodeId,
+      Committed: transactionTotals.committed,
+      Rejected: transactionTotals.refused,
+      'Outcome unknown': transactionTotals.unknown,
     },
   }),
-  client: ({ writer, reader, pending }) => ({
+  client: ({ writer, reader, pendingOperation }) => ({
     fields: {
-      Request: pending?.operation ?? null,
-      'Writer connection': writer.to,
-      'Reader connection': reader.to,
+      Request: pendingOperation?.operation ?? null,
+      'Writer connection': writer.connectedNodeId,
+      'Reader connection': reader.connectedNodeId,
     },
   }),
 });

@@ -16,16 +16,16 @@ export interface DbDriverConnection {
   readonly addresses: readonly string[];
   /** Until this uptime, the cached addresses may be used for a new connection. */
   readonly cacheExpiresAtUs: number;
-  readonly to: string | null;
+  readonly connectedNodeId: string | null;
   /** Whether a response has arrived over this connection. */
-  readonly isVerified: boolean;
+  readonly isRoleVerified: boolean;
 }
 
 export const NO_DB_CONNECTION: DbDriverConnection = {
   addresses: [],
   cacheExpiresAtUs: 0,
-  to: null,
-  isVerified: false,
+  connectedNodeId: null,
+  isRoleVerified: false,
 };
 
 /** Each mutant changes one of these rules. */
@@ -46,14 +46,17 @@ export function connectOrQueryDns(
   rules: DbDriverRules,
 ): { connection: DbDriverConnection; effects: RdsNodeEffects<never> } {
   if (ctx.params.proxy)
-    return { connection: { ...connection, to: RDS_PROXY_NODE, isVerified: true }, effects: [] };
-  if (connection.to !== null) return { connection, effects: [] };
+    return {
+      connection: { ...connection, connectedNodeId: RDS_PROXY_NODE, isRoleVerified: true },
+      effects: [],
+    };
+  if (connection.connectedNodeId !== null) return { connection, effects: [] };
   if (
     ctx.uptimeUs < connection.cacheExpiresAtUs ||
     (!rules.refreshesDns && connection.addresses.length > 0)
   ) {
-    const to = pickRoundRobin(connection.addresses, getNodeIndex(ctx.nodeId));
-    return { connection: { ...connection, to, isVerified: false }, effects: [] };
+    const connectedNodeId = pickRoundRobin(connection.addresses, getNodeIndex(ctx.nodeId));
+    return { connection: { ...connection, connectedNodeId, isRoleVerified: false }, effects: [] };
   }
   return {
     connection,
@@ -81,12 +84,16 @@ export function cacheDnsAnswer(
 }
 
 export const markConnectionLost = (connection: DbDriverConnection, to: string): DbDriverConnection =>
-  connection.to === to ? { ...connection, to: null, isVerified: false } : connection;
+  connection.connectedNodeId === to
+    ? { ...connection, connectedNodeId: null, isRoleVerified: false }
+    : connection;
 export const markConnectionVerified = (
   connection: DbDriverConnection,
   responder: string,
 ): DbDriverConnection =>
-  connection.to === responder && !connection.isVerified ? { ...connection, isVerified: true } : connection;
+  connection.connectedNodeId === responder && !connection.isRoleVerified
+    ? { ...connection, isRoleVerified: true }
+    : connection;
 
 /** Only the last node of a role uses `clientTtl` instead of the DNS record's TTL. */
 export const isLastNodeOfRole = (ctx: RdsNodeContext, role: string): boolean =>

@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /** Structured data that the control plane, the instances, and their callers attach to trace events. */
-type EventData =
+type RdsEventData =
   /** A primary started accepting writes. */
   | { readonly eventType: 'accept writes' }
   /** A primary fenced itself because RDS did not renew its lease. */
@@ -19,4 +19,4 @@ type EventData =
   /** An application server sent a group of `count` commits. */
   | { readonly eventType: 'send commits'; readonly count: number };
 
-export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();
+export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<RdsEventData>();

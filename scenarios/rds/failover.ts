@@ -28,9 +28,9 @@ import {
 export interface RdsControlPlaneDurableState {
   readonly generation: number;
   readonly writer: string;
-  readonly view: number;
+  readonly viewNumber: number;
   /** With mode=instance, the instances that hold every acknowledged commit. */
-  readonly inSync: readonly string[];
+  readonly inSyncReplicas: readonly string[];
   readonly phase: 'watching' | 'fencing' | 'promoting' | 'alarm';
   readonly endpoints: RdsEndpoints;
 }
@@ -39,7 +39,7 @@ export interface RdsControlPlaneState {
   readonly disk: RdsControlPlaneDurableState;
   /** With mode=cluster, the logs that the instances have reported during fencing. */
   readonly logsByInstance: Readonly<Record<string, WriteAheadLog>>;
-  readonly live: readonly string[];
+  readonly liveNodeIds: readonly string[];
   /** The version of the endpoints that DNS has confirmed. */
   readonly confirmedDnsVersion: number;
   readonly phaseStartUs: number;
@@ -84,7 +84,7 @@ export function listReaderInstances(
     params.mode === 'instance'
       ? listReadReplicas(params)
       : [...listWriterCandidates(params), ...listReadReplicas(params)];
-  const live = candidates.filter((id) => id !== writer && state.live.includes(id));
+  const live = candidates.filter((id) => id !== writer && state.liveNodeIds.includes(id));
   return live.length > 0 ? live : [writer];
 }
 
@@ -96,7 +96,7 @@ export const sendDnsUpdate = (endpoints: RdsEndpoints): RdsControlPlaneEffects =
 export const sendPromotionRequest = (disk: RdsControlPlaneDurableState): RdsControlPlaneEffects => [
   send(
     disk.writer,
-    { type: 'Promote', generation: disk.generation, view: disk.view, inSync: disk.inSync },
+    { type: 'Promote', generation: disk.generation, view: disk.viewNumber, inSync: disk.inSyncReplicas },
     `generation ${disk.generation}`,
   ),
   setTimer('retry', CONTROL_PLANE_RETRY_DELAY_US),
@@ -124,7 +124,13 @@ export function startWriterPromotion(
 ): RdsControlPlaneHandlerResult {
   const next = enterFailoverPhase(
     state,
-    { generation, writer, phase: 'promoting', inSync: [writer], view: state.disk.view + 1 },
+    {
+      generation,
+      writer,
+      phase: 'promoting',
+      inSyncReplicas: [writer],
+      viewNumber: state.disk.viewNumber + 1,
+    },
     ctx,
   );
   return [
@@ -149,7 +155,7 @@ export function startFailover(
   switch (params.mode) {
     case 'instance': {
       const standby = getElementOrThrow(others, 0);
-      if (rules.requiresInSyncStandby && !state.disk.inSync.includes(standby))
+      if (rules.requiresInSyncStandby && !state.disk.inSyncReplicas.includes(standby))
         return [
           state,
           setStateLabel('waiting', writer),

@@ -8,12 +8,12 @@ import { listAuroraStorageNodes, type RdsParams } from './params.ts';
 const getMetric = (run: SimulationRun<RdsParams>, name: string) => run.metrics[name] ?? 0;
 
 export interface CommitOutage {
-  readonly app: string;
-  readonly from: number;
-  readonly to: number;
+  readonly appServerId: string;
+  readonly startUs: number;
+  readonly endUs: number;
 }
 
-const getDurationUs = ({ from, to }: Pick<CommitOutage, 'from' | 'to'>) => to - from;
+const getDurationUs = ({ startUs, endUs }: Pick<CommitOutage, 'startUs' | 'endUs'>) => endUs - startUs;
 
 /** Returns every interval between two acknowledged commits of an application server, longest first. */
 function listCommitGaps(run: SimulationRun<RdsParams>): CommitOutage[] {
@@ -24,20 +24,21 @@ function listCommitGaps(run: SimulationRun<RdsParams>): CommitOutage[] {
     if (event.kind === 'send' && event.type === 'Done' && event.to.startsWith('app'))
       acksInFlight.set(event.id, event.to);
     else if (event.kind === 'deliver') {
-      const app = acksInFlight.get(event.id);
-      if (app === undefined) continue;
-      gaps.push({ app, from: lastCommitUs.get(app) ?? event.at, to: event.at });
-      lastCommitUs.set(app, event.at);
+      const appServerId = acksInFlight.get(event.id);
+      if (appServerId === undefined) continue;
+      gaps.push({ appServerId, startUs: lastCommitUs.get(appServerId) ?? event.at, endUs: event.at });
+      lastCommitUs.set(appServerId, event.at);
     }
   }
-  for (const [app, from] of lastCommitUs) gaps.push({ app, from, to: run.durationUs });
+  for (const [appServerId, startUs] of lastCommitUs)
+    gaps.push({ appServerId, startUs, endUs: run.durationUs });
   return gaps.sort((a, b) => getDurationUs(b) - getDurationUs(a));
 }
 
 /** Returns each application server's longest interval without an acknowledged commit, longest first. */
 export function listLongestOutagePerApp(run: SimulationRun<RdsParams>): CommitOutage[] {
   const worst = new Map<string, CommitOutage>();
-  for (const gap of listCommitGaps(run)) if (!worst.has(gap.app)) worst.set(gap.app, gap);
+  for (const gap of listCommitGaps(run)) if (!worst.has(gap.appServerId)) worst.set(gap.appServerId, gap);
   return [...worst.values()];
 }
 
@@ -63,16 +64,16 @@ function findWorstStorageFailure(run: SimulationRun<RdsParams>) {
 /** Finds the first period in which two instances were both acting as the primary. */
 function findTwoPrimariesPeriod(run: SimulationRun<RdsParams>) {
   const primaries = new Set<string>();
-  let from: number | undefined;
+  let startUs: number | undefined;
   for (const event of run.events) {
     if (event.kind === 'state' && event.state.startsWith('primary')) primaries.add(event.node);
     else if (event.kind === 'state') primaries.delete(event.node);
     else if (event.kind === 'fault' && event.fault === 'crash')
       for (const node of event.nodes) primaries.delete(node);
-    if (primaries.size > 1) from ??= event.at;
-    else if (from !== undefined) return { from, to: event.at };
+    if (primaries.size > 1) startUs ??= event.at;
+    else if (startUs !== undefined) return { startUs, endUs: event.at };
   }
-  return from === undefined ? undefined : { from, to: run.durationUs };
+  return startUs === undefined ? undefined : { startUs, endUs: run.durationUs };
 }
 
 const hasSplitBrain = (run: SimulationRun<RdsParams>) =>
@@ -123,14 +124,14 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams>): string {
   if (params.proxy && getMetric(run, 'failovers') > 0)
     return `${formatUsAsSeconds(getDurationUs(worst), 0)} outage with RDS Proxy: ${formatCountWithNoun(getMetric(run, 'refused'), 'commit')} rejected, ${getMetric(run, 'unknown')} in doubt`;
   if (outages.length > 1 && getDurationUs(worst) > getDurationUs(best) + 15e6)
-    return `Cached DNS: ${best.app} recovers in ${formatUsAsSeconds(getDurationUs(best), 0)}, ${worst.app} in ${formatUsAsSeconds(getDurationUs(worst), 0)}`;
+    return `Cached DNS: ${best.appServerId} recovers in ${formatUsAsSeconds(getDurationUs(best), 0)}, ${worst.appServerId} in ${formatUsAsSeconds(getDurationUs(worst), 0)}`;
   const { downCount, remaining } = findWorstStorageFailure(run);
   if (downCount > 0)
     return downCount > MAX_TOLERATED_STORAGE_FAILURES
       ? `Writes stop with ${remaining} of six replicas up, but no data is lost`
       : `Writes continue with ${remaining} of six replicas up`;
   // If the run ends without a writer, the measured outage is only a lower bound.
-  if (worst.to === run.durationUs && getDurationUs(worst) > 4 * params.tick * 1000)
+  if (worst.endUs === run.durationUs && getDurationUs(worst) > 4 * params.tick * 1000)
     return `Writes are still down after ${formatUsAsSeconds(getDurationUs(worst), 0)}, with no data loss`;
   if (getDurationUs(worst) > 4 * params.tick * 1000)
     return `Writes are down for ${formatUsAsSeconds(getDurationUs(worst), 0)}, with no data loss`;
@@ -156,7 +157,12 @@ export function findRdsHighlightSpan(run: SimulationRun<RdsParams>) {
 function findDataLossSpan(run: SimulationRun<RdsParams>) {
   if (getMetric(run, 'lost_commits') === 0) return undefined;
   const period = hasSplitBrain(run) && findTwoPrimariesPeriod(run);
-  if (period) return { ...period, label: `two primaries for ${formatUsAsSeconds(getDurationUs(period), 0)}` };
+  if (period)
+    return {
+      from: period.startUs,
+      to: period.endUs,
+      label: `two primaries for ${formatUsAsSeconds(getDurationUs(period), 0)}`,
+    };
   const [crash] = getFaultEvents(run, 'crash');
   const lagSeconds = crash ? getReplicaLagAt(run, crash.at) : 0;
   if (!crash || lagSeconds < 1) return undefined;
@@ -180,13 +186,15 @@ function findSelfFencingSpan(run: SimulationRun<RdsParams>) {
 function findOutageSpan(run: SimulationRun<RdsParams>) {
   const { at, downCount, remaining } = findWorstStorageFailure(run);
   const hasLostQuorum = downCount > MAX_TOLERATED_STORAGE_FAILURES;
-  const outage = listCommitGaps(run).find(({ from, to }) => !hasLostQuorum || (from <= at && at < to));
+  const outage = listCommitGaps(run).find(
+    ({ startUs, endUs }) => !hasLostQuorum || (startUs <= at && at < endUs),
+  );
   if (!outage || getDurationUs(outage) < 3 * run.params.tick * 1000) return undefined;
   const cause = hasLostQuorum ? ` with ${remaining} of six replicas up` : '';
-  const app = run.params.apps > 1 ? ` (${outage.app})` : '';
+  const app = run.params.apps > 1 ? ` (${outage.appServerId})` : '';
   return {
-    from: outage.from,
-    to: outage.to,
+    from: outage.startUs,
+    to: outage.endUs,
     label: `${formatUsAsSeconds(getDurationUs(outage), 0)} write outage${cause}${app}`,
   };
 }

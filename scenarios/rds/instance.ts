@@ -12,9 +12,9 @@ import type { RdsNodeContext, RdsNodeEffects, RdsNodeStep } from './protocol.ts'
 /** The state that survives a crash. With mode=aurora, the log is stored on the storage nodes instead. */
 export interface DbInstanceDurableState {
   readonly generation: number;
-  readonly view: number;
+  readonly viewNumber: number;
   /** With mode=instance, the instances that hold every acknowledged commit. */
-  readonly inSync: readonly string[];
+  readonly inSyncReplicas: readonly string[];
   readonly log: WriteAheadLog;
   /**
    * Recent request ids. They stand in for a TCP connection's deduplication, so that a duplicate of a rejected
@@ -59,14 +59,18 @@ export interface DbInstanceState {
   /** The uptime at which each replica was last heard from. `lastSentUs` is when it was last sent to. */
   readonly lastHeardUs: Readonly<Record<string, number>>;
   readonly lastSentUs: Readonly<Record<string, number>>;
-  readonly pending: readonly { readonly op: number; readonly from: string; readonly lsn: number }[];
+  readonly pendingCommits: readonly {
+    readonly operationId: number;
+    readonly clientId: string;
+    readonly lsn: number;
+  }[];
   readonly leaseExpiresAtUs: number;
-  readonly renewals: readonly { readonly renewalId: number; readonly at: number }[];
+  readonly leaseRenewals: readonly { readonly renewalId: number; readonly sentAtUs: number }[];
   readonly lastProgressUs: number;
   readonly isRecovered: boolean;
   readonly logsByStorageNode: Readonly<Record<string, WriteAheadLog>>;
   /** The last read served and the role in which it was served. Only the property checks use it. */
-  readonly lastRead: { readonly roleName: string; readonly op: number } | null;
+  readonly lastRead: { readonly roleName: string; readonly operationId: number } | null;
 }
 
 export type DbInstanceTimer =
@@ -146,9 +150,9 @@ export const INITIAL_DB_VOLATILE_STATE = {
   lagSeconds: 0,
   lastHeardUs: {},
   lastSentUs: {},
-  pending: [],
+  pendingCommits: [],
   leaseExpiresAtUs: 0,
-  renewals: [],
+  leaseRenewals: [],
   lastProgressUs: 0,
   isRecovered: false,
   logsByStorageNode: {},

@@ -6,7 +6,7 @@ import type { RdsMessage, WalRecord } from './protocol.ts';
  * that created it.
  */
 export type WriteAheadLog = readonly WalRecord[];
-type ShipMessage = Extract<RdsMessage, { type: 'Ship' }>;
+type LogShippingMessage = Extract<RdsMessage, { type: 'Ship' }>;
 
 export const getLastLogGeneration = (log: WriteAheadLog): number => log.at(-1)?.generation ?? 0;
 
@@ -27,13 +27,13 @@ export interface LogReplicationRules {
   /** Whether records that do not directly follow the local log are rejected. */
   readonly rejectsGaps: boolean;
   /** If this is false, every seventh record is dropped, as if an operator had skipped a replication error. */
-  readonly keepsEveryRecord: boolean;
+  readonly neverSkipsLogRecords: boolean;
   /** Whether messages from an older generation are rejected. */
   readonly rejectsOldGenerations: boolean;
 }
 export const DEFAULT_LOG_REPLICATION_RULES: LogReplicationRules = {
   rejectsGaps: true,
-  keepsEveryRecord: true,
+  neverSkipsLogRecords: true,
   rejectsOldGenerations: true,
 };
 
@@ -45,7 +45,7 @@ export const DEFAULT_LOG_REPLICATION_RULES: LogReplicationRules = {
  */
 export function mergeShippedRecords(
   log: WriteAheadLog,
-  ship: ShipMessage,
+  ship: LogShippingMessage,
   rules: LogReplicationRules,
 ): { log: WriteAheadLog; lsn: number; isAccepted: boolean } {
   const { prevLsn, prevGeneration } = ship;
@@ -58,7 +58,7 @@ export function mergeShippedRecords(
       return { log, lsn: start, isAccepted: false };
     }
   }
-  const records = rules.keepsEveryRecord ? ship.records : ship.records.filter((r) => r.lsn % 7 !== 0);
+  const records = rules.neverSkipsLogRecords ? ship.records : ship.records.filter((r) => r.lsn % 7 !== 0);
   const end = prevLsn + ship.records.length;
   const conflictIndex = records.findIndex(
     (r) => r.lsn <= log.length && log[r.lsn - 1]?.generation !== r.generation,

@@ -76,15 +76,16 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<R
     eventKinds: ['sample', 'invoke', 'return'],
     changed({ role, node, before, after }, world) {
       if (role === 'app' && after) {
-        totals.set(node, after.total);
-        for (const { op } of after.inFlight) if (!sentAtUs.has(op)) sentAtUs.set(op, world.now);
-        if (before && after.total.committed > before.total.committed)
-          for (const { op } of before.inFlight)
-            if (!after.inFlight.some((o) => o.op === op)) {
-              totalLatencyUs += world.now - getOrThrow(sentAtUs, op);
+        totals.set(node, after.transactionTotals);
+        for (const { operationId } of after.inFlight)
+          if (!sentAtUs.has(operationId)) sentAtUs.set(operationId, world.now);
+        if (before && after.transactionTotals.committed > before.transactionTotals.committed)
+          for (const { operationId } of before.inFlight)
+            if (!after.inFlight.some((o) => o.operationId === operationId)) {
+              totalLatencyUs += world.now - getOrThrow(sentAtUs, operationId);
               acknowledgedGroups++;
             }
-        if (!before || after.total.committed > before.total.committed) {
+        if (!before || after.transactionTotals.committed > before.transactionTotals.committed) {
           const gap = world.now - (lastCommitUs.get(node) ?? world.now);
           longestOutageUs.set(node, Math.max(longestOutageUs.get(node) ?? 0, gap));
           lastCommitUs.set(node, world.now);

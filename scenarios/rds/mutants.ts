@@ -58,7 +58,7 @@ export const mutants: Readonly<Record<string, Mutant<typeof rdsParams>>> = {
   'skips-a-record': {
     description: 'a replica skips a log record that it could not apply',
     breaks: 'logs are ordered and gap-free',
-    roles: mutateInstances({ keepsEveryRecord: false }),
+    roles: mutateInstances({ neverSkipsLogRecords: false }),
     preset: 'replica-lag',
   },
   'skips-log-replay': {

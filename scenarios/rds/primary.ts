@@ -93,15 +93,20 @@ export function acknowledgeDurableWrites(
   const durableLsn = Math.min(getDurableLsn(state, ctx, rules), state.disk.log.length);
   if (state.role !== 'primary' || durableLsn < state.barrierLsn || durableLsn <= state.committedLsn)
     return [state];
-  const committedWrites = state.pending.filter((w) => w.lsn <= durableLsn);
+  const committedWrites = state.pendingCommits.filter((w) => w.lsn <= durableLsn);
   const next: DbInstanceState = {
     ...state,
     committedLsn: durableLsn,
     isReady: true,
-    pending: committedWrites.length > 0 ? state.pending.filter((w) => w.lsn > durableLsn) : state.pending,
+    pendingCommits:
+      committedWrites.length > 0
+        ? state.pendingCommits.filter((w) => w.lsn > durableLsn)
+        : state.pendingCommits,
     lastProgressUs: ctx.uptimeUs,
   };
-  const responses = committedWrites.map((w) => send<RdsMessage>(w.from, { type: 'Done', op: w.op }));
+  const responses = committedWrites.map((w) =>
+    send<RdsMessage>(w.clientId, { type: 'Done', op: w.operationId }),
+  );
   const openingEffects: DbInstanceEffects = state.isReady
     ? []
     : [
@@ -210,7 +215,7 @@ function writeLogRecord(
 export function appendClientWriteToWal(
   state: DbInstanceState,
   message: Extract<RdsMessage, { type: 'Write' }>,
-  from: string,
+  clientId: string,
   ctx: RdsNodeContext,
 ): DbInstanceHandlerResult {
   const [next, ...effects] = writeLogRecord(
@@ -219,7 +224,13 @@ export function appendClientWriteToWal(
     ctx,
   );
   return [
-    { ...next, pending: [...next.pending, { op: message.op, from, lsn: next.disk.log.length }] },
+    {
+      ...next,
+      pendingCommits: [
+        ...next.pendingCommits,
+        { operationId: message.op, clientId, lsn: next.disk.log.length },
+      ],
+    },
     ...effects,
   ];
 }
@@ -247,16 +258,16 @@ export function becomePrimary(
       flushedLsn: lastLsn,
       committedLsn: 0,
       barrierLsn: lastLsn + 1,
-      isSynchronous: params.mode === 'instance' && state.disk.inSync.includes(peer),
+      isSynchronous: params.mode === 'instance' && state.disk.inSyncReplicas.includes(peer),
       sentLsn: initialSentLsn,
       ackedLsn: {},
       sendCreditByReplica: {},
       // Every target is assumed to be alive until it fails to respond.
       lastHeardUs: Object.fromEntries(Object.keys(initialSentLsn).map((id) => [id, ctx.uptimeUs])),
       lastSentUs: {},
-      pending: [],
+      pendingCommits: [],
       leaseExpiresAtUs: 0,
-      renewals: [{ renewalId: ctx.uptimeUs, at: ctx.uptimeUs }],
+      leaseRenewals: [{ renewalId: ctx.uptimeUs, sentAtUs: ctx.uptimeUs }],
       lastProgressUs: ctx.uptimeUs,
     },
     { op: 0, transactionCount: 0, key: '', value: 0 },
@@ -292,7 +303,7 @@ export function stepDownAsPrimary(
     ...state,
     role: to,
     isReady: false,
-    pending: [],
+    pendingCommits: [],
     appliedLsn: state.disk.log.length,
   };
   return [
@@ -304,8 +315,8 @@ export function stepDownAsPrimary(
     hasSeenNewerPrimary
       ? addTraceNote('learns of a newer primary and stops serving')
       : logEvent('fences itself because its lease from RDS has expired', { eventType: 'fence' }),
-    ...state.pending.map((w) =>
-      send<RdsMessage>(w.from, { type: 'Refused', op: w.op, isInDoubt: true }, 'unsure'),
+    ...state.pendingCommits.map((w) =>
+      send<RdsMessage>(w.clientId, { type: 'Refused', op: w.operationId, isInDoubt: true }, 'unsure'),
     ),
     ...(to === 'fenced' ? [setTimer<DbInstanceTimer>('hello', ctx.params.heartbeat * US_PER_MS)] : []),
   ];
@@ -337,7 +348,7 @@ export function resendWalAndUpdateSyncStatus(
     ctx,
     true,
   );
-  const { generation, view } = state.disk;
+  const { generation, viewNumber } = state.disk;
   const isStuck =
     params.mode === 'instance' &&
     state.isSynchronous &&
@@ -349,13 +360,13 @@ export function resendWalAndUpdateSyncStatus(
     state.isSynchronous &&
     !isStuck &&
     state.isReady &&
-    !state.disk.inSync.includes(peer);
+    !state.disk.inSyncReplicas.includes(peer);
   const syncRequests: DbInstanceEffects =
     isStuck || needsInSyncReport
       ? [
           send(
             RDS_CONTROL_PLANE_NODE,
-            { type: 'Ask', generation, view, isSynchronous: !isStuck },
+            { type: 'Ask', generation, view: viewNumber, isSynchronous: !isStuck },
             isStuck ? 'alone?' : 'in sync',
           ),
         ]
@@ -384,12 +395,12 @@ export function sendWriterLeaseHeartbeat(
   ctx: RdsNodeContext,
 ): DbInstanceHandlerResult {
   if (state.role !== 'primary') return [state];
-  const renewalId = (state.renewals.at(-1)?.renewalId ?? 0) + 1;
+  const renewalId = (state.leaseRenewals.at(-1)?.renewalId ?? 0) + 1;
   const live = listReplicationTargets(ctx, 'instances').filter(
     (id) => ctx.uptimeUs - (state.lastHeardUs[id] ?? -1e9) < 7000 * US_PER_MS,
   );
   return [
-    { ...state, renewals: [...state.renewals.slice(-2), { renewalId, at: ctx.uptimeUs }] },
+    { ...state, leaseRenewals: [...state.leaseRenewals.slice(-2), { renewalId, sentAtUs: ctx.uptimeUs }] },
     send(RDS_CONTROL_PLANE_NODE, {
       type: 'Renew',
       generation: state.disk.generation,

@@ -168,7 +168,11 @@ const callersRecover: CorrectnessProperty<RdsParams, RdsStates> = {
       },
       eventKinds: ['fault'],
       changed({ role, node, before, after }, world) {
-        if (role === 'app' && after && (!before || after.total.committed > before.total.committed))
+        if (
+          role === 'app' &&
+          after &&
+          (!before || after.transactionTotals.committed > before.transactionTotals.committed)
+        )
           lastCommitUs.set(node, world.now);
         if (role === 'db' && isServingPrimary(after) && !isServingPrimary(before)) openedAtUs = world.now;
         return undefined;
@@ -217,7 +221,7 @@ function canPromoteSafely(world: LiveSimulationState<RdsStates>, params: RdsPara
   const countUp = (ids: readonly string[]) => ids.filter((id) => world.isUp(id)).length;
   switch (params.mode) {
     case 'instance':
-      return countUp(rds.disk.inSync) > 0;
+      return countUp(rds.disk.inSyncReplicas) > 0;
     case 'cluster':
       return countUp(listWriterCandidates(params)) >= 2;
     case 'replica':
@@ -286,7 +290,9 @@ const commitInDoubt: CorrectnessProperty<RdsParams, RdsStates> = {
   description: 'A client never learns whether its commit succeeded.',
   monitor: () => ({
     changed: ({ role, node, after }) =>
-      role === 'app' && after && after.total.unknown > 0 ? `${node} has a commit in doubt` : undefined,
+      role === 'app' && after && after.transactionTotals.unknown > 0
+        ? `${node} has a commit in doubt`
+        : undefined,
   }),
 };
 
@@ -316,6 +322,6 @@ export function canRdsChecksSkipChange({ role, before, after }: StateChange<RdsS
       before.lastRead === after.lastRead
     );
   if (role === 'app' && before && after)
-    return before.total === after.total && before.inFlight === after.inFlight;
+    return before.transactionTotals === after.transactionTotals && before.inFlight === after.inFlight;
   return role !== 'store';
 }

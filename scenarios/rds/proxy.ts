@@ -29,8 +29,8 @@ interface RdsProxyState {
 
 interface ProxiedRequest {
   readonly requestId: number;
-  readonly from: string;
-  readonly to: string;
+  readonly clientId: string;
+  readonly instanceId: string;
   readonly message: Extract<RdsMessage, { type: 'Write' | 'Read' }>;
 }
 
@@ -41,7 +41,7 @@ type ProxyStep = RdsNodeStep<RdsProxyState, RdsProxyTimer>;
 
 const forwardRequest = (request: ProxiedRequest, ctx: RdsNodeContext): RdsNodeEffects<RdsProxyTimer> => [
   send<RdsMessage>(
-    request.to,
+    request.instanceId,
     { ...request.message, op: request.requestId },
     request.message.type === 'Write'
       ? formatCountWithNoun(request.message.transactionCount, 'commit')
@@ -93,7 +93,7 @@ export const rdsProxyProtocol: Protocol<
       if (!request) return [state];
       return [
         { ...state, inFlight: state.inFlight.filter((o) => o !== request) },
-        send(request.from, { type: 'Done', op: request.message.op }),
+        send(request.clientId, { type: 'Done', op: request.message.op }),
       ];
     },
     Value(state, message): ProxyStep {
@@ -101,7 +101,7 @@ export const rdsProxyProtocol: Protocol<
       if (!request) return [state];
       return [
         { ...state, inFlight: state.inFlight.filter((o) => o !== request) },
-        send(request.from, { ...message, op: request.message.op }),
+        send(request.clientId, { ...message, op: request.message.op }),
       ];
     },
     Refused(state, message, from, ctx): ProxyStep {
@@ -112,7 +112,7 @@ export const rdsProxyProtocol: Protocol<
         const [next, ...effects] = handleWriterLost(rest, from, ctx);
         return [
           next,
-          send<RdsMessage>(request.from, { type: 'Refused', op: request.message.op, isInDoubt: true }),
+          send<RdsMessage>(request.clientId, { type: 'Refused', op: request.message.op, isInDoubt: true }),
           ...effects,
         ];
       }
@@ -120,7 +120,11 @@ export const rdsProxyProtocol: Protocol<
     },
     Role(state, message, from, ctx): ProxyStep {
       if (!message.isWritable || state.writer !== null) return [state];
-      const forwarded = state.waiting.map((request) => ({ ...request, requestId: ctx.nextId(), to: from }));
+      const forwarded = state.waiting.map((request) => ({
+        ...request,
+        requestId: ctx.nextId(),
+        instanceId: from,
+      }));
       return [
         { ...state, writer: from, waiting: [], inFlight: [...state.inFlight, ...forwarded] },
         setStateLabel('connected', from),
@@ -142,13 +146,13 @@ export const rdsProxyProtocol: Protocol<
       if (!request) return [state];
       const [next, ...effects] = handleWriterLost(
         { ...state, inFlight: state.inFlight.filter((o) => o !== request) },
-        request.to,
+        request.instanceId,
         ctx,
       );
       return [
         next,
         send<RdsMessage>(
-          request.from,
+          request.clientId,
           { type: 'Refused', op: request.message.op, isInDoubt: true },
           'in doubt',
         ),
@@ -160,7 +164,7 @@ export const rdsProxyProtocol: Protocol<
       if (!request) return [state];
       return [
         { ...state, waiting: state.waiting.filter((w) => w !== request) },
-        send(request.from, { type: 'Refused', op: request.message.op, isInDoubt: false }, 'timed out'),
+        send(request.clientId, { type: 'Refused', op: request.message.op, isInDoubt: false }, 'timed out'),
       ];
     },
   },
@@ -169,12 +173,19 @@ export const rdsProxyProtocol: Protocol<
 function handleRequest(
   state: RdsProxyState,
   message: ProxiedRequest['message'],
-  from: string,
+  clientId: string,
   ctx: RdsNodeContext,
 ): ProxyStep {
-  const request: ProxiedRequest = { requestId: ctx.nextId(), from, to: state.writer ?? '', message };
+  const request: ProxiedRequest = {
+    requestId: ctx.nextId(),
+    clientId,
+    instanceId: state.writer ?? '',
+    message,
+  };
   // Ignore network duplicates of a request that is already queued or in flight.
-  if ([...state.inFlight, ...state.waiting].some((o) => o.from === from && o.message.op === message.op))
+  if (
+    [...state.inFlight, ...state.waiting].some((o) => o.clientId === clientId && o.message.op === message.op)
+  )
     return [state];
   if (state.writer === null)
     return [

@@ -33,8 +33,8 @@ export const adoptInSyncSet = (
   state: DbInstanceState,
   message: { view: number; inSync: readonly string[] },
 ): DbInstanceState =>
-  message.view > state.disk.view
-    ? { ...state, disk: { ...state.disk, view: message.view, inSync: message.inSync } }
+  message.view > state.disk.viewNumber
+    ? { ...state, disk: { ...state.disk, viewNumber: message.view, inSyncReplicas: message.inSync } }
     : state;
 
 /** Schedules the next log record. Readers and read replicas apply transactions one at a time. */
@@ -133,7 +133,7 @@ export function serveOrRefuseRowRead(
     state.role === 'primary' ? applied : roleName === 'standby' ? state.disk.log.length : state.appliedLsn;
   const found = readRowAt(state.disk.log, until, message.key);
   return [
-    { ...state, lastRead: { roleName, op: message.op } },
+    { ...state, lastRead: { roleName, operationId: message.op } },
     send(from, { type: 'Value', op: message.op, ...found }, `LSN ${found.lsn}`),
   ];
 }

@@ -26,24 +26,27 @@ export const describeNode = describeNodesByRole<
   front: ({ cache, pending }) => ({
     fields: { Cache: listObjects(cache), 'Requests in progress': pending.length },
   }),
-  index: ({ objects, pending }) => ({
-    fields: { Objects: listObjects(objects), 'Pending writes': pending.length },
+  index: ({ objects, writesAwaitingWitness }) => ({
+    fields: { Objects: listObjects(objects), 'Pending writes': writesAwaitingWitness.length },
   }),
   witness: describeWitness,
   barrier: describeWitness,
-  client: ({ op }) => ({ fields: { Request: op?.f ?? null } }),
-  writer: ({ finishedUpdates, refusals }) => ({
+  client: ({ activeOperation }) => ({ fields: { Request: activeOperation?.f ?? null } }),
+  writer: ({ finishedUpdates, refusalCountByStatus }) => ({
     fields: {
       'Updates finished': finishedUpdates,
-      '412 Precondition Failed': refusals[412],
-      '409 Conflict': refusals[409],
+      '412 Precondition Failed': refusalCountByStatus[412],
+      '409 Conflict': refusalCountByStatus[409],
     },
   }),
-  site: ({ current, queue }) => ({
-    fields: { Objects: listAssignments(current, ({ value }) => value), 'Pending replication': queue.length },
+  site: ({ currentVersionByKey, replicationQueue }) => ({
+    fields: {
+      Objects: listAssignments(currentVersionByKey, ({ value }) => value),
+      'Pending replication': replicationQueue.length,
+    },
   }),
-  visitor: ({ region, op }) => ({
-    fields: { Region: region, Request: op?.f ?? null },
+  visitor: ({ region, activeOperation }) => ({
+    fields: { Region: region, Request: activeOperation?.f ?? null },
   }),
   bucket: ({ load }) => ({
     fields: {
@@ -53,16 +56,16 @@ export const describeNode = describeNodesByRole<
       'Waiting to retry': load.pendingRetries,
     },
   }),
-  uploader: ({ phase, upload, storedParts }) => ({
-    fields: { Phase: phase, 'Upload ID': upload, 'Parts storedParts': storedParts.length },
+  uploader: ({ phase, uploadId, storedParts }) => ({
+    fields: { Phase: phase, 'Upload ID': uploadId, 'Parts storedParts': storedParts.length },
   }),
-  vault: ({ uploads, objects, aborted }) => ({
+  vault: ({ uploads, partsByObjectKey, abortedUploadCount }) => ({
     fields: {
       'Incomplete uploads': uploads.map(
         ({ key, parts }) => `${key} (${formatCountWithNoun(parts.length, 'part')})`,
       ),
-      Objects: Object.keys(objects),
-      'Aborted uploads': aborted,
+      Objects: Object.keys(partsByObjectKey),
+      'Aborted uploads': abortedUploadCount,
     },
   }),
 });

@@ -15,11 +15,11 @@ import { formatRoundedDuration, S3_EMPTY_LISTING, S3_GET_NOT_FOUND, S3_OBJECT_KE
  * write of null. Keys are checked independently because S3 makes no guarantees across keys.
  */
 export interface S3KeyOperation {
-  readonly op: HistoryOperation;
+  readonly historyOperation: HistoryOperation;
   /** The ID of the client operation that this access belongs to. A LIST has one access per key. */
   readonly clientOpId: number;
   /** The client's operation: get, head, list, put, delete or append. */
-  readonly f: string;
+  readonly operationName: string;
 }
 
 /**
@@ -28,7 +28,7 @@ export interface S3KeyOperation {
  * @throws Error if the access is a write that is still pending. Reads are recorded only once they return.
  */
 export const getReturnTimeUs = (access: S3KeyOperation): number =>
-  requireDefined(access.op.return, 'the return time of a completed access');
+  requireDefined(access.historyOperation.return, 'the return time of a completed access');
 
 export class S3KeyOperationRecorder {
   readonly #pendingCalls = new Map<number, TraceEventOfKind<'invoke'>>();
@@ -68,7 +68,11 @@ export class S3KeyOperationRecorder {
   ): S3KeyOperation {
     const f = call.f === 'append' ? 'append' : isWrite(call.f) ? 'put' : 'get';
     const op = { process: call.process, f, key, value, outcome, invoke: call.at, return: at };
-    return { clientOpId: call.op, f: call.f, op: { ...op, op: ++this.#lastAccessId } };
+    return {
+      clientOpId: call.op,
+      operationName: call.f,
+      historyOperation: { ...op, op: ++this.#lastAccessId },
+    };
   }
 
   get all(): S3KeyOperation[] {
@@ -104,25 +108,32 @@ export function findWriteMissedByRead(
   read: S3KeyOperation,
   all: readonly S3KeyOperation[],
 ): S3KeyOperation | undefined {
-  const { op } = read;
-  if (op.f !== 'get') return undefined;
-  const puts = all.filter((access) => access.op.f === 'put' && access.op.key === op.key);
+  const { historyOperation } = read;
+  if (historyOperation.f !== 'get') return undefined;
+  const puts = all.filter(
+    (access) => access.historyOperation.f === 'put' && access.historyOperation.key === historyOperation.key,
+  );
   const sourceWrites = puts.filter(
-    (access) => access.op.value === op.value && access.op.invoke < getReturnTimeUs(read),
+    (access) =>
+      access.historyOperation.value === historyOperation.value &&
+      access.historyOperation.invoke < getReturnTimeUs(read),
   );
   // If the same value was written twice, as with two deletes, the read may have seen the later write.
   const writtenAt =
-    op.value === null && sourceWrites.length === 0
+    historyOperation.value === null && sourceWrites.length === 0
       ? 0
-      : Math.max(-1, ...sourceWrites.map((access) => access.op.return ?? Number.POSITIVE_INFINITY));
+      : Math.max(
+          -1,
+          ...sourceWrites.map((access) => access.historyOperation.return ?? Number.POSITIVE_INFINITY),
+        );
   if (writtenAt < 0) return undefined;
   return puts
     .filter(
       (access) =>
-        access.op.outcome === 'ok' &&
-        access.op.invoke >= writtenAt &&
-        getReturnTimeUs(access) < op.invoke &&
-        access.op.value !== op.value,
+        access.historyOperation.outcome === 'ok' &&
+        access.historyOperation.invoke >= writtenAt &&
+        getReturnTimeUs(access) < historyOperation.invoke &&
+        access.historyOperation.value !== historyOperation.value,
     )
     .at(-1);
 }
@@ -130,19 +141,23 @@ export function findWriteMissedByRead(
 /** A read returned an outdated value (`old`), a false 404 (`missing`), or a deleted object (`ghost`). */
 export type S3ReadAnomaly = 'old' | 'missing' | 'deleted';
 export const classifyReadAnomaly = (read: S3KeyOperation, write: S3KeyOperation): S3ReadAnomaly =>
-  write.op.value === null ? 'deleted' : read.op.value === null ? 'missing' : 'old';
+  write.historyOperation.value === null
+    ? 'deleted'
+    : read.historyOperation.value === null
+      ? 'missing'
+      : 'old';
 
 function describeAnomaly(read: S3KeyOperation, write: S3KeyOperation): string {
-  const { process, key, value, invoke } = read.op;
+  const { process, key, value, invoke } = read.historyOperation;
   const ago = `${formatRoundedDuration(invoke - getReturnTimeUs(write))} earlier`;
-  const isListing = read.f === 'list';
+  const isListing = read.operationName === 'list';
   switch (classifyReadAnomaly(read, write)) {
     case 'deleted':
       return `${process} ${isListing ? 'listed' : 'read'} ${key}=${value}, which had been deleted ${ago}.`;
     case 'missing':
       return `${process} ${isListing ? 'got a listing without' : 'got a 404 for'} ${key}, which had been written ${ago}.`;
     default:
-      return `${process} ${isListing ? 'listed' : 'read'} ${key}=${value}, although ${key}=${write.op.value} had been written ${ago}.`;
+      return `${process} ${isListing ? 'listed' : 'read'} ${key}=${value}, although ${key}=${write.historyOperation.value} had been written ${ago}.`;
   }
 }
 
@@ -156,7 +171,7 @@ export function createS3LinearizabilityMonitor(): PropertyMonitor {
   const check = () => {
     const all = history.all;
     const found = checkLinearizability(
-      all.map((access) => access.op),
+      all.map((access) => access.historyOperation),
       createSequentialSpec('map'),
     ).counterexample;
     counterexample = found && explainCounterexample(found, all);
@@ -171,8 +186,8 @@ export function createS3LinearizabilityMonitor(): PropertyMonitor {
 }
 
 function explainCounterexample(counterexample: Counterexample, all: readonly S3KeyOperation[]) {
-  const involved = all.filter((access) => counterexample.ops.includes(access.op.op));
-  const lastRead = involved.filter((access) => access.op.f === 'get').at(-1);
+  const involved = all.filter((access) => counterexample.ops.includes(access.historyOperation.op));
+  const lastRead = involved.filter((access) => access.historyOperation.f === 'get').at(-1);
   const write = lastRead && findWriteMissedByRead(lastRead, all);
   if (lastRead && write)
     return { ops: [write.clientOpId, lastRead.clientOpId], detail: describeAnomaly(lastRead, write) };

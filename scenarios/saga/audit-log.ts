@@ -26,9 +26,9 @@ export const EMPTY_SAGA_AUDIT_LOG: SagaAuditLog = { log: [], reportedResults: {}
 export function updateSagaAuditLog(audit: SagaAuditLog, change: StateChange<SagaStates>): SagaAuditLog {
   const { role, node, after } = change;
   if (role === 'customer' && after) {
-    const { order, phase, result } = after;
-    if (phase !== 'finished' || !result || audit.reportedResults[order] === result) return audit;
-    return { ...audit, reportedResults: { ...audit.reportedResults, [order]: result } };
+    const { orderId, phase, result } = after;
+    if (phase !== 'finished' || !result || audit.reportedResults[orderId] === result) return audit;
+    return { ...audit, reportedResults: { ...audit.reportedResults, [orderId]: result } };
   }
   const entries = getChangedLedger(change)?.entries;
   if (!entries) return audit;

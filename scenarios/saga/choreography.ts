@@ -136,8 +136,8 @@ function showOrdersState(state: OrderServiceState, changedId?: string): Protocol
 
 /** The broker stores every event's id and the deliveries that are not acknowledged yet. */
 interface SagaBrokerState {
-  readonly stored: Readonly<Record<string, true>>;
-  readonly pending: readonly { readonly event: SagaDomainEvent; readonly to: string }[];
+  readonly storedEvents: Readonly<Record<string, true>>;
+  readonly pendingDeliveries: readonly { readonly event: SagaDomainEvent; readonly subscriberId: string }[];
 }
 
 export const sagaBrokerProtocol: Protocol<
@@ -148,57 +148,59 @@ export const sagaBrokerProtocol: Protocol<
   'Publish' | 'Ack'
 > = {
   start(ctx, disk) {
-    const state = (disk as SagaBrokerState | undefined) ?? { stored: {}, pending: [] };
+    const state = (disk as SagaBrokerState | undefined) ?? { storedEvents: {}, pendingDeliveries: [] };
     return [
       state,
       setStateLabel('idle'),
-      ...deliver(state.pending),
+      ...deliver(state.pendingDeliveries),
       setTimer('redeliver', ctx.params.redeliver * 1000),
     ];
   },
   onMessage: {
     Publish(state, message, from) {
       const stored = send(from, { type: 'Stored', id: message.event.id } as const, '');
-      if (state.stored[message.event.id]) return [state, stored];
-      const deliveries = listSagaEventSubscribers(message.event.name).map((to) => ({
+      if (state.storedEvents[message.event.id]) return [state, stored];
+      const deliveries = listSagaEventSubscribers(message.event.name).map((subscriberId) => ({
         event: message.event,
-        to,
+        subscriberId,
       }));
       const next: SagaBrokerState = {
-        stored: { ...state.stored, [message.event.id]: true },
-        pending: [...state.pending, ...deliveries],
+        storedEvents: { ...state.storedEvents, [message.event.id]: true },
+        pendingDeliveries: [...state.pendingDeliveries, ...deliveries],
       };
       return [next, saveToDisk(next), stored, ...deliver(deliveries)];
     },
     Ack(state, message, from) {
-      const pending = state.pending.filter((p) => !(p.event.id === message.id && p.to === from));
-      if (pending.length === state.pending.length) return [state];
-      const next = { ...state, pending };
+      const pendingDeliveries = state.pendingDeliveries.filter(
+        (p) => !(p.event.id === message.id && p.subscriberId === from),
+      );
+      if (pendingDeliveries.length === state.pendingDeliveries.length) return [state];
+      const next = { ...state, pendingDeliveries };
       return [next, saveToDisk(next)];
     },
   },
   onTimer: {
     redeliver: (state, ctx) => [
       state,
-      ...deliver(state.pending),
+      ...deliver(state.pendingDeliveries),
       setTimer('redeliver', ctx.params.redeliver * 1000),
     ],
   },
 };
 
-const deliver = (pending: SagaBrokerState['pending']): ProtocolEffect<SagaBrokerMessage, never>[] =>
-  pending.map((p) => send(p.to, { type: 'Event', event: p.event }, p.event.name));
+const deliver = (pending: SagaBrokerState['pendingDeliveries']): ProtocolEffect<SagaBrokerMessage, never>[] =>
+  pending.map((p) => send(p.subscriberId, { type: 'Event', event: p.event }, p.event.name));
 
 interface ChoreographedServiceState {
   readonly ledger: SagaLedger;
   readonly outbox: Outbox;
 }
 
-interface Reaction {
+interface StepTriggeredByEvent {
   readonly kind: 'do' | 'undo';
-  readonly step: number;
+  readonly stepIndex: number;
   readonly event: SagaDomainEvent;
-  readonly from: string;
+  readonly senderId: string;
 }
 
 /** A choreographed service's rules. A mutant breaks one of them. */
@@ -247,7 +249,7 @@ export function createChoreographedServiceProtocol(
       Event(
         state,
         message,
-        from,
+        senderId,
         ctx,
       ): HandlerResult<ChoreographedServiceState, SagaBrokerMessage, 'commit' | 'relay'> {
         const rule = SAGA_EVENT_REACTIONS.find(
@@ -256,8 +258,13 @@ export function createChoreographedServiceProtocol(
             getSagaStep(r.step).service === ctx.nodeId &&
             r.on !== rules.ignoredEvent,
         );
-        if (!rule) return [state, send(from, { type: 'Ack', id: message.event.id }, '')];
-        const reaction: Reaction = { kind: rule.kind, step: rule.step, event: message.event, from };
+        if (!rule) return [state, send(senderId, { type: 'Ack', id: message.event.id }, '')];
+        const reaction: StepTriggeredByEvent = {
+          kind: rule.kind,
+          stepIndex: rule.step,
+          event: message.event,
+          senderId,
+        };
         return [
           state,
           setStateLabel('working', formatSagaStepTitle(rule.step, rule.kind)),
@@ -267,14 +274,18 @@ export function createChoreographedServiceProtocol(
     },
     onTimer: {
       commit(state, ctx, data) {
-        const reaction = data as Reaction;
+        const reaction = data as StepTriggeredByEvent;
         const { saga } = reaction.event;
-        const definition = getSagaStep(reaction.step);
+        const definition = getSagaStep(reaction.stepIndex);
         const result =
           reaction.kind === 'do'
-            ? executeSagaStep(state.ledger, ctx.nodeId, saga, reaction.step, ctx.params, rules)
-            : compensateSagaStep(state.ledger, saga, reaction.step, rules);
-        const traceNote = logLocalTransaction(result, { kind: reaction.kind, saga, step: reaction.step });
+            ? executeSagaStep(state.ledger, ctx.nodeId, saga, reaction.stepIndex, ctx.params, rules)
+            : compensateSagaStep(state.ledger, saga, reaction.stepIndex, rules);
+        const traceNote = logLocalTransaction(result, {
+          kind: reaction.kind,
+          saga,
+          step: reaction.stepIndex,
+        });
         // The item is locked. Withholding the acknowledgment makes the broker redeliver the event.
         if (result.outcome === 'busy') return [state, setSagaServiceLabel(state.ledger), traceNote];
         const name =
@@ -293,7 +304,7 @@ export function createChoreographedServiceProtocol(
           saveToDisk(next),
           setSagaServiceLabel(next.ledger),
           traceNote,
-          send(reaction.from, { type: 'Ack', id: reaction.event.id }, ''),
+          send(reaction.senderId, { type: 'Ack', id: reaction.event.id }, ''),
           ...publish(events),
         ];
       },

@@ -18,8 +18,8 @@ import type { SagaCustomerMessage, SagaResult } from './plan.ts';
  * failure.
  */
 export interface SagaCustomerState {
-  readonly order: string;
-  readonly op: number;
+  readonly orderId: string;
+  readonly operationId: number;
   readonly phase: 'waiting' | 'placing' | 'accepted' | 'finished' | 'escalated';
   readonly result: SagaResult | undefined;
 }
@@ -39,7 +39,7 @@ export const sagaCustomerProtocol: Protocol<
   start(ctx) {
     const customerNumber = Number(ctx.nodeId.slice(1));
     return [
-      { order: `o${customerNumber}`, op: 0, phase: 'waiting', result: undefined },
+      { orderId: `o${customerNumber}`, operationId: 0, phase: 'waiting', result: undefined },
       setTimer('begin', Math.round((10 + (customerNumber - 1) * ctx.params.gap) * 1000)),
     ];
   },
@@ -49,17 +49,17 @@ export const sagaCustomerProtocol: Protocol<
       if (state.phase !== 'placing' && state.phase !== 'accepted') return [state];
       return [
         { ...state, phase: 'finished', result: message.result },
-        recordReturn(state.op, OUTCOME_BY_RESULT[message.result], message.result),
+        recordReturn(state.operationId, OUTCOME_BY_RESULT[message.result], message.result),
       ];
     },
   },
   onTimer: {
     begin(state, ctx) {
-      const op = ctx.nextId();
+      const operationId = ctx.nextId();
       return [
-        { ...state, op, phase: 'placing' },
-        recordInvocation(op, 'order', state.order),
-        send(getOrderEndpoint(ctx), { type: 'Place', saga: state.order }, `place ${state.order}`),
+        { ...state, operationId, phase: 'placing' },
+        recordInvocation(operationId, 'order', state.orderId),
+        send(getOrderEndpoint(ctx), { type: 'Place', saga: state.orderId }, `place ${state.orderId}`),
         setTimer('poll', POLL_INTERVAL_US),
         setTimer('deadline', Math.round(ctx.params.deadline * 1000)),
       ];
@@ -71,8 +71,8 @@ export const sagaCustomerProtocol: Protocol<
         state,
         send(
           getOrderEndpoint(ctx),
-          { type, saga: state.order },
-          `${type === 'Ask' ? 'poll' : 'place'} ${state.order}`,
+          { type, saga: state.orderId },
+          `${type === 'Ask' ? 'poll' : 'place'} ${state.orderId}`,
         ),
         setTimer('poll', POLL_INTERVAL_US),
       ];
@@ -81,10 +81,10 @@ export const sagaCustomerProtocol: Protocol<
       if (state.phase === 'finished') return [state];
       const effects: ProtocolEffect<never, never>[] = [
         addTraceNote(
-          `gets no result for ${state.order} within ${ctx.params.deadline} ms and escalates to an operator`,
+          `gets no result for ${state.orderId} within ${ctx.params.deadline} ms and escalates to an operator`,
         ),
-        setStateLabel('escalated', state.order),
-        recordReturn(state.op, 'unknown', 'reported'),
+        setStateLabel('escalated', state.orderId),
+        recordReturn(state.operationId, 'unknown', 'reported'),
       ];
       return [{ ...state, phase: 'escalated' }, ...effects];
     },

@@ -1,16 +1,16 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 import type { LocalTransactionResult } from './ledger.ts';
 
-interface HandledRequest extends Pick<LocalTransactionResult, 'outcome' | 'isFirstAttempt'> {
+interface HandledStepRequest extends Pick<LocalTransactionResult, 'outcome' | 'isFirstAttempt'> {
   readonly saga: string;
   readonly step: number;
 }
 
 /** Structured data attached to this scenario's trace events. */
-type EventData =
+type SagaEventData =
   /** A service handled a request to run a step. */
-  | ({ readonly eventType: 'run step' } & HandledRequest)
+  | ({ readonly eventType: 'run step' } & HandledStepRequest)
   /** A service handled a request to compensate a step. */
-  | ({ readonly eventType: 'compensate step' } & HandledRequest);
+  | ({ readonly eventType: 'compensate step' } & HandledStepRequest);
 
-export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, findEvents } = createScenarioEventHelpers<SagaEventData>();

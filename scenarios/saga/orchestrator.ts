@@ -36,11 +36,11 @@ export type SagaPhase =
   | { readonly kind: 'forward'; readonly step: number }
   /** `lastStep` is the last step to compensate. */
   | { readonly kind: 'backward'; readonly step: number; readonly lastStep: number }
-  | { readonly kind: 'stuck'; readonly step: number; readonly previous: ActivePhase }
+  | { readonly kind: 'stuck'; readonly step: number; readonly previous: ActiveSagaPhase }
   | { readonly kind: 'done' }
   | { readonly kind: 'compensated' };
 
-type ActivePhase =
+type ActiveSagaPhase =
   | { readonly kind: 'forward'; readonly step: number }
   | { readonly kind: 'backward'; readonly step: number; readonly lastStep: number };
 
@@ -60,14 +60,14 @@ interface SagaOrchestratorState {
 
 /** The orchestrator's rules. A mutant breaks one of them. */
 export interface SagaOrchestratorRules {
-  readonly persists: boolean;
+  readonly persistsSagaState: boolean;
   readonly compensatesTimedOutStep: boolean;
   readonly compensationOrder: 'reverse' | 'forward';
   readonly reportsStuck: boolean;
 }
 
 export const CORRECT_SAGA_ORCHESTRATOR_RULES: SagaOrchestratorRules = {
-  persists: true,
+  persistsSagaState: true,
   compensatesTimedOutStep: true,
   compensationOrder: 'reverse',
   reportsStuck: true,
@@ -76,7 +76,7 @@ export const CORRECT_SAGA_ORCHESTRATOR_RULES: SagaOrchestratorRules = {
 type OrchestratorMessage = SagaCustomerMessage | SagaCommandReply | SagaCommand;
 /** A saga waits for one thing at a time, so it has one timer, whose data says what it is waiting for. */
 type Timer = `wait ${string}`;
-type WaitReason = 'answer' | 'lock' | 'operator';
+type SagaWaitReason = 'answer' | 'lock' | 'operator';
 const getTimerName = (saga: string): Timer => `wait ${saga}`;
 
 type NodeEffect = ProtocolEffect<OrchestratorMessage, Timer>;
@@ -94,7 +94,7 @@ export function createSagaOrchestratorProtocol(
   'Place' | 'Ask' | 'Done' | 'Refused' | 'Busy' | 'Undone'
 > {
   const persist = (sagas: SagaOrchestratorState['sagas']): NodeEffect[] =>
-    rules.persists ? [saveToDisk(sagas)] : [];
+    rules.persistsSagaState ? [saveToDisk(sagas)] : [];
 
   /** Orders can finish in any sequence, so `changed` identifies the one that finished last. */
   const showState = (sagas: SagaOrchestratorState['sagas'], changed?: SagaInstance): NodeEffect => {
@@ -129,7 +129,7 @@ export function createSagaOrchestratorProtocol(
       setTimer(
         getTimerName(saga.id),
         Math.round(timeoutUs + ctx.randomInt(0, Math.round(timeoutUs / 4))),
-        'answer' satisfies WaitReason,
+        'answer' satisfies SagaWaitReason,
       ),
     ];
   };
@@ -167,7 +167,7 @@ export function createSagaOrchestratorProtocol(
             setTimer(
               getTimerName(saga.id),
               Math.round(ctx.params.operator * 1000),
-              'operator' satisfies WaitReason,
+              'operator' satisfies SagaWaitReason,
             ),
           ]
         : []),
@@ -240,7 +240,7 @@ export function createSagaOrchestratorProtocol(
     state: SagaOrchestratorState,
     id: string,
     ctx: NodeContext<SagaParams>,
-    reason: WaitReason,
+    reason: SagaWaitReason,
   ): HandlerResult<SagaOrchestratorState, OrchestratorMessage, Timer> => {
     const saga = state.sagas[id];
     if (!saga) return [state];
@@ -335,7 +335,7 @@ export function createSagaOrchestratorProtocol(
           setTimer(
             getTimerName(saga.id),
             backoffUs + ctx.randomInt(0, backoffUs),
-            'lock' satisfies WaitReason,
+            'lock' satisfies SagaWaitReason,
           ),
         ];
       },
@@ -354,7 +354,7 @@ export function createSagaOrchestratorProtocol(
       Array.from({ length: MAX_SAGA_ORDERS }, (_, i) => `o${i + 1}`).map((id) => [
         getTimerName(id),
         (state: SagaOrchestratorState, ctx: NodeContext<SagaParams>, data: unknown) =>
-          onTimeout(state, id, ctx, data as WaitReason),
+          onTimeout(state, id, ctx, data as SagaWaitReason),
       ]),
     ),
   };

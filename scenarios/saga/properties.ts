@@ -117,13 +117,13 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
         end(world) {
           const stuck = listStuckOrders(world);
           for (const customer of observer.customers.values()) {
-            const { order } = customer;
-            if (isSagaFullyApplied(observer.audit, order) || isSagaFullyUndone(observer.audit, order))
+            const { orderId } = customer;
+            if (isSagaFullyApplied(observer.audit, orderId) || isSagaFullyUndone(observer.audit, orderId))
               continue;
             const isReported =
-              customer.phase === 'escalated' || customer.result === 'stuck' || stuck.has(order);
+              customer.phase === 'escalated' || customer.result === 'stuck' || stuck.has(orderId);
             if (!isReported)
-              return `${order} is left partially complete with no alert: ${describeUncompensatedSteps(observer.audit, order)}`;
+              return `${orderId} is left partially complete with no alert: ${describeUncompensatedSteps(observer.audit, orderId)}`;
           }
           return undefined;
         },
@@ -152,9 +152,9 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
             return undefined;
           const stuck = listStuckOrders(world);
           for (const customer of observer.customers.values()) {
-            if (customer.phase === 'finished' || stuck.has(customer.order)) continue;
+            if (customer.phase === 'finished' || stuck.has(customer.orderId)) continue;
             if (customer.phase === 'waiting' || customer.phase === 'placing') continue;
-            return `${customer.order} was accepted but never finishes, even with all nodes up: ${isSagaFullyUndone(observer.audit, customer.order) ? 'no step is in effect' : describeUncompensatedSteps(observer.audit, customer.order)}`;
+            return `${customer.orderId} was accepted but never finishes, even with all nodes up: ${isSagaFullyUndone(observer.audit, customer.orderId) ? 'no step is in effect' : describeUncompensatedSteps(observer.audit, customer.orderId)}`;
           }
           return undefined;
         },
@@ -288,7 +288,7 @@ export function createMetricsCollector(): MetricsCollector<SagaStates> {
       const compensationTimesMs = customers.map((customer) => {
         const times = observer.audit.log
           .filter(
-            (entry) => entry.saga === customer.order && (entry.kind === 'undo' || entry.kind === 'block'),
+            (entry) => entry.saga === customer.orderId && (entry.kind === 'undo' || entry.kind === 'block'),
           )
           .map((entry) => observer.recordedAtUs.get(entry) ?? 0);
         return times.length ? (Math.max(...times) - Math.min(...times)) / 1000 : 0;
@@ -304,7 +304,7 @@ export function createMetricsCollector(): MetricsCollector<SagaStates> {
         compensations: countEntries('undo'),
         left_standing: sumBy(
           customers.filter((customer) => customer.result !== 'done'),
-          (customer) => listUncompensatedSteps(observer.audit, customer.order).length,
+          (customer) => listUncompensatedSteps(observer.audit, customer.orderId).length,
         ),
         blocked: countEntries('block'),
         repeats_absorbed: sum([...duplicateCounts.values()]),

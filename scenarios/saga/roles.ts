@@ -62,9 +62,9 @@ export const describeNode = describeNodesByRole<SagaStates>({
       Outbox: outbox.map(({ name }) => name),
     },
   }),
-  broker: ({ stored, pending }) => ({
-    fields: { 'Unacknowledged deliveries': pending.length },
-    log: describeList({ title: 'Events' }, Object.keys(stored), (label) => ({ label })),
+  broker: ({ storedEvents, pendingDeliveries }) => ({
+    fields: { 'Unacknowledged deliveries': pendingDeliveries.length },
+    log: describeList({ title: 'Events' }, Object.keys(storedEvents), (label) => ({ label })),
   }),
-  customer: ({ order, result }) => ({ fields: { Order: order, Result: result ?? null } }),
+  customer: ({ orderId, result }) => ({ fields: { Order: orderId, Result: result ?? null } }),
 });

@@ -146,7 +146,10 @@ export default defineScenario({
       description: 'the orchestrator keeps its progress in memory only',
       breaks: 'every saga finishes',
       roles: {
-        orchestrator: createSagaOrchestratorProtocol({ ...CORRECT_SAGA_ORCHESTRATOR_RULES, persists: false }),
+        orchestrator: createSagaOrchestratorProtocol({
+          ...CORRECT_SAGA_ORCHESTRATOR_RULES,
+          persistsSagaState: false,
+        }),
       },
       preset: 'orchestrator-crash',
     },

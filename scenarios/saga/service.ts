@@ -25,11 +25,11 @@ export interface OrchestratedServiceState {
   readonly ledger: SagaLedger;
 }
 
-interface Work {
+interface SagaStepInProgress {
   readonly kind: 'do' | 'undo';
   readonly saga: string;
   readonly step: number;
-  readonly from: string;
+  readonly senderId: string;
 }
 
 /** Labels a service in the diagram with the orders whose steps are in effect there. */
@@ -54,7 +54,7 @@ export function setSagaServiceLabel(ledger: SagaLedger): ProtocolEffect<never, n
 
 export const logLocalTransaction = (
   result: LocalTransactionResult,
-  work: Omit<Work, 'from'>,
+  work: Omit<SagaStepInProgress, 'senderId'>,
 ): ProtocolEffect<never, never> =>
   logEvent(describeLocalTransaction(result, work), {
     eventType: work.kind === 'do' ? 'run step' : 'compensate step',
@@ -64,7 +64,10 @@ export const logLocalTransaction = (
     isFirstAttempt: result.isFirstAttempt,
   });
 
-function describeLocalTransaction(result: LocalTransactionResult, work: Omit<Work, 'from'>): string {
+function describeLocalTransaction(
+  result: LocalTransactionResult,
+  work: Omit<SagaStepInProgress, 'senderId'>,
+): string {
   const action = work.kind === 'do' ? getSagaStep(work.step).name : getSagaStep(work.step).compensationName;
   if (!result.isFirstAttempt)
     return `ignores a duplicate “${action}” request for ${work.saga} (${result.reason})`;
@@ -85,7 +88,7 @@ export function createOrchestratedServiceProtocol(
 ): Protocol<OrchestratedServiceState, SagaCommand | SagaCommandReply, 'commit', SagaParams, 'Do' | 'Undo'> {
   const startWork = (
     state: OrchestratedServiceState,
-    work: Work,
+    work: SagaStepInProgress,
     ctx: NodeContext<SagaParams>,
   ): HandlerResult<OrchestratedServiceState, SagaCommand | SagaCommandReply, 'commit'> => [
     state,
@@ -98,14 +101,14 @@ export function createOrchestratedServiceProtocol(
       return [{ ledger }, setSagaServiceLabel(ledger)];
     },
     onMessage: {
-      Do: (state, message, from, ctx) =>
-        startWork(state, { kind: 'do', saga: message.saga, step: message.step, from }, ctx),
-      Undo: (state, message, from, ctx) =>
-        startWork(state, { kind: 'undo', saga: message.saga, step: message.step, from }, ctx),
+      Do: (state, message, senderId, ctx) =>
+        startWork(state, { kind: 'do', saga: message.saga, step: message.step, senderId }, ctx),
+      Undo: (state, message, senderId, ctx) =>
+        startWork(state, { kind: 'undo', saga: message.saga, step: message.step, senderId }, ctx),
     },
     onTimer: {
       commit(state, ctx, data) {
-        const work = data as Work;
+        const work = data as SagaStepInProgress;
         const result =
           work.kind === 'do'
             ? executeSagaStep(state.ledger, ctx.nodeId, work.saga, work.step, ctx.params, rules)
@@ -123,7 +126,7 @@ export function createOrchestratedServiceProtocol(
           saveToDisk(result.ledger),
           setSagaServiceLabel(result.ledger),
           logLocalTransaction(result, work),
-          send(work.from, reply, result.outcome),
+          send(work.senderId, reply, result.outcome),
         ];
       },
     },

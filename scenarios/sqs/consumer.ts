@@ -20,12 +20,12 @@ import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
 interface SqsConsumerState {
   readonly phase: 'polling' | 'working' | 'writing' | 'deleting';
   /** Identifies the latest poll. Responses to earlier polls are ignored. */
-  readonly serial: number;
-  readonly job: Job | null;
+  readonly latestPollSerial: number;
+  readonly job: ReceivedSqsMessage | null;
 }
 
-interface Job extends SqsReceiptHandle {
-  readonly receives: number;
+interface ReceivedSqsMessage extends SqsReceiptHandle {
+  readonly receiveCount: number;
   readonly body: SqsMessageBody;
 }
 
@@ -46,21 +46,25 @@ const SHORT_POLL_INTERVAL_US = 1_000_000;
 const getQueueNode = (ctx: NodeContext<SqsParams>) => getFirstNodeIdWithRole(ctx, 'queue');
 
 function startPoll(ctx: NodeContext<SqsParams>): ConsumerStep {
-  const serial = ctx.nextId();
+  const latestPollSerial = ctx.nextId();
   const waitUs = Math.round(ctx.params.wait * 1000);
   return [
-    { phase: 'polling', serial, job: null },
+    { phase: 'polling', latestPollSerial, job: null },
     setStateLabel('polling'),
     cancelTimer('work'),
     cancelTimer('heartbeat'),
     cancelTimer('visibilityTimeout'),
     cancelTimer('responseTimeout'),
-    send<SqsProtocolMessage>(getQueueNode(ctx), { type: 'Receive', serial, waitUs }, 'receive'),
+    send<SqsProtocolMessage>(
+      getQueueNode(ctx),
+      { type: 'Receive', serial: latestPollSerial, waitUs },
+      'receive',
+    ),
     setTimer('poll', waitUs + RESPONSE_TIMEOUT_US),
   ];
 }
 
-const sendDelete = (job: Job, ctx: NodeContext<SqsParams>) =>
+const sendDelete = (job: ReceivedSqsMessage, ctx: NodeContext<SqsParams>) =>
   send<SqsProtocolMessage>(
     getQueueNode(ctx),
     { type: 'Delete', id: job.id, receipt: job.receipt },
@@ -87,9 +91,9 @@ export function createSqsConsumerProtocol(
     start: (ctx) => startPoll(ctx),
     onMessage: {
       Delivery(state, message, _from, ctx) {
-        if (state.phase !== 'polling' || message.serial !== state.serial) return [state];
+        if (state.phase !== 'polling' || message.serial !== state.latestPollSerial) return [state];
         const { id, receipt, receives, body } = message;
-        const job: Job = { id, receipt, receives, body };
+        const job: ReceivedSqsMessage = { id, receipt, receiveCount: receives, body };
         const { heartbeat, visibility, tenants } = ctx.params;
         const status = tenants > 0 && body.group === MESSAGE_GROUP_IDS[0] ? 'tenant A' : 'working';
         return [
@@ -108,7 +112,7 @@ export function createSqsConsumerProtocol(
         ];
       },
       Empty(state, message, _from, ctx) {
-        if (state.phase !== 'polling' || message.serial !== state.serial) return [state];
+        if (state.phase !== 'polling' || message.serial !== state.latestPollSerial) return [state];
         return ctx.params.wait > 0 ? startPoll(ctx) : [state, setTimer('poll', SHORT_POLL_INTERVAL_US)];
       },
       Written(state, message, _from, ctx) {

@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 
 /** Structured data that the queue and the consumers attach to trace events. `key` identifies the message. */
-type EventData =
+type SqsEventData =
   /** A consumer was still processing the message when its visibility timeout expired. */
   | { readonly eventType: 'exceed visibility timeout'; readonly key: string }
   /** A consumer failed on the poison message. */
@@ -14,4 +14,4 @@ type EventData =
   /** A consumer is processing the message. */
   | { readonly eventType: 'process'; readonly key: string };
 
-export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<EventData>();
+export const { logEvent, toEventData, findEvents, matchEvent } = createScenarioEventHelpers<SqsEventData>();

@@ -17,8 +17,8 @@ export function updateNoisyTenants(
 ): Pick<SqsQueueState, 'noisyTenants' | 'processingSpans'> {
   if (!isFairQueue(params)) return state;
   const windowStartUs = nowUs - params.noisyWindow * 1000;
-  const processingSpans = state.processingSpans.some((w) => w.to < windowStartUs)
-    ? state.processingSpans.filter((w) => w.to >= windowStartUs)
+  const processingSpans = state.processingSpans.some((w) => w.endUs < windowStartUs)
+    ? state.processingSpans.filter((w) => w.endUs >= windowStartUs)
     : state.processingSpans;
   const backlog = new Set(state.messages.filter((m) => !m.inFlight).map((m) => m.body.group));
   const overThreshold = findTenantsOverThreshold(
@@ -46,13 +46,13 @@ function findTenantsOverThreshold(
   const inFlight = messages.filter((m) => m.inFlight);
   const spans = [
     ...processingSpans,
-    ...inFlight.map((m) => ({ group: m.body.group, from: m.receivedAt, to: nowUs })),
+    ...inFlight.map((m) => ({ tenant: m.body.group, startUs: m.receivedAtUs, endUs: nowUs })),
   ];
   const usByTenant = new Map<string, number>();
   let total = 0;
-  for (const { group, from, to } of spans) {
-    const durationUs = to - Math.max(from, windowStartUs);
-    usByTenant.set(group, (usByTenant.get(group) ?? 0) + durationUs);
+  for (const { tenant, startUs, endUs } of spans) {
+    const durationUs = endUs - Math.max(startUs, windowStartUs);
+    usByTenant.set(tenant, (usByTenant.get(tenant) ?? 0) + durationUs);
     total += durationUs;
   }
   const overThreshold = new Set<string>();

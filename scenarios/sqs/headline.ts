@@ -19,13 +19,13 @@ export function formatHeadline(run: SimulationRun<SqsParams>): string {
     return `Visibility timeout too short: ${formatCountWithNoun(duplicates, 'duplicate side effect')}`;
   const deadLetter = getMetric('dlq') === 1 ? findFirstDeadLetter(run) : undefined;
   if (deadLetter)
-    return `Poison message ${deadLetter.key} goes to the DLQ after ${formatCountWithNoun(run.params.maxReceives, 'receive')} in ${formatRoundedSeconds(deadLetter.to - deadLetter.from)}`;
+    return `Poison message ${deadLetter.key} goes to the DLQ after ${formatCountWithNoun(run.params.maxReceives, 'receive')} in ${formatRoundedSeconds(deadLetter.endUs - deadLetter.startUs)}`;
   if (getMetric('dlq') > 0)
     return `${formatCountWithNoun(getMetric('dlq'), 'message')} moved to the DLQ after ${formatCountWithNoun(run.params.maxReceives, 'receive')}`;
   const redelivery = findFirstRedelivery(run);
   if (run.params.kind === 'fifo' && hasExpiredReceives && redelivery) {
     const cause = getFaultEvents(run, 'crash').length > 0 ? 'crashed' : 'slow';
-    const summary = `A ${cause} consumer blocks group ${redelivery.key[0]} for ${formatRoundedSeconds(redelivery.to - redelivery.from)}`;
+    const summary = `A ${cause} consumer blocks group ${redelivery.key[0]} for ${formatRoundedSeconds(redelivery.endUs - redelivery.startUs)}`;
     return run.params.groups > 1 ? `${summary}; others continue` : summary;
   }
   if (run.params.tenants > 1 && run.params.flood > 0)
@@ -53,39 +53,42 @@ export function findHighlightSpan(run: SimulationRun<SqsParams>) {
   const deadLetter = findFirstDeadLetter(run);
   if (deadLetter)
     return {
-      ...deadLetter,
-      label: `${formatRoundedSeconds(deadLetter.to - deadLetter.from)} until ${deadLetter.key} moves to the DLQ`,
+      from: deadLetter.startUs,
+      to: deadLetter.endUs,
+      label: `${formatRoundedSeconds(deadLetter.endUs - deadLetter.startUs)} until ${deadLetter.key} moves to the DLQ`,
     };
   const redelivery = findFirstRedelivery(run);
   if (redelivery)
     return {
-      ...redelivery,
-      label: `${formatRoundedSeconds(redelivery.to - redelivery.from)} until ${redelivery.key} is redelivered`,
+      from: redelivery.startUs,
+      to: redelivery.endUs,
+      label: `${formatRoundedSeconds(redelivery.endUs - redelivery.startUs)} until ${redelivery.key} is redelivered`,
     };
   const backlog = findLongestBacklog(run);
   return (
     backlog && {
-      ...backlog,
-      label: `${formatRoundedSeconds(backlog.to - backlog.from)} to drain the backlog`,
+      from: backlog.startUs,
+      to: backlog.endUs,
+      label: `${formatRoundedSeconds(backlog.endUs - backlog.startUs)} to drain the backlog`,
     }
   );
 }
 
-interface Interval {
-  readonly from: number;
-  readonly to: number;
+interface TimeInterval {
+  readonly startUs: number;
+  readonly endUs: number;
 }
 
 /** Returns the interval between the first two receives of the first redelivered message. */
 function findFirstRedelivery(
   run: SimulationRun<SqsParams>,
-): (Interval & { readonly key: string }) | undefined {
+): (TimeInterval & { readonly key: string }) | undefined {
   const first = new Map<string, number>();
   for (const event of run.events) {
     const { key } = matchEvent(event, 'deliver') ?? {};
     if (key === undefined || (event.kind === 'send' && event.copyOf !== undefined)) continue;
-    const from = first.get(key);
-    if (from !== undefined) return { key, from, to: event.at };
+    const startUs = first.get(key);
+    if (startUs !== undefined) return { key, startUs, endUs: event.at };
     first.set(key, event.at);
   }
   return undefined;
@@ -96,22 +99,22 @@ function findFirstRedelivery(
  */
 function findFirstDeadLetter(
   run: SimulationRun<SqsParams>,
-): (Interval & { readonly key: string }) | undefined {
+): (TimeInterval & { readonly key: string }) | undefined {
   const [moved] = findEvents(run, 'dead letter');
   const first = findEvents(run, 'deliver').find((event) => event.key === moved?.key);
-  return moved && first && { key: moved.key, from: first.at, to: moved.at };
+  return moved && first && { key: moved.key, startUs: first.at, endUs: moved.at };
 }
 
-function findLongestBacklog(run: SimulationRun<SqsParams>): Interval | undefined {
-  let longest: Interval | undefined;
-  let from: number | undefined;
+function findLongestBacklog(run: SimulationRun<SqsParams>): TimeInterval | undefined {
+  let longest: TimeInterval | undefined;
+  let startUs: number | undefined;
   for (const event of run.events) {
     if (event.kind !== 'sample' || event.series !== 'visible') continue;
-    if (event.value > 0) from ??= event.at;
-    else if (from !== undefined) {
-      if (event.at - from > (longest ? longest.to - longest.from : MIN_NOTABLE_BACKLOG_US))
-        longest = { from, to: event.at };
-      from = undefined;
+    if (event.value > 0) startUs ??= event.at;
+    else if (startUs !== undefined) {
+      if (event.at - startUs > (longest ? longest.endUs - longest.startUs : MIN_NOTABLE_BACKLOG_US))
+        longest = { startUs, endUs: event.at };
+      startUs = undefined;
     }
   }
   return longest;

@@ -64,8 +64,8 @@ class WaitTracker {
   observe(before: SqsQueueState | undefined, after: SqsQueueState): void {
     if (before?.totalReceives === after.totalReceives) return;
     for (const message of after.messages) {
-      if (message.receives !== 1) continue;
-      const waitMs = (message.receivedAt - message.sentAt) / 1000;
+      if (message.receiveCount !== 1) continue;
+      const waitMs = (message.receivedAtUs - message.sentAtUs) / 1000;
       if (message.body.group === MESSAGE_GROUP_IDS[0]) this.#noisyMaxMs = Math.max(this.#noisyMaxMs, waitMs);
       else this.#quietMaxMs = Math.max(this.#quietMaxMs, waitMs);
     }
@@ -97,7 +97,7 @@ export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsS
           for (const key of Object.keys(after.storeCounts))
             if (!storedAtUs.has(key)) storedAtUs.set(key, world.now);
       }
-      const last = role === 'store' ? after?.effects.at(-1) : undefined;
+      const last = role === 'store' ? after?.appliedMessageKeys.at(-1) : undefined;
       const from = last === undefined ? undefined : storedAtUs.get(last);
       if (last !== undefined && from !== undefined && !latencyMsByKey.has(last))
         latencyMsByKey.set(last, (world.now - from) / 1000);
@@ -105,7 +105,7 @@ export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsS
     },
     end() {
       const { queue, store } = latest;
-      const effects = store?.effects ?? [];
+      const effects = store?.appliedMessageKeys ?? [];
       const distinct = new Set(effects).size;
       const inFlightCount = queue?.messages.filter((m) => m.inFlight && !m.hasStaleCopy).length ?? 0;
       const endedReceives = (queue?.totalReceives ?? 0) - inFlightCount;
@@ -114,7 +114,7 @@ export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsS
         sent: queue ? sum(Object.values(queue.storeCounts)) : 0,
         processed: distinct,
         receives: queue?.totalReceives ?? 0,
-        ...(endedReceives > 0 && { redelivered_share: (queue?.expiredReceives ?? 0) / endedReceives }),
+        ...(endedReceives > 0 && { redelivered_share: (queue?.visibilityTimeoutCount ?? 0) / endedReceives }),
         duplicates: effects.length - distinct,
         absorbed: store?.rejectedDuplicates ?? 0,
         dlq: queue?.deadLetters.length ?? 0,

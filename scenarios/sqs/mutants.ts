@@ -39,7 +39,7 @@ export const mutants: Record<string, Mutant<typeof sqsParams>> = {
   'receive-count-off-by-one': {
     description: 'maxReceiveCount does not count the first receive',
     breaks: 'redrive policy respected',
-    roles: { queue: createSqsQueueProtocol({ ...DEFAULT_SQS_QUEUE_RULES, extraReceives: 1 }) },
+    roles: { queue: createSqsQueueProtocol({ ...DEFAULT_SQS_QUEUE_RULES, receivesAllowedBeyondMax: 1 }) },
     preset: 'dead-letter',
   },
   'resets-receive-count': {

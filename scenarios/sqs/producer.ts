@@ -17,16 +17,16 @@ import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
  */
 export interface SqsProducerState {
   /** The messages to send, with their times in µs since the start of the run. */
-  readonly plan: readonly PlannedSend[];
+  readonly plannedSends: readonly PlannedSend[];
   /** The index of the next message in the plan. */
   readonly nextIndex: number;
   /** The sends that have not been confirmed, by message key. */
-  readonly pending: Readonly<Record<string, PendingSend>>;
-  readonly confirmed: readonly string[];
+  readonly pendingSendByKey: Readonly<Record<string, PendingSend>>;
+  readonly confirmedMessageKeys: readonly string[];
 }
 
 interface PlannedSend {
-  readonly at: number;
+  readonly sendAtUs: number;
   readonly body: SqsMessageBody;
 }
 
@@ -54,33 +54,33 @@ function planSends(ctx: NodeContext<SqsParams>): PlannedSend[] {
   const params = ctx.params;
   const drawGapUs = params.arrivals.start(ctx.random);
   const planned: PlannedSend[] = [];
-  let at = 0;
+  let sendAtUs = 0;
   for (let i = 0; i < params.messages; i++) {
     const gapUs = drawGapUs();
     if (gapUs === undefined) break;
-    at += gapUs;
-    planned.push({ at, body: createBody(i, params) });
+    sendAtUs += gapUs;
+    planned.push({ sendAtUs, body: createBody(i, params) });
   }
   // Shift the plan so that the first message is sent after one second, which avoids an idle start.
-  const shiftUs = (planned[0]?.at ?? 0) - 1_000_000;
-  const shifted = planned.map((m) => ({ ...m, at: m.at - shiftUs }));
+  const shiftUs = (planned[0]?.sendAtUs ?? 0) - 1_000_000;
+  const shifted = planned.map((m) => ({ ...m, sendAtUs: m.sendAtUs - shiftUs }));
   const tenantACount = shifted.filter((m) => m.body.group === MESSAGE_GROUP_IDS[0]).length;
   const flood = Array.from({ length: params.flood }, (_, i) => ({
-    at: Math.round(params.floodAt * 1000),
+    sendAtUs: Math.round(params.floodAt * 1000),
     body: {
       key: `${MESSAGE_GROUP_IDS[0]}${tenantACount + i + 1}`,
       group: MESSAGE_GROUP_IDS[0],
       poison: false,
     },
   }));
-  return [...shifted, ...flood].sort((a, b) => a.at - b.at);
+  return [...shifted, ...flood].sort((a, b) => a.sendAtUs - b.sendAtUs);
 }
 
 const scheduleTimers = (state: SqsProducerState, ctx: NodeContext<SqsParams>) => {
-  const due = state.plan[state.nextIndex];
+  const due = state.plannedSends[state.nextIndex];
   return [
-    ...(due === undefined ? [] : [setTimer('next', Math.max(1, Math.ceil(due.at - ctx.uptimeUs)))]),
-    ...(Object.keys(state.pending).length > 0 ? [setTimer('retry', RETRY_DELAY_US)] : []),
+    ...(due === undefined ? [] : [setTimer('next', Math.max(1, Math.ceil(due.sendAtUs - ctx.uptimeUs)))]),
+    ...(Object.keys(state.pendingSendByKey).length > 0 ? [setTimer('retry', RETRY_DELAY_US)] : []),
   ];
 };
 
@@ -100,31 +100,35 @@ export const sqsProducerProtocol: Protocol<
 > = {
   start(ctx, disk) {
     const state: SqsProducerState = (disk as SqsProducerState | undefined) ?? {
-      plan: planSends(ctx),
+      plannedSends: planSends(ctx),
       nextIndex: 0,
-      pending: {},
-      confirmed: [],
+      pendingSendByKey: {},
+      confirmedMessageKeys: [],
     };
     return [state, saveToDisk(state), ...scheduleTimers(state, ctx)];
   },
   onMessage: {
     Sent(state, message) {
-      if (state.pending[message.key] === undefined) return [state];
-      const { [message.key]: _answered, ...pending } = state.pending;
-      const next = { ...state, pending, confirmed: [...state.confirmed, message.key] };
+      if (state.pendingSendByKey[message.key] === undefined) return [state];
+      const { [message.key]: _answered, ...pendingSendByKey } = state.pendingSendByKey;
+      const next = {
+        ...state,
+        pendingSendByKey,
+        confirmedMessageKeys: [...state.confirmedMessageKeys, message.key],
+      };
       return [next, saveToDisk(next)];
     },
   },
   onTimer: {
     next(state, ctx) {
-      const first = state.plan[state.nextIndex];
+      const first = state.plannedSends[state.nextIndex];
       if (first === undefined) return [state];
-      const due = state.plan.slice(state.nextIndex).filter((m) => m.at <= first.at);
+      const due = state.plannedSends.slice(state.nextIndex).filter((m) => m.sendAtUs <= first.sendAtUs);
       const pending = Object.fromEntries(due.map(({ body }) => [body.key, { body, attempts: 1 }]));
       const next = {
         ...state,
         nextIndex: state.nextIndex + due.length,
-        pending: { ...state.pending, ...pending },
+        pendingSendByKey: { ...state.pendingSendByKey, ...pending },
       };
       const flood =
         due.length > 1 ? [addTraceNote(`sends a burst of ${due.length} messages for tenant A`)] : [];
@@ -137,11 +141,13 @@ export const sqsProducerProtocol: Protocol<
       ];
     },
     retry(state, ctx) {
-      const retryable = Object.values(state.pending).filter((o) => o.attempts < MAX_ATTEMPTS);
-      if (Object.keys(state.pending).length === 0) return [state];
+      const retryable = Object.values(state.pendingSendByKey).filter((o) => o.attempts < MAX_ATTEMPTS);
+      if (Object.keys(state.pendingSendByKey).length === 0) return [state];
       const next = {
         ...state,
-        pending: Object.fromEntries(retryable.map((o) => [o.body.key, { ...o, attempts: o.attempts + 1 }])),
+        pendingSendByKey: Object.fromEntries(
+          retryable.map((o) => [o.body.key, { ...o, attempts: o.attempts + 1 }]),
+        ),
       };
       return [
         next,

@@ -55,9 +55,9 @@ export class LastKnownSqsStates {
 }
 
 interface MessageLocations {
-  readonly confirmed: readonly string[];
-  readonly queued: readonly string[];
-  readonly effects: readonly string[];
+  readonly confirmedKeys: readonly string[];
+  readonly queuedKeys: readonly string[];
+  readonly processedKeys: readonly string[];
 }
 
 export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsStates>> = {
@@ -66,7 +66,7 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
     description:
       'Every acknowledged message is in the queue, is in the dead-letter queue, or has been processed.',
     fold: () => ({
-      start: { confirmed: [], queued: [], effects: [] } as MessageLocations,
+      start: { confirmedKeys: [], queuedKeys: [], processedKeys: [] } as MessageLocations,
       changed(seen: MessageLocations, { role, before, after }) {
         if (!after) return seen;
         let next = seen;
@@ -76,16 +76,19 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
           role === 'queue' &&
           (after.messages !== before?.messages || after.deadLetters !== before?.deadLetters)
         ) {
-          const queued = [...after.messages, ...after.deadLetters].map((m) => m.body.key);
-          suspects.push(...seen.queued.filter((k) => !queued.includes(k) && seen.confirmed.includes(k)));
-          next = { ...next, queued };
+          const queuedKeys = [...after.messages, ...after.deadLetters].map((m) => m.body.key);
+          suspects.push(
+            ...seen.queuedKeys.filter((k) => !queuedKeys.includes(k) && seen.confirmedKeys.includes(k)),
+          );
+          next = { ...next, queuedKeys };
         }
-        if (role === 'store' && after.effects !== seen.effects) next = { ...next, effects: after.effects };
-        if (role === 'producer' && after.confirmed !== seen.confirmed) {
-          suspects.push(...after.confirmed.slice(seen.confirmed.length));
-          next = { ...next, confirmed: after.confirmed };
+        if (role === 'store' && after.appliedMessageKeys !== seen.processedKeys)
+          next = { ...next, processedKeys: after.appliedMessageKeys };
+        if (role === 'producer' && after.confirmedMessageKeys !== seen.confirmedKeys) {
+          suspects.push(...after.confirmedMessageKeys.slice(seen.confirmedKeys.length));
+          next = { ...next, confirmedKeys: after.confirmedMessageKeys };
         }
-        const lost = suspects.find((k) => !next.queued.includes(k) && !next.effects.includes(k));
+        const lost = suspects.find((k) => !next.queuedKeys.includes(k) && !next.processedKeys.includes(k));
         return lost
           ? `${lost} was deleted before its side effect was stored, so a crash would lose it`
           : next;
@@ -99,9 +102,9 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
       (before, after, params) => {
         for (const [previous, delivered] of listNewDeliveries(before, after)) {
           if (previous === undefined || previous.receipt === 0) continue;
-          const since = delivered.receivedAt - previous.receivedAt;
+          const since = delivered.receivedAtUs - previous.receivedAtUs;
           if (since < params.visibility * 1000)
-            return `${delivered.body.key} was delivered to ${delivered.holder} only ${formatRoundedSeconds(since)} after ${previous.holder} received it, but the visibility timeout is ${formatRoundedSeconds(params.visibility * 1000)}`;
+            return `${delivered.body.key} was delivered to ${delivered.consumerId} only ${formatRoundedSeconds(since)} after ${previous.consumerId} received it, but the visibility timeout is ${formatRoundedSeconds(params.visibility * 1000)}`;
         }
         return undefined;
       },
@@ -118,7 +121,7 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
             (m) => m.id < delivered.id && m.body.group === delivered.body.group,
           );
           if (earlier)
-            return `${delivered.body.key} was delivered to ${delivered.holder} before ${earlier.body.key}, from the same group, was finished`;
+            return `${delivered.body.key} was delivered to ${delivered.consumerId} before ${earlier.body.key}, from the same group, was finished`;
         }
         return undefined;
       },
@@ -175,7 +178,7 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
         );
         const quiet = after.messages.find((m) => !m.inFlight && !after.noisyTenants.includes(m.body.group));
         return noisyDelivery && quiet
-          ? `${noisyDelivery[1].body.key} from noisy tenant ${noisyDelivery[1].body.group} was delivered to ${noisyDelivery[1].holder} while ${quiet.body.key} was waiting`
+          ? `${noisyDelivery[1].body.key} from noisy tenant ${noisyDelivery[1].body.group} was delivered to ${noisyDelivery[1].consumerId} while ${quiet.body.key} was waiting`
           : undefined;
       },
     ),
@@ -189,9 +192,9 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
       start: null,
       changed(seen, { role, after }) {
         if (role !== 'store' || !after) return seen;
-        const { effects } = after;
-        const last = effects[effects.length - 1];
-        return last !== undefined && effects.indexOf(last) < effects.length - 1
+        const { appliedMessageKeys } = after;
+        const last = appliedMessageKeys[appliedMessageKeys.length - 1];
+        return last !== undefined && appliedMessageKeys.indexOf(last) < appliedMessageKeys.length - 1
           ? `the side effect of ${last} was applied twice`
           : seen;
       },
@@ -226,8 +229,10 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
           const graceUs = (params.maxReceives + 1) * params.visibility * 1000;
           if (since === undefined || (since > 0 && world.now - since < graceUs)) return undefined;
           const dead = new Set(latest.queue?.deadLetters.map((m) => m.body.key));
-          const effects = new Set(latest.store?.effects);
-          const unsettled = latest.producer?.confirmed.find((k) => !dead.has(k) && !effects.has(k));
+          const effects = new Set(latest.store?.appliedMessageKeys);
+          const unsettled = latest.producer?.confirmedMessageKeys.find(
+            (k) => !dead.has(k) && !effects.has(k),
+          );
           return unsettled
             ? `${unsettled} was neither processed nor dead-lettered by the end of the run`
             : undefined;
@@ -239,13 +244,13 @@ export const sqsProperties: Record<string, CorrectnessProperty<SqsParams, SqsSta
     kind: 'sometimes',
     ...defineQueueProperty(
       'A consumer receives a message that has been received before.',
-      (_before, after) => (after.messages.some((m) => m.receives > 1) ? 'redelivered' : undefined),
+      (_before, after) => (after.messages.some((m) => m.receiveCount > 1) ? 'redelivered' : undefined),
     ),
   },
   'a backlog forms': {
     kind: 'sometimes',
     ...defineQueueProperty('A message arrives while every consumer is busy.', (_before, after) =>
-      after.messages.some((m) => m.receives === 0) ? 'backlog' : undefined,
+      after.messages.some((m) => m.receiveCount === 0) ? 'backlog' : undefined,
     ),
   },
 };

@@ -21,7 +21,7 @@ export interface SqsQueueState {
   /** The number of receives so far. Each receive's number serves as its receipt handle. */
   readonly totalReceives: number;
   /** The number of visibility timeouts that expired before a delete. */
-  readonly expiredReceives: number;
+  readonly visibilityTimeoutCount: number;
   /** In a fair queue, the tenants that are marked noisy and still have a backlog. */
   readonly noisyTenants: readonly string[];
   /** In a fair queue, the receives that ended within the detection window. */
@@ -29,21 +29,21 @@ export interface SqsQueueState {
   readonly lastSendByTenant: Readonly<Record<string, number>>;
   /** Whether any message has had to wait. The age of the oldest message is charted only from then on. */
   readonly hasHadBacklog: boolean;
-  readonly now: number;
+  readonly nowUs: number;
 }
 
 export interface StoredSqsMessage {
   readonly id: number;
   readonly body: SqsMessageBody;
-  readonly sentAt: number;
-  readonly receives: number;
+  readonly sentAtUs: number;
+  readonly receiveCount: number;
   /** The receipt handle of the last receive, or 0 before the first. */
   readonly receipt: number;
-  readonly receivedAt: number;
-  readonly hiddenUntil: number;
+  readonly receivedAtUs: number;
+  readonly hiddenUntilUs: number;
   readonly inFlight: boolean;
   /** The consumer that received the message last. */
-  readonly holder: string;
+  readonly consumerId: string;
   /** Whether the message was deleted on every server but one, so that it will be delivered again. */
   readonly hasStaleCopy: boolean;
 }
@@ -51,14 +51,14 @@ export interface StoredSqsMessage {
 interface LongPoll {
   readonly consumer: string;
   readonly serial: number;
-  readonly until: number;
+  readonly expiresAtUs: number;
 }
 
 /** An interval that a consumer spent processing one of a tenant's messages. */
 export interface TenantProcessingSpan {
-  readonly group: string;
-  readonly from: number;
-  readonly to: number;
+  readonly tenant: string;
+  readonly startUs: number;
+  readonly endUs: number;
 }
 
 export const EMPTY_SQS_QUEUE: SqsQueueState = {
@@ -70,19 +70,19 @@ export const EMPTY_SQS_QUEUE: SqsQueueState = {
   storeCounts: {},
   nextId: 1,
   totalReceives: 0,
-  expiredReceives: 0,
+  visibilityTimeoutCount: 0,
   noisyTenants: [],
   processingSpans: [],
   lastSendByTenant: {},
   hasHadBacklog: false,
-  now: 0,
+  nowUs: 0,
 };
 
 /** A standard queue moves a message to the back after it has been received several times without a delete. */
 export const isMovedToBackOfQueue = (message: StoredSqsMessage, params: SqsParams): boolean =>
   params.kind === 'standard' &&
   !message.inFlight &&
-  message.receives >= SQS_VISIBILITY_AND_RECEIVE_LIMITS.toTheBack.value;
+  message.receiveCount >= SQS_VISIBILITY_AND_RECEIVE_LIMITS.toTheBack.value;
 
 /**
  * Returns ApproximateAgeOfOldestMessage as CloudWatch computes it: messages in flight count, but those moved
@@ -95,5 +95,5 @@ export function getOldestMessageAgeUs(
   includesTenant: (group: string) => boolean = () => true,
 ): number {
   const oldest = state.messages.find((m) => includesTenant(m.body.group) && !isMovedToBackOfQueue(m, params));
-  return oldest ? nowUs - oldest.sentAt : 0;
+  return oldest ? nowUs - oldest.sentAtUs : 0;
 }

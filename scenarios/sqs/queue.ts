@@ -36,7 +36,7 @@ export interface SqsQueueRules {
    */
   readonly keepsReceiveCount: boolean;
   /** The number of receives allowed beyond maxReceiveCount. */
-  readonly extraReceives: number;
+  readonly receivesAllowedBeyondMax: number;
 }
 
 export const DEFAULT_SQS_QUEUE_RULES: SqsQueueRules = {
@@ -46,7 +46,7 @@ export const DEFAULT_SQS_QUEUE_RULES: SqsQueueRules = {
   deduplicates: true,
   servesQuietTenantsFirst: true,
   keepsReceiveCount: true,
-  extraReceives: 0,
+  receivesAllowedBeyondMax: 0,
 };
 
 /** A standard queue has best-effort ordering, so it delivers a random one of this many oldest messages. */
@@ -77,7 +77,7 @@ const recordProcessingTime = (
         ...state,
         processingSpans: [
           ...state.processingSpans,
-          { group: message.body.group, from: message.receivedAt, to: ctx.uptimeUs },
+          { tenant: message.body.group, startUs: message.receivedAtUs, endUs: ctx.uptimeUs },
         ],
       }
     : state;
@@ -94,35 +94,36 @@ export function createSqsQueueProtocol(
     ctx: NodeContext<SqsParams>,
     effects: QueueEffect[],
   ): SqsQueueState => {
-    const now = ctx.uptimeUs;
-    let current: SqsQueueState = { ...before, now };
+    const nowUs = ctx.uptimeUs;
+    let current: SqsQueueState = { ...before, nowUs };
     if (
       !rules.redeliversAfterTimeout ||
-      !current.messages.some((message) => message.inFlight && message.hiddenUntil <= now)
+      !current.messages.some((message) => message.inFlight && message.hiddenUntilUs <= nowUs)
     )
       return current;
     const messages: StoredSqsMessage[] = [];
     const deadLetters = [...current.deadLetters];
     for (const message of current.messages) {
-      if (!message.inFlight || message.hiddenUntil > now) {
+      if (!message.inFlight || message.hiddenUntilUs > nowUs) {
         messages.push(message);
         continue;
       }
       const released = {
         ...message,
         inFlight: false,
-        receives: rules.keepsReceiveCount ? message.receives : 0,
+        receiveCount: rules.keepsReceiveCount ? message.receiveCount : 0,
       };
       const name = message.body.key;
       current = recordProcessingTime(current, message, ctx);
-      if (!message.hasStaleCopy) current = { ...current, expiredReceives: current.expiredReceives + 1 };
-      if (released.receives >= ctx.params.maxReceives + rules.extraReceives) {
+      if (!message.hasStaleCopy)
+        current = { ...current, visibilityTimeoutCount: current.visibilityTimeoutCount + 1 };
+      if (released.receiveCount >= ctx.params.maxReceives + rules.receivesAllowedBeyondMax) {
         deadLetters.push(released);
         effects.push(
-          logEvent(`moves ${name} to the dead-letter queue after ${message.receives} receives`, {
+          logEvent(`moves ${name} to the dead-letter queue after ${message.receiveCount} receives`, {
             eventType: 'dead letter',
             key: name,
-            receives: message.receives,
+            receives: message.receiveCount,
           }),
         );
       } else {
@@ -130,11 +131,14 @@ export function createSqsQueueProtocol(
         effects.push(
           message.hasStaleCopy
             ? addTraceNote(`makes ${name} visible again because one replica missed the delete`)
-            : logEvent(`makes ${name} visible again because ${message.holder} did not delete it in time`, {
-                eventType: 'reappear',
-                key: name,
-                holder: message.holder,
-              }),
+            : logEvent(
+                `makes ${name} visible again because ${message.consumerId} did not delete it in time`,
+                {
+                  eventType: 'reappear',
+                  key: name,
+                  holder: message.consumerId,
+                },
+              ),
         );
       }
     }
@@ -174,27 +178,34 @@ export function createSqsQueueProtocol(
       const longPolls = current.longPolls.filter((x) => x !== poll);
       if (message) {
         const receipt = current.totalReceives + 1;
-        const receives = message.receives + 1;
+        const receiveCount = message.receiveCount + 1;
         const received: StoredSqsMessage = {
           ...message,
-          receives,
+          receiveCount,
           receipt,
-          receivedAt: ctx.uptimeUs,
-          hiddenUntil: getVisibilityDeadlineUs(ctx),
+          receivedAtUs: ctx.uptimeUs,
+          hiddenUntilUs: getVisibilityDeadlineUs(ctx),
           inFlight: rules.hidesReceivedMessages,
-          holder: poll.consumer,
+          consumerId: poll.consumer,
           hasStaleCopy: false,
         };
         current = replaceMessage({ ...current, longPolls, totalReceives: receipt }, message, received);
         effects.push(
           send(
             poll.consumer,
-            { type: 'Delivery', serial: poll.serial, id: message.id, receipt, receives, body: message.body },
-            receives > 1 ? `${message.body.key} (receive ${receives})` : message.body.key,
+            {
+              type: 'Delivery',
+              serial: poll.serial,
+              id: message.id,
+              receipt,
+              receives: receiveCount,
+              body: message.body,
+            },
+            receiveCount > 1 ? `${message.body.key} (receive ${receiveCount})` : message.body.key,
             toEventData({ eventType: 'deliver', key: message.body.key }),
           ),
         );
-      } else if (poll.until <= ctx.uptimeUs) {
+      } else if (poll.expiresAtUs <= ctx.uptimeUs) {
         current = { ...current, longPolls };
         effects.push(send(poll.consumer, { type: 'Empty', serial: poll.serial }, 'empty'));
       }
@@ -225,9 +236,9 @@ export function createSqsQueueProtocol(
     };
     const deadlines = [
       ...(rules.redeliversAfterTimeout
-        ? next.messages.filter((m) => m.inFlight).map((m) => m.hiddenUntil)
+        ? next.messages.filter((m) => m.inFlight).map((m) => m.hiddenUntilUs)
         : []),
-      ...next.longPolls.map((w) => w.until),
+      ...next.longPolls.map((w) => w.expiresAtUs),
     ];
     const wake =
       deadlines.length > 0
@@ -270,13 +281,13 @@ export function createSqsQueueProtocol(
         const stored: StoredSqsMessage = {
           id: state.nextId,
           body: message.body,
-          sentAt: ctx.uptimeUs,
-          receives: 0,
+          sentAtUs: ctx.uptimeUs,
+          receiveCount: 0,
           receipt: 0,
-          receivedAt: 0,
-          hiddenUntil: 0,
+          receivedAtUs: 0,
+          hiddenUntilUs: 0,
           inFlight: false,
-          holder: '',
+          consumerId: '',
           hasStaleCopy: false,
         };
         const next: SqsQueueState = {
@@ -295,7 +306,7 @@ export function createSqsQueueProtocol(
       },
       Receive(state, message, from, ctx) {
         if ((state.lastPollSerial[from] ?? 0) >= message.serial) return [state];
-        const poll = { consumer: from, serial: message.serial, until: ctx.uptimeUs + message.waitUs };
+        const poll = { consumer: from, serial: message.serial, expiresAtUs: ctx.uptimeUs + message.waitUs };
         const longPolls = [...state.longPolls.filter((w) => w.consumer !== from), poll];
         return finishStep(
           state,
@@ -308,7 +319,7 @@ export function createSqsQueueProtocol(
         if (!found?.inFlight) return [state];
         return finishStep(
           state,
-          replaceMessage(state, found, { ...found, hiddenUntil: getVisibilityDeadlineUs(ctx) }),
+          replaceMessage(state, found, { ...found, hiddenUntilUs: getVisibilityDeadlineUs(ctx) }),
           ctx,
         );
       },

@@ -25,22 +25,26 @@ function describeQueue({ messages, deadLetters, longPolls }: SqsQueueState): Nod
       'Dead letters': deadLetters.length,
       'Long polls': longPolls.length,
     },
-    log: describeList({ title: 'Messages' }, messages, ({ body, inFlight, holder }) => ({
-      label: inFlight ? `${body.key} at ${holder}` : body.key,
+    log: describeList({ title: 'Messages' }, messages, ({ body, inFlight, consumerId }) => ({
+      label: inFlight ? `${body.key} at ${consumerId}` : body.key,
     })),
   };
 }
 
 export const describeNode = describeNodesByRole<SqsStates>({
   queue: describeQueue,
-  producer: ({ nextIndex, pending, confirmed }) => ({
-    fields: { Sent: nextIndex, Confirmed: confirmed.length, Unconfirmed: Object.keys(pending).length },
+  producer: ({ nextIndex, pendingSendByKey, confirmedMessageKeys }) => ({
+    fields: {
+      Sent: nextIndex,
+      Confirmed: confirmedMessageKeys.length,
+      Unconfirmed: Object.keys(pendingSendByKey).length,
+    },
   }),
   consumer: ({ phase, job }) => ({
-    fields: { Phase: phase, Message: job?.body.key ?? null, 'Receive count': job?.receives },
+    fields: { Phase: phase, Message: job?.body.key ?? null, 'Receive count': job?.receiveCount },
   }),
-  store: ({ effects, rejectedDuplicates }) => ({
-    fields: { Writes: effects.length, 'Duplicates rejected': rejectedDuplicates },
-    log: describeList({ title: 'Writes' }, effects, (label) => ({ label })),
+  store: ({ appliedMessageKeys, rejectedDuplicates }) => ({
+    fields: { Writes: appliedMessageKeys.length, 'Duplicates rejected': rejectedDuplicates },
+    log: describeList({ title: 'Writes' }, appliedMessageKeys, (label) => ({ label })),
   }),
 });

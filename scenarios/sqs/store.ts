@@ -11,7 +11,7 @@ export interface SideEffectStoreState {
   /**
    * Message keys in the order their side effects were applied. A repeated key means a duplicate side effect.
    */
-  readonly effects: readonly string[];
+  readonly appliedMessageKeys: readonly string[];
   /** The number of duplicates that the conditional write rejected. */
   readonly rejectedDuplicates: number;
 }
@@ -23,9 +23,9 @@ export interface SideEffectStoreRules {
 
 export const DEFAULT_SIDE_EFFECT_STORE_RULES: SideEffectStoreRules = { usesConditionalWrites: true };
 
-const showStoredCount = ({ effects }: SideEffectStoreState) =>
-  effects.length > 0
-    ? setStateLabel('stored', formatCountWithNoun(effects.length, 'side effect'))
+const showStoredCount = ({ appliedMessageKeys }: SideEffectStoreState) =>
+  appliedMessageKeys.length > 0
+    ? setStateLabel('stored', formatCountWithNoun(appliedMessageKeys.length, 'side effect'))
     : setStateLabel('empty');
 
 export function createSideEffectStoreProtocol(
@@ -34,7 +34,7 @@ export function createSideEffectStoreProtocol(
   return {
     start(_ctx, disk) {
       const state = (disk as SideEffectStoreState | undefined) ?? {
-        effects: [],
+        appliedMessageKeys: [],
         rejectedDuplicates: 0,
       };
       return [state, showStoredCount(state)];
@@ -44,7 +44,7 @@ export function createSideEffectStoreProtocol(
         const { key, receipt } = message;
         const reply = (label: string) =>
           send<SqsProtocolMessage>(from, { type: 'Written', key, receipt }, label);
-        const isDuplicate = state.effects.includes(key);
+        const isDuplicate = state.appliedMessageKeys.includes(key);
         if (isDuplicate && ctx.params.idempotent && rules.usesConditionalWrites) {
           const deduplicated = { ...state, rejectedDuplicates: state.rejectedDuplicates + 1 };
           return [
@@ -55,7 +55,7 @@ export function createSideEffectStoreProtocol(
             reply('already'),
           ];
         }
-        const next = { ...state, effects: [...state.effects, key] };
+        const next = { ...state, appliedMessageKeys: [...state.appliedMessageKeys, key] };
         return [
           next,
           saveToDisk(next),

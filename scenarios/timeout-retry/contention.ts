@@ -33,15 +33,15 @@ export type ContendedRowMessage =
 interface ContendedRowState {
   readonly version: number;
   readonly count: number;
-  readonly written: number;
-  readonly conflicts: number;
+  readonly successfulWriteCount: number;
+  readonly conflictCount: number;
 }
 
 export const createContendedRowProtocol = (
   checksVersion: boolean,
 ): Protocol<ContendedRowState, ContendedRowMessage, never, TimeoutRetryParams, 'Read' | 'Write'> => ({
   start() {
-    const state = { version: 0, count: 0, written: 0, conflicts: 0 };
+    const state = { version: 0, count: 0, successfulWriteCount: 0, conflictCount: 0 };
     return [state, setStateLabel('serving'), ...sampleWriteTotals(state)];
   },
   onMessage: {
@@ -52,8 +52,13 @@ export const createContendedRowProtocol = (
     Write(state, message, from) {
       const isConflict = message.version !== state.version && checksVersion;
       const next = isConflict
-        ? { ...state, conflicts: state.conflicts + 1 }
-        : { ...state, version: state.version + 1, count: message.count, written: state.written + 1 };
+        ? { ...state, conflictCount: state.conflictCount + 1 }
+        : {
+            ...state,
+            version: state.version + 1,
+            count: message.count,
+            successfulWriteCount: state.successfulWriteCount + 1,
+          };
       return [
         next,
         send<ContendedRowMessage>(from, { type: isConflict ? 'Conflict' : 'Written' }),
@@ -65,13 +70,13 @@ export const createContendedRowProtocol = (
 });
 
 /** Running totals show each round of simultaneous retries as one step in the chart. */
-const sampleWriteTotals = ({ written, conflicts }: ContendedRowState) => [
-  recordSample('successful writes', written),
-  recordSample('conflicts', conflicts),
+const sampleWriteTotals = ({ successfulWriteCount, conflictCount }: ContendedRowState) => [
+  recordSample('successful writes', successfulWriteCount),
+  recordSample('conflicts', conflictCount),
 ];
 
 interface ContendingClientState {
-  readonly op: number;
+  readonly operationId: number;
   /** The number of attempts started so far. */
   readonly attempt: number;
   /** The previous backoff delay, on which decorrelated jitter bases the next one. */
@@ -93,10 +98,10 @@ export const createContendingClientProtocol = (
   'Row' | 'Written' | 'Conflict'
 > => ({
   start(ctx) {
-    const op = ctx.nextId();
+    const operationId = ctx.nextId();
     return [
-      { op, attempt: 1, lastBackoffMs: 0, done: false, gaveUp: false },
-      recordInvocation(op, 'write', 'row'),
+      { operationId, attempt: 1, lastBackoffMs: 0, done: false, gaveUp: false },
+      recordInvocation(operationId, 'write', 'row'),
       ...sendRead(getFirstNodeIdWithRole(ctx, 'table')),
     ];
   },
@@ -107,7 +112,7 @@ export const createContendingClientProtocol = (
     ],
     Written: (state) => [
       { ...state, done: true },
-      recordReturn(state.op, 'ok', formatCountWithNoun(state.attempt, 'attempt')),
+      recordReturn(state.operationId, 'ok', formatCountWithNoun(state.attempt, 'attempt')),
       addTraceNote(`succeeds after ${formatCountWithNoun(state.attempt, 'attempt')}`),
     ],
     Conflict(state, _message, _from, ctx) {
@@ -115,7 +120,7 @@ export const createContendingClientProtocol = (
       if (params.attempts > 0 && state.attempt >= params.attempts)
         return [
           { ...state, gaveUp: true },
-          recordReturn(state.op, 'fail'),
+          recordReturn(state.operationId, 'fail'),
           addTraceNote(`fails after ${state.attempt} attempts`),
         ];
       const backoffMs = computeBackoffMs(

@@ -23,8 +23,8 @@ export const timeoutRetryProperties: Readonly<
     monitor: () => ({
       changed({ role, after }) {
         const row = role === 'table' ? after : undefined;
-        return row && row.count !== row.written
-          ? `the row’s counter is ${row.count}, but ${row.written} writes were acknowledged`
+        return row && row.count !== row.successfulWriteCount
+          ? `the row’s counter is ${row.count}, but ${row.successfulWriteCount} writes were acknowledged`
           : undefined;
       },
     }),

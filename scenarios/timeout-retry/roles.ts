@@ -26,8 +26,8 @@ export const describeNode = describeNodesByRole<TimeoutRetryStates>({
     },
   }),
   backend: ({ slow }) => ({ fields: { Slow: slow } }),
-  table: ({ version, conflicts }) => ({
-    fields: { Version: version, Conflicts: conflicts },
+  table: ({ version, conflictCount }) => ({
+    fields: { Version: version, Conflicts: conflictCount },
   }),
   client: ({ attempt, lastBackoffMs, done, gaveUp }) => ({
     fields: {

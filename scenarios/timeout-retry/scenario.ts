@@ -161,7 +161,7 @@ export default defineScenario({
     'forgets-deadline': {
       description: 'the deadline is propagated, but the service never checks it',
       breaks: 'expired requests are dropped',
-      roles: { service: createRetryLoadProtocol({ ...CORRECT_RETRY_RULES, dropsExpired: false }) },
+      roles: { service: createRetryLoadProtocol({ ...CORRECT_RETRY_RULES, dropsExpiredRequests: false }) },
       preset: 'deadline-propagation',
       settings: { slowdown: 4 },
     },

@@ -29,26 +29,26 @@ import {
  * "Metastable Failures in Distributed Systems" (HotOS 2021), and Brooker, "Timeouts, retries, and backoff
  * with jitter" (Amazon Builders' Library).
  */
-interface Request {
-  readonly arrivedAt: number;
+interface RetriableRequest {
+  readonly arrivedAtUs: number;
   attempt: number;
   lastBackoffMs: number;
   /** True once the request has succeeded or failed for good. */
   isFinished: boolean;
 }
 
-interface Attempt {
-  readonly request: Request;
+interface RequestAttempt {
+  readonly request: RetriableRequest;
   /** The 1-based position of this attempt within its request. */
   readonly attemptNumber: number;
   /** The time in µs at which the caller times out. */
-  readonly deadlineAt: number;
+  readonly deadlineUs: number;
 }
 
 /** The rules that correct callers and a correct service follow. Each mutant turns one of them off. */
 export interface RetryRules {
   readonly respectsBudget: boolean;
-  readonly dropsExpired: boolean;
+  readonly dropsExpiredRequests: boolean;
   readonly boundsAttempts: boolean;
   readonly capsBackoff: boolean;
   /** A response that arrives after its request has finished is discarded. */
@@ -56,7 +56,7 @@ export interface RetryRules {
 }
 export const CORRECT_RETRY_RULES: RetryRules = {
   respectsBudget: true,
-  dropsExpired: true,
+  dropsExpiredRequests: true,
   boundsAttempts: true,
   capsBackoff: true,
   ignoresLateResponses: true,
@@ -71,7 +71,7 @@ class RetryLoadModel {
   ok = 0;
   failed = 0;
   activeAttempts = 0;
-  queue: Attempt[] = [];
+  queue: RequestAttempt[] = [];
   queueHead = 0;
   /** The number of attempts that the service completed after their caller had stopped waiting. */
   wasted = 0;
@@ -103,11 +103,11 @@ class RetryLoadModel {
   }
 }
 
-type Timer = 'arrive' | 'done' | 'timeout' | 'retry' | 'timeSlice';
-type Effects = ProtocolEffect<never, Timer>[];
+type RetryLoadTimer = 'arrive' | 'done' | 'timeout' | 'retry' | 'timeSlice';
+type Effects = ProtocolEffect<never, RetryLoadTimer>[];
 interface RetryLoadState {
   readonly model: RetryLoadModel;
-  readonly status: string;
+  readonly statusLabel: string;
 }
 
 const SAMPLES_PER_RUN = 120;
@@ -118,18 +118,18 @@ const MAX_RETRY_TOKENS = 20;
 
 export function createRetryLoadProtocol(
   rules: RetryRules,
-): Protocol<RetryLoadState, never, Timer, TimeoutRetryParams> {
+): Protocol<RetryLoadState, never, RetryLoadTimer, TimeoutRetryParams> {
   const startAttempt = (
     model: RetryLoadModel,
-    attempt: Attempt,
+    attempt: RequestAttempt,
     now: number,
     params: TimeoutRetryParams,
   ): Effects => {
     model.activeAttempts++;
-    if (params.deadline && now >= attempt.deadlineAt)
+    if (params.deadline && now >= attempt.deadlineUs)
       model.recordViolation(
         'expired requests are dropped',
-        `at ${formatUsAsMs(now)}, the service started a request whose caller had timed out ${formatUsAsMs(now - attempt.deadlineAt)} earlier`,
+        `at ${formatUsAsMs(now)}, the service started a request whose caller had timed out ${formatUsAsMs(now - attempt.deadlineUs)} earlier`,
       );
     const serviceUs = Math.max(
       1,
@@ -147,7 +147,11 @@ export function createRetryLoadProtocol(
       }
       // The service knows its mean service time, so it drops attempts that would probably miss their
       // deadline.
-      if (params.deadline && rules.dropsExpired && now + params.service.mean * 1000 >= attempt.deadlineAt)
+      if (
+        params.deadline &&
+        rules.dropsExpiredRequests &&
+        now + params.service.mean * 1000 >= attempt.deadlineUs
+      )
         continue;
       return startAttempt(model, attempt, now, params);
     }
@@ -155,7 +159,7 @@ export function createRetryLoadProtocol(
   };
   const submitAttempt = (
     model: RetryLoadModel,
-    request: Request,
+    request: RetriableRequest,
     now: number,
     params: TimeoutRetryParams,
   ): Effects => {
@@ -165,15 +169,20 @@ export function createRetryLoadProtocol(
         'bounded retries',
         `a request made attempt ${request.attempt}, but the limit is ${getMaxAttemptsPerRequest(params)}`,
       );
-    const deadlineAt = params.timeout > 0 ? now + params.timeout * 1000 : Number.POSITIVE_INFINITY;
-    const attempt: Attempt = { request, attemptNumber: request.attempt, deadlineAt };
+    const deadlineUs = params.timeout > 0 ? now + params.timeout * 1000 : Number.POSITIVE_INFINITY;
+    const attempt: RequestAttempt = { request, attemptNumber: request.attempt, deadlineUs };
     const effects: Effects =
       params.timeout > 0 ? [scheduleUncancelableTimer('timeout', params.timeout * 1000, attempt)] : [];
     if (model.activeAttempts < params.servers) effects.push(...startAttempt(model, attempt, now, params));
     else model.queue.push(attempt);
     return effects;
   };
-  const finishRequest = (model: RetryLoadModel, request: Request, isSuccess: boolean, now: number): void => {
+  const finishRequest = (
+    model: RetryLoadModel,
+    request: RetriableRequest,
+    isSuccess: boolean,
+    now: number,
+  ): void => {
     if (request.isFinished)
       model.recordViolation(
         'one outcome per request',
@@ -181,19 +190,19 @@ export function createRetryLoadProtocol(
       );
     request.isFinished = true;
     model.lastFinishedAt = now;
-    model.sliceLatency.add(now - request.arrivedAt);
+    model.sliceLatency.add(now - request.arrivedAtUs);
     if (isSuccess) {
       model.ok++;
-      model.latency.add(now - request.arrivedAt);
+      model.latency.add(now - request.arrivedAtUs);
     } else model.failed++;
   };
 
   /** Handles an attempt that timed out or returned an error. */
   const retryOrFail = (
     state: RetryLoadState,
-    request: Request,
+    request: RetriableRequest,
     ctx: NodeContext<TimeoutRetryParams>,
-  ): HandlerResult<RetryLoadState, never, Timer> => {
+  ): HandlerResult<RetryLoadState, never, RetryLoadTimer> => {
     const { model } = state;
     const { params } = ctx;
     const hasAttemptsLeft =
@@ -240,7 +249,7 @@ export function createRetryLoadProtocol(
       );
       const gapUs = model.drawGapUs();
       return [
-        { model, status: 'healthy' },
+        { model, statusLabel: 'healthy' },
         setStateLabel('healthy'),
         ...(gapUs === undefined ? [] : [setTimer('arrive' as const, gapUs)]),
         setTimer('timeSlice', getSampleIntervalUs(params)),
@@ -253,7 +262,12 @@ export function createRetryLoadProtocol(
         const { params } = ctx;
         model.arrivals++;
         model.retryTokens = Math.min(MAX_RETRY_TOKENS, model.retryTokens + params.budget);
-        const request: Request = { arrivedAt: ctx.uptimeUs, attempt: 1, lastBackoffMs: 0, isFinished: false };
+        const request: RetriableRequest = {
+          arrivedAtUs: ctx.uptimeUs,
+          attempt: 1,
+          lastBackoffMs: 0,
+          isFinished: false,
+        };
         const gapUs = model.drawGapUs();
         return [
           state,
@@ -264,9 +278,9 @@ export function createRetryLoadProtocol(
       done(state, ctx, data) {
         const { model } = state;
         const { params } = ctx;
-        const attempt = data as Attempt;
+        const attempt = data as RequestAttempt;
         model.activeAttempts--;
-        const isInTime = ctx.uptimeUs < attempt.deadlineAt;
+        const isInTime = ctx.uptimeUs < attempt.deadlineUs;
         // The caller never sees this response: it is too late, or a later attempt has already succeeded.
         if (!isInTime || attempt.request.isFinished) {
           model.wasted++;
@@ -278,14 +292,14 @@ export function createRetryLoadProtocol(
         return [state, ...startNextQueued(model, ctx.uptimeUs, params)];
       },
       timeout(state, ctx, data) {
-        const { request, attemptNumber } = data as Attempt;
+        const { request, attemptNumber } = data as RequestAttempt;
         return request.isFinished || attemptNumber !== request.attempt
           ? [state]
           : retryOrFail(state, request, ctx);
       },
       retry(state, ctx, data) {
         state.model.retrying--;
-        return [state, ...submitAttempt(state.model, data as Request, ctx.uptimeUs, ctx.params)];
+        return [state, ...submitAttempt(state.model, data as RetriableRequest, ctx.uptimeUs, ctx.params)];
       },
       timeSlice(state, ctx) {
         const { model } = state;
@@ -314,16 +328,22 @@ export function createRetryLoadProtocol(
           ctx.uptimeUs - model.unhealthySince >= TRANSIENT_DIP_US
         )
           model.recoveredAt = undefined;
-        const status = isHealthy ? 'healthy' : recent.ok < 0.3 * recent.arrivals ? 'overloaded' : 'degraded';
+        const statusLabel = isHealthy
+          ? 'healthy'
+          : recent.ok < 0.3 * recent.arrivals
+            ? 'overloaded'
+            : 'degraded';
         return [
-          { ...state, status },
+          { ...state, statusLabel },
           recordSample('requests', Math.round(arrivals * perSecond)),
           recordSample('attempts', Math.round(attempts * perSecond)),
           recordSample('goodput', Math.round(ok * perSecond)),
           recordSample('queue', model.queued),
           ...flushPercentileSamples(model.sliceLatency),
           setTimer('timeSlice', getSampleIntervalUs(params)),
-          ...(status === state.status ? [] : [setStateLabel(status), addTraceNote(STATUS_NOTES[status])]),
+          ...(statusLabel === state.statusLabel
+            ? []
+            : [setStateLabel(statusLabel), addTraceNote(STATUS_NOTES[statusLabel])]),
         ];
       },
     },

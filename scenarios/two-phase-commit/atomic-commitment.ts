@@ -21,14 +21,14 @@ export type CommitDecision = 'committed' | 'aborted';
  * What each node has decided and what is durable. It is plain data, because the explorer stores many copies.
  */
 interface DecisionHistory {
-  readonly decided: Readonly<Record<string, Readonly<Record<string, CommitDecision>>>>;
+  readonly decisions: Readonly<Record<string, Readonly<Record<string, CommitDecision>>>>;
   /** By transaction, the participants that have a prepared or committed record on disk. */
   readonly durableYesVotes: Readonly<Record<string, readonly string[]>>;
   /** By transaction, the participants that have a committed record on disk. */
   readonly durableCommits: Readonly<Record<string, readonly string[]>>;
 }
 
-const EMPTY_HISTORY: DecisionHistory = { decided: {}, durableYesVotes: {}, durableCommits: {} };
+const EMPTY_HISTORY: DecisionHistory = { decisions: {}, durableYesVotes: {}, durableCommits: {} };
 
 function getDecisions(
   state: CommitParticipantState | CommitCoordinatorState,
@@ -65,29 +65,29 @@ function updateHistory(
   history: DecisionHistory,
   { role, node, before, after }: StateChange<TwoPhaseCommitStates>,
 ): DecisionHistory {
-  const nodeDecisions = history.decided[node] ?? {};
+  const nodeDecisions = history.decisions[node] ?? {};
   if (after === undefined) {
     if (role !== 'participant' || !before) return history;
     const surviving = Object.entries(nodeDecisions).filter(
       ([tx, d]) => d === 'committed' || before.disk.records[tx]?.status === 'aborted',
     );
     if (surviving.length === Object.keys(nodeDecisions).length) return history;
-    return { ...history, decided: { ...history.decided, [node]: Object.fromEntries(surviving) } };
+    return { ...history, decisions: { ...history.decisions, [node]: Object.fromEntries(surviving) } };
   }
   if (role !== 'participant' && role !== 'coordinator') return history;
-  let { decided, durableYesVotes, durableCommits } = history;
+  let { decisions, durableYesVotes, durableCommits } = history;
   const newDecisions = Object.entries(getDecisions(after)).filter(([tx, d]) => nodeDecisions[tx] !== d);
   if (newDecisions.length > 0)
-    decided = { ...decided, [node]: { ...nodeDecisions, ...Object.fromEntries(newDecisions) } };
+    decisions = { ...decisions, [node]: { ...nodeDecisions, ...Object.fromEntries(newDecisions) } };
   if (role === 'participant') {
     durableYesVotes = addDurableRecords(durableYesVotes, node, after, ['prepared', 'committed']);
     durableCommits = addDurableRecords(durableCommits, node, after, ['committed']);
   }
-  return decided === history.decided &&
+  return decisions === history.decisions &&
     durableYesVotes === history.durableYesVotes &&
     durableCommits === history.durableCommits
     ? history
-    : { decided, durableYesVotes, durableCommits };
+    : { decisions, durableYesVotes, durableCommits };
 }
 
 type Check = (
@@ -115,9 +115,9 @@ const listNewDecisions = (
   after: DecisionHistory,
   node: string,
 ): [string, CommitDecision][] =>
-  before.decided[node] === after.decided[node]
+  before.decisions[node] === after.decisions[node]
     ? []
-    : Object.entries(after.decided[node] ?? {}).filter(([tx, d]) => before.decided[node]?.[tx] !== d);
+    : Object.entries(after.decisions[node] ?? {}).filter(([tx, d]) => before.decisions[node]?.[tx] !== d);
 
 const atomicity: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates> = {
   kind: 'always',
@@ -125,8 +125,10 @@ const atomicity: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitStates>
   fold: createFold((participants) => (before, after, { node }) => {
     if (!participants.includes(node)) return undefined;
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
-      const other = participants.find((p) => p !== node && (after.decided[p]?.[tx] ?? decision) !== decision);
-      if (other) return `${node} ${decision} ${tx}, but ${other} ${after.decided[other]?.[tx]} it`;
+      const other = participants.find(
+        (p) => p !== node && (after.decisions[p]?.[tx] ?? decision) !== decision,
+      );
+      if (other) return `${node} ${decision} ${tx}, but ${other} ${after.decisions[other]?.[tx]} it`;
     }
     return undefined;
   }),
@@ -138,7 +140,7 @@ const decisionsAreFinal: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommi
   fold: createFold((participants) => (before, after, { node }) => {
     if (!participants.includes(node)) return undefined;
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
-      const earlier = before.decided[node]?.[tx];
+      const earlier = before.decisions[node]?.[tx];
       if (earlier) return `${node} ${earlier} ${tx} earlier but has now ${decision} it`;
     }
     return undefined;
@@ -168,7 +170,7 @@ const yesVoterWaits: CorrectnessProperty<TwoPhaseCommitParams, TwoPhaseCommitSta
     for (const [tx, decision] of listNewDecisions(before, after, node)) {
       if (decision !== 'aborted' || oldState.branches[tx]?.stage !== 'prepared') continue;
       const isAbortedElsewhere = [COORDINATOR_NODE_ID, ...participants].some(
-        (n) => n !== node && before.decided[n]?.[tx] === 'aborted',
+        (n) => n !== node && before.decisions[n]?.[tx] === 'aborted',
       );
       if (!isAbortedElsewhere) return `${node} unilaterally aborts ${tx} after voting yes`;
     }

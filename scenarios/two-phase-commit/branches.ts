@@ -45,8 +45,8 @@ export interface TransactionBranch {
 }
 
 interface BlockedReader {
-  readonly from: string;
-  readonly serial: number;
+  readonly clientId: string;
+  readonly requestSerial: number;
 }
 
 export interface CommitParticipantState {
@@ -58,23 +58,23 @@ export interface CommitParticipantState {
   /** The transaction that holds the row lock. */
   readonly lockHolder: string | null;
   /** The transactions and readers waiting for the lock, in order. */
-  readonly waiting: readonly (string | BlockedReader)[];
+  readonly lockWaiters: readonly (string | BlockedReader)[];
 }
 
 /** The participant's rules. A mutant breaks one of them. */
 export interface CommitParticipantRules {
-  readonly forcesVote: boolean;
-  readonly forcesCommit: boolean;
+  readonly forcesVoteToDisk: boolean;
+  readonly forcesCommitToDisk: boolean;
   /** What a prepared participant does when the decision does not arrive. */
   readonly inDoubtPolicy: 'ask' | 'wait' | 'abort' | 'commit';
-  readonly keepsLock: boolean;
+  readonly keepsLockWhileInDoubt: boolean;
 }
 
 export const CORRECT_COMMIT_PARTICIPANT_RULES: CommitParticipantRules = {
-  forcesVote: true,
-  forcesCommit: true,
+  forcesVoteToDisk: true,
+  forcesCommitToDisk: true,
   inDoubtPolicy: 'ask',
-  keepsLock: true,
+  keepsLockWhileInDoubt: true,
 };
 
 export type ParticipantTimer = 'logWritten' | 'work' | 'prepareTimeout' | 'inDoubtTimeout';
@@ -131,23 +131,27 @@ export function releaseRowLock(
   tx: string,
   ctx: NodeContext<TwoPhaseCommitParams>,
 ): ParticipantTransition {
-  const waiting = state.waiting.filter((w) => w !== tx);
-  if (state.lockHolder !== tx) return [{ ...state, waiting }];
-  return grantRowLock({ ...state, lockHolder: null, waiting }, ctx);
+  const lockWaiters = state.lockWaiters.filter((w) => w !== tx);
+  if (state.lockHolder !== tx) return [{ ...state, lockWaiters }];
+  return grantRowLock({ ...state, lockHolder: null, lockWaiters }, ctx);
 }
 
 export function grantRowLock(
   state: CommitParticipantState,
   ctx: NodeContext<TwoPhaseCommitParams>,
 ): ParticipantTransition {
-  const [first, ...waiting] = state.waiting;
+  const [first, ...lockWaiters] = state.lockWaiters;
   if (first === undefined || state.lockHolder !== null) return [state];
   if (typeof first !== 'string') {
-    const [next, ...effects] = grantRowLock({ ...state, waiting }, ctx);
-    return [next, sendResponse(first.from, first.serial, readRow(state), String(readRow(state))), ...effects];
+    const [next, ...effects] = grantRowLock({ ...state, lockWaiters }, ctx);
+    return [
+      next,
+      sendResponse(first.clientId, first.requestSerial, readRow(state), String(readRow(state))),
+      ...effects,
+    ];
   }
   return [
-    setBranchStage({ ...state, lockHolder: first, waiting }, first, 'working'),
+    setBranchStage({ ...state, lockHolder: first, lockWaiters }, first, 'working'),
     setStateLabel('working', first),
     scheduleUncancelableTimer<ParticipantTimer>('work', ctx.sampleUs(ctx.params.work), first),
   ];
@@ -200,7 +204,7 @@ export function startBranchCommit(
 ): ParticipantTransition {
   const next = appendUnforcedLogRecord(setBranchStage(state, tx, 'committing'), tx, 'committed');
   const logged: ForcedWriteCompletion = { tx, status: 'committed', writtenLog: next.log };
-  if (rules.forcesCommit) return [next, ...forceLogWrite(next.log, logged)];
+  if (rules.forcesCommitToDisk) return [next, ...forceLogWrite(next.log, logged)];
   return [next, ...skipLogWrite({ ...logged, writtenLog: state.disk })];
 }
 /**

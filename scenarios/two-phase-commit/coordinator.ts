@@ -50,7 +50,7 @@ type CoordinatorPhase =
 interface CoordinatedTransaction {
   readonly phase: CoordinatorPhase;
   /** The participants that have responded in the current phase. */
-  readonly responded: readonly string[];
+  readonly respondedParticipants: readonly string[];
   /** The client that started the transaction. It is lost in a crash. */
   readonly client: {
     readonly id: string;
@@ -67,25 +67,25 @@ export interface CommitCoordinatorState {
 
 /** The coordinator's rules. A mutant breaks one of them. */
 export interface CommitCoordinatorRules {
-  readonly forcesDecision: boolean;
+  readonly forcesDecisionToDisk: boolean;
   readonly onVoteTimeout: 'abort' | 'commit';
   readonly hasEnoughVotes: (votes: number, participants: number) => boolean;
   readonly waitsForAcks: boolean;
-  readonly answersAfterForce: boolean;
+  readonly answersAfterDecisionIsDurable: boolean;
 }
 
 export const CORRECT_COMMIT_COORDINATOR_RULES: CommitCoordinatorRules = {
-  forcesDecision: true,
+  forcesDecisionToDisk: true,
   onVoteTimeout: 'abort',
   hasEnoughVotes: (votes, participants) => votes === participants,
   waitsForAcks: true,
-  answersAfterForce: true,
+  answersAfterDecisionIsDurable: true,
 };
 
-type Timer = 'logWritten' | 'deadline' | 'resend';
-type NodeEffect = ProtocolEffect<TwoPhaseCommitMessage, Timer>;
+type CommitCoordinatorTimer = 'logWritten' | 'deadline' | 'resend';
+type NodeEffect = ProtocolEffect<TwoPhaseCommitMessage, CommitCoordinatorTimer>;
 type Transition = readonly [CommitCoordinatorState, ...NodeEffect[]];
-type Logged = { readonly tx: string; readonly record: 'started' | 'committed' | 'aborted' };
+type CompletedLogWrite = { readonly tx: string; readonly record: 'started' | 'committed' | 'aborted' };
 
 const UNDECIDED_PHASES: readonly CoordinatorPhase[] = ['starting', 'work', 'vote'];
 
@@ -94,7 +94,7 @@ export function createCommitCoordinatorProtocol(
 ): Protocol<
   CommitCoordinatorState,
   TwoPhaseCommitMessage,
-  Timer,
+  CommitCoordinatorTimer,
   TwoPhaseCommitParams,
   'Request' | 'Worked' | 'Yes' | 'No' | 'Ack' | 'Inquire'
 > {
@@ -110,7 +110,7 @@ export function createCommitCoordinatorProtocol(
   const appendRecord = (
     state: CommitCoordinatorState,
     tx: string,
-    record: Logged['record'],
+    record: CompletedLogWrite['record'],
   ): CommitCoordinatorState => ({
     ...state,
     log: { ...state.log, records: { ...state.log.records, [tx]: record } },
@@ -140,7 +140,7 @@ export function createCommitCoordinatorProtocol(
   ): Transition => {
     const participants = getParticipants(ctx);
     return [
-      replaceTransaction(state, tx, { ...transaction, phase: 'work', responded: [] }),
+      replaceTransaction(state, tx, { ...transaction, phase: 'work', respondedParticipants: [] }),
       setStateLabel('working', tx),
       ...participants.map((participant, i) =>
         send<TwoPhaseCommitMessage>(participant, {
@@ -157,20 +157,20 @@ export function createCommitCoordinatorProtocol(
     tx: string,
     transaction: CoordinatedTransaction,
   ): Transition => {
-    const logged: Logged = { tx, record: 'committed' };
+    const logged: CompletedLogWrite = { tx, record: 'committed' };
     const next = replaceTransaction(appendRecord(state, tx, 'committed'), tx, {
       ...transaction,
       phase: 'committing',
-      responded: [],
+      respondedParticipants: [],
     });
     return [
       next,
       setStateLabel('deciding', tx),
-      ...(rules.forcesDecision
+      ...(rules.forcesDecisionToDisk
         ? [addTraceNote(`has all the yes votes for ${tx} and logs its decision`)]
         : []),
-      ...(rules.answersAfterForce ? [] : replyToClient(state, transaction, true, tx)),
-      ...(rules.forcesDecision ? forceLogWrite(next.log, logged) : skipLogWrite(logged)),
+      ...(rules.answersAfterDecisionIsDurable ? [] : replyToClient(state, transaction, true, tx)),
+      ...(rules.forcesDecisionToDisk ? forceLogWrite(next.log, logged) : skipLogWrite(logged)),
     ];
   };
 
@@ -188,7 +188,7 @@ export function createCommitCoordinatorProtocol(
       const next = replaceTransaction(appendRecord(state, tx, 'aborted'), tx, {
         ...transaction,
         phase: 'aborting',
-        responded: transaction.votedNo,
+        respondedParticipants: transaction.votedNo,
       });
       return [next, setStateLabel('deciding', tx), ...forceLogWrite(next.log, { tx, record: 'aborted' })];
     }
@@ -206,7 +206,7 @@ export function createCommitCoordinatorProtocol(
       replaceTransaction(state, tx, {
         ...transaction,
         phase: 'aborted',
-        responded: transaction.votedNo,
+        respondedParticipants: transaction.votedNo,
         client: null,
       }),
       setStateLabel('aborted', tx),
@@ -214,7 +214,7 @@ export function createCommitCoordinatorProtocol(
       ...broadcast(recipients, { type: 'Abort', tx } as TwoPhaseCommitMessage, tx),
       ...replyToClient(state, transaction, false, tx),
       ...(ctx.params.presume === 'nothing'
-        ? [scheduleUncancelableTimer<Timer>('resend', ctx.params.resend * 1000, tx)]
+        ? [scheduleUncancelableTimer<CommitCoordinatorTimer>('resend', ctx.params.resend * 1000, tx)]
         : []),
     ];
   };
@@ -229,13 +229,13 @@ export function createCommitCoordinatorProtocol(
       setStateLabel('committed', tx),
       addTraceNote(`commits ${tx} and notifies the participants`),
       ...broadcast(getParticipants(ctx), { type: 'Commit', tx } as TwoPhaseCommitMessage, tx),
-      ...(rules.answersAfterForce ? replyToClient(state, transaction, true, tx) : []),
+      ...(rules.answersAfterDecisionIsDurable ? replyToClient(state, transaction, true, tx) : []),
     ];
     if (!rules.waitsForAcks) return [forget(state, tx), ...effects];
     return [
       replaceTransaction(state, tx, { ...transaction, phase: 'committed', client: null }),
       ...effects,
-      scheduleUncancelableTimer<Timer>('resend', ctx.params.resend * 1000, tx),
+      scheduleUncancelableTimer<CommitCoordinatorTimer>('resend', ctx.params.resend * 1000, tx),
     ];
   };
 
@@ -254,7 +254,7 @@ export function createCommitCoordinatorProtocol(
       const transactions: Record<string, CoordinatedTransaction> = {};
       const effects: NodeEffect[] = [];
       let state: CommitCoordinatorState = { log, transactions, latestAttempts: {} };
-      const volatileFields = { responded: [], client: null, votedNo: [] };
+      const volatileFields = { respondedParticipants: [], client: null, votedNo: [] };
       for (const [tx, record] of Object.entries(log.records)) {
         if (record === 'started') {
           const [next, ...moreEffects] = decideAbort(state, tx, { phase: 'vote', ...volatileFields }, ctx);
@@ -268,7 +268,7 @@ export function createCommitCoordinatorProtocol(
           setStateLabel(record, tx),
           addTraceNote(`finds in its log that ${tx} was ${record} and resends the decision`),
           ...broadcast(participants, { type, tx } as TwoPhaseCommitMessage, tx),
-          scheduleUncancelableTimer<Timer>('resend', ctx.params.resend * 1000, tx),
+          scheduleUncancelableTimer<CommitCoordinatorTimer>('resend', ctx.params.resend * 1000, tx),
         );
       }
       if (persisted.incarnation > 0 && effects.length === 0)
@@ -285,11 +285,15 @@ export function createCommitCoordinatorProtocol(
         const { serial, attempt } = message;
         const transaction: CoordinatedTransaction = {
           phase: 'starting',
-          responded: [],
+          respondedParticipants: [],
           client: { id: from, request: { serial, attempt } },
           votedNo: [],
         };
-        const deadline = scheduleUncancelableTimer<Timer>('deadline', ctx.params.timeout * 1000, tx);
+        const deadline = scheduleUncancelableTimer<CommitCoordinatorTimer>(
+          'deadline',
+          ctx.params.timeout * 1000,
+          tx,
+        );
         if (ctx.params.presume === 'nothing') {
           const next = replaceTransaction(
             appendRecord({ ...state, latestAttempts }, tx, 'started'),
@@ -303,13 +307,13 @@ export function createCommitCoordinatorProtocol(
       },
       Worked(state, { tx }, from, ctx) {
         const transaction = state.transactions[tx];
-        if (transaction?.phase !== 'work' || transaction.responded.includes(from)) return [state];
-        const responded = [...transaction.responded, from];
+        if (transaction?.phase !== 'work' || transaction.respondedParticipants.includes(from)) return [state];
+        const respondedParticipants = [...transaction.respondedParticipants, from];
         const participants = getParticipants(ctx);
-        if (responded.length < participants.length)
-          return [replaceTransaction(state, tx, { ...transaction, responded })];
+        if (respondedParticipants.length < participants.length)
+          return [replaceTransaction(state, tx, { ...transaction, respondedParticipants })];
         return [
-          replaceTransaction(state, tx, { ...transaction, phase: 'vote', responded: [] }),
+          replaceTransaction(state, tx, { ...transaction, phase: 'vote', respondedParticipants: [] }),
           setStateLabel('voting', tx),
           addTraceNote(`asks the participants to prepare ${tx}`),
           ...broadcast(participants, { type: 'Prepare', tx } as TwoPhaseCommitMessage, tx),
@@ -318,10 +322,10 @@ export function createCommitCoordinatorProtocol(
       Yes(state, { tx }, from, ctx) {
         const transaction = state.transactions[tx];
         // A yes that arrives after the abort is ignored. Its sender has already been told, or will inquire.
-        if (transaction?.phase !== 'vote' || transaction.responded.includes(from)) return [state];
-        const responded = [...transaction.responded, from];
-        const voted = { ...transaction, responded };
-        return rules.hasEnoughVotes(responded.length, getParticipants(ctx).length)
+        if (transaction?.phase !== 'vote' || transaction.respondedParticipants.includes(from)) return [state];
+        const respondedParticipants = [...transaction.respondedParticipants, from];
+        const voted = { ...transaction, respondedParticipants };
+        return rules.hasEnoughVotes(respondedParticipants.length, getParticipants(ctx).length)
           ? decideCommit(state, tx, voted)
           : [replaceTransaction(state, tx, voted)];
       },
@@ -335,12 +339,12 @@ export function createCommitCoordinatorProtocol(
         if (
           !transaction ||
           (transaction.phase !== 'committed' && transaction.phase !== 'aborted') ||
-          transaction.responded.includes(from)
+          transaction.respondedParticipants.includes(from)
         )
           return [state];
-        const responded = [...transaction.responded, from];
-        if (responded.length < getParticipants(ctx).length)
-          return [replaceTransaction(state, tx, { ...transaction, responded })];
+        const respondedParticipants = [...transaction.respondedParticipants, from];
+        if (respondedParticipants.length < getParticipants(ctx).length)
+          return [replaceTransaction(state, tx, { ...transaction, respondedParticipants })];
         return [
           forget(state, tx),
           logEvent(`has all the acknowledgments for ${tx} and discards its record`, {
@@ -358,7 +362,12 @@ export function createCommitCoordinatorProtocol(
         // The transaction is still undecided, and the participant will get the decision later.
         if (transaction) return [state];
         return [
-          replaceTransaction(state, tx, { phase: 'aborted', responded: [], client: null, votedNo: [] }),
+          replaceTransaction(state, tx, {
+            phase: 'aborted',
+            respondedParticipants: [],
+            client: null,
+            votedNo: [],
+          }),
           setStateLabel('aborted', tx),
           addTraceNote(`has no record of ${tx} and presumes that it aborted`),
           send<TwoPhaseCommitMessage>(from, { type: 'Abort', tx }, tx),
@@ -367,7 +376,7 @@ export function createCommitCoordinatorProtocol(
     },
     onTimer: {
       logWritten(state, ctx, data) {
-        const { tx, record } = data as Logged;
+        const { tx, record } = data as CompletedLogWrite;
         const transaction = state.transactions[tx];
         if (record === 'started')
           return transaction?.phase === 'starting' ? beginWork(state, tx, transaction, ctx) : [state];
@@ -383,7 +392,7 @@ export function createCommitCoordinatorProtocol(
         if (!transaction || !UNDECIDED_PHASES.includes(transaction.phase)) return [state];
         if (rules.onVoteTimeout === 'commit' && transaction.phase === 'vote')
           return decideCommit(state, tx, transaction);
-        const silent = getParticipants(ctx).filter((p) => !transaction.responded.includes(p));
+        const silent = getParticipants(ctx).filter((p) => !transaction.respondedParticipants.includes(p));
         const awaited = transaction.phase === 'vote' ? 'vote' : 'response';
         const [next, ...effects] = decideAbort(state, tx, transaction, ctx);
         return [next, addTraceNote(`times out with no ${awaited} from ${silent.join(' and ')}`), ...effects];
@@ -393,12 +402,12 @@ export function createCommitCoordinatorProtocol(
         const transaction = state.transactions[tx];
         if (transaction?.phase !== 'committed' && transaction?.phase !== 'aborted') return [state];
         const type = transaction.phase === 'committed' ? 'Commit' : 'Abort';
-        const silent = getParticipants(ctx).filter((p) => !transaction.responded.includes(p));
+        const silent = getParticipants(ctx).filter((p) => !transaction.respondedParticipants.includes(p));
         if (silent.length === 0) return [forget(state, tx)];
         return [
           state,
           ...broadcast(silent, { type, tx } as TwoPhaseCommitMessage, tx),
-          scheduleUncancelableTimer<Timer>('resend', ctx.params.resend * 1000, tx),
+          scheduleUncancelableTimer<CommitCoordinatorTimer>('resend', ctx.params.resend * 1000, tx),
         ];
       },
     },

@@ -3,7 +3,7 @@ import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
 export type TransactionBranchStatus = 'in doubt' | 'committed' | 'aborted';
 
 /** Structured data attached to two-phase commit's trace events. `tx` is the transaction id. */
-type EventData =
+type TwoPhaseCommitEventData =
   | { readonly eventType: 'vote'; readonly tx: string; readonly yes: boolean }
   /** A transaction waits for a row that another one has locked. */
   | { readonly eventType: 'wait'; readonly tx: string; readonly holder: string | null }
@@ -18,4 +18,4 @@ type EventData =
   /** Marks a state change with the participant's status in a transaction. */
   | { readonly eventType: 'change status'; readonly tx: string; readonly status: TransactionBranchStatus };
 
-export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<TwoPhaseCommitEventData>();

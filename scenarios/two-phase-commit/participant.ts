@@ -57,7 +57,7 @@ export function createCommitParticipantProtocol(
       for (const [tx, { status, amount }] of Object.entries(log.records))
         branches[tx] = { stage: status, amount, inquirers: [] };
       const inDoubtTx = Object.keys(branches).find((tx) => branches[tx]?.stage === 'prepared') ?? null;
-      const state = { log, disk: log, branches, lockHolder: inDoubtTx, waiting: [] };
+      const state = { log, disk: log, branches, lockHolder: inDoubtTx, lockWaiters: [] };
       if (inDoubtTx === null) return [state, setStateLabel('idle')];
       return [
         state,
@@ -79,7 +79,7 @@ export function createCommitParticipantProtocol(
             ? [state, send<TwoPhaseCommitMessage>(COORDINATOR_NODE_ID, { type: 'Worked', tx })]
             : [state];
         const queued = replaceTransactionBranch(state, tx, { stage: 'queued', amount, inquirers: [] });
-        const [next, ...effects] = grantRowLock({ ...queued, waiting: [...state.waiting, tx] }, ctx);
+        const [next, ...effects] = grantRowLock({ ...queued, lockWaiters: [...state.lockWaiters, tx] }, ctx);
         return [
           next,
           ...effects,
@@ -126,7 +126,7 @@ export function createCommitParticipantProtocol(
         const logged: ForcedWriteCompletion = { tx, status: 'prepared', writtenLog: next.log };
         return [
           next,
-          ...(rules.forcesVote
+          ...(rules.forcesVoteToDisk
             ? forceLogWrite(next.log, logged)
             : skipLogWrite({ ...logged, writtenLog: state.disk })),
         ];
@@ -167,8 +167,8 @@ export function createCommitParticipantProtocol(
         return [state, send<TwoPhaseCommitMessage>(from, { type: 'Unsure', tx }, tx)];
       },
       Request(state, message, from, ctx) {
-        const reader = { from, serial: message.serial };
-        return grantRowLock({ ...state, waiting: [...state.waiting, reader] }, ctx);
+        const reader = { clientId: from, requestSerial: message.serial };
+        return grantRowLock({ ...state, lockWaiters: [...state.lockWaiters, reader] }, ctx);
       },
       Unsure: (state) => [state],
     },
@@ -217,7 +217,9 @@ export function createCommitParticipantProtocol(
         const durable = { ...state, disk: writtenLog };
         if (status === 'prepared') {
           if (branch?.stage !== 'preparing') return [durable];
-          const [next, ...effects] = rules.keepsLock ? [durable] : releaseRowLock(durable, tx, ctx);
+          const [next, ...effects] = rules.keepsLockWhileInDoubt
+            ? [durable]
+            : releaseRowLock(durable, tx, ctx);
           return [
             setBranchStage(next, tx, 'prepared'),
             setBranchStatusLabel('in doubt', tx),

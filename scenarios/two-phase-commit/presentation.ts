@@ -14,9 +14,9 @@ export const listStateEvents = (run: SimulationRun<TwoPhaseCommitParams>): Trace
 
 export interface InDoubtInterval {
   readonly node: string;
-  readonly tx: string;
-  readonly from: number;
-  readonly to: number;
+  readonly transactionId: string;
+  readonly startUs: number;
+  readonly endUs: number;
   /** This is undefined if the participant is still in doubt when the run ends. */
   readonly outcome?: string;
 }
@@ -26,23 +26,23 @@ export interface InDoubtInterval {
  * locked.
  */
 function listInDoubtIntervals(run: SimulationRun<TwoPhaseCommitParams>): InDoubtInterval[] {
-  const open = new Map<string, { tx: string; from: number }>();
+  const open = new Map<string, { transactionId: string; startUs: number }>();
   const intervals: InDoubtInterval[] = [];
   for (const event of findEvents(run, 'change status')) {
     const before = open.get(event.node);
     if (event.status === 'in doubt') {
-      if (!before) open.set(event.node, { tx: event.tx, from: event.at });
+      if (!before) open.set(event.node, { transactionId: event.tx, startUs: event.at });
     } else if (before) {
       open.delete(event.node);
-      intervals.push({ node: event.node, ...before, to: event.at, outcome: event.status });
+      intervals.push({ node: event.node, ...before, endUs: event.at, outcome: event.status });
     }
   }
-  for (const [node, doubt] of open) intervals.push({ node, ...doubt, to: run.durationUs });
+  for (const [node, doubt] of open) intervals.push({ node, ...doubt, endUs: run.durationUs });
   return intervals;
 }
 
 const findLongestDoubt = (run: SimulationRun<TwoPhaseCommitParams>): InDoubtInterval | undefined =>
-  listInDoubtIntervals(run).sort((a, b) => b.to - b.from - (a.to - a.from))[0];
+  listInDoubtIntervals(run).sort((a, b) => b.endUs - b.startUs - (a.endUs - a.startUs))[0];
 
 const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
   atomicity: 'One participant commits while another aborts',
@@ -72,20 +72,22 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams>): string
     (e) => e.kind === 'send' && (e.type === 'Commit' || e.type === 'Abort') && e.from !== COORDINATOR_NODE_ID,
   );
   if (peerDecision?.kind === 'send' && doubt)
-    return `${peerDecision.to} learns the decision from ${peerDecision.from} after ${formatUsAsMs(doubt.to - doubt.from)} in doubt`;
+    return `${peerDecision.to} learns the decision from ${peerDecision.from} after ${formatUsAsMs(doubt.endUs - doubt.startUs)} in doubt`;
   if (
     doubt &&
-    doubt.to - doubt.from > 2000 * run.params.doubt &&
+    doubt.endUs - doubt.startUs > 2000 * run.params.doubt &&
     findCrash(run, (n) => n === COORDINATOR_NODE_ID)
   ) {
-    const inDoubtCount = listInDoubtIntervals(run).filter((x) => x.tx === doubt.tx).length;
+    const inDoubtCount = listInDoubtIntervals(run).filter(
+      (x) => x.transactionId === doubt.transactionId,
+    ).length;
     const { participants } = run.params;
     const everyone =
       ['the only participant', 'both participants'][participants - 1] ?? `all ${participants} participants`;
     const blocked =
       inDoubtCount === participants ? everyone : `${inDoubtCount} of ${participants} participants`;
     return doubt.outcome
-      ? `A coordinator crash blocks ${blocked} for ${formatUsAsMs(doubt.to - doubt.from)}`
+      ? `A coordinator crash blocks ${blocked} for ${formatUsAsMs(doubt.endUs - doubt.startUs)}`
       : `A coordinator crash leaves ${blocked} blocked`;
   }
   const deadlock = findDeadlock(run);
@@ -105,11 +107,11 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams>): string
 
 export function findHighlightSpan(run: SimulationRun<TwoPhaseCommitParams>) {
   const doubt = findLongestDoubt(run);
-  if (doubt && doubt.to - doubt.from > 1000 * run.params.doubt)
+  if (doubt && doubt.endUs - doubt.startUs > 1000 * run.params.doubt)
     return {
-      from: doubt.from,
-      to: doubt.to,
-      label: `${doubt.node} in doubt for ${formatUsAsMs(doubt.to - doubt.from)}`,
+      from: doubt.startUs,
+      to: doubt.endUs,
+      label: `${doubt.node} in doubt for ${formatUsAsMs(doubt.endUs - doubt.startUs)}`,
     };
   const deadlock = findDeadlock(run);
   const timeout =

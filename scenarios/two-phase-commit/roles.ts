@@ -71,7 +71,7 @@ export const describeNode = describeNodesByRole<TwoPhaseCommitStates>({
       fields: {
         'Latest transaction': id ?? null,
         Phase: latest?.phase,
-        'Responses from': latest?.responded,
+        'Responses from': latest?.respondedParticipants,
         'Voted no': latest?.votedNo,
       },
       log: describeList({ title: 'Log' }, Object.entries(log.records), ([transaction, status]) =>
@@ -79,12 +79,12 @@ export const describeNode = describeNodesByRole<TwoPhaseCommitStates>({
       ),
     };
   },
-  participant: ({ disk, lockHolder, waiting }) => ({
+  participant: ({ disk, lockHolder, lockWaiters }) => ({
     fields: {
       Balance: disk.balance,
       'Lock holder': lockHolder,
       'In doubt': Object.keys(disk.records).filter((id) => disk.records[id]?.status === 'prepared'),
-      'Waiting for the lock': waiting.length,
+      'Waiting for the lock': lockWaiters.length,
     },
     log: describeList({ title: 'Log' }, Object.entries(disk.records), ([transaction, { status }]) =>
       describeRecord(transaction, status),

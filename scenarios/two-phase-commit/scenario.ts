@@ -186,7 +186,7 @@ export default defineScenario({
       roles: {
         participant: createCommitParticipantProtocol({
           ...CORRECT_COMMIT_PARTICIPANT_RULES,
-          forcesVote: false,
+          forcesVoteToDisk: false,
         }),
       },
       preset: 'participant-crash',
@@ -197,7 +197,7 @@ export default defineScenario({
       roles: {
         participant: createCommitParticipantProtocol({
           ...CORRECT_COMMIT_PARTICIPANT_RULES,
-          forcesCommit: false,
+          forcesCommitToDisk: false,
         }),
       },
       preset: 'commit',
@@ -208,7 +208,7 @@ export default defineScenario({
       roles: {
         participant: createCommitParticipantProtocol({
           ...CORRECT_COMMIT_PARTICIPANT_RULES,
-          keepsLock: false,
+          keepsLockWhileInDoubt: false,
         }),
       },
       preset: 'coordinator-crash',
@@ -219,7 +219,7 @@ export default defineScenario({
       roles: {
         coordinator: createCommitCoordinatorProtocol({
           ...CORRECT_COMMIT_COORDINATOR_RULES,
-          forcesDecision: false,
+          forcesDecisionToDisk: false,
         }),
       },
       preset: 'cooperative-termination',
@@ -264,7 +264,7 @@ export default defineScenario({
       roles: {
         coordinator: createCommitCoordinatorProtocol({
           ...CORRECT_COMMIT_COORDINATOR_RULES,
-          answersAfterForce: false,
+          answersAfterDecisionIsDurable: false,
         }),
       },
       preset: 'coordinator-crash',

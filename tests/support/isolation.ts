@@ -7,10 +7,10 @@ import scenario from '../../scenarios/isolation/scenario.ts';
 import {
   formatResult,
   formatSql,
-  type Predicate,
   type Row,
+  type RowPredicate,
   type SqlState,
-  type Statement,
+  type SqlStatement,
   type StatementResult,
   selectColumns,
   sortById,
@@ -18,9 +18,9 @@ import {
 import {
   getClientId,
   getNextStatement,
+  type IsolationWorkload,
   shouldRetry,
   WORKLOADS,
-  type Workload,
 } from '../../scenarios/isolation/workloads.ts';
 import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
 import { createRandomStream, pickRandom, shuffleList } from '../../src/sim/random.ts';
@@ -29,7 +29,7 @@ import { createRunConfig } from '../../src/sim/run-config.ts';
 
 export interface Interleaving {
   readonly name: string;
-  readonly workload: Workload;
+  readonly workload: IsolationWorkload;
   readonly level: IsolationLevel;
   readonly retries: number;
 }
@@ -53,14 +53,14 @@ export const getPresetInterleaving = (name: string, level: IsolationLevel): Inte
 export function generateInterleaving(seed: number, level: IsolationLevel): Interleaving {
   const random = createRandomStream(seed, 'interleaving');
   const pick = <T>(...items: T[]) => requireDefined(pickRandom(items, random), 'a choice');
-  const pickPredicate = (): Predicate => {
+  const pickPredicate = (): RowPredicate => {
     const [id, value] = [pick('a', 'a', 'b', 'b', 'c', 'd'), { atLeast: pick(10, 20, 30) }];
-    return pick<Predicate>({ id }, { id }, { id }, { id, value }, { value });
+    return pick<RowPredicate>({ id }, { id }, { id }, { id, value }, { value });
   };
-  const pickStatement = (): Statement => {
+  const pickStatement = (): SqlStatement => {
     const where = pickPredicate();
     const select = { kind: 'select', columns: ['id', 'value'], where } as const;
-    return pick<Statement>(
+    return pick<SqlStatement>(
       select,
       select,
       select,
@@ -70,12 +70,12 @@ export function generateInterleaving(seed: number, level: IsolationLevel): Inter
       { kind: 'insert', row: { id: pick('d', 'e', 'f'), value: pick(5, 25) } },
     );
   };
-  const programs = Array.from({ length: pick(2, 3, 3) }, (): Statement[] => [
+  const programs = Array.from({ length: pick(2, 3, 3) }, (): SqlStatement[] => [
     ...Array.from({ length: pick(1, 2, 3, 3, 4) }, pickStatement),
     { kind: random() < 0.1 ? 'rollback' : 'commit' },
   ]);
   const turns = programs.flatMap((program, i) => program.map(() => i + 1));
-  const workload: Workload = {
+  const workload: IsolationWorkload = {
     table: 'items',
     rows: ['a', 'b', 'c'].map((id, i) => ({ id, value: 10 * (i + 1) })),
     programs,
@@ -166,7 +166,7 @@ export async function connectToPostgres(url: string) {
     connect(),
   ]);
 
-  async function createTable({ table, rows }: Workload): Promise<void> {
+  async function createTable({ table, rows }: IsolationWorkload): Promise<void> {
     const columns = Object.entries(getElementOrThrow(rows, 0)).map(
       ([name, value]) => `${name} ${COLUMN_TYPES[typeof value]}`,
     );
@@ -216,7 +216,7 @@ export async function connectToPostgres(url: string) {
       }),
     );
     const finished: string[] = [];
-    async function runStatement(session: Session, statement: Statement): Promise<void> {
+    async function runStatement(session: Session, statement: SqlStatement): Promise<void> {
       const sql = formatSql(statement, workload.table);
       const result = await queryPostgres(session.client, statement, sql);
       finished.push(formatFinished(session.id, sql, result));
@@ -261,7 +261,11 @@ export async function connectToPostgres(url: string) {
   };
 }
 
-async function queryPostgres(client: pg.Client, statement: Statement, sql: string): Promise<StatementResult> {
+async function queryPostgres(
+  client: pg.Client,
+  statement: SqlStatement,
+  sql: string,
+): Promise<StatementResult> {
   try {
     const { rows, rowCount } = await client.query<Row>(sql);
     if (statement.kind === 'select') return { rows: selectColumns(rows, statement.columns) };

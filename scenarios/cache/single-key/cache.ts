@@ -13,15 +13,15 @@ import { type CacheMessage, logEvent, OLD_PRICE, usesLeases } from './messages.t
 interface CacheState {
   readonly entry?: { readonly price: number; readonly isExpired: boolean };
   /** The only token with which the key can be filled. */
-  readonly lease?: number;
+  readonly leaseToken?: number;
 }
 
 /** The rules of a lease. Each mutant leaves one out. */
-type LeaseRule = 'exclusive' | 'revoked by delete' | 'expires';
+type CacheLeaseRule = 'exclusive' | 'revoked by delete' | 'expires';
 
 /** Creates a cache server with leases (Nishtala et al. 2013, §3.2.1). A restart empties it. */
 export const createCacheProtocol = (
-  omittedRule?: LeaseRule,
+  omittedRule?: CacheLeaseRule,
 ): Protocol<CacheState, CacheMessage, 'ttl' | 'lease', SingleKeyParams, 'Get' | 'Set' | 'Delete'> => ({
   start: ({ params, uptimeUs }) =>
     params.expired && uptimeUs === 0
@@ -33,21 +33,21 @@ export const createCacheProtocol = (
       const { params } = ctx;
       if (entry && !entry.isExpired) return [state, send(from, { type: 'Hit', request, ...entry })];
       if (!usesLeases(params)) return [state, send(from, { type: 'Miss', request })];
-      if (state.lease !== undefined && omittedRule !== 'exclusive')
+      if (state.leaseToken !== undefined && omittedRule !== 'exclusive')
         return entry && params.protection === 'stale-while-revalidate'
           ? [state, send(from, { type: 'Hit', request, ...entry })]
           : [state, send(from, { type: 'Wait', request })];
-      const lease = ctx.nextId();
+      const leaseToken = ctx.nextId();
       return [
-        { ...state, lease },
+        { ...state, leaseToken },
         addTraceNote(`grants a lease to ${from}`),
         setStateLabel('leased', `to ${from}`),
-        send(from, { type: 'Miss', request, lease }),
+        send(from, { type: 'Miss', request, lease: leaseToken }),
         ...(omittedRule === 'expires' ? [] : [setTimer('lease', params.leaseTime * US_PER_MS)]),
       ];
     },
     Set(state, { price, lease }, from, { params }) {
-      if (usesLeases(params) && lease !== state.lease)
+      if (usesLeases(params) && lease !== state.leaseToken)
         return [
           state,
           logEvent(`rejects $${price} from ${from}, whose lease is no longer valid`, {
@@ -69,10 +69,10 @@ export const createCacheProtocol = (
       ];
     },
     Delete(state, _, from) {
-      const keepsLease = state.lease !== undefined && omittedRule === 'revoked by delete';
-      const revokesLease = state.lease !== undefined && !keepsLease;
+      const keepsLease = state.leaseToken !== undefined && omittedRule === 'revoked by delete';
+      const revokesLease = state.leaseToken !== undefined && !keepsLease;
       return [
-        keepsLease ? { lease: state.lease } : {},
+        keepsLease ? { leaseToken: state.leaseToken } : {},
         logEvent(`deletes the key${revokesLease ? ' and revokes the lease' : ''}`, { eventType: 'delete' }),
         ...(keepsLease ? [] : [setStateLabel('empty'), cancelTimer('lease')]),
         cancelTimer('ttl'),

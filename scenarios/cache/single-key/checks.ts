@@ -68,7 +68,7 @@ export const singleKeyProperties: Record<string, CorrectnessProperty<SingleKeyPa
       faults.every(({ fault, nodes }) => fault === 'crash' && nodes?.every((id) => id.startsWith('app'))),
     monitor: () => ({
       end(world) {
-        const waiting = world.listStates('app').flatMap(({ state }) => state.reads);
+        const waiting = world.listStates('app').flatMap(({ state }) => state.pendingReads);
         return waiting.length > 0
           ? `${formatCountWithNoun(waiting.length, 'read')} never finished`
           : undefined;

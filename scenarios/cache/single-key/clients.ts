@@ -26,43 +26,47 @@ import {
   RETRY_MS,
 } from './messages.ts';
 
-interface PendingRead {
+interface PendingCacheRead {
   readonly id: number;
   readonly startUs: number;
   /** After a miss, the read waits for a database query, a retry timer, or the cache's reply to the retry. */
   readonly waitsFor?: 'query' | 'timer' | 'cache';
 }
 
-interface AppState {
+interface CacheClientState {
   /** The reads that have not been answered. */
-  readonly reads: readonly PendingRead[];
+  readonly pendingReads: readonly PendingCacheRead[];
   readonly hasPendingStall: boolean;
 }
 
-type AppTimer = 'read' | 'retry' | 'fill';
-type AppResult = HandlerResult<AppState, CacheMessage, AppTimer>;
+type CacheClientTimer = 'read' | 'retry' | 'fill';
+type AppResult = HandlerResult<CacheClientState, CacheMessage, CacheClientTimer>;
 type RowMessage = Extract<CacheMessage, { type: 'Row' }>;
 
-const isWaiting = (reads: AppState['reads']) => reads.some(({ waitsFor }) => waitsFor);
+const isWaiting = (reads: CacheClientState['pendingReads']) => reads.some(({ waitsFor }) => waitsFor);
 
-function startWaiting(state: AppState, request: number, waitsFor: PendingRead['waitsFor']): AppResult {
-  const reads = state.reads.map((read) => (read.id === request ? { ...read, waitsFor } : read));
+function startWaiting(
+  state: CacheClientState,
+  request: number,
+  waitsFor: PendingCacheRead['waitsFor'],
+): AppResult {
+  const pendingReads = state.pendingReads.map((read) => (read.id === request ? { ...read, waitsFor } : read));
   return [
-    { ...state, reads },
-    ...(isWaiting(reads) && !isWaiting(state.reads) ? [setStateLabel('waiting')] : []),
+    { ...state, pendingReads },
+    ...(isWaiting(pendingReads) && !isWaiting(state.pendingReads) ? [setStateLabel('waiting')] : []),
   ];
 }
 
 function answerReads(
-  state: AppState,
-  answered: AppState['reads'],
+  state: CacheClientState,
+  answered: CacheClientState['pendingReads'],
   { price, isExpired = false }: { price: number; isExpired?: boolean },
   { params, uptimeUs }: NodeContext<SingleKeyParams>,
 ): AppResult {
   if (answered.length === 0) return [state];
-  const reads = state.reads.filter((read) => !answered.includes(read));
+  const pendingReads = state.pendingReads.filter((read) => !answered.includes(read));
   return [
-    { ...state, reads },
+    { ...state, pendingReads },
     ...answered.flatMap(({ id, startUs }) => [
       logEvent(`answers with ${isExpired ? 'the expired ' : ''}$${price}`, {
         eventType: 'answer',
@@ -72,12 +76,12 @@ function answerReads(
       }),
       ...(hasWriter(params) ? [recordReturn(id, 'ok', price)] : []),
     ]),
-    ...(isWaiting(state.reads) && !isWaiting(reads) ? [setStateLabel('idle')] : []),
+    ...(isWaiting(state.pendingReads) && !isWaiting(pendingReads) ? [setStateLabel('idle')] : []),
   ];
 }
 
-function fillCache(state: AppState, row: RowMessage, ctx: NodeContext<SingleKeyParams>): AppResult {
-  const answered = state.reads.filter(({ id, waitsFor }) =>
+function fillCache(state: CacheClientState, row: RowMessage, ctx: NodeContext<SingleKeyParams>): AppResult {
+  const answered = state.pendingReads.filter(({ id, waitsFor }) =>
     ctx.params.protection === 'coalescing' ? waitsFor === 'query' : id === row.request,
   );
   return [
@@ -87,9 +91,9 @@ function fillCache(state: AppState, row: RowMessage, ctx: NodeContext<SingleKeyP
 }
 
 export const appProtocol: Protocol<
-  AppState,
+  CacheClientState,
   CacheMessage,
-  AppTimer,
+  CacheClientTimer,
   SingleKeyParams,
   'Hit' | 'Miss' | 'Wait' | 'Row'
 > = {
@@ -101,7 +105,7 @@ export const appProtocol: Protocol<
       (_, i) => (FIRST_READ_MS + i * interval) * US_PER_MS - ctx.uptimeUs,
     ).filter((delayUs, i) => i % servers === index && delayUs > 0);
     return [
-      { reads: [], hasPendingStall: index === 0 },
+      { pendingReads: [], hasPendingStall: index === 0 },
       setStateLabel('idle'),
       ...delaysUs.map((delayUs) => scheduleUncancelableTimer('read', delayUs)),
     ];
@@ -110,19 +114,19 @@ export const appProtocol: Protocol<
     Hit: (state, hit, _, ctx) =>
       answerReads(
         state,
-        state.reads.filter(({ id }) => id === hit.request),
+        state.pendingReads.filter(({ id }) => id === hit.request),
         hit,
         ctx,
       ),
     Miss: (state, { request, lease }, _, { params }) => [
       ...startWaiting(state, request, 'query'),
-      params.protection === 'coalescing' && isWaiting(state.reads)
+      params.protection === 'coalescing' && isWaiting(state.pendingReads)
         ? addTraceNote('misses and waits for its running query')
         : send(DATABASE_NODE_ID, { type: 'Query', request, lease }),
     ],
     Wait(state, { request }) {
       // A duplicated reply must not start a second retry loop.
-      const read = state.reads.find(({ id }) => id === request);
+      const read = state.pendingReads.find(({ id }) => id === request);
       if (!read || read.waitsFor === 'timer' || read.waitsFor === 'query') return [state];
       return [
         ...startWaiting(state, request, 'timer'),
@@ -144,7 +148,7 @@ export const appProtocol: Protocol<
     read(state, ctx) {
       const id = ctx.nextId();
       return [
-        { ...state, reads: [...state.reads, { id, startUs: ctx.uptimeUs }] },
+        { ...state, pendingReads: [...state.pendingReads, { id, startUs: ctx.uptimeUs }] },
         ...(hasWriter(ctx.params) ? [recordInvocation(id, 'get', KEY)] : []),
         send(CACHE_NODE_ID, { type: 'Get', request: id }),
       ];
@@ -157,9 +161,9 @@ export const appProtocol: Protocol<
   },
 };
 
-interface WriterState {
+interface PriceWriterState {
   /** The id of the write in progress. */
-  readonly op?: number;
+  readonly pendingOperationId?: number;
 }
 
 /** A writer that deletes the key first takes this long to commit, which is when a reader can refill it. */
@@ -167,12 +171,16 @@ const TRANSACTION_MS = 80;
 
 const updateDatabase = send<CacheMessage>(DATABASE_NODE_ID, { type: 'Update' });
 const deleteKey = send<CacheMessage>(CACHE_NODE_ID, { type: 'Delete' });
-const finishWrite = ({ op }: WriterState): HandlerResult<WriterState, CacheMessage, never> =>
-  op === undefined ? [{}] : [{}, recordReturn(op, 'ok'), setStateLabel('idle')];
+const finishWrite = ({
+  pendingOperationId,
+}: PriceWriterState): HandlerResult<PriceWriterState, CacheMessage, never> =>
+  pendingOperationId === undefined
+    ? [{}]
+    : [{}, recordReturn(pendingOperationId, 'ok'), setStateLabel('idle')];
 
 /** Writes once and never retries, so a crash or a lost message can leave the key cached. */
 export const writerProtocol: Protocol<
-  WriterState,
+  PriceWriterState,
   CacheMessage,
   'write' | 'update',
   SingleKeyParams,
@@ -193,10 +201,10 @@ export const writerProtocol: Protocol<
   onTimer: {
     update: (state) => [state, updateDatabase],
     write(_, ctx) {
-      const op = ctx.nextId();
+      const pendingOperationId = ctx.nextId();
       return [
-        { op },
-        recordInvocation(op, 'put', KEY, NEW_PRICE),
+        { pendingOperationId },
+        recordInvocation(pendingOperationId, 'put', KEY, NEW_PRICE),
         setStateLabel('waiting'),
         ctx.params.invalidate === 'after' ? updateDatabase : deleteKey,
       ];

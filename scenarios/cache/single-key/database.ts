@@ -16,9 +16,9 @@ interface DatabaseState {
 }
 
 interface RunningQuery {
-  readonly from: string;
-  readonly request: number;
-  readonly lease?: number;
+  readonly senderId: string;
+  readonly requestId: number;
+  readonly leaseToken?: number;
 }
 
 function showLoad(before: number, after: number, params: SingleKeyParams) {
@@ -47,11 +47,15 @@ export const databaseProtocol: Protocol<
     ];
   },
   onMessage: {
-    Query: ({ price, runningQueries }, { request, lease }, from, { params }) => [
+    Query: ({ price, runningQueries }, { request, lease }, senderId, { params }) => [
       { price, runningQueries: runningQueries + 1 },
-      logEvent(`starts a query for ${from}`, { eventType: 'query' }),
+      logEvent(`starts a query for ${senderId}`, { eventType: 'query' }),
       ...showLoad(runningQueries, runningQueries + 1, params),
-      scheduleUncancelableTimer('finish', params.queryTime * US_PER_MS, { from, request, lease }),
+      scheduleUncancelableTimer('finish', params.queryTime * US_PER_MS, {
+        senderId,
+        requestId: request,
+        leaseToken: lease,
+      }),
     ],
     Update: (state, _, from) => [
       { ...state, price: NEW_PRICE },
@@ -63,11 +67,11 @@ export const databaseProtocol: Protocol<
   },
   onTimer: {
     finish({ price, runningQueries }, { params }, data) {
-      const { from, ...query } = data as RunningQuery;
+      const { senderId, requestId, leaseToken } = data as RunningQuery;
       return [
         { price, runningQueries: runningQueries - 1 },
         ...showLoad(runningQueries, runningQueries - 1, params),
-        send(from, { type: 'Row', ...query, price }),
+        send(senderId, { type: 'Row', request: requestId, lease: leaseToken, price }),
       ];
     },
   },

@@ -1,7 +1,7 @@
 import { formatCountWithNoun } from '../../../src/lib/format.ts';
 import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
 import type { PlacementParams } from '../params.ts';
-import type { Assignment, PlacementStates } from './protocol.ts';
+import type { KeyAssignment, PlacementStates } from './protocol.ts';
 
 export const placementMetrics: Readonly<Record<string, MetricDefinition>> = {
   moved_share: { title: 'keys moved', unit: 'share', description: 'keys whose owner changed' },
@@ -23,51 +23,51 @@ export const placementMetrics: Readonly<Record<string, MetricDefinition>> = {
 };
 
 /** Lists the keys whose owner changed. A move is needless if both servers exist before and after the change. */
-export function listMoves(before: Assignment, after: Assignment) {
-  return before.owners.flatMap((from, key) => {
-    const to = after.owners[key] ?? from;
+export function listMoves(before: KeyAssignment, after: KeyAssignment) {
+  return before.keyOwners.flatMap((from, key) => {
+    const to = after.keyOwners[key] ?? from;
     if (from === to) return [];
     return { key, from, to, isNeedless: after.servers.includes(from) && before.servers.includes(to) };
   });
 }
 
 /** Returns each server's expected share of the requests. */
-function computeLoads({ servers, owners }: Assignment, { skew, keys }: PlacementParams) {
+function computeLoads({ servers, keyOwners }: KeyAssignment, { skew, keys }: PlacementParams) {
   const popularity = skew.shares(keys);
   const shares = new Map<string, number>();
-  owners.forEach((owner, key) => {
+  keyOwners.forEach((owner, key) => {
     shares.set(owner, (shares.get(owner) ?? 0) + (popularity[key] ?? 0));
   });
   return servers.map((node) => ({ node, share: shares.get(node) ?? 0 }));
 }
 
 export function createPlacementMetricsCollector(params: PlacementParams): MetricsCollector<PlacementStates> {
-  const computePeakToMean = (assignment: Assignment) =>
+  const computePeakToMean = (assignment: KeyAssignment) =>
     Math.max(...computeLoads(assignment, params).map(({ share }) => share)) * assignment.servers.length;
-  const describeRing = (moment: string, assignment: Assignment) => ({
+  const describeRing = (moment: string, assignment: KeyAssignment) => ({
     title: `${moment}: ${formatCountWithNoun(assignment.servers.length, 'server')}`,
-    sectors: assignment.sectors,
+    sectors: assignment.hashSectorOwners,
     loads: computeLoads(assignment, params),
   });
   return {
     end(world): Record<string, number> {
-      const { before, after } = world.getState('cluster') ?? {};
-      if (!before || !after) return {};
-      const moves = listMoves(before, after);
+      const { previousAssignment, currentAssignment } = world.getState('cluster') ?? {};
+      if (!previousAssignment || !currentAssignment) return {};
+      const moves = listMoves(previousAssignment, currentAssignment);
       return {
         moved_share: moves.length / params.keys,
         needlessly_moved_share: moves.filter(({ isNeedless }) => isNeedless).length / params.keys,
         receivers: new Set(moves.map(({ to }) => to)).size,
-        peak_to_mean_before: computePeakToMean(before),
-        peak_to_mean: computePeakToMean(after),
+        peak_to_mean_before: computePeakToMean(previousAssignment),
+        peak_to_mean: computePeakToMean(currentAssignment),
       };
     },
     evidence(world) {
-      const { before, after } = world.getState('cluster') ?? {};
-      if (!before || !after) return undefined;
+      const { previousAssignment, currentAssignment } = world.getState('cluster') ?? {};
+      if (!previousAssignment || !currentAssignment) return undefined;
       return {
         text: 'Rings show who owns each hash. The outer band marks what moved, and bars show the load.',
-        rings: [describeRing('Before', before), describeRing('After', after)],
+        rings: [describeRing('Before', previousAssignment), describeRing('After', currentAssignment)],
       };
     },
   };

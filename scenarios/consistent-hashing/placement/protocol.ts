@@ -33,19 +33,19 @@ const { logEvent, ...eventQueries } = createScenarioEventHelpers<
 export const { findEvents } = eventQueries;
 
 /** Who owns what under one list of servers. */
-export interface Assignment {
+export interface KeyAssignment {
   readonly servers: readonly string[];
   /** The owner of `user:0`, `user:1` and so on. */
-  readonly owners: readonly string[];
+  readonly keyOwners: readonly string[];
   /** The owner of one hash from each equal sector of the hash space, for the diagram. */
-  readonly sectors: readonly string[];
+  readonly hashSectorOwners: readonly string[];
 }
 
-interface ClusterState {
+interface HashRingClusterState {
   /** Changes the hash function with the seed, so that each seed has a different ring. */
-  readonly salt: number;
-  readonly before: Assignment;
-  readonly after?: Assignment;
+  readonly hashSalt: number;
+  readonly previousAssignment: KeyAssignment;
+  readonly currentAssignment?: KeyAssignment;
   /** The keys that moved and have not been requested since. It is updated in place. */
   readonly coldKeys: Set<number>;
   readonly isRecovering: boolean;
@@ -79,14 +79,14 @@ function createPlacement(
 
 export function createClusterProtocol(
   bug?: PlacementBug,
-): Protocol<ClusterState, never, 'change' | 'tick', PlacementParams> {
-  function assignKeys(servers: readonly string[], params: PlacementParams, salt: number): Assignment {
+): Protocol<HashRingClusterState, never, 'change' | 'tick', PlacementParams> {
+  function assignKeys(servers: readonly string[], params: PlacementParams, salt: number): KeyAssignment {
     const findOwner = createPlacement(servers, params, salt, bug);
     return {
       servers,
-      owners: Array.from({ length: params.keys }, (_, key) => findOwner(hashText(`user:${key}`, salt))),
+      keyOwners: Array.from({ length: params.keys }, (_, key) => findOwner(hashText(`user:${key}`, salt))),
       // Evenly spaced hashes would form a misleading pattern under modulo hashing, so each has a random offset.
-      sectors: Array.from({ length: SECTOR_COUNT }, (_, i) =>
+      hashSectorOwners: Array.from({ length: SECTOR_COUNT }, (_, i) =>
         findOwner(Math.floor((i * HASH_SPACE + hashText(`sector:${i}`, salt)) / SECTOR_COUNT)),
       ),
     };
@@ -94,10 +94,10 @@ export function createClusterProtocol(
   return {
     start(ctx) {
       const { params } = ctx;
-      const salt = Math.floor(ctx.random() * HASH_SPACE);
-      const before = assignKeys(listServers(params.servers), params, salt);
+      const hashSalt = Math.floor(ctx.random() * HASH_SPACE);
+      const previousAssignment = assignKeys(listServers(params.servers), params, hashSalt);
       return [
-        { salt, before, coldKeys: new Set(), isRecovering: false },
+        { hashSalt, previousAssignment, coldKeys: new Set(), isRecovering: false },
         recordSample('hit_rate', 100),
         setTimer('change', CHANGE_AT_MS * US_PER_MS),
       ];
@@ -105,16 +105,18 @@ export function createClusterProtocol(
     onMessage: {},
     onTimer: {
       change(state, { params }) {
-        const { before, salt } = state;
+        const { previousAssignment, hashSalt } = state;
         const isAdding = params.change === 'add';
-        const servers = isAdding ? listServers(params.servers + 1) : before.servers.slice(1);
-        const after = assignKeys(servers, params, salt);
+        const servers = isAdding ? listServers(params.servers + 1) : previousAssignment.servers.slice(1);
+        const currentAssignment = assignKeys(servers, params, hashSalt);
         const coldKeys = new Set(
-          after.owners.flatMap((owner, key) => (owner === before.owners[key] ? [] : key)),
+          currentAssignment.keyOwners.flatMap((owner, key) =>
+            owner === previousAssignment.keyOwners[key] ? [] : key,
+          ),
         );
         const action = isAdding ? `adds ${getElementOrThrow(servers, -1)}` : 'removes s1';
         return [
-          { ...state, after, coldKeys, isRecovering: true },
+          { ...state, currentAssignment, coldKeys, isRecovering: true },
           logEvent(
             `${action}, which moves ${formatThousands(coldKeys.size)} of ${formatThousands(params.keys)} keys`,
             {

@@ -82,8 +82,10 @@ export const placementVariant = defineVariant({
         algorithm !== 'modulo' && !(algorithm === 'jump' && change === 'remove'),
       monitor: () => ({
         changed({ before: previous, after: state }) {
-          if (!state?.after || previous?.after) return undefined;
-          const needless = listMoves(state.before, state.after).filter(({ isNeedless }) => isNeedless);
+          if (!state?.currentAssignment || previous?.currentAssignment) return undefined;
+          const needless = listMoves(state.previousAssignment, state.currentAssignment).filter(
+            ({ isNeedless }) => isNeedless,
+          );
           const [first] = needless;
           return (
             first &&

@@ -62,10 +62,10 @@ interface ShardState {
   readonly isServing: boolean;
   readonly data: Data;
   readonly lastWrites: LastWrites;
-  readonly attempts: LatestAttemptByClient;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
-const EMPTY_SHARD: ShardState = { isServing: false, data: {}, lastWrites: {}, attempts: {} };
+const EMPTY_SHARD: ShardState = { isServing: false, data: {}, lastWrites: {}, latestAttempts: {} };
 
 /** Serves a request, or rejects it and names `owner` if there is one. */
 function handleRequest<S extends ShardState>(
@@ -74,10 +74,10 @@ function handleRequest<S extends ShardState>(
   client: string,
   owner: string | null,
 ): HandlerResult<S, ReshardingMessage, never> {
-  const attempts = recordAttemptIfNew(previous.attempts, client, request);
-  if (!attempts) return [previous];
+  const latestAttempts = recordAttemptIfNew(previous.latestAttempts, client, request);
+  if (!latestAttempts) return [previous];
   const { serial, f, key, value } = request;
-  let state = { ...previous, attempts };
+  let state = { ...previous, latestAttempts };
   if (!state.isServing) {
     const notes = owner ? [logEvent(`redirects ${client} to ${owner}`, { eventType: 'redirect' })] : [];
     return [state, saveToDisk(state), ...notes, sendRejection(client, request, owner)];

@@ -37,9 +37,9 @@ export type PartitionStatusMessage =
 
 export const CORRECT_CAPACITY_RULES: TableCapacityRules = {
   ...DYNAMODB_ADMISSION_RULES,
-  roundsUp: true,
-  chargesServedOnly: true,
-  appliesServedOnly: true,
+  roundsUpCapacityUnits: true,
+  chargesOnlyServedRequests: true,
+  appliesOnlyServedWrites: true,
   respondsWhenThrottled: true,
   enforcesIndexCapacity: true,
   appliesBackPressure: true,
@@ -50,12 +50,12 @@ const MAX_SAMPLES_PER_RUN = 160;
 
 interface TableCapacityState {
   readonly table: DynamoDbTableModel;
-  readonly sliceUs: number;
-  readonly status: string;
+  readonly timeSliceUs: number;
+  readonly statusLabel: string;
   /** Maps each lane that is shown as throttling to the number of slices since it last throttled. */
   readonly throttledLanes: ReadonlyMap<string, number>;
   /** The time in µs at which the table started to use burst capacity, or -1 if it is not using any. */
-  readonly burstStartedAt: number;
+  readonly burstStartedAtUs: number;
   readonly isBurstExhausted: boolean;
 }
 
@@ -115,19 +115,19 @@ export function createTableCapacityProtocol(
 ): Protocol<TableCapacityState, PartitionStatusMessage, 'timeSlice', TableCapacityParams, never> {
   return {
     start(ctx) {
-      const sliceUs = getSampleIntervalUs(ctx.params);
+      const timeSliceUs = getSampleIntervalUs(ctx.params);
       const table = new DynamoDbTableModel(ctx, rules);
       return [
         {
           table,
-          sliceUs,
-          status: 'serving',
+          timeSliceUs,
+          statusLabel: 'serving',
           throttledLanes: new Map(),
-          burstStartedAt: -1,
+          burstStartedAtUs: -1,
           isBurstExhausted: false,
         },
         setStateLabel('serving'),
-        setTimer('timeSlice', sliceUs),
+        setTimer('timeSlice', timeSliceUs),
       ];
     },
     onMessage: {},
@@ -137,7 +137,7 @@ export function createTableCapacityProtocol(
         const table = state.table;
         table.advance(ctx.uptimeUs);
         const effects = [
-          ...sampleCharts(table, params, state.sliceUs),
+          ...sampleCharts(table, params, state.timeSliceUs),
           ...reportSplits(table, params, ctx.nodesWithRole('partition')),
         ];
         const lanes = updateLaneStatus(
@@ -148,14 +148,15 @@ export function createTableCapacityProtocol(
           ctx.nodesWithRole('index'),
         );
         const burst = trackBurstUsage(state, table, params);
-        const status = getTableStatus(state, table);
-        if (status !== state.status) effects.push(...reportStatusChange(status, state, table, params));
+        const statusLabel = getTableStatus(state, table);
+        if (statusLabel !== state.statusLabel)
+          effects.push(...reportStatusChange(statusLabel, state, table, params));
         return [
-          { ...state, status, throttledLanes: lanes.full, ...burst.state },
+          { ...state, statusLabel, throttledLanes: lanes.full, ...burst.state },
           ...effects,
           ...lanes.effects,
           ...burst.effects,
-          setTimer('timeSlice', state.sliceUs),
+          setTimer('timeSlice', state.timeSliceUs),
         ];
       },
     },
@@ -277,7 +278,7 @@ function updateLaneStatus(
 ): { full: ReadonlyMap<string, number>; effects: Effects } {
   const full = new Map(state.throttledLanes);
   const effects: Effects = [];
-  const seconds = state.sliceUs / 1e6;
+  const seconds = state.timeSliceUs / 1e6;
   const minThrottledUnits =
     Math.min(params.writeCapacity, params.partitionWrites) * MIN_THROTTLED_SHARE * seconds;
   const report = (lane: string, throttledUnits: number, text: string) => {
@@ -315,7 +316,7 @@ function updateLaneStatus(
 function getTableStatus(state: TableCapacityState, table: DynamoDbTableModel): string {
   const throttledUnits = table.throttledUnits[0] + table.throttledUnits[1];
   const requestedUnits = table.requestedUnits[0] + table.requestedUnits[1];
-  return throttledUnits * (state.status === 'throttling' ? 100 : 25) > requestedUnits
+  return throttledUnits * (state.statusLabel === 'throttling' ? 100 : 25) > requestedUnits
     ? 'throttling'
     : 'serving';
 }
@@ -327,7 +328,7 @@ function reportStatusChange(
   params: TableCapacityParams,
 ): Effects {
   if (status === 'serving') return [setStateLabel('serving'), addTraceNote('stops throttling')];
-  const toRate = (n: number) => formatThousands((n * 1e6) / state.sliceUs);
+  const toRate = (n: number) => formatThousands((n * 1e6) / state.timeSliceUs);
   const reason = (Object.keys(table.throttledByReason) as ThrottlingReason[]).reduce((a, b) =>
     table.throttledByReason[b] > table.throttledByReason[a] ? b : a,
   );
@@ -356,14 +357,14 @@ function trackBurstUsage(state: TableCapacityState, table: DynamoDbTableModel, p
     return { state: {}, effects: [] as Effects };
   const isWrite = params.writeShare > 0;
   const kind = isWrite ? 1 : 0;
-  const seconds = state.sliceUs / 1e6;
+  const seconds = state.timeSliceUs / 1e6;
   const limit = isWrite ? params.writeCapacity : params.readCapacity;
   const isAboveProvisioned = isBurstRelevant(params) && table.servedUnits[kind] > limit * seconds * 1.05;
   const burstSeconds = table.getBurstSeconds(isWrite);
   const effects: Effects = [];
-  let { burstStartedAt, isBurstExhausted } = state;
-  if (isAboveProvisioned && burstStartedAt < 0 && !isBurstExhausted) {
-    burstStartedAt = table.now - state.sliceUs;
+  let { burstStartedAtUs, isBurstExhausted } = state;
+  if (isAboveProvisioned && burstStartedAtUs < 0 && !isBurstExhausted) {
+    burstStartedAtUs = table.now - state.timeSliceUs;
     effects.push(
       logEvent(
         `exceeds its provisioned capacity and starts using ${Math.round(burstSeconds)} s of burst capacity`,
@@ -373,19 +374,19 @@ function trackBurstUsage(state: TableCapacityState, table: DynamoDbTableModel, p
       ),
     );
   }
-  if (burstStartedAt >= 0 && burstSeconds < 0.5) {
-    const lastedSeconds = Math.round((table.now - burstStartedAt) / 1e6);
+  if (burstStartedAtUs >= 0 && burstSeconds < 0.5) {
+    const lastedSeconds = Math.round((table.now - burstStartedAtUs) / 1e6);
     effects.push(
       logEvent(`runs out of burst capacity after ${lastedSeconds} s`, {
         eventType: 'exhaust burst',
         seconds: lastedSeconds,
       }),
     );
-    burstStartedAt = -1;
+    burstStartedAtUs = -1;
     isBurstExhausted = true;
-  } else if (burstStartedAt >= 0 && table.servedUnits[kind] < limit * seconds * 0.95) burstStartedAt = -1;
+  } else if (burstStartedAtUs >= 0 && table.servedUnits[kind] < limit * seconds * 0.95) burstStartedAtUs = -1;
   if (isBurstExhausted && burstSeconds > params.burstSeconds / 20) isBurstExhausted = false;
-  return { state: { burstStartedAt, isBurstExhausted }, effects };
+  return { state: { burstStartedAtUs, isBurstExhausted }, effects };
 }
 
 /** Displays a partition or an index on the timeline. It only mirrors the status that the table sends it. */

@@ -5,13 +5,13 @@ import { CompletionTimeHeap } from '../../../src/sim/load.ts';
 export interface TableRequestAttempt {
   item: number;
   /** The index partition that this request's update goes to. */
-  indexPartition: number;
+  gsiPartitionIndex: number;
   isWrite: boolean;
   sizeKb: number;
   /** The 1-based number of this attempt. */
-  attempt: number;
+  attemptNumber: number;
   /** The time of the first attempt in µs. */
-  arrivedAt: number;
+  arrivedAtUs: number;
 }
 
 /** Holds the throttled requests that are waiting to be retried, in typed arrays. */
@@ -35,11 +35,11 @@ export class ThrottledRequestQueue {
     const slot = this.#freeSlots.pop() ?? this.#slotCount++;
     if (slot >= this.#item.length) this.#grow();
     this.#item[slot] = request.item;
-    this.#indexPartition[slot] = request.indexPartition;
+    this.#indexPartition[slot] = request.gsiPartitionIndex;
     this.#isWrite[slot] = request.isWrite ? 1 : 0;
     this.#sizeKb[slot] = request.sizeKb;
-    this.#attempt[slot] = request.attempt;
-    this.#arrivedAt[slot] = request.arrivedAt;
+    this.#attempt[slot] = request.attemptNumber;
+    this.#arrivedAt[slot] = request.arrivedAtUs;
     this.#due.push(at, slot);
   }
 
@@ -49,11 +49,11 @@ export class ThrottledRequestQueue {
     this.#due.pop();
     this.#freeSlots.push(slot);
     into.item = this.#item[slot]!;
-    into.indexPartition = this.#indexPartition[slot]!;
+    into.gsiPartitionIndex = this.#indexPartition[slot]!;
     into.isWrite = this.#isWrite[slot] === 1;
     into.sizeKb = this.#sizeKb[slot]!;
-    into.attempt = this.#attempt[slot]! + 1;
-    into.arrivedAt = this.#arrivedAt[slot]!;
+    into.attemptNumber = this.#attempt[slot]! + 1;
+    into.arrivedAtUs = this.#arrivedAt[slot]!;
   }
 
   #grow(): void {

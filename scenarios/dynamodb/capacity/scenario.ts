@@ -182,13 +182,13 @@ export const tableCapacityScenario = defineVariant({
     'charges-throttled-requests': {
       description: 'a request consumes table capacity even if its partition then throttles it',
       breaks: 'throttled requests have no effect',
-      roles: mutateTable({ chargesServedOnly: false }),
+      roles: mutateTable({ chargesOnlyServedRequests: false }),
       preset: 'hot-partition',
     },
     'applies-throttled-writes': {
       description: 'a throttled write still takes effect',
       breaks: 'throttled requests have no effect',
-      roles: mutateTable({ appliesServedOnly: false }),
+      roles: mutateTable({ appliesOnlyServedWrites: false }),
       preset: 'hot-partition',
     },
     'drops-throttled-requests': {
@@ -200,7 +200,7 @@ export const tableCapacityScenario = defineVariant({
     'rounds-down': {
       description: 'capacity units are rounded down instead of up',
       breaks: 'capacity units are rounded up',
-      roles: mutateTable({ roundsUp: false }),
+      roles: mutateTable({ roundsUpCapacityUnits: false }),
       preset: 'key-distribution',
       settings: { itemSize: 'uniform:0.5:3' },
     },

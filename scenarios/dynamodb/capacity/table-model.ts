@@ -21,11 +21,11 @@ import { GsiCapacityModel, type GsiCapacityRules } from './secondary-index.ts';
 
 /** The rules that DynamoDB follows when it admits requests. Each mutant turns one of them off. */
 export interface TableCapacityRules extends GsiCapacityRules, DynamoDbAdmissionRules {
-  readonly roundsUp: boolean;
+  readonly roundsUpCapacityUnits: boolean;
   /** A throttled request consumes no capacity. */
-  readonly chargesServedOnly: boolean;
+  readonly chargesOnlyServedRequests: boolean;
   /** A throttled write has no effect. */
-  readonly appliesServedOnly: boolean;
+  readonly appliesOnlyServedWrites: boolean;
   /** A throttled request gets an error response. */
   readonly respondsWhenThrottled: boolean;
 }
@@ -88,11 +88,11 @@ export class DynamoDbTableModel {
   readonly #retryQueue = new ThrottledRequestQueue();
   readonly #request: TableRequestAttempt = {
     item: 0,
-    indexPartition: 0,
+    gsiPartitionIndex: 0,
     isWrite: false,
     sizeKb: 0,
-    attempt: 0,
-    arrivedAt: 0,
+    attemptNumber: 0,
+    arrivedAtUs: 0,
   };
   readonly #round: (n: number) => number;
   readonly #isOnDemand: boolean;
@@ -123,7 +123,7 @@ export class DynamoDbTableModel {
     this.#versions = new Uint32Array(this.itemCount);
     this.index =
       params.indexes > 0 ? new GsiCapacityModel(params, rules, this.#sampler.indexHashRng) : undefined;
-    this.#round = rules.roundsUp ? Math.ceil : Math.floor;
+    this.#round = rules.roundsUpCapacityUnits ? Math.ceil : Math.floor;
     this.#isOnDemand = params.mode === 'on-demand';
     this.#admission = new DynamoDbAdmissionController(params, rules, this.partitions.count);
     this.#nextArrivalAt = this.now + (this.#sampler.drawGapUs() ?? Number.POSITIVE_INFINITY);
@@ -183,15 +183,15 @@ export class DynamoDbTableModel {
     request.item = sampler.drawKey() * this.#params.suffixes + sampler.drawSuffix();
     request.isWrite = sampler.drawIsWrite();
     request.sizeKb = sampler.drawSizeKb();
-    request.attempt = 1;
-    request.arrivedAt = this.now;
-    if (this.index) request.indexPartition = this.index.partitionByKey[sampler.drawIndexKey()]!;
+    request.attemptNumber = 1;
+    request.arrivedAtUs = this.now;
+    if (this.index) request.gsiPartitionIndex = this.index.partitionByKey[sampler.drawIndexKey()]!;
   }
 
   #attempt(request: TableRequestAttempt): void {
     const params = this.#params;
     const { now } = this;
-    const { item, isWrite, sizeKb, attempt } = request;
+    const { item, isWrite, sizeKb, attemptNumber } = request;
     const { auditor, stats, partitions } = this;
     const rules = this.#rules;
     const kind = isWrite ? DYNAMODB_WRITE : DYNAMODB_READ;
@@ -203,45 +203,45 @@ export class DynamoDbTableModel {
     auditor.onArrival();
     this.requestedUnits[kind] += units;
     partitions.demand[item]! += units;
-    if (attempt === 1) stats.recordArrival(now, partition, units, isHotKey);
+    if (attemptNumber === 1) stats.recordArrival(now, partition, units, isHotKey);
 
     const reason =
       this.#admission.getThrottleReason(partition, kind, units) ??
-      (isWrite ? this.index?.getThrottlingReason(request.indexPartition, units) : undefined);
+      (isWrite ? this.index?.getThrottlingReason(request.gsiPartitionIndex, units) : undefined);
     if (reason === undefined) {
       this.#admission.take(partition, kind, units);
       this.#peakWindowUnits[kind] += units;
       this.#chargedUnits += units;
       auditor.onServed(now, partition, isWrite, sizeKb, units);
-      stats.recordServed(now, request.arrivedAt, units);
+      stats.recordServed(now, request.arrivedAtUs, units);
       this.servedUnits[kind] += units;
       this.servedByPartition[kind][partition]! += units;
       if (isWrite) {
         this.#applyWrite(item);
         if (this.index) {
-          const applied = this.index.enqueueUpdate(request.indexPartition, units);
-          auditor.onIndexUpdateQueued(now, request.indexPartition, units, applied);
-          this.#recordIndexProgress(request.indexPartition, applied);
+          const applied = this.index.enqueueUpdate(request.gsiPartitionIndex, units);
+          auditor.onIndexUpdateQueued(now, request.gsiPartitionIndex, units, applied);
+          this.#recordIndexProgress(request.gsiPartitionIndex, applied);
         }
       }
       return;
     }
     if (rules.respondsWhenThrottled)
-      auditor.onThrottled(now, partition, isWrite, sizeKb, request.indexPartition);
-    if (!rules.chargesServedOnly && this.#admission.chargeThrottled(partition, kind, units))
+      auditor.onThrottled(now, partition, isWrite, sizeKb, request.gsiPartitionIndex);
+    if (!rules.chargesOnlyServedRequests && this.#admission.chargeThrottled(partition, kind, units))
       this.#chargedUnits += units;
-    if (!rules.appliesServedOnly && isWrite) this.#applyWrite(item);
-    const isLastAttempt = params.retries === 'none' || attempt >= params.attempts;
+    if (!rules.appliesOnlyServedWrites && isWrite) this.#applyWrite(item);
+    const isLastAttempt = params.retries === 'none' || attemptNumber >= params.attempts;
     stats.recordThrottled(now, reason, isHotKey, isLastAttempt);
     this.throttledUnits[kind] += units;
     if (isHotKey) this.throttledHotKeyUnits[kind] += units;
     this.throttledByPartition[partition]! += units;
     this.throttledByReason[reason] += units;
     if (reason === 'index' || reason === 'indexPartition')
-      this.throttledByIndexPartition[request.indexPartition]! += units;
+      this.throttledByIndexPartition[request.gsiPartitionIndex]! += units;
     if (!isLastAttempt) {
       // With full jitter, the delay is uniform between zero and the exponential backoff.
-      const maxBackoffUs = Math.min(params.backoffCap, params.throttleBase * 2 ** (attempt - 1)) * 1000;
+      const maxBackoffUs = Math.min(params.backoffCap, params.throttleBase * 2 ** (attemptNumber - 1)) * 1000;
       const backoffUs = Math.max(1, Math.round(maxBackoffUs * this.#sampler.jitterRng()));
       this.#retryQueue.schedule(now + backoffUs, request);
     }

@@ -27,7 +27,7 @@ import { type DynamoDbAppParams, isTooLateToStartOperation } from './params.ts';
 /** Defines the operations that a scenario's applications run and the servers they send them to. */
 export interface DynamoDbAppWorkload<P extends DynamoDbAppParams = DynamoDbAppParams> {
   /**
-   * Returns the next operation, or undefined if there are no more. `op` is unique in the run, so a write can
+   * Returns the next operation, or undefined if there are no more. `operationId` is unique in the run, so a write can
    * use it as a value that identifies the write to later reads.
    */
   planNext(ctx: NodeContext<P>, startedCount: number, op: number): PlannedDynamoDbOperation | undefined;
@@ -65,14 +65,14 @@ export interface DynamoDbAppState {
   readonly leader: string | null;
   /** Counts all timeouts so far, so that the application tries a different replica after each one. */
   readonly timeoutCount: number;
-  readonly startedCount: number;
+  readonly startedOperationCount: number;
   readonly activeOperation: ActiveOperation | null;
   /** An operation that a conflict canceled. It is retried as a new operation. */
   readonly retryOperation: PlannedDynamoDbOperation | null;
 }
 
 interface ActiveOperation {
-  readonly op: number;
+  readonly operationId: number;
   readonly operation: PlannedDynamoDbOperation;
   readonly attempt: number;
   readonly wasRejected: boolean;
@@ -82,8 +82,8 @@ interface ActiveOperation {
   readonly itemsRead: Readonly<Record<string, number>>;
 }
 
-type Timer = 'think' | 'responseTimeout' | 'retry' | 'giveUp';
-type AppStep = HandlerResult<DynamoDbAppState, DynamoDbApiMessage, Timer>;
+type DynamoDbAppTimer = 'think' | 'responseTimeout' | 'retry' | 'giveUp';
+type AppStep = HandlerResult<DynamoDbAppState, DynamoDbApiMessage, DynamoDbAppTimer>;
 
 const BACKOFF_MS = 5;
 const MAX_ATTEMPTS = 4;
@@ -96,7 +96,7 @@ const WRITE_OPERATIONS: readonly DynamoDbOperationName[] = ['put', 'transfer'];
  */
 export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
   workload: DynamoDbAppWorkload<P>,
-): Protocol<DynamoDbAppState, DynamoDbApiMessage, Timer, P, 'Answer' | 'Refusal'> {
+): Protocol<DynamoDbAppState, DynamoDbApiMessage, DynamoDbAppTimer, P, 'Answer' | 'Refusal'> {
   const sendAttempt = (
     state: DynamoDbAppState,
     activeOperation: ActiveOperation,
@@ -111,12 +111,12 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
     const usesFreshToken = next.attempt > 1 && workload.usesFreshTokens?.(ctx.params);
     const request: DynamoDbRequest = {
       type: 'Request',
-      serial: activeOperation.op,
+      serial: activeOperation.operationId,
       attempt: next.attempt,
       f,
       key,
       value,
-      token: activeOperation.op * 100 + (usesFreshToken ? next.attempt : 0),
+      token: activeOperation.operationId * 100 + (usesFreshToken ? next.attempt : 0),
     };
     const { leader, timeoutCount } = state;
     return [
@@ -168,7 +168,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
       const state: DynamoDbAppState = {
         leader: null,
         timeoutCount: 0,
-        startedCount: 0,
+        startedOperationCount: 0,
         activeOperation: null,
         retryOperation: null,
       };
@@ -178,7 +178,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
     onMessage: {
       Answer(state, message, from, ctx) {
         const { activeOperation } = state;
-        if (activeOperation?.op !== message.serial) return [state];
+        if (activeOperation?.operationId !== message.serial) return [state];
         if (activeOperation.operation.f !== 'get-each') {
           const withLeader =
             workload.followsLeader && activeOperation.operation.f !== 'read'
@@ -198,7 +198,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
       Refusal(state, message, _from, ctx) {
         const { activeOperation } = state;
         if (
-          activeOperation?.op !== message.serial ||
+          activeOperation?.operationId !== message.serial ||
           activeOperation.attempt !== message.attempt ||
           activeOperation.wasRejected
         )
@@ -209,13 +209,13 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
     onTimer: {
       think(state, ctx) {
         if (isTooLateToStartOperation(ctx.uptimeUs, ctx.params)) return [state];
-        const op = ctx.nextId();
+        const operationId = ctx.nextId();
         const next = state.retryOperation
-          ? withFreshValue(state.retryOperation, op)
-          : workload.planNext(ctx, state.startedCount, op);
+          ? withFreshValue(state.retryOperation, operationId)
+          : workload.planNext(ctx, state.startedOperationCount, operationId);
         if (!next) return [state];
         const activeOperation: ActiveOperation = {
-          op,
+          operationId,
           operation: next,
           attempt: 0,
           wasRejected: false,
@@ -223,15 +223,15 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
           itemsRead: {},
         };
         const [attempting, ...effects] = sendAttempt(
-          { ...state, retryOperation: null, startedCount: state.startedCount + 1 },
+          { ...state, retryOperation: null, startedOperationCount: state.startedOperationCount + 1 },
           activeOperation,
           ctx,
         );
         return [
           attempting,
-          recordInvocation(op, next.f, next.key, next.value),
+          recordInvocation(operationId, next.f, next.key, next.value),
           ...effects,
-          scheduleUncancelableTimer('giveUp', 4 * ctx.params.clientTimeout * US_PER_MS, op),
+          scheduleUncancelableTimer('giveUp', 4 * ctx.params.clientTimeout * US_PER_MS, operationId),
         ];
       },
       responseTimeout(state, ctx) {
@@ -252,7 +252,7 @@ export function createDynamoDbAppProtocol<P extends DynamoDbAppParams>(
         state.activeOperation ? sendAttempt(state, state.activeOperation, ctx) : [state],
       giveUp(state, ctx, op) {
         const { activeOperation } = state;
-        if (!activeOperation || activeOperation.op !== op) return [state];
+        if (!activeOperation || activeOperation.operationId !== op) return [state];
         const isInDoubt =
           WRITE_OPERATIONS.includes(activeOperation.operation.f) &&
           (activeOperation.hasTimedOut || !activeOperation.wasRejected);
@@ -272,9 +272,9 @@ function finishOperation(
   value: OperationValue,
   ctx: NodeContext<DynamoDbAppParams>,
 ): AppStep {
-  const { op, operation } = requireDefined(state.activeOperation, 'the active operation');
-  const effects: ProtocolEffect<DynamoDbApiMessage, Timer>[] = [
-    recordReturn(op, outcome, WRITE_OPERATIONS.includes(operation.f) ? null : value),
+  const { operationId, operation } = requireDefined(state.activeOperation, 'the active operation');
+  const effects: ProtocolEffect<DynamoDbApiMessage, DynamoDbAppTimer>[] = [
+    recordReturn(operationId, outcome, WRITE_OPERATIONS.includes(operation.f) ? null : value),
     cancelTimer('responseTimeout'),
     cancelTimer('retry'),
     setTimer('think', ctx.sampleUs(ctx.params.think)),

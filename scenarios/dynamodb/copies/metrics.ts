@@ -87,15 +87,15 @@ export class AppOperationStats extends MetricCounters {
   }
 }
 
-interface Put {
+interface TrackedPutOperation {
   readonly value: OperationValue;
-  readonly startedAt: number;
-  readonly endedAt: number;
+  readonly startedAtUs: number;
+  readonly endedAtUs: number;
 }
 
 /** Detects reads that miss a write that was acknowledged before they started. */
 export class StaleReadTracker {
-  readonly #puts = new Map<string, Put[]>();
+  readonly #puts = new Map<string, TrackedPutOperation[]>();
   #maxStalenessMs = 0;
 
   /** Records a successful operation and returns whether it read a value that had already been overwritten. */
@@ -108,19 +108,19 @@ export class StaleReadTracker {
   }): boolean {
     const known = this.#puts.get(call.key) ?? [];
     if (call.f === 'put') {
-      this.#puts.set(call.key, [...known, { value: call.value, startedAt: call.at, endedAt: end.at }]);
+      this.#puts.set(call.key, [...known, { value: call.value, startedAtUs: call.at, endedAtUs: end.at }]);
       return false;
     }
     const sourcePut = known.find((put) => put.value === end.value);
-    const since = sourcePut ? sourcePut.endedAt : end.value === null ? 0 : undefined;
+    const since = sourcePut ? sourcePut.endedAtUs : end.value === null ? 0 : undefined;
     if (since === undefined) return false;
     const missedPuts = known.filter(
-      (put) => put !== sourcePut && put.startedAt >= since && put.endedAt < call.at,
+      (put) => put !== sourcePut && put.startedAtUs >= since && put.endedAtUs < call.at,
     );
     if (missedPuts.length === 0) return false;
     this.#maxStalenessMs = Math.max(
       this.#maxStalenessMs,
-      (call.at - Math.min(...missedPuts.map((put) => put.endedAt))) / 1000,
+      (call.at - Math.min(...missedPuts.map((put) => put.endedAtUs))) / 1000,
     );
     return true;
   }

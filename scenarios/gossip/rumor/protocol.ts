@@ -23,7 +23,7 @@ interface RumorNodeState {
   /** The highest version that the node has ever had, even if the item has since been deleted. */
   readonly highestVersion: number;
   /** The id of the last write accepted, so that a duplicated request is not applied twice. */
-  readonly op: number;
+  readonly lastWriteOperationId: number;
 }
 
 /** The protocol rules that a mutant can disable. */
@@ -45,8 +45,8 @@ export const DEFAULT_RUMOR_NODE_RULES: RumorNodeRules = {
   shouldForward: true,
 };
 
-type Timer = 'round';
-type RumorEffect = ProtocolEffect<RumorMessage, Timer>;
+type RumorNodeTimer = 'round';
+type RumorEffect = ProtocolEffect<RumorMessage, RumorNodeTimer>;
 type Transition = readonly [RumorNodeState, ...RumorEffect[]];
 
 const formatItem = (item: VersionedRumorValue) =>
@@ -62,7 +62,7 @@ export function createRumorNodeProtocol(
 ): Protocol<
   RumorNodeState,
   RumorMessage,
-  Timer,
+  RumorNodeTimer,
   RumorParams,
   'Write' | 'Push' | 'Pull' | 'Swap' | 'News' | 'Known'
 > {
@@ -95,7 +95,12 @@ export function createRumorNodeProtocol(
   return {
     start(ctx, disk) {
       const item = (disk as VersionedRumorValue | null | undefined) ?? null;
-      const state = { item, isInfective: item !== null, highestVersion: item?.version ?? 0, op: 0 };
+      const state = {
+        item,
+        isInfective: item !== null,
+        highestVersion: item?.version ?? 0,
+        lastWriteOperationId: 0,
+      };
       const firstRound: RumorEffect = ctx.params.together
         ? scheduleNextRound(ctx)
         : setTimer('round', ctx.randomInt(1, ctx.params.interval * 1000));
@@ -103,10 +108,15 @@ export function createRumorNodeProtocol(
     },
     onMessage: {
       Write(state, { op, value }, from) {
-        if (op <= state.op) return [state, send<RumorMessage>(from, { type: 'Done', op })];
+        if (op <= state.lastWriteOperationId) return [state, send<RumorMessage>(from, { type: 'Done', op })];
         const item: VersionedRumorValue = { version: state.highestVersion + 1, value };
         const stored = value === null && !rules.hasDeathCertificates ? null : item;
-        const next = { item: stored, isInfective: true, highestVersion: item.version, op };
+        const next = {
+          item: stored,
+          isInfective: true,
+          highestVersion: item.version,
+          lastWriteOperationId: op,
+        };
         return [
           next,
           saveToDisk(stored),
@@ -193,27 +203,29 @@ export function createRumorNodeProtocol(
 }
 
 interface RumorWriterState {
-  readonly writes: number;
-  readonly pendingOp: number | null;
+  readonly writeCount: number;
+  readonly pendingOperationId: number | null;
 }
 
 /** The client writes a value at the first node and may later overwrite or delete it. */
 const rumorWriterProtocol: Protocol<RumorWriterState, RumorMessage, 'write', RumorParams, 'Done'> = {
-  start: (ctx) => [{ writes: 0, pendingOp: null }, setTimer('write', ctx.params.interval * 600)],
+  start: (ctx) => [{ writeCount: 0, pendingOperationId: null }, setTimer('write', ctx.params.interval * 600)],
   onMessage: {
     Done(state, { op }) {
-      return state.pendingOp === op ? [{ ...state, pendingOp: null }, recordReturn(op, 'ok')] : [state];
+      return state.pendingOperationId === op
+        ? [{ ...state, pendingOperationId: null }, recordReturn(op, 'ok')]
+        : [state];
     },
   },
   onTimer: {
     write(state, ctx) {
       const { story, gap } = ctx.params;
       const op = ctx.nextId();
-      const value = state.writes === 0 ? 'a' : story === 'delete' ? null : 'b';
+      const value = state.writeCount === 0 ? 'a' : story === 'delete' ? null : 'b';
       const secondWrite: ProtocolEffect<RumorMessage, 'write'>[] =
-        state.writes === 0 && story !== 'write' ? [setTimer('write', gap * 1000)] : [];
+        state.writeCount === 0 && story !== 'write' ? [setTimer('write', gap * 1000)] : [];
       return [
-        { writes: state.writes + 1, pendingOp: op },
+        { writeCount: state.writeCount + 1, pendingOperationId: op },
         recordInvocation(op, value === null ? 'delete' : 'put', 'x', value),
         send<RumorMessage>(
           getFirstNodeIdWithRole(ctx, 'node'),

@@ -19,7 +19,7 @@ export interface SwimPeerStatus {
   readonly incarnation: number;
 }
 
-interface Probe {
+interface SwimProbe {
   readonly target: string;
   readonly seq: number;
   readonly isAcked: boolean;
@@ -29,13 +29,13 @@ export interface SwimMemberState {
   /** This member's incarnation number. It is persisted so that a restart never reuses one. */
   readonly incarnation: number;
   /** The status of every other member, as this member sees it. */
-  readonly view: Readonly<Record<string, SwimPeerStatus>>;
+  readonly membershipView: Readonly<Record<string, SwimPeerStatus>>;
   /** The members that remain to be probed in the current round-robin pass. */
   readonly probeOrder: readonly string[];
-  readonly probe: Probe | null;
+  readonly probe: SwimProbe | null;
   readonly seq: number;
   /** The number of protocol periods so far. */
-  readonly periods: number;
+  readonly protocolPeriodCount: number;
   /** The membership updates that are still being disseminated. */
   readonly pendingUpdates: readonly {
     readonly update: SwimMembershipUpdate;
@@ -45,7 +45,7 @@ export interface SwimMemberState {
    * The probes made on behalf of other members, keyed by local sequence number, with the requester and its
    * sequence number.
    */
-  readonly indirectProbes: Readonly<Record<number, { readonly to: string; readonly seq: number }>>;
+  readonly indirectProbes: Readonly<Record<number, { readonly requesterId: string; readonly seq: number }>>;
   /** Lifeguard's local health multiplier. It is 0 when the member is healthy, and timeouts grow with it. */
   readonly localHealthMultiplier: number;
   /** The text currently shown for this member in the timeline. */
@@ -104,7 +104,7 @@ export function showWorstPeerStatus(
   effects: readonly SwimEffect[] = [],
 ): SwimTransition {
   const listWithStatus = (status: SwimPeerStatus['status']) =>
-    Object.keys(state.view).filter((id) => state.view[id]?.status === status);
+    Object.keys(state.membershipView).filter((id) => state.membershipView[id]?.status === status);
   const [dead, suspect] = [listWithStatus('dead'), listWithStatus('suspect')];
   const [label, members] =
     dead.length > 0 ? ['dead', dead] : suspect.length > 0 ? ['suspects', suspect] : ['seeing all alive', []];
@@ -142,11 +142,11 @@ export function applyAndQueueMembershipUpdate(
 ): SwimTransition {
   const { member, status, incarnation } = update;
   const next = queueMembershipUpdate(
-    { ...state, view: { ...state.view, [member]: { status, incarnation } } },
+    { ...state, membershipView: { ...state.membershipView, [member]: { status, incarnation } } },
     update,
     ctx,
   );
-  const previousStatus = requireDefined(state.view[member], `the status of ${member}`).status;
+  const previousStatus = requireDefined(state.membershipView[member], `the status of ${member}`).status;
   const source =
     from !== null
       ? ` based on gossip from ${from}`
@@ -234,7 +234,7 @@ function receiveUpdate(
       ),
     ];
   }
-  const known = state.view[update.member];
+  const known = state.membershipView[update.member];
   if (!known) return [state];
   const isNewer = rules.hasIncarnations
     ? isNewerMembershipUpdate(update, known)
@@ -254,7 +254,7 @@ function selectPiggybackedUpdates(
     .sort((a, b) => b.remainingSends - a.remainingSends)
     .slice(0, MAX_PIGGYBACKED_UPDATES);
   const updates = selected.map((pending) => pending.update);
-  const recipientStatus = state.view[to];
+  const recipientStatus = state.membershipView[to];
   if (recipientStatus && recipientStatus.status !== 'alive' && !updates.some((c) => c.member === to))
     updates.unshift({ member: to, ...recipientStatus });
   const pendingUpdates = state.pendingUpdates

@@ -52,9 +52,9 @@ export function createSwimMetricsCollector(params: SwimParams): MetricsCollector
         return undefined;
       }
       if (after.incarnation > before.incarnation) refutations++;
-      if (before.view === after.view) return undefined;
-      for (const [member, current] of Object.entries(after.view)) {
-        const previousStatus = before.view[member]?.status;
+      if (before.membershipView === after.membershipView) return undefined;
+      for (const [member, current] of Object.entries(after.membershipView)) {
+        const previousStatus = before.membershipView[member]?.status;
         if (previousStatus === current.status) continue;
         if (current.status === 'suspect') suspicions++;
         if (current.status !== 'dead') continue;
@@ -69,7 +69,9 @@ export function createSwimMetricsCollector(params: SwimParams): MetricsCollector
         const crashedNode = firstCrash.node;
         const doAllAgree = world
           .listStates('member')
-          .every(({ id, state }) => id === crashedNode || state.view[crashedNode]?.status === 'dead');
+          .every(
+            ({ id, state }) => id === crashedNode || state.membershipView[crashedNode]?.status === 'dead',
+          );
         if (doAllAgree) convergedUs = world.now - firstCrash.at;
       }
       return undefined;

@@ -14,9 +14,9 @@ const viewsAreMonotonic: CorrectnessProperty<SwimParams, SwimStates> = {
   fold: (): PureMonitorReducer<null, SwimStates> => ({
     start: null,
     changed(unchanged, { node, before, after }) {
-      if (!before || !after || before.view === after.view) return unchanged;
-      for (const [member, current] of Object.entries(after.view)) {
-        const previous = before.view[member];
+      if (!before || !after || before.membershipView === after.membershipView) return unchanged;
+      for (const [member, current] of Object.entries(after.membershipView)) {
+        const previous = before.membershipView[member];
         if (previous && previous !== current && isNewerMembershipUpdate(previous, current))
           return `${node} changes ${member} from ${previous.status} (incarnation ${previous.incarnation}) back to ${current.status} (incarnation ${current.incarnation})`;
       }
@@ -110,9 +110,9 @@ const refutesInTime: CorrectnessProperty<SwimParams, SwimStates> = {
         return undefined;
       },
       changed({ node, before, after }, world): ViolationMessage {
-        if (!before || !after || before.view === after.view) return undefined;
-        for (const [member, current] of Object.entries(after.view)) {
-          if (current.status !== 'dead' || before.view[member]?.status === 'dead') continue;
+        if (!before || !after || before.membershipView === after.membershipView) return undefined;
+        for (const [member, current] of Object.entries(after.membershipView)) {
+          if (current.status !== 'dead' || before.membershipView[member]?.status === 'dead') continue;
           if (world.isUp(member) && conditions.getUndisruptedUs(world.now) > requiredUs)
             return `${node} declares ${member} dead at ${formatUsAsMs(world.now)}, although ${member} is still alive`;
         }
@@ -132,11 +132,11 @@ const accuracy: CorrectnessProperty<SwimParams, SwimStates> = {
     changed(down, { node, before, after }) {
       if (after === undefined) return [...down, node].sort();
       const stillDown = down.includes(node) ? down.filter((n) => n !== node) : down;
-      if (!before || !after || before.view === after.view) return stillDown;
-      for (const [member, current] of Object.entries(after.view))
+      if (!before || !after || before.membershipView === after.membershipView) return stillDown;
+      for (const [member, current] of Object.entries(after.membershipView))
         if (
           current.status === 'dead' &&
-          before.view[member]?.status !== 'dead' &&
+          before.membershipView[member]?.status !== 'dead' &&
           !stillDown.includes(member)
         )
           return `${node} declares ${member} dead, but ${member} is alive`;
@@ -175,7 +175,7 @@ const viewsConverge: CorrectnessProperty<SwimParams, SwimStates> = {
           getDetectionBoundUs(params) + RECONNECT_PERIODS * params.period * 1000 * (params.loss > 0 ? 2 : 1);
         if (since === undefined || world.now - since < requiredUs) return undefined;
         for (const { id, state } of world.listStates('member'))
-          for (const [member, current] of Object.entries(state.view)) {
+          for (const [member, current] of Object.entries(state.membershipView)) {
             if (!world.isUp(member) && current.status !== 'dead')
               return `${id} still lists ${member} as ${current.status}`;
             if (world.isUp(member) && current.status === 'dead') return `${id} still lists ${member} as dead`;
@@ -195,8 +195,9 @@ const suspectRefutes: CorrectnessProperty<SwimParams, SwimStates> = {
   monitor: () => ({
     changed({ node, before, after }) {
       if (!before || !after) return undefined;
-      const member = Object.keys(after.view).find(
-        (id) => before.view[id]?.status === 'suspect' && after.view[id]?.status === 'alive',
+      const member = Object.keys(after.membershipView).find(
+        (id) =>
+          before.membershipView[id]?.status === 'suspect' && after.membershipView[id]?.status === 'alive',
       );
       return member && `${node} marks ${member} as alive again`;
     },

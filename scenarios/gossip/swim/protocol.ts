@@ -46,7 +46,9 @@ export function createSwimProtocol(
     return list;
   };
   const listMembers = (state: SwimMemberState, isDead: boolean) =>
-    Object.keys(state.view).filter((id) => (state.view[id]?.status === 'dead') === isDead);
+    Object.keys(state.membershipView).filter(
+      (id) => (state.membershipView[id]?.status === 'dead') === isDead,
+    );
 
   /** Handles a probe that got no direct or indirect ack within a whole protocol period. */
   const onProbeFailed = (
@@ -54,7 +56,7 @@ export function createSwimProtocol(
     target: string,
     ctx: NodeContext<SwimParams>,
   ): SwimTransition => {
-    const known = requireDefined(state.view[target], `the status of ${target}`);
+    const known = requireDefined(state.membershipView[target], `the status of ${target}`);
     if (known.status !== 'alive') return [adjustLocalHealthMultiplier(state, 1)];
     const status = ctx.params.suspicion && rules.shouldSuspectFirst ? 'suspect' : 'dead';
     return applyAndQueueMembershipUpdate(
@@ -83,16 +85,16 @@ export function createSwimProtocol(
     start(ctx, disk) {
       const isRestart = disk !== undefined;
       const incarnation = isRestart ? (disk as number) + 1 : 0;
-      const view = Object.fromEntries(
+      const membershipView = Object.fromEntries(
         ctx.peers.map((id): [string, SwimPeerStatus] => [id, { status: 'alive', incarnation: 0 }]),
       );
       const state: SwimMemberState = {
         incarnation,
-        view,
+        membershipView,
         probeOrder: [],
         probe: null,
         seq: 0,
-        periods: 0,
+        protocolPeriodCount: 0,
         pendingUpdates: [],
         indirectProbes: {},
         localHealthMultiplier: 0,
@@ -127,7 +129,7 @@ export function createSwimProtocol(
           const { [seq]: _done, ...indirectProbes } = updated.indirectProbes;
           const [next, ...moreEffects] = sendWithPiggybackedUpdates(
             { ...updated, indirectProbes },
-            indirectProbe.to,
+            indirectProbe.requesterId,
             (updates) => ({
               type: 'Ack',
               seq: indirectProbe.seq,
@@ -145,7 +147,7 @@ export function createSwimProtocol(
       Ask(state, { seq, target, updates }, from, ctx) {
         const [updated, ...effects] = receiveMembershipUpdates(state, updates, from, rules, ctx);
         const localSeq = updated.seq + 1;
-        const indirectProbes = { ...updated.indirectProbes, [localSeq]: { to: from, seq } };
+        const indirectProbes = { ...updated.indirectProbes, [localSeq]: { requesterId: from, seq } };
         const [next, ...moreEffects] = sendWithPiggybackedUpdates(
           { ...updated, seq: localSeq, indirectProbes },
           target,
@@ -161,7 +163,7 @@ export function createSwimProtocol(
     onTimer: {
       period(state, ctx) {
         const effects: SwimEffect[] = [];
-        let current: SwimMemberState = { ...state, periods: state.periods + 1 };
+        let current: SwimMemberState = { ...state, protocolPeriodCount: state.protocolPeriodCount + 1 };
         if (current.probe && !current.probe.isAcked) {
           const [next, ...moreEffects] = onProbeFailed(current, current.probe.target, ctx);
           current = next;
@@ -185,7 +187,7 @@ export function createSwimProtocol(
           );
         }
         const deadMembers = listMembers(current, true);
-        if (deadMembers.length > 0 && current.periods % RECONNECT_INTERVAL_PERIODS === 0) {
+        if (deadMembers.length > 0 && current.protocolPeriodCount % RECONNECT_INTERVAL_PERIODS === 0) {
           const to = pickRandomElement(ctx, deadMembers);
           const seq = current.seq + 1;
           const [next, ...moreEffects] = sendWithPiggybackedUpdates({ ...current, seq }, to, (updates) => ({
@@ -222,7 +224,7 @@ export function createSwimProtocol(
       },
       suspicion(state, ctx, data) {
         const { member, incarnation } = data as { member: string; incarnation: number };
-        const known = state.view[member];
+        const known = state.membershipView[member];
         if (known?.status !== 'suspect' || known.incarnation !== incarnation) return [state];
         const [next, ...effects] = applyAndQueueMembershipUpdate(
           state,

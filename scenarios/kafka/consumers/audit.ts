@@ -1,6 +1,6 @@
 import type { LiveSimulationState, StateChange } from '../../../src/sim/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace.ts';
-import type { ClusterState } from './cluster.ts';
+import type { KafkaClusterState } from './cluster.ts';
 import { matchEvent, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';
 /** Follows what the group has processed, for the properties and the metrics. */
@@ -10,7 +10,7 @@ export class GroupAudit {
   /** The records that were first processed after a newer record with the same key. */
   readonly reordered: TopicRecord[] = [];
   /** The cluster's last known partitions. */
-  partitions: ClusterState['partitions'] = [];
+  partitions: KafkaClusterState['partitions'] = [];
   readonly #newestByKey = new Map<string, number>();
 
   observeState({ role, after }: StateChange<ConsumerGroupStates>): void {

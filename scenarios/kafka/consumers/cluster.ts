@@ -14,9 +14,9 @@ import {
 } from '../../../src/sim/protocol.ts';
 import type { ConsumerParams } from './params.ts';
 import { choosePartition } from './partitioner.ts';
-import { type GroupMessage, type GroupRules, logEvent, type TopicRecord } from './protocol.ts';
+import { type ConsumerGroupMessage, type GroupRules, logEvent, type TopicRecord } from './protocol.ts';
 
-export interface Partition {
+export interface TopicPartitionState {
   readonly records: readonly TopicRecord[];
   readonly committedOffset: number;
   /** `revokedInVersion` is the version of the first assignment that no longer lists the partition. */
@@ -29,30 +29,38 @@ export interface Partition {
   readonly targetOwner: string | undefined;
 }
 
-interface Member {
-  readonly session: number;
+interface ConsumerGroupMember {
+  readonly sessionNumber: number;
   readonly expiresAtUs: number;
   readonly appliedVersion: number;
 }
 
-export interface ClusterState {
-  readonly partitions: readonly Partition[];
-  readonly members: Readonly<Record<string, Member>>;
+export interface KafkaClusterState {
+  readonly partitions: readonly TopicPartitionState[];
+  readonly members: Readonly<Record<string, ConsumerGroupMember>>;
   /** Increases with every change to the assignment. */
-  readonly version: number;
+  readonly assignmentVersion: number;
   readonly needsRebalance: boolean;
 }
 
-type Timer = 'produce' | 'coordinate';
+type KafkaClusterTimer = 'produce' | 'coordinate';
 type Context = NodeContext<ConsumerParams>;
-type Effect = ProtocolEffect<GroupMessage, Timer>;
-type Result = HandlerResult<ClusterState, GroupMessage, Timer>;
+type Effect = ProtocolEffect<ConsumerGroupMessage, KafkaClusterTimer>;
+type Result = HandlerResult<KafkaClusterState, ConsumerGroupMessage, KafkaClusterTimer>;
 
 const COORDINATE_INTERVAL_US = 20 * US_PER_MS;
-const EMPTY_PARTITION: Partition = { records: [], committedOffset: 0, owner: null, targetOwner: undefined };
+const EMPTY_PARTITION: TopicPartitionState = {
+  records: [],
+  committedOffset: 0,
+  owner: null,
+  targetOwner: undefined,
+};
 
 /** Spreads the partitions evenly and leaves as many as possible where they are, like a sticky assignor. */
-function chooseTargets(partitions: readonly Partition[], members: readonly string[]): (string | undefined)[] {
+function chooseTargets(
+  partitions: readonly TopicPartitionState[],
+  members: readonly string[],
+): (string | undefined)[] {
   const targets = partitions.map(({ targetOwner }) => members.find((id) => id === targetOwner));
   const count = (id: string) => targets.filter((targetOwner) => targetOwner === id).length;
   while (members.length > 0) {
@@ -66,8 +74,8 @@ function chooseTargets(partitions: readonly Partition[], members: readonly strin
 }
 
 /** Chooses new targets and revokes the partitions that their owners must give up first. */
-function startRebalance(state: ClusterState, ctx: Context): Result {
-  const version = state.version + 1;
+function startRebalance(state: KafkaClusterState, ctx: Context): Result {
+  const assignmentVersion = state.assignmentVersion + 1;
   const targets = chooseTargets(state.partitions, Object.keys(state.members).sort());
   const effects: Effect[] = [];
   const partitions = state.partitions.map((old, partition) => {
@@ -76,29 +84,30 @@ function startRebalance(state: ClusterState, ctx: Context): Result {
     const isKept = ctx.params.rebalance === 'cooperative' && owner?.member === targetOwner;
     if (!owner || isKept || owner.revokedInVersion !== undefined) return { ...old, targetOwner };
     effects.push(logEvent(`revokes p${partition} from ${owner.member}`, { eventType: 'revoke', partition }));
-    return { ...old, targetOwner, owner: { ...owner, revokedInVersion: version } };
+    return { ...old, targetOwner, owner: { ...owner, revokedInVersion: assignmentVersion } };
   });
   if (effects.length > 0) effects.push(setStateLabel('rebalancing'));
-  return [{ ...state, partitions, version, needsRebalance: false }, ...effects];
+  return [{ ...state, partitions, assignmentVersion, needsRebalance: false }, ...effects];
 }
 
 /** Hands each partition to its target once the previous owner has confirmed that it stopped. */
-function assignReleased(state: ClusterState, ctx: Context, rules: GroupRules): Result {
-  const isReleased = ({ owner }: Partition) =>
+function assignReleased(state: KafkaClusterState, ctx: Context, rules: GroupRules): Result {
+  const isReleased = ({ owner }: TopicPartitionState) =>
     owner === null ||
     (owner.revokedInVersion !== undefined &&
       (!rules.waitsForRevocation ||
         (state.members[owner.member]?.appliedVersion ?? 0) >= owner.revokedInVersion));
-  const isRevoking = (partition: Partition) =>
+  const isRevoking = (partition: TopicPartitionState) =>
     partition.owner?.revokedInVersion !== undefined && !isReleased(partition);
   const isWaiting = state.partitions.some(isRevoking);
   if (isWaiting && ctx.params.rebalance === 'eager') return [state];
-  const version = state.version + 1;
+  const assignmentVersion = state.assignmentVersion + 1;
   const effects: Effect[] = [];
   const partitions = state.partitions.map((old, partition) => {
     const { targetOwner: member } = old;
     if (member === undefined || !isReleased(old)) return old;
-    const offset = rules.resumesFromCommit || state.version <= 1 ? old.committedOffset : old.records.length;
+    const offset =
+      rules.resumesFromCommit || state.assignmentVersion <= 1 ? old.committedOffset : old.records.length;
     effects.push(
       logEvent(`assigns p${partition} to ${member} from offset ${offset}`, {
         eventType: 'assign',
@@ -107,22 +116,32 @@ function assignReleased(state: ClusterState, ctx: Context, rules: GroupRules): R
         offset,
       }),
     );
-    return { ...old, committedOffset: offset, owner: { member, epoch: version } };
+    return { ...old, committedOffset: offset, owner: { member, epoch: assignmentVersion } };
   });
   if (effects.length === 0) return [state];
-  return [{ ...state, partitions, version }, ...effects, setStateLabel(isWaiting ? 'rebalancing' : 'stable')];
+  return [
+    { ...state, partitions, assignmentVersion },
+    ...effects,
+    setStateLabel(isWaiting ? 'rebalancing' : 'stable'),
+  ];
 }
 
-function removeMember(state: ClusterState, id: string): ClusterState {
+function removeMember(state: KafkaClusterState, id: string): KafkaClusterState {
   const { [id]: _removed, ...members } = state.members;
   const partitions = state.partitions.map((old) =>
     old.owner?.member === id ? { ...old, owner: null } : old,
   );
-  return { ...state, members, partitions, version: state.version + 1, needsRebalance: true };
+  return {
+    ...state,
+    members,
+    partitions,
+    assignmentVersion: state.assignmentVersion + 1,
+    needsRebalance: true,
+  };
 }
 
 /** Appends the next record, as a producer outside the diagram would. */
-function produce(state: ClusterState, ctx: Context): Result {
+function produce(state: KafkaClusterState, ctx: Context): Result {
   const { records, keys, interval, addPartitionAfter } = ctx.params;
   const sequence = sumBy(state.partitions, (partition) => partition.records.length);
   if (sequence >= records) return [state];
@@ -146,13 +165,19 @@ function produce(state: ClusterState, ctx: Context): Result {
 /** Creates the cluster, whose records and group state are replicated and so survive a crash. */
 export function createClusterProtocol(
   rules: GroupRules,
-): Protocol<ClusterState, GroupMessage, Timer, ConsumerParams, 'GroupHeartbeat' | 'Poll' | 'Commit'> {
+): Protocol<
+  KafkaClusterState,
+  ConsumerGroupMessage,
+  KafkaClusterTimer,
+  ConsumerParams,
+  'GroupHeartbeat' | 'Poll' | 'Commit'
+> {
   return withDurableState({
     start: (ctx, disk): Result => [
-      (disk as ClusterState | undefined) ?? {
+      (disk as KafkaClusterState | undefined) ?? {
         partitions: Array.from({ length: ctx.params.partitions }, () => EMPTY_PARTITION),
         members: {},
-        version: 0,
+        assignmentVersion: 0,
         needsRebalance: false,
       },
       setStateLabel('stable'),
@@ -162,11 +187,11 @@ export function createClusterProtocol(
     onMessage: {
       GroupHeartbeat(state, { session, version }, from, ctx) {
         const known = state.members[from];
-        if (known && session < known.session) return [state];
-        const isJoining = known?.session !== session;
+        if (known && session < known.sessionNumber) return [state];
+        const isJoining = known?.sessionNumber !== session;
         const current = isJoining && known ? removeMember(state, from) : state;
         const member = {
-          session,
+          sessionNumber: session,
           expiresAtUs: ctx.uptimeUs + ctx.params.sessionTimeout * US_PER_MS,
           appliedVersion: Math.max(version, current.members[from]?.appliedVersion ?? 0),
         };
@@ -183,8 +208,15 @@ export function createClusterProtocol(
         return [
           next,
           ...(isJoining ? [logEvent(`adds ${from} to the group`, { eventType: 'join', member: from })] : []),
-          ...(version < next.version
-            ? [send<GroupMessage>(from, { type: 'Assignment', session, version: next.version, positions })]
+          ...(version < next.assignmentVersion
+            ? [
+                send<ConsumerGroupMessage>(from, {
+                  type: 'Assignment',
+                  session,
+                  version: next.assignmentVersion,
+                  positions,
+                }),
+              ]
             : []),
         ];
       },

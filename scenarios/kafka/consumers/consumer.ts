@@ -11,19 +11,19 @@ import {
 import { getHeartbeatIntervalUs } from '../params.ts';
 import type { ConsumerParams } from './params.ts';
 import {
-  type Assignment,
   CLUSTER_ID,
-  type GroupMessage,
+  type ConsumerGroupMessage,
   logEvent,
+  type PartitionAssignment,
   type PartitionPosition,
   type TopicRecord,
 } from './protocol.ts';
 
-interface ConsumerState {
-  readonly session: number;
+interface KafkaConsumerState {
+  readonly sessionNumber: number;
   /** The newest assignment, which takes effect between batches, as it does inside Kafka's `poll()`. */
-  readonly assignment: Assignment | null;
-  readonly appliedVersion: number;
+  readonly assignment: PartitionAssignment | null;
+  readonly appliedAssignmentVersion: number;
   /** The next offset to read in each held partition. The partition that was read last comes last. */
   readonly positions: readonly PartitionPosition[];
   readonly step: 'polling' | 'processing' | 'committing';
@@ -33,34 +33,38 @@ interface ConsumerState {
   readonly batch: readonly TopicRecord[];
 }
 
-type Timer = 'heartbeat' | 'work';
+type KafkaConsumerTimer = 'heartbeat' | 'work';
 type Context = NodeContext<ConsumerParams>;
-type Result = HandlerResult<ConsumerState, GroupMessage, Timer>;
+type Result = HandlerResult<KafkaConsumerState, ConsumerGroupMessage, KafkaConsumerTimer>;
 
 const EMPTY_POLL_WAIT_US = 80 * US_PER_MS;
 
 const retryLater = (ctx: Context) =>
   setTimer('work', EMPTY_POLL_WAIT_US + 4 * ctx.params.latency.mean * US_PER_MS);
 
-const sendHeartbeat = ({ session, appliedVersion }: ConsumerState) =>
-  send<GroupMessage>(CLUSTER_ID, { type: 'GroupHeartbeat', session, version: appliedVersion });
+const sendHeartbeat = ({ sessionNumber, appliedAssignmentVersion }: KafkaConsumerState) =>
+  send<ConsumerGroupMessage>(CLUSTER_ID, {
+    type: 'GroupHeartbeat',
+    session: sessionNumber,
+    version: appliedAssignmentVersion,
+  });
 
-function applyAssignment(state: ConsumerState): Result {
+function applyAssignment(state: KafkaConsumerState): Result {
   const { assignment } = state;
-  if (!assignment || assignment.version <= state.appliedVersion) return [state];
+  if (!assignment || assignment.version <= state.appliedAssignmentVersion) return [state];
   const positions = assignment.positions.map(
     (granted) =>
       state.positions.find(
         ({ partition, epoch }) => partition === granted.partition && epoch === granted.epoch,
       ) ?? granted,
   );
-  const next = { ...state, positions, appliedVersion: assignment.version };
+  const next = { ...state, positions, appliedAssignmentVersion: assignment.version };
   const names = positions.map(({ partition }) => `p${partition}`).join(' ');
   // Confirming at once lets the coordinator hand over a revoked partition without waiting for a heartbeat.
   return [next, names ? setStateLabel('owns', names) : setStateLabel('unassigned'), sendHeartbeat(next)];
 }
 
-function poll(state: ConsumerState, ctx: Context): Result {
+function poll(state: KafkaConsumerState, ctx: Context): Result {
   const [applied, ...effects] = applyAssignment({ ...state, step: 'polling', requestId: null, batch: [] });
   const { positions } = applied;
   if (positions.length === 0) return [applied, ...effects];
@@ -73,7 +77,7 @@ function poll(state: ConsumerState, ctx: Context): Result {
   ];
 }
 
-function commit(state: ConsumerState, ctx: Context): Result {
+function commit(state: KafkaConsumerState, ctx: Context): Result {
   const id = ctx.nextId();
   const position = getElementOrThrow(state.positions, -1);
   return [
@@ -83,12 +87,12 @@ function commit(state: ConsumerState, ctx: Context): Result {
   ];
 }
 
-const startNextRecord = (state: ConsumerState, ctx: Context): Result => [
+const startNextRecord = (state: KafkaConsumerState, ctx: Context): Result => [
   { ...state, step: 'processing', requestId: null },
   setTimer('work', ctx.params.work * US_PER_MS),
 ];
 
-function finishRecord(state: ConsumerState, ctx: Context): Result {
+function finishRecord(state: KafkaConsumerState, ctx: Context): Result {
   const record = getElementOrThrow(state.batch, 0);
   const next = { ...state, batch: state.batch.slice(1) };
   const afterBatch = ctx.params.commit === 'after' ? commit : poll;
@@ -99,9 +103,9 @@ function finishRecord(state: ConsumerState, ctx: Context): Result {
 
 /** Polls, processes and commits in one loop, while a background timer sends heartbeats. */
 export const consumerProtocol: Protocol<
-  ConsumerState,
-  GroupMessage,
-  Timer,
+  KafkaConsumerState,
+  ConsumerGroupMessage,
+  KafkaConsumerTimer,
   ConsumerParams,
   'Assignment' | 'Batch' | 'EmptyBatch' | 'Committed' | 'CommitFailed'
 > = {
@@ -109,9 +113,9 @@ export const consumerProtocol: Protocol<
     const isLast = ctx.nodeId === ctx.nodesWithRole('consumer').at(-1);
     return [
       {
-        session: ctx.nextId(),
+        sessionNumber: ctx.nextId(),
         assignment: null,
-        appliedVersion: 0,
+        appliedAssignmentVersion: 0,
         positions: [],
         step: 'polling',
         requestId: null,
@@ -123,7 +127,10 @@ export const consumerProtocol: Protocol<
   },
   onMessage: {
     Assignment(state, assignment, _from, ctx) {
-      if (assignment.session !== state.session || assignment.version <= (state.assignment?.version ?? 0))
+      if (
+        assignment.session !== state.sessionNumber ||
+        assignment.version <= (state.assignment?.version ?? 0)
+      )
         return [state];
       const next = { ...state, assignment };
       return state.step === 'polling' ? poll(next, ctx) : [next];

@@ -95,13 +95,13 @@ export const groupProperties: Record<string, CorrectnessProperty<ConsumerParams,
         changed({ role, before, after }, world) {
           if (role === 'cluster') {
             for (const id of Object.keys(before?.members ?? {}))
-              if (after && !(id in after.members)) removedIn.set(id, after.version);
+              if (after && !(id in after.members)) removedIn.set(id, after.assignmentVersion);
             return undefined;
           }
           if (before?.positions === after?.positions) return undefined;
           const held = world
             .listStates('consumer')
-            .filter(({ id, state }) => state.appliedVersion >= (removedIn.get(id) ?? 0))
+            .filter(({ id, state }) => state.appliedAssignmentVersion >= (removedIn.get(id) ?? 0))
             .flatMap(({ state }) => state.positions.map(({ partition }) => partition));
           const shared = held.find((partition, i) => held.indexOf(partition) < i);
           return shared === undefined ? undefined : `two members of the group both hold p${shared}`;

@@ -32,7 +32,7 @@ export interface PartitionPosition {
   readonly offset: number;
 }
 
-export interface Assignment {
+export interface PartitionAssignment {
   readonly type: 'Assignment';
   readonly session: number;
   readonly version: number;
@@ -47,9 +47,9 @@ interface GroupHeartbeat {
   readonly version: number;
 }
 
-export type GroupMessage =
+export type ConsumerGroupMessage =
   | GroupHeartbeat
-  | Assignment
+  | PartitionAssignment
   | { readonly type: 'Poll'; readonly id: number; readonly positions: readonly PartitionPosition[] }
   | { readonly type: 'Batch'; readonly id: number; readonly records: readonly TopicRecord[] }
   | { readonly type: 'EmptyBatch'; readonly id: number }
@@ -66,7 +66,7 @@ export const GROUP_RULES = {
 };
 export type GroupRules = Readonly<typeof GROUP_RULES>;
 
-type GroupEvent =
+type ConsumerGroupEvent =
   | ({ readonly eventType: 'process' } & TopicRecord)
   | { readonly eventType: 'join' | 'expire'; readonly member: string }
   | { readonly eventType: 'revoke'; readonly partition: number }
@@ -78,4 +78,5 @@ type GroupEvent =
     }
   | { readonly eventType: 'reject commit'; readonly member: string };
 
-export const { logEvent, findEvents, countEvents, matchEvent } = createScenarioEventHelpers<GroupEvent>();
+export const { logEvent, findEvents, countEvents, matchEvent } =
+  createScenarioEventHelpers<ConsumerGroupEvent>();

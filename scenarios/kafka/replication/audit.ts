@@ -1,23 +1,23 @@
 import type { StateChange } from '../../../src/sim/scenario.ts';
 import type { BrokerState } from './leader.ts';
-import { BROKER_IDS, type LogEntry } from './protocol.ts';
+import { BROKER_IDS, type KafkaLogEntry } from './protocol.ts';
 import type { ReplicationStates } from './roles.ts';
 
 /** Follows the brokers' logs from outside, for the properties and the metrics. */
 export class PartitionAudit {
   /** Each broker's last known log, which a crashed broker still has on disk. */
-  readonly logs = new Map<string, readonly LogEntry[]>(BROKER_IDS.map((id) => [id, []]));
+  readonly logs = new Map<string, readonly KafkaLogEntry[]>(BROKER_IDS.map((id) => [id, []]));
   /** The leader with the highest epoch so far, whose log decides what the partition contains. */
   leader = { id: 'b1', epoch: 1 };
-  leaderLog: readonly LogEntry[] = [];
+  leaderLog: readonly KafkaLogEntry[] = [];
   /** The longest prefix that has been below a high watermark, so that consumers could read it. */
-  committed: readonly LogEntry[] = [];
+  committed: readonly KafkaLogEntry[] = [];
   /** The records from 1 up to this number were reported to the application as written. */
   completed = 0;
 
   /** Takes a state change, and returns the new state if it belongs to a running broker. */
   observe({ role, node, after }: StateChange<ReplicationStates>): BrokerState | undefined {
-    if (role === 'producer' && after) this.completed = after.completed;
+    if (role === 'producer' && after) this.completed = after.acknowledgedRecordCount;
     if (role !== 'broker' || !after) return undefined;
     this.logs.set(node, after.log);
     if (after.leadership && after.metadata.epoch >= this.leader.epoch) {

@@ -22,8 +22,8 @@ import {
   type FetchResponse,
   formatRecords,
   INITIAL_METADATA,
+  type KafkaReplicationMessage,
   type PartitionMetadata,
-  type ReplicationMessage,
   type ReplicationRules,
 } from './protocol.ts';
 
@@ -98,7 +98,7 @@ export function createBrokerProtocol(
   rules: ReplicationRules,
 ): Protocol<
   BrokerState,
-  ReplicationMessage,
+  KafkaReplicationMessage,
   BrokerTimer,
   ReplicationParams,
   'Produce' | 'Fetch' | 'Records' | 'NoRecords' | 'Diverged' | 'Metadata'

@@ -14,20 +14,20 @@ import type { ReplicationParams } from './params.ts';
 import {
   BROKER_IDS,
   INITIAL_METADATA,
+  type KafkaReplicationMessage,
   logEvent,
   type PartitionMetadata,
-  type ReplicationMessage,
   type ReplicationRules,
 } from './protocol.ts';
 
-interface ControllerState {
+interface KafkaControllerState {
   readonly metadata: PartitionMetadata;
   /** When each live broker's session expires, in µs. A fenced broker has no entry. */
-  readonly sessions: Readonly<Record<string, number>>;
+  readonly sessionExpiryUsByBroker: Readonly<Record<string, number>>;
 }
 
 type Context = NodeContext<ReplicationParams>;
-type Result = HandlerResult<ControllerState, ReplicationMessage, 'checkSessions'>;
+type Result = HandlerResult<KafkaControllerState, KafkaReplicationMessage, 'checkSessions'>;
 
 const SESSION_CHECK_INTERVAL_US = 20 * US_PER_MS;
 
@@ -37,7 +37,7 @@ const labelState = ({ leader, isr }: PartitionMetadata) =>
   leader === null ? setStateLabel('offline') : setStateLabel('ISR', isr.join(' '));
 
 /** Stores a new leader or ISR and announces it to the live brokers. */
-function publish(state: ControllerState, leader: string | null, isr: readonly string[]): Result {
+function publish(state: KafkaControllerState, leader: string | null, isr: readonly string[]): Result {
   const old = state.metadata;
   const metadata = {
     leader,
@@ -63,7 +63,10 @@ function publish(state: ControllerState, leader: string | null, isr: readonly st
     saveToDisk(metadata),
     labelState(metadata),
     note,
-    ...broadcast<ReplicationMessage>(Object.keys(state.sessions), { type: 'Metadata', metadata }),
+    ...broadcast<KafkaReplicationMessage>(Object.keys(state.sessionExpiryUsByBroker), {
+      type: 'Metadata',
+      metadata,
+    }),
   ];
 }
 
@@ -71,16 +74,16 @@ function publish(state: ControllerState, leader: string | null, isr: readonly st
 export function createControllerProtocol(
   rules: ReplicationRules,
 ): Protocol<
-  ControllerState,
-  ReplicationMessage,
+  KafkaControllerState,
+  KafkaReplicationMessage,
   'checkSessions',
   ReplicationParams,
   'Heartbeat' | 'AlterPartition' | 'GetMetadata'
 > {
   /** Removes fenced brokers from the ISR and replaces a fenced leader. */
-  function reconcile(state: ControllerState, ctx: Context): Result {
+  function reconcile(state: KafkaControllerState, ctx: Context): Result {
     const { leader, isr } = state.metadata;
-    const live = BROKER_IDS.filter((id) => id in state.sessions);
+    const live = BROKER_IDS.filter((id) => id in state.sessionExpiryUsByBroker);
     const liveIsr = live.filter((id) => isr.includes(id));
     if (leader !== null && live.includes(leader))
       return liveIsr.length < isr.length ? publish(state, leader, liveIsr) : [state];
@@ -94,16 +97,21 @@ export function createControllerProtocol(
   return {
     start(ctx, disk) {
       const metadata = (disk as PartitionMetadata | undefined) ?? INITIAL_METADATA;
-      const sessions = Object.fromEntries(BROKER_IDS.map((id) => [id, getSessionExpiryUs(ctx)]));
+      const sessionExpiryUsByBroker = Object.fromEntries(
+        BROKER_IDS.map((id) => [id, getSessionExpiryUs(ctx)]),
+      );
       return [
-        { metadata, sessions },
+        { metadata, sessionExpiryUsByBroker },
         labelState(metadata),
         setTimer('checkSessions', SESSION_CHECK_INTERVAL_US),
       ];
     },
     onMessage: {
       Heartbeat(state, { version }, from, ctx) {
-        const next = { ...state, sessions: { ...state.sessions, [from]: getSessionExpiryUs(ctx) } };
+        const next = {
+          ...state,
+          sessionExpiryUsByBroker: { ...state.sessionExpiryUsByBroker, [from]: getSessionExpiryUs(ctx) },
+        };
         const { metadata } = state;
         return version === metadata.version ? [next] : [next, send(from, { type: 'Metadata', metadata })];
       },
@@ -113,7 +121,7 @@ export function createControllerProtocol(
         return publish(
           state,
           from,
-          BROKER_IDS.filter((id) => isr.includes(id) && id in state.sessions),
+          BROKER_IDS.filter((id) => isr.includes(id) && id in state.sessionExpiryUsByBroker),
         );
       },
       GetMetadata: (state, _message, from) => [
@@ -123,10 +131,15 @@ export function createControllerProtocol(
     },
     onTimer: {
       checkSessions(state, ctx) {
-        const live = Object.entries(state.sessions).filter(([, expiryUs]) => expiryUs > ctx.uptimeUs);
-        const hasExpired = live.length < Object.keys(state.sessions).length;
+        const live = Object.entries(state.sessionExpiryUsByBroker).filter(
+          ([, expiryUs]) => expiryUs > ctx.uptimeUs,
+        );
+        const hasExpired = live.length < Object.keys(state.sessionExpiryUsByBroker).length;
         return [
-          ...reconcile(hasExpired ? { ...state, sessions: Object.fromEntries(live) } : state, ctx),
+          ...reconcile(
+            hasExpired ? { ...state, sessionExpiryUsByBroker: Object.fromEntries(live) } : state,
+            ctx,
+          ),
           setTimer('checkSessions', SESSION_CHECK_INTERVAL_US),
         ];
       },

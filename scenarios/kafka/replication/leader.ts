@@ -14,10 +14,10 @@ import { isIdempotent, type ReplicationParams } from './params.ts';
 import {
   CONTROLLER_ID,
   type FetchRequest,
-  type LogEntry,
+  type KafkaLogEntry,
+  type KafkaReplicationMessage,
   logEvent,
   type PartitionMetadata,
-  type ReplicationMessage,
   type ReplicationRules,
   toEventData,
 } from './protocol.ts';
@@ -27,56 +27,56 @@ export const FETCH_WAIT_US = 100 * US_PER_MS;
 
 interface FollowerProgress {
   /** The follower has every entry before this offset. */
-  readonly offset: number;
+  readonly logEndOffset: number;
   readonly caughtUpAtUs: number;
   /** The leader's log length and the time at the follower's previous fetch. */
   readonly lastFetch?: { readonly logLength: number; readonly atUs: number };
   readonly heldFetch?: FetchRequest;
 }
 
-interface Leadership {
+interface PartitionLeadership {
   readonly followers: Readonly<Record<string, FollowerProgress>>;
   /** The log length at the election. A follower needs these entries to join the ISR. */
   readonly epochStartOffset: number;
   /** An ISR that the controller has not confirmed yet. */
   readonly proposedIsr: readonly string[] | null;
   /** The writes with acks=all that wait for the high watermark to pass their offset. */
-  readonly waiting: readonly {
+  readonly writesAwaitingAck: readonly {
     readonly producer: string;
-    readonly record: number;
+    readonly recordNumber: number;
     readonly offset: number;
   }[];
 }
 
 export interface BrokerState {
-  readonly log: readonly LogEntry[];
+  readonly log: readonly KafkaLogEntry[];
   /** The entries before this offset are committed, and only they are visible to consumers. */
   readonly highWatermark: number;
   readonly metadata: PartitionMetadata;
-  readonly leadership: Leadership | null;
+  readonly leadership: PartitionLeadership | null;
   /** The id of this follower's outstanding fetch. */
   readonly fetchId: number | null;
   /** A restarted broker takes no role until the controller has told it who leads. */
   readonly isRecovering: boolean;
 }
 
-export type LeaderState = BrokerState & { readonly leadership: Leadership };
+export type LeaderState = BrokerState & { readonly leadership: PartitionLeadership };
 export type BrokerTimer = 'heartbeat' | 'fetch' | 'releaseFetch';
 export type BrokerContext = NodeContext<ReplicationParams>;
-export type BrokerResult = HandlerResult<BrokerState, ReplicationMessage, BrokerTimer>;
-type Effect = ProtocolEffect<ReplicationMessage, BrokerTimer>;
+export type BrokerResult = HandlerResult<BrokerState, KafkaReplicationMessage, BrokerTimer>;
+type Effect = ProtocolEffect<KafkaReplicationMessage, BrokerTimer>;
 
 export const isLeader = (state: BrokerState): state is LeaderState =>
   state.leadership !== null && !state.isRecovering;
 
-export const createLeadership = (logLength: number, ctx: BrokerContext): Leadership => ({
-  followers: Object.fromEntries(ctx.peers.map((id) => [id, { offset: 0, caughtUpAtUs: ctx.uptimeUs }])),
+export const createLeadership = (logLength: number, ctx: BrokerContext): PartitionLeadership => ({
+  followers: Object.fromEntries(ctx.peers.map((id) => [id, { logEndOffset: 0, caughtUpAtUs: ctx.uptimeUs }])),
   epochStartOffset: logLength,
   proposedIsr: null,
-  waiting: [],
+  writesAwaitingAck: [],
 });
 
-export const updateLeadership = (state: LeaderState, change: Partial<Leadership>): LeaderState => ({
+export const updateLeadership = (state: LeaderState, change: Partial<PartitionLeadership>): LeaderState => ({
   ...state,
   leadership: { ...state.leadership, ...change },
 });
@@ -98,19 +98,19 @@ const acknowledge = (producer: string, record: number): Effect =>
 /** Advances the high watermark to what every in-sync replica has, and acknowledges the writes below it. */
 export function commit(state: LeaderState, ctx: BrokerContext, rules: ReplicationRules): BrokerResult {
   if (isUnderMinIsr(state, ctx, rules)) return [state];
-  const { proposedIsr, waiting } = state.leadership;
+  const { proposedIsr, writesAwaitingAck } = state.leadership;
   // The controller may already have accepted the proposal, so the members of both sets must have a record.
   const required = ctx.peers.filter((id) => state.metadata.isr.includes(id) || proposedIsr?.includes(id));
-  const offsets = rules.waitsForIsr ? required.map((id) => getFollower(state, id).offset) : [];
+  const offsets = rules.waitsForIsr ? required.map((id) => getFollower(state, id).logEndOffset) : [];
   const highWatermark = Math.max(state.highWatermark, Math.min(state.log.length, ...offsets));
   return [
     updateLeadership(
       { ...state, highWatermark },
-      { waiting: waiting.filter(({ offset }) => offset >= highWatermark) },
+      { writesAwaitingAck: writesAwaitingAck.filter(({ offset }) => offset >= highWatermark) },
     ),
-    ...waiting
+    ...writesAwaitingAck
       .filter(({ offset }) => offset < highWatermark)
-      .map(({ producer, record }) => acknowledge(producer, record)),
+      .map(({ producer, recordNumber }) => acknowledge(producer, recordNumber)),
   ];
 }
 
@@ -131,7 +131,7 @@ export function releaseFetch(state: LeaderState, follower: string): readonly [Le
 
 export function handleProduce(
   state: LeaderState,
-  record: number,
+  recordNumber: number,
   producer: string,
   ctx: BrokerContext,
   rules: ReplicationRules,
@@ -140,35 +140,43 @@ export function handleProduce(
   if (acks === 'all' && isUnderMinIsr(state, ctx, rules))
     return [
       state,
-      logEvent(`rejects r${record}: ${state.metadata.isr.length} in sync, ${minInsyncReplicas} required`, {
-        eventType: 'reject',
-        record,
-      }),
-      send(producer, { type: 'Rejected', record }, `r${record}`),
+      logEvent(
+        `rejects r${recordNumber}: ${state.metadata.isr.length} in sync, ${minInsyncReplicas} required`,
+        {
+          eventType: 'reject',
+          record: recordNumber,
+        },
+      ),
+      send(producer, { type: 'Rejected', record: recordNumber }, `r${recordNumber}`),
     ];
   // Sequence numbers are stored in the log, so a new leader recognizes a retry too.
   let offset =
-    isIdempotent(ctx.params) && rules.checksSequence ? state.log.findIndex((e) => e.record === record) : -1;
+    isIdempotent(ctx.params) && rules.checksSequence
+      ? state.log.findIndex((e) => e.record === recordNumber)
+      : -1;
   let next = state;
   const effects: Effect[] = [];
   if (offset >= 0) {
     effects.push(
-      logEvent(`already has r${record} and skips the append`, { eventType: 'deduplicate', record }),
+      logEvent(`already has r${recordNumber} and skips the append`, {
+        eventType: 'deduplicate',
+        record: recordNumber,
+      }),
     );
   } else {
     offset = state.log.length;
-    next = { ...state, log: [...state.log, { record, epoch: state.metadata.epoch }] };
-    effects.push(addTraceNote(`appends r${record} at offset ${offset}`));
+    next = { ...state, log: [...state.log, { record: recordNumber, epoch: state.metadata.epoch }] };
+    effects.push(addTraceNote(`appends r${recordNumber} at offset ${offset}`));
     for (const follower of ctx.peers) {
       const [released, ...responses] = releaseFetch(next, follower);
       next = released;
       effects.push(...responses);
     }
   }
-  if (acks === '1') effects.push(acknowledge(producer, record));
+  if (acks === '1') effects.push(acknowledge(producer, recordNumber));
   if (acks === 'all') {
-    const others = next.leadership.waiting.filter((write) => write.offset !== offset);
-    next = updateLeadership(next, { waiting: [...others, { producer, record, offset }] });
+    const others = next.leadership.writesAwaitingAck.filter((write) => write.offset !== offset);
+    next = updateLeadership(next, { writesAwaitingAck: [...others, { producer, recordNumber, offset }] });
   }
   const [committed, ...acknowledgments] = commit(next, ctx, rules);
   return [committed, ...effects, ...acknowledgments];
@@ -196,7 +204,7 @@ export function handleFetch(
         ? lastFetch.atUs
         : follower.caughtUpAtUs;
   const updated = updateFollower(state, from, {
-    offset: Math.max(follower.offset, offset),
+    logEndOffset: Math.max(follower.logEndOffset, offset),
     caughtUpAtUs,
     lastFetch: { logLength: state.log.length, atUs: ctx.uptimeUs },
     heldFetch: request,
@@ -219,9 +227,9 @@ export function reviewIsr(state: LeaderState, ctx: BrokerContext, rules: Replica
   const isLagging = (id: string) =>
     ctx.uptimeUs - getFollower(state, id).caughtUpAtUs > ctx.params.replicaLagTime * US_PER_MS;
   const canJoin = (id: string) => {
-    const { offset, lastFetch } = getFollower(state, id);
+    const { logEndOffset, lastFetch } = getFollower(state, id);
     const isFetching = lastFetch !== undefined && ctx.uptimeUs - lastFetch.atUs <= FETCH_WAIT_US;
-    return isFetching && !isLagging(id) && offset >= Math.max(state.highWatermark, epochStartOffset);
+    return isFetching && !isLagging(id) && logEndOffset >= Math.max(state.highWatermark, epochStartOffset);
   };
   const leaving = ctx.peers.filter((id) => isr.includes(id) && isLagging(id));
   const joining = ctx.peers.filter((id) => rules.expandsIsr && !isr.includes(id) && canJoin(id));

@@ -4,7 +4,7 @@ import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenar
 import { PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
 import { PartitionAudit } from './audit.ts';
 import type { ReplicationParams } from './params.ts';
-import { countEvents, type LogEntry, matchEvent } from './protocol.ts';
+import { countEvents, type KafkaLogEntry, matchEvent } from './protocol.ts';
 import type { ReplicationStates } from './roles.ts';
 
 export const replicationMetrics: Record<string, MetricDefinition> = {
@@ -36,7 +36,7 @@ export const replicationMetrics: Record<string, MetricDefinition> = {
   },
 };
 
-type BrokerLogs = ReadonlyMap<string, readonly LogEntry[]>;
+type BrokerLogs = ReadonlyMap<string, readonly KafkaLogEntry[]>;
 
 function buildLogsView(title: string, logs: BrokerLogs, marked: readonly number[]): ReplicaLogsAtMoment {
   const firstMarked = [...logs.values()].map((log) => log.findIndex(({ record }) => marked.includes(record)));
@@ -103,7 +103,7 @@ export function createReplicationMetricsCollector(
       const lost = listLost(now);
       const marked = lost.length > 0 ? lost : audit.listDuplicates();
       const finding = lost.length > 0 ? 'Reported as written, then lost. ' : 'Stored twice. ';
-      const isShown = (log: readonly LogEntry[]) => log.some(({ record }) => marked.includes(record));
+      const isShown = (log: readonly KafkaLogEntry[]) => log.some(({ record }) => marked.includes(record));
       const hasMarks = [...(election?.logs.values() ?? []), ...audit.logs.values()].some(isShown);
       return {
         text: `${hasMarks ? finding : ''}Columns are offsets, and each leader epoch has its own color.`,

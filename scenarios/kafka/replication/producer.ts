@@ -13,34 +13,38 @@ import type { ReplicationParams } from './params.ts';
 import {
   CONTROLLER_ID,
   INITIAL_METADATA,
+  type KafkaReplicationMessage,
   logEvent,
   type PartitionMetadata,
-  type ReplicationMessage,
 } from './protocol.ts';
 
-interface ProducerState {
+interface KafkaProducerState {
   readonly metadata: PartitionMetadata;
   /** The number of records that the application has been told were written. */
-  readonly completed: number;
+  readonly acknowledgedRecordCount: number;
   /** The operation for record `completed + 1`, while it is in flight. */
-  readonly op: number | null;
+  readonly pendingOperationId: number | null;
 }
 
 type Context = NodeContext<ReplicationParams>;
-type Result = HandlerResult<ProducerState, ReplicationMessage, 'send'>;
+type Result = HandlerResult<KafkaProducerState, KafkaReplicationMessage, 'send'>;
 
 /** Reports success to the application and schedules the next record. */
-function complete(state: ProducerState, op: number, ctx: Context): Result {
-  const completed = state.completed + 1;
-  const dueUs = (completed + 1) * ctx.params.interval * US_PER_MS;
-  return [{ ...state, completed, op: null }, recordReturn(op, 'ok'), setTimer('send', dueUs - ctx.uptimeUs)];
+function complete(state: KafkaProducerState, op: number, ctx: Context): Result {
+  const acknowledgedRecordCount = state.acknowledgedRecordCount + 1;
+  const dueUs = (acknowledgedRecordCount + 1) * ctx.params.interval * US_PER_MS;
+  return [
+    { ...state, acknowledgedRecordCount, pendingOperationId: null },
+    recordReturn(op, 'ok'),
+    setTimer('send', dueUs - ctx.uptimeUs),
+  ];
 }
 
-function sendRecord({ metadata, completed }: ProducerState) {
-  const record = completed + 1;
+function sendRecord({ metadata, acknowledgedRecordCount }: KafkaProducerState) {
+  const record = acknowledgedRecordCount + 1;
   return metadata.leader === null
     ? []
-    : [send<ReplicationMessage>(metadata.leader, { type: 'Produce', record }, `r${record}`)];
+    : [send<KafkaReplicationMessage>(metadata.leader, { type: 'Produce', record }, `r${record}`)];
 }
 
 /**
@@ -48,37 +52,43 @@ function sendRecord({ metadata, completed }: ProducerState) {
  * duplicates that a restarted application can send are not modeled.
  */
 export const producerProtocol = withDurableState<
-  ProducerState,
-  ReplicationMessage,
+  KafkaProducerState,
+  KafkaReplicationMessage,
   'send',
   ReplicationParams,
   'Ack' | 'Rejected' | 'Metadata'
 >({
   start: (ctx, disk) => [
-    (disk as ProducerState | undefined) ?? { metadata: INITIAL_METADATA, completed: 0, op: null },
+    (disk as KafkaProducerState | undefined) ?? {
+      metadata: INITIAL_METADATA,
+      acknowledgedRecordCount: 0,
+      pendingOperationId: null,
+    },
     setStateLabel('producing', `acks=${ctx.params.acks}`),
     setTimer('send', ctx.params.interval * US_PER_MS),
   ],
   onMessage: {
     Ack: (state, { record }, _from, ctx) =>
-      state.op !== null && record === state.completed + 1 ? complete(state, state.op, ctx) : [state],
+      state.pendingOperationId !== null && record === state.acknowledgedRecordCount + 1
+        ? complete(state, state.pendingOperationId, ctx)
+        : [state],
     // The request timer is still running, and it serves as the backoff.
     Rejected: (state) => [state],
     Metadata(state, { metadata }) {
       if (metadata.version <= state.metadata.version) return [state];
       const next = { ...state, metadata };
-      return state.op !== null && metadata.leader !== state.metadata.leader
+      return state.pendingOperationId !== null && metadata.leader !== state.metadata.leader
         ? [next, ...sendRecord(next)]
         : [next];
     },
   },
   onTimer: {
     send(state, ctx) {
-      const record = state.completed + 1;
+      const record = state.acknowledgedRecordCount + 1;
       if (record > ctx.params.records) return [state];
       const retryLater = setTimer('send', ctx.params.requestTimeout * US_PER_MS);
-      const refresh = send<ReplicationMessage>(CONTROLLER_ID, { type: 'GetMetadata' });
-      if (state.op !== null)
+      const refresh = send<KafkaReplicationMessage>(CONTROLLER_ID, { type: 'GetMetadata' });
+      if (state.pendingOperationId !== null)
         return [
           state,
           logEvent(`retries r${record}`, { eventType: 'retry', record }),
@@ -86,11 +96,11 @@ export const producerProtocol = withDurableState<
           refresh,
           retryLater,
         ];
-      const op = ctx.nextId();
-      const effects = [recordInvocation(op, 'send', '', `r${record}`), ...sendRecord(state)];
-      if (ctx.params.acks !== '0') return [{ ...state, op }, ...effects, retryLater];
+      const pendingOperationId = ctx.nextId();
+      const effects = [recordInvocation(pendingOperationId, 'send', '', `r${record}`), ...sendRecord(state)];
+      if (ctx.params.acks !== '0') return [{ ...state, pendingOperationId }, ...effects, retryLater];
       // With no responses to wait for, the producer can only notice a new leader by asking.
-      const [next, ...completion] = complete(state, op, ctx);
+      const [next, ...completion] = complete(state, pendingOperationId, ctx);
       return [next, ...effects, refresh, ...completion];
     },
   },

@@ -10,7 +10,7 @@ import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
 import { PartitionAudit } from './audit.ts';
 import type { BrokerState } from './leader.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
-import { BROKER_IDS, formatRecords, type LogEntry } from './protocol.ts';
+import { BROKER_IDS, formatRecords, type KafkaLogEntry } from './protocol.ts';
 import type { ReplicationStates } from './roles.ts';
 
 /** Creates a monitor that runs `check` whenever a log, a high watermark, a leader or the producer advances. */
@@ -25,13 +25,14 @@ function monitorPartition(
         before?.metadata !== after?.metadata ||
         (role === 'broker' &&
           (before?.log !== after?.log || before?.highWatermark !== after?.highWatermark)) ||
-        (role === 'producer' && before?.completed !== after?.completed);
+        (role === 'producer' && before?.acknowledgedRecordCount !== after?.acknowledgedRecordCount);
       return isRelevant ? check(audit, node, audit.observe(change)) : undefined;
     },
   };
 }
 
-const isSameEntry = (a: LogEntry, b: LogEntry | undefined) => a.record === b?.record && a.epoch === b.epoch;
+const isSameEntry = (a: KafkaLogEntry, b: KafkaLogEntry | undefined) =>
+  a.record === b?.record && a.epoch === b.epoch;
 
 /** A replica that lost its disk can still be in the ISR, because broker registration is not modeled. */
 const keepsDisks = (faults: readonly Omit<PlannedFault, 'at'>[]) => !faults.some(({ wipe }) => wipe);

@@ -20,7 +20,7 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 export const CONTROLLER_ID = 'controller';
 export const BROKER_IDS = ['b1', 'b2', 'b3'];
 
-export interface LogEntry {
+export interface KafkaLogEntry {
   readonly record: number;
   /** The leader epoch in which the entry was appended. */
   readonly epoch: number;
@@ -50,11 +50,11 @@ export interface FetchRequest {
 export interface FetchResponse<Type = 'Records' | 'NoRecords'> {
   readonly type: Type;
   readonly id: number;
-  readonly entries: readonly LogEntry[];
+  readonly entries: readonly KafkaLogEntry[];
   readonly highWatermark: number;
 }
 
-export type ReplicationMessage =
+export type KafkaReplicationMessage =
   | { readonly type: 'Produce'; readonly record: number }
   | { readonly type: 'Ack'; readonly record: number }
   | { readonly type: 'Rejected'; readonly record: number }
@@ -79,7 +79,7 @@ export const REPLICATION_RULES = {
 };
 export type ReplicationRules = Readonly<typeof REPLICATION_RULES>;
 
-type ReplicationEvent =
+type KafkaReplicationEvent =
   | { readonly eventType: 'elect'; readonly leader: string; readonly isUnclean: boolean }
   | { readonly eventType: 'go offline' }
   /** The leader asks to remove followers that have fallen behind. */
@@ -90,7 +90,7 @@ type ReplicationEvent =
   | { readonly eventType: 'deduplicate'; readonly record: number };
 
 export const { logEvent, toEventData, findEvents, countEvents, matchEvent } =
-  createScenarioEventHelpers<ReplicationEvent>();
+  createScenarioEventHelpers<KafkaReplicationEvent>();
 
 /** Formats record numbers as `r3, r4`. */
 export const formatRecords = (records: readonly number[]): string =>

@@ -4,6 +4,6 @@ import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
  * Structured trace data for a split: the parent shard closes and two child shards take over its hash key
  * range.
  */
-type EventData = { readonly eventType: 'split'; readonly parent: string };
+type KinesisLoadEventData = { readonly eventType: 'split'; readonly parent: string };
 
-export const { logEvent, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, findEvents } = createScenarioEventHelpers<KinesisLoadEventData>();

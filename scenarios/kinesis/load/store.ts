@@ -38,7 +38,7 @@ export const DEFAULT_RECORD_STORE_RULES: KinesisRecordStoreRules = {
 export interface ShardWithRecords extends KinesisShardInfo {
   readonly arrivalTimesUs: number[];
   readonly sizes: number[];
-  readonly limit: KinesisShardWriteLimiter;
+  readonly writeLimiter: KinesisShardWriteLimiter;
   readonly counters: {
     /** `oldestIndex` is the array index of the oldest retained record, and `oldestSequence` is its sequence number. */
     oldestIndex: number;
@@ -64,7 +64,7 @@ export interface GetRecordsResult {
 
 const createShardBuffer = (info: KinesisShardInfo, params: KinesisLoadParams): ShardWithRecords => ({
   ...info,
-  limit: new KinesisShardWriteLimiter(params.recordsPerSecond, params.bytesPerSecond),
+  writeLimiter: new KinesisShardWriteLimiter(params.recordsPerSecond, params.bytesPerSecond),
   arrivalTimesUs: [],
   sizes: [],
   counters: {
@@ -179,7 +179,7 @@ export class KinesisRecordStore {
       const shard = this.#owners[key]!;
       const { counters } = shard;
       phase.attempts++;
-      if (!shard.limit.fits(nowUs, size)) {
+      if (!shard.writeLimiter.fits(nowUs, size)) {
         phase.refused++;
         counters.throttled++;
         counters.totalThrottled++;
@@ -187,7 +187,7 @@ export class KinesisRecordStore {
         continue;
       }
       if (this.#rules.countsRecords || !counted.has(shard)) {
-        shard.limit.take(size);
+        shard.writeLimiter.take(size);
         counted.add(shard);
       }
       counters.accepted++;

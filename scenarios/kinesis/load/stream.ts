@@ -65,12 +65,12 @@ export interface ShardRecordBatch<T extends string> {
 
 export interface KinesisStreamState {
   readonly store: KinesisRecordStore;
-  status: string;
+  statusLabel: string;
   /**
    * For each enhanced fan-out consumer and shard, the next sequence number to push and the send time of the
    * last push.
    */
-  readonly pushes: Map<string, { next: number; lastSendUs: number }>;
+  readonly fanOutCursors: Map<string, { nextSequence: number; lastSendUs: number }>;
 }
 
 type StreamTimer = 'timeSlice' | 'reshard' | 'push';
@@ -90,14 +90,16 @@ export function createKinesisStreamProtocol(
     count === 0 ? '' : count === 1 ? `#${from + 1}` : `#${from + 1}–${from + count}`;
   /** Schedules one push for each enhanced fan-out subscription that has new records. */
   const schedulePushes = (state: KinesisStreamState, ctx: NodeContext<KinesisLoadParams>): StreamEffect[] =>
-    [...state.pushes].flatMap(([to, push]): StreamEffect[] => {
+    [...state.fanOutCursors].flatMap(([to, push]): StreamEffect[] => {
       const shard = state.store.shards.find((s) => s.id === to.split(' ')[1]);
-      if (!shard || push.next >= getNextSequenceNumber(shard)) return [];
+      if (!shard || push.nextSequence >= getNextSequenceNumber(shard)) return [];
       const nowUs = ctx.uptimeUs;
       push.lastSendUs = Math.max(push.lastSendUs, nowUs + ctx.sampleUs(ctx.params.pushLatency));
-      const from = push.next;
-      push.next = getNextSequenceNumber(shard);
-      return [scheduleUncancelableTimer('push', push.lastSendUs - nowUs, { to, from, until: push.next })];
+      const from = push.nextSequence;
+      push.nextSequence = getNextSequenceNumber(shard);
+      return [
+        scheduleUncancelableTimer('push', push.lastSendUs - nowUs, { to, from, until: push.nextSequence }),
+      ];
     });
 
   return {
@@ -105,11 +107,11 @@ export function createKinesisStreamProtocol(
       const params = ctx.params;
       const state: KinesisStreamState = (disk as KinesisStreamState | undefined) ?? {
         store: new KinesisRecordStore(params, rules),
-        status: '',
-        pushes: new Map(),
+        statusLabel: '',
+        fanOutCursors: new Map(),
       };
       const untilReshardUs = params.reshardAt * 1e6 - ctx.uptimeUs;
-      state.status = 'accepting';
+      state.statusLabel = 'accepting';
       return [
         state,
         saveToDisk(state),
@@ -153,7 +155,7 @@ export function createKinesisStreamProtocol(
         ];
       },
       Subscribe(state, message, from, ctx) {
-        state.pushes.set(`${from} ${message.shard}`, { next: message.from, lastSendUs: 0 });
+        state.fanOutCursors.set(`${from} ${message.shard}`, { nextSequence: message.from, lastSendUs: 0 });
         return [state, ...schedulePushes(state, ctx)];
       },
     },
@@ -213,8 +215,10 @@ export function createKinesisStreamProtocol(
         const detail = throttling.map((b) => b.s.id).join(' ');
         const status = throttling.length > 0 ? `throttling ${detail}` : 'accepting';
         const notes =
-          status !== state.status ? describeStatusChange(state.status, throttling[0]?.s, detail, params) : [];
-        state.status = status;
+          status !== state.statusLabel
+            ? describeStatusChange(state.statusLabel, throttling[0]?.s, detail, params)
+            : [];
+        state.statusLabel = status;
         const consumers = ctx.nodesWithRole('consumer').concat(ctx.nodesWithRole('reader'));
         return [
           state,

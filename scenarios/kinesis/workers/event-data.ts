@@ -1,7 +1,7 @@
 import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 
 /** Structured data that the stream and the workers attach to trace events. */
-type EventData =
+type KclEventData =
   /** A shard closed and two child shards took over its hash key range. */
   | { readonly eventType: 'split'; readonly parent: string }
   /** A worker read a shard to its end. */
@@ -13,4 +13,4 @@ type EventData =
    */
   | { readonly eventType: 'send records'; readonly lastSequence: number };
 
-export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<KclEventData>();

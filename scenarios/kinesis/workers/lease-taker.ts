@@ -14,13 +14,13 @@ export const updateCachedLeaseRow = (
   ctx: NodeContext<KclParams>,
 ): KclWorkerState => ({
   ...state,
-  rows: state.rows.some((r) => r.shard === row.shard)
-    ? state.rows.map((r) => (r.shard === row.shard ? row : r))
-    : [...state.rows, row],
+  leaseTableRows: state.leaseTableRows.some((r) => r.shard === row.shard)
+    ? state.leaseTableRows.map((r) => (r.shard === row.shard ? row : r))
+    : [...state.leaseTableRows, row],
   lastCounterChange:
     state.lastCounterChange[row.shard]?.counter === row.counter
       ? state.lastCounterChange
-      : { ...state.lastCounterChange, [row.shard]: { counter: row.counter, since: ctx.uptimeUs } },
+      : { ...state.lastCounterChange, [row.shard]: { counter: row.counter, observedAtUs: ctx.uptimeUs } },
 });
 
 /** Requests every expired lease, plus unowned leases up to this worker's fair share. */
@@ -29,13 +29,13 @@ export function requestAvailableLeases(
   rules: KclWorkerRules,
   ctx: NodeContext<KclParams>,
 ): KclWorkerEffect[] {
-  const activeLeases = state.rows.filter((r) => !r.ended);
+  const activeLeases = state.leaseTableRows.filter((r) => !r.ended);
   const fairShare = Math.ceil(activeLeases.length / (ctx.peers.length + 1));
   let ownedCount = Object.keys(state.leases).length;
   const effects: KclWorkerEffect[] = [];
   for (const row of activeLeases) {
     if (state.leases[row.shard]) continue;
-    const unchangedForUs = ctx.uptimeUs - (state.lastCounterChange[row.shard]?.since ?? ctx.uptimeUs);
+    const unchangedForUs = ctx.uptimeUs - (state.lastCounterChange[row.shard]?.observedAtUs ?? ctx.uptimeUs);
     const isExpired = unchangedForUs >= ctx.params.failoverTimeMillis * 1000;
     const isFree = row.owner === null && ownedCount < fairShare;
     const shouldSteal = !rules.waitsForExpiry && row.owner !== ctx.nodeId && unchangedForUs > 0;
@@ -58,10 +58,10 @@ export function requestAvailableLeases(
 /** Creates leases for the child shards whose parents have all reached SHARD_END. */
 export function requestChildLeaseCreation(state: KclWorkerState, rules: KclWorkerRules): KclWorkerEffect[] {
   if (!rules.createsChildren) return [];
-  const known = new Set(state.rows.map((r) => r.shard));
-  const childShards = new Map(state.rows.flatMap((r) => r.children).map((k) => [k.id, k]));
+  const known = new Set(state.leaseTableRows.map((r) => r.shard));
+  const childShards = new Map(state.leaseTableRows.flatMap((r) => r.children).map((k) => [k.id, k]));
   return [...childShards.values()]
     .filter((k) => !known.has(k.id))
-    .filter((k) => k.parents.every((id) => state.rows.find((r) => r.shard === id)?.ended))
+    .filter((k) => k.parents.every((id) => state.leaseTableRows.find((r) => r.shard === id)?.ended))
     .map((k) => send('leases', { type: 'Create', ...k }, k.id));
 }

@@ -56,7 +56,7 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
       const { role, node, after } = change;
       for (const record of getNewlyProcessedRecords(change)) {
         const id = `${record.shard} ${record.sequence}`;
-        history.push({ ...record, worker: node, at: world.now, isDuplicate: processedIds.has(id) });
+        history.push({ ...record, worker: node, finishedAtUs: world.now, isDuplicate: processedIds.has(id) });
         processedIds.add(id);
         if (children.has(record.shard) && measured.reshardAt !== undefined)
           measured.childWaitUs ??= world.now - measured.reshardAt;
@@ -103,7 +103,7 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
 interface RecordProcessing extends ProcessedKinesisRecord {
   readonly worker: string;
   /** The time at which the worker finished the record, in µs. */
-  readonly at: number;
+  readonly finishedAtUs: number;
   readonly isDuplicate: boolean;
 }
 
@@ -127,7 +127,11 @@ function buildDuplicateEvidence(history: readonly RecordProcessing[]): HeadlineE
     cells: Array.from({ length }, (_, i) => {
       const entry = visible.find((other) => other.epoch === epoch && other.sequence === first + i);
       return entry
-        ? { text: String(Math.round(entry.at / 1e6)), term: epoch, isHighlighted: entry.isDuplicate }
+        ? {
+            text: String(Math.round(entry.finishedAtUs / 1e6)),
+            term: epoch,
+            isHighlighted: entry.isDuplicate,
+          }
         : { text: '' };
     }),
     hiddenEntryCount: 0,

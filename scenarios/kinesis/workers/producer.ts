@@ -15,7 +15,11 @@ import type { KclParams } from './params.ts';
 
 /** The producer keeps its records in order by sending one at a time and retrying it until it is stored. */
 interface OrderedProducerState {
-  readonly plan: readonly { readonly at: number; readonly key: string; readonly keyOrdinal: number }[];
+  readonly plannedRecords: readonly {
+    readonly sendAtUs: number;
+    readonly key: string;
+    readonly keyOrdinal: number;
+  }[];
   readonly storedCount: number;
   readonly isAwaitingResponse: boolean;
 }
@@ -33,7 +37,7 @@ export const orderedProducerProtocol: Protocol<
 > = {
   start(ctx, disk): ProducerStep {
     const state = (disk as OrderedProducerState | undefined) ?? {
-      plan: planRecords(ctx),
+      plannedRecords: planRecords(ctx),
       storedCount: 0,
       isAwaitingResponse: false,
     };
@@ -61,9 +65,9 @@ export const orderedProducerProtocol: Protocol<
 
 /** Sends the next record if it is due. */
 function sendNextRecord(state: OrderedProducerState, ctx: NodeContext<KclParams>): ProducerStep {
-  const record = state.plan[state.storedCount];
+  const record = state.plannedRecords[state.storedCount];
   if (!record || state.isAwaitingResponse) return [state];
-  if (record.at > ctx.uptimeUs) return [state, setTimer('sendNext', record.at - ctx.uptimeUs)];
+  if (record.sendAtUs > ctx.uptimeUs) return [state, setTimer('sendNext', record.sendAtUs - ctx.uptimeUs)];
   const { key, keyOrdinal } = record;
   return [
     { ...state, isAwaitingResponse: true },
@@ -76,22 +80,22 @@ function sendNextRecord(state: OrderedProducerState, ctx: NodeContext<KclParams>
   ];
 }
 
-function planRecords(ctx: NodeContext<KclParams>): OrderedProducerState['plan'] {
+function planRecords(ctx: NodeContext<KclParams>): OrderedProducerState['plannedRecords'] {
   const params = ctx.params;
   const seed = ctx.randomInt(0, 2 ** 31 - 1);
   const drawGapUs = params.arrivals.start(createRandomStream(seed, 'arrivals'));
   const keyRng = createRandomStream(seed, 'keys');
   const pick = params.skew.start(params.keys);
   const countByKey = new Map<number, number>();
-  const records: { at: number; key: string; keyOrdinal: number }[] = [];
-  let at = 0;
+  const records: { sendAtUs: number; key: string; keyOrdinal: number }[] = [];
+  let sendAtUs = 0;
   for (;;) {
     const gapUs = drawGapUs();
-    at += gapUs ?? Number.POSITIVE_INFINITY;
-    if (at > params.simSeconds * 1e6 || records.length >= 2000) return records;
+    sendAtUs += gapUs ?? Number.POSITIVE_INFINITY;
+    if (sendAtUs > params.simSeconds * 1e6 || records.length >= 2000) return records;
     const key = pick(keyRng);
     const keyOrdinal = (countByKey.get(key) ?? 0) + 1;
     countByKey.set(key, keyOrdinal);
-    records.push({ at, key: createUserPartitionKey(key), keyOrdinal });
+    records.push({ sendAtUs, key: createUserPartitionKey(key), keyOrdinal });
   }
 }

@@ -13,8 +13,8 @@ export function getNewlyProcessedRecords({
   after,
 }: StateChange<KclStates>): readonly ProcessedKinesisRecord[] {
   if (role !== 'worker') return [];
-  const previous = before?.processed;
-  const current = after?.processed;
+  const previous = before?.processedRecords;
+  const current = after?.processedRecords;
   if (!current || previous === current) return [];
   return previous && current.length >= previous.length ? current.slice(previous.length) : current;
 }

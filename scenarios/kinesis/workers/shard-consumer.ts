@@ -30,7 +30,7 @@ export function requestRecordsOrDropLease(
   lease: OwnedShardLease,
   ctx: NodeContext<KclParams>,
 ): KclWorkerHandlerResult {
-  if (ctx.uptimeUs - lease.renewedAt > ctx.params.failoverTimeMillis * 1000) {
+  if (ctx.uptimeUs - lease.renewedAtUs > ctx.params.failoverTimeMillis * 1000) {
     const next = dropOwnedLease(state, lease.shard);
     return [
       next,
@@ -41,7 +41,7 @@ export function requestRecordsOrDropLease(
   const requestId = lease.requestId + 1;
   return [
     setOwnedLease(state, { ...lease, requestId, batch: [], processedCount: 0 }),
-    send('stream', { type: 'GetRecords', shard: lease.shard, from: lease.position, requestId }, ''),
+    send('stream', { type: 'GetRecords', shard: lease.shard, from: lease.batchStartSequence, requestId }, ''),
     scheduleUncancelableTimer('readTimeout', RESPONSE_TIMEOUT_US, {
       shard: lease.shard,
       epoch: lease.epoch,
@@ -68,7 +68,7 @@ export function sendConditionalLeaseWrite(
   const lastWriteId = state.lastWriteId + 1;
   const next: OwnedShardLease = {
     ...lease,
-    pendingWrite: { kind, at: ctx.uptimeUs, writeId: lastWriteId },
+    pendingWrite: { kind, sentAtUs: ctx.uptimeUs, writeId: lastWriteId },
     isCheckpointDue: kind === 'Checkpoint' ? false : lease.isCheckpointDue,
   };
   const { shard, counter, ended, children } = lease;
@@ -94,7 +94,7 @@ export function sendConditionalLeaseWrite(
 
 /** Returns the number of records that a checkpoint written now would mark as processed. */
 export const getCheckpointPosition = (lease: OwnedShardLease, rules: KclWorkerRules): number =>
-  lease.position + (rules.processesBeforeCheckpoint ? lease.processedCount : lease.batch.length);
+  lease.batchStartSequence + (rules.processesBeforeCheckpoint ? lease.processedCount : lease.batch.length);
 
 /** Schedules the first record of the batch. Records are processed one at a time. */
 export const startProcessingBatch = (
@@ -149,7 +149,7 @@ export function finishRecordBatch(
 ): KclWorkerHandlerResult {
   const next: OwnedShardLease = {
     ...lease,
-    position: lease.position + lease.batch.length,
+    batchStartSequence: lease.batchStartSequence + lease.batch.length,
     batch: [],
     processedCount: 0,
   };
@@ -168,7 +168,7 @@ export function handleLeaseWriteConfirmation(
   const renewed: OwnedShardLease = {
     ...lease,
     counter: row.counter,
-    renewedAt: requireDefined(lease.pendingWrite, 'the pending lease write').at,
+    renewedAtUs: requireDefined(lease.pendingWrite, 'the pending lease write').sentAtUs,
     pendingWrite: null,
   };
   if (kind === 'Renew')

@@ -13,7 +13,7 @@ export interface OwnedShardLease {
   readonly counter: number;
   readonly epoch: number;
   /** The position of the current batch in the shard. All earlier records have been processed. */
-  readonly position: number;
+  readonly batchStartSequence: number;
   readonly batch: readonly KinesisRecord[];
   /** The number of records in the current batch that have been processed. */
   readonly processedCount: number;
@@ -24,7 +24,7 @@ export interface OwnedShardLease {
    */
   readonly pendingWrite: {
     readonly kind: 'Renew' | 'Checkpoint';
-    readonly at: number;
+    readonly sentAtUs: number;
     readonly writeId: number;
   } | null;
   /** Whether a checkpoint is waiting for the pending write to complete. */
@@ -32,18 +32,20 @@ export interface OwnedShardLease {
   readonly ended: boolean;
   readonly children: readonly ShardLineage[];
   /** The time at which the last successful write was sent, in µs on this worker's clock. */
-  readonly renewedAt: number;
+  readonly renewedAtUs: number;
   /** Whether another worker has taken the lease. The current batch is still processed to its end. */
   readonly isLost: boolean;
 }
 
 export interface KclWorkerState {
   readonly leases: Readonly<Record<string, OwnedShardLease>>;
-  readonly rows: readonly KclLease[];
+  readonly leaseTableRows: readonly KclLease[];
   /** Each lease's counter and the time it last changed, in µs on this worker's clock. */
-  readonly lastCounterChange: Readonly<Record<string, { readonly counter: number; readonly since: number }>>;
+  readonly lastCounterChange: Readonly<
+    Record<string, { readonly counter: number; readonly observedAtUs: number }>
+  >;
   /** The processed records. In a real application these would be external side effects. */
-  readonly processed: readonly ProcessedKinesisRecord[];
+  readonly processedRecords: readonly ProcessedKinesisRecord[];
   readonly lastWriteId: number;
 }
 

@@ -31,9 +31,9 @@ interface RecordedShard extends KinesisShardInfo {
    * them.
    */
   readonly readCount: number;
-  /** The calendar second in which `calls` GetRecords calls were counted. */
-  readonly second: number;
-  readonly calls: number;
+  /** The calendar second in which `getRecordsCallsThisSecond` GetRecords calls were counted. */
+  readonly rateLimitSecond: number;
+  readonly getRecordsCallsThisSecond: number;
 }
 
 interface KclSourceStreamState {
@@ -48,8 +48,8 @@ const createEmptyShard = (info: KinesisShardInfo): RecordedShard => ({
   ...info,
   records: [],
   readCount: 0,
-  second: -1,
-  calls: 0,
+  rateLimitSecond: -1,
+  getRecordsCallsThisSecond: 0,
 });
 const toLineage = ({ id, parents, open }: KinesisShardInfo): ShardLineage => ({ id, parents, open });
 
@@ -121,8 +121,8 @@ export function createKclSourceStreamProtocol(
       GetRecords(state, message, from, ctx) {
         const shard = state.shards.find((s) => s.id === message.shard);
         if (!shard) return [state];
-        const second = Math.floor(ctx.uptimeUs / 1e6);
-        const calls = shard.second === second ? shard.calls : 0;
+        const rateLimitSecond = Math.floor(ctx.uptimeUs / 1e6);
+        const calls = shard.rateLimitSecond === rateLimitSecond ? shard.getRecordsCallsThisSecond : 0;
         if (calls >= ctx.params.readsPerSecond)
           return [
             state,
@@ -135,8 +135,8 @@ export function createKclSourceStreamProtocol(
         const next = replaceShard(state, {
           ...shard,
           readCount: Math.max(shard.readCount, until),
-          second,
-          calls: calls + 1,
+          rateLimitSecond,
+          getRecordsCallsThisSecond: calls + 1,
         });
         const label = records.length > 0 ? formatRecordRange(message.from, until) : end ? 'end' : '';
         return [

@@ -54,9 +54,9 @@ export function createKclWorkerProtocol(
     start(ctx): KclWorkerHandlerResult {
       const state: KclWorkerState = {
         leases: {},
-        rows: [],
+        leaseTableRows: [],
         lastCounterChange: {},
-        processed: [],
+        processedRecords: [],
         lastWriteId: 0,
       };
       return [
@@ -81,7 +81,7 @@ export function createKclWorkerProtocol(
       Shards(state, message) {
         const wanted = message.shards
           .filter((s) => (rules.waitsForParents ? s.parents.length === 0 : true))
-          .filter((s) => !state.rows.some((r) => r.shard === s.id));
+          .filter((s) => !state.leaseTableRows.some((r) => r.shard === s.id));
         return [state, ...wanted.map((s) => send('leases', { type: 'Create', ...s } as const, s.id))];
       },
       Written(state, message, _from, ctx) {
@@ -94,7 +94,7 @@ export function createKclWorkerProtocol(
             shard: message.row.shard,
             counter: message.row.counter,
             epoch: message.row.epoch,
-            position: message.row.checkpoint,
+            batchStartSequence: message.row.checkpoint,
             batch: [],
             processedCount: 0,
             requestId: 0,
@@ -102,7 +102,7 @@ export function createKclWorkerProtocol(
             isCheckpointDue: false,
             ended: false,
             children: [],
-            renewedAt: ctx.uptimeUs,
+            renewedAtUs: ctx.uptimeUs,
             isLost: false,
           };
           const withLease = setOwnedLease(next, acquired);
@@ -225,13 +225,16 @@ export function createKclWorkerProtocol(
         const record = getElementOrThrow(lease.batch, index);
         const processedRecord: ProcessedKinesisRecord = {
           shard: lease.shard,
-          sequence: lease.position + index,
+          sequence: lease.batchStartSequence + index,
           key: record.key,
           keyOrdinal: record.keyOrdinal,
           epoch: lease.epoch,
         };
         const next = { ...lease, processedCount: i + 1 };
-        const updated = setOwnedLease({ ...state, processed: [...state.processed, processedRecord] }, next);
+        const updated = setOwnedLease(
+          { ...state, processedRecords: [...state.processedRecords, processedRecord] },
+          next,
+        );
         if (next.processedCount < next.batch.length)
           return [
             updated,
@@ -245,7 +248,7 @@ export function createKclWorkerProtocol(
           return [
             released,
             addTraceNote(
-              `finishes processing ${formatRecordRange(lease.position, lease.position + lease.batch.length)} of ${lease.shard} even though it has lost the lease`,
+              `finishes processing ${formatRecordRange(lease.batchStartSequence, lease.batchStartSequence + lease.batch.length)} of ${lease.shard} even though it has lost the lease`,
             ),
             showKclWorkerStatus(released),
           ];

@@ -39,11 +39,11 @@ export interface AsyncInvokedLambdaState {
 }
 
 interface RunningInvocation {
-  readonly env: number;
-  readonly event: number;
-  readonly fails: boolean;
+  readonly environmentIndex: number;
+  readonly eventId: number;
+  readonly willFail: boolean;
   readonly timedOut: boolean;
-  readonly from: string;
+  readonly senderId: string;
 }
 
 /**
@@ -58,26 +58,26 @@ export const asyncInvokedLambdaProtocol: Protocol<
 > = {
   start: (ctx) => [{ runtime: new FunctionRuntime(ctx) }, setStateLabel('ready')],
   onMessage: {
-    Run(state, message, from, ctx) {
+    Run(state, message, senderId, ctx) {
       const runtime = state.runtime;
       const params = ctx.params;
       const nowUs = ctx.uptimeUs;
       runtime.audit.recordArrival();
       runtime.stats.recordArrival(nowUs, MAIN_LAMBDA_INDEX);
       const durationUs = runtime.samplers.drawDurationUs();
-      const env = runtime.pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
-      if (env < 0) {
+      const environmentIndex = runtime.pool.acquire(nowUs, MAIN_LAMBDA_INDEX);
+      if (environmentIndex < 0) {
         runtime.audit.recordThrottle();
         runtime.stats.recordThrottle(nowUs, MAIN_LAMBDA_INDEX, runtime.pool.throttleReason);
         return [
           { runtime },
           setStateLabel('throttling', `429: ${runtime.pool.throttleReason}`),
-          send(from, { type: 'Refused', event: message.event }, '429'),
+          send(senderId, { type: 'Refused', event: message.event }, '429'),
         ];
       }
       const { wasColdStart } = runtime.pool;
-      runtime.pool.setIdleLifetime(env, runtime.samplers.drawIdleLifetimeUs());
-      runtime.audit.recordStart(nowUs, env, MAIN_LAMBDA_INDEX, wasColdStart);
+      runtime.pool.setIdleLifetime(environmentIndex, runtime.samplers.drawIdleLifetimeUs());
+      runtime.audit.recordStart(nowUs, environmentIndex, MAIN_LAMBDA_INDEX, wasColdStart);
       runtime.stats.recordConcurrency(nowUs, runtime.audit.inFlight);
       const timeoutUs = Math.round(params.timeout * 1000);
       const latencyUs = Math.min(durationUs, timeoutUs) + (wasColdStart ? runtime.samplers.drawInitUs() : 0);
@@ -85,17 +85,17 @@ export const asyncInvokedLambdaProtocol: Protocol<
         nowUs,
         MAIN_LAMBDA_INDEX,
         wasColdStart,
-        !runtime.pool.isProvisioned(env),
+        !runtime.pool.isProvisioned(environmentIndex),
         latencyUs,
         durationUs > timeoutUs,
       );
       const hasRandomError = runtime.samplers.drawUniform() < params.errors;
       const running: RunningInvocation = {
-        env,
-        event: message.event,
-        fails: message.event === params.poison || hasRandomError,
+        environmentIndex,
+        eventId: message.event,
+        willFail: message.event === params.poison || hasRandomError,
         timedOut: durationUs > timeoutUs,
-        from,
+        senderId,
       };
       return [
         { runtime },
@@ -108,16 +108,16 @@ export const asyncInvokedLambdaProtocol: Protocol<
     done(state, ctx, data): HandlerResult<AsyncInvokedLambdaState, AsyncInvocationMessage, 'done'> {
       const runtime = state.runtime;
       const invocation = data as RunningInvocation;
-      runtime.pool.release(ctx.uptimeUs, invocation.env);
-      runtime.audit.recordFinish(ctx.uptimeUs, invocation.env, MAIN_LAMBDA_INDEX);
+      runtime.pool.release(ctx.uptimeUs, invocation.environmentIndex);
+      runtime.audit.recordFinish(ctx.uptimeUs, invocation.environmentIndex, MAIN_LAMBDA_INDEX);
       runtime.audit.checkAccounting(ctx.uptimeUs);
       runtime.stats.recordConcurrency(ctx.uptimeUs, runtime.audit.inFlight);
-      const hasFailed = invocation.fails || invocation.timedOut;
-      const label = hasFailed ? `e${invocation.event} ${invocation.timedOut ? 'timed out' : 'error'}` : '';
+      const hasFailed = invocation.willFail || invocation.timedOut;
+      const label = hasFailed ? `e${invocation.eventId} ${invocation.timedOut ? 'timed out' : 'error'}` : '';
       return [
         { runtime },
         ...showConcurrency(runtime),
-        send(invocation.from, { type: hasFailed ? 'Error' : 'Ok', event: invocation.event }, label),
+        send(invocation.senderId, { type: hasFailed ? 'Error' : 'Ok', event: invocation.eventId }, label),
       ];
     },
   },

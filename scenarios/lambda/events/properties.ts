@@ -18,11 +18,12 @@ export const asyncInvocationProperties: Readonly<
         const event = after.events.find(
           (x) =>
             (x.outcome === 'dead' || x.outcome === 'lost') &&
-            x.errors <= params.retries &&
-            (world.now - x.at) / 1000 + params.throttleBackoffMax < params.eventAge,
+            x.errorCount <= params.retries &&
+            (world.now - x.arrivedAtUs) / 1000 + params.throttleBackoffMax < params.eventAge,
         );
         return (
-          event && `e${event.id} was discarded after only ${event.errors} of ${params.retries + 1} attempts`
+          event &&
+          `e${event.id} was discarded after only ${event.errorCount} of ${params.retries + 1} attempts`
         );
       },
     }),

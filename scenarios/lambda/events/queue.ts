@@ -32,10 +32,10 @@ export type AsyncInvocationMessage =
 
 export interface QueuedAsyncEvent {
   readonly id: number;
-  readonly at: number;
+  readonly arrivedAtUs: number;
   /** The number of invocations that ended in a function error. */
-  readonly errors: number;
-  readonly throttles: number;
+  readonly errorCount: number;
+  readonly throttleCount: number;
   readonly outcome: 'waiting' | 'done' | 'dead' | 'lost';
   /** The total number of invocation attempts, whatever their outcome. */
   readonly attempts: number;
@@ -77,7 +77,7 @@ export function createAsyncEventQueueProtocol(
   const showQueueStatus = (state: AsyncEventQueueState): ProtocolEffect<never, never>[] => {
     const pending = state.events.filter((event) => event.outcome === 'waiting');
     const retrying = pending
-      .filter((event) => event.errors + event.throttles > 0)
+      .filter((event) => event.errorCount + event.throttleCount > 0)
       .map((event) => `e${event.id}`);
     const detail = retrying.length > 3 ? `${retrying.length} events` : retrying.join(' ');
     return [setStateLabel(detail ? 'retrying' : 'empty', detail), recordSample('queued', pending.length)];
@@ -110,7 +110,7 @@ export function createAsyncEventQueueProtocol(
         isDeadLettered
           ? `sends e${event.id} to the dead-letter queue after ${reason}`
           : `discards e${event.id} after ${reason}, so the event is lost`,
-        { eventType: 'give up', event: event.id, arrivedAt: event.at },
+        { eventType: 'give up', event: event.id, arrivedAt: event.arrivedAtUs },
       ),
       ...(isDeadLettered ? [send('dlq', { type: 'Dead', event: event.id } as const, `e${event.id}`)] : []),
       ...showQueueStatus(next),
@@ -123,7 +123,7 @@ export function createAsyncEventQueueProtocol(
     ctx: NodeContext<AsyncInvocationParams>,
     reason: string,
   ): QueueStep => {
-    if ((ctx.uptimeUs - event.at) / 1000 + delayMs > ctx.params.eventAge)
+    if ((ctx.uptimeUs - event.arrivedAtUs) / 1000 + delayMs > ctx.params.eventAge)
       return discardEvent(state, event, ctx, `it exceeds the maximum event age (${reason})`);
     const next = replaceEvent(state, event);
     return [
@@ -134,7 +134,7 @@ export function createAsyncEventQueueProtocol(
         {
           eventType: 'retry',
           event: event.id,
-          errors: event.errors,
+          errors: event.errorCount,
         },
       ),
       scheduleUncancelableTimer('retry', Math.round(delayMs * 1000), event.id),
@@ -171,19 +171,19 @@ export function createAsyncEventQueueProtocol(
       Error(state, message, _from, ctx) {
         const event = findEvent(state, message.event);
         if (event?.outcome !== 'waiting') return [state];
-        const failed = { ...event, errors: event.errors + 1 };
+        const failed = { ...event, errorCount: event.errorCount + 1 };
         const params = ctx.params;
-        if (!rules.retriesErrors || failed.errors > params.retries)
+        if (!rules.retriesErrors || failed.errorCount > params.retries)
           return discardEvent(
             state,
             failed,
             ctx,
-            `${failed.errors} failed ${failed.errors === 1 ? 'attempt' : 'attempts'}`,
+            `${failed.errorCount} failed ${failed.errorCount === 1 ? 'attempt' : 'attempts'}`,
           );
         return scheduleRetry(
           state,
           failed,
-          failed.errors === 1 ? params.retryFirst : params.retrySecond,
+          failed.errorCount === 1 ? params.retryFirst : params.retrySecond,
           ctx,
           'function error',
         );
@@ -194,9 +194,15 @@ export function createAsyncEventQueueProtocol(
         const params = ctx.params;
         const delayMs = Math.min(
           params.throttleBackoffMax,
-          params.throttleBackoff * 2 ** Math.min(event.throttles, 30),
+          params.throttleBackoff * 2 ** Math.min(event.throttleCount, 30),
         );
-        return scheduleRetry(state, { ...event, throttles: event.throttles + 1 }, delayMs, ctx, 'throttled');
+        return scheduleRetry(
+          state,
+          { ...event, throttleCount: event.throttleCount + 1 },
+          delayMs,
+          ctx,
+          'throttled',
+        );
       },
     },
     onTimer: {
@@ -204,9 +210,9 @@ export function createAsyncEventQueueProtocol(
         const gapUs = state.samplers.drawArrivalGapUs();
         const event: QueuedAsyncEvent = {
           id: state.events.length + 1,
-          at: ctx.uptimeUs,
-          errors: 0,
-          throttles: 0,
+          arrivedAtUs: ctx.uptimeUs,
+          errorCount: 0,
+          throttleCount: 0,
           outcome: 'waiting',
           attempts: 1,
         };

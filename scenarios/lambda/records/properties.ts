@@ -14,7 +14,7 @@ export const eventSourceMappingProperties: Readonly<
     isGuaranteed: (params) => params.deadLetters,
     monitor: () => ({
       changed({ role, node, after }, world) {
-        const lostCount = role === 'shard' && after ? after.lost : 0;
+        const lostCount = role === 'shard' && after ? after.lostRecordCount : 0;
         return lostCount > 0
           ? `by ${formatUsAsSeconds(world.now)}, ${lostCount} records from ${node} had been discarded without being reported anywhere`
           : undefined;
@@ -27,11 +27,11 @@ export const eventSourceMappingProperties: Readonly<
       'A shard advances past a record only after the record has been processed or explicitly discarded.',
     monitor() {
       const processed = new Map<string, Set<number>>();
-      let seen: StreamLambdaState['processed'] = [];
+      let seen: StreamLambdaState['processedBatches'] = [];
       return {
         changed({ role, node, before, after }) {
           if (role === 'consumer') {
-            const consumed = after?.processed ?? [];
+            const consumed = after?.processedBatches ?? [];
             for (const batch of consumed.slice(seen.length)) {
               const recordNumbers = processed.get(batch.shard) ?? new Set();
               for (let i = batch.from; i <= batch.to; i++) recordNumbers.add(i);
@@ -40,9 +40,9 @@ export const eventSourceMappingProperties: Readonly<
             seen = consumed;
           }
           if (role !== 'shard' || !before || !after) return undefined;
-          const discarded = new Set(after.discarded);
+          const discarded = new Set(after.discardedRecords);
           for (let i = before.checkpoint + 1; i <= after.checkpoint; i++)
-            if (!processed.get(node)?.has(i) && !discarded.has(i) && after.lost === 0)
+            if (!processed.get(node)?.has(i) && !discarded.has(i) && after.lostRecordCount === 0)
               return `${node} advanced past record #${i}, which was never processed`;
           return undefined;
         },

@@ -16,11 +16,11 @@ import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '.
 import type { EventSourceMappingParams } from './params.ts';
 
 /** Structured data that the event source mapping attaches to trace events. */
-type EventData =
+type ShardPollerEventData =
   /** The records numbered `from` through `to` were discarded. */
   { readonly eventType: 'discard'; readonly from: number; readonly to: number };
 
-const eventHelpers = createScenarioEventHelpers<EventData>();
+const eventHelpers = createScenarioEventHelpers<ShardPollerEventData>();
 const { logEvent } = eventHelpers;
 export const { findEvents } = eventHelpers;
 
@@ -52,9 +52,9 @@ interface ShardPollerState {
   readonly checkpoint: number;
   readonly batch: { readonly from: number; readonly to: number; readonly attempt: number } | undefined;
   /** The last record of the batch being bisected. Until then, its pieces are processed one by one. */
-  readonly bisectEnd: number;
-  readonly discarded: readonly number[];
-  readonly lost: number;
+  readonly lastRecordOfBisectedBatch: number;
+  readonly discardedRecords: readonly number[];
+  readonly lostRecordCount: number;
 }
 
 type ShardTimer = 'arrive' | 'poll' | 'retry' | 'responseTimeout' | 'report';
@@ -135,11 +135,11 @@ export function createShardPollerProtocol(
   ): ShardStep => {
     const next: ShardPollerState = { ...state, checkpoint: to, batch: undefined };
     // The rest of a bisected batch follows immediately.
-    if (next.bisectEnd > to) {
-      const [started, ...effects] = startBatch(next, next.bisectEnd, ctx);
+    if (next.lastRecordOfBisectedBatch > to) {
+      const [started, ...effects] = startBatch(next, next.lastRecordOfBisectedBatch, ctx);
       return [started, ...extraEffects, ...effects];
     }
-    return [{ ...next, bisectEnd: 0 }, showShardStatus(next), ...extraEffects];
+    return [{ ...next, lastRecordOfBisectedBatch: 0 }, showShardStatus(next), ...extraEffects];
   };
 
   const checkRecordAge = (
@@ -164,8 +164,8 @@ export function createShardPollerProtocol(
     const records = Array.from({ length: batch.to - batch.from + 1 }, (_, i) => batch.from + i);
     const next: ShardPollerState = {
       ...state,
-      discarded: hasDestination ? [...state.discarded, ...records] : state.discarded,
-      lost: state.lost + (hasDestination ? 0 : records.length),
+      discardedRecords: hasDestination ? [...state.discardedRecords, ...records] : state.discardedRecords,
+      lostRecordCount: state.lostRecordCount + (hasDestination ? 0 : records.length),
     };
     const description =
       batch.to > batch.from ? `records #${batch.from}–${batch.to}` : `record #${batch.from}`;
@@ -194,9 +194,9 @@ export function createShardPollerProtocol(
         arrivalTimesUs: [],
         checkpoint: 0,
         batch: undefined,
-        bisectEnd: 0,
-        discarded: [],
-        lost: 0,
+        lastRecordOfBisectedBatch: 0,
+        discardedRecords: [],
+        lostRecordCount: 0,
       };
       return [
         state,
@@ -228,7 +228,11 @@ export function createShardPollerProtocol(
           return discardBatch(state, ctx, ageLimit === 'age' ? 'maximum record age exceeded' : 'expired');
         if (params.bisect && batch.to > batch.from) {
           const half = { from: batch.from, to: batch.from + ((batch.to - batch.from) >> 1), attempt: 1 };
-          const next = { ...state, batch: half, bisectEnd: Math.max(state.bisectEnd, batch.to) };
+          const next = {
+            ...state,
+            batch: half,
+            lastRecordOfBisectedBatch: Math.max(state.lastRecordOfBisectedBatch, batch.to),
+          };
           return [
             next,
             addTraceNote(`bisects batch #${batch.from}–${batch.to}`),
@@ -295,7 +299,11 @@ export function createShardPollerProtocol(
 /** The function records the batches it has processed, in order. */
 export interface StreamLambdaState {
   readonly samplers: InvocationRandomSamplers;
-  readonly processed: readonly { readonly shard: string; readonly from: number; readonly to: number }[];
+  readonly processedBatches: readonly {
+    readonly shard: string;
+    readonly from: number;
+    readonly to: number;
+  }[];
   /** The shard with a failing batch. In one mutant it blocks all other shards. */
   readonly blockingShard: string | undefined;
 }
@@ -310,7 +318,7 @@ export function createStreamLambdaProtocol(
 ): Protocol<StreamLambdaState, EventSourceMappingMessage, 'done', EventSourceMappingParams, 'Batch'> {
   return {
     start: (ctx) => [
-      { samplers: createInvocationRandomSamplers(ctx), processed: [], blockingShard: undefined },
+      { samplers: createInvocationRandomSamplers(ctx), processedBatches: [], blockingShard: undefined },
       setStateLabel('ready'),
     ],
     onMessage: {
@@ -341,7 +349,10 @@ export function createStreamLambdaProtocol(
         const next: StreamLambdaState = {
           ...state,
           blockingShard: state.blockingShard === message.shard ? undefined : state.blockingShard,
-          processed: [...state.processed, { shard: message.shard, from: message.from, to: message.to }],
+          processedBatches: [
+            ...state.processedBatches,
+            { shard: message.shard, from: message.from, to: message.to },
+          ],
         };
         return [next, send(message.shard, { type: 'Ok', ...range }, '')];
       },

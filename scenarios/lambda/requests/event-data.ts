@@ -2,7 +2,7 @@ import type { LambdaThrottleReason } from '../../../src/sim/aws/environments.ts'
 import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
 
 /** Structured data attached to the trace events of synchronous invocation. */
-type EventData =
+type SyncInvocationEventData =
   /** Throttling started. `why` names the limit, and `inUse` counts the busy environments. */
   | { readonly eventType: 'throttle'; readonly why: LambdaThrottleReason | undefined; readonly inUse: number }
   /** An execution environment did not respond in time. */
@@ -10,4 +10,4 @@ type EventData =
   /** An execution environment is handling a request. */
   | { readonly eventType: 'serve'; readonly request: number; readonly cold: boolean };
 
-export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<EventData>();
+export const { logEvent, toEventData, findEvents } = createScenarioEventHelpers<SyncInvocationEventData>();

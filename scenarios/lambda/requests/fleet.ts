@@ -163,22 +163,22 @@ class EnvironmentFleet {
   }
 }
 
-interface FleetState {
+interface LambdaFleetState {
   readonly runtime: EnvironmentFleet;
-  readonly sliceUs: number;
-  readonly status: string;
+  readonly timeSliceUs: number;
+  readonly statusLabel: string;
 }
 
 export function createLambdaFleetProtocol(
   rules: LambdaServiceRules,
-): Protocol<FleetState, never, 'timeSlice', LambdaFunctionParams> {
+): Protocol<LambdaFleetState, never, 'timeSlice', LambdaFunctionParams> {
   return {
     start(ctx) {
-      const sliceUs = Math.max(1000, Math.floor((ctx.params.simSeconds * 1e6) / SAMPLES_PER_RUN));
+      const timeSliceUs = Math.max(1000, Math.floor((ctx.params.simSeconds * 1e6) / SAMPLES_PER_RUN));
       return [
-        { runtime: new EnvironmentFleet(ctx, rules), sliceUs, status: 'serving' },
+        { runtime: new EnvironmentFleet(ctx, rules), timeSliceUs, statusLabel: 'serving' },
         setStateLabel('serving'),
-        setTimer('timeSlice', sliceUs),
+        setTimer('timeSlice', timeSliceUs),
       ];
     },
     onMessage: {},
@@ -187,8 +187,8 @@ export function createLambdaFleetProtocol(
         const fleet = state.runtime;
         fleet.advance(ctx.uptimeUs);
         fleet.audit.checkAccounting(fleet.now);
-        const perSecond = 1e6 / state.sliceUs;
-        const status =
+        const perSecond = 1e6 / state.timeSliceUs;
+        const statusLabel =
           fleet.throttled > 0
             ? 'throttling'
             : fleet.coldStarts * 5 > fleet.offered
@@ -209,14 +209,14 @@ export function createLambdaFleetProtocol(
               ]
             : []),
         ];
-        if (status !== state.status) {
+        if (statusLabel !== state.statusLabel) {
           effects.push(
             setStateLabel(
-              status,
-              status === 'throttling' && fleet.throttleReason ? `429: ${fleet.throttleReason}` : '',
+              statusLabel,
+              statusLabel === 'throttling' && fleet.throttleReason ? `429: ${fleet.throttleReason}` : '',
             ),
           );
-          if (status === 'throttling')
+          if (statusLabel === 'throttling')
             effects.push(
               logEvent(
                 `hits the ${fleet.throttleReason} and starts throttling, with ${fleet.peak} environments in use`,
@@ -227,10 +227,10 @@ export function createLambdaFleetProtocol(
                 },
               ),
             );
-          else if (state.status === 'throttling')
+          else if (state.statusLabel === 'throttling')
             effects.push(addTraceNote(`stops throttling, with ${fleet.peak} environments in use`));
         }
-        return [{ ...state, status }, ...effects, setTimer('timeSlice', state.sliceUs)];
+        return [{ ...state, statusLabel }, ...effects, setTimer('timeSlice', state.timeSliceUs)];
       },
     },
   };

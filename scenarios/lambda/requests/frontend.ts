@@ -232,7 +232,7 @@ export function createLambdaFrontendProtocol(
  */
 interface ExecutionEnvironmentState {
   readonly phase: 'none' | 'init' | 'running' | 'idle';
-  readonly request: number;
+  readonly requestId: number;
   readonly workUs: number;
   readonly idleUs: number;
 }
@@ -244,12 +244,12 @@ export const executionEnvironmentProtocol: Protocol<
   LambdaFunctionParams,
   'Invoke'
 > = {
-  start: () => [{ phase: 'none', request: 0, workUs: 0, idleUs: 0 }, setStateLabel('none')],
+  start: () => [{ phase: 'none', requestId: 0, workUs: 0, idleUs: 0 }, setStateLabel('none')],
   onMessage: {
     Invoke(state, message) {
       const next: ExecutionEnvironmentState = {
         ...state,
-        request: message.request,
+        requestId: message.request,
         workUs: message.workUs,
         idleUs: message.idleUs,
       };
@@ -279,15 +279,15 @@ export const executionEnvironmentProtocol: Protocol<
       { ...state, phase: 'running' },
       setStateLabel(
         'running',
-        `r${state.request}`,
-        toEventData({ eventType: 'serve', request: state.request, cold: false }),
+        `r${state.requestId}`,
+        toEventData({ eventType: 'serve', request: state.requestId, cold: false }),
       ),
       setTimer('done', state.workUs),
     ],
     done: (state) => [
       { ...state, phase: 'idle' },
       setStateLabel('idle'),
-      send('lambda', { type: 'Result', request: state.request }, ''),
+      send('lambda', { type: 'Result', request: state.requestId }, ''),
       setTimer('shutDown', state.idleUs),
     ],
     shutDown: (state) =>

@@ -178,20 +178,20 @@ export class BucketLoadModel {
 
 interface BucketLoadState {
   readonly load: BucketLoadModel;
-  readonly status: string;
+  readonly statusLabel: string;
 }
 
-type Timer = 'timeSlice';
-type Effects = ProtocolEffect<never, Timer>[];
+type BucketLoadTimer = 'timeSlice';
+type Effects = ProtocolEffect<never, BucketLoadTimer>[];
 const getSampleIntervalUs = (params: BucketLoadParams) =>
   Math.max(1000, Math.floor((params.simSeconds * 1e6) / SAMPLES_PER_RUN));
 
 export function createBucketLoadProtocol(
   rules: BucketLoadRules = CORRECT_BUCKET_LOAD_RULES,
-): Protocol<BucketLoadState, never, Timer, BucketLoadParams> {
+): Protocol<BucketLoadState, never, BucketLoadTimer, BucketLoadParams> {
   return {
     start: (ctx) => [
-      { load: new BucketLoadModel(ctx, rules), status: 'serving' },
+      { load: new BucketLoadModel(ctx, rules), statusLabel: 'serving' },
       setStateLabel('serving', '1 partition'),
       setTimer('timeSlice', getSampleIntervalUs(ctx.params)),
     ],
@@ -214,7 +214,7 @@ export function createBucketLoadProtocol(
         const { slice } = load;
         const toRate = (count: number) => Math.round((count * 1e6) / elapsedUs);
         const isThrottling = slice.refused * 100 > slice.attempts;
-        const status = isThrottling ? 'throttling' : 'serving';
+        const statusLabel = isThrottling ? 'throttling' : 'serving';
         const partitionCount = load.keySpace.partitions.length;
         const effects: Effects = [
           recordSample('attempts', toRate(slice.attempts)),
@@ -227,16 +227,16 @@ export function createBucketLoadProtocol(
         if (split > 0) effects.push(addTraceNote(`splits the hot partition (now ${partitionSummary})`));
         if (params.keys === 'sequential-date' && load.getDateIndex(ctx.uptimeUs) > date)
           effects.push(addTraceNote('sees a new date prefix, which sends every key to the last partition'));
-        if (status !== state.status)
+        if (statusLabel !== state.statusLabel)
           effects.push(
-            setStateLabel(status, isThrottling ? '503 Slow Down' : `${partitionCount} partitions`),
+            setStateLabel(statusLabel, isThrottling ? '503 Slow Down' : `${partitionCount} partitions`),
             addTraceNote(
               isThrottling
                 ? `returns 503 Slow Down because ${toRate(slice.attempts)} requests per second are hitting ${active} partition${active === 1 ? '' : 's'}`
                 : `stops throttling now that the load is spread across ${active} partitions`,
             ),
           );
-        return [{ ...state, status }, ...effects, setTimer('timeSlice', intervalUs)];
+        return [{ ...state, statusLabel }, ...effects, setTimer('timeSlice', intervalUs)];
       },
     },
   };

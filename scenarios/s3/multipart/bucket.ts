@@ -53,7 +53,7 @@ interface CompletedPart {
   readonly etag: string;
 }
 export interface StoredUploadPart extends CompletedPart {
-  readonly mib: number;
+  readonly sizeMib: number;
 }
 
 interface MultipartUpload {
@@ -61,7 +61,7 @@ interface MultipartUpload {
   readonly key: string;
   readonly uploaderId: string;
   /** The start time in µs since the beginning of the run. */
-  readonly startedAt: number;
+  readonly startedAtUs: number;
   /** The stored parts in order of arrival. */
   readonly parts: readonly StoredUploadPart[];
 }
@@ -69,15 +69,15 @@ interface MultipartUpload {
 interface MultipartBucketState {
   readonly uploads: readonly MultipartUpload[];
   /** The parts of each completed object, in byte order. */
-  readonly objects: Readonly<Record<string, readonly StoredUploadPart[]>>;
-  readonly completed: readonly number[];
-  readonly aborted: number;
+  readonly partsByObjectKey: Readonly<Record<string, readonly StoredUploadPart[]>>;
+  readonly completedUploadIds: readonly number[];
+  readonly abortedUploadCount: number;
 }
 
 /** The rules that a correct bucket follows. Each mutant turns one of them off. */
 export interface MultipartBucketRules {
   /** Only completed objects can be read. */
-  readonly hidesParts: boolean;
+  readonly hidesIncompleteUploads: boolean;
   /** Parts are assembled in order of their part numbers. */
   readonly ordersByPartNumber: boolean;
   /** Completion fails unless every listed part is stored. */
@@ -86,35 +86,35 @@ export interface MultipartBucketRules {
   readonly appliesLifecycleRule: boolean;
 }
 export const CORRECT_MULTIPART_RULES: MultipartBucketRules = {
-  hidesParts: true,
+  hidesIncompleteUploads: true,
   ordersByPartNumber: true,
   requiresAllParts: true,
   appliesLifecycleRule: true,
 };
 
-type Timer = 'abort';
-type BucketStep = HandlerResult<MultipartBucketState, MultipartUploadMessage, Timer>;
-type Effects = ProtocolEffect<MultipartUploadMessage, Timer>[];
+type MultipartBucketTimer = 'abort';
+type BucketStep = HandlerResult<MultipartBucketState, MultipartUploadMessage, MultipartBucketTimer>;
+type Effects = ProtocolEffect<MultipartUploadMessage, MultipartBucketTimer>[];
 
 const EMPTY_BUCKET: MultipartBucketState = {
   uploads: [],
-  objects: {},
-  completed: [],
-  aborted: 0,
+  partsByObjectKey: {},
+  completedUploadIds: [],
+  abortedUploadCount: 0,
 };
 export const sumPartsMib = (parts: readonly StoredUploadPart[]): number =>
-  Math.round(sumBy(parts, (part) => part.mib));
+  Math.round(sumBy(parts, (part) => part.sizeMib));
 export const getIncompleteUploadMib = (state: MultipartBucketState): number =>
   sumBy(state.uploads, (entry) => sumPartsMib(entry.parts));
 const getVisibleMib = (state: MultipartBucketState): number =>
-  sumBy(Object.values(state.objects), sumPartsMib);
+  sumBy(Object.values(state.partsByObjectKey), sumPartsMib);
 
 export function createMultipartBucketProtocol(
   rules: MultipartBucketRules = CORRECT_MULTIPART_RULES,
 ): Protocol<
   MultipartBucketState,
   MultipartUploadMessage,
-  Timer,
+  MultipartBucketTimer,
   MultipartParams,
   'Create' | 'Part' | 'Complete' | 'Get'
 > {
@@ -155,7 +155,7 @@ export function createMultipartBucketProtocol(
     return [
       scheduleUncancelableTimer(
         'abort',
-        Math.max(0, upload.startedAt + abortAfter * 1000 - ctx.uptimeUs),
+        Math.max(0, upload.startedAtUs + abortAfter * 1000 - ctx.uptimeUs),
         upload.id,
       ),
     ];
@@ -177,7 +177,7 @@ export function createMultipartBucketProtocol(
           id: ctx.nextId(),
           key: message.key,
           uploaderId: from,
-          startedAt: ctx.uptimeUs,
+          startedAtUs: ctx.uptimeUs,
           parts: [],
         };
         const next = { ...state, uploads: [...state.uploads, upload] };
@@ -209,7 +209,7 @@ export function createMultipartBucketProtocol(
         const part: StoredUploadPart = {
           partNumber: message.partNumber,
           etag: message.etag,
-          mib: message.mib,
+          sizeMib: message.mib,
         };
         const parts = [...upload.parts.filter((stored) => stored.partNumber !== message.partNumber), part];
         return applyChange(
@@ -230,7 +230,8 @@ export function createMultipartBucketProtocol(
           '200',
         );
         // The upload is already complete. The uploader is retrying because the first response was lost.
-        if (state.completed.includes(message.upload)) return [state, saveToDisk(state), completedReply];
+        if (state.completedUploadIds.includes(message.upload))
+          return [state, saveToDisk(state), completedReply];
         if (!upload)
           return [
             state,
@@ -264,8 +265,8 @@ export function createMultipartBucketProtocol(
         const next: MultipartBucketState = {
           ...state,
           uploads: state.uploads.filter((entry) => entry !== upload),
-          objects: { ...state.objects, [upload.key]: parts },
-          completed: [...state.completed, upload.id],
+          partsByObjectKey: { ...state.partsByObjectKey, [upload.key]: parts },
+          completedUploadIds: [...state.completedUploadIds, upload.id],
         };
         return applyChange(
           state,
@@ -279,8 +280,10 @@ export function createMultipartBucketProtocol(
       },
       Get(state, message, from) {
         const object =
-          state.objects[message.key] ??
-          (rules.hidesParts ? undefined : state.uploads.find((entry) => entry.key === message.key)?.parts);
+          state.partsByObjectKey[message.key] ??
+          (rules.hidesIncompleteUploads
+            ? undefined
+            : state.uploads.find((entry) => entry.key === message.key)?.parts);
         const value = object && object.length > 0 ? `${sumPartsMib(object)} MiB` : S3_GET_NOT_FOUND;
         return [
           state,
@@ -296,7 +299,7 @@ export function createMultipartBucketProtocol(
         const next = {
           ...state,
           uploads: state.uploads.filter((entry) => entry.id !== id),
-          aborted: state.aborted + 1,
+          abortedUploadCount: state.abortedUploadCount + 1,
         };
         const mib = sumPartsMib(upload.parts);
         return applyChange(

@@ -44,7 +44,11 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
     changed({ role, after }, world) {
       if (role !== 'vault' || !after) return undefined;
       accrueCost(world.now, getIncompleteUploadMib(after));
-      if (visibleAfterUs === undefined && startedAt !== undefined && after.objects[UPLOAD_OBJECT_KEYS[0]])
+      if (
+        visibleAfterUs === undefined &&
+        startedAt !== undefined &&
+        after.partsByObjectKey[UPLOAD_OBJECT_KEYS[0]]
+      )
         visibleAfterUs = world.now - startedAt;
       return undefined;
     },
@@ -59,7 +63,7 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
       return {
         ...(visibleAfterUs !== undefined && { visible_ms: visibleAfterUs / 1000 }),
         billed_mib_s: billedMibSeconds,
-        ...(state && { aborted: state.aborted }),
+        ...(state && { aborted: state.abortedUploadCount }),
       };
     },
   };

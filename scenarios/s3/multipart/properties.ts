@@ -43,7 +43,7 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
     fold: () => ({
       start: 0,
       changed(_seen, { role, after }) {
-        for (const [key, parts] of role === 'vault' && after ? Object.entries(after.objects) : [])
+        for (const [key, parts] of role === 'vault' && after ? Object.entries(after.partsByObjectKey) : [])
           for (const [i, part] of parts.entries()) {
             const previous = parts[i - 1];
             if (previous && part.partNumber < previous.partNumber)
@@ -60,7 +60,7 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
     fold: (params) => ({
       start: 0,
       changed(_seen, { role, after }) {
-        for (const [key, parts] of role === 'vault' && after ? Object.entries(after.objects) : [])
+        for (const [key, parts] of role === 'vault' && after ? Object.entries(after.partsByObjectKey) : [])
           if (parts.length < countUploadParts(params))
             return `${key} was completed with only ${parts.length} of its ${countUploadParts(params)} parts (${sumPartsMib(parts)} MiB)`;
         return 0;
@@ -78,11 +78,11 @@ export const multipartProperties: Record<string, CorrectnessProperty<MultipartPa
           const uploader = world.getState('uploader', upload.uploaderId);
           const isOverdue =
             params.abortAfter > 0 &&
-            world.now - upload.startedAt > params.abortAfter * 1000 + CLOCK_TOLERANCE_US;
+            world.now - upload.startedAtUs > params.abortAfter * 1000 + CLOCK_TOLERANCE_US;
           const isOrphaned =
             params.abortAfter === 0 &&
-            uploader?.upload !== upload.id &&
-            world.now - upload.startedAt > CLOCK_TOLERANCE_US * 10;
+            uploader?.uploadId !== upload.id &&
+            world.now - upload.startedAtUs > CLOCK_TOLERANCE_US * 10;
           if (isOverdue || isOrphaned)
             return `the upload of ${upload.key} was abandoned, but ${sumPartsMib(upload.parts)} MiB of parts are still stored and billed`;
         }

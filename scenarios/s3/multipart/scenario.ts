@@ -96,7 +96,9 @@ export const multipartUploadScenario = defineVariant({
     'visible-early': {
       description: 'parts are readable before the upload is completed',
       breaks: 'incomplete uploads are invisible',
-      roles: { vault: createMultipartBucketProtocol({ ...CORRECT_MULTIPART_RULES, hidesParts: false }) },
+      roles: {
+        vault: createMultipartBucketProtocol({ ...CORRECT_MULTIPART_RULES, hidesIncompleteUploads: false }),
+      },
       preset: 'multipart',
     },
     'order-of-arrival': {

@@ -28,8 +28,8 @@ import { countUploadParts, type MultipartParams } from './params.ts';
  * the upload.
  */
 interface MultipartUploaderState {
-  readonly op: number | null;
-  readonly upload: number | null;
+  readonly operationId: number | null;
+  readonly uploadId: number | null;
   /** Parts 1 through this number have been sent at least once. */
   readonly highestSentPart: number;
   readonly storedParts: readonly number[];
@@ -37,14 +37,14 @@ interface MultipartUploaderState {
   readonly phase: 'idle' | 'uploading' | 'completing' | 'done' | 'gone';
 }
 
-type Timer = 'begin' | 'create' | 'part' | 'complete';
-type Effects = ProtocolEffect<MultipartUploadMessage, Timer>[];
-type UploaderStep = HandlerResult<MultipartUploaderState, MultipartUploadMessage, Timer>;
+type MultipartUploaderTimer = 'begin' | 'create' | 'part' | 'complete';
+type Effects = ProtocolEffect<MultipartUploadMessage, MultipartUploaderTimer>[];
+type UploaderStep = HandlerResult<MultipartUploaderState, MultipartUploadMessage, MultipartUploaderTimer>;
 type Context = NodeContext<MultipartParams>;
 
 const INITIAL_STATE: MultipartUploaderState = {
-  op: null,
-  upload: null,
+  operationId: null,
+  uploadId: null,
   highestSentPart: 0,
   storedParts: [],
   rejectedCompletions: 0,
@@ -61,7 +61,7 @@ const getResponseTimeoutUs = (ctx: Context) =>
 export const multipartUploaderProtocol: Protocol<
   MultipartUploaderState,
   MultipartUploadMessage,
-  Timer,
+  MultipartUploaderTimer,
   MultipartParams,
   'Created' | 'PartDone' | 'PartFailed' | 'Completed' | 'Invalid' | 'NoUpload'
 > = (() => {
@@ -74,14 +74,14 @@ export const multipartUploaderProtocol: Protocol<
       BUCKET_NODE_ID,
       {
         type: 'Part',
-        upload: requireDefined(state.upload, 'the upload ID'),
+        upload: requireDefined(state.uploadId, 'the upload ID'),
         partNumber,
         mib: getUploadPartSizeMib(ctx.params, partNumber),
         etag: formatEtag(partNumber),
       },
       `#${partNumber}`,
     ),
-    scheduleUncancelableTimer('part', getResponseTimeoutUs(ctx), { upload: state.upload, n: partNumber }),
+    scheduleUncancelableTimer('part', getResponseTimeoutUs(ctx), { upload: state.uploadId, n: partNumber }),
   ];
   const requestCompletion = (state: MultipartUploaderState, ctx: Context): UploaderStep => {
     const next: MultipartUploaderState = { ...state, phase: 'completing' };
@@ -94,7 +94,7 @@ export const multipartUploaderProtocol: Protocol<
       showProgress(next, ctx),
       send<MultipartUploadMessage>(
         BUCKET_NODE_ID,
-        { type: 'Complete', upload: requireDefined(state.upload, 'the upload ID'), parts },
+        { type: 'Complete', upload: requireDefined(state.uploadId, 'the upload ID'), parts },
         `${parts.length} parts`,
       ),
       setTimer('complete', getResponseTimeoutUs(ctx)),
@@ -134,15 +134,16 @@ export const multipartUploaderProtocol: Protocol<
         : [INITIAL_STATE, setStateLabel('idle'), setTimer('begin', ctx.sampleUs(ctx.params.think))],
     onMessage: {
       Created(state, message, _from, ctx) {
-        if (state.upload !== null || state.op === null) return [state];
+        if (state.uploadId !== null || state.operationId === null) return [state];
         const [next, ...effects] = continueUpload(
-          { ...state, upload: message.upload, phase: 'uploading' },
+          { ...state, uploadId: message.upload, phase: 'uploading' },
           ctx,
         );
         return [next, cancelTimer('create'), ...effects];
       },
       PartDone(state, message, _from, ctx) {
-        if (state.upload !== message.upload || state.storedParts.includes(message.partNumber)) return [state];
+        if (state.uploadId !== message.upload || state.storedParts.includes(message.partNumber))
+          return [state];
         const stored = { ...state, storedParts: [...state.storedParts, message.partNumber] };
         // If completion was rejected because of a missing part, request it again once all parts are stored.
         const shouldRetryCompletion =
@@ -152,7 +153,8 @@ export const multipartUploaderProtocol: Protocol<
         return shouldRetryCompletion ? requestCompletion(stored, ctx) : continueUpload(stored, ctx);
       },
       PartFailed(state, message, _from, ctx) {
-        if (state.upload !== message.upload || state.storedParts.includes(message.partNumber)) return [state];
+        if (state.uploadId !== message.upload || state.storedParts.includes(message.partNumber))
+          return [state];
         return [
           state,
           logEvent(`retries part #${message.partNumber} of ${getUploaderObjectKey(ctx.nodeId)}`, {
@@ -162,17 +164,17 @@ export const multipartUploaderProtocol: Protocol<
         ];
       },
       Completed(state, message, _from, ctx) {
-        if (state.upload !== message.upload || state.op === null) return [state];
+        if (state.uploadId !== message.upload || state.operationId === null) return [state];
         const next: MultipartUploaderState = { ...state, phase: 'done' };
         return [
-          { ...next, op: null },
+          { ...next, operationId: null },
           showProgress(next, ctx),
-          recordReturn(state.op, 'ok'),
+          recordReturn(state.operationId, 'ok'),
           cancelTimer('complete'),
         ];
       },
       Invalid(state, message, _from, ctx) {
-        if (state.upload !== message.upload || state.phase !== 'completing') return [state];
+        if (state.uploadId !== message.upload || state.phase !== 'completing') return [state];
         const rejected = { ...state, rejectedCompletions: state.rejectedCompletions + 1 };
         // If parts are still in flight, the response to the last one triggers the next completion request.
         return rejected.storedParts.length === countUploadParts(ctx.params)
@@ -180,23 +182,23 @@ export const multipartUploaderProtocol: Protocol<
           : [rejected, cancelTimer('complete')];
       },
       NoUpload(state, message) {
-        if (state.upload !== message.upload || state.op === null) return [state];
+        if (state.uploadId !== message.upload || state.operationId === null) return [state];
         return [
-          { ...state, phase: 'gone', op: null },
+          { ...state, phase: 'gone', operationId: null },
           setStateLabel('gone'),
           addTraceNote('gets a 404 because the upload no longer exists'),
-          recordReturn(state.op, 'fail'),
+          recordReturn(state.operationId, 'fail'),
           cancelTimer('complete'),
         ];
       },
     },
     onTimer: {
       begin(state, ctx) {
-        const op = ctx.nextId();
+        const operationId = ctx.nextId();
         return [
-          { ...state, op },
+          { ...state, operationId },
           recordInvocation(
-            op,
+            operationId,
             'upload',
             getUploaderObjectKey(ctx.nodeId),
             formatConfiguredObjectSize(ctx.params),
@@ -204,15 +206,15 @@ export const multipartUploaderProtocol: Protocol<
           ...createUpload(ctx),
         ];
       },
-      create: (state, ctx) => (state.upload === null ? [state, ...createUpload(ctx)] : [state]),
+      create: (state, ctx) => (state.uploadId === null ? [state, ...createUpload(ctx)] : [state]),
       part(state, ctx, data) {
         const { upload, n: partNumber } = data as { upload: number; n: number };
         const isOutstanding =
-          state.upload === upload && state.op !== null && !state.storedParts.includes(partNumber);
+          state.uploadId === upload && state.operationId !== null && !state.storedParts.includes(partNumber);
         return isOutstanding ? [state, ...uploadPart(state, partNumber, ctx)] : [state];
       },
       complete: (state, ctx) =>
-        state.phase === 'completing' && state.op !== null ? requestCompletion(state, ctx) : [state],
+        state.phase === 'completing' && state.operationId !== null ? requestCompletion(state, ctx) : [state],
     },
   };
 })();

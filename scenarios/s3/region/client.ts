@@ -23,10 +23,10 @@ import type { S3RegionParams } from './params.ts';
  * outcome.
  */
 interface S3ClientState {
-  readonly startedCount: number;
+  readonly startedOperationCount: number;
   /** The number of puts so far, which is also the value of the latest one. */
   readonly putCount: number;
-  readonly op: { readonly id: number; readonly f: PlannedS3Operation['f'] } | null;
+  readonly activeOperation: { readonly id: number; readonly f: PlannedS3Operation['f'] } | null;
 }
 
 interface PlannedS3Operation {
@@ -34,7 +34,7 @@ interface PlannedS3Operation {
   readonly key: string;
 }
 
-type Timer = 'think' | 'responseTimeout';
+type S3ClientTimer = 'think' | 'responseTimeout';
 type Context = NodeContext<S3RegionParams>;
 
 /** The operations that the writer runs on one key before it moves to the next. */
@@ -60,35 +60,37 @@ function finishOperation(
   ctx: Context,
 ) {
   return [
-    { ...state, op: null },
-    recordReturn(requireDefined(state.op, 'the pending operation').id, outcome, value),
-    cancelTimer<Timer>('responseTimeout'),
-    setTimer<Timer>('think', ctx.sampleUs(ctx.params.think)),
+    { ...state, activeOperation: null },
+    recordReturn(requireDefined(state.activeOperation, 'the pending operation').id, outcome, value),
+    cancelTimer<S3ClientTimer>('responseTimeout'),
+    setTimer<S3ClientTimer>('think', ctx.sampleUs(ctx.params.think)),
   ] as const;
 }
 
 export const s3ClientProtocol: Protocol<
   S3ClientState,
   S3RegionMessage,
-  Timer,
+  S3ClientTimer,
   S3RegionParams,
   'Reply' | 'Refused'
 > = {
   start(ctx) {
-    const state: S3ClientState = { startedCount: 0, putCount: 0, op: null };
+    const state: S3ClientState = { startedOperationCount: 0, putCount: 0, activeOperation: null };
     return [state, setTimer('think', ctx.sampleUs(ctx.params.think))];
   },
   onMessage: {
     Reply: (state, message, _from, ctx) =>
-      state.op?.id === message.serial ? finishOperation(state, 'ok', message.value, ctx) : [state],
+      state.activeOperation?.id === message.serial
+        ? finishOperation(state, 'ok', message.value, ctx)
+        : [state],
     Refused: (state, message, _from, ctx) =>
-      state.op?.id === message.serial ? finishOperation(state, 'fail', null, ctx) : [state],
+      state.activeOperation?.id === message.serial ? finishOperation(state, 'fail', null, ctx) : [state],
   },
   onTimer: {
     think(state, ctx) {
       const fronts = ctx.nodesWithRole('front');
       const to = pickRandomElement(ctx, fronts);
-      const { f, key } = planOperation(ctx, state.startedCount);
+      const { f, key } = planOperation(ctx, state.startedOperationCount);
       if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * US_PER_MS) return [state];
       const id = ctx.nextId();
       const isWrite = f === 'put' || f === 'delete';
@@ -98,7 +100,12 @@ export const s3ClientProtocol: Protocol<
         ? { type: 'Write', serial: id, key, value, condition: null }
         : { type: 'Read', serial: id, f, key };
       return [
-        { ...state, startedCount: state.startedCount + 1, putCount, op: { id, f } },
+        {
+          ...state,
+          startedOperationCount: state.startedOperationCount + 1,
+          putCount,
+          activeOperation: { id, f },
+        },
         recordInvocation(id, f, key, value),
         send<S3RegionMessage>(
           to,
@@ -110,10 +117,10 @@ export const s3ClientProtocol: Protocol<
       ];
     },
     responseTimeout(state, ctx) {
-      if (!state.op) return [state];
+      if (!state.activeOperation) return [state];
       return finishOperation(
         state,
-        state.op.f === 'put' || state.op.f === 'delete' ? 'unknown' : 'fail',
+        state.activeOperation.f === 'put' || state.activeOperation.f === 'delete' ? 'unknown' : 'fail',
         null,
         ctx,
       );

@@ -40,7 +40,7 @@ interface S3FrontEndState {
 
 interface PendingRequest {
   readonly id: number;
-  readonly from: string;
+  readonly clientId: string;
   readonly request: S3ReadRequest | S3WriteRequest;
   /** The cached entry to return if the witness confirms that it is the latest. */
   readonly cachedEntry: ObjectMetadataEntry | null;
@@ -51,18 +51,18 @@ export interface S3FrontEndRules {
   /** The front end checks with the witness before it serves a read from its cache. */
   readonly consultsWitness: boolean;
   /** On a cache miss, the front end reads the index even if it has never seen the key. */
-  readonly loadsMisses: boolean;
+  readonly loadsOnCacheMiss: boolean;
   /** The front end updates its cache when it is notified of a write through another front end. */
   readonly appliesChangeNotices: boolean;
 }
 export const CORRECT_S3_FRONT_END_RULES: S3FrontEndRules = {
   consultsWitness: true,
-  loadsMisses: true,
+  loadsOnCacheMiss: true,
   appliesChangeNotices: true,
 };
 
-type Timer = 'check' | 'uploaded';
-type FrontEndStep = HandlerResult<S3FrontEndState, S3RegionMessage, Timer>;
+type S3FrontEndTimer = 'check' | 'uploaded';
+type FrontEndStep = HandlerResult<S3FrontEndState, S3RegionMessage, S3FrontEndTimer>;
 type Context = NodeContext<S3RegionParams>;
 
 const INITIAL_STATE: S3FrontEndState = {
@@ -82,7 +82,7 @@ export function createS3FrontEndProtocol(
 ): Protocol<
   S3FrontEndState,
   S3RegionMessage,
-  Timer,
+  S3FrontEndTimer,
   S3RegionParams,
   'Read' | 'Write' | 'Checked' | 'Loaded' | 'Listed' | 'Stored' | 'Changed'
 > {
@@ -97,7 +97,7 @@ export function createS3FrontEndProtocol(
       : state;
   const reply = (pending: PendingRequest, entry: ObjectMetadataEntry) =>
     send<S3RegionMessage>(
-      pending.from,
+      pending.clientId,
       {
         type: 'Reply',
         serial: pending.id,
@@ -123,11 +123,11 @@ export function createS3FrontEndProtocol(
   const handleRead = (
     state: S3FrontEndState,
     message: S3ReadRequest,
-    from: string,
+    clientId: string,
     ctx: Context,
   ): FrontEndStep => {
     const usesWitness = ctx.params.consistency === 'strong' && rules.consultsWitness;
-    const pending: PendingRequest = { id: message.serial, from, request: message, cachedEntry: null };
+    const pending: PendingRequest = { id: message.serial, clientId, request: message, cachedEntry: null };
     if (message.f === 'list') {
       if (usesWitness)
         return [
@@ -137,7 +137,7 @@ export function createS3FrontEndProtocol(
       const value = formatObjectListing(state.listing);
       return [
         state,
-        send<S3RegionMessage>(from, { type: 'Reply', serial: message.serial, value, etag: 0 }, value),
+        send<S3RegionMessage>(clientId, { type: 'Reply', serial: message.serial, value, etag: 0 }, value),
       ];
     }
     const cached = state.cache[message.key];
@@ -152,7 +152,7 @@ export function createS3FrontEndProtocol(
         ),
         scheduleUncancelableTimer('check', ctx.params.clientTimeout * 200, message.serial),
       ];
-    if (!rules.loadsMisses && state.listing[message.key] === undefined)
+    if (!rules.loadsOnCacheMiss && state.listing[message.key] === undefined)
       return [state, reply(pending, ABSENT_OBJECT_METADATA)];
     return loadFromIndex({ ...state, pending: [...state.pending, pending] }, message.serial);
   };
@@ -209,10 +209,10 @@ export function createS3FrontEndProtocol(
         const withRequestSeen = recordIfNewRequest(state, from, message.serial);
         return withRequestSeen ? handleRead(withRequestSeen, message, from, ctx) : [state];
       },
-      Write(state, message, from, ctx) {
-        const withRequestSeen = recordIfNewRequest(state, from, message.serial);
+      Write(state, message, clientId, ctx) {
+        const withRequestSeen = recordIfNewRequest(state, clientId, message.serial);
         if (!withRequestSeen) return [state];
-        const pending: PendingRequest = { id: message.serial, from, request: message, cachedEntry: null };
+        const pending: PendingRequest = { id: message.serial, clientId, request: message, cachedEntry: null };
         const next = { ...withRequestSeen, pending: [...withRequestSeen.pending, pending] };
         if (ctx.params.workload !== 'conditional') return forwardWrite(next, message.serial);
         return [next, scheduleUncancelableTimer('uploaded', ctx.sampleUs(ctx.params.upload), message.serial)];
@@ -250,7 +250,11 @@ export function createS3FrontEndProtocol(
         const value = formatObjectListing(message.contents);
         return [
           withoutPending(state, message.id),
-          send<S3RegionMessage>(pending.from, { type: 'Reply', serial: message.id, value, etag: 0 }, value),
+          send<S3RegionMessage>(
+            pending.clientId,
+            { type: 'Reply', serial: message.id, value, etag: 0 },
+            value,
+          ),
         ];
       },
       Stored(state, message) {
@@ -260,16 +264,21 @@ export function createS3FrontEndProtocol(
           const { status } = message;
           return [
             withoutPending(state, message.id),
-            send<S3RegionMessage>(pending.from, { type: 'Refused', serial: message.id, status }, `${status}`),
+            send<S3RegionMessage>(
+              pending.clientId,
+              { type: 'Refused', serial: message.id, status },
+              `${status}`,
+            ),
           ];
         }
         const updated = cacheIfNewer(state, message.key, message.entry);
         const next = withoutPending(updated, message.id);
-        const effects: ProtocolEffect<S3RegionMessage, Timer>[] = updated === state ? [] : [showCache(next)];
+        const effects: ProtocolEffect<S3RegionMessage, S3FrontEndTimer>[] =
+          updated === state ? [] : [showCache(next)];
         if (pending)
           effects.push(
             send(
-              pending.from,
+              pending.clientId,
               { type: 'Reply', serial: message.id, value: null, etag: message.entry.version },
               '200',
             ),

@@ -31,19 +31,19 @@ import type { S3RegionParams } from './params.ts';
 interface MetadataIndexState {
   readonly objects: ObjectMetadataByKey;
   /** The writes that the witness has not acknowledged yet. */
-  readonly pending: readonly PendingWrite[];
+  readonly writesAwaitingWitness: readonly PendingWrite[];
   /** Identifies the current incarnation of the witness, as far as the index knows. */
-  readonly epoch: number;
+  readonly witnessEpoch: number;
   /** The number of change notices that have yet to be sent to front ends. */
   readonly pendingNotices: number;
 }
 
 interface PendingWrite {
   readonly id: number;
-  readonly from: string;
+  readonly frontEndId: string;
   readonly key: string;
   readonly entry: ObjectMetadataEntry;
-  readonly conditional: boolean;
+  readonly isConditional: boolean;
 }
 
 /** The rules that a correct index follows. Each mutant turns one of them off. */
@@ -58,8 +58,8 @@ export const CORRECT_METADATA_INDEX_RULES: MetadataIndexRules = {
   comparesAtCommit: true,
 };
 
-type Timer = 'resend' | 'sendChangeNotice';
-type IndexStep = HandlerResult<MetadataIndexState, S3RegionMessage, Timer>;
+type MetadataIndexTimer = 'resend' | 'sendChangeNotice';
+type IndexStep = HandlerResult<MetadataIndexState, S3RegionMessage, MetadataIndexTimer>;
 
 /** How often a write is resent to a witness that has not acknowledged it. */
 const RESEND_INTERVAL_US = 40_000;
@@ -69,20 +69,20 @@ export function createMetadataIndexProtocol(
 ): Protocol<
   MetadataIndexState,
   S3RegionMessage,
-  Timer,
+  MetadataIndexTimer,
   S3RegionParams,
   'Load' | 'List' | 'Store' | 'Noted' | 'Hello'
 > {
   const notifyWitness = (state: MetadataIndexState, write: PendingWrite) =>
     send<S3RegionMessage>(
       WITNESS_NODE_ID,
-      { type: 'Wrote', key: write.key, version: write.entry.version, epoch: state.epoch },
+      { type: 'Wrote', key: write.key, version: write.entry.version, epoch: state.witnessEpoch },
       `${write.key} v${write.entry.version}`,
     );
 
-  const renotifyWitness = (state: MetadataIndexState, epoch: number): IndexStep => {
-    const next = { ...state, epoch };
-    return [next, ...state.pending.map((write) => notifyWitness(next, write))];
+  const renotifyWitness = (state: MetadataIndexState, witnessEpoch: number): IndexStep => {
+    const next = { ...state, witnessEpoch };
+    return [next, ...state.writesAwaitingWitness.map((write) => notifyWitness(next, write))];
   };
 
   const commit = (
@@ -91,19 +91,19 @@ export function createMetadataIndexProtocol(
     fronts: readonly string[],
     drawDelayUs: () => number,
   ): IndexStep => {
-    const pending = state.pending.filter((other) => other !== write);
+    const writesAwaitingWitness = state.writesAwaitingWitness.filter((other) => other !== write);
     const current = state.objects[write.key] ?? ABSENT_OBJECT_METADATA;
     const answer = send<S3RegionMessage>(
-      write.from,
+      write.frontEndId,
       { type: 'Stored', id: write.id, key: write.key, status: 200, entry: write.entry },
       '200',
     );
     // Versions are assigned on arrival. A write that commits after a newer one is superseded immediately.
     if (write.entry.version <= current.version)
-      return [{ ...state, pending }, saveToDisk(state.objects), answer];
+      return [{ ...state, writesAwaitingWitness }, saveToDisk(state.objects), answer];
     const objects = { ...state.objects, [write.key]: write.entry };
-    const effects: ProtocolEffect<S3RegionMessage, Timer>[] = fronts
-      .filter((id) => id !== write.from)
+    const effects: ProtocolEffect<S3RegionMessage, MetadataIndexTimer>[] = fronts
+      .filter((id) => id !== write.frontEndId)
       .map((to) => {
         const delayUs = drawDelayUs();
         return scheduleUncancelableTimer('sendChangeNotice', delayUs, {
@@ -114,7 +114,7 @@ export function createMetadataIndexProtocol(
         });
       });
     return [
-      { ...state, pending, objects, pendingNotices: state.pendingNotices + effects.length },
+      { ...state, writesAwaitingWitness, objects, pendingNotices: state.pendingNotices + effects.length },
       setStoredObjectsLabel('index', objects),
       saveToDisk(objects),
       answer,
@@ -125,7 +125,12 @@ export function createMetadataIndexProtocol(
   return {
     start(ctx, disk) {
       const objects = (disk as ObjectMetadataByKey | undefined) ?? {};
-      const state: MetadataIndexState = { objects, pending: [], epoch: 0, pendingNotices: 0 };
+      const state: MetadataIndexState = {
+        objects,
+        writesAwaitingWitness: [],
+        witnessEpoch: 0,
+        pendingNotices: 0,
+      };
       return [
         state,
         setStoredObjectsLabel('index', objects),
@@ -152,14 +157,14 @@ export function createMetadataIndexProtocol(
         saveToDisk(state.objects),
         send<S3RegionMessage>(from, { type: 'Listed', id: message.id, contents: state.objects }, 'list'),
       ],
-      Store(state, message, from, ctx) {
+      Store(state, message, frontEndId, ctx) {
         const errorStatus = rules.comparesAtCommit ? checkPrecondition(state, message) : undefined;
         if (errorStatus !== undefined)
           return [
             state,
             saveToDisk(state.objects),
             send<S3RegionMessage>(
-              from,
+              frontEndId,
               {
                 type: 'Stored',
                 id: message.id,
@@ -173,12 +178,12 @@ export function createMetadataIndexProtocol(
         const entry = { version: getNextVersion(state, message.key), value: message.value };
         const write: PendingWrite = {
           id: message.id,
-          from,
+          frontEndId,
           key: message.key,
           entry,
-          conditional: message.condition !== null,
+          isConditional: message.condition !== null,
         };
-        const next = { ...state, pending: [...state.pending, write] };
+        const next = { ...state, writesAwaitingWitness: [...state.writesAwaitingWitness, write] };
         if (ctx.params.consistency === 'strong' && rules.notifiesWitnessFirst)
           return [
             next,
@@ -190,18 +195,22 @@ export function createMetadataIndexProtocol(
           ctx.sampleUs(ctx.params.propagation),
         );
         const lateWitnessNotices = ctx.nodesWithRole('witness').map((to) =>
-          scheduleUncancelableTimer<Timer>('sendChangeNotice', ctx.sampleUs(ctx.params.propagation), {
-            to,
-            key: message.key,
-            entry,
-          }),
+          scheduleUncancelableTimer<MetadataIndexTimer>(
+            'sendChangeNotice',
+            ctx.sampleUs(ctx.params.propagation),
+            {
+              to,
+              key: message.key,
+              entry,
+            },
+          ),
         );
         return [committed, ...lateWitnessNotices, ...effects];
       },
       Noted(state, message, _from, ctx) {
         // A restarted witness has forgotten everything, so all pending writes are registered again.
-        if (message.epoch !== state.epoch) return renotifyWitness(state, message.epoch);
-        const write = state.pending.find(
+        if (message.epoch !== state.witnessEpoch) return renotifyWitness(state, message.epoch);
+        const write = state.writesAwaitingWitness.find(
           (write) => write.key === message.key && write.entry.version === message.version,
         );
         return write
@@ -212,7 +221,7 @@ export function createMetadataIndexProtocol(
     },
     onTimer: {
       resend(state, _ctx, id) {
-        const write = state.pending.find((write) => write.id === id);
+        const write = state.writesAwaitingWitness.find((write) => write.id === id);
         return write
           ? [state, notifyWitness(state, write), scheduleUncancelableTimer('resend', RESEND_INTERVAL_US, id)]
           : [state];
@@ -229,7 +238,7 @@ export function createMetadataIndexProtocol(
             state,
             send<S3RegionMessage>(
               to,
-              { type: 'Wrote', key, version: entry.version, epoch: state.epoch },
+              { type: 'Wrote', key, version: entry.version, epoch: state.witnessEpoch },
               key,
             ),
           ];
@@ -243,7 +252,7 @@ export function createMetadataIndexProtocol(
 }
 
 function getNextVersion(state: MetadataIndexState, key: string): number {
-  const pendingVersions = state.pending
+  const pendingVersions = state.writesAwaitingWitness
     .filter((write) => write.key === key)
     .map((write) => write.entry.version);
   return Math.max(state.objects[key]?.version ?? 0, ...pendingVersions) + 1;
@@ -258,7 +267,7 @@ function checkPrecondition(
   message: Pick<MetadataIndexWriteRequest, 'key' | 'condition'>,
 ): 412 | 409 | undefined {
   if (message.condition === null) return undefined;
-  if (state.pending.some((write) => write.key === message.key)) return 409;
+  if (state.writesAwaitingWitness.some((write) => write.key === message.key)) return 409;
   return isPreconditionMet(message.condition, state.objects[message.key] ?? ABSENT_OBJECT_METADATA)
     ? undefined
     : 412;

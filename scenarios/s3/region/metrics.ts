@@ -117,13 +117,14 @@ export function createReadConsistencyMetricsCollector(): MetricsCollector {
       for (const read of all) {
         const write = findWriteMissedByRead(read, all);
         if (!write) continue;
-        if (read.f === 'list') wrongListings.add(read.clientOpId);
+        if (read.operationName === 'list') wrongListings.add(read.clientOpId);
         else anomalies[classifyReadAnomaly(read, write)]++;
       }
       return {
         ...responses.getMetrics(),
-        readings: new Set(all.filter((access) => access.op.f === 'get').map((access) => access.clientOpId))
-          .size,
+        readings: new Set(
+          all.filter((access) => access.historyOperation.f === 'get').map((access) => access.clientOpId),
+        ).size,
         stale_reads: anomalies.old,
         false_404: anomalies.missing,
         deleted_reads: anomalies.deleted,
@@ -158,7 +159,8 @@ export function createConditionalWriteMetricsCollector(): MetricsCollector<Condi
     },
     end(world) {
       const writers = world.listStates('writer');
-      const countRejections = (status: 409 | 412) => sumBy(writers, ({ state }) => state.refusals[status]);
+      const countRejections = (status: 409 | 412) =>
+        sumBy(writers, ({ state }) => state.refusalCountByStatus[status]);
       return {
         ...responses.getMetrics(),
         updates: acknowledged.size,

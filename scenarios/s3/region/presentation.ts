@@ -44,7 +44,7 @@ function findFirstStaleReadSpan(run: SimulationRun<S3RegionParams>) {
   const all = history.all;
   const stale = all.flatMap((read) => {
     const write = findWriteMissedByRead(read, all);
-    return write ? [{ from: getReturnTimeUs(write), to: read.op.invoke }] : [];
+    return write ? [{ from: getReturnTimeUs(write), to: read.historyOperation.invoke }] : [];
   });
   const [first] = stale.sort((a, b) => a.to - b.to);
   return (

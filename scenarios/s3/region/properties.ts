@@ -40,11 +40,13 @@ const readAfterCreate: CorrectnessProperty<S3RegionParams, S3RegionStates> = {
     const history = new S3KeyOperationRecorder();
     const firstReadAt = new Map<string, number>();
     const checkRead = (read: S3KeyOperation): string | undefined => {
-      const { key, value, invoke, process } = read.op;
-      if (read.f === 'list' || value !== null) return undefined;
-      const puts = history.all.filter((access) => access.op.key === key && access.op.f === 'put');
+      const { key, value, invoke, process } = read.historyOperation;
+      if (read.operationName === 'list' || value !== null) return undefined;
+      const puts = history.all.filter(
+        (access) => access.historyOperation.key === key && access.historyOperation.f === 'put',
+      );
       const first = puts[0];
-      if (puts.length !== 1 || first?.op.outcome !== 'ok' || getReturnTimeUs(first) >= invoke)
+      if (puts.length !== 1 || first?.historyOperation.outcome !== 'ok' || getReturnTimeUs(first) >= invoke)
         return undefined;
       if ((firstReadAt.get(key) ?? Number.POSITIVE_INFINITY) < getReturnTimeUs(first)) return undefined;
       return `${process} got a 404 for the new key ${key}, which had been written ${Math.round((invoke - getReturnTimeUs(first)) / 1000)} ms earlier.`;

@@ -69,7 +69,7 @@ export const readConsistencyScenario = defineVariant({
     'cache-miss-returns-404': {
       description: 'a front end returns 404 on a cache miss instead of reading the index',
       breaks: 'read-after-create consistency',
-      roles: { front: createS3FrontEndProtocol({ ...CORRECT_S3_FRONT_END_RULES, loadsMisses: false }) },
+      roles: { front: createS3FrontEndProtocol({ ...CORRECT_S3_FRONT_END_RULES, loadsOnCacheMiss: false }) },
       preset: 'eventual-before-2020',
       settings: { objects: 3 },
     },

@@ -25,14 +25,14 @@ import type { S3RegionParams } from './params.ts';
 interface ConditionalWriterState {
   /** The number of updates that have finished, successfully or not. */
   readonly finishedUpdates: number;
-  readonly op: number | null;
+  readonly operationId: number | null;
   readonly lineToAppend: string;
   /** The number of PUT attempts for the current update. */
-  readonly tries: number;
+  readonly putAttemptCount: number;
   /** True if a PUT timed out and therefore may have taken effect. */
   readonly hasUnconfirmedPut: boolean;
   readonly pendingRequest: { readonly serial: number; readonly kind: 'read' | 'write' } | null;
-  readonly refusals: { readonly 412: number; readonly 409: number };
+  readonly refusalCountByStatus: { readonly 412: number; readonly 409: number };
 }
 
 /** The rule that a correct writer follows and that a mutant turns off. */
@@ -45,8 +45,8 @@ export const CORRECT_CONDITIONAL_WRITER_RULES: ConditionalWriterRules = { rebase
 /** A writer gives up on an update after this many PUT attempts. */
 const MAX_ATTEMPTS = 12;
 
-type Timer = 'think' | 'responseTimeout';
-type WriterStep = HandlerResult<ConditionalWriterState, S3RegionMessage, Timer>;
+type ConditionalWriterTimer = 'think' | 'responseTimeout';
+type WriterStep = HandlerResult<ConditionalWriterState, S3RegionMessage, ConditionalWriterTimer>;
 type Context = NodeContext<S3RegionParams>;
 
 const pickFrontEnd = (ctx: Context) => pickRandomElement(ctx, ctx.nodesWithRole('front'));
@@ -56,7 +56,7 @@ export function createConditionalWriterProtocol(
 ): Protocol<
   ConditionalWriterState & { readonly previousContents?: string },
   S3RegionMessage,
-  Timer,
+  ConditionalWriterTimer,
   S3RegionParams,
   'Reply' | 'Refused'
 > {
@@ -80,7 +80,7 @@ export function createConditionalWriterProtocol(
     const condition: WritePrecondition = !ctx.params.condition ? null : etag === 0 ? 'absent' : etag;
     const header = condition === null ? 'no condition' : condition === 'absent' ? 'if absent' : `if v${etag}`;
     return [
-      { ...state, tries: state.tries + 1, pendingRequest: { serial, kind: 'write' } },
+      { ...state, putAttemptCount: state.putAttemptCount + 1, pendingRequest: { serial, kind: 'write' } },
       setStateLabel('uploading', `line ${state.lineToAppend.replace(';', '')}`),
       send<S3RegionMessage>(
         pickFrontEnd(ctx),
@@ -94,34 +94,34 @@ export function createConditionalWriterProtocol(
   const finishUpdate = (state: State, outcome: 'ok' | 'fail' | 'unknown', ctx: Context): WriterStep => [
     {
       ...state,
-      op: null,
+      operationId: null,
       pendingRequest: null,
       finishedUpdates: state.finishedUpdates + 1,
-      tries: 0,
+      putAttemptCount: 0,
       hasUnconfirmedPut: false,
     },
-    recordReturn(requireDefined(state.op, 'the pending operation'), outcome),
+    recordReturn(requireDefined(state.operationId, 'the pending operation'), outcome),
     setStateLabel('idle', `${state.finishedUpdates + 1} done`),
     cancelTimer('responseTimeout'),
     setTimer('think', ctx.sampleUs(ctx.params.think)),
   ];
   const startUpdate = (state: State, ctx: Context): WriterStep => {
-    const op = ctx.nextId();
+    const operationId = ctx.nextId();
     const lineToAppend = `${'abcd'[Number(ctx.nodeId.slice(1)) - 1]}${state.finishedUpdates + 1};`;
-    const [next, ...effects] = sendRead({ ...state, op, lineToAppend }, ctx);
-    return [next, recordInvocation(op, 'append', SHARED_LOG_OBJECT_KEY, lineToAppend), ...effects];
+    const [next, ...effects] = sendRead({ ...state, operationId, lineToAppend }, ctx);
+    return [next, recordInvocation(operationId, 'append', SHARED_LOG_OBJECT_KEY, lineToAppend), ...effects];
   };
 
   return {
     start(ctx) {
       const state: State = {
         finishedUpdates: 0,
-        op: null,
+        operationId: null,
         lineToAppend: '',
-        tries: 0,
+        putAttemptCount: 0,
         hasUnconfirmedPut: false,
         pendingRequest: null,
-        refusals: { 412: 0, 409: 0 },
+        refusalCountByStatus: { 412: 0, 409: 0 },
       };
       // A writer does not resume after a crash, so its current operation never completes.
       if (ctx.uptimeUs > 0) return [state, setStateLabel('idle')];
@@ -129,7 +129,7 @@ export function createConditionalWriterProtocol(
     },
     onMessage: {
       Reply(state, message, _from, ctx) {
-        if (state.pendingRequest?.serial !== message.serial || state.op === null) return [state];
+        if (state.pendingRequest?.serial !== message.serial || state.operationId === null) return [state];
         if (state.pendingRequest.kind === 'write') return finishUpdate(state, 'ok', ctx);
         const contentRead = message.value === S3_GET_NOT_FOUND ? '' : String(message.value);
         if (state.hasUnconfirmedPut && contentRead.includes(state.lineToAppend)) {
@@ -149,10 +149,13 @@ export function createConditionalWriterProtocol(
         return sendWrite({ ...state, previousContents: content }, content, message.etag, ctx);
       },
       Refused(state, message, _from, ctx) {
-        if (state.pendingRequest?.serial !== message.serial || state.op === null) return [state];
-        const refusals = { ...state.refusals, [message.status]: state.refusals[message.status] + 1 };
-        const next = { ...state, refusals };
-        if (state.tries >= MAX_ATTEMPTS)
+        if (state.pendingRequest?.serial !== message.serial || state.operationId === null) return [state];
+        const refusalCountByStatus = {
+          ...state.refusalCountByStatus,
+          [message.status]: state.refusalCountByStatus[message.status] + 1,
+        };
+        const next = { ...state, refusalCountByStatus };
+        if (state.putAttemptCount >= MAX_ATTEMPTS)
           return finishUpdate(next, state.hasUnconfirmedPut ? 'unknown' : 'fail', ctx);
         const [rereading, ...effects] = sendRead(next, ctx);
         const lineToAppend = state.lineToAppend.replace(';', '');
@@ -174,9 +177,9 @@ export function createConditionalWriterProtocol(
         return startUpdate({ ...state, previousContents: undefined } as State, ctx);
       },
       responseTimeout(state, ctx) {
-        if (state.op === null || !state.pendingRequest) return [state];
+        if (state.operationId === null || !state.pendingRequest) return [state];
         const hasUnconfirmedPut = state.hasUnconfirmedPut || state.pendingRequest.kind === 'write';
-        if (state.tries >= MAX_ATTEMPTS)
+        if (state.putAttemptCount >= MAX_ATTEMPTS)
           return finishUpdate(state, hasUnconfirmedPut ? 'unknown' : 'fail', ctx);
         return sendRead({ ...state, hasUnconfirmedPut }, ctx);
       },
@@ -188,7 +191,7 @@ export function createConditionalWriterProtocol(
 export const sharedObjectReaderProtocol: Protocol<
   { readonly op: number | null },
   S3RegionMessage,
-  Timer,
+  ConditionalWriterTimer,
   S3RegionParams,
   'Reply'
 > = {

@@ -52,10 +52,10 @@ export function createS3ReplicationMetricsCollector(): MetricsCollector<S3Replic
       unreplicated.onStateChange(change, world.now);
       if (role !== 'site') return undefined;
       if (node === SOURCE_REGION)
-        for (const version of after?.queue ?? []) writtenAt.set(version.id, version.writtenAt);
-      const previouslyReceived = before?.received.length ?? 0;
+        for (const version of after?.replicationQueue ?? []) writtenAt.set(version.id, version.writtenAt);
+      const previouslyReceived = before?.receivedVersionIds.length ?? 0;
       if (node === REPLICA_REGION)
-        for (const id of after?.received.slice(previouslyReceived) ?? []) {
+        for (const id of after?.receivedVersionIds.slice(previouslyReceived) ?? []) {
           const writtenAtUs = writtenAt.get(id);
           if (writtenAtUs !== undefined) lags.push(world.now - writtenAtUs);
         }

@@ -19,7 +19,7 @@ export class UnreplicatedWriteTracker {
     if (role !== 'site' || node !== SOURCE_REGION) return;
     this.#isDown = after === undefined;
     if (after || !before) return;
-    this.#queue = before.queue;
+    this.#queue = before.replicationQueue;
     this.#lostAt = now;
   }
 
@@ -32,7 +32,7 @@ export class UnreplicatedWriteTracker {
   ): { versions: readonly S3ObjectVersion[]; at: number } | undefined {
     const replica = world.getState('site', REPLICA_REGION);
     if (!this.#isDown || !replica) return undefined;
-    const versions = this.#queue.filter((version) => !replica.received.includes(version.id));
+    const versions = this.#queue.filter((version) => !replica.receivedVersionIds.includes(version.id));
     return { versions, at: this.#lostAt };
   }
 }
@@ -50,7 +50,7 @@ export const s3ReplicationProperties: Record<
       changed(newest: Readonly<Record<string, number>>, { role, node, after }) {
         if (role !== 'site' || node !== REPLICA_REGION || !after) return newest;
         let next = newest;
-        for (const version of Object.values(after.current)) {
+        for (const version of Object.values(after.currentVersionByKey)) {
           const previousStamp = newest[version.key] ?? Number.NEGATIVE_INFINITY;
           if (version.stamp < previousStamp)
             return `${REPLICA_REGION} reverted to the older version ${version.key}=${version.value}`;
@@ -67,15 +67,15 @@ export const s3ReplicationProperties: Record<
     monitor: () => ({
       changed({ role, node, before, after }, world) {
         if (role !== 'site') return undefined;
-        const queueBefore = before?.queue;
-        const queueAfter = after?.queue;
+        const queueBefore = before?.replicationQueue;
+        const queueAfter = after?.replicationQueue;
         const replica = world.getState('site', REPLICA_REGION);
         if (node !== SOURCE_REGION || !queueBefore || !queueAfter || !replica) return undefined;
         const dropped = queueBefore.find(
           (version) =>
             !queueAfter.includes(version) &&
             !queueAfter.some((queued) => queued.id === version.id) &&
-            !replica.received.includes(version.id),
+            !replica.receivedVersionIds.includes(version.id),
         );
         return (
           dropped &&

@@ -52,11 +52,11 @@ export interface S3ObjectVersion {
 }
 
 interface ReplicatedBucketState {
-  readonly current: Readonly<Record<string, S3ObjectVersion>>;
+  readonly currentVersionByKey: Readonly<Record<string, S3ObjectVersion>>;
   /** The versions written here that the replica has not confirmed yet. */
-  readonly queue: readonly S3ObjectVersion[];
+  readonly replicationQueue: readonly S3ObjectVersion[];
   /** The IDs of the versions that were replicated to this bucket. */
-  readonly received: readonly number[];
+  readonly receivedVersionIds: readonly number[];
   readonly missedThresholdCount: number;
 }
 
@@ -72,9 +72,9 @@ export const CORRECT_S3_REPLICATION_RULES: S3ReplicationRules = {
   waitsForConfirmation: true,
 };
 
-type Timer = 'replicate' | 'retransmit' | 'threshold' | 'sample';
-type BucketStep = HandlerResult<ReplicatedBucketState, S3ReplicationMessage, Timer>;
-type Effects = ProtocolEffect<S3ReplicationMessage, Timer>[];
+type ReplicatedBucketTimer = 'replicate' | 'retransmit' | 'threshold' | 'sample';
+type BucketStep = HandlerResult<ReplicatedBucketState, S3ReplicationMessage, ReplicatedBucketTimer>;
+type Effects = ProtocolEffect<S3ReplicationMessage, ReplicatedBucketTimer>[];
 type Context = NodeContext<S3ReplicationParams>;
 
 export const SOURCE_REGION = 'us-east-1';
@@ -85,9 +85,9 @@ const MAX_RESEND_DELAY_US = 300e6;
 const SAMPLES_PER_RUN = 120;
 
 const EMPTY_BUCKET: ReplicatedBucketState = {
-  current: {},
-  queue: [],
-  received: [],
+  currentVersionByKey: {},
+  replicationQueue: [],
+  receivedVersionIds: [],
   missedThresholdCount: 0,
 };
 
@@ -96,16 +96,16 @@ export function createReplicatedBucketProtocol(
 ): Protocol<
   ReplicatedBucketState,
   S3ReplicationMessage,
-  Timer,
+  ReplicatedBucketTimer,
   S3ReplicationParams,
   'Put' | 'Get' | 'Copy' | 'Copied'
 > {
   const isSource = (ctx: Context) => ctx.nodeId === SOURCE_REGION;
   const showStatus = (state: ReplicatedBucketState, ctx: Context) => {
-    if (!isSource(ctx)) return setStateLabel('replica', formatObjects(state.current));
-    return state.queue.length === 0
+    if (!isSource(ctx)) return setStateLabel('replica', formatObjects(state.currentVersionByKey));
+    return state.replicationQueue.length === 0
       ? setStateLabel('replicated')
-      : setStateLabel('pending', `${state.queue.length} to replicate`);
+      : setStateLabel('pending', `${state.replicationQueue.length} to replicate`);
   };
   const showIfChanged = (
     before: ReplicatedBucketState,
@@ -113,14 +113,14 @@ export function createReplicatedBucketProtocol(
     ctx: Context,
   ): Effects => {
     const isUnchanged = isSource(ctx)
-      ? before.queue.length === after.queue.length
-      : formatObjects(before.current) === formatObjects(after.current);
+      ? before.replicationQueue.length === after.replicationQueue.length
+      : formatObjects(before.currentVersionByKey) === formatObjects(after.currentVersionByKey);
     return isUnchanged ? [] : [showStatus(after, ctx)];
   };
   const storeVersion = (state: ReplicatedBucketState, version: S3ObjectVersion): ReplicatedBucketState => {
-    const current = state.current[version.key];
+    const current = state.currentVersionByKey[version.key];
     if (current && rules.latestWins && current.stamp > version.stamp) return state;
-    return { ...state, current: { ...state.current, [version.key]: version } };
+    return { ...state, currentVersionByKey: { ...state.currentVersionByKey, [version.key]: version } };
   };
   const sendCopy = (version: S3ObjectVersion) =>
     send<S3ReplicationMessage>(REPLICA_REGION, { type: 'Copy', version }, `${version.key}=${version.value}`);
@@ -129,9 +129,11 @@ export function createReplicatedBucketProtocol(
       ? [
           recordSample(
             'oldest',
-            isNonEmpty(state.queue) ? toRoundedSeconds(ctx.uptimeUs - state.queue[0].writtenAt) : 0,
+            isNonEmpty(state.replicationQueue)
+              ? toRoundedSeconds(ctx.uptimeUs - state.replicationQueue[0].writtenAt)
+              : 0,
           ),
-          recordSample('pending', state.queue.length),
+          recordSample('pending', state.replicationQueue.length),
         ]
       : [];
   const getSampleIntervalUs = (ctx: Context) =>
@@ -144,8 +146,12 @@ export function createReplicatedBucketProtocol(
         state,
         showStatus(state, ctx),
         setTimer('sample', getSampleIntervalUs(ctx)),
-        ...state.queue.map((queued) =>
-          scheduleUncancelableTimer<Timer>('replicate', ctx.sampleUs(ctx.params.lag), queued.id),
+        ...state.replicationQueue.map((queued) =>
+          scheduleUncancelableTimer<ReplicatedBucketTimer>(
+            'replicate',
+            ctx.sampleUs(ctx.params.lag),
+            queued.id,
+          ),
         ),
       ];
     },
@@ -156,11 +162,13 @@ export function createReplicatedBucketProtocol(
           key: message.key,
           value: message.value,
           // The timestamp must be later than that of the version it replaces, even if the clock is behind.
-          stamp: Math.max(ctx.clockUs, (state.current[message.key]?.stamp ?? -1) + 1),
+          stamp: Math.max(ctx.clockUs, (state.currentVersionByKey[message.key]?.stamp ?? -1) + 1),
           writtenAt: ctx.uptimeUs,
         };
         const stored = storeVersion(state, version);
-        const next = isSource(ctx) ? { ...stored, queue: [...stored.queue, version] } : stored;
+        const next = isSource(ctx)
+          ? { ...stored, replicationQueue: [...stored.replicationQueue, version] }
+          : stored;
         const answer = send<S3ReplicationMessage>(
           from,
           { type: 'Done', serial: message.serial, value: null },
@@ -187,25 +195,28 @@ export function createReplicatedBucketProtocol(
         send<S3ReplicationMessage>(from, {
           type: 'Done',
           serial: message.serial,
-          value: state.current[message.key]?.value ?? S3_GET_NOT_FOUND,
+          value: state.currentVersionByKey[message.key]?.value ?? S3_GET_NOT_FOUND,
         }),
       ],
       Copy(state, message, from, ctx) {
         const copied = send<S3ReplicationMessage>(from, { type: 'Copied', id: message.version.id });
-        if (state.received.includes(message.version.id)) return [state, saveToDisk(state), copied];
+        if (state.receivedVersionIds.includes(message.version.id)) return [state, saveToDisk(state), copied];
         const next = {
           ...storeVersion(state, message.version),
-          received: [...state.received, message.version.id],
+          receivedVersionIds: [...state.receivedVersionIds, message.version.id],
         };
         return [next, ...showIfChanged(state, next, ctx), saveToDisk(next), copied];
       },
       Copied(state, message, _from, ctx) {
-        const late = state.queue.find(
+        const late = state.replicationQueue.find(
           (queued) =>
             queued.id === message.id && ctx.uptimeUs - queued.writtenAt > ctx.params.rtcThreshold * 1e6,
         );
-        const next = { ...state, queue: state.queue.filter((queued) => queued.id !== message.id) };
-        if (next.queue.length === state.queue.length) return [state];
+        const next = {
+          ...state,
+          replicationQueue: state.replicationQueue.filter((queued) => queued.id !== message.id),
+        };
+        if (next.replicationQueue.length === state.replicationQueue.length) return [state];
         return [
           next,
           ...showIfChanged(state, next, ctx),
@@ -223,7 +234,7 @@ export function createReplicatedBucketProtocol(
     },
     onTimer: {
       replicate(state, ctx, id) {
-        const version = state.queue.find((queued) => queued.id === id);
+        const version = state.replicationQueue.find((queued) => queued.id === id);
         if (!version) return [state];
         if (rules.waitsForConfirmation)
           return [
@@ -234,7 +245,10 @@ export function createReplicatedBucketProtocol(
               wait: INITIAL_RESEND_DELAY_US,
             }),
           ];
-        const next = { ...state, queue: state.queue.filter((queued) => queued.id !== id) };
+        const next = {
+          ...state,
+          replicationQueue: state.replicationQueue.filter((queued) => queued.id !== id),
+        };
         return [
           next,
           ...showIfChanged(state, next, ctx),
@@ -245,7 +259,7 @@ export function createReplicatedBucketProtocol(
       },
       retransmit(state, _ctx, data) {
         const { id, wait } = data as { id: number; wait: number };
-        const version = state.queue.find((queued) => queued.id === id);
+        const version = state.replicationQueue.find((queued) => queued.id === id);
         if (!version) return [state];
         const nextDelayUs = Math.min(MAX_RESEND_DELAY_US, wait * 2);
         return [
@@ -255,7 +269,7 @@ export function createReplicatedBucketProtocol(
         ];
       },
       threshold(state, ctx, id): BucketStep {
-        const version = state.queue.find((queued) => queued.id === id);
+        const version = state.replicationQueue.find((queued) => queued.id === id);
         if (!version) return [state];
         const next = { ...state, missedThresholdCount: state.missedThresholdCount + 1 };
         const notes =
@@ -279,7 +293,7 @@ export function createReplicatedBucketProtocol(
 }
 
 const toRoundedSeconds = (us: number) => Math.round(us / 100_000) / 10;
-const formatObjects = (current: ReplicatedBucketState['current']): string =>
+const formatObjects = (current: ReplicatedBucketState['currentVersionByKey']): string =>
   Object.entries(current)
     .map(([key, version]) => `${key}=${version.value}`)
     .sort()
@@ -290,9 +304,9 @@ const formatObjects = (current: ReplicatedBucketState['current']): string =>
  * second client reads from the replica Region.
  */
 interface RegionFailoverClientState {
-  readonly startedCount: number;
+  readonly startedOperationCount: number;
   readonly region: string;
-  readonly op: { readonly id: number; readonly f: 'put' | 'get' } | null;
+  readonly activeOperation: { readonly id: number; readonly f: 'put' | 'get' } | null;
 }
 
 type ClientTimer = 'think' | 'responseTimeout';
@@ -306,18 +320,18 @@ const regionFailoverClientProtocol: Protocol<
 > = {
   start: (ctx) => [
     {
-      startedCount: 0,
+      startedOperationCount: 0,
       region: ctx.nodeId === 'c1' ? SOURCE_REGION : REPLICA_REGION,
-      op: null,
+      activeOperation: null,
     },
     setTimer('think', ctx.sampleUs(ctx.params.think)),
   ],
   onMessage: {
     Done: (state, message, _from, ctx) =>
-      state.op?.id === message.serial
+      state.activeOperation?.id === message.serial
         ? [
-            { ...state, op: null },
-            recordReturn(message.serial, 'ok', state.op.f === 'get' ? message.value : null),
+            { ...state, activeOperation: null },
+            recordReturn(message.serial, 'ok', state.activeOperation.f === 'get' ? message.value : null),
             cancelTimer('responseTimeout'),
             setTimer('think', ctx.sampleUs(ctx.params.think)),
           ]
@@ -325,17 +339,17 @@ const regionFailoverClientProtocol: Protocol<
   },
   onTimer: {
     think(state, ctx) {
-      const key = getElementOrThrow(S3_OBJECT_KEYS, state.startedCount % ctx.params.objects);
+      const key = getElementOrThrow(S3_OBJECT_KEYS, state.startedOperationCount % ctx.params.objects);
       if (ctx.uptimeUs > (ctx.params.duration - ctx.params.settle) * 1000) return [state];
       const id = ctx.nextId();
       // After failing over, the writer alternates between reads and writes.
       const f =
-        ctx.nodeId === 'c1' && (state.region === SOURCE_REGION || state.startedCount % 2 === 0)
+        ctx.nodeId === 'c1' && (state.region === SOURCE_REGION || state.startedOperationCount % 2 === 0)
           ? 'put'
           : 'get';
-      const value = f === 'put' ? state.startedCount + 1 : null;
+      const value = f === 'put' ? state.startedOperationCount + 1 : null;
       return [
-        { ...state, startedCount: state.startedCount + 1, op: { id, f } },
+        { ...state, startedOperationCount: state.startedOperationCount + 1, activeOperation: { id, f } },
         recordInvocation(id, f, key, value),
         f === 'put'
           ? send<S3ReplicationMessage>(state.region, { type: 'Put', serial: id, key, value })
@@ -344,11 +358,11 @@ const regionFailoverClientProtocol: Protocol<
       ];
     },
     responseTimeout(state, ctx) {
-      if (!state.op) return [state];
+      if (!state.activeOperation) return [state];
       const isFailingOver = state.region === SOURCE_REGION;
       return [
-        { ...state, op: null, region: REPLICA_REGION },
-        recordReturn(state.op.id, state.op.f === 'put' ? 'unknown' : 'fail', null),
+        { ...state, activeOperation: null, region: REPLICA_REGION },
+        recordReturn(state.activeOperation.id, state.activeOperation.f === 'put' ? 'unknown' : 'fail', null),
         ...(isFailingOver
           ? [addTraceNote(`cannot reach ${SOURCE_REGION} and fails over to ${REPLICA_REGION}`)]
           : []),

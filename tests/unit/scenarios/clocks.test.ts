@@ -163,8 +163,9 @@ describe('the happens-before oracle', () => {
       const oracle = new HappensBeforeOracle();
       const all = run.events.flatMap((e) => oracle.observe(e) ?? []);
       const { events, precedes } = buildCausalGraph(run);
-      expect(all.map(({ node, index }) => ({ node, index }))).toEqual(events);
-      const happensBefore = (a: CausalEvent, b: CausalEvent) => (b.causalPast.get(a.node) ?? 0) >= a.index;
+      expect(all.map(({ node, positionOnNode }) => ({ node, index: positionOnNode }))).toEqual(events);
+      const happensBefore = (a: CausalEvent, b: CausalEvent) =>
+        (b.causalPast.get(a.node) ?? 0) >= a.positionOnNode;
       let concurrent = 0;
       const failures: number[][] = [];
       for (let a = 0; a < all.length; a++)

@@ -57,7 +57,11 @@ function applySteps(
   steps: Steps,
   definition: CrdtDefinition<CrdtState> = CRDT_DEFINITIONS[type],
 ): { states: ReplicaSnapshot[]; all: CrdtUpdateRegistry } {
-  const replicas: ReplicaSnapshot[] = IDS.map(() => ({ data: definition.empty, versions: {}, seen: [] }));
+  const replicas: ReplicaSnapshot[] = IDS.map(() => ({
+    data: definition.initialState,
+    versions: {},
+    seen: [],
+  }));
   const states: ReplicaSnapshot[] = [...replicas];
   const registry: Record<number, RegisteredCrdtUpdate> = {};
   let op = 0;
@@ -73,7 +77,7 @@ function applySteps(
       const latest = 'latest' in local.data ? local.data.latest : null;
       const time = Math.max(step.time, latest ? latest.time + 1 : 0);
       const update: RegisteredCrdtUpdate = {
-        op: ++op,
+        operationId: ++op,
         f,
         arg,
         dot: formatCrdtUpdateId(by, n),

@@ -87,7 +87,7 @@ describe('transactions', () => {
             monitor: () => ({
               changed({ role, node, before, after }: StateChange<DynamoDbTransactionStates>) {
                 if (role === 'account' && after && before && before.version !== after.version)
-                  stamps[node] = [...(stamps[node] ?? []), after.stamp.us];
+                  stamps[node] = [...(stamps[node] ?? []), after.lastWriteTimestamp.us];
                 return undefined;
               },
             }),

@@ -51,7 +51,9 @@ interface VersionedItem {
 interface BaseTableState {
   readonly items: Readonly<Record<string, VersionedItem>>;
   /** The versions of each item that the index has not confirmed, with their write times in µs. */
-  readonly outbox: Readonly<Record<string, readonly (VersionedItem & { readonly at: number })[]>>;
+  readonly unconfirmedIndexUpdates: Readonly<
+    Record<string, readonly (VersionedItem & { readonly writtenAtUs: number })[]>
+  >;
   readonly latestAttempts: LatestAttemptBySender;
 }
 
@@ -78,32 +80,37 @@ const RESEND_INTERVAL_MS = 40;
 const showOrderStatus = (items: BaseTableState['items']) =>
   setStateLabel(String(Object.values(items)[0]?.value ?? 'empty'));
 
-const countUnconfirmed = (outbox: BaseTableState['outbox']) =>
+const countUnconfirmed = (outbox: BaseTableState['unconfirmedIndexUpdates']) =>
   sumBy(Object.values(outbox), (list) => list.length);
 
 /** Returns the age of the oldest change that the index has not confirmed. */
-const getIndexLagMs = (outbox: BaseTableState['outbox'], now: number) => {
-  const oldest = Math.min(...Object.values(outbox).flatMap((list) => list.map((entry) => entry.at)));
+const getIndexLagMs = (outbox: BaseTableState['unconfirmedIndexUpdates'], now: number) => {
+  const oldest = Math.min(...Object.values(outbox).flatMap((list) => list.map((entry) => entry.writtenAtUs)));
   return Number.isFinite(oldest) ? (now - oldest) / US_PER_MS : 0;
 };
 const SAMPLE_INTERVAL_US = 5 * US_PER_MS;
 
-type Timer = 'replicate' | 'retransmit' | 'sample';
-type Disk = Pick<BaseTableState, 'items' | 'outbox'>;
+type BaseTableTimer = 'replicate' | 'retransmit' | 'sample';
+type Disk = Pick<BaseTableState, 'items' | 'unconfirmedIndexUpdates'>;
 
 export function createBaseTableProtocol(
   rules: GsiPropagationRules = CORRECT_GSI_RULES,
-): Protocol<BaseTableState, GsiMessage, Timer, GsiParams, 'Request' | 'Applied'> {
+): Protocol<BaseTableState, GsiMessage, BaseTableTimer, GsiParams, 'Request' | 'Applied'> {
   const sendChange = (to: string, item: string, { version, value }: VersionedItem) =>
     send<GsiMessage>(to, { type: 'Change', item, version, value }, `${item} ${value}`);
   return {
     start(_ctx, saved) {
-      const { items, outbox } = (saved as Disk | undefined) ?? { items: {}, outbox: {} };
+      const { items, unconfirmedIndexUpdates } = (saved as Disk | undefined) ?? {
+        items: {},
+        unconfirmedIndexUpdates: {},
+      };
       return [
-        { items, outbox, latestAttempts: {} },
+        { items, unconfirmedIndexUpdates, latestAttempts: {} },
         showOrderStatus(items),
         setTimer('sample', SAMPLE_INTERVAL_US),
-        ...(rules.resendsUnconfirmed ? [setTimer<Timer>('retransmit', RESEND_INTERVAL_MS * US_PER_MS)] : []),
+        ...(rules.resendsUnconfirmed
+          ? [setTimer<BaseTableTimer>('retransmit', RESEND_INTERVAL_MS * US_PER_MS)]
+          : []),
       ];
     },
     onMessage: {
@@ -117,25 +124,31 @@ export function createBaseTableProtocol(
           ];
         const item = { version: (state.items[message.key]?.version ?? 0) + 1, value: message.value };
         const items = { ...state.items, [message.key]: item };
-        const outbox = {
-          ...state.outbox,
-          [message.key]: [...(state.outbox[message.key] ?? []), { ...item, at: ctx.uptimeUs }],
+        const unconfirmedIndexUpdates = {
+          ...state.unconfirmedIndexUpdates,
+          [message.key]: [
+            ...(state.unconfirmedIndexUpdates[message.key] ?? []),
+            { ...item, writtenAtUs: ctx.uptimeUs },
+          ],
         };
         return [
-          { ...state, latestAttempts, items, outbox },
+          { ...state, latestAttempts, items, unconfirmedIndexUpdates },
           showOrderStatus(items),
-          saveToDisk({ items, outbox }),
+          saveToDisk({ items, unconfirmedIndexUpdates }),
           sendDynamoDbResponse(from, message, null),
           scheduleUncancelableTimer('replicate', ctx.sampleUs(ctx.params.indexLag), [message.key, item]),
         ];
       },
       Applied(state, message) {
-        const unconfirmed = (state.outbox[message.item] ?? []).filter(
+        const unconfirmed = (state.unconfirmedIndexUpdates[message.item] ?? []).filter(
           (entry) => entry.version > message.version,
         );
-        if (unconfirmed.length === (state.outbox[message.item] ?? []).length) return [state];
-        const outbox = { ...state.outbox, [message.item]: unconfirmed };
-        return [{ ...state, outbox }, saveToDisk({ items: state.items, outbox })];
+        if (unconfirmed.length === (state.unconfirmedIndexUpdates[message.item] ?? []).length) return [state];
+        const unconfirmedIndexUpdates = { ...state.unconfirmedIndexUpdates, [message.item]: unconfirmed };
+        return [
+          { ...state, unconfirmedIndexUpdates },
+          saveToDisk({ items: state.items, unconfirmedIndexUpdates }),
+        ];
       },
     },
     onTimer: {
@@ -145,9 +158,9 @@ export function createBaseTableProtocol(
       },
       retransmit(state, ctx) {
         // Recent changes are not resent because they may still be in flight.
-        const overdue = Object.entries(state.outbox).flatMap(([item, list]) =>
+        const overdue = Object.entries(state.unconfirmedIndexUpdates).flatMap(([item, list]) =>
           list
-            .filter((entry) => ctx.uptimeUs - entry.at > 2 * RESEND_INTERVAL_MS * US_PER_MS)
+            .filter((entry) => ctx.uptimeUs - entry.writtenAtUs > 2 * RESEND_INTERVAL_MS * US_PER_MS)
             .map((entry) => [item, entry] as const),
         );
         return [
@@ -160,8 +173,8 @@ export function createBaseTableProtocol(
       },
       sample: (state, ctx) => [
         state,
-        recordSample('index behind', getIndexLagMs(state.outbox, ctx.uptimeUs)),
-        recordSample('waiting for the index', countUnconfirmed(state.outbox)),
+        recordSample('index behind', getIndexLagMs(state.unconfirmedIndexUpdates, ctx.uptimeUs)),
+        recordSample('waiting for the index', countUnconfirmed(state.unconfirmedIndexUpdates)),
         setTimer('sample', SAMPLE_INTERVAL_US),
       ],
     },

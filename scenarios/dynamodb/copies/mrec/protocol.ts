@@ -51,14 +51,14 @@ interface MrecItemVersion {
 interface MrecRegionState {
   readonly items: Readonly<Record<string, MrecItemVersion>>;
   /** The versions that other Regions have not confirmed yet. */
-  readonly outbox: readonly Shipment[];
+  readonly outbox: readonly UnconfirmedReplication[];
   readonly latestAttempts: LatestAttemptBySender;
 }
-interface Shipment {
-  readonly to: string;
+interface UnconfirmedReplication {
+  readonly targetRegion: string;
   readonly key: string;
   readonly version: MrecItemVersion;
-  readonly at: number;
+  readonly writtenAtUs: number;
 }
 
 /** The rules that a correct Region follows. Each mutant changes one of them. */
@@ -77,7 +77,7 @@ export const CORRECT_MREC_RULES: MrecRules = {
   keepsTimestampsMonotonic: true,
 };
 
-type Timer = 'replicate' | 'retransmit' | 'sample';
+type MrecRegionTimer = 'replicate' | 'retransmit' | 'sample';
 type Disk = Pick<MrecRegionState, 'items' | 'outbox'>;
 const RESEND_INTERVAL_MS = 120;
 const SAMPLE_INTERVAL_US = 10 * US_PER_MS;
@@ -89,14 +89,14 @@ const formatItems = (items: MrecRegionState['items']) =>
 
 export function createMrecRegionProtocol(
   rules: MrecRules = CORRECT_MREC_RULES,
-): Protocol<MrecRegionState, MrecMessage, Timer, MrecParams, 'Request' | 'Ship' | 'Got'> {
+): Protocol<MrecRegionState, MrecMessage, MrecRegionTimer, MrecParams, 'Request' | 'Ship' | 'Got'> {
   const toDisk = ({ items, outbox }: MrecRegionState): Disk => ({ items, outbox });
-  const sendShipment = ({ to, key, version }: Shipment) =>
-    send<MrecMessage>(to, { type: 'Ship', key, version }, `${key}=${version.value}`);
+  const sendShipment = ({ targetRegion, key, version }: UnconfirmedReplication) =>
+    send<MrecMessage>(targetRegion, { type: 'Ship', key, version }, `${key}=${version.value}`);
   const sampleLag = (state: MrecRegionState, ctx: NodeContext<MrecParams>): ProtocolEffect<never, never> =>
     recordSample(
       `${ctx.nodeId} not shipped`,
-      Math.max(0, ...state.outbox.map((entry) => (ctx.uptimeUs - entry.at) / US_PER_MS)),
+      Math.max(0, ...state.outbox.map((entry) => (ctx.uptimeUs - entry.writtenAtUs) / US_PER_MS)),
     );
   return {
     start(_ctx, saved) {
@@ -106,7 +106,9 @@ export function createMrecRegionProtocol(
         state,
         setStateLabel('Region', formatItems(state.items)),
         setTimer('sample', SAMPLE_INTERVAL_US),
-        ...(rules.resendsUnconfirmed ? [setTimer<Timer>('retransmit', RESEND_INTERVAL_MS * US_PER_MS)] : []),
+        ...(rules.resendsUnconfirmed
+          ? [setTimer<MrecRegionTimer>('retransmit', RESEND_INTERVAL_MS * US_PER_MS)]
+          : []),
       ];
     },
     onMessage: {
@@ -133,7 +135,7 @@ export function createMrecRegionProtocol(
           return [withRequestSeen, sendDynamoDbResponse(from, message, null)];
         const shipments = ctx.peers
           .filter((to) => ctx.nodesWithRole('region').includes(to))
-          .map((to) => ({ to, key: message.key, version, at: ctx.uptimeUs }));
+          .map((targetRegion) => ({ targetRegion, key: message.key, version, writtenAtUs: ctx.uptimeUs }));
         const next: MrecRegionState = {
           ...withRequestSeen,
           items: { ...state.items, [message.key]: version },
@@ -145,7 +147,11 @@ export function createMrecRegionProtocol(
           saveToDisk(toDisk(next)),
           sendDynamoDbResponse(from, message, null),
           ...shipments.map((shipment) =>
-            scheduleUncancelableTimer<Timer>('replicate', ctx.sampleUs(ctx.params.regionLag), shipment),
+            scheduleUncancelableTimer<MrecRegionTimer>(
+              'replicate',
+              ctx.sampleUs(ctx.params.regionLag),
+              shipment,
+            ),
           ),
         ];
       },
@@ -190,7 +196,7 @@ export function createMrecRegionProtocol(
       },
       Got(state, message, from, ctx) {
         const outbox = state.outbox.filter(
-          (entry) => !(entry.to === from && entry.version.op === message.op),
+          (entry) => !(entry.targetRegion === from && entry.version.op === message.op),
         );
         if (outbox.length === state.outbox.length) return [state];
         const next: MrecRegionState = { ...state, outbox };
@@ -198,11 +204,11 @@ export function createMrecRegionProtocol(
       },
     },
     onTimer: {
-      replicate: (state, _ctx, shipment) => [state, sendShipment(shipment as Shipment)],
+      replicate: (state, _ctx, shipment) => [state, sendShipment(shipment as UnconfirmedReplication)],
       retransmit: (state, ctx) => [
         state,
         ...state.outbox
-          .filter((entry) => ctx.uptimeUs - entry.at > 2 * RESEND_INTERVAL_MS * US_PER_MS)
+          .filter((entry) => ctx.uptimeUs - entry.writtenAtUs > 2 * RESEND_INTERVAL_MS * US_PER_MS)
           .map(sendShipment),
         setTimer('retransmit', RESEND_INTERVAL_MS * US_PER_MS),
       ],

@@ -78,16 +78,19 @@ export function createMrscRegionProtocol(
         // Concurrent proposals can have the same ballot number. The Region's name breaks the tie so that one
         // of them wins.
         const winsTie =
-          message.ballot.n === register.promised.n && isHigherBallot(message.ballot, register.promised);
+          message.ballot.n === register.promisedBallot.n &&
+          isHigherBallot(message.ballot, register.promisedBallot);
         const busy =
-          isWriteInProgress(register.writeStartedAt, ctx) && register.promised.region !== from && !winsTie;
-        const ok = !isHigherBallot(register.promised, message.ballot) && !(busy && !message.isRecovery);
+          isWriteInProgress(register.writeStartedAtUs, ctx) &&
+          register.promisedBallot.region !== from &&
+          !winsTie;
+        const ok = !isHigherBallot(register.promisedBallot, message.ballot) && !(busy && !message.isRecovery);
         const isGranted = ok || !rules.honorsPromises;
         const next = isGranted
           ? setPaxosRegister(state, message.key, {
               ...register,
-              promised: ok ? message.ballot : register.promised,
-              writeStartedAt: message.isRecovery ? 0 : ctx.uptimeUs,
+              promisedBallot: ok ? message.ballot : register.promisedBallot,
+              writeStartedAtUs: message.isRecovery ? 0 : ctx.uptimeUs,
             })
           : state;
         return [
@@ -100,7 +103,7 @@ export function createMrscRegionProtocol(
               round: message.round,
               ok: isGranted,
               busy,
-              highestBallot: register.promised.n,
+              highestBallot: register.promisedBallot.n,
               accepted: register.accepted,
             } as const,
             isGranted ? 'yes' : 'busy',
@@ -116,7 +119,7 @@ export function createMrscRegionProtocol(
           const next: MrscPaxosRound = {
             ...round,
             rejectedBy: no,
-            busy: round.busy || message.busy,
+            hasConcurrentWrite: round.hasConcurrentWrite || message.busy,
             highestBallot: Math.max(round.highestBallot, message.highestBallot),
           };
           return no.length >= MAJORITY
@@ -133,20 +136,25 @@ export function createMrscRegionProtocol(
       },
       Accept(state, message, from) {
         const register = getPaxosRegister(state, message.key);
-        const ok = !isHigherBallot(register.promised, message.accepted.ballot) || !rules.honorsPromises;
+        const ok = !isHigherBallot(register.promisedBallot, message.accepted.ballot) || !rules.honorsPromises;
         if (!ok)
           return [
             state,
             send(
               from,
-              { type: 'Accepted', round: message.round, ok, highestBallot: register.promised.n } as const,
+              {
+                type: 'Accepted',
+                round: message.round,
+                ok,
+                highestBallot: register.promisedBallot.n,
+              } as const,
               'no',
             ),
           ];
         const next = setPaxosRegister(state, message.key, {
-          promised: message.accepted.ballot,
+          promisedBallot: message.accepted.ballot,
           accepted: message.accepted,
-          writeStartedAt: 0,
+          writeStartedAtUs: 0,
         });
         return [
           next,
@@ -196,13 +204,25 @@ export function createMrscRegionProtocol(
           ...readValues,
         ]);
         if (agreed)
-          return endPaxosRound(state, round, sendDynamoDbResponse(round.from, round.request, agreed.value));
+          return endPaxosRound(
+            state,
+            round,
+            sendDynamoDbResponse(round.clientId, round.request, agreed.value),
+          );
         if (yes.length < 3) return [upsertPaxosRound(state, { ...round, grantedBy: yes, readValues })];
         // No two Regions agree yet, so a write is in progress. Read again, and eventually run a recovery
         // round to decide it.
         const withoutThisRound = removePaxosRound(state, round.id);
-        return round.tries >= 2
-          ? startPreparePhase(withoutThisRound, round.from, round.request, true, round.tries, rules, ctx)
+        return round.attemptCount >= 2
+          ? startPreparePhase(
+              withoutThisRound,
+              round.clientId,
+              round.request,
+              true,
+              round.attemptCount,
+              rules,
+              ctx,
+            )
           : [withoutThisRound, ...schedulePaxosRoundRetry(round, ctx)];
       },
     },
@@ -225,7 +245,7 @@ export function createMrscRegionProtocol(
                 `cannot reach another Region and ${isInDoubt ? 'does not know whether the write succeeded' : 'rejects the request'}`,
               ),
             ];
-        return [released, ...notes, sendDynamoDbRejection(round.from, round.request, reason)];
+        return [released, ...notes, sendDynamoDbRejection(round.clientId, round.request, reason)];
       },
       retry(state, ctx, data) {
         const [request, from, tries] = data as [DynamoDbRequest, string, number];

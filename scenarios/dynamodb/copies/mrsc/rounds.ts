@@ -55,41 +55,41 @@ export function endPaxosRound(
  */
 export function startPreparePhase(
   state: MrscRegionState,
-  from: string,
+  clientId: string,
   request: DynamoDbRequest,
   isRecovery: boolean,
-  tries: number,
+  attemptCount: number,
   rules: MrscRules,
   ctx: MrscContext,
 ): MrscHandlerResult {
-  const { promised, accepted, writeStartedAt } = getPaxosRegister(state, request.key);
-  if (!isRecovery && rules.honorsPromises && isWriteInProgress(writeStartedAt, ctx))
+  const { promisedBallot, accepted, writeStartedAtUs } = getPaxosRegister(state, request.key);
+  if (!isRecovery && rules.honorsPromises && isWriteInProgress(writeStartedAtUs, ctx))
     return [
       state,
       logEvent(`rejects a write because another write to ${request.key} is in progress`, {
         eventType: 'cancel',
         why: 'conflict',
       }),
-      sendDynamoDbRejection(from, request, 'conflict'),
+      sendDynamoDbRejection(clientId, request, 'conflict'),
     ];
-  const ballot = { n: promised.n + 1, region: ctx.nodeId };
+  const ballot = { n: promisedBallot.n + 1, region: ctx.nodeId };
   const round: MrscPaxosRound = {
     ...NEW_PAXOS_ROUND_DEFAULTS,
     id: ctx.nextId(),
-    from,
+    clientId,
     request,
     phase: 'claim',
     ballot,
     isRecovery,
     accepted,
     grantedBy: [ctx.nodeId],
-    tries,
+    attemptCount,
   };
   const next = upsertPaxosRound(
     setPaxosRegister(state, request.key, {
-      promised: ballot,
+      promisedBallot: ballot,
       accepted,
-      writeStartedAt: isRecovery ? 0 : ctx.uptimeUs,
+      writeStartedAtUs: isRecovery ? 0 : ctx.uptimeUs,
     }),
     round,
   );
@@ -122,7 +122,7 @@ export function startAcceptPhase(
       : { ballot, value: request.value, ops: [...base.ops, request.serial] };
   const register = getPaxosRegister(state, request.key);
   // This Region has promised a higher ballot in the meantime, so the round is preempted.
-  if (isHigherBallot(register.promised, ballot)) return handlePreemptedRound(state, round, rules, ctx);
+  if (isHigherBallot(register.promisedBallot, ballot)) return handlePreemptedRound(state, round, rules, ctx);
   const storing: MrscPaxosRound = {
     ...round,
     phase: 'accept',
@@ -131,9 +131,9 @@ export function startAcceptPhase(
     rejectedBy: [],
   };
   const stored = setPaxosRegister(upsertPaxosRound(state, storing), request.key, {
-    promised: ballot,
+    promisedBallot: ballot,
     accepted,
-    writeStartedAt: register.writeStartedAt,
+    writeStartedAtUs: register.writeStartedAtUs,
   });
   const acceptMessages = broadcast<MrscMessage>(
     ctx.peers.filter((to) => ctx.nodesWithRole('strong').includes(to)),
@@ -152,14 +152,14 @@ export function finishAcceptPhaseAndRespond(
   state: MrscRegionState,
   round: MrscPaxosRound,
 ): MrscHandlerResult {
-  const { request, from, accepted } = round;
+  const { request, clientId, accepted } = round;
   const register = getPaxosRegister(state, request.key);
   const done = register.accepted.ballot === accepted.ballot ? clearWriteInProgress(state, round) : state;
   if (request.f === 'get')
-    return endPaxosRound(done, round, sendDynamoDbResponse(from, request, accepted.value));
+    return endPaxosRound(done, round, sendDynamoDbResponse(clientId, request, accepted.value));
   if (!accepted.ops.includes(request.serial))
-    return endPaxosRound(done, round, sendDynamoDbRejection(from, request, 'conflict'));
-  return endPaxosRound(done, round, sendDynamoDbResponse(from, request, null));
+    return endPaxosRound(done, round, sendDynamoDbRejection(clientId, request, 'conflict'));
+  return endPaxosRound(done, round, sendDynamoDbResponse(clientId, request, null));
 }
 
 /**
@@ -172,7 +172,7 @@ export function handlePreemptedRound(
   rules: MrscRules,
   ctx: MrscContext,
 ): MrscHandlerResult {
-  const { request, from } = round;
+  const { request, clientId } = round;
   const raised = raisePromisedBallot(
     removePaxosRound(state, round.id),
     request.key,
@@ -182,16 +182,16 @@ export function handlePreemptedRound(
   const isUnwritten = round.phase === 'claim' && !round.isRecovery && request.f === 'put';
   if (
     isUnwritten &&
-    (round.busy ||
+    (round.hasConcurrentWrite ||
       isWriteInProgress(
-        getPaxosRegister(clearWriteInProgress(raised, round), request.key).writeStartedAt,
+        getPaxosRegister(clearWriteInProgress(raised, round), request.key).writeStartedAtUs,
         ctx,
       ))
   ) {
     const [next, ...effects] = endPaxosRound(
       clearWriteInProgress(raised, round),
       round,
-      sendDynamoDbRejection(from, request, 'conflict'),
+      sendDynamoDbRejection(clientId, request, 'conflict'),
     );
     return [
       next,
@@ -202,19 +202,19 @@ export function handlePreemptedRound(
       ...effects,
     ];
   }
-  if (round.tries >= 3)
+  if (round.attemptCount >= 3)
     return [
       raised,
-      sendDynamoDbRejection(from, request, isUnwritten || request.f === 'get' ? 'unavailable' : 'unsure'),
+      sendDynamoDbRejection(clientId, request, isUnwritten || request.f === 'get' ? 'unavailable' : 'unsure'),
     ];
   // There was no competing write. The ballot was merely outdated, so retry with a higher one.
   if (isUnwritten)
     return startPreparePhase(
       clearWriteInProgress(raised, round),
-      from,
+      clientId,
       request,
       false,
-      round.tries + 1,
+      round.attemptCount + 1,
       rules,
       ctx,
     );
@@ -224,30 +224,30 @@ export function handlePreemptedRound(
 export const schedulePaxosRoundRetry = (round: MrscPaxosRound, ctx: MrscContext): MrscEffects => [
   scheduleUncancelableTimer('retry', ctx.sampleUs(ctx.params.regionDelay), [
     round.request,
-    round.from,
-    round.tries + 1,
+    round.clientId,
+    round.attemptCount + 1,
   ]),
 ];
 
 /** Starts a strongly consistent read by asking the other Regions for their accepted values. */
 export function startQuorumRead(
   state: MrscRegionState,
-  from: string,
+  clientId: string,
   request: DynamoDbRequest,
-  tries: number,
+  attemptCount: number,
   ctx: MrscContext,
 ): MrscHandlerResult {
-  const { accepted, promised } = getPaxosRegister(state, request.key);
+  const { accepted, promisedBallot } = getPaxosRegister(state, request.key);
   const round: MrscPaxosRound = {
     ...NEW_PAXOS_ROUND_DEFAULTS,
     id: ctx.nextId(),
-    from,
+    clientId,
     request,
     phase: 'read',
-    ballot: promised,
+    ballot: promisedBallot,
     accepted,
     grantedBy: [ctx.nodeId],
-    tries,
+    attemptCount,
   };
   return [
     upsertPaxosRound(state, round),

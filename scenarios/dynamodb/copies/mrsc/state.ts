@@ -78,12 +78,16 @@ export const isHigherBallot = (a: RegionBallot, b: RegionBallot): boolean =>
 
 /** The Paxos acceptor state of one item in one Region. */
 export interface PaxosRegister {
-  readonly promised: RegionBallot;
+  readonly promisedBallot: RegionBallot;
   readonly accepted: PaxosAcceptedValue;
   /** The time in µs at which the write under the promised ballot started, or 0 if none is in progress. */
-  readonly writeStartedAt: number;
+  readonly writeStartedAtUs: number;
 }
-const EMPTY_REGISTER: PaxosRegister = { promised: ZERO_BALLOT, accepted: NO_VALUE, writeStartedAt: 0 };
+const EMPTY_REGISTER: PaxosRegister = {
+  promisedBallot: ZERO_BALLOT,
+  accepted: NO_VALUE,
+  writeStartedAtUs: 0,
+};
 
 export interface MrscRegionState {
   readonly registers: Readonly<Record<string, PaxosRegister>>;
@@ -94,7 +98,7 @@ export interface MrscRegionState {
 
 export interface MrscPaxosRound {
   readonly id: number;
-  readonly from: string;
+  readonly clientId: string;
   readonly request: DynamoDbRequest;
   readonly phase: 'claim' | 'accept' | 'read';
   readonly ballot: RegionBallot;
@@ -104,19 +108,19 @@ export interface MrscPaxosRound {
   readonly grantedBy: readonly string[];
   readonly rejectedBy: readonly string[];
   /** True if some Region refused because another write is in progress. */
-  readonly busy: boolean;
+  readonly hasConcurrentWrite: boolean;
   /** The highest ballot number reported in a refusal. */
   readonly highestBallot: number;
   /** The values that other Regions returned during a read. */
   readonly readValues: readonly PaxosAcceptedValue[];
-  readonly tries: number;
+  readonly attemptCount: number;
 }
 
 /** The initial fields of a round that has no responses yet. */
 export const NEW_PAXOS_ROUND_DEFAULTS = {
   isRecovery: false,
   rejectedBy: [],
-  busy: false,
+  hasConcurrentWrite: false,
   highestBallot: 0,
   readValues: [],
 } as const;
@@ -159,9 +163,9 @@ export const removePaxosRound = (state: MrscRegionState, id: number): MrscRegion
 /** Marks the round's write as no longer in progress, unless a higher ballot has taken over the register. */
 export function clearWriteInProgress(state: MrscRegionState, round: MrscPaxosRound): MrscRegionState {
   const register = getPaxosRegister(state, round.request.key);
-  return isHigherBallot(register.promised, round.ballot)
+  return isHigherBallot(register.promisedBallot, round.ballot)
     ? state
-    : setPaxosRegister(state, round.request.key, { ...register, writeStartedAt: 0 });
+    : setPaxosRegister(state, round.request.key, { ...register, writeStartedAtUs: 0 });
 }
 
 /** Catches up to the ballot number that caused a refusal, so that the next proposal is higher. */
@@ -172,8 +176,8 @@ export function raisePromisedBallot(
   self: string,
 ): MrscRegionState {
   const register = getPaxosRegister(state, key);
-  return highestBallot > register.promised.n
-    ? setPaxosRegister(state, key, { ...register, promised: { n: highestBallot, region: self } })
+  return highestBallot > register.promisedBallot.n
+    ? setPaxosRegister(state, key, { ...register, promisedBallot: { n: highestBallot, region: self } })
     : state;
 }
 

@@ -26,7 +26,7 @@ export const hasValidLeaderLease = (
   params: ReplicationGroupParams,
   majority = 2,
 ): boolean => {
-  const leaseStart = Object.values(state.lastAckedSendTime).sort((a, b) => b - a)[majority - 2];
+  const leaseStart = Object.values(state.lastAckedSendTimeUs).sort((a, b) => b - a)[majority - 2];
   return leaseStart !== undefined && uptime < leaseStart + params.lease * US_PER_MS * LEASE_SAFETY_FACTOR;
 };
 
@@ -47,7 +47,7 @@ export const sendUnreplicatedLogEntries = (
         prevLogIndex,
         prevLogTerm: state.disk.log[prevLogIndex - 1]?.term ?? 0,
         entries,
-        commit: state.commit,
+        commit: state.commitIndex,
         sentAt: ctx.uptimeUs,
       },
       entries.length > 0 ? label : undefined,
@@ -64,16 +64,16 @@ export function commitAndAcknowledgeWrites(
 ): PartitionReplicaHandlerResult {
   const { log, term } = state.disk;
   const lengths = [log.length, ...ctx.peers.map((node) => Math.min(state.matchIndex[node] ?? 0, log.length))];
-  const commit = lengths.sort((a, b) => b - a)[rules.writeQuorum - 1] ?? 0;
-  if (commit <= state.commit || log[commit - 1]?.term !== term) return [state];
+  const commitIndex = lengths.sort((a, b) => b - a)[rules.writeQuorum - 1] ?? 0;
+  if (commitIndex <= state.commitIndex || log[commitIndex - 1]?.term !== term) return [state];
   const waiting = { ...state.pendingWrites };
   const effects: DynamoDbReplicaEffects = [];
-  for (let i = state.commit; i < commit; i++) {
+  for (let i = state.commitIndex; i < commitIndex; i++) {
     const pendingWrite = waiting[i];
-    if (pendingWrite) effects.push(sendDynamoDbResponse(pendingWrite.from, pendingWrite.request, null));
+    if (pendingWrite) effects.push(sendDynamoDbResponse(pendingWrite.clientId, pendingWrite.request, null));
     delete waiting[i];
   }
-  const next: PartitionReplicaState = { ...state, commit, pendingWrites: waiting, isServing: true };
+  const next: PartitionReplicaState = { ...state, commitIndex, pendingWrites: waiting, isServing: true };
   return [
     next,
     showReplicaStatus(next),
@@ -90,7 +90,7 @@ export function becomeDynamoDbPartitionLeader(
   rules: ReplicationGroupRules,
   ctx: PartitionReplicaContext,
 ): PartitionReplicaHandlerResult {
-  const remainingLeaseUs = Math.max(...Object.values(state.votes), 0);
+  const remainingLeaseUs = Math.max(...Object.values(state.remainingLeaseUsByVoter), 0);
   const waitUs = rules.waitsForLease ? remainingLeaseUs : 0;
   const next: PartitionReplicaState = {
     ...state,
@@ -98,7 +98,7 @@ export function becomeDynamoDbPartitionLeader(
     leader: ctx.nodeId,
     isServing: false,
     matchIndex: {},
-    lastAckedSendTime: {},
+    lastAckedSendTimeUs: {},
     pendingWrites: {},
   };
   // The leader first assumes that every replica has its whole log. Their responses reveal what is missing.

@@ -42,7 +42,7 @@ export const replicationGroupProperties: Readonly<
       start: [] as readonly PartitionLogEntry[],
       changed(seen: readonly PartitionLogEntry[], { role, node, after }) {
         if (role !== 'replica' || !after) return seen;
-        const committed = after.disk.log.slice(0, after.commit);
+        const committed = after.disk.log.slice(0, after.commitIndex);
         const i = committed.findIndex((entry, index) => seen[index] && !isSameEntry(entry, seen[index]));
         if (i >= 0)
           return `${node} committed ${describeEntry(getElementOrThrow(committed, i))} at index ${i + 1}, but another replica committed ${describeEntry(getElementOrThrow(seen, i))}`;

@@ -58,11 +58,11 @@ export function createPartitionReplicaProtocol(
       ...state,
       disk,
       role: 'follower',
-      votes: {},
+      remainingLeaseUsByVoter: {},
       isServing: false,
       pendingWrites: {},
       matchIndex: {},
-      lastAckedSendTime: {},
+      lastAckedSendTimeUs: {},
     };
     const notes: DynamoDbReplicaEffects =
       state.role === 'leader' ? [addTraceNote('sees a higher term and steps down')] : [];
@@ -83,14 +83,14 @@ export function createPartitionReplicaProtocol(
       const state: PartitionReplicaState = {
         role: 'follower',
         disk,
-        commit: 0,
+        commitIndex: 0,
         leader: null,
         // A restarted replica has forgotten which lease it granted, so it assumes a full one.
-        leaseGrantedUntil: ctx.uptimeUs > 0 ? ctx.uptimeUs + ctx.params.lease * US_PER_MS : 0,
-        votes: {},
+        leaseGrantedUntilUs: ctx.uptimeUs > 0 ? ctx.uptimeUs + ctx.params.lease * US_PER_MS : 0,
+        remainingLeaseUsByVoter: {},
         isServing: false,
         matchIndex: {},
-        lastAckedSendTime: {},
+        lastAckedSendTimeUs: {},
         pendingWrites: {},
         latestAttempts: {},
       };
@@ -128,11 +128,11 @@ export function createPartitionReplicaProtocol(
           ];
         const [follower, ...effects] = stepDown(state, message.term, ctx);
         const localLog = follower.disk.log;
-        const leaseGrantedUntil = Math.max(
-          follower.leaseGrantedUntil,
+        const leaseGrantedUntilUs = Math.max(
+          follower.leaseGrantedUntilUs,
           ctx.uptimeUs + ctx.params.lease * US_PER_MS,
         );
-        const following: PartitionReplicaState = { ...follower, leader: from, leaseGrantedUntil };
+        const following: PartitionReplicaState = { ...follower, leader: from, leaseGrantedUntilUs };
         if (message.prevLogIndex > 0 && localLog[message.prevLogIndex - 1]?.term !== message.prevLogTerm)
           return [
             following,
@@ -149,16 +149,16 @@ export function createPartitionReplicaProtocol(
           ];
         const log = mergeLogEntries(localLog, message.prevLogIndex, message.entries);
         const length = message.prevLogIndex + message.entries.length;
-        const commit = Math.max(following.commit, Math.min(message.commit, length));
+        const commitIndex = Math.max(following.commitIndex, Math.min(message.commit, length));
         const next: PartitionReplicaState = {
           ...following,
           disk: log === localLog ? following.disk : { ...following.disk, log },
-          commit,
+          commitIndex,
         };
         return [
           next,
           ...effects,
-          ...(commit > following.commit ? [showReplicaStatus(next)] : []),
+          ...(commitIndex > following.commitIndex ? [showReplicaStatus(next)] : []),
           resetElectionTimer(ctx),
           saveToDisk(next.disk),
           send(from, {
@@ -172,21 +172,21 @@ export function createPartitionReplicaProtocol(
       },
       Stored(state, message, from, ctx) {
         if (state.role !== 'leader' || message.term !== state.disk.term) return [state];
-        const lastAckedSendTime = {
-          ...state.lastAckedSendTime,
-          [from]: Math.max(state.lastAckedSendTime[from] ?? 0, message.sentAt),
+        const lastAckedSendTimeUs = {
+          ...state.lastAckedSendTimeUs,
+          [from]: Math.max(state.lastAckedSendTimeUs[from] ?? 0, message.sentAt),
         };
         if (!message.ok) {
           const behind = {
             ...state,
-            lastAckedSendTime,
+            lastAckedSendTimeUs,
             matchIndex: { ...state.matchIndex, [from]: message.length },
           };
           return [behind, ...sendUnreplicatedLogEntries(behind, [from], ctx, 'catch up')];
         }
         const next = {
           ...state,
-          lastAckedSendTime,
+          lastAckedSendTimeUs,
           matchIndex: { ...state.matchIndex, [from]: Math.max(state.matchIndex[from] ?? 0, message.length) },
         };
         return commitAndAcknowledgeWrites(next, rules, ctx);
@@ -200,7 +200,7 @@ export function createPartitionReplicaProtocol(
           (message.lastTerm > lastTerm ||
             (message.lastTerm === lastTerm && message.length >= disk.log.length));
         const next: PartitionReplicaState = granted ? { ...state, disk: { ...disk, votedFor: from } } : state;
-        const leaseUs = Math.max(0, state.leaseGrantedUntil - ctx.uptimeUs);
+        const leaseUs = Math.max(0, state.leaseGrantedUntilUs - ctx.uptimeUs);
         return [
           next,
           ...(granted ? [resetElectionTimer(ctx)] : []),
@@ -215,14 +215,19 @@ export function createPartitionReplicaProtocol(
       Elected(state, message, from, ctx) {
         if (state.role !== 'candidate' || message.term !== state.disk.term || !message.granted)
           return [state];
-        const next = { ...state, votes: { ...state.votes, [from]: message.leaseUs } };
-        return Object.keys(next.votes).length >= 2 ? becomeDynamoDbPartitionLeader(next, rules, ctx) : [next];
+        const next = {
+          ...state,
+          remainingLeaseUsByVoter: { ...state.remainingLeaseUsByVoter, [from]: message.leaseUs },
+        };
+        return Object.keys(next.remainingLeaseUsByVoter).length >= 2
+          ? becomeDynamoDbPartitionLeader(next, rules, ctx)
+          : [next];
       },
       Request(state, message, from, ctx) {
         const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         const withRequestSeen: PartitionReplicaState = { ...state, latestAttempts };
-        const committedValue = getCommittedValue(state.disk.log, state.commit, message.key);
+        const committedValue = getCommittedValue(state.disk.log, state.commitIndex, message.key);
         if (message.f === 'read')
           return [withRequestSeen, sendDynamoDbResponse(from, message, committedValue)];
         if (message.f === 'get' && !rules.onlyLeaderReads)
@@ -255,7 +260,7 @@ export function createPartitionReplicaProtocol(
         const appended = appendLogEntry(withRequestSeen, entry);
         const waiting = {
           ...appended.pendingWrites,
-          [appended.disk.log.length - 1]: { from, request: message },
+          [appended.disk.log.length - 1]: { clientId: from, request: message },
         };
         const [next, ...effects] = commitAndAcknowledgeWrites(
           { ...appended, pendingWrites: waiting },
@@ -284,12 +289,14 @@ export function createPartitionReplicaProtocol(
         if (state.role === 'leader') return [state];
         const term = state.disk.term + 1;
         const disk = { ...state.disk, term, votedFor: ctx.nodeId };
-        const votes = { [ctx.nodeId]: Math.max(0, state.leaseGrantedUntil - ctx.uptimeUs) };
+        const remainingLeaseUsByVoter = {
+          [ctx.nodeId]: Math.max(0, state.leaseGrantedUntilUs - ctx.uptimeUs),
+        };
         const next: PartitionReplicaState = {
           ...state,
           role: 'candidate',
           disk,
-          votes,
+          remainingLeaseUsByVoter,
           leader: null,
         };
         return [

@@ -65,12 +65,12 @@ export interface ReplicaDurableState {
 export interface PartitionReplicaState {
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly disk: ReplicaDurableState;
-  readonly commit: number;
+  readonly commitIndex: number;
   readonly leader: string | null;
   /** The time in µs, on this replica's monotonic clock, at which the lease it granted expires. */
-  readonly leaseGrantedUntil: number;
+  readonly leaseGrantedUntilUs: number;
   /** On a candidate, maps each voter to the µs left on the last lease that it granted. */
-  readonly votes: Readonly<Record<string, number>>;
+  readonly remainingLeaseUsByVoter: Readonly<Record<string, number>>;
   /** True on a leader once the old leases have expired and an entry from its own term is committed. */
   readonly isServing: boolean;
   /** On a leader, the number of log entries that each replica is known to have. */
@@ -79,10 +79,10 @@ export interface PartitionReplicaState {
    * On a leader, the send time of the latest message that each replica acknowledged. Leases are measured from
    * it.
    */
-  readonly lastAckedSendTime: Readonly<Record<string, number>>;
+  readonly lastAckedSendTimeUs: Readonly<Record<string, number>>;
   /** On a leader, the writes that are waiting to be committed, by log index. */
   readonly pendingWrites: Readonly<
-    Record<number, { readonly from: string; readonly request: DynamoDbRequest }>
+    Record<number, { readonly clientId: string; readonly request: DynamoDbRequest }>
   >;
   readonly latestAttempts: LatestAttemptBySender;
 }
@@ -111,7 +111,7 @@ export type PartitionReplicaHandlerResult = HandlerResult<
 export type DynamoDbReplicaEffects = ProtocolEffect<ReplicationGroupMessage, PartitionReplicaTimer>[];
 export type PartitionReplicaContext = NodeContext<ReplicationGroupParams>;
 
-/** Returns the value of `key` after the first `commit` log entries, or null if it was never written. */
+/** Returns the value of `key` after the first `commitIndex` log entries, or null if it was never written. */
 export function getCommittedValue(
   log: readonly PartitionLogEntry[],
   commit: number,
@@ -147,5 +147,5 @@ export function mergeLogEntries(
 export const showReplicaStatus = (state: PartitionReplicaState) =>
   setStateLabel(
     state.role === 'leader' ? (state.isServing ? 'leader' : 'leader-elect') : state.role,
-    `x=${getCommittedValue(state.disk.log, state.commit, 'x') ?? 'nil'}`,
+    `x=${getCommittedValue(state.disk.log, state.commitIndex, 'x') ?? 'nil'}`,
   );

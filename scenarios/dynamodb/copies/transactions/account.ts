@@ -31,18 +31,18 @@ interface AccountItemState {
   /** The number of writes applied to the item. */
   readonly version: number;
   /** The timestamp of the last transaction that wrote the item. */
-  readonly stamp: TransactionTimestamp;
+  readonly lastWriteTimestamp: TransactionTimestamp;
   /** The prepared transactions. There is at most one, except in a mutant. */
-  readonly pending: readonly PreparedTransaction[];
+  readonly preparedTransactions: readonly PreparedTransaction[];
   /**
    * Maps each finished transaction to the amount by which it changed the balance, or to 0 if it was canceled.
    */
-  readonly outcomes: Readonly<Record<string, number>>;
+  readonly deltaByFinishedTransaction: Readonly<Record<string, number>>;
   readonly latestAttempts: LatestAttemptBySender;
 }
 
 interface PreparedTransaction {
-  readonly tx: string;
+  readonly transactionId: string;
   readonly stamp: TransactionTimestamp;
   readonly delta: number;
   /** The balance after the commit, as computed at prepare time. */
@@ -68,7 +68,7 @@ export function createAccountItemProtocol(
   'Prepare' | 'Commit' | 'Cancel' | 'Look' | 'Request'
 > {
   const showBalance = (state: AccountItemState) =>
-    setStateLabel(state.pending.length > 0 ? 'prepared' : 'item', `${state.balance}`);
+    setStateLabel(state.preparedTransactions.length > 0 ? 'prepared' : 'item', `${state.balance}`);
   const toDisk = ({ latestAttempts: _latestAttempts, ...stored }: AccountItemState): Disk => stored;
   const finishTransaction = (
     state: AccountItemState,
@@ -77,21 +77,26 @@ export function createAccountItemProtocol(
     shouldCommit: boolean,
   ): AccountStep => {
     const ack = send(from, { type: 'Ended', tx } as const);
-    const prepared = state.pending.find((entry) => entry.tx === tx);
-    if (!prepared || tx in state.outcomes) {
+    const prepared = state.preparedTransactions.find((entry) => entry.transactionId === tx);
+    if (!prepared || tx in state.deltaByFinishedTransaction) {
       // A Cancel can overtake its Prepare. Record it so that the late Prepare is rejected.
       const next =
-        tx in state.outcomes || shouldCommit ? state : { ...state, outcomes: { ...state.outcomes, [tx]: 0 } };
+        tx in state.deltaByFinishedTransaction || shouldCommit
+          ? state
+          : { ...state, deltaByFinishedTransaction: { ...state.deltaByFinishedTransaction, [tx]: 0 } };
       return [next, saveToDisk(toDisk(next)), ack];
     }
     const next: AccountItemState = {
       ...state,
-      pending: state.pending.filter((entry) => entry !== prepared),
-      outcomes: { ...state.outcomes, [tx]: shouldCommit ? prepared.delta : 0 },
+      preparedTransactions: state.preparedTransactions.filter((entry) => entry !== prepared),
+      deltaByFinishedTransaction: {
+        ...state.deltaByFinishedTransaction,
+        [tx]: shouldCommit ? prepared.delta : 0,
+      },
       ...(shouldCommit && {
         balance: prepared.newBalance,
         version: state.version + 1,
-        stamp: prepared.stamp,
+        lastWriteTimestamp: prepared.stamp,
       }),
     };
     return [next, showBalance(next), saveToDisk(toDisk(next)), ack];
@@ -103,9 +108,9 @@ export function createAccountItemProtocol(
         balance: opening,
         openingBalance: opening,
         version: 0,
-        stamp: MIN_TRANSACTION_TIMESTAMP,
-        pending: [],
-        outcomes: {},
+        lastWriteTimestamp: MIN_TRANSACTION_TIMESTAMP,
+        preparedTransactions: [],
+        deltaByFinishedTransaction: {},
       };
       const state: AccountItemState = { ...stored, latestAttempts: {} };
       return [state, showBalance(state)];
@@ -113,22 +118,25 @@ export function createAccountItemProtocol(
     onMessage: {
       Prepare(state, message, from) {
         const preparedReply = send(from, { type: 'Prepared', tx: message.tx } as const, 'yes');
-        if (state.pending.some((entry) => entry.tx === message.tx))
+        if (state.preparedTransactions.some((entry) => entry.transactionId === message.tx))
           return [state, saveToDisk(toDisk(state)), preparedReply];
-        if (message.tx in state.outcomes)
-          return state.outcomes[message.tx] === 0
+        if (message.tx in state.deltaByFinishedTransaction)
+          return state.deltaByFinishedTransaction[message.tx] === 0
             ? [state, send(from, { type: 'Refused', tx: message.tx, why: 'conflict' } as const)]
             : [state, saveToDisk(toDisk(state)), preparedReply];
         const reason =
-          state.pending.length > 0 && rules.rejectsConflicts
+          state.preparedTransactions.length > 0 && rules.rejectsConflicts
             ? 'conflict'
-            : isEarlierTimestamp(state.stamp, message.stamp) || !rules.rejectsConflicts
+            : isEarlierTimestamp(state.lastWriteTimestamp, message.stamp) || !rules.rejectsConflicts
               ? state.balance + message.delta < 0
                 ? 'condition'
                 : undefined
               : 'timestamp';
         if (reason) {
-          const next = { ...state, outcomes: { ...state.outcomes, [message.tx]: 0 } };
+          const next = {
+            ...state,
+            deltaByFinishedTransaction: { ...state.deltaByFinishedTransaction, [message.tx]: 0 },
+          };
           return [
             next,
             logEvent(
@@ -142,12 +150,15 @@ export function createAccountItemProtocol(
           ];
         }
         const pending: PreparedTransaction = {
-          tx: message.tx,
+          transactionId: message.tx,
           stamp: message.stamp,
           delta: message.delta,
           newBalance: state.balance + message.delta,
         };
-        const prepared: AccountItemState = { ...state, pending: [...state.pending, pending] };
+        const prepared: AccountItemState = {
+          ...state,
+          preparedTransactions: [...state.preparedTransactions, pending],
+        };
         if (message.commitsImmediately) {
           const [next] = finishTransaction(prepared, message.tx, from, true);
           return [next, showBalance(next), saveToDisk(toDisk(next)), preparedReply];
@@ -164,7 +175,7 @@ export function createAccountItemProtocol(
             type: 'Looked',
             tx: message.tx,
             phase: message.phase,
-            busy: state.pending.length > 0,
+            busy: state.preparedTransactions.length > 0,
             version: state.version,
             balance: state.balance,
           } as const,

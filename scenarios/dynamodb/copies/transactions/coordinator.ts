@@ -36,9 +36,11 @@ interface TransactionCoordinatorState {
   readonly ledger: Readonly<Record<string, TransactionLedgerEntry>>;
   /** The latest timestamp assigned to a transaction. No timestamp is assigned twice. */
   readonly lastTimestampUs: number;
-  readonly reads: Readonly<Record<string, ReadTransaction>>;
+  readonly readTransactions: Readonly<Record<string, ReadTransaction>>;
   /** The application that is waiting for each transaction. This is lost in a crash. */
-  readonly waiting: Readonly<Record<string, { readonly from: string; readonly request: DynamoDbRequest }>>;
+  readonly waitingClients: Readonly<
+    Record<string, { readonly clientId: string; readonly request: DynamoDbRequest }>
+  >;
   readonly latestAttempts: LatestAttemptBySender;
 }
 
@@ -51,11 +53,11 @@ interface TransactionLedgerEntry {
   readonly cancelReason: DynamoDbRejectionReason;
   readonly preparedItems: readonly string[];
   readonly finishedItems: readonly string[];
-  readonly tries: number;
+  readonly attemptCount: number;
 }
 
 interface ReadTransaction {
-  readonly from: string;
+  readonly clientId: string;
   readonly request: DynamoDbRequest;
   readonly phase: 1 | 2;
   readonly currentPhaseItems: Readonly<
@@ -157,10 +159,10 @@ export function createTransactionCoordinatorProtocol(
       decision,
       cancelReason: reason,
     };
-    const waiter = state.waiting[tx];
+    const waiter = state.waitingClients[tx];
     const next = withLedgerEntry(state, tx, entry);
     const replies: Effects =
-      decision === 'cancel' && waiter ? [sendDynamoDbRejection(waiter.from, waiter.request, reason)] : [];
+      decision === 'cancel' && waiter ? [sendDynamoDbRejection(waiter.clientId, waiter.request, reason)] : [];
     return [
       next,
       saveToDisk(toDisk(next)),
@@ -177,7 +179,7 @@ export function createTransactionCoordinatorProtocol(
   const startWriteTransaction = (
     state: TransactionCoordinatorState,
     message: DynamoDbRequest,
-    from: string,
+    clientId: string,
     ctx: Context,
   ): CoordinatorStep => {
     const baseId = `T${message.serial}`;
@@ -187,18 +189,18 @@ export function createTransactionCoordinatorProtocol(
       ctx.clockUs - original.stamp.us > ctx.params.tokenMinutes * 60_000 * US_PER_MS;
     const isNewTransaction = message.token % 100 > 0 || !rules.deduplicatesByToken || isTokenExpired;
     const tx = isNewTransaction ? `${baseId}.${message.attempt}` : baseId;
-    const waiting = { ...state.waiting, [tx]: { from, request: message } };
+    const waitingClients = { ...state.waitingClients, [tx]: { clientId, request: message } };
     const entry = state.ledger[tx];
     if (entry) {
-      const withRequest = { ...state, waiting };
+      const withRequest = { ...state, waitingClients };
       const isDone = entry.finishedItems.length === Object.keys(entry.deltas).length;
       if (entry.decision === 'cancel')
-        return [withRequest, sendDynamoDbRejection(from, message, entry.cancelReason)];
+        return [withRequest, sendDynamoDbRejection(clientId, message, entry.cancelReason)];
       if (!isDone) return [withRequest];
       return [
         withRequest,
         logEvent(`finds ${tx} in its ledger and does not apply it again`, { eventType: 'deduplicate' }),
-        sendDynamoDbResponse(from, message, null),
+        sendDynamoDbResponse(clientId, message, null),
       ];
     }
     const last = Math.max(ctx.clockUs, state.lastTimestampUs + 1);
@@ -210,9 +212,9 @@ export function createTransactionCoordinatorProtocol(
       cancelReason: 'conflict',
       preparedItems: [],
       finishedItems: [],
-      tries: 0,
+      attemptCount: 0,
     };
-    const next = withLedgerEntry({ ...state, waiting, lastTimestampUs: last }, tx, opened);
+    const next = withLedgerEntry({ ...state, waitingClients, lastTimestampUs: last }, tx, opened);
     return [
       next,
       saveToDisk(toDisk(next)),
@@ -225,19 +227,19 @@ export function createTransactionCoordinatorProtocol(
   const startReadTransaction = (
     state: TransactionCoordinatorState,
     message: DynamoDbRequest,
-    from: string,
+    clientId: string,
     ctx: Context,
   ): CoordinatorStep => {
     const tx = `G${message.serial}.${message.attempt}`;
     const read: ReadTransaction = {
-      from,
+      clientId,
       request: message,
       phase: 1,
       currentPhaseItems: {},
       firstPhaseItems: {},
     };
     return [
-      { ...state, reads: { ...state.reads, [tx]: read } },
+      { ...state, readTransactions: { ...state.readTransactions, [tx]: read } },
       ...splitMultiItemKey(message.key)
         .filter((id) => ctx.nodesWithRole('account').includes(id))
         .map((to) => send<DynamoDbTransactionMessage>(to, { type: 'Look', tx, phase: 1 }, 'look')),
@@ -249,8 +251,8 @@ export function createTransactionCoordinatorProtocol(
       const stored = (saved as Disk | undefined) ?? { ledger: {}, lastTimestampUs: ctx.clockUs };
       const state: TransactionCoordinatorState = {
         ...stored,
-        reads: {},
-        waiting: {},
+        readTransactions: {},
+        waitingClients: {},
         latestAttempts: {},
       };
       // Transactions that were undecided at the crash are canceled. This is safe because nobody was told that
@@ -296,29 +298,29 @@ export function createTransactionCoordinatorProtocol(
         const finishedItems = [...entry.finishedItems, from];
         const next = withLedgerEntry(state, message.tx, { ...entry, finishedItems });
         if (finishedItems.length < Object.keys(entry.deltas).length) return [next];
-        const waiter = state.waiting[message.tx];
+        const waiter = state.waitingClients[message.tx];
         const replies: Effects =
           entry.decision === 'commit' && waiter
-            ? [sendDynamoDbResponse(waiter.from, waiter.request, null)]
+            ? [sendDynamoDbResponse(waiter.clientId, waiter.request, null)]
             : [];
         return [next, saveToDisk(toDisk(next)), showTransactions(next), ...replies];
       },
       Looked(state, message, from) {
-        const read = state.reads[message.tx];
+        const read = state.readTransactions[message.tx];
         if (!read || read.phase !== message.phase) return [state];
-        const { [message.tx]: _done, ...others } = state.reads;
+        const { [message.tx]: _done, ...others } = state.readTransactions;
         const busy = message.busy && rules.readsTwice;
         const hasChanged =
           read.phase === 2 &&
           requireDefined(read.firstPhaseItems[from], `the first read of ${from}`).version !== message.version;
         if (busy || hasChanged)
           return [
-            { ...state, reads: others },
+            { ...state, readTransactions: others },
             logEvent(
               `cancels a TransactGetItems call because ${from} ${busy ? 'has a transaction in progress' : 'changed during the read'}`,
               { eventType: 'cancel', why: 'conflict' },
             ),
-            sendDynamoDbRejection(read.from, read.request, 'conflict'),
+            sendDynamoDbRejection(read.clientId, read.request, 'conflict'),
           ];
         const found = {
           ...read.currentPhaseItems,
@@ -327,14 +329,20 @@ export function createTransactionCoordinatorProtocol(
         const itemIds = splitMultiItemKey(read.request.key);
         if (Object.keys(found).length < itemIds.length)
           return [
-            { ...state, reads: { ...state.reads, [message.tx]: { ...read, currentPhaseItems: found } } },
+            {
+              ...state,
+              readTransactions: {
+                ...state.readTransactions,
+                [message.tx]: { ...read, currentPhaseItems: found },
+              },
+            },
           ];
         if (read.phase === 1 && rules.readsTwice)
           return [
             {
               ...state,
-              reads: {
-                ...state.reads,
+              readTransactions: {
+                ...state.readTransactions,
                 [message.tx]: { ...read, phase: 2, firstPhaseItems: found, currentPhaseItems: {} },
               },
             },
@@ -343,16 +351,19 @@ export function createTransactionCoordinatorProtocol(
             ),
           ];
         const sum = sumBy(Object.values(found), ({ balance }) => balance);
-        return [{ ...state, reads: others }, sendDynamoDbResponse(read.from, read.request, sum)];
+        return [
+          { ...state, readTransactions: others },
+          sendDynamoDbResponse(read.clientId, read.request, sum),
+        ];
       },
     },
     onTimer: {
       retransmit(state, _ctx, tx) {
         const entry = state.ledger[tx as string];
         if (!entry || entry.finishedItems.length === Object.keys(entry.deltas).length) return [state];
-        if (entry.decision === 'open' && entry.tries >= MAX_PREPARE_RESENDS)
+        if (entry.decision === 'open' && entry.attemptCount >= MAX_PREPARE_RESENDS)
           return decide(state, tx as string, 'cancel', 'unavailable');
-        const next = withLedgerEntry(state, tx as string, { ...entry, tries: entry.tries + 1 });
+        const next = withLedgerEntry(state, tx as string, { ...entry, attemptCount: entry.attemptCount + 1 });
         return [next, ...sendOutstandingMessages(tx as string, entry), scheduleResend(tx as string)];
       },
     },

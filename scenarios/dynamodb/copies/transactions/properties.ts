@@ -45,14 +45,19 @@ export const dynamoDbTransactionProperties: Readonly<
     fold: () => ({
       start: {} as OutcomesByItem,
       changed(seen: OutcomesByItem, { role, node, before, after }) {
-        if (role !== 'account' || !after || before?.outcomes === after.outcomes) return seen;
-        for (const [tx, delta] of Object.entries(after.outcomes))
+        if (
+          role !== 'account' ||
+          !after ||
+          before?.deltaByFinishedTransaction === after.deltaByFinishedTransaction
+        )
+          return seen;
+        for (const [tx, delta] of Object.entries(after.deltaByFinishedTransaction))
           for (const [other, outcomes] of Object.entries(seen))
             if (other !== node && tx in outcomes && (outcomes[tx] === 0) !== (delta === 0)) {
               const [appliedAt, canceledAt] = delta === 0 ? [other, node] : [node, other];
               return `${tx} was applied to ${appliedAt} but canceled on ${canceledAt}, so only half of the transfer happened`;
             }
-        return { ...seen, [node]: after.outcomes };
+        return { ...seen, [node]: after.deltaByFinishedTransaction };
       },
     }),
   },
@@ -63,7 +68,7 @@ export const dynamoDbTransactionProperties: Readonly<
       start: null,
       changed(seen, { role, node, after }) {
         if (role !== 'account' || !after) return seen;
-        const sum = Object.values(after.outcomes).reduce(
+        const sum = Object.values(after.deltaByFinishedTransaction).reduce(
           (total, delta) => total + delta,
           after.openingBalance,
         );
@@ -81,7 +86,7 @@ export const dynamoDbTransactionProperties: Readonly<
       start: null,
       changed(seen, { role, node, after }) {
         if (role !== 'account' || !after) return seen;
-        const applied = Object.entries(after.outcomes).flatMap(([tx, delta]) =>
+        const applied = Object.entries(after.deltaByFinishedTransaction).flatMap(([tx, delta]) =>
           delta === 0 ? [] : [tx.replace(/\..*/, '')],
         );
         const duplicate = applied.find((tx, i) => applied.indexOf(tx) < i);
@@ -107,8 +112,11 @@ export const dynamoDbTransactionProperties: Readonly<
     monitor: createSettledEndOfRunMonitor(
       (params) => 60 + 20 * params.azDelay.mean,
       (world) => {
-        const stuck = world.listStates('account').find(({ state }) => state.pending.length > 0);
-        return stuck && `${stuck.id} is still prepared for ${getElementOrThrow(stuck.state.pending, 0).tx}`;
+        const stuck = world.listStates('account').find(({ state }) => state.preparedTransactions.length > 0);
+        return (
+          stuck &&
+          `${stuck.id} is still prepared for ${getElementOrThrow(stuck.state.preparedTransactions, 0).transactionId}`
+        );
       },
     ),
   },
