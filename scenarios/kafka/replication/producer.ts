@@ -22,7 +22,7 @@ interface KafkaProducerState {
   readonly metadata: PartitionMetadata;
   /** The number of records that the application has been told were written. */
   readonly acknowledgedRecordCount: number;
-  /** The operation for record `completed + 1`, while it is in flight. */
+  /** The operation for record `acknowledgedRecordCount + 1`, while it is in flight. */
   readonly pendingOperationId: number | null;
 }
 
