@@ -8,7 +8,7 @@
  */
 import { globSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { parseSync, type Span, type TSType, Visitor } from 'oxc-parser';
+import { parseSync, type Span, type TSType, type TSTypeLiteral, Visitor } from 'oxc-parser';
 import { truncate } from '../src/lib/text.ts';
 import { createRandomStream, shuffleList } from '../src/sim/random.ts';
 
@@ -45,12 +45,15 @@ const listMatches = (pattern: RegExp, { code }: SourceFile): SampleItem[] =>
 
 /**
  * Lists the fields and string tags of a file's interfaces and type aliases, such as `RunConfig.seed: number` and
- * `'ok' in OperationOutcome: 'ok' | 'fail' | 'unknown'`. It leaves out comments, because a name should need none.
+ * `'ok' in OperationOutcome: 'ok' | 'fail' | 'unknown'`. A field of a discriminated union is shown with its variant, as
+ * in `Fault{kind: 'crash'}.node: NodeId`. Comments are left out, because a name should need none.
  */
 function listFieldsAndTags({ path, code }: SourceFile): SampleItem[] {
   const items: SampleItem[] = [];
   /** The name of the type that is being visited, followed by the fields that lead to the current node. */
   const owners: string[] = [];
+  /** The tag of each variant that has been found so far, such as `{kind: 'crash'}`, by the offsets of its other fields. */
+  const variantTags = new Map<number, string>();
   const quote = ({ start, end }: Span) =>
     truncate(
       code
@@ -65,10 +68,20 @@ function listFieldsAndTags({ path, code }: SourceFile): SampleItem[] {
     for (const member of members) {
       if (member.type !== 'TSLiteralType' || !code.startsWith("'", member.start)) continue;
       const union = members.length > 1 ? `: ${quote(type)}` : '';
-      items.push({ text: `${quote(member)} in ${owners.join('.')}${union}`, offset: member.start });
+      items.push({ text: `${quote(member)} in ${owners.join('')}${union}`, offset: member.start });
+    }
+  };
+  const recordVariant = ({ members }: TSTypeLiteral) => {
+    const tag = members.find((member) => /^\w+: '/.test(quote(member)));
+    if (!tag) return;
+    for (const member of members) {
+      if (member !== tag) variantTags.set(member.start, `{${quote(tag).replace(/[;,]$/, '')}}`);
     }
   };
   new Visitor({
+    TSUnionType({ types }) {
+      for (const type of types) if (type.type === 'TSTypeLiteral') recordVariant(type);
+    },
     TSInterfaceDeclaration: ({ id }) => owners.push(id.name),
     'TSInterfaceDeclaration:exit': () => owners.pop(),
     TSTypeAliasDeclaration({ id, typeAnnotation }) {
@@ -79,9 +92,9 @@ function listFieldsAndTags({ path, code }: SourceFile): SampleItem[] {
     TSPropertySignature({ key, typeAnnotation, start }) {
       // A type that is written inline, such as a parameter's, has no name to show.
       if (owners.length === 0) return;
-      owners.push(quote(key));
+      owners.push(`${variantTags.get(start) ?? ''}.${quote(key)}`);
       if (!typeAnnotation) return;
-      items.push({ text: `${owners.join('.')}${quote(typeAnnotation)}`, offset: start });
+      items.push({ text: `${owners.join('')}${quote(typeAnnotation)}`, offset: start });
       addTags(typeAnnotation.typeAnnotation);
     },
     'TSPropertySignature:exit': () => owners.pop(),
