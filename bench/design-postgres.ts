@@ -40,7 +40,7 @@ function predict({ rate, connections, holdMs, hasHotRow }: Experiment): Measurem
   const { design } = parseRunnableDesign(`buyers: client, exactly ${rate}/s, timeout 60 s
 stock: postgres, ${connections} connections, queue of 10,000, exactly ${holdMs} ms, 100% writes${hasHotRow ? ', one hot row' : ''}
 buyers -> stock`);
-  const { clients } = simulateDesign(design, { seed: 1, seconds: SECONDS, warmUp: 0 });
+  const { clients } = simulateDesign(design, { seed: 1, seconds: SECONDS, warmUpSeconds: 0 });
   const { succeeded, latency } = getElementOrThrow(clients, 0);
   return { throughput: succeeded / SECONDS, meanLatencyMs: latency.mean };
 }

@@ -46,12 +46,13 @@ function compareWithFullSimulation(
   name: string,
   design: Design,
   faults: readonly DesignFault[],
-  seeds: number,
+  seedCount: number,
 ): BenchmarkResult {
   const simulate = (sampleWeight: number | undefined, seconds?: number) =>
-    runMultiSeedDesignTrial(design, { seed: 1, seeds, faults, sampleWeight, seconds });
+    runMultiSeedDesignTrial(design, { seed: 1, seedCount, faults, sampleWeight, seconds });
   const fixedSeconds = faults.length > 0 ? 20 : undefined;
-  const usual = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, faults, seconds: fixedSeconds }).runs[0];
+  const usual = runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, faults, seconds: fixedSeconds })
+    .runs[0];
   const weight =
     usual.sampling?.weight ?? Math.max(FORCED_WEIGHT, Math.ceil(getTotalRequestRate(design) / 4000));
   const [full, sampled] = [simulate(1, usual.seconds), simulate(weight, usual.seconds)];

@@ -15,10 +15,10 @@ import type { BenchmarkResult } from './result.ts';
 
 /** Searches for the best solution with at most as many moves as the task's recorded par. */
 export function findPar(task: BreakItTask): { par?: BreakItTask['par']; runs: number } {
-  const { solution, runs } = findShortestFaultSequence(task, task.par.moves);
-  if (!solution) return { runs };
+  const { solution, runCount } = findShortestFaultSequence(task, task.par.moves);
+  if (!solution) return { runs: runCount };
   const { faults, failsAtUs } = solution;
-  return { par: { moves: faults.length, failsAtUs, answer: formatBreakItMoves(faults) }, runs };
+  return { par: { moves: faults.length, failsAtUs, answer: formatBreakItMoves(faults) }, runs: runCount };
 }
 
 /**

@@ -63,7 +63,7 @@ export class BulkheadRuleMonitor implements ExerciseRuleMonitor {
     const open = [...this.#requests.open].filter(({ key }) => key === service);
     const running = open.filter(({ calls }) => calls.length > 0);
     const waiting = open.filter(
-      ({ calls, at }) => calls.length === 0 && now - at > LATE_DEADLINE_TOLERANCE_US,
+      ({ calls, atUs }) => calls.length === 0 && now - atUs > LATE_DEADLINE_TOLERANCE_US,
     );
     const newestRunningId = running.at(-1)?.id ?? 0;
     if (running.length > MAX_CONCURRENT_CALLS)
@@ -73,7 +73,7 @@ export class BulkheadRuleMonitor implements ExerciseRuleMonitor {
         newestRunningId,
       );
     if (!waiting[0]) return;
-    const { id, at } = waiting[0];
+    const { id, atUs } = waiting[0];
     if (
       running.length < MAX_CONCURRENT_CALLS &&
       now - (this.#slotFreedAtUs.get(service) ?? 0) > LATE_DEADLINE_TOLERANCE_US
@@ -89,10 +89,10 @@ export class BulkheadRuleMonitor implements ExerciseRuleMonitor {
         `The queue grew too long: ${waiting.length} requests were waiting for ${service}, but the limit is ${MAX_QUEUE_LENGTH}`,
         getElementOrThrow(waiting, -1).id,
       );
-    if (now - at > MAX_WAIT_US + LATE_DEADLINE_TOLERANCE_US)
+    if (now - atUs > MAX_WAIT_US + LATE_DEADLINE_TOLERANCE_US)
       this.#report(
         'the queue is bounded',
-        `A request stayed in the queue too long: request ${id} waited ${formatUsAsMs(now - at)} for ${service}, but the limit is ${formatUsAsMs(MAX_WAIT_US)}`,
+        `A request stayed in the queue too long: request ${id} waited ${formatUsAsMs(now - atUs)} for ${service}, but the limit is ${formatUsAsMs(MAX_WAIT_US)}`,
         id,
       );
     if (newestRunningId > id)
@@ -103,9 +103,9 @@ export class BulkheadRuleMonitor implements ExerciseRuleMonitor {
       );
   }
 
-  #checkRejection({ id, key, at }: TrackedForwardedRequest, now: number): void {
+  #checkRejection({ id, key, atUs }: TrackedForwardedRequest, now: number): void {
     const requestsAhead = [...this.#requests.all.values()].filter(
-      (other) => other.key === key && other.id < id && (other.reply?.at ?? now) >= at,
+      (other) => other.key === key && other.id < id && (other.reply?.atUs ?? now) >= atUs,
     ).length;
     if (requestsAhead < MAX_CONCURRENT_CALLS)
       this.#report(
@@ -115,11 +115,11 @@ export class BulkheadRuleMonitor implements ExerciseRuleMonitor {
       );
     else if (
       requestsAhead < MAX_CONCURRENT_CALLS + MAX_QUEUE_LENGTH &&
-      now - at < MAX_WAIT_US - EARLY_DEADLINE_TOLERANCE_US
+      now - atUs < MAX_WAIT_US - EARLY_DEADLINE_TOLERANCE_US
     )
       this.#report(
         'bursts are queued',
-        `A request was rejected even though the queue had room: request ${id} was rejected after ${formatUsAsMs(now - at)}, with ${requestsAhead - MAX_CONCURRENT_CALLS} ahead of it in the queue for ${key}`,
+        `A request was rejected even though the queue had room: request ${id} was rejected after ${formatUsAsMs(now - atUs)}, with ${requestsAhead - MAX_CONCURRENT_CALLS} ahead of it in the queue for ${key}`,
         id,
       );
   }

@@ -89,7 +89,7 @@ export class CircuitBreakerRuleMonitor implements ExerciseRuleMonitor {
     }
   }
 
-  #checkDelay({ id, at: requestedAt }: TrackedForwardedRequest, at: number): [Rule, string] | undefined {
+  #checkDelay({ id, atUs: requestedAt }: TrackedForwardedRequest, at: number): [Rule, string] | undefined {
     if (at - requestedAt <= LATE_DEADLINE_TOLERANCE_US) return undefined;
     return [
       this.#opened ? 'open breaker fails fast' : 'closed breaker allows calls',

@@ -41,7 +41,7 @@ export const pricesAreFreshProperty: CorrectnessProperty<unknown> = {
           const priceText = prices[i] === null ? 'no price' : `the stale price ${prices[i]}`;
           if (newerWrite)
             return [
-              `${subject} got ${priceText} for ${key}: the table had acknowledged the new price (${newerWrite.value}) ${formatUsAsMs(at - newerWrite.end)} before the request`,
+              `${subject} got ${priceText} for ${key}: the table had acknowledged the new price (${newerWrite.value}) ${formatUsAsMs(at - newerWrite.endUs)} before the request`,
               newerWrite,
             ];
         }

@@ -32,10 +32,10 @@ export const oneLockHolderProperty: CorrectnessProperty<unknown> = {
         if (f === 'release' && currentLease?.process === process) currentLease = undefined;
       },
       onComplete(call) {
-        if (!startsLease(call) || !isLeaseValid(call, call.end)) return undefined;
-        if (currentLease && currentLease.process !== call.process && isLeaseValid(currentLease, call.end))
+        if (!startsLease(call) || !isLeaseValid(call, call.endUs)) return undefined;
+        if (currentLease && currentLease.process !== call.process && isLeaseValid(currentLease, call.endUs))
           return [
-            `${currentLease.process} and ${call.process} both hold the lock: ${call.process}’s ${call.f} succeeded at ${formatUsAsMs(call.end)}, but ${currentLease.process}’s lease was valid until ${formatUsAsMs(currentLease.at + LEASE_US)}`,
+            `${currentLease.process} and ${call.process} both hold the lock: ${call.process}’s ${call.f} succeeded at ${formatUsAsMs(call.endUs)}, but ${currentLease.process}’s lease was valid until ${formatUsAsMs(currentLease.at + LEASE_US)}`,
             currentLease,
           ];
         currentLease = call;
@@ -56,7 +56,7 @@ export const fencingTokensIncreaseProperty: CorrectnessProperty<unknown> = {
         if (f !== 'acquire' || answer === undefined || answer === null || answer === false) return undefined;
         if (!Number.isInteger(answer))
           return `${process} got an invalid token: acquire must return an integer or null, but it returned ${formatSubmissionValue(answer)}`;
-        if (!isLeaseValid(call, call.end)) return undefined;
+        if (!isLeaseValid(call, call.endUs)) return undefined;
         if (last && Number(answer) < Number(last.answer) + (last.process === process ? 0 : 1))
           return [
             `${process} got token ${answer} after ${last.process} had token ${last.answer}: tokens must increase so that the store can identify the latest holder`,
@@ -92,7 +92,7 @@ export const freeLockGrantedProperty: CorrectnessProperty<NetworkAndDiskParams> 
           (call.f === 'release' && call.answer !== undefined && call.process === last?.process)
         ) {
           last = call;
-          freeAtUs = call.end + (startsLease(call) ? LEASE_US + GRACE_US : 0);
+          freeAtUs = call.endUs + (startsLease(call) ? LEASE_US + GRACE_US : 0);
           refusalCount = 0;
         }
         if (
@@ -105,8 +105,8 @@ export const freeLockGrantedProperty: CorrectnessProperty<NetworkAndDiskParams> 
         const reason = !last
           ? 'it had never been granted'
           : startsLease(last)
-            ? `${last.process}’s lease expired at ${formatUsAsMs(last.end + LEASE_US)}`
-            : `${last.process} released it at ${formatUsAsMs(last.end)}`;
+            ? `${last.process}’s lease expired at ${formatUsAsMs(last.endUs + LEASE_US)}`
+            : `${last.process} released it at ${formatUsAsMs(last.endUs)}`;
         return [
           `The lock was free but was not granted: ${reason}, and ${REFUSAL_THRESHOLD} acquire requests got no token`,
           last,
@@ -131,7 +131,7 @@ export const lockHolderServedProperty: CorrectnessProperty<NetworkAndDiskParams>
       onComplete(call, world) {
         const { f, answer, process } = call;
         if (startsLease(call)) currentLease = call;
-        if (f === 'acquire' || currentLease?.process !== process || !isLeaseValid(currentLease, call.end))
+        if (f === 'acquire' || currentLease?.process !== process || !isLeaseValid(currentLease, call.endUs))
           return undefined;
         const server = f === 'read' || f === 'write' ? 'store' : 'lock';
         if (!world.isUp(server) || (lastFaultAtUs.get(server) ?? -1) >= currentLease.at) return undefined;
@@ -140,7 +140,7 @@ export const lockHolderServedProperty: CorrectnessProperty<NetworkAndDiskParams>
         )
           return undefined;
         return [
-          `${process} held the lock, but its ${f} failed: ${server} returned ${formatSubmissionValue(answer)} with ${formatUsAsMs(currentLease.at + LEASE_US - call.end)} left on the lease`,
+          `${process} held the lock, but its ${f} failed: ${server} returned ${formatSubmissionValue(answer)} with ${formatUsAsMs(currentLease.at + LEASE_US - call.endUs)} left on the lease`,
           currentLease,
         ];
       },
@@ -173,10 +173,12 @@ export const noLostUpdateProperty: CorrectnessProperty<unknown> = {
         if (f !== 'read' || typeof answer !== 'number') return undefined;
         if (!attemptedValues.has(answer))
           return `${process} read ${answer}, which was never written: the counter must start at 0`;
-        const lost = acceptedWrites.findLast((write) => write.end < call.at && Number(write.value) > answer);
+        const lost = acceptedWrites.findLast(
+          (write) => write.endUs < call.at && Number(write.value) > answer,
+        );
         return (
           lost && [
-            `The counter went backward from ${lost.value} to ${answer}: ${process} did not see the write that the store accepted from ${lost.process} at ${formatUsAsMs(lost.end)}`,
+            `The counter went backward from ${lost.value} to ${answer}: ${process} did not see the write that the store accepted from ${lost.process} at ${formatUsAsMs(lost.endUs)}`,
             lost,
           ]
         );

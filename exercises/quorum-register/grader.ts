@@ -82,7 +82,7 @@ const noStaleRead: CorrectnessProperty<unknown> = {
         const newerWrite = writes.findOverwrite(key, answer, at);
         return (
           newerWrite && [
-            `${process} read the stale value ${answer} after ${newerWrite.value} was written: ${newerWrite.process}’s put completed at ${formatUsAsMs(newerWrite.end)}, and the get started at ${formatUsAsMs(at)}`,
+            `${process} read the stale value ${answer} after ${newerWrite.value} was written: ${newerWrite.process}’s put completed at ${formatUsAsMs(newerWrite.endUs)}, and the get started at ${formatUsAsMs(at)}`,
             newerWrite,
           ]
         );

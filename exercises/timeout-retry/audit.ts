@@ -89,19 +89,19 @@ export class RetryRuleMonitor implements ExerciseRuleMonitor {
   onEvent(event: TraceEvent): void {
     const request = this.#requests.observe(event);
     if (!request) return;
-    const { id, at, calls, reply } = request;
+    const { id, atUs, calls, reply } = request;
     if (reply) this.#checkReply(request);
     else if (calls.length > 1) this.#checkRetry(request, getElementOrThrow(calls, -2), event.at);
-    else if (event.at - at > LATE_DEADLINE_TOLERANCE_US)
+    else if (event.at - atUs > LATE_DEADLINE_TOLERANCE_US)
       this.#report(
         'transient failures are retried',
-        `A first attempt was delayed: request ${id} waited ${formatUsAsMs(event.at - at)} before it was sent`,
+        `A first attempt was delayed: request ${id} waited ${formatUsAsMs(event.at - atUs)} before it was sent`,
         id,
       );
   }
 
   #checkReply({ id, calls, reply }: TrackedForwardedRequest): void {
-    if (reply?.value === 'ok') this.#tokens.recordSuccess(reply.at);
+    if (reply?.value === 'ok') this.#tokens.recordSuccess(reply.atUs);
     if (reply?.value === 'ok' || reply?.value === 'invalid' || calls.length >= MAX_ATTEMPTS) return;
     // Every other open request may have paid for a retry that it has not sent yet.
     const spareTokens = this.#tokens.min - TOKENS_PER_RETRY * this.#requests.open.size;
@@ -113,8 +113,8 @@ export class RetryRuleMonitor implements ExerciseRuleMonitor {
       );
   }
 
-  #checkRetry({ id, calls }: TrackedForwardedRequest, { at, result }: DownstreamCall, now: number): void {
-    const failedAtUs = result?.at ?? at + TIMEOUT_US;
+  #checkRetry({ id, calls }: TrackedForwardedRequest, { atUs, result }: DownstreamCall, now: number): void {
+    const failedAtUs = result?.atUs ?? atUs + TIMEOUT_US;
     const waitUs = now - failedAtUs;
     if (calls.length > MAX_ATTEMPTS)
       this.#report(
@@ -131,7 +131,7 @@ export class RetryRuleMonitor implements ExerciseRuleMonitor {
     else if (waitUs < -EARLY_DEADLINE_TOLERANCE_US)
       this.#report(
         'only failures are retried',
-        `Two attempts overlapped: request ${id} was resent after ${formatUsAsMs(now - at)}, while the previous attempt was still in flight`,
+        `Two attempts overlapped: request ${id} was resent after ${formatUsAsMs(now - atUs)}, while the previous attempt was still in flight`,
         id,
       );
     else this.#checkBackoff(id, calls.length - 1, waitUs);

@@ -81,7 +81,7 @@ function buildTranscript(run: Run): Transcript {
   ].sort((a, b) => a.at - b.at);
   const last = findEvents(run, 'committed rows').at(-1);
   return {
-    columns: run.actors.filter(({ role }) => role === 'client').map(({ id }) => id),
+    nodeIds: run.actors.filter(({ role }) => role === 'client').map(({ id }) => id),
     entries: [
       { at: 0, text: formatTable('At first', rows) },
       ...entries,

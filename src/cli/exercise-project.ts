@@ -29,7 +29,7 @@ const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)
 interface ProjectTemplate {
   readonly files: readonly SourceFile[];
   /** The paragraph of the README that says where to write code and how to compile it. */
-  readonly guide: string;
+  readonly readmeParagraph: string;
   readonly buildFolder: string;
 }
 
@@ -38,11 +38,11 @@ export function createProjectFiles(
   exercise: CodingExercise,
   language: (typeof PROJECT_LANGUAGES)[number],
 ): SourceFile[] {
-  const { files, guide, buildFolder } = (language === 'java' ? createJavaTemplate : createTypeScriptTemplate)(
-    exercise,
-  );
+  const { files, readmeParagraph, buildFolder } = (
+    language === 'java' ? createJavaTemplate : createTypeScriptTemplate
+  )(exercise);
   return [
-    { path: 'README.md', text: formatReadme(exercise, guide) },
+    { path: 'README.md', text: formatReadme(exercise, readmeParagraph) },
     { path: '.gitignore', text: `${buildFolder}/\n${exercise.id}.png\n${BUNDLE_FILE}\n` },
     ...files,
   ];
@@ -98,7 +98,7 @@ function createTypeScriptTemplate({ id, starter }: CodingExercise): ProjectTempl
   };
   return {
     buildFolder: 'node_modules',
-    guide:
+    readmeParagraph:
       'Export your handlers from `src/solution.ts`. It can import other files by relative path, such as `./log.ts`, but not packages. `quorum/exercise.d.ts` documents the API. The grader ignores types, so to check them outside your IDE, run `npm install` and then `npm run check`.',
     files: [
       { path: 'src/solution.ts', text: starter },
@@ -142,7 +142,7 @@ function createJavaTemplate({ id }: CodingExercise): ProjectTemplate {
   const api = readJavaClasses(join(GRADER_FOLDER, 'java', JAVA_API_PACKAGE), ['Handlers']);
   return {
     buildFolder: 'target',
-    guide: `Open \`pom.xml\` in your IDE, or run \`mvn compile\`, with JDK 17 or later. Write your handlers in \`${JAVA_SOURCE_FOLDER}/${name}\`. You can add classes and packages, but not dependencies. Messages are records, so \`{ type: 'Call', id }\` becomes \`record Call(long id)\`. \`Handlers.java\` and \`Node.java\` in \`${apiFolder}\` document the API. Don't edit that package, because the grader uses its own copy.`,
+    readmeParagraph: `Open \`pom.xml\` in your IDE, or run \`mvn compile\`, with JDK 17 or later. Write your handlers in \`${JAVA_SOURCE_FOLDER}/${name}\`. You can add classes and packages, but not dependencies. Messages are records, so \`{ type: 'Call', id }\` becomes \`record Call(long id)\`. \`Handlers.java\` and \`Node.java\` in \`${apiFolder}\` document the API. Don't edit that package, because the grader uses its own copy.`,
     files: [
       { path: `${JAVA_SOURCE_FOLDER}/${name}`, text: starter },
       { path: 'pom.xml', text: formatPom(id) },

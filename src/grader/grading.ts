@@ -261,6 +261,6 @@ function createInterleavedRunner(
     );
     if (!result.submissionError) return result;
     maxTrials = Math.min(maxTrials, trials.length / 3);
-    return { elapsedMs: result.elapsedMs, seeds: [] };
+    return { elapsedMs: result.elapsedMs, seedResults: [] };
   };
 }

@@ -232,7 +232,7 @@ export const createMajorityAvailableProperty = (
           return undefined;
         const servers = world.actors.filter(({ role }) => role === 'server');
         const up = servers.filter(({ id }) => world.isUp(id));
-        return `${call.process} timed out with ${up.length} of ${servers.length} nodes up: ${formatOperationCall(call)} got no response for ${Math.round((call.end - call.at) / 1000)} ms, even though there were no faults during that time`;
+        return `${call.process} timed out with ${up.length} of ${servers.length} nodes up: ${formatOperationCall(call)} got no response for ${Math.round((call.endUs - call.at) / 1000)} ms, even though there were no faults during that time`;
       },
     });
   },

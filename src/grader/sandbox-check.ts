@@ -16,7 +16,7 @@ export async function predictSandboxProblem(
   chatLimits: { readonly seeds: number; readonly budgetMs: number },
   runSandboxed: (trials: readonly GradingStageSeed[]) => Promise<GradingTaskResult>,
 ): Promise<string | undefined> {
-  const byLength = runs.toSorted((a, b) => a.steps - b.steps);
+  const byLength = runs.toSorted((a, b) => a.stepCount - b.stepCount);
   // The last stage uses the most of the solution's code.
   const lastStage = runs.at(-1)?.stage;
   const longestOfLastStage = byLength.filter(({ stage }) => stage === lastStage).slice(-1);
@@ -25,19 +25,19 @@ export async function predictSandboxProblem(
     ...byLength.filter((run) => !longestOfLastStage.includes(run)).slice(-1),
   ];
   let msPerStep = Number.POSITIVE_INFINITY;
-  for (const { stage, seed, steps } of samples) {
-    const { seeds, submissionError, elapsedMs } = await runSandboxed([
+  for (const { stage, seed, stepCount } of samples) {
+    const { seedResults, submissionError, elapsedMs } = await runSandboxed([
       { stage, seed, shouldCheckDeterminism: false },
     ]);
-    const problem = submissionError ?? seeds?.find((result) => result.verdict !== 'pass');
+    const problem = submissionError ?? seedResults?.find((result) => result.verdict !== 'pass');
     if (problem) {
       const line = 'line' in problem ? problem.line : undefined;
       return `Warning: this solution passes here, but it would fail in chat, where it runs in a sandbox with stricter limits (stage ${stage}, seed ${seed}). ${formatErrorLocation(source, line)}${problem.detail}`;
     }
     // The first run includes the sandbox's warm-up, so the faster one is the better estimate.
-    msPerStep = Math.min(msPerStep, elapsedMs / steps);
+    msPerStep = Math.min(msPerStep, elapsedMs / stepCount);
   }
-  const meanSteps = meanBy(runs, ({ steps }) => steps);
+  const meanSteps = meanBy(runs, ({ stepCount }) => stepCount);
   const estimatedMs = msPerStep * meanSteps * chatLimits.seeds;
   if (runs.length < chatLimits.seeds || estimatedMs <= chatLimits.budgetMs) return undefined;
   return `Warning: in chat, this solution would need about ${Math.round(estimatedMs / 1000)} s of CPU time, and the limit is ${chatLimits.budgetMs / 1000} s. Send fewer or smaller messages and persist less data.`;

@@ -20,21 +20,21 @@ import type { OperationValue, TraceEventOfKind } from '../sim/trace.ts';
  * explorer cannot use it.
  */
 export type ClientScript<R = void> = Generator<
-  ProtocolEffect<ClientMessage, 'wake'> | Wait,
+  ProtocolEffect<ClientMessage, 'wake'> | ScriptWaitStep,
   R,
   OperationValue | undefined
 >;
 
-interface Wait {
+interface ScriptWaitStep {
   readonly do: 'wait';
   readonly ms: number;
   /** The serial number of the request whose response ends the wait early. */
-  readonly serial?: number;
+  readonly awaitedRequestSerial?: number;
 }
 
 export interface ScriptedClientState {
   readonly script: ClientScript;
-  awaitedSerial: number | undefined;
+  awaitedRequestSerial: number | undefined;
   /** The state label that the client last reported. */
   state: string;
 }
@@ -64,7 +64,7 @@ export function* callAndWait(
   const serial = (op + 100 * clientIndex) * (ctx.peers.length + 1) + clientIndex;
   yield recordInvocation(op, recorded.f, recorded.key, recorded.value);
   yield send<ClientMessage>(to, { type: 'Request', serial, attempt: 1, ...request }, request.f);
-  const answer = yield { do: 'wait', ms: timeoutMs, serial };
+  const answer = yield { do: 'wait', ms: timeoutMs, awaitedRequestSerial: serial };
   if (recorded.canBeRejected && (answer === null || answer === false))
     yield recordReturn(op, 'fail', { answer });
   else yield recordReturn(op, answer === undefined ? 'unknown' : 'ok', answer);
@@ -76,11 +76,11 @@ function resume(
   answer?: OperationValue,
 ): HandlerResult<ScriptedClientState, ClientMessage, 'wake'> {
   const effects: ProtocolEffect<ClientMessage, 'wake'>[] = [];
-  client.awaitedSerial = undefined;
+  client.awaitedRequestSerial = undefined;
   for (let next = client.script.next(answer); !next.done; next = client.script.next()) {
     const step = next.value;
     if (step.do === 'wait') {
-      client.awaitedSerial = step.serial;
+      client.awaitedRequestSerial = step.awaitedRequestSerial;
       return [client, ...effects, setTimer('wake', step.ms * US_PER_MS)];
     }
     if (step.do === 'set-state-label') client.state = step.state;
@@ -93,21 +93,21 @@ function resume(
 export const createScriptedClient = <P>(
   script: (ctx: NodeContext<P>) => ClientScript,
 ): Protocol<ScriptedClientState, ClientMessage, 'wake', P, 'Answer' | 'Refusal'> => ({
-  start: (ctx) => resume({ script: script(ctx), awaitedSerial: undefined, state: '' }),
+  start: (ctx) => resume({ script: script(ctx), awaitedRequestSerial: undefined, state: '' }),
   onMessage: {
     Answer: (client, { serial, value }) =>
-      client.awaitedSerial === serial ? resume(client, value) : [client],
+      client.awaitedRequestSerial === serial ? resume(client, value) : [client],
     Refusal: (client) => [client],
   },
   onTimer: { wake: (client) => resume(client) },
 });
 
 /**
- * An operation that has ended. `at` and `end` are in microseconds, and `answer` is undefined if no response
+ * An operation that has ended. `at` and `endUs` are in microseconds, and `answer` is undefined if no response
  * arrived.
  */
 export type CompletedClientCall = TraceEventOfKind<'invoke'> & {
-  readonly end: number;
+  readonly endUs: number;
   readonly answer: OperationValue | undefined;
 };
 
@@ -140,7 +140,10 @@ export function createClientCallMonitor(observer: ClientCallObserver): PropertyM
       if (event.kind !== 'return') return undefined;
       const answer =
         event.outcome === 'ok' ? event.value : (event.value as { answer: OperationValue } | null)?.answer;
-      const violation = observer.onComplete({ ...getOrThrow(open, event.op), end: event.at, answer }, world);
+      const violation = observer.onComplete(
+        { ...getOrThrow(open, event.op), endUs: event.at, answer },
+        world,
+      );
       if (violation === undefined) return undefined;
       const [text, ...others] = typeof violation === 'string' ? [violation] : violation;
       blamedOps = [...others.flatMap((other) => other?.op ?? []), event.op];

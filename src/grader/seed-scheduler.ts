@@ -33,7 +33,7 @@ interface ScheduledTrial extends GradingStageSeed {
 export interface PassedRun {
   readonly stage: string;
   readonly seed: number;
-  readonly steps: number;
+  readonly stepCount: number;
 }
 
 export interface GradingTrialSchedulerHooks {
@@ -136,9 +136,9 @@ export class GradingTrialScheduler {
       ),
     );
     for (const entry of batch) entry.isClaimed = true;
-    const { seeds = [], submissionError } = await this.#hooks.runTrials(batch);
+    const { seedResults = [], submissionError } = await this.#hooks.runTrials(batch);
     this.#haltReason ??= submissionError;
-    for (const [i, entry] of batch.entries()) this.#recordResult(entry, seeds[i]);
+    for (const [i, entry] of batch.entries()) this.#recordResult(entry, seedResults[i]);
     return true;
   }
 
@@ -179,7 +179,7 @@ export class GradingTrialScheduler {
   /** The runs that have passed, each with the number of events that it simulated. */
   get passedRuns(): PassedRun[] {
     return this.#entries.flatMap(({ stage, seed, result }) =>
-      result?.verdict === 'pass' ? [{ stage, seed, steps: result.steps }] : [],
+      result?.verdict === 'pass' ? [{ stage, seed, stepCount: result.steps }] : [],
     );
   }
 

@@ -31,16 +31,16 @@ export function buildFailureStory(
   if (verdicts.length === 0) return undefined;
   const run = withSubmissionPresentation({ ...fullRun, verdicts }, getLookBackMs?.(property));
   const { events, runConfig } = run;
-  const { from, to } = getTimelineWindowUs(run);
+  const { fromUs, toUs } = getTimelineWindowUs(run);
   const { ops = [] } = getElementOrThrow(verdicts, 0);
   const blamed = events.flatMap((e, i) => (e.kind === 'return' && ops.includes(e.op) ? [i] : []));
   const isVisible = (i: number) => {
     const event = getElementOrThrow(events, i);
     const isUnrelated = blamed.length > 1 && 'op' in event && !ops.includes(event.op as number);
-    return event.at >= from && event.at <= to && !isUnrelated;
+    return event.at >= fromUs && event.at <= toUs && !isUnrelated;
   };
   const faults = events.flatMap((e) =>
-    e.kind === 'fault' && e.at <= to ? [`${formatVirtualTime(e.at)}: ${describeFaultEvent(e)}`] : [],
+    e.kind === 'fault' && e.at <= toUs ? [`${formatVirtualTime(e.at)}: ${describeFaultEvent(e)}`] : [],
   );
   const shrinkText =
     faults.length === 0 ? '' : ` · minimized to ${formatCountWithNoun(faults.length, 'fault')}`;
@@ -83,13 +83,13 @@ function showOnlyInvolvedOperations(
   ops: readonly number[],
 ): Partial<TimelineView> {
   const rows = processes
-    .map(({ operations, lane }, i) => ({
+    .map(({ operations, laneIndex }, i) => ({
       process: requireDefined(
         processes.findLast((row, rowIndex) => rowIndex <= i && row.process !== ''),
         'a labeled row',
       ).process,
-      lane,
-      operations: operations.filter(({ op }) => ops.includes(op)),
+      laneIndex,
+      operations: operations.filter(({ opId }) => ops.includes(opId)),
     }))
     .filter(({ operations }) => operations.length > 0);
   const outcomes = legend.outcomes.filter((outcome) =>

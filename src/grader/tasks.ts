@@ -66,7 +66,7 @@ export interface GradingTaskResult {
   /** The compute time that the task used. */
   readonly elapsedMs: number;
   /** The results of the first trials, which may be fewer than were requested. */
-  readonly seeds?: readonly SeedGradingResult[];
+  readonly seedResults?: readonly SeedGradingResult[];
   /** An error in the submission that is not tied to a particular run. */
   readonly submissionError?: { readonly detail: string; readonly line?: number };
   /** The run config, shrunk to the fewest faults that still cause the violation. */

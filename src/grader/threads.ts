@@ -56,7 +56,7 @@ export class GradingThreadPool {
       if (!(error instanceof NativeRunAbortedError)) throw error;
       const result = await this.runSandboxed(task, ticket);
       // If the sandbox finds nothing wrong, a busy machine may be the cause, so later tasks stay native.
-      if (result.submissionError || result.seeds?.some(({ verdict }) => verdict === 'error'))
+      if (result.submissionError || result.seedResults?.some(({ verdict }) => verdict === 'error'))
         this.#abortedSources.add(task.source);
       return result;
     }

@@ -66,7 +66,7 @@ export default async function runGradingJob(job: GradingTaskWithHeartbeat): Prom
         );
     };
     const result = await performTask(judge, job, stopwatch, connection);
-    if ('run' in job || result.seeds?.at(-1)?.verdict === 'error') judgeCache.delete(getCacheKey(job));
+    if ('run' in job || result.seedResults?.at(-1)?.verdict === 'error') judgeCache.delete(getCacheKey(job));
     return { ...result, elapsedMs: stopwatch.spentMs };
   } catch (error) {
     // The sandbox is unusable after an exception.
@@ -85,7 +85,7 @@ async function performTask(
   connection?: SubmissionPipeConnection,
 ): Promise<Omit<GradingTaskResult, 'elapsedMs'>> {
   if (task.kind === 'judge')
-    return { seeds: runTrials(judge, task.trials, () => stopwatch.hasExceeded(TIME_SLICE_MS)) };
+    return { seedResults: runTrials(judge, task.trials, () => stopwatch.hasExceeded(TIME_SLICE_MS)) };
   if (task.kind === 'interleave') {
     const seeds = runSeedsInterleaved(
       judge.grader,
@@ -94,7 +94,9 @@ async function performTask(
       judge.onEvent,
     );
     return {
-      seeds: seeds.map((result, i) => checkDeterminism(judge, getElementOrThrow(task.trials, i), result)),
+      seedResults: seeds.map((result, i) =>
+        checkDeterminism(judge, getElementOrThrow(task.trials, i), result),
+      ),
     };
   }
   if (task.kind === 'trace' || task.kind === 'playback') {

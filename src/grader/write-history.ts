@@ -32,9 +32,9 @@ export class KeyValuePutHistory {
     byUs: number,
   ): CompletedClientCall | undefined {
     const writtenAtUs =
-      value === null ? -1 : this.#completed.find((put) => put.key === key && put.value === value)?.end;
+      value === null ? -1 : this.#completed.find((put) => put.key === key && put.value === value)?.endUs;
     return writtenAtUs === undefined
       ? undefined
-      : this.#completed.findLast((put) => put.key === key && put.at > writtenAtUs && put.end <= byUs);
+      : this.#completed.findLast((put) => put.key === key && put.at > writtenAtUs && put.endUs <= byUs);
   }
 }

@@ -96,7 +96,7 @@ export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOption
                 ...diagramOptions,
                 ...(loss && {
                   headline,
-                  labeledOps: [
+                  labeledOpIds: [
                     ...(loss.ops.length <= MAX_LABELED_LOST_WRITES
                       ? loss.ops
                       : [...loss.ops.slice(0, 1), ...loss.ops.slice(-1)]),

@@ -18,15 +18,21 @@ import type { ConsistencyResult, HistoryOperation } from '../sim/history.ts';
 import type { StateStyle } from '../sim/scenario.ts';
 import { describeRecordingSource, MICROSECONDS_PER_TIME_UNIT, type Recording } from './recording.ts';
 
+/** A period in the recording's own time unit. */
+interface RecordingPeriod {
+  readonly from: number;
+  readonly to: number;
+}
+
 export interface RecordingTimelineOptions {
   /** Says what happened. The default only restates the verdict. */
   readonly headline?: string;
   /** What the badge says if the check passed. The default is `linearizable`. */
   readonly property?: string;
   /** The period to show, in the recording's time unit. The default zooms in on the counterexample. */
-  readonly window?: TimeWindow | 'all';
+  readonly window?: RecordingPeriod | 'all';
   /** The operations of the counterexample to label. The rest are only highlighted. The default is its last ones. */
-  readonly labeledOps?: readonly number[];
+  readonly labeledOpIds?: readonly number[];
 }
 
 const MAX_LABELED_OPERATIONS = 16;
@@ -56,15 +62,15 @@ const ROLE_STYLES: ReadonlyMap<string, StateStyle> = new Map([
 export function buildRecordingTimeline(
   recording: Recording,
   { holds, counterexample }: ConsistencyResult,
-  { headline, property = 'linearizable', window: requested, labeledOps }: RecordingTimelineOptions = {},
+  { headline, property = 'linearizable', window: requested, labeledOpIds }: RecordingTimelineOptions = {},
 ): TimelineView {
   const { metadata, operations } = recording;
   const counterexampleNumbers = new Set(counterexample?.ops);
   const counterexampleOps = operations
     .filter(({ op }) => counterexampleNumbers.has(op))
     .sort((a, b) => a.invoke - b.invoke);
-  const labeled = labeledOps
-    ? counterexampleOps.filter(({ op }) => labeledOps.includes(op))
+  const labeled = labeledOpIds
+    ? counterexampleOps.filter(({ op }) => labeledOpIds.includes(op))
     : counterexampleOps.slice(-MAX_LABELED_OPERATIONS);
   const extent = measureExtent(recording);
   const period = requested === 'all' ? extent : (requested ?? zoomIn(recording, labeled, extent));
@@ -104,8 +110,8 @@ export function buildRecordingTimeline(
         .join(' · '),
     ),
     badge,
-    from: frame.toAxis(period.from),
-    to: frame.toAxis(period.to),
+    fromUs: frame.toAxis(period.from),
+    toUs: frame.toAxis(period.to),
     ...(!metadata.timeUnit && { isUnitless: true }),
     lanes,
     faults: buildFaults(recording, nodes, frame),
@@ -127,7 +133,7 @@ export function buildRecordingTimeline(
         : []),
       ...(labeled.length < counterexampleOps.length
         ? [
-            `Labeling ${labeledOps ? '' : 'the last '}${labeled.length} of the counterexample’s ${counterexampleOps.length} operations`,
+            `Labeling ${labeledOpIds ? '' : 'the last '}${labeled.length} of the counterexample’s ${counterexampleOps.length} operations`,
           ]
         : []),
     ],
@@ -135,7 +141,7 @@ export function buildRecordingTimeline(
 }
 
 /** The period shown, in the recording's time unit. */
-interface Frame extends TimeWindow {
+interface Frame extends RecordingPeriod {
   /** Clamps a time to the period and converts it to the axis's unit. */
   toAxis(time: number): number;
 }
@@ -147,7 +153,7 @@ function buildBadge(holds: boolean | undefined, property: string): VerdictBadgeV
   return holds ? { text: property, tone: 'good' } : { text: `not ${property}`, tone: 'bad' };
 }
 
-function measureExtent({ operations, faults, roles }: Recording): TimeWindow {
+function measureExtent({ operations, faults, roles }: Recording): RecordingPeriod {
   let [from, to] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   const include = (start: number, end: number | null) => {
     from = Math.min(from, start);
@@ -161,7 +167,11 @@ function measureExtent({ operations, faults, roles }: Recording): TimeWindow {
 }
 
 /** Returns a period around the operations. It includes the start of the last fault before them, if that is near. */
-function zoomIn({ faults }: Recording, ops: readonly HistoryOperation[], extent: TimeWindow): TimeWindow {
+function zoomIn(
+  { faults }: Recording,
+  ops: readonly HistoryOperation[],
+  extent: RecordingPeriod,
+): RecordingPeriod {
   if (ops.length === 0) return extent;
   const first = Math.min(...ops.map((op) => op.invoke));
   const last = Math.max(...ops.map((op) => (op.outcome === 'ok' ? (op.return ?? op.invoke) : op.invoke)));
@@ -178,13 +188,13 @@ function buildLane({ roles }: Recording, node: string, frame: Frame): NodeLaneVi
     .filter(({ role, detail }, i, all) => role !== all[i - 1]?.role || detail !== all[i - 1]?.detail);
   const bars = changes.map(({ role, detail = '', at }, i): StateBarView => {
     const legend = sanitizeLabel(role, 40);
-    const period = { from: frame.toAxis(at), to: frame.toAxis(changes[i + 1]?.at ?? frame.to), legend };
+    const period = { fromUs: frame.toAxis(at), toUs: frame.toAxis(changes[i + 1]?.at ?? frame.to), legend };
     if (role === 'crashed' || role === 'paused')
       return { ...period, kind: role, tone: 'bad', labels: [role] };
     const tone = ROLE_STYLES.get(role) ?? 'secondary';
     return { ...period, kind: 'state', tone, labels: getBarLabels(legend, sanitizeLabel(detail, 80)) };
   });
-  return { node: sanitizeLabel(node, 40), bars: bars.filter(({ from, to }) => from < to) };
+  return { node: sanitizeLabel(node, 40), bars: bars.filter(({ fromUs, toUs }) => fromUs < toUs) };
 }
 
 function buildFaults({ faults }: Recording, nodes: readonly string[], frame: Frame): FaultIntervalView[] {
@@ -195,16 +205,16 @@ function buildFaults({ faults }: Recording, nodes: readonly string[], frame: Fra
     .map(({ fault, from, to, nodes: affected, groups }) => {
       const detail = groups?.map((group) => group.join(' ')).join(' | ');
       return {
-        from: frame.toAxis(from),
-        to: frame.toAxis(to ?? frame.to),
+        fromUs: frame.toAxis(from),
+        toUs: frame.toAxis(to ?? frame.to),
         labels: [...(detail ? [`${fault} ${detail}`] : []), fault].map((label) => sanitizeLabel(label, 80)),
-        ...(affected && { lanes: affected.flatMap((node) => lanes.get(node) ?? []) }),
+        ...(affected && { laneIndexes: affected.flatMap((node) => lanes.get(node) ?? []) }),
         partitionBoundaries: findPartitionBoundaries(groups ?? [], lanes),
       };
     });
 }
 
-interface Row {
+interface ProcessRow {
   readonly process: string;
   readonly operations: ClientOperationView[];
   /** The stretches of the axis that the counterexample's operations and their labels occupy. */
@@ -222,9 +232,9 @@ function buildRows(
   frame: Frame,
 ): ClientRowView[] {
   const [start, end] = [frame.toAxis(frame.from), frame.toAxis(frame.to)];
-  const isFree = (row: Row, { from, to }: TimeWindow) =>
-    row.reservedSpans.every((other) => to < other.from || from > other.to);
-  const rows: Row[] = [];
+  const isFree = (row: ProcessRow, { fromUs, toUs }: TimeWindow) =>
+    row.reservedSpans.every((other) => toUs < other.fromUs || fromUs > other.toUs);
+  const rows: ProcessRow[] = [];
   for (const op of labeled.filter((op) => visible.includes(op))) {
     const label = formatLabel(op);
     const view = { ...toOperationView(op, frame), labels: [label], isInCounterexample: true };
@@ -258,7 +268,7 @@ function buildRows(
       return {
         process: rows[i - 1]?.process === process ? '' : sanitizeLabel(process, 40),
         operations: operations
-          .sort((a, b) => a.from - b.from)
+          .sort((a, b) => a.fromUs - b.fromUs)
           .filter(
             ({ isInCounterexample, labels }, j) =>
               (isInCounterexample && labels.length > 0) || j % stride === 0,
@@ -268,15 +278,15 @@ function buildRows(
 }
 
 /** A label goes inside its bar if it fits, and otherwise after it, or before it near the right edge. */
-function reserveRoom({ from, to }: TimeWindow, room: number, end: number): TimeWindow {
-  if (to - from >= room) return { from, to };
-  return to + room <= end ? { from, to: to + room } : { from: from - room, to: end };
+function reserveRoom({ fromUs, toUs }: TimeWindow, room: number, end: number): TimeWindow {
+  if (toUs - fromUs >= room) return { fromUs, toUs };
+  return toUs + room <= end ? { fromUs, toUs: toUs + room } : { fromUs: fromUs - room, toUs: end };
 }
 
 const toOperationView = (op: HistoryOperation, frame: Frame): Omit<ClientOperationView, 'labels'> => ({
-  op: op.op,
-  from: frame.toAxis(op.invoke),
-  to: frame.toAxis(op.return ?? op.invoke),
+  opId: op.op,
+  fromUs: frame.toAxis(op.invoke),
+  toUs: frame.toAxis(op.return ?? op.invoke),
   outcome: op.outcome,
   isInCounterexample: false,
 });

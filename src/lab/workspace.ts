@@ -22,7 +22,7 @@ export interface ServerProcess {
   kill(): Promise<void>;
 }
 
-interface Child extends ServerProcess {
+interface TrackedChildProcess extends ServerProcess {
   readonly pid: number | undefined;
   readonly stopSignal: string;
   /** Resolves with an error if the process failed, or if it is a server and nothing asked it to stop. */
@@ -50,7 +50,7 @@ export class Workspace {
   readonly #env: ServerEnvironment;
   readonly #owner: typeof NOBODY | undefined;
   readonly #onServerExit: (error: LabError) => void;
-  readonly #children = new Set<Child>();
+  readonly #children = new Set<TrackedChildProcess>();
   readonly #watchdog: ChildProcess;
   #isClosed = false;
 
@@ -126,7 +126,7 @@ export class Workspace {
     path: string,
     args: readonly string[],
     { stopSignal = 'SIGKILL', env, isServer }: ProcessOptions & { isServer: boolean },
-  ): Child {
+  ): TrackedChildProcess {
     // An interrupted experiment may still be running, and nothing would stop a process that it started now.
     if (this.#isClosed) throw new LabError('The experiment has ended.');
     // Its own process group keeps Ctrl-C from reaching the process, and lets one signal reach its children too.
@@ -145,7 +145,7 @@ export class Workspace {
     subprocess.stdout.on('data', keepTail);
     subprocess.stderr.on('data', keepTail);
     subprocess.on('error', ({ message }) => keepTail(message));
-    const child: Child = {
+    const child: TrackedChildProcess = {
       pid: subprocess.pid,
       stopSignal,
       exited: new Promise((resolve) =>

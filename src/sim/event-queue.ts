@@ -1,18 +1,18 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The heap is the hottest path, and its indexes are bounded by its length.
 /** A scheduled event. All kinds share one shape so that the heap stays monomorphic. */
 export interface QueuedSimEvent<N> {
-  at: number;
+  atUs: number;
   seq: number;
   kind: 'deliver' | 'timer' | 'disk' | 'fault' | 'drop';
   node: N | undefined;
   /** The node's incarnation when the event was queued. A later incarnation ignores the event. */
-  epoch: number;
+  nodeEpoch: number;
   /** The timer's name, or the reason that a message was dropped. */
   name: string;
   data: unknown;
-  from: N | undefined;
+  sender: N | undefined;
   /** The message's id. */
-  id: number;
+  messageId: number;
   isCanceled: boolean;
 }
 
@@ -27,22 +27,33 @@ export class SimEventQueue<N extends { readonly epoch: number }> {
    */
   add(
     kind: QueuedSimEvent<N>['kind'],
-    at: number,
+    atUs: number,
     node: N | undefined,
     name: string,
     data: unknown,
     runsLast = false,
   ): QueuedSimEvent<N> {
     const seq = runsLast ? ++this.#seq + 2 ** 52 : ++this.#seq;
-    const epoch = node?.epoch ?? 0;
-    const item = { at, seq, kind, node, epoch, name, data, from: undefined, id: 0, isCanceled: false };
+    const nodeEpoch = node?.epoch ?? 0;
+    const item = {
+      atUs,
+      seq,
+      kind,
+      node,
+      nodeEpoch,
+      name,
+      data,
+      sender: undefined,
+      messageId: 0,
+      isCanceled: false,
+    };
     this.push(item);
     return item;
   }
 
   /** Puts a removed event back in the queue as if it were new. */
-  requeue(item: QueuedSimEvent<N>, at: number): void {
-    item.at = at;
+  requeue(item: QueuedSimEvent<N>, atUs: number): void {
+    item.atUs = atUs;
     item.seq = ++this.#seq;
     this.push(item);
   }
@@ -62,7 +73,7 @@ export class SimEventQueue<N extends { readonly epoch: number }> {
     while (i > 0) {
       const parent = (i - 1) >> 1;
       const parentItem = heap[parent]!;
-      if (parentItem.at < item.at || (parentItem.at === item.at && parentItem.seq < item.seq)) break;
+      if (parentItem.atUs < item.atUs || (parentItem.atUs === item.atUs && parentItem.seq < item.seq)) break;
       heap[i] = parentItem;
       i = parent;
     }
@@ -83,12 +94,12 @@ export class SimEventQueue<N extends { readonly epoch: number }> {
       const right = child + 1;
       if (right < size) {
         const other = heap[right]!;
-        if (other.at < smallest.at || (other.at === smallest.at && other.seq < smallest.seq)) {
+        if (other.atUs < smallest.atUs || (other.atUs === smallest.atUs && other.seq < smallest.seq)) {
           smallest = other;
           child = right;
         }
       }
-      if (last.at < smallest.at || (last.at === smallest.at && last.seq < smallest.seq)) break;
+      if (last.atUs < smallest.atUs || (last.atUs === smallest.atUs && last.seq < smallest.seq)) break;
       heap[i] = smallest;
       i = child;
     }

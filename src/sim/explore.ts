@@ -151,7 +151,7 @@ class Explorer {
       const envelope = data[k]!;
       // Identical messages are interchangeable, so only one of them is tried.
       if (k > inFlight && envelope === data[k - 1]) continue;
-      const record = nodes.records[data[state + RECORDS + nodes.envelopes[envelope]!.to]!]!;
+      const record = nodes.records[data[state + RECORDS + nodes.envelopes[envelope]!.recipientIndex]!]!;
       if (record.state === undefined) continue;
       const move = nodes.deliver(envelope, record, timers);
       this.#applyMove(state, move, NONE, k);
@@ -192,7 +192,7 @@ class Explorer {
     while (from < state + this.#inFlightOffset) words[to++] = words[from++]!;
     if (budgetIndex !== NONE) words[next + budgetIndex]!++;
     words[next + GHOST] = ghost;
-    words[next + RECORDS + move.node] = move.record.id;
+    words[next + RECORDS + move.nodeIndex] = move.record.id;
     let sentIndex = 0;
     for (; from < state + length; from++) {
       while (sentIndex < sentEnvelopeIds.length && sentEnvelopeIds[sentIndex]! < words[from]!)

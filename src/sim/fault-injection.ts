@@ -11,7 +11,7 @@ import { resolveFaultTargets } from './targets.ts';
 interface FaultableKernel extends LiveSimulationState {
   readonly options: { readonly scenario: Scenario };
   readonly nodes: readonly SimulatedNode[];
-  readonly byId: ReadonlyMap<string, SimulatedNode>;
+  readonly nodesById: ReadonlyMap<string, SimulatedNode>;
   readonly queue: SimEventQueue<SimulatedNode>;
   readonly recorder: TraceRecorder;
   readonly transport: MessageTransport;
@@ -25,11 +25,11 @@ const TARGET_RETRY_US = 5_000;
 export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: FaultableKernel): void {
   const fault = resolveFaultTargets(pending.data as PlannedFault, kernel, kernel.options.scenario);
   if (fault === undefined) {
-    pending.at = kernel.now + TARGET_RETRY_US;
+    pending.atUs = kernel.now + TARGET_RETRY_US;
     kernel.queue.push(pending);
     return;
   }
-  const nodes = fault.nodes.map((id) => getOrThrow(kernel.byId, id));
+  const nodes = fault.nodes.map((id) => getOrThrow(kernel.nodesById, id));
   // The fault is recorded before it takes effect, so that its consequences follow it in the trace.
   kernel.recorder.emit({ at: kernel.now, kind: 'fault', ...fault });
   switch (fault.fault) {

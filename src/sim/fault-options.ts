@@ -3,9 +3,9 @@ import type { InjectedFault, RunConfig, SimulationRun } from './scenario.ts';
 
 /** The status of the diagram's nodes and their network at one moment. */
 interface ClusterStatus {
-  readonly all: readonly string[];
-  readonly down: Set<string>;
-  readonly paused: Set<string>;
+  readonly nodeIds: readonly string[];
+  readonly downNodeIds: Set<string>;
+  readonly pausedNodeIds: Set<string>;
   /** Each node's label in the diagram, such as `leader, term 2`. */
   readonly roles: Map<string, string>;
   isPartitioned: boolean;
@@ -25,18 +25,22 @@ interface FaultOptionSpec {
 }
 
 const toSingletons = (nodes: Iterable<string>): NodeIds[] => [...nodes].map((node) => [node]);
-const listRunningNodes = ({ all, down }: ClusterStatus) => all.filter((node) => !down.has(node));
+const listRunningNodes = ({ nodeIds, downNodeIds }: ClusterStatus) =>
+  nodeIds.filter((node) => !downNodeIds.has(node));
 
 /**
  * Lists the smaller side of every two-way partition. Above five nodes there are too many, so it lists only
  * single nodes and groups of adjacent ones.
  */
-function listPartitionSides({ all }: ClusterStatus): NodeIds[] {
-  if (all.length < 3) return toSingletons(all.slice(1));
-  if (all.length > 5)
-    return [...toSingletons(all), ...all.slice(1, all.length >> 1).map((_, i) => all.slice(0, i + 2))];
-  const firsts = all.length === 5 ? all : all.slice(0, all.length - 3);
-  return [...toSingletons(all), ...firsts.flatMap((a, i) => all.slice(i + 1).map((b) => [a, b]))];
+function listPartitionSides({ nodeIds }: ClusterStatus): NodeIds[] {
+  if (nodeIds.length < 3) return toSingletons(nodeIds.slice(1));
+  if (nodeIds.length > 5)
+    return [
+      ...toSingletons(nodeIds),
+      ...nodeIds.slice(1, nodeIds.length >> 1).map((_, i) => nodeIds.slice(0, i + 2)),
+    ];
+  const firsts = nodeIds.length === 5 ? nodeIds : nodeIds.slice(0, nodeIds.length - 3);
+  return [...toSingletons(nodeIds), ...firsts.flatMap((a, i) => nodeIds.slice(i + 1).map((b) => [a, b]))];
 }
 
 const FAULT_OPTION_SPECS = {
@@ -44,21 +48,21 @@ const FAULT_OPTION_SPECS = {
     verb: 'restart',
     title: (nodeNames) => `Restart ${nodeNames}`,
     description: 'Recovers its state from disk',
-    listTargets: ({ down }) => toSingletons(down),
+    listTargets: ({ downNodeIds }) => toSingletons(downNodeIds),
     faults: (nodes) => [{ fault: 'restart', nodes }],
   },
   wipe: {
     verb: 'restart',
     title: (nodeNames) => `Restart ${nodeNames} with an empty disk`,
     description: 'Comes back with all of its data lost',
-    listTargets: ({ down }) => toSingletons(down),
+    listTargets: ({ downNodeIds }) => toSingletons(downNodeIds),
     faults: (nodes) => [{ fault: 'restart', nodes, wipe: true }],
   },
   resume: {
     verb: 'resume',
     title: (nodeNames) => `Resume ${nodeNames}`,
     description: 'Continues where it left off, unaware that time has passed',
-    listTargets: ({ paused }) => toSingletons(paused),
+    listTargets: ({ pausedNodeIds }) => toSingletons(pausedNodeIds),
     faults: (nodes) => [{ fault: 'resume', nodes }],
   },
   heal: {
@@ -90,7 +94,7 @@ const FAULT_OPTION_SPECS = {
     title: (nodeNames) => `Pause ${nodeNames}`,
     description: 'Freezes until you resume it, like a long garbage collection pause',
     listTargets: (cluster) =>
-      toSingletons(listRunningNodes(cluster).filter((node) => !cluster.paused.has(node))),
+      toSingletons(listRunningNodes(cluster).filter((node) => !cluster.pausedNodeIds.has(node))),
     faults: (nodes) => [{ fault: 'pause', nodes }],
   },
   isolate: {
@@ -186,11 +190,11 @@ export const cutLink = (a: string, b: string): Omit<InjectedFault, 'atUs'>[] => 
 ];
 
 function getClusterStatus({ actors, scenario, events }: SimulationRun, atUs: number): ClusterStatus {
-  const all = actors.filter(({ role }) => scenario.presentation.lanes.includes(role)).map(({ id }) => id);
+  const nodeIds = actors.filter(({ role }) => scenario.presentation.lanes.includes(role)).map(({ id }) => id);
   const status: ClusterStatus = {
-    all,
-    down: new Set(),
-    paused: new Set(),
+    nodeIds,
+    downNodeIds: new Set(),
+    pausedNodeIds: new Set(),
     roles: new Map(),
     isPartitioned: false,
     isLossy: false,
@@ -205,12 +209,12 @@ function getClusterStatus({ actors, scenario, events }: SimulationRun, atUs: num
     if (event.fault === 'loss') status.isLossy = event.rate > 0;
     for (const node of event.nodes) {
       if (fault === 'crash') {
-        status.down.add(node);
+        status.downNodeIds.add(node);
         status.roles.delete(node);
       }
-      if (fault === 'restart') status.down.delete(node);
-      if (fault === 'pause' && !status.down.has(node)) status.paused.add(node);
-      if (fault === 'resume' || fault === 'crash') status.paused.delete(node);
+      if (fault === 'restart') status.downNodeIds.delete(node);
+      if (fault === 'pause' && !status.downNodeIds.has(node)) status.pausedNodeIds.add(node);
+      if (fault === 'resume' || fault === 'crash') status.pausedNodeIds.delete(node);
     }
   }
   return status;

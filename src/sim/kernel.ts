@@ -66,7 +66,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
   readonly actors: readonly Actor[];
   readonly nodesByRole = new Map<string, readonly string[]>();
   readonly nodes: SimulatedNode[] = [];
-  readonly byId = new Map<string, SimulatedNode>();
+  readonly nodesById = new Map<string, SimulatedNode>();
   now = 0;
   /** The number of handlers run. */
   steps = 0;
@@ -90,7 +90,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
       const peers = getOrThrow(this.nodesByRole, actor.role).filter((id) => id !== actor.id);
       const node = new SimulatedNode(this, actor, index, protocol, peers, options.seed);
       this.nodes.push(node);
-      this.byId.set(actor.id, node);
+      this.nodesById.set(actor.id, node);
     });
     const links = new NetworkLinkSimulator(options.seed, this.nodes, options.network);
     this.recorder = new TraceRecorder(this, options);
@@ -105,7 +105,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
   }
 
   getState(role: string, node = this.nodesByRole.get(role)?.[0]): unknown {
-    const found = node === undefined ? undefined : this.byId.get(node);
+    const found = node === undefined ? undefined : this.nodesById.get(node);
     return found?.up && found.role === role ? found.state : undefined;
   }
   listStates(...roles: readonly string[]): { id: string; state: unknown }[] {
@@ -117,7 +117,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     );
   }
   isUp(node: string): boolean {
-    return this.byId.get(node)?.up ?? false;
+    return this.nodesById.get(node)?.up ?? false;
   }
   nextId(): number {
     return ++this.#lastId;
@@ -140,7 +140,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     for (let processed = 0; ; processed++) {
       if (processed >= maxEvents) return false;
       const next = queue.peek();
-      if (next === undefined || next.at > endUs) break;
+      if (next === undefined || next.atUs > endUs) break;
       if (this.steps >= stepLimit) {
         this.recorder.truncationReason = `the run was stopped after ${formatThousands(stepLimit)} steps, at ${formatVirtualDuration(this.now)} of ${formatVirtualDuration(endUs)}`;
         return true;
@@ -148,7 +148,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
       if (this.steps >= watchdog.nextCheckStep) watchdog.check(this.now);
       queue.pop();
       if (next.isCanceled) continue;
-      this.now = next.at;
+      this.now = next.atUs;
       this.dispatch(next);
     }
     this.now = endUs;
@@ -167,7 +167,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
         if (this.transport.tryDeliver(next, node!)) this.#deliver(next, node!);
         return;
       case 'timer': {
-        if (next.epoch !== node!.epoch) return;
+        if (next.nodeEpoch !== node!.epoch) return;
         if (node!.timers.get(next.name) === next) node!.timers.delete(next.name);
         const handler = node!.protocol.onTimer[next.name];
         if (!handler) throw new Error(`${this.options.scenario.id}: no handler for the timer ${next.name}`);
@@ -177,7 +177,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
         return;
       }
       case 'disk':
-        if (next.epoch !== node!.epoch) return;
+        if (next.nodeEpoch !== node!.epoch) return;
         node!.disk = (next.data as DiskWrite).disk;
         this.#performEffects(node!, (next.data as DiskWrite).waitingEffects, 0);
         return;
@@ -185,7 +185,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
         injectFault(next, this);
         return;
       case 'drop':
-        this.recorder.emit({ at: this.now, kind: 'drop', id: next.id, why: next.name as 'loss' });
+        this.recorder.emit({ at: this.now, kind: 'drop', id: next.messageId, why: next.name as 'loss' });
         return;
       default:
         next.kind satisfies never;
@@ -197,7 +197,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     const message = next.data as ProtocolMessage;
     const { protocol } = node;
     // biome-ignore lint/style/noNonNullAssertion: This runs per message, and every delivery has a sender.
-    const from = next.from!.nodeId;
+    const from = next.sender!.nodeId;
     const handler = protocol.onMessage[message.type];
     if (!handler)
       throw createUnhandledMessageError(this.options.scenario.id, from, node.nodeId, message, protocol);

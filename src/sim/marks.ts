@@ -8,9 +8,9 @@ const MAX_MARKS = 6;
 
 export interface ResolvedMark {
   /** The time in µs. */
-  readonly at: number;
+  readonly atUs: number;
   /** The index of the matching trace event. A mark given as a time has none. */
-  readonly index?: number;
+  readonly eventIndex?: number;
 }
 
 const MICROSECONDS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, min: 60e6, h: 3600e6 };
@@ -40,12 +40,12 @@ function resolveTimeMark(run: SimulationRun, mark: string): ResolvedMark | undef
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|s|min|h)$/.exec(normalize(mark)) ?? [];
   const scale = MICROSECONDS_PER_UNIT[unit];
   if (scale === undefined) return undefined;
-  const at = Math.round(Number(amount) * scale);
-  if (at > run.durationUs)
+  const atUs = Math.round(Number(amount) * scale);
+  if (atUs > run.durationUs)
     throw new InvalidInputError(
       `The mark \`${mark}\` is after the end of the run, which lasts ${formatVirtualTime(run.durationUs)}.`,
     );
-  return { at };
+  return { atUs };
 }
 
 function resolveTextMark(
@@ -55,18 +55,18 @@ function resolveTextMark(
   earlier: readonly ResolvedMark[],
 ): ResolvedMark {
   const text = normalize(mark);
-  const notBefore = earlier.at(-1)?.at ?? 0;
+  const notBefore = earlier.at(-1)?.atUs ?? 0;
   for (const isInLog of text === '' ? [] : [true, false]) {
-    const index = events.findIndex(
+    const eventIndex = events.findIndex(
       (event, i) =>
         event.at >= notBefore &&
         event.kind !== 'sample' &&
         narrator.isStoryEvent(event) === isInLog &&
-        !earlier.some((other) => other.index === i) &&
+        !earlier.some((other) => other.eventIndex === i) &&
         normalize(`${formatVirtualTime(event.at)} ${narrator.describe(event)}`).includes(text),
     );
-    const event = events[index];
-    if (event) return { at: event.at, index };
+    const event = events[eventIndex];
+    if (event) return { atUs: event.at, eventIndex };
   }
   const range = earlier.length > 0 ? ` at or after ${formatVirtualTime(notBefore)}` : '';
   throw new InvalidInputError(

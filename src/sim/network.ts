@@ -13,7 +13,7 @@ type SendEffect = Extract<ProtocolEffect, { do: 'send' }>;
 /** The parts of the kernel that the transport needs. */
 interface KernelView {
   readonly now: number;
-  readonly byId: ReadonlyMap<string, SimulatedNode>;
+  readonly nodesById: ReadonlyMap<string, SimulatedNode>;
   readonly options: {
     readonly scenario: Scenario;
     readonly inspector?: { onSend(id: number, message: ProtocolMessage): void } | undefined;
@@ -41,23 +41,23 @@ export class MessageTransport {
     this.#recorder = recorder;
   }
 
-  send(from: SimulatedNode, effect: SendEffect): void {
+  send(sender: SimulatedNode, effect: SendEffect): void {
     const { to: toId, message: original } = effect;
-    const to = this.#world.byId.get(toId);
+    const to = this.#world.nodesById.get(toId);
     if (!to)
       throw new Error(
-        `${this.#world.options.scenario.id}: ${from.nodeId} sends to ${toId}, which does not exist`,
+        `${this.#world.options.scenario.id}: ${sender.nodeId} sends to ${toId}, which does not exist`,
       );
-    const message = from.byzantineBehavior ? from.byzantineBehavior(original, toId, from) : original;
+    const message = sender.byzantineBehavior ? sender.byzantineBehavior(original, toId, sender) : original;
     if (message === undefined) return;
-    const outcome = this.links.sampleDelivery(from, to, message.type);
-    this.#transmit(from, to, message, effect, outcome.latencyUs, outcome.lost, undefined);
+    const outcome = this.links.sampleDelivery(sender, to, message.type);
+    this.#transmit(sender, to, message, effect, outcome.latencyUs, outcome.lost, undefined);
     if (outcome.duplicateLatencyUs !== undefined)
-      this.#transmit(from, to, message, effect, outcome.duplicateLatencyUs, false, this.#lastMessageId);
+      this.#transmit(sender, to, message, effect, outcome.duplicateLatencyUs, false, this.#lastMessageId);
   }
 
   #transmit(
-    from: SimulatedNode,
+    sender: SimulatedNode,
     to: SimulatedNode,
     message: ProtocolMessage,
     { label, eventData }: SendEffect,
@@ -65,16 +65,16 @@ export class MessageTransport {
     lost: boolean,
     copyOf: number | undefined,
   ): void {
-    const id = ++this.#lastMessageId;
+    const messageId = ++this.#lastMessageId;
     const { sent } = this.traffic;
     sent.set(message.type, (sent.get(message.type) ?? 0) + 1);
     if (this.#recorder.isNeeded.send) {
-      this.#world.options.inspector?.onSend(id, message);
+      this.#world.options.inspector?.onSend(messageId, message);
       const sent = {
         at: this.#world.now,
         kind: 'send' as const,
-        id,
-        from: from.nodeId,
+        id: messageId,
+        from: sender.nodeId,
         to: to.nodeId,
         type: message.type,
         label: label ?? '',
@@ -82,7 +82,7 @@ export class MessageTransport {
       };
       this.#recorder.emit(copyOf === undefined ? sent : { ...sent, copyOf });
     }
-    const isCut = this.links.isCut(from, to);
+    const isCut = this.links.isCut(sender, to);
     if (lost || isCut) {
       // The drop is recorded halfway through the message's flight, which is where a reader of the diagram
       // expects it.
@@ -96,28 +96,33 @@ export class MessageTransport {
           reason,
           undefined,
         );
-        pending.id = id;
+        pending.messageId = messageId;
       }
       return;
     }
     const pending = this.#queue.add('deliver', this.#world.now + latency, to, '', message);
-    pending.from = from;
-    pending.id = id;
+    pending.sender = sender;
+    pending.messageId = messageId;
   }
 
   /**
    * Handles a message's arrival. Returns false if the receiver is down or has been cut off since it was sent.
    */
-  tryDeliver({ from, id }: QueuedSimEvent<SimulatedNode>, to: SimulatedNode): boolean {
+  tryDeliver({ sender, messageId }: QueuedSimEvent<SimulatedNode>, to: SimulatedNode): boolean {
     const recorder = this.#recorder;
     // biome-ignore lint/style/noNonNullAssertion: This runs per message, and every delivery has a sender.
-    if (to.up && !this.links.isCut(from!, to)) {
-      if (recorder.isNeeded.deliver) recorder.emit({ at: this.#world.now, kind: 'deliver', id });
+    if (to.up && !this.links.isCut(sender!, to)) {
+      if (recorder.isNeeded.deliver) recorder.emit({ at: this.#world.now, kind: 'deliver', id: messageId });
       return true;
     }
     this.traffic.lost++;
     if (recorder.isNeeded.drop)
-      recorder.emit({ at: this.#world.now, kind: 'drop', id, why: to.up ? 'partition' : 'crashed' });
+      recorder.emit({
+        at: this.#world.now,
+        kind: 'drop',
+        id: messageId,
+        why: to.up ? 'partition' : 'crashed',
+      });
     return false;
   }
 }

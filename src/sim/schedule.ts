@@ -55,11 +55,11 @@ function matchesExactly(pending: QueuedSimEvent<SimulatedNode>, choice: EventCho
       pending.name === choice.timer &&
       (choice.data === undefined || JSON.stringify(pending.data) === choice.data) &&
       pending.node?.nodeId === choice.node &&
-      pending.epoch === pending.node.epoch
+      pending.nodeEpoch === pending.node.epoch
     );
   return (
     pending.kind === 'deliver' &&
-    pending.from?.nodeId === choice.from &&
+    pending.sender?.nodeId === choice.from &&
     pending.node?.nodeId === choice.to &&
     JSON.stringify(pending.data) === choice.message
   );
@@ -69,7 +69,7 @@ function matchesMessageType(pending: QueuedSimEvent<SimulatedNode>, choice: Even
   if (choice.do === 'fire' || pending.kind !== 'deliver') return false;
   const { type } = JSON.parse(choice.message) as ProtocolMessage;
   return (
-    pending.from?.nodeId === choice.from &&
+    pending.sender?.nodeId === choice.from &&
     pending.node?.nodeId === choice.to &&
     (pending.data as ProtocolMessage).type === type
   );

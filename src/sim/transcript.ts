@@ -4,7 +4,7 @@
  */
 export interface Transcript {
   /** The ids of the nodes. */
-  readonly columns: readonly string[];
+  readonly nodeIds: readonly string[];
   /** In order of time. */
   readonly entries: readonly TranscriptEntry[];
 }

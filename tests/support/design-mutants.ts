@@ -53,7 +53,7 @@ class NoRedeliveryKernel extends DesignEngineKernel {
 class SingleSubscriptionKernel extends DesignEngineKernel {
   protected override onMessageAccepted(component: number, visit: number): void {
     this.accepted[component]!++;
-    this.enqueue(this.firstCall[component]!, visit, 0);
+    this.enqueue(this.callOffsets[component]!, visit, 0);
   }
 }
 
@@ -381,7 +381,11 @@ export function measureRuleCase(
     name === 'it' ? { ...station, ...mutant.station } : station,
   );
   const faults = fault ? [{ atMs: 10_000, durationMs: Number.POSITIVE_INFINITY, effect: fault }] : [];
-  const run = new DesignSimulation(executionPlan, { seed: 1, seconds, warmUp: 5, faults }, mutant.engine);
+  const run = new DesignSimulation(
+    executionPlan,
+    { seed: 1, seconds, warmUpSeconds: 5, faults },
+    mutant.engine,
+  );
   run.advance();
   return run.getMetrics();
 }

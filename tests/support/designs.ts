@@ -59,7 +59,7 @@ function runFixture(subject: Design, seconds = 60, faults: readonly DesignFault[
             : { text: `${missed} of ${subject.targets.length} SLOs missed ×`, tone: 'bad' },
       }),
       ...(diagnosis && { bottleneck: diagnosis.bottleneck.name }),
-      affected: dragged,
+      affectedComponents: dragged,
       faults,
     },
   };

@@ -18,18 +18,22 @@ const createSectionWriter =
 
 /** Formats a timeline's view data as text that is easy to read and diff. Times are in milliseconds. */
 export function formatTimelineView(view: TimelineView): string {
-  const getLaneName = (lane: number) => view.lanes[lane]?.node ?? '?';
+  const getLaneName = (laneIndex: number) => view.lanes[laneIndex]?.node ?? '?';
   const lines: string[] = [
     view.headline + formatBadge(view),
     view.subtitle,
-    `window ${formatMs(view.from)} – ${formatMs(view.to)}${view.until === undefined ? '' : `, blank after ${formatMs(view.until)}`}`,
+    `window ${formatMs(view.fromUs)} – ${formatMs(view.toUs)}${view.untilUs === undefined ? '' : `, blank after ${formatMs(view.untilUs)}`}`,
   ];
   const addSection = createSectionWriter(lines);
   if (view.step) {
-    const { at, lane, message } = view.step;
+    const { atUs, laneIndex, messageIndex } = view.step;
     const target =
-      message === undefined ? (lane === undefined ? '' : ` on ${getLaneName(lane)}`) : ` message ${message}`;
-    addSection('step', [`${formatMs(at)}${target}`]);
+      messageIndex === undefined
+        ? laneIndex === undefined
+          ? ''
+          : ` on ${getLaneName(laneIndex)}`
+        : ` message ${messageIndex}`;
+    addSection('step', [`${formatMs(atUs)}${target}`]);
   }
   addRunSections(view, addSection);
   addSharedSections(view, addSection);
@@ -40,10 +44,11 @@ export function formatComparisonView(view: RunComparisonView): string {
   const lines: string[] = [
     view.headline,
     view.subtitle,
-    `window ${formatMs(view.from)} – ${formatMs(view.to)}`,
+    `window ${formatMs(view.fromUs)} – ${formatMs(view.toUs)}`,
   ];
   const addSection = createSectionWriter(lines);
-  if (view.difference) addSection('parted', [`${formatMs(view.difference.at)} ${view.difference.label}`]);
+  if (view.firstDifference)
+    addSection('parted', [`${formatMs(view.firstDifference.atUs)} ${view.firstDifference.label}`]);
   for (const run of view.runs) {
     lines.push('', `== ${run.caption}: ${run.headline}${formatBadge(run)}`);
     addRunSections(run, addSection);
@@ -59,20 +64,23 @@ function addRunSections(view: RunDiagramView, addSection: AddSection): void {
     'faults',
     view.faults.map(
       (f) =>
-        `${formatSpan(f.from, f.to)} ${f.labels.join(' / ')}${f.lanes ? ` on ${f.lanes.map(getLaneName).join(' ')}` : ''}${f.partitionBoundaries.map((lane) => ` | above ${getLaneName(lane)}`).join('')}`,
+        `${formatSpan(f.fromUs, f.toUs)} ${f.labels.join(' / ')}${f.laneIndexes ? ` on ${f.laneIndexes.map(getLaneName).join(' ')}` : ''}${f.partitionBoundaries.map((lane) => ` | above ${getLaneName(lane)}`).join('')}`,
     ),
   );
-  addSection('measured', view.span ? [`${formatSpan(view.span.from, view.span.to)} ${view.span.label}`] : []);
+  addSection(
+    'measured',
+    view.span ? [`${formatSpan(view.span.fromUs, view.span.toUs)} ${view.span.label}`] : [],
+  );
   addSection(
     'violations',
-    view.violations.map((v) => `${formatMs(v.at)} ${v.text}${v.isGuaranteed ? '' : ' (not promised)'}`),
+    view.violations.map((v) => `${formatMs(v.atUs)} ${v.text}${v.isGuaranteed ? '' : ' (not promised)'}`),
   );
   addSection(
     'lanes',
     view.lanes.flatMap((lane) =>
       lane.bars.map(
         (bar, i) =>
-          `${(i === 0 ? lane.node : '').padEnd(6)} ${formatSpan(bar.from, bar.to)} ${bar.tone}${bar.kind === 'state' ? '' : ` ${bar.kind}`}: ${bar.labels.join(' / ')}`,
+          `${(i === 0 ? lane.node : '').padEnd(6)} ${formatSpan(bar.fromUs, bar.toUs)} ${bar.tone}${bar.kind === 'state' ? '' : ` ${bar.kind}`}: ${bar.labels.join(' / ')}`,
       ),
     ),
   );
@@ -80,7 +88,7 @@ function addRunSections(view: RunDiagramView, addSection: AddSection): void {
     'messages',
     view.messages.map((m) => {
       const fate = { arrived: '', lost: ` × ${m.traveledShare}`, open: ` … ${m.traveledShare}` }[m.outcome];
-      return `${formatSpan(m.sentAt, m.endedAt)} ${getLaneName(m.from)} → ${getLaneName(m.to)}  ${m.style}: ${[m.name, m.label].filter(Boolean).join(' ')}${fate}`;
+      return `${formatSpan(m.sentAtUs, m.endedAtUs)} ${getLaneName(m.fromLaneIndex)} → ${getLaneName(m.toLaneIndex)}  ${m.style}: ${[m.name, m.label].filter(Boolean).join(' ')}${fate}`;
     }),
   );
   addSection(
@@ -88,7 +96,7 @@ function addRunSections(view: RunDiagramView, addSection: AddSection): void {
     view.processes.flatMap((p) =>
       p.operations.map(
         (op, i) =>
-          `${(i === 0 ? p.process : '').padEnd(6)} ${formatSpan(op.from, op.to)} ${op.outcome}: ${op.labels.join(' / ')}${op.isInCounterexample ? ' (blamed)' : ''}`,
+          `${(i === 0 ? p.process : '').padEnd(6)} ${formatSpan(op.fromUs, op.toUs)} ${op.outcome}: ${op.labels.join(' / ')}${op.isInCounterexample ? ' (blamed)' : ''}`,
       ),
     ),
   );

@@ -42,7 +42,7 @@ function evaluateDesign(text: string): Outcome {
   const notation = formatDesign(design);
   console.log(notation);
   for (const issue of [...diagnostics, ...problems]) console.log(`  ${formatDesignIssue(issue)}`);
-  const trial = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: SIMULATED_SECONDS });
+  const trial = runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, seconds: SIMULATED_SECONDS });
   console.log(`Run: ${summarizeDesignTrial(trial).headline}`);
   const [{ clients, components }] = trial.runs;
   const reparsed = parseDesign(notation).design;

@@ -243,7 +243,7 @@ function reportSplits(
       ]
     : [];
   for (const split of table.splits) {
-    const [from, to] = [`p${split.from + 1}`, `p${split.to + 1}`];
+    const [from, to] = [`p${split.sourcePartition + 1}`, `p${split.newPartition + 1}`];
     const isolatedKey = split.isolatedItem >= 0 ? formatItemKey(split.isolatedItem, params) : undefined;
     if (!hasManySplits)
       effects.push(

@@ -169,7 +169,7 @@ export const tableCapacityScenario = defineVariant({
     'no-partition-limit': {
       description: 'adaptive capacity lets a hot partition exceed the partition limit',
       breaks: 'partition limits respected',
-      roles: mutateTable({ enforcesCeiling: false }),
+      roles: mutateTable({ enforcesPartitionLimit: false }),
       preset: 'hot-partition',
     },
     'static-shares': {

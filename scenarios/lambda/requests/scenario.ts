@@ -112,7 +112,7 @@ export const syncInvocationVariant = defineVariant({
     overcommits: {
       description: 'environments that are initializing do not count toward the concurrency limit',
       breaks: 'concurrency limit respected',
-      roles: createLambdaMutantProtocols({ countsInit: false }),
+      roles: createLambdaMutantProtocols({ countsInitializingEnvironments: false }),
       preset: 'concurrency-limit',
     },
     'shares-environments': {
@@ -136,13 +136,13 @@ export const syncInvocationVariant = defineVariant({
     'ignores-reserved-concurrency': {
       description: 'other functions can borrow unused reserved concurrency',
       breaks: 'reserved concurrency respected',
-      roles: createLambdaMutantProtocols({ keepsReserve: false }),
+      roles: createLambdaMutantProtocols({ protectsReservedConcurrency: false }),
       preset: 'noisy-neighbor',
     },
     'reclaims-provisioned': {
       description: 'provisioned environments are shut down when idle',
       breaks: 'provisioned environments stay warm',
-      roles: createLambdaMutantProtocols({ keepsProvisioned: false }),
+      roles: createLambdaMutantProtocols({ keepsProvisionedWarm: false }),
       preset: 'provisioned',
     },
   },

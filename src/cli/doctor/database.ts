@@ -71,21 +71,21 @@ const passesQuickCheck = (database: Database) =>
 interface PostgresStatus {
   version: number;
   isReadOnly: boolean;
-  canCreate: boolean;
+  canCreateTables: boolean;
   isDurable: boolean;
-  freeConnections: number;
+  freeConnectionCount: number;
 }
 
 const STATUS_QUERY = sql`select
   current_setting('server_version_num')::int / 10000 as version,
   current_setting('transaction_read_only') = 'on' as "isReadOnly",
-  has_database_privilege(current_database(), 'create') and has_schema_privilege('public', 'create') as "canCreate",
+  has_database_privilege(current_database(), 'create') and has_schema_privilege('public', 'create') as "canCreateTables",
   current_setting('fsync') = 'on' and current_setting('synchronous_commit') <> 'off' as "isDurable",
   current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
-    - (select count(*)::int from pg_stat_activity where datname is not null) as "freeConnections"`;
+    - (select count(*)::int from pg_stat_activity where datname is not null) as "freeConnectionCount"`;
 
 async function* diagnosePostgresServer(database: Database): HealthCheck {
-  const { version, isReadOnly, canCreate, isDurable, freeConnections } = await database.read((db) =>
+  const { version, isReadOnly, canCreateTables, isDurable, freeConnectionCount } = await database.read((db) =>
     fetchFirstRowOrThrow(db.execute<PostgresStatus>(STATUS_QUERY)),
   );
   yield createHealthOkResult(`Connected to Postgres ${version}.`);
@@ -93,7 +93,7 @@ async function* diagnosePostgresServer(database: Database): HealthCheck {
     yield createHealthProblemResult(
       'The database is read-only. Point DATABASE_URL at the primary, or turn off default_transaction_read_only.',
     );
-  if (!canCreate)
+  if (!canCreateTables)
     yield createHealthProblemResult(
       'This user cannot create tables or schemas. Make it the owner with `alter database … owner to …`.',
     );
@@ -101,9 +101,9 @@ async function* diagnosePostgresServer(database: Database): HealthCheck {
     yield createHealthWarningResult(
       'A crash could lose acknowledged writes. Turn on fsync and synchronous_commit.',
     );
-  if (freeConnections < 2 * MAX_POSTGRES_CONNECTIONS)
+  if (freeConnectionCount < 2 * MAX_POSTGRES_CONNECTIONS)
     yield createHealthWarningResult(
-      `Only ${freeConnections} connections are available. Raise max_connections before starting another process.`,
+      `Only ${freeConnectionCount} connections are available. Raise max_connections before starting another process.`,
     );
   const { stdout } = await promisify(execFile)('pg_dump', ['--version']).catch(() => ({ stdout: '' }));
   if (Number(/\d+/.exec(stdout)?.[0] ?? 0) < version)

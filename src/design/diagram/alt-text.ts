@@ -70,7 +70,7 @@ function summarizeBottleneck({ boxes }: ArchitectureView): string {
 /** Returns call paths such as `Buyers → Balancer → Booking API → Seat cache, Seats`. */
 function describeCallPaths({ boxes, arrows }: ArchitectureView): string[] {
   const calls = boxes.map((_, i) => [
-    ...new Set(arrows.filter(({ from }) => from === i).map(({ to }) => to)),
+    ...new Set(arrows.filter(({ fromBoxIndex }) => fromBoxIndex === i).map(({ toBoxIndex }) => toBoxIndex)),
   ]);
   const visited = new Set<number>();
   return boxes.flatMap((box, start) => {
@@ -81,7 +81,7 @@ function describeCallPaths({ boxes, arrows }: ArchitectureView): string[] {
       const callees = getElementOrThrow(calls, current);
       if (!isNonEmpty(callees)) break;
       visited.add(current);
-      path += ` → ${callees.map((to) => getElementOrThrow(boxes, to).name).join(', ')}`;
+      path += ` → ${callees.map((toBoxIndex) => getElementOrThrow(boxes, toBoxIndex).name).join(', ')}`;
       if (callees.length > 1) break;
       current = callees[0];
     }
@@ -94,31 +94,34 @@ const appendBadge = (caption: string, { badge }: { readonly badge?: VerdictBadge
 
 const describeFaults = ({ faults }: DesignChartsView): string[] =>
   faults.map(
-    ({ from, to, labels }) =>
-      `${labels[0]} from ${formatDesignDuration(from / 1000)} to ${formatDesignDuration(to / 1000)}`,
+    ({ fromUs, toUs, labels }) =>
+      `${labels[0]} from ${formatDesignDuration(fromUs / 1000)} to ${formatDesignDuration(toUs / 1000)}`,
   );
 
 const describeArchitecture = (view: ArchitectureView): string[] =>
   view.boxes.map((box, i) => {
     const calls = view.arrows
-      .filter((arrow) => arrow.from === i)
+      .filter((arrow) => arrow.fromBoxIndex === i)
       .map((arrow) => describeCall(arrow, view.boxes));
     return `${describeBox(box, view)}${calls.length > 0 ? ` → ${calls.join(', ')}` : ''}`;
   });
 
 function describeBox(
-  { name, kind, kindTitle, instances, keyMetric, role, down, frame }: ComponentBoxView,
+  { name, kind, kindTitle, instances, keyMetric, role, outageLabel, frameIndex }: ComponentBoxView,
   { frames }: ArchitectureView,
 ): string {
-  const container = frame === undefined ? undefined : getElementOrThrow(frames, frame);
-  const location = container ? `, ${container.name}${container.lost ? ' (down)' : ''}` : '';
-  const details = [keyMetric, ...(down === undefined ? [] : [down])].join(', ');
+  const container = frameIndex === undefined ? undefined : getElementOrThrow(frames, frameIndex);
+  const location = container ? `, ${container.name}${container.isLost ? ' (down)' : ''}` : '';
+  const details = [keyMetric, ...(outageLabel === undefined ? [] : [outageLabel])].join(', ');
   return `${name} (${kind === 'collapsed' ? details : `${kindTitle}${instances === undefined ? '' : ` × ${instances}`}${location}`})${kind === 'collapsed' ? '' : `: ${details}`}${role ? ROLE_SUFFIXES[role] : ''}`;
 }
 
-function describeCall({ to, label, async }: CallArrowView, boxes: readonly ComponentBoxView[]): string {
+function describeCall(
+  { toBoxIndex, label, async }: CallArrowView,
+  boxes: readonly ComponentBoxView[],
+): string {
   const details = [label, async ? 'asynchronous' : ''].filter((part) => part !== '');
-  return `${getElementOrThrow(boxes, to).name}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
+  return `${getElementOrThrow(boxes, toBoxIndex).name}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
 }
 
 const formatPeak = ({ points }: TimeSeriesView): string =>
@@ -134,7 +137,7 @@ function describeComparedTrack(track: MetricChartView): string {
   const legends = [...new Set(track.series.map(({ legend }) => legend))];
   const details = legends.map((legend) => {
     const sides = [0, 1].flatMap((run) => {
-      const one = track.series.find((series) => series.legend === legend && series.run === run);
+      const one = track.series.find((series) => series.legend === legend && series.comparedRunIndex === run);
       return one ? [`${formatPeak(one)} ${run === 0 ? '(first design)' : '(second design)'}`] : [];
     });
     return `${legend} ${sides.join(' and ')}`;

@@ -68,8 +68,8 @@ export function buildDesignComparisonView(
   });
   const windows = [getSampledTimeWindow(upper.metrics), getSampledTimeWindow(lower.metrics)] as const;
   const window = {
-    from: Math.min(...windows.map(({ from }) => from)),
-    to: Math.max(...windows.map(({ to }) => to)),
+    fromUs: Math.min(...windows.map(({ fromUs }) => fromUs)),
+    toUs: Math.max(...windows.map(({ toUs }) => toUs)),
   };
   const faults = new Map(
     sides.flatMap(({ annotations }) => annotations.faults).map((one) => [JSON.stringify(one), one]),
@@ -80,7 +80,7 @@ export function buildDesignComparisonView(
     runs: [buildSideView(upper, 0), buildSideView(lower, 1)],
     ...window,
     faults: buildDesignFaultViews([...faults.values()], window),
-    tracks: buildComparisonTracks(sides, [windows[0].to, windows[1].to]),
+    tracks: buildComparisonTracks(sides, [windows[0].toUs, windows[1].toUs]),
     footer: [...new Set(plans.flatMap((plan) => plan.footnotes))],
   };
 }

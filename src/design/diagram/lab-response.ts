@@ -94,11 +94,11 @@ function buildFailedLossView(
   if (loss === undefined || summary.analysis || trial.faults.length > 0) return undefined;
   const [{ seed }] = trial.runs;
   // The warm-up ends well before the loss, so that the charts show the moment at which it happens.
-  const warmUp = loss.atMs / 1000 / 5;
+  const warmUpSeconds = loss.atMs / 1000 / 5;
   const [lossRun] = runMultiSeedDesignTrial(design, {
     seed,
-    seeds: 1,
-    warmUp,
+    seedCount: 1,
+    warmUpSeconds,
     faults: [loss],
     shouldAbort,
   }).runs;
@@ -111,8 +111,8 @@ function buildFailedLossView(
 
 /** Extends the time axis to the end of the faults, leaving the tracks empty there. */
 function extendToUpcomingFaults(view: DesignRunView, faults: readonly DesignFault[]): DesignRunView {
-  const to = Math.max(...faults.map(({ atMs, durationMs }) => atMs + durationMs)) * 1000;
-  return { ...view, to, faults: buildDesignFaultViews(faults, { from: view.from, to }) };
+  const toUs = Math.max(...faults.map(({ atMs, durationMs }) => atMs + durationMs)) * 1000;
+  return { ...view, toUs, faults: buildDesignFaultViews(faults, { fromUs: view.fromUs, toUs }) };
 }
 
 function buildComparisonResponse(
@@ -188,8 +188,8 @@ const toAnnotations = ({ summary, report, trial }: EvaluatedDesignRun): DesignDi
     ? {
         bottleneck: summary.analysis.bottleneck.name,
         onsetMs: getOnsetMs(summary.analysis.bottleneck, trial.runs[0]),
-        affected: summary.analysis.affected.map((one) => one.name),
+        affectedComponents: summary.analysis.affected.map((one) => one.name),
       }
-    : { affected: [] }),
+    : { affectedComponents: [] }),
   faults: trial.faults,
 });

@@ -81,10 +81,14 @@ function drawComparison(view: DesignComparisonView, shouldDrawBoth: boolean): Di
 const hasSameTopology = (a: ArchitectureView, b: ArchitectureView): boolean =>
   serializeTopology(a) === serializeTopology(b);
 const serializeTopology = ({ boxes, arrows }: ArchitectureView) =>
-  JSON.stringify([boxes.map(({ name, kind }) => [name, kind]), arrows.map(({ from, to }) => [from, to])]);
+  JSON.stringify([
+    boxes.map(({ name, kind }) => [name, kind]),
+    arrows.map(({ fromBoxIndex, toBoxIndex }) => [fromBoxIndex, toBoxIndex]),
+  ]);
 
 /** Returns the calls per second of the busiest arrow. */
-const getMaxCallRate = ({ arrows }: ArchitectureView) => Math.max(...arrows.map((arrow) => arrow.rate), 1e-9);
+const getMaxCallRate = ({ arrows }: ArchitectureView) =>
+  Math.max(...arrows.map((arrow) => arrow.callsPerSecond), 1e-9);
 
 /** Draws the headline on at most four lines, then the subtitle with the verdict next to it. */
 function layoutHeader(
@@ -107,16 +111,18 @@ function layoutHeader(
 }
 
 function layoutCharts(draft: DiagramBuilder, view: DesignChartsView, top: number): number {
-  const { from, to, tracks, faults, onset } = view;
+  const { fromUs, toUs, tracks, faults, bottleneckOnset } = view;
   if (tracks.length === 0) return top;
   const left = DIAGRAM_MARGIN_PX + 68;
   const columns: TimeScale = {
     left,
     right: RIGHT,
-    x: (us) => left + ((us - from) / (to - from)) * (RIGHT - left),
+    x: (us) => left + ((us - fromUs) / (toUs - fromUs)) * (RIGHT - left),
   };
-  const violations = onset ? [{ ...onset, prefix: 'Bottleneck', isGuaranteed: true }] : [];
-  const run = { from, to, faults, violations };
+  const violations = bottleneckOnset
+    ? [{ ...bottleneckOnset, prefix: 'Bottleneck', isGuaranteed: true }]
+    : [];
+  const run = { fromUs, toUs, faults, violations };
   const start = top + measureAnnotationsHeight(run, columns, DESIGN_DIAGRAM_FONT_SIZE);
   const end = start + tracks.length * TRACK_HEIGHT;
   layoutTimeAxis(draft, columns, view, [[start, end]], end, undefined, DESIGN_DIAGRAM_FONT_SIZE);
@@ -126,10 +132,10 @@ function layoutCharts(draft: DiagramBuilder, view: DesignChartsView, top: number
     DESIGN_DIAGRAM_FONT_SIZE,
   );
   // The marker is interrupted at each chart's title so that it does not strike through the text.
-  if (onset)
+  if (bottleneckOnset)
     for (const i of tracks.keys())
       draft.boxes.push({
-        x: Math.round(columns.x(onset.at)) - 3,
+        x: Math.round(columns.x(bottleneckOnset.atUs)) - 3,
         y: start + i * TRACK_HEIGHT,
         width: 6,
         height: 32,

@@ -51,7 +51,9 @@ export function buildDesignRunView(
     faults: buildDesignFaultViews(annotations.faults, window),
     tracks: buildDesignCharts(design, metrics, bottleneck),
     ...(bottleneck !== undefined &&
-      onsetMs !== undefined && { onset: { at: onsetMs * 1000, text: sanitizeLabel(bottleneck, 40) } }),
+      onsetMs !== undefined && {
+        bottleneckOnset: { atUs: onsetMs * 1000, text: sanitizeLabel(bottleneck, 40) },
+      }),
     footer: [
       ...plan.footnotes,
       ...(metrics.abortReason === undefined ? [] : [sanitizeLabel(metrics.abortReason)]),

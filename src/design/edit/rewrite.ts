@@ -62,8 +62,12 @@ export function rewriteDesignText(text: string, desired: Design): RewrittenDesig
       ? parseDesign(statements.map(({ raw }) => raw).join('\n')).design
       : undefined;
   if (current) {
-    const edit = (spelledOut?: ReadonlySet<string>) =>
-      spliceStatements(text, statements, planChanges({ statements, current, desired, spelledOut }));
+    const edit = (componentsToWriteInFull?: ReadonlySet<string>) =>
+      spliceStatements(
+        text,
+        statements,
+        planChanges({ statements, current, desired, componentsToWriteInFull }),
+      );
     const result = attempt(edit());
     if (!findExact()) {
       const misread = desired.components.filter(
@@ -91,7 +95,7 @@ interface RewriteContext {
   readonly current: Design;
   readonly desired: Design;
   /** If it is set, changed calls and these components are written out in full instead of phrase by phrase. */
-  readonly spelledOut: ReadonlySet<string> | undefined;
+  readonly componentsToWriteInFull: ReadonlySet<string> | undefined;
 }
 
 /** The changes to a text. Statements are numbered from 1, like the lines of `RewriteContext.current`. */
@@ -115,7 +119,7 @@ function planChanges(context: RewriteContext): StatementChanges {
 }
 
 function planComponentChanges(
-  { statements, current, desired, spelledOut }: RewriteContext,
+  { statements, current, desired, componentsToWriteInFull }: RewriteContext,
   changes: StatementChanges,
 ) {
   const isRemoved = (name: string) => findComponent(current, name) && !findComponent(desired, name);
@@ -132,7 +136,7 @@ function planComponentChanges(
   for (const component of desired.components) {
     const old = findComponent(current, component.name);
     const definition = formatComponentDefinition(component);
-    const isSpelledOut = spelledOut?.has(component.name);
+    const isSpelledOut = componentsToWriteInFull?.has(component.name);
     if (old && !isSpelledOut && formatComponentDefinition(old) === definition) continue;
     const line = old?.line ?? 0;
     const statement = statements[line - 1];
@@ -155,7 +159,7 @@ function planComponentChanges(
 }
 
 function planCallChanges(
-  { statements, current, desired, spelledOut }: RewriteContext,
+  { statements, current, desired, componentsToWriteInFull }: RewriteContext,
   changes: StatementChanges,
 ) {
   const hasSameEnds = (a: DesignCall, b: DesignCall) => a.from === b.from && a.to === b.to;
@@ -190,7 +194,7 @@ function planCallChanges(
     const changed = oldCalls.filter((old, i) => !calls[i] || !isUnchanged(old, calls[i]));
     const [old, call] = [oldCalls.at(-1), calls[oldCalls.length - 1]];
     // Phrases after the colon apply to the last arrow only.
-    if (old && call && changed[0] === old && hasSameEnds(old, call) && !spelledOut) {
+    if (old && call && changed[0] === old && hasSameEnds(old, call) && !componentsToWriteInFull) {
       const [before, after] = [formatCallPhrases(current, old), formatCallPhrases(desired, call)];
       const { raw } = getElementOrThrow(statements, line - 1);
       changes.replacements.set(line, editPhrases(raw, before, after, parseCallSettingPhrase));

@@ -89,8 +89,8 @@ function generateConsumerCountQuestion(
     targets: [{ kind: 'message-age', ms: 60_000, scope: call.from }],
   });
   const seconds = hasHeavyTraffic(working.design) ? 10 : 20;
-  const runWithConsumers = (n: number, seeds = 1) =>
-    runMultiSeedDesignTrial(withConsumers(n), { seed, seconds, seeds });
+  const runWithConsumers = (n: number, seedCount = 1) =>
+    runMultiSeedDesignTrial(withConsumers(n), { seed, seconds, seedCount });
   // With bursty traffic, a short run says nothing about the long run.
   if (/burst:|spike to/.test(working.text)) return undefined;
   const { requestCount, latency } = requireDefined(
@@ -132,7 +132,7 @@ function generateBottleneckQuestion(
   const trial = runMultiSeedDesignTrial(design, {
     seed,
     seconds: hasHeavyTraffic(design) ? 5 : 20,
-    seeds: 1,
+    seedCount: 1,
   });
   if (findSamplingDoubts(design, trial.runs).length > 0) return undefined;
   const analysis = findRootCauseBottleneck(design, trial.runs[0]);

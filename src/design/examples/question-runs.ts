@@ -40,7 +40,7 @@ export function buildQuestionDesignRunConfig({
  */
 export function simulateQuestionDesign(lines: QuestionDesignSpec): RunObservations {
   const { text, seed, faults } = buildQuestionDesignRunConfig(lines);
-  const trial = runMultiSeedDesignTrial(parseAndCheckDesign(text).design, { seed, faults, seeds: 1 });
+  const trial = runMultiSeedDesignTrial(parseAndCheckDesign(text).design, { seed, faults, seedCount: 1 });
   return {
     verdicts: [],
     metrics: { ...flattenMetrics(trial.runs[0]), dollars: trial.cost.dollars },

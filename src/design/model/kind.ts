@@ -3,7 +3,7 @@ import type { ParamDefinition } from '../../sim/params.ts';
 import type { DistributionSampler } from '../../sim/protocol.ts';
 import type { ArrivalProcess } from '../../sim/random.ts';
 import type { AwsPriceId } from './cost.ts';
-import type { QueueingStationSpec, UsualTraffic } from './mechanisms/station.ts';
+import type { QueueingStationSpec, UsualRequestsPerSecond } from './mechanisms/station.ts';
 
 /**
  * Defines a kind of component in one place: its names, its settings, its behavior in a simulation and its
@@ -52,7 +52,10 @@ export interface ComponentKind<S extends ComponentSettingDefinitions = Component
     month: MonthlyUsageTotals,
   ): readonly (readonly [AwsPriceId, number])[];
   /** Returns the component's behavior in a simulation. */
-  station(settings: ComponentSettingValues<S>, getUsualTraffic?: () => UsualTraffic): QueueingStationSpec;
+  station(
+    settings: ComponentSettingValues<S>,
+    getUsualTraffic?: () => UsualRequestsPerSecond,
+  ): QueueingStationSpec;
 }
 
 export type DerivedSetting = readonly [phrase: string, reason: string];

@@ -19,13 +19,13 @@ export interface ParsedSettingValue {
 export class SettingValueParseError extends Error {}
 
 /** A physical quantity, with the unit that input is converted to and the units used for output. */
-interface Measure {
+interface PhysicalQuantity {
   readonly unit: string;
   readonly displayUnits: readonly (readonly [unit: string, size: number])[];
   readonly example: string;
 }
 
-const MEASURES: Readonly<Record<string, Measure>> = {
+const MEASURES: Readonly<Record<string, PhysicalQuantity>> = {
   ms: {
     unit: 'ms',
     displayUnits: [
@@ -51,8 +51,8 @@ const MEASURES: Readonly<Record<string, Measure>> = {
   'per second': { unit: 'rps', displayUnits: [['/s', 1]], example: '300/s' },
   share: { unit: '%', displayUnits: [['%', 0.01]], example: '5%' },
 };
-const COUNT: Measure = { unit: '', displayUnits: [['', 1]], example: '6' };
-const getMeasure = (param: ParamDefinition<unknown>): Measure => MEASURES[param.unit] ?? COUNT;
+const COUNT: PhysicalQuantity = { unit: '', displayUnits: [['', 1]], example: '6' };
+const getMeasure = (param: ParamDefinition<unknown>): PhysicalQuantity => MEASURES[param.unit] ?? COUNT;
 
 /** Rounds to 12 digits, which removes the floating-point error of a unit conversion. */
 const roundOffNoise = (value: number): number => Number(value.toPrecision(12));
@@ -196,7 +196,7 @@ function requireInRange(param: ParamDefinition<unknown>, value: number): number 
 }
 
 /** @throws SettingValueParseError if the text is not an amount of this measure. */
-function convertToUnit(measure: Measure, text: string): number {
+function convertToUnit(measure: PhysicalQuantity, text: string): number {
   // Months and years vary in length, so the units library does not convert them. We use 30 and 365 days.
   const [, count, period] = /^(\d+(?:\.\d+)?)\s*(month|year)s?$/i.exec(text) ?? [];
   if (period !== undefined && measure === MEASURES.ms)
@@ -241,7 +241,7 @@ export function formatDesignSettingValue(param: ParamDefinition<unknown>, value:
 }
 
 /** Uses the largest unit that keeps the number short, as in `90 s`, `1.5 KB` or `200 ms`. */
-function formatAmount({ displayUnits }: Measure, value: number): string {
+function formatAmount({ displayUnits }: PhysicalQuantity, value: number): string {
   for (const [unit, size] of displayUnits) {
     const amount = roundOffNoise(value / size);
     const short =

@@ -47,10 +47,10 @@ export class Autoscaler {
     // Where CPU is modeled, it is the scaling signal. Otherwise, the signal is the share of slots in use.
     const cores = kernel.workSchedulers[component]?.cores;
     let busyArea = 0;
-    for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++) {
+    for (let i = kernel.instanceOffsets[component]!; i < kernel.instanceOffsets[component + 1]!; i++) {
       kernel.accumulateLoad(i);
       busyArea +=
-        cores?.getBusyUs(i - kernel.firstInstance[component]!, kernel.now) ?? kernel.busySlotTimeUs[i]!;
+        cores?.getBusyUs(i - kernel.instanceOffsets[component]!, kernel.now) ?? kernel.busySlotTimeUs[i]!;
       if (kernel.status[i] === INSTANCE_UP) upCount++;
       else if (kernel.status[i] === INSTANCE_DRAINING && kernel.busySlots[i] === 0 && kernel.waiting[i] === 0)
         kernel.status[i] = INSTANCE_DOWN;

@@ -91,15 +91,19 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     this.#regionLatencies = RegionLatencies.isNeededFor(plan)
       ? new RegionLatencies(plan, this.visits)
       : undefined;
-    this.#callee = Int32Array.from(calls, (c) => c.to);
+    this.#callee = Int32Array.from(calls, (c) => c.calleeIndex);
     this.#balancing = calls.map((c) => (c.fanOut > 0 ? 'round-robin' : c.balancing));
     this.#times = Int32Array.from(calls, (c) => c.call.times);
     this.#fanOut = Int32Array.from(calls, (c) => c.fanOut);
     this.#operation = Int32Array.from(calls, (c) => c.defaultOperation);
-    this.#entryStep = Int32Array.from(calls, ({ to, isPush }) => {
-      if (!isPush) return plan.firstCall[to]!;
-      const onwardPush = calls.findIndex((c) => c.from === to && plan.stations[c.to]!.workload);
-      return onwardPush < 0 || plan.stations[to]!.workload ? plan.firstCall[to + 1]! : onwardPush;
+    this.#entryStep = Int32Array.from(calls, ({ calleeIndex, isPush }) => {
+      if (!isPush) return plan.callOffsets[calleeIndex]!;
+      const onwardPush = calls.findIndex(
+        (c) => c.callerIndex === calleeIndex && plan.stations[c.calleeIndex]!.workload,
+      );
+      return onwardPush < 0 || plan.stations[calleeIndex]!.workload
+        ? plan.callOffsets[calleeIndex + 1]!
+        : onwardPush;
     });
     this.#maxRetries = Int32Array.from(calls, (c) => c.call.retries.maxRetries);
     // The backoff formula doubles the base before the first wait, whereas a design states the first wait
@@ -120,11 +124,14 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     );
     this.#guards = calls.map((c) =>
       CallResilienceGuards.isNeededFor(c.call)
-        ? this.createGuards(c.call, plan.firstInstance[c.from + 1]! - plan.firstInstance[c.from]!)
+        ? this.createGuards(
+            c.call,
+            plan.instanceOffsets[c.callerIndex + 1]! - plan.instanceOffsets[c.callerIndex]!,
+          )
         : undefined,
     );
     this.#rngs = calls.map((c) =>
-      createRandomStream(seed, `${c.call.from} → ${c.call.to}: ${c.designIndex}, waits`),
+      createRandomStream(seed, `${c.call.from} → ${c.call.to}: ${c.indexInDesign}, waits`),
     );
   }
 
@@ -231,7 +238,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       const caller = visits.caller[attempt]!;
       const callerInstance = Math.max(
         0,
-        visits.instance[caller]! - this.firstInstance[visits.component[caller]!]!,
+        visits.instance[caller]! - this.instanceOffsets[visits.component[caller]!]!,
       );
       if (!guards.tryBegin(callerInstance, now)) {
         this.counts.rejected[callIndex]!++;

@@ -53,8 +53,8 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
     this.#isRelayedPush = toFlags(
       (c) =>
         c.isPush &&
-        plan.design.components[c.from]!.kind === 'websocket' &&
-        calls.some((other) => other.isPush && other.to === c.from),
+        plan.design.components[c.callerIndex]!.kind === 'websocket' &&
+        calls.some((other) => other.isPush && other.calleeIndex === c.callerIndex),
     );
     this.#onMiss = toFlags((c) => c.onMiss);
     this.#hasCacheFallback = toFlags((c) => c.hasCacheFallback);
@@ -62,12 +62,12 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
     this.#async = toFlags((c) => c.call.async && !c.isEnqueue);
     this.#isParallel = toFlags((c) => c.call.isParallel && c.fanOut === 0);
     this.#rngs = calls.map((c) =>
-      createRandomStream(seed, `${c.call.from} → ${c.call.to}: ${c.designIndex}`),
+      createRandomStream(seed, `${c.call.from} → ${c.call.to}: ${c.indexInDesign}`),
     );
     this.#isProxy = Uint8Array.from(stations, (s) => Number(s.isProxy === true));
     this.#firstRoute = Int32Array.from(stations, (_, component) => {
-      const routeCount = calls.filter((c) => c.from === component && c.isRoute).length;
-      return plan.firstCall[component + 1]! - (routeCount > 1 ? routeCount : 0);
+      const routeCount = calls.filter((c) => c.callerIndex === component && c.isRoute).length;
+      return plan.callOffsets[component + 1]! - (routeCount > 1 ? routeCount : 0);
     });
   }
 
@@ -78,7 +78,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
   protected proceed(visit: number): void {
     const { visits } = this;
     const component = visits.component[visit]!;
-    const end = this.firstCall[component + 1]!;
+    const end = this.callOffsets[component + 1]!;
     let callIndex = visits.nextCall[visit]!;
     const firstRoute = this.#firstRoute[component]!;
     while (callIndex < firstRoute) {
@@ -141,7 +141,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
 
   /** Chooses among the routes that apply to the visit, by their weights. Returns -1 if none applies. */
   #chooseCall(visit: number, from: number, end: number): number {
-    const weights = this.routingWeights[this.plan.calls[this.visits.call[visit]!]!.from]!;
+    const weights = this.routingWeights[this.plan.calls[this.visits.call[visit]!]!.callerIndex]!;
     let total = 0;
     let last = -1;
     for (let callIndex = from; callIndex < end; callIndex++)
@@ -200,7 +200,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
 
   /** Makes one call, after which the visit makes no others. */
   protected sendSingleCall(visit: number, callIndex: number): void {
-    this.visits.nextCall[visit] = this.firstCall[this.visits.component[visit]! + 1]!;
+    this.visits.nextCall[visit] = this.callOffsets[this.visits.component[visit]! + 1]!;
     this.visits.pendingCalls[visit] = 1;
     this.send(visit, callIndex);
   }
@@ -235,7 +235,8 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
 
   protected onCallFailed(visit: number, callIndex: number, outcome: number): void {
     const { visits } = this;
-    if (this.#hasCacheFallback[callIndex] === 1) visits.missedCache[visit] = this.plan.calls[callIndex]!.to;
+    if (this.#hasCacheFallback[callIndex] === 1)
+      visits.missedCache[visit] = this.plan.calls[callIndex]!.calleeIndex;
     else if (
       visits.firstFailure[visit]! <= OUTCOME_CACHE_MISS &&
       !this.plan.calls[callIndex]!.call.isOptional
@@ -244,7 +245,7 @@ export abstract class EngineCallSequenceLayer extends EngineCallAttemptLayer {
         visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM ||
         this.#isProxy[visits.component[visit]!] === 1 ||
         (outcome === OUTCOME_THROTTLED &&
-          this.plan.stations[this.plan.calls[callIndex]!.to]!.throttlesOnPurpose);
+          this.plan.stations[this.plan.calls[callIndex]!.calleeIndex]!.throttlesOnPurpose);
       visits.firstFailure[visit] =
         canPropagate && (outcome < OUTCOME_TIMED_OUT || visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM)
           ? outcome

@@ -23,8 +23,8 @@ export function findFailedInstances(
 ): ReadonlyMap<number, readonly number[]> {
   const listInstances = (c: number) =>
     Array.from(
-      { length: plan.firstInstance[c + 1]! - plan.firstInstance[c]! },
-      (_, i) => plan.firstInstance[c]! + i,
+      { length: plan.instanceOffsets[c + 1]! - plan.instanceOffsets[c]! },
+      (_, i) => plan.instanceOffsets[c]! + i,
     );
   if (effect.kind === 'kill') {
     const c = plan.findComponent(effect.component);

@@ -41,9 +41,9 @@ export class InstanceFleet {
 
   /** Lists a component's instances, including those that are down or that autoscaling may add. */
   listInstances(component: number): number[] {
-    const { firstInstance } = this.#kernel;
-    const first = firstInstance[component]!;
-    return Array.from({ length: firstInstance[component + 1]! - first }, (_, i) => first + i);
+    const { instanceOffsets } = this.#kernel;
+    const first = instanceOffsets[component]!;
+    return Array.from({ length: instanceOffsets[component + 1]! - first }, (_, i) => first + i);
   }
 
   /** A component is serving if an instance that can take any request is up. Read replicas alone are not enough. */
@@ -51,7 +51,7 @@ export class InstanceFleet {
     const kernel = this.#kernel;
     if (kernel.errorRates[component]! >= 1) return false;
     const hasPrimary = kernel.plan.stations[component]!.primary !== undefined;
-    for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++)
+    for (let i = kernel.instanceOffsets[component]!; i < kernel.instanceOffsets[component + 1]!; i++)
       if (kernel.status[i] === INSTANCE_UP && (!hasPrimary || kernel.isPrimary(component, i))) return true;
     return false;
   }
@@ -65,14 +65,14 @@ export class InstanceFleet {
     for (const i of instances) this.#outageCounts[i]!++;
     const failed = instances.filter((i) => kernel.status[i] !== INSTANCE_DOWN);
     if (failed.length === 0) return;
-    const first = kernel.firstInstance[component]!;
+    const first = kernel.instanceOffsets[component]!;
     kernel.writes.loseBackgroundWork(component, failed);
     kernel.killInstances(component, failed);
     // A cache's replica takes over its keys, unless it is lost as well.
     const keepsKeys = kernel.plan.stations[component]!.primary !== undefined && !scope.isRegional;
     if (!keepsKeys && kernel.caches[component]) kernel.writes.loseStoredData(component, failed, kernel.now);
     for (const i of keepsKeys ? [] : failed)
-      kernel.caches[component]?.evict(i - first, kernel.firstInstance[component + 1]! - first);
+      kernel.caches[component]?.evict(i - first, kernel.instanceOffsets[component + 1]! - first);
     const losses = new Map(failed.map((i) => [i, ++this.#lossCounts[i]!]));
     const isStillDown = (i: number) =>
       kernel.status[i] === INSTANCE_DOWN && this.#lossCounts[i] === losses.get(i);
@@ -96,8 +96,8 @@ export class InstanceFleet {
   }
 
   #hasLiveInstance(component: number): boolean {
-    const { status, firstInstance } = this.#kernel;
-    return status.subarray(firstInstance[component], firstInstance[component + 1]).includes(INSTANCE_UP);
+    const { status, instanceOffsets } = this.#kernel;
+    return status.subarray(instanceOffsets[component], instanceOffsets[component + 1]).includes(INSTANCE_UP);
   }
 
   /** Counts the writes that are lost because no standby within the component takes over from the instances. */
@@ -113,9 +113,11 @@ export class InstanceFleet {
     const holdsOwnData = isUnreplicated || failed.some((i) => kernel.isPrimary(component, i));
     if (!holdsOwnData && this.#hasLiveInstance(component)) return;
     const hasRemoteCopy = listCallIndexes(plan, component).some((callIndex) => {
-      const { isReplication, to } = plan.calls[callIndex]!;
+      const { isReplication, calleeIndex } = plan.calls[callIndex]!;
       return (
-        isReplication && this.#isServing(to) && !(isRegional && plan.regions[to] === plan.regions[component])
+        isReplication &&
+        this.#isServing(calleeIndex) &&
+        !(isRegional && plan.regions[calleeIndex] === plan.regions[component])
       );
     });
     if (hasRemoteCopy) writes.loseUnreplicatedWrites(component, failed, now);

@@ -41,7 +41,7 @@ export interface DesignSimulationOptions {
    * The simulated seconds before measuring starts, which let queues and pools fill. The default is a tenth of
    * `seconds`.
    */
-  readonly warmUp?: number;
+  readonly warmUpSeconds?: number;
   readonly faults?: readonly DesignFault[];
   /**
    * One of the faults. If it is set, the warm-up lasts until the system has recovered from it or clearly will
@@ -80,7 +80,7 @@ export class DesignSimulation {
   #abortReason: string | undefined;
   readonly #kernel: DesignEngineKernel;
   readonly #options: DesignSimulationOptions;
-  #warmUp: number;
+  #warmUpSeconds: number;
   readonly #fleet: InstanceFleet;
   readonly #recovery: RecoveryMonitor | undefined;
   #collector: DesignMetricsCollector | undefined;
@@ -93,11 +93,11 @@ export class DesignSimulation {
     KernelClass: typeof DesignEngineKernel = DesignEngineKernel,
   ) {
     this.#options = options;
-    this.#warmUp = options.warmUp ?? options.seconds / 10;
+    this.#warmUpSeconds = options.warmUpSeconds ?? options.seconds / 10;
     const failoverMs = options.awaitsRecoveryFrom
       ? estimateFailoverMs(simulationPlan, options.awaitsRecoveryFrom.effect)
       : 0;
-    const totalSeconds = this.#warmUp + failoverMs / 1000 + options.seconds;
+    const totalSeconds = this.#warmUpSeconds + failoverMs / 1000 + options.seconds;
     const weight =
       options.sampleWeight ??
       chooseSampleWeight(simulationPlan, totalSeconds, options.faults ?? [], options.maxRequests);
@@ -111,7 +111,7 @@ export class DesignSimulation {
     scheduleRandomFailures(this.#kernel, this.#fleet, options.seed);
     if (options.awaitsRecoveryFrom !== undefined) {
       this.#recovery = new RecoveryMonitor(this.#kernel, this.#fleet, options.awaitsRecoveryFrom);
-      this.#warmUp = this.#recovery.firstCheckUs / 1e6;
+      this.#warmUpSeconds = this.#recovery.firstCheckUs / 1e6;
     }
   }
 
@@ -120,7 +120,7 @@ export class DesignSimulation {
     const kernel = this.#kernel;
     const until = kernel.eventCount + maxEvents;
     while (this.#interval <= SAMPLE_COUNT && this.#abortReason === undefined) {
-      const end = (this.#warmUp + (this.#options.seconds * this.#interval) / SAMPLE_COUNT) * 1e6;
+      const end = (this.#warmUpSeconds + (this.#options.seconds * this.#interval) / SAMPLE_COUNT) * 1e6;
       const hasReachedEnd = kernel.advance(
         end,
         Math.min(EVENTS_PER_OVERLOAD_CHECK, until - kernel.eventCount),
@@ -135,7 +135,7 @@ export class DesignSimulation {
           ? this.#recovery?.check()
           : undefined;
       if (nextCheckUs !== undefined) {
-        this.#warmUp = nextCheckUs / 1e6;
+        this.#warmUpSeconds = nextCheckUs / 1e6;
         continue;
       }
       if (this.#collector === undefined) this.#collector = new DesignMetricsCollector(kernel);
@@ -148,7 +148,7 @@ export class DesignSimulation {
 
   /** The share of the simulated time (0 to 1) that has elapsed. */
   get progress(): number {
-    return this.#kernel.now / 1e6 / (this.#warmUp + this.#options.seconds);
+    return this.#kernel.now / 1e6 / (this.#warmUpSeconds + this.#options.seconds);
   }
 
   /**
@@ -162,7 +162,7 @@ export class DesignSimulation {
     const metrics: DesignRunMetrics = {
       seed: this.#options.seed,
       seconds: this.#options.seconds,
-      warmUp: this.#warmUp,
+      warmUpSeconds: this.#warmUpSeconds,
       clients: collector.getClientMetrics(),
       components: collector.getComponentMetrics(),
       calls: collector.getCallMetrics(),

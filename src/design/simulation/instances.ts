@@ -21,10 +21,10 @@ export class EngineInstanceLayer {
   now = 0;
   readonly plan: CompiledDesign;
   /**
-   * The instances of component `c` range from `firstInstance[c]` up to, but not including, `firstInstance[c +
+   * The instances of component `c` range from `instanceOffsets[c]` up to, but not including, `instanceOffsets[c +
    * 1]`.
    */
-  readonly firstInstance: Int32Array;
+  readonly instanceOffsets: Int32Array;
   /** Each entry is `INSTANCE_DOWN`, `INSTANCE_UP` or `INSTANCE_DRAINING`. */
   readonly status: Uint8Array;
   /** The number of occupied slots per instance. `waiting` counts the requests that wait for a slot. */
@@ -44,10 +44,10 @@ export class EngineInstanceLayer {
   readonly #roundRobinCursor: Int32Array;
 
   constructor(plan: CompiledDesign, seed: number) {
-    const { stations, firstInstance } = plan;
-    const instanceCount = firstInstance[stations.length]!;
+    const { stations, instanceOffsets } = plan;
+    const instanceCount = instanceOffsets[stations.length]!;
     this.plan = plan;
-    this.firstInstance = firstInstance;
+    this.instanceOffsets = instanceOffsets;
     this.status = new Uint8Array(instanceCount);
     this.busySlots = new Int32Array(instanceCount);
     this.waiting = new Int32Array(instanceCount);
@@ -61,7 +61,11 @@ export class EngineInstanceLayer {
     );
     this.#roundRobinCursor = new Int32Array(stations.length);
     for (const [component, station] of stations.entries())
-      for (let i = firstInstance[component]!; i < firstInstance[component]! + (station.instances ?? 1); i++) {
+      for (
+        let i = instanceOffsets[component]!;
+        i < instanceOffsets[component]! + (station.instances ?? 1);
+        i++
+      ) {
         this.status[i] = INSTANCE_UP;
         this.register(component, i);
       }
@@ -69,7 +73,7 @@ export class EngineInstanceLayer {
 
   /** Makes an instance known to callers. */
   register(component: number, i: number): void {
-    const first = this.firstInstance[component]!;
+    const first = this.instanceOffsets[component]!;
     const { registeredInstances } = this;
     const end = first + this.registeredCount[component]!;
     const position = this.#findMemberPosition(first, end, i);
@@ -81,7 +85,7 @@ export class EngineInstanceLayer {
 
   /** Stops callers from sending requests to an instance. */
   deregister(component: number, i: number): void {
-    const first = this.firstInstance[component]!;
+    const first = this.instanceOffsets[component]!;
     const end = first + this.registeredCount[component]!;
     const position = this.#findMemberPosition(first, end, i);
     if (position === end || this.registeredInstances[position] !== i) return;
@@ -90,7 +94,7 @@ export class EngineInstanceLayer {
   }
 
   protected isRegistered(component: number, i: number): boolean {
-    const first = this.firstInstance[component]!;
+    const first = this.instanceOffsets[component]!;
     const end = first + this.registeredCount[component]!;
     const position = this.#findMemberPosition(first, end, i);
     return position < end && this.registeredInstances[position] === i;
@@ -121,7 +125,7 @@ export class EngineInstanceLayer {
    */
   protected chooseInstance(component: number, balancing: LoadBalancingPolicy, key: number): number {
     const listedCount = this.registeredCount[component]!;
-    const first = this.firstInstance[component]!;
+    const first = this.instanceOffsets[component]!;
     const { registeredInstances } = this;
     if (listedCount <= 1) return listedCount === 0 ? -1 : registeredInstances[first]!;
     if (key >= 0) return registeredInstances[first + (key % listedCount)]!;

@@ -48,7 +48,7 @@ export function assertEngineInvariants(kernel: DesignEngineKernel): void {
     // By Little's law, the mean number of requests × elapsed time equals the sum of their response times
     // (Little 1961).
     let area = 0;
-    for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++) {
+    for (let i = kernel.instanceOffsets[component]!; i < kernel.instanceOffsets[component + 1]!; i++) {
       kernel.accumulateLoad(i);
       area += kernel.busySlotTimeUs[i]! + kernel.waitingTimeUs[i]!;
     }

@@ -92,7 +92,7 @@ export class DesignEngineKernel extends EngineStreamLayer {
     for (const [client, component] of this.clients.entries()) {
       this.#clientByComponent[component] = client;
       // A client without calls only receives pushes.
-      if (plan.firstCall[component] === plan.firstCall[component + 1])
+      if (plan.callOffsets[component] === plan.callOffsets[component + 1])
         this.#nextArrivalUs[client] = Number.POSITIVE_INFINITY;
       else this.#scheduleNextArrival(client);
     }
@@ -189,7 +189,7 @@ export class DesignEngineKernel extends EngineStreamLayer {
     const { visits } = this;
     const component = this.clients[client]!;
     const visit = visits.allocate(component, this.now);
-    visits.nextCall[visit] = this.firstCall[component]!;
+    visits.nextCall[visit] = this.callOffsets[component]!;
     this.requestClasses[client]?.classify(visits, visit);
     this.sent[client]!++;
     const timeoutUs = this.#clientTimeouts.timeoutUs[client]!;

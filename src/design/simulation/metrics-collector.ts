@@ -21,7 +21,7 @@ import type {
 import { OUTCOME_ARRAY_STRIDE } from './stations.ts';
 import type { WorkCounters } from './work-scheduler.ts';
 
-interface Series {
+interface ComponentTimeSeries {
   readonly utilization: number[];
   readonly waiting: number[];
   readonly failed: number[];
@@ -41,7 +41,7 @@ export class DesignMetricsCollector {
   readonly #firstSnapshot: CounterSnapshot;
   #lastSnapshot: CounterSnapshot;
   readonly sampleTimesMs: number[] = [];
-  readonly #series: readonly Series[];
+  readonly #series: readonly ComponentTimeSeries[];
   /** Flags the components whose instances all get the same load, because no key or partition picks them. */
   readonly #isBalanced: readonly boolean[];
   /** For each component, the number of intervals in which its cores and its hottest row were saturated. */
@@ -58,7 +58,10 @@ export class DesignMetricsCollector {
       ({ createKeyRouter, createCache }, component) =>
         !createKeyRouter &&
         !createCache &&
-        !kernel.plan.calls.some(({ from, to }) => to === component && stations[from]!.messageStorage?.shards),
+        !kernel.plan.calls.some(
+          ({ callerIndex, calleeIndex }) =>
+            calleeIndex === component && stations[callerIndex]!.messageStorage?.shards,
+        ),
     );
     this.#series = stations.map(() => ({
       utilization: [],
@@ -101,7 +104,7 @@ export class DesignMetricsCollector {
         countOutcome(OUTCOME_ERROR) + countOutcome(OUTCOME_REFUSED) + countOutcome(OUTCOME_THROTTLED),
       );
       let instanceCount = 0;
-      for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++)
+      for (let i = kernel.instanceOffsets[component]!; i < kernel.instanceOffsets[component + 1]!; i++)
         instanceCount += kernel.status[i]!;
       series.instances.push(instanceCount);
       series.billableUsage.push(this.#getUsage(component, this.#lastSnapshot, snapshot, [instanceCount]));
@@ -182,7 +185,7 @@ export class DesignMetricsCollector {
             ...(kernel.workSchedulers[component] ? this.#series[component]!.waiting.map(Math.round) : []),
           ),
         },
-        waited: current.waited[component]! - this.#firstSnapshot.waited[component]!,
+        waitedCount: current.waited[component]! - this.#firstSnapshot.waited[component]!,
         latency: kernel.latencies.summarize(component),
         ...(station.createCache && {
           hitRate:
@@ -193,7 +196,7 @@ export class DesignMetricsCollector {
         ...(station.messageStorage && {
           messages: {
             maxAgeMs: kernel.maxAgeUs[component]! / 1000,
-            retention: station.messageStorage.retention,
+            retentionMs: station.messageStorage.retention,
             lost: kernel.expired[component]! + kernel.lostWithBroker[component]!,
             consumerLag: this.#getConsumerLag(component),
             ...(kernel.couldHaveLostRecords(component) && { couldHaveLostRecords: true }),
@@ -224,7 +227,7 @@ export class DesignMetricsCollector {
   #getConsumerLag(component: number): ConsumerLagMetrics[] {
     const kernel = this.#kernel;
     return kernel.subscribers.flatMap((calls, subscription) => {
-      if (calls.length === 0 || kernel.plan.calls[subscription]!.from !== component) return [];
+      if (calls.length === 0 || kernel.plan.calls[subscription]!.callerIndex !== component) return [];
       const { size, ageUs } = kernel.getBacklog(subscription);
       return {
         consumers: calls.map((callIndex) => kernel.plan.calls[callIndex]!.call.to),
@@ -252,7 +255,7 @@ export class DesignMetricsCollector {
     if (transitions) used.transitions = requestCount * transitions;
     if (messageStorage) used.receives = current.receives[component]! - from.receives[component]!;
     if (memoryGigabytes) {
-      const i = kernel.firstInstance[component]!;
+      const i = kernel.instanceOffsets[component]!;
       used['GB-seconds'] = ((current.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!) / 1e6) * memoryGigabytes;
     }
     return used;
@@ -261,11 +264,11 @@ export class DesignMetricsCollector {
   getCallMetrics(): DesignCallMetrics[] {
     const kernel = this.#kernel;
     const current = new CounterSnapshot(kernel);
-    const rows = kernel.plan.calls.map(({ call, designIndex }, callIndex) => {
+    const rows = kernel.plan.calls.map(({ call, indexInDesign }, callIndex) => {
       const getDelta = (name: keyof DesignEngineKernel['counts']) =>
         current.counts[name][callIndex]! - this.#firstSnapshot.counts[name][callIndex]!;
       return {
-        designIndex,
+        indexInDesign,
         row: {
           from: call.from,
           to: call.to,
@@ -280,7 +283,7 @@ export class DesignMetricsCollector {
         },
       };
     });
-    return rows.sort((a, b) => a.designIndex - b.designIndex).map(({ row }) => row);
+    return rows.sort((a, b) => a.indexInDesign - b.indexInDesign).map(({ row }) => row);
   }
 
   /**
@@ -298,7 +301,7 @@ export class DesignMetricsCollector {
     let occupied = 0;
     let activeCount = 0;
     let waiting = 0;
-    for (let i = kernel.firstInstance[component]!; i < kernel.firstInstance[component + 1]!; i++) {
+    for (let i = kernel.instanceOffsets[component]!; i < kernel.instanceOffsets[component + 1]!; i++) {
       if (kernel.status[i] === INSTANCE_UP || to.busySlotTimeUs[i]! > from.busySlotTimeUs[i]!) activeCount++;
       busiest = Math.max(busiest, to.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!);
       occupied += to.busySlotTimeUs[i]! - from.busySlotTimeUs[i]!;

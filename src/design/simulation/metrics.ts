@@ -4,9 +4,9 @@
  */
 export interface DesignRunMetrics {
   readonly seed: number;
-  /** The number of simulated seconds that were measured. `warmUp` is the number of seconds before them. */
+  /** The number of simulated seconds that were measured. `warmUpSeconds` came before them. */
   readonly seconds: number;
-  readonly warmUp: number;
+  readonly warmUpSeconds: number;
   /** There is one entry per client. */
   readonly clients: readonly DesignClientMetrics[];
   /** There is one entry per component other than a client, in the design's order. */
@@ -129,7 +129,7 @@ export interface DesignComponentMetrics {
   /** The mean and the peak number of requests waiting for a slot, a core or a row lock. */
   readonly waiting: { readonly mean: number; readonly max: number };
   /** The requests that had to wait for a slot, a core or a row lock. */
-  readonly waited: number;
+  readonly waitedCount: number;
   /** The time that requests spent in the component, including its downstream calls. */
   readonly latency: LatencySummary;
   /** The hit rate of a cache or CDN. */
@@ -143,7 +143,7 @@ export interface DesignComponentMetrics {
   readonly messages?: {
     readonly maxAgeMs: number;
     /** The retention period in milliseconds. */
-    readonly retention: number;
+    readonly retentionMs: number;
     readonly lost: number;
     readonly deadLettered: number;
     readonly remaining: number;

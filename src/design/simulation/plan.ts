@@ -7,7 +7,7 @@ import {
   type LoadBalancingPolicy,
   NORMAL_PRIORITY,
   type QueueingStationSpec,
-  type UsualTraffic,
+  type UsualRequestsPerSecond,
 } from '../model/mechanisms/station.ts';
 import { OPERATION_READ, OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../model/mechanisms/visits.ts';
 import { isPushCall, listRequestCalls } from '../model/pushes.ts';
@@ -24,13 +24,13 @@ export interface CompiledDesign {
   readonly stations: readonly QueueingStationSpec[];
   /** The calls, grouped by caller in component order and then sorted by `getCallPhase` and as written. */
   readonly calls: readonly PlannedCall[];
-  /** The calls of component `c` range from `firstCall[c]` up to, but not including, `firstCall[c + 1]`. */
-  readonly firstCall: Int32Array;
+  /** The calls of component `c` range from `callOffsets[c]` up to, but not including, `callOffsets[c + 1]`. */
+  readonly callOffsets: Int32Array;
   /**
-   * Delimits each component's instances in the same way as `firstCall`, including those that autoscaling may
+   * Delimits each component's instances in the same way as `callOffsets`, including those that autoscaling may
    * add.
    */
-  readonly firstInstance: Int32Array;
+  readonly instanceOffsets: Int32Array;
   /** The number of requests that each simulated one stands for (see `sampling/`). */
   readonly sampleWeight: number;
   /** The distinct request priorities in the design, most important first. */
@@ -50,9 +50,9 @@ export interface CompiledDesign {
 interface PlannedCall {
   readonly call: DesignCall;
   /** The index of the call in the design. */
-  readonly designIndex: number;
-  readonly from: number;
-  readonly to: number;
+  readonly indexInDesign: number;
+  readonly callerIndex: number;
+  readonly calleeIndex: number;
   readonly balancing: LoadBalancingPolicy;
   /**
    * The timeout, or `Infinity` if there is none. For a queue's consumer, it is capped by the visibility
@@ -112,55 +112,57 @@ export function compileDesignForEngine(
   });
   const cycle = findEndlessCallCycle(design);
   if (cycle) throw new InvalidInputError(describeCallCycle(cycle));
-  const firstCall = new Int32Array(stations.length + 1);
-  const firstInstance = new Int32Array(stations.length + 1);
+  const callOffsets = new Int32Array(stations.length + 1);
+  const instanceOffsets = new Int32Array(stations.length + 1);
   const calls: PlannedCall[] = [];
   let instanceCount = 0;
   const isClient = (component: number) => getElementOrThrow(stations, component).workload !== undefined;
-  for (const [from, station] of stations.entries()) {
+  for (const [callerIndex, station] of stations.entries()) {
     const getPhase = (call: DesignCall) => getCallPhase(station, call, isClient(find(call.to)));
     const outgoing = design.calls
-      .map((call, designIndex) => ({
+      .map((call, indexInDesign) => ({
         call: call.retries.maxRetries === 0 && station.retries ? { ...call, retries: station.retries } : call,
-        designIndex,
-        to: find(call.to),
+        indexInDesign,
+        calleeIndex: find(call.to),
       }))
-      .filter(({ call }) => find(call.from) === from)
+      .filter(({ call }) => find(call.from) === callerIndex)
       .sort((a, b) => getPhase(a.call) - getPhase(b.call));
     for (const [i, c] of outgoing.entries())
       calls.push({
         ...c,
-        from,
+        callerIndex,
         balancing: station.balancing?.algorithm ?? 'round-robin',
         timeoutMs: Math.min(
           c.call.timeout ?? Number.POSITIVE_INFINITY,
           station.messageStorage?.visibilityTimeout ?? Number.POSITIVE_INFINITY,
         ),
         onMiss: c.call.onMiss && station.createCache === undefined,
-        isEnqueue: getElementOrThrow(stations, c.to).messageStorage !== undefined,
+        isEnqueue: getElementOrThrow(stations, c.calleeIndex).messageStorage !== undefined,
         isReplication: isReplicationCall(design, c.call),
         isRoute: station.choosesOneCall === true && getPhase(c.call) === 1,
         isPush: isPushCall(design, c.call),
-        fanOut: countParallelCalls(c.call, getElementOrThrow(stations, c.to)),
+        fanOut: countParallelCalls(c.call, getElementOrThrow(stations, c.calleeIndex)),
         operation: toOperation(c.call.operation),
         defaultOperation: toOperation(
-          c.call.operation ?? findLabeledOperation(c.call, getElementOrThrow(design.components, c.to)),
+          c.call.operation ??
+            findLabeledOperation(c.call, getElementOrThrow(design.components, c.calleeIndex)),
         ),
         hasCacheFallback:
-          getElementOrThrow(stations, c.to).createCache !== undefined &&
+          getElementOrThrow(stations, c.calleeIndex).createCache !== undefined &&
           outgoing.slice(i + 1).some((later) => later.call.onMiss),
       });
-    firstCall[from + 1] = calls.length;
+    callOffsets[callerIndex + 1] = calls.length;
     instanceCount += Math.max(station.instances ?? 1, station.autoscaling?.maxInstances ?? 0);
-    firstInstance[from + 1] = instanceCount;
+    instanceOffsets[callerIndex + 1] = instanceCount;
   }
   const detectionDelaysMs = stations.map((_, c) =>
     Math.min(
       ...calls
-        .filter((call) => call.to === c)
+        .filter((call) => call.calleeIndex === c)
         .map(
-          ({ from }) =>
-            getElementOrThrow(stations, from).balancing?.detectionDelayMs ?? DEFAULT_DETECTION_DELAY_MS,
+          ({ callerIndex }) =>
+            getElementOrThrow(stations, callerIndex).balancing?.detectionDelayMs ??
+            DEFAULT_DETECTION_DELAY_MS,
         ),
     ),
   );
@@ -171,8 +173,8 @@ export function compileDesignForEngine(
     design,
     stations,
     calls,
-    firstCall,
-    firstInstance,
+    callOffsets,
+    instanceOffsets,
     sampleWeight: 1,
     priorities,
     detectionDelaysMs,
@@ -228,7 +230,10 @@ export function findEndlessCallCycle(design: Design): readonly string[] | undefi
 function buildStation(design: Design, component: DesignComponent): QueueingStationSpec {
   // The parser guarantees that the settings match the component's kind.
   const { station } = componentKinds[component.kind] as unknown as {
-    station(settings: DesignComponent['settings'], getUsualTraffic: () => UsualTraffic): QueueingStationSpec;
+    station(
+      settings: DesignComponent['settings'],
+      getUsualTraffic: () => UsualRequestsPerSecond,
+    ): QueueingStationSpec;
   };
   const spec = station(component.settings, () => estimateUsualTraffic(design, component.name));
   if (spec.routing?.policy !== 'failover' || spec.balancing === undefined) return spec;

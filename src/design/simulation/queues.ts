@@ -81,10 +81,10 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
     this.inFlight = new Int32Array(n);
     this.lostWithBroker = new Float64Array(n);
     this.maxLagUs = new Float64Array(plan.calls.length);
-    const keys = plan.calls.map(({ from, designIndex }, callIndex) =>
-      plan.stations[from]!.messageStorage === undefined
+    const keys = plan.calls.map(({ callerIndex, indexInDesign }, callIndex) =>
+      plan.stations[callerIndex]!.messageStorage === undefined
         ? callIndex
-        : `${from} ${getSubscriptionKey(plan.design, plan.design.calls[designIndex]!)}`,
+        : `${callerIndex} ${getSubscriptionKey(plan.design, plan.design.calls[indexInDesign]!)}`,
     );
     this.subscriptionByCall = Int32Array.from(keys, (key) => keys.indexOf(key));
     const subscribers = keys.map((): number[] => []);
@@ -104,8 +104,8 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
         ),
     );
     this.#incomingQueueCalls = plan.stations.map((_, component) =>
-      plan.calls.flatMap(({ from, to }, callIndex) =>
-        to === component && isQueue(plan.stations[from]!) ? [callIndex] : [],
+      plan.calls.flatMap(({ callerIndex, calleeIndex }, callIndex) =>
+        calleeIndex === component && isQueue(plan.stations[callerIndex]!) ? [callIndex] : [],
       ),
     );
     this.#nextConsumer = new Int32Array(plan.calls.length);
@@ -116,7 +116,11 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
 
   countWaitingMessages(component: number): number {
     let sum = 0;
-    for (let callIndex = this.firstCall[component]!; callIndex < this.firstCall[component + 1]!; callIndex++)
+    for (
+      let callIndex = this.callOffsets[component]!;
+      callIndex < this.callOffsets[component + 1]!;
+      callIndex++
+    )
       for (const { size } of this.backlogs[callIndex]!) sum += size;
     return sum;
   }
@@ -133,7 +137,11 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   /** Returns the age of the oldest message that a consumer could receive now, or 0 if there is none. */
   getOldestVisibleAgeUs(component: number): number {
     let oldest = this.now;
-    for (let callIndex = this.firstCall[component]!; callIndex < this.firstCall[component + 1]!; callIndex++)
+    for (
+      let callIndex = this.callOffsets[component]!;
+      callIndex < this.callOffsets[component + 1]!;
+      callIndex++
+    )
       for (const backlog of this.backlogs[callIndex]!) oldest = Math.min(oldest, backlog.oldest);
     return this.now - oldest;
   }
@@ -156,8 +164,8 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   /** Enqueues a message that no consumer can process. */
   injectPoisonMessage(component: number): void {
     for (
-      let callIndex = this.firstCall[component]!;
-      callIndex < this.firstCall[component + 1]!;
+      let callIndex = this.callOffsets[component]!;
+      callIndex < this.callOffsets[component + 1]!;
       callIndex++
     ) {
       if (this.subscriptionByCall[callIndex] !== callIndex) continue;
@@ -169,8 +177,8 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   protected onMessageAccepted(component: number, visit: number): void {
     if (this.streamJobs[component]?.yieldsResult(this.now) === false) return;
     for (
-      let callIndex = this.firstCall[component]!;
-      callIndex < this.firstCall[component + 1]!;
+      let callIndex = this.callOffsets[component]!;
+      callIndex < this.callOffsets[component + 1]!;
       callIndex++
     ) {
       if (this.subscriptionByCall[callIndex] !== callIndex) continue;
@@ -187,7 +195,7 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
    */
   protected enqueue(subscription: number, _visit: number, receives: number): void {
     const pending = this.backlogs[subscription]![receives === 0 ? FRESH : RETURNED]!;
-    this.expire(pending, this.plan.calls[subscription]!.from);
+    this.expire(pending, this.plan.calls[subscription]!.callerIndex);
     pending.add(this.now, receives);
     // If other messages were already waiting, no consumer can be free.
     if (pending.size === 1) this.#offerMessages(subscription);
@@ -227,8 +235,8 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   }
 
   #offerToInstances(callIndex: number, subscription: number): void {
-    const component = this.plan.calls[callIndex]!.to;
-    const from = this.firstInstance[component]!;
+    const component = this.plan.calls[callIndex]!.calleeIndex;
+    const from = this.instanceOffsets[component]!;
     const n = this.registeredCount[component]!;
     const first = this.#nextConsumer[callIndex]!;
     this.#nextConsumer[callIndex] = first + 1 < n ? first + 1 : 0;
@@ -242,10 +250,12 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
    */
   #receive(callIndex: number, instance: number): boolean {
     const { visits } = this;
-    const { from, to } = this.plan.calls[callIndex]!;
+    const { callerIndex, calleeIndex } = this.plan.calls[callIndex]!;
     // A consumer with a gate, such as a Lambda function, would reject messages that exceed its free slots.
-    const freeSlots = this.gates[to] ? this.countFreeSlots(to, instance) : Number.POSITIVE_INFINITY;
-    const batchSize = Math.min(this.plan.stations[from]!.messageStorage!.batch ?? 1, freeSlots);
+    const freeSlots = this.gates[calleeIndex]
+      ? this.countFreeSlots(calleeIndex, instance)
+      : Number.POSITIVE_INFINITY;
+    const batchSize = Math.min(this.plan.stations[callerIndex]!.messageStorage!.batch ?? 1, freeSlots);
     const first = this.#takeMessage(callIndex);
     if (first < 0) return false;
     visits.next[first] = -1;
@@ -256,7 +266,7 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
       visits.next[message] = -1;
       last = message;
     }
-    this.receives[from]!++;
+    this.receives[callerIndex]!++;
     for (let message = first; message >= 0; ) {
       // The message may be processed immediately and its row reused, so the link is read first.
       const nextMessage = visits.next[message]!;
@@ -272,23 +282,23 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   #takeMessage(callIndex: number): number {
     const { visits } = this;
     const pending = this.backlogs[this.subscriptionByCall[callIndex]!]!;
-    const { from, timeoutMs } = this.plan.calls[callIndex]!;
-    for (const backlog of pending) this.expire(backlog, from);
+    const { callerIndex, timeoutMs } = this.plan.calls[callIndex]!;
+    for (const backlog of pending) this.expire(backlog, callerIndex);
     const backlog = pending[pending[RETURNED]!.size > 0 ? RETURNED : FRESH]!;
     if (
       backlog.size === 0 ||
-      this.inFlight[from]! * this.plan.sampleWeight >= SQS_DEFAULTS.inFlightLimit.value
+      this.inFlight[callerIndex]! * this.plan.sampleWeight >= SQS_DEFAULTS.inFlightLimit.value
     )
       return -1;
-    const message = visits.allocate(from, backlog.oldest);
+    const message = visits.allocate(callerIndex, backlog.oldest);
     visits.state[message] = VISIT_FOR_QUEUE_MESSAGE;
     visits.call[message] = callIndex;
     // The increment cannot reach the poison flag, because a message is received at most a thousand times.
     visits.priorAttempts[message] = backlog.receives + 1;
     visits.hiddenUntilUs[message] = this.now + timeoutMs * 1000;
     backlog.removeOldest();
-    this.recordDelivery(from, message);
-    this.inFlight[from]!++;
+    this.recordDelivery(callerIndex, message);
+    this.inFlight[callerIndex]!++;
     return message;
   }
 

@@ -38,8 +38,8 @@ export function scheduleRandomFailures(kernel: DesignEngineKernel, fleet: Instan
       continue;
     const rng = createRandomStream(seed, `${component.name}: failures`);
     const sampleUs = (meanMs: number) => -Math.log(1 - rng()) * meanMs * 1000;
-    const first = kernel.firstInstance[c]!;
-    const count = kernel.firstInstance[c + 1]! - first;
+    const first = kernel.instanceOffsets[c]!;
+    const count = kernel.instanceOffsets[c + 1]! - first;
     const scheduleNextFailure = () =>
       kernel.schedule(kernel.now + sampleUs(rates.mtbfMs / count), () => {
         const i = first + Math.floor(rng() * count);

@@ -18,11 +18,12 @@ import { OUTCOME_ARRAY_STRIDE } from './stations.ts';
 export function estimateFailoverMs(plan: CompiledDesign, effect: DesignFault['effect']): number {
   const delays = [...findFailedInstances(plan, effect)].flatMap(([component, instances]) => {
     const { primary, autoscaling, streamJob, instances: count = 1 } = plan.stations[component]!;
-    const isTotal = instances.filter((i) => i < plan.firstInstance[component]! + count).length === count;
+    const isTotal = instances.filter((i) => i < plan.instanceOffsets[component]! + count).length === count;
     const isOutage = primary !== undefined || isTotal;
     const upstream = new Set(isOutage ? [component] : []);
     for (const callee of upstream)
-      for (const { from, to } of plan.calls) if (to === callee) upstream.add(from);
+      for (const { callerIndex, calleeIndex } of plan.calls)
+        if (calleeIndex === callee) upstream.add(callerIndex);
     return [
       primary?.failover ?? 0,
       streamJob === undefined ? 0 : streamJob.restartMs + streamJob.checkpointIntervalMs / 2,
@@ -54,8 +55,8 @@ export class RecoveryMonitor {
   readonly #faultUs: number;
   readonly #failoverEndUs: number;
   readonly #queues: readonly number[];
-  #baseline: Observation | undefined;
-  #previous: Observation | undefined;
+  #baseline: RecoveryCounters | undefined;
+  #previous: RecoveryCounters | undefined;
   #outageEndUs: number;
   #lastUnhealthyUs: number;
   #lastProgressUs: number;
@@ -115,7 +116,7 @@ export class RecoveryMonitor {
     return now >= Math.min(deadlineUs, this.#faultUs + MAX_RECOVERY_US) ? undefined : now + CHECK_INTERVAL_US;
   }
 
-  #observe(): Observation {
+  #observe(): RecoveryCounters {
     const kernel = this.#kernel;
     const sum = (counts: Float64Array) => counts.reduce((a, b) => a + b, 0);
     return {
@@ -138,7 +139,7 @@ export class RecoveryMonitor {
 }
 
 /** The counters since the start of the run, and the age of each queue's oldest message. */
-interface Observation {
+interface RecoveryCounters {
   readonly completed: number;
   readonly failed: number;
   readonly queues: readonly { readonly ageUs: number; readonly accepted: number; readonly handled: number }[];

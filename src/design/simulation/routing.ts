@@ -11,10 +11,10 @@ const STANDBY_LABEL = /\b(?:stand-?by|passive|secondary|fail-?over|backup|fallba
 const TTL_STEPS = 10;
 
 /** Lists the indexes of a component's calls. */
-export const listCallIndexes = ({ firstCall }: CompiledDesign, component: number): number[] =>
+export const listCallIndexes = ({ callOffsets }: CompiledDesign, component: number): number[] =>
   Array.from(
-    { length: firstCall[component + 1]! - firstCall[component]! },
-    (_, i) => firstCall[component]! + i,
+    { length: callOffsets[component + 1]! - callOffsets[component]! },
+    (_, i) => callOffsets[component]! + i,
   );
 
 /** Lists the calls that a component chooses between, which excludes those that it makes on every request. */
@@ -72,7 +72,7 @@ export class HealthCheckRouter {
     this.#changeCounts = new Int32Array(plan.calls.length);
     for (const router of this.#routers)
       for (const origin of this.#listOrigins(router))
-        kernel.routingWeights[origin]!.set(this.#computeWeights(router, origin), plan.firstCall[router]);
+        kernel.routingWeights[origin]!.set(this.#computeWeights(router, origin), plan.callOffsets[router]);
   }
 
   /** Call this whenever a component may have failed or recovered. Simultaneous changes share one check. */
@@ -91,7 +91,7 @@ export class HealthCheckRouter {
     const results = new Map<number, boolean>();
     for (const router of this.#routers)
       for (const callIndex of listRouteIndexes(plan, router)) {
-        const health = Number(this.#isComponentHealthy(plan.calls[callIndex]!.to, results));
+        const health = Number(this.#isComponentHealthy(plan.calls[callIndex]!.calleeIndex, results));
         if (health === this.#isHealthy[callIndex]) continue;
         this.#isHealthy[callIndex] = health;
         const change = ++this.#changeCounts[callIndex]!;
@@ -108,7 +108,7 @@ export class HealthCheckRouter {
     // A component that is reached again through a cycle does not count against itself.
     results.set(component, true);
     const isCalleeHealthy = (callIndex: number) =>
-      this.#isComponentHealthy(plan.calls[callIndex]!.to, results);
+      this.#isComponentHealthy(plan.calls[callIndex]!.calleeIndex, results);
     const isHealthy =
       this.#isServing(component) &&
       (isRouter(plan, component)
@@ -123,7 +123,7 @@ export class HealthCheckRouter {
     const kernel = this.#kernel;
     const ttlUs = (kernel.plan.stations[router]!.routing?.ttlMs ?? 0) * 1000;
     const steps = ttlUs > 0 ? TTL_STEPS : 1;
-    const first = kernel.firstCall[router]!;
+    const first = kernel.callOffsets[router]!;
     const origins = this.#listOrigins(router);
     const before = origins.map((origin) => this.#computeWeights(router, origin));
     this.#isBelievedHealthy[callIndex] = health;
@@ -138,7 +138,13 @@ export class HealthCheckRouter {
   }
 
   #listOrigins(router: number): number[] {
-    return [...new Set(this.#kernel.plan.calls.flatMap(({ from, to }) => (to === router ? [from] : [])))];
+    return [
+      ...new Set(
+        this.#kernel.plan.calls.flatMap(({ callerIndex, calleeIndex }) =>
+          calleeIndex === router ? [callerIndex] : [],
+        ),
+      ),
+    ];
   }
 
   /** Returns each endpoint's share (0 to 1) of the requests that `origin` sends to the router. */
@@ -150,7 +156,7 @@ export class HealthCheckRouter {
       candidates.some(predicate) ? candidates.filter(predicate) : candidates;
     const getShare = (callIndex: number) => plan.calls[callIndex]!.call.share;
     const getDistance = (callIndex: number) =>
-      estimateRegionRoundTripMs(plan.regions[origin], plan.regions[plan.calls[callIndex]!.to]);
+      estimateRegionRoundTripMs(plan.regions[origin], plan.regions[plan.calls[callIndex]!.calleeIndex]);
     let chosen = prefer(
       listRouteIndexes(plan, router),
       (callIndex) => this.#isBelievedHealthy[callIndex] === 1,

@@ -61,7 +61,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
   readonly keyRouters: (KeyRouter | undefined)[];
   readonly workSchedulers: (WorkScheduler | undefined)[];
   readonly #routingRngs: (() => number)[];
-  readonly firstCall: Int32Array;
+  readonly callOffsets: Int32Array;
   readonly storesMessages: Uint8Array;
   /** The number of requests waiting at each component. */
   readonly queueLengths: Int32Array;
@@ -84,11 +84,11 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     super(plan, seed);
     const { stations } = plan;
     const componentCount = stations.length;
-    const instanceCount = plan.firstInstance[componentCount]!;
+    const instanceCount = plan.instanceOffsets[componentCount]!;
     const createRngs = (purpose: string) =>
       plan.design.components.map((component) => createRandomStream(seed, `${component.name}: ${purpose}`));
     this.visits = new ComponentVisitTable(plan.priorities.indexOf(NORMAL_PRIORITY));
-    this.firstCall = plan.firstCall;
+    this.callOffsets = plan.callOffsets;
     this.latencies = new LatencyHistograms(componentCount);
     this.arrived = new Float64Array(componentCount);
     this.waited = new Float64Array(componentCount);
@@ -131,7 +131,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     this.#rngs = createRngs('work');
     this.#routingRngs = createRngs('instances');
     this.keyRouters = stations.map((station, component) => {
-      const first = plan.firstInstance[component]!;
+      const first = plan.instanceOffsets[component]!;
       return station.createKeyRouter?.(
         {
           isUp: (i) => this.status[first + i] === INSTANCE_UP,
@@ -145,7 +145,10 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
       station.serviceTime && (station.cpu || station.locksRows)
         ? new WorkScheduler(
             station,
-            createWorkResources(station, plan.firstInstance[component + 1]! - plan.firstInstance[component]!),
+            createWorkResources(
+              station,
+              plan.instanceOffsets[component + 1]! - plan.instanceOffsets[component]!,
+            ),
             this.keyRouters[component]?.fanOut,
             this.#rngs[component]!,
           )
@@ -211,7 +214,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
     const resourceId = visits.resourceId[visit]!;
     visits.operation[visit] = resourceId & 1;
     const instance = router.route(resourceId >> 1, visits.operation[visit] === OPERATION_WRITE);
-    return instance < 0 ? instance : this.firstInstance[component]! + instance;
+    return instance < 0 ? instance : this.instanceOffsets[component]! + instance;
   }
 
   /**
@@ -291,7 +294,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
       scheduler === undefined
         ? (serviceTime.sample(this.#rngs[component]!) * slowdown + this.#extraDelayMs) * 1000
         : scheduler.schedule(
-            i - this.firstInstance[component]!,
+            i - this.instanceOffsets[component]!,
             visits.operation[visit] === OPERATION_WRITE ? visits.resourceId[visit]! >> 1 : -1,
             this.now,
             slowdown,
@@ -330,7 +333,7 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
         this.leave(visit, OUTCOME_OK);
         return;
       }
-      if (this.firstCall[component] === this.firstCall[component + 1]) {
+      if (this.callOffsets[component] === this.callOffsets[component + 1]) {
         this.leave(visit, OUTCOME_CACHE_MISS);
         return;
       }
@@ -376,14 +379,14 @@ export abstract class EngineConcurrencyLayer extends EngineInstanceLayer {
   }
 
   isPrimary(component: number, i: number): boolean {
-    return findShardOfPrimary(this.plan.stations[component]!, i - this.firstInstance[component]!) >= 0;
+    return findShardOfPrimary(this.plan.stations[component]!, i - this.instanceOffsets[component]!) >= 0;
   }
 
   /** Marks an instance as down and empties its slots and its wait queue. */
   #shutDown(component: number, i: number): void {
     this.accumulateLoad(i);
     this.status[i] = INSTANCE_DOWN;
-    this.workSchedulers[component]?.clear(i - this.firstInstance[component]!, this.now);
+    this.workSchedulers[component]?.clear(i - this.instanceOffsets[component]!, this.now);
     this.queueLengths[component]! -= this.waiting[i]!;
     this.busySlots[i] = 0;
     this.waiting[i] = 0;

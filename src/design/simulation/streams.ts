@@ -43,12 +43,13 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     this.#ownsPartitions = Uint8Array.from(plan.design.components, ({ kind }, component) =>
       Number(componentKinds[kind].stores === undefined && this.caches[component] === undefined),
     );
-    this.#firstLane = Int32Array.from(plan.calls, ({ from, to }, callIndex) => {
-      const shards = plan.stations[from]!.messageStorage?.shards;
+    this.#firstLane = Int32Array.from(plan.calls, ({ callerIndex, calleeIndex }, callIndex) => {
+      const shards = plan.stations[callerIndex]!.messageStorage?.shards;
       if (shards === undefined || this.subscriptionByCall[callIndex] !== callIndex) return -1;
       const first = this.#lanes.length;
       const pollIntervalUs =
-        (plan.stations[to]!.pollIntervalMs ?? KINESIS_LIMITS.idleTimeBetweenReadsInMillis.value) * 1000;
+        (plan.stations[calleeIndex]!.pollIntervalMs ?? KINESIS_LIMITS.idleTimeBetweenReadsInMillis.value) *
+        1000;
       this.backlogs[callIndex] = Array.from({ length: shards }, () => new MessageBacklog(resolutionUs));
       for (const [shard, lane] of this.backlogs[callIndex].entries()) {
         this.#lanes.push(lane);
@@ -70,9 +71,9 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
       return;
     }
     const shard = visit < 0 ? 0 : this.visits.resourceId[visit]!;
-    const { from } = this.plan.calls[callIndex]!;
-    if (this.#clusters[from]?.isWriteLost(shard, this.now)) {
-      this.lostWithBroker[from]!++;
+    const { callerIndex } = this.plan.calls[callIndex]!;
+    if (this.#clusters[callerIndex]?.isWriteLost(shard, this.now)) {
+      this.lostWithBroker[callerIndex]!++;
       return;
     }
     const lane = first + shard;
@@ -83,7 +84,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
   /** Schedules a read at the lane's next polling time. */
   #schedulePoll(lane: number): void {
     this.#remainingInBatch[lane] = 0;
-    if (this.#clusters[this.plan.calls[this.#callByLane[lane]!]!.from] !== undefined) {
+    if (this.#clusters[this.plan.calls[this.#callByLane[lane]!]!.callerIndex] !== undefined) {
       const visibleAtUs = this.#lanes[lane]!.oldest + KAFKA_VISIBILITY_DELAY_US;
       this.events.push(Math.max(this.now, visibleAtUs), SHARD_READ_EVENT, lane);
       return;
@@ -99,18 +100,18 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
     const { visits, now } = this;
     const records = this.#lanes[lane]!;
     const subscription = this.#callByLane[lane]!;
-    const { from } = this.plan.calls[subscription]!;
-    this.expire(records, from);
+    const { callerIndex } = this.plan.calls[subscription]!;
+    this.expire(records, callerIndex);
     if (records.size === 0) {
       this.#remainingInBatch[lane] = -1;
       return;
     }
     const shard = lane - this.#firstLane[subscription]!;
-    const cluster = this.#clusters[from];
+    const cluster = this.#clusters[callerIndex];
     const callIndex = this.#assignShard(subscription, shard, cluster !== undefined);
     const electionEndUs = cluster?.leaderReadyAtUs[shard] ?? 0;
     const recoveredAtUs = Math.max(
-      this.streamJobs[this.plan.calls[callIndex]!.to]?.resumesAtUs ?? 0,
+      this.streamJobs[this.plan.calls[callIndex]!.calleeIndex]?.resumesAtUs ?? 0,
       electionEndUs < Number.POSITIVE_INFINITY ? electionEndUs : 0,
     );
     const readyAtUs = this.getReadTimeUs(subscription, shard, records.oldest, recoveredAtUs);
@@ -119,19 +120,19 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
       this.events.push(readyAtUs, SHARD_READ_EVENT, lane);
       return;
     }
-    const batchSize = this.plan.stations[from]!.messageStorage!.batch ?? 1;
+    const batchSize = this.plan.stations[callerIndex]!.messageStorage!.batch ?? 1;
     const count =
       batchSize > 1 ? Math.max(1, records.countOldest(now - KAFKA_VISIBILITY_DELAY_US, batchSize)) : 1;
     this.#recordsInFlight[lane] = count;
     if (this.#remainingInBatch[lane] === 0) {
       this.#remainingInBatch[lane] = cluster === undefined ? records.size : count;
-      this.receives[from]!++;
+      this.receives[callerIndex]!++;
     }
-    const message = visits.allocate(from, records.oldest);
+    const message = visits.allocate(callerIndex, records.oldest);
     visits.state[message] = VISIT_FOR_QUEUE_MESSAGE;
     visits.call[message] = callIndex;
     visits.resourceId[message] = lane;
-    this.recordDelivery(from, message);
+    this.recordDelivery(callerIndex, message);
     this.deliverRecords(message, callIndex, shard, count);
     this.targetInstance = -1;
   }
@@ -160,16 +161,17 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
   #assignShard(subscription: number, shard: number, pinsInstance: boolean): number {
     const calls = this.subscribers[subscription]!;
     let memberCount = 0;
-    for (const callIndex of calls) memberCount += this.registeredCount[this.plan.calls[callIndex]!.to]!;
+    for (const callIndex of calls)
+      memberCount += this.registeredCount[this.plan.calls[callIndex]!.calleeIndex]!;
     let position = shard % Math.max(1, memberCount);
     for (const callIndex of calls) {
-      const { to } = this.plan.calls[callIndex]!;
-      if (position < this.registeredCount[to]!) {
-        if (pinsInstance && this.#ownsPartitions[to] === 1)
-          this.targetInstance = this.registeredInstances[this.firstInstance[to]! + position]!;
+      const { calleeIndex } = this.plan.calls[callIndex]!;
+      if (position < this.registeredCount[calleeIndex]!) {
+        if (pinsInstance && this.#ownsPartitions[calleeIndex] === 1)
+          this.targetInstance = this.registeredInstances[this.instanceOffsets[calleeIndex]! + position]!;
         return callIndex;
       }
-      position -= this.registeredCount[to]!;
+      position -= this.registeredCount[calleeIndex]!;
     }
     return subscription;
   }
@@ -226,7 +228,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
       for (const i of instances) {
         // The leader election or the restart already accounts for the time it takes to notice the failure.
         this.deregister(component, i);
-        for (const loss of cluster?.failBroker(i - this.firstInstance[component]!, this.now) ?? [])
+        for (const loss of cluster?.failBroker(i - this.instanceOffsets[component]!, this.now) ?? [])
           this.#destroyRecords(component, loss.partition, loss.sinceUs);
       }
     super.killInstances(component, instances);
@@ -234,14 +236,17 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
 
   override reviveInstance(component: number, i: number): void {
     const cluster = this.#clusters[component];
-    cluster?.restoreBroker(i - this.firstInstance[component]!, this.now);
+    cluster?.restoreBroker(i - this.instanceOffsets[component]!, this.now);
     if (cluster !== undefined || this.streamJobs[component] !== undefined) this.register(component, i);
     super.reviveInstance(component, i);
   }
 
   /** Drops the records that were written to a partition since `sinceUs` and that no consumer has fetched. */
   #destroyRecords(component: number, partition: number, sinceUs: number): void {
-    for (const first of this.#firstLane.subarray(this.firstCall[component], this.firstCall[component + 1])) {
+    for (const first of this.#firstLane.subarray(
+      this.callOffsets[component],
+      this.callOffsets[component + 1],
+    )) {
       if (first < 0) continue;
       const lane = first + partition;
       this.lostWithBroker[component]! += this.#lanes[lane]!.removeSince(
@@ -253,7 +258,7 @@ export abstract class EngineStreamLayer extends EngineMessageQueueLayer {
 
   /** Returns the mean utilization (0 to 1) of a stream processor's tasks since the start of the run. */
   #getMeanUtilization(component: number): number {
-    const [first, end] = [this.firstInstance[component]!, this.firstInstance[component + 1]!];
+    const [first, end] = [this.instanceOffsets[component]!, this.instanceOffsets[component + 1]!];
     let busyUs = 0;
     for (let i = first; i < end; i++) {
       this.accumulateLoad(i);

@@ -2,20 +2,20 @@
 
 import type { Design, DesignCall, DesignComponent } from '../model/design.ts';
 import client, { getClientSettings } from '../model/kinds/client.ts';
-import type { UsualTraffic } from '../model/mechanisms/station.ts';
+import type { UsualRequestsPerSecond } from '../model/mechanisms/station.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 
-const NO_TRAFFIC: UsualTraffic = { reads: 0, writes: 0, unclassified: 0 };
+const NO_TRAFFIC: UsualRequestsPerSecond = { reads: 0, writes: 0, unclassified: 0 };
 const ROUTER_KINDS = ['balancer', 'gateway', 'dns', 'limiter'];
 
 /**
  * Returns the rate at a component if nothing upstream is overloaded. It includes a daily peak but no spike or ramp.
  * Retries and calls that close a cycle are left out.
  */
-export function estimateUsualTraffic(design: Design, name: string): UsualTraffic {
+export function estimateUsualTraffic(design: Design, name: string): UsualRequestsPerSecond {
   const calls = listRequestCalls(design);
   const byName = new Map(design.components.map((component) => [component.name, component]));
-  const known = new Map<string, UsualTraffic>();
+  const known = new Map<string, UsualRequestsPerSecond>();
   const getCallsPerRequest = (call: DesignCall, isRead: boolean): number => {
     const siblings = calls.filter(({ from }) => from === call.from);
     const routes = siblings.filter(
@@ -32,7 +32,7 @@ export function estimateUsualTraffic(design: Design, name: string): UsualTraffic
     const hitRate = caches.map((one) => byName.get(one)?.settings.hitRate).find((hits) => hits !== undefined);
     return (call.share / total) * call.times * (isRead ? 1 - Number(hitRate ?? 0) : 1);
   };
-  const estimate = (component: DesignComponent | undefined): UsualTraffic => {
+  const estimate = (component: DesignComponent | undefined): UsualRequestsPerSecond => {
     if (component === undefined) return NO_TRAFFIC;
     if (component.kind === 'client') return getClientTraffic(component);
     const earlier = known.get(component.name);
@@ -52,7 +52,7 @@ export function estimateUsualTraffic(design: Design, name: string): UsualTraffic
   return estimate(byName.get(name));
 }
 
-function getClientTraffic(component: DesignComponent): UsualTraffic {
+function getClientTraffic(component: DesignComponent): UsualRequestsPerSecond {
   const { workload } = client.station(getClientSettings(component));
   if (workload === undefined) return NO_TRAFFIC;
   const { arrivals, readShare, schedule } = workload;

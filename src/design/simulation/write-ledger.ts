@@ -55,18 +55,24 @@ export class WriteLedger {
     const { design, calls, stations, regions } = plan;
     this.#plan = plan;
     this.#visits = visits;
-    this.isAsyncWrite = Uint8Array.from(calls, ({ call, from, isEnqueue }) =>
-      Number(!isEnqueue && stations[from]!.messageStorage === undefined && isDurableAsyncWrite(design, call)),
+    this.isAsyncWrite = Uint8Array.from(calls, ({ call, callerIndex, isEnqueue }) =>
+      Number(
+        !isEnqueue &&
+          stations[callerIndex]!.messageStorage === undefined &&
+          isDurableAsyncWrite(design, call),
+      ),
     );
     this.isStoring = Uint8Array.from(calls, ({ call }) => Number(isStoringCall(design, call)));
     this.hasAsyncWrites = this.isAsyncWrite.includes(1);
-    this.#writesPerInstance = new Float64Array(plan.firstInstance[stations.length]!);
+    this.#writesPerInstance = new Float64Array(plan.instanceOffsets[stations.length]!);
     this.#lagUs = Float64Array.from(stations, (station, c) => {
       const replication = calls.find(
-        ({ from, isReplication, call }) => from === c && isReplication && call.async,
+        ({ callerIndex, isReplication, call }) => callerIndex === c && isReplication && call.async,
       );
       if (replication === undefined && !station.promotesAsyncReplica) return 0;
-      const oneWayMs = replication ? estimateRegionRoundTripMs(regions[c], regions[replication.to]) / 2 : 0;
+      const oneWayMs = replication
+        ? estimateRegionRoundTripMs(regions[c], regions[replication.calleeIndex]) / 2
+        : 0;
       return (getReplicationLagMs(design, c) + oneWayMs) * 1000;
     });
   }
@@ -99,7 +105,7 @@ export class WriteLedger {
       this.#inProgress.delete(visit);
       this.endedCount++;
       if (!hasSucceeded)
-        this.#drop(asyncWrite, 'async-call-failed', this.#plan.calls[this.#visits.call[visit]!]!.to);
+        this.#drop(asyncWrite, 'async-call-failed', this.#plan.calls[this.#visits.call[visit]!]!.calleeIndex);
       return;
     }
     const request = this.#unacknowledged.get(visit);
@@ -207,9 +213,9 @@ export class WriteLedger {
   }
 
   getMetrics(): WriteMetrics {
-    const { stations, firstInstance } = this.#plan;
+    const { stations, instanceOffsets } = this.#plan;
     const holdsWrites = (c: number) =>
-      this.#writesPerInstance.subarray(firstInstance[c], firstInstance[c + 1]).some((count) => count > 0);
+      this.#writesPerInstance.subarray(instanceOffsets[c], instanceOffsets[c + 1]).some((count) => count > 0);
     return {
       trackedCount: Math.max(this.#storedCount, this.startedCount),
       losses: [...this.#losses.values()]

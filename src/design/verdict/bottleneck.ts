@@ -192,8 +192,8 @@ export function computeOwnLatencyByComponent(
   const requests = sumBy(run.clients, (c) => c.sent);
   const mean = new Map(run.components.map((c) => [c.name, c.latency.mean]));
   // The calls of a scatter-gather overlap, so only one of them counts toward the request's latency.
-  const calls = compileDesignForEngine(design).calls.map(({ call, designIndex, fanOut }) => {
-    const { firstAttempts } = getElementOrThrow(run.calls, designIndex);
+  const calls = compileDesignForEngine(design).calls.map(({ call, indexInDesign, fanOut }) => {
+    const { firstAttempts } = getElementOrThrow(run.calls, indexInDesign);
     return { ...call, firstAttempts, sequentialCount: firstAttempts / Math.max(1, fanOut) };
   });
   return run.components

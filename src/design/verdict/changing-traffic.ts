@@ -66,7 +66,7 @@ export function findScheduleDoubts(
   [run]: readonly DesignRunMetrics[],
 ): readonly DesignDoubt[] {
   const endMs = getScheduleEndMs(design);
-  if (run === undefined || (run.warmUp + run.seconds) * 1000 >= endMs) return [];
+  if (run === undefined || (run.warmUpSeconds + run.seconds) * 1000 >= endMs) return [];
   return [
     {
       reason: `the run was too short for the spike or ramp, which ends at ${formatDesignDuration(endMs)}`,
@@ -89,10 +89,14 @@ export function findScheduleDoubts(
  * on the whole run. Only what the cost estimate reads is adjusted.
  */
 export function normalizeRunForBilling(design: Design, run: DesignRunMetrics): DesignRunMetrics {
-  const { sampleTimesMs, warmUp, seconds } = run;
+  const { sampleTimesMs, warmUpSeconds, seconds } = run;
   const schedules = listSchedules(design);
   if (schedules.length === 0) return run;
-  const all = sampleTimesMs.map((toMs, i) => ({ i, fromMs: sampleTimesMs[i - 1] ?? warmUp * 1000, toMs }));
+  const all = sampleTimesMs.map((toMs, i) => ({
+    i,
+    fromMs: sampleTimesMs[i - 1] ?? warmUpSeconds * 1000,
+    toMs,
+  }));
   const steady = all.filter(({ fromMs, toMs }) => schedules.every((one) => one.isSteady(fromMs, toMs)));
   const intervals = steady.length > 0 ? steady : all;
   const fromMs = intervals[0]?.fromMs ?? 0;

@@ -240,14 +240,14 @@ export function runDesignWithWorstFault(
   const seconds = Math.min(MAX_WEAKEST_RUN_SECONDS, chooseSimulationSeconds(design, []));
   const { fault, impact } = findWorstDesignFault(design, { seed, seconds, shouldAbort });
   const faultRunConfig = { text, seed, seconds, faults: [fault] };
-  const warmUp = seconds / 10;
+  const warmUpSeconds = seconds / 10;
   const trial = shouldStopAtFault
     ? runMultiSeedDesignTrial(design, {
         seed,
         shouldAbort,
-        seeds: 1,
-        warmUp,
-        seconds: fault.atMs / 1000 - warmUp,
+        seedCount: 1,
+        warmUpSeconds,
+        seconds: fault.atMs / 1000 - warmUpSeconds,
       })
     : runTrialForAllTargets(design, { seed, seconds, faults: [fault], shouldAbort });
   if (!shouldStopAtFault)
@@ -298,8 +298,8 @@ export function runDesignLoadTest(
   const confidenceNote =
     maxPassingRate === 0
       ? ''
-      : `, confirmed with ${result.seeds < TRIAL_SEED_COUNT ? `${result.seeds} of ${TRIAL_SEED_COUNT} seeds before time ran out` : `${TRIAL_SEED_COUNT} seeds`}`;
-  const load = `${formatCountWithNoun(result.runs, 'run')} (${formatRoundedCount(result.seconds)} s simulated)${confidenceNote}`;
+      : `, confirmed with ${result.confirmingSeedCount < TRIAL_SEED_COUNT ? `${result.confirmingSeedCount} of ${TRIAL_SEED_COUNT} seeds before time ran out` : `${TRIAL_SEED_COUNT} seeds`}`;
+  const load = `${formatCountWithNoun(result.runCount, 'run')} (${formatRoundedCount(result.simulatedSeconds)} s simulated)${confidenceNote}`;
   const summary: DesignTrialSummary =
     result.doubt === undefined
       ? { ...result.summary, headline: finding }

@@ -47,7 +47,7 @@ export function findDesignFixes(
   trial: MultiSeedDesignTrial,
   options: DesignTrialOptions & { readonly allowsPartialResult?: boolean },
 ): DesignFixSearchResult {
-  const result: SearchProgress = { fixes: [], testedChangeCount: 0 };
+  const result: FixSearchProgress = { fixes: [], testedChangeCount: 0 };
   try {
     search(trial, options, result);
   } catch (error) {
@@ -56,19 +56,23 @@ export function findDesignFixes(
   return result;
 }
 
-interface SearchProgress {
+interface FixSearchProgress {
   readonly fixes: DesignFix[];
   testedChangeCount: number;
 }
 
 /** A design, together with the changes that led to it from the original. */
-interface SearchStep {
+interface FixSearchStep {
   readonly changes: readonly CandidateDesignChange[];
   readonly trial: MultiSeedDesignTrial;
 }
 
-function search(original: MultiSeedDesignTrial, options: DesignTrialOptions, result: SearchProgress): void {
-  let base: SearchStep = { changes: [], trial: original };
+function search(
+  original: MultiSeedDesignTrial,
+  options: DesignTrialOptions,
+  result: FixSearchProgress,
+): void {
+  let base: FixSearchStep = { changes: [], trial: original };
   for (let depth = 0; depth < MAX_SEARCH_DEPTH; depth++) {
     let best = base;
     for (const series of proposeDesignChanges(base.trial)) {
@@ -79,13 +83,13 @@ function search(original: MultiSeedDesignTrial, options: DesignTrialOptions, res
         if (design === undefined || runStaticDesignChecks(design).some(({ isBlocking }) => isBlocking))
           continue;
         const changes = [...base.changes, change];
-        const simulate = (seeds: number) => ({
+        const simulate = (seedCount: number) => ({
           changes,
-          trial: runTrialForAllTargets(design, { ...options, seeds }),
+          trial: runTrialForAllTargets(design, { ...options, seedCount }),
         });
         result.testedChangeCount++;
         let step = simulate(1);
-        if (isFixed(step, original)) step = simulate(options.seeds ?? TRIAL_SEED_COUNT);
+        if (isFixed(step, original)) step = simulate(options.seedCount ?? TRIAL_SEED_COUNT);
         if (isFixed(step, original)) {
           result.fixes.push(describeFix(step, text, original));
           break;
@@ -109,7 +113,7 @@ const missesSurvivalTarget = ({ targetResults }: MultiSeedDesignTrial): boolean 
   targetResults.some(({ target, isMetAsSimulated }) => isFailureTarget(target) && !isMetAsSimulated);
 
 const describeFix = (
-  { changes, trial }: SearchStep,
+  { changes, trial }: FixSearchStep,
   text: string,
   original: MultiSeedDesignTrial,
 ): DesignFix => ({
@@ -147,7 +151,7 @@ const SUCCESS_RATE_TOLERANCE = 0.01;
 const MAX_UNPROCESSED_SHARE = 0.2;
 
 /** Meeting the targets is not enough if a change only hides the failure where no target looks. */
-function isFixed({ changes, trial }: SearchStep, original: MultiSeedDesignTrial): boolean {
+function isFixed({ changes, trial }: FixSearchStep, original: MultiSeedDesignTrial): boolean {
   const [run] = trial.runs;
   const failsMore = computeSuccessRate(run) < computeSuccessRate(original.runs[0]) - SUCCESS_RATE_TOLERANCE;
   return (

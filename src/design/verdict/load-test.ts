@@ -15,7 +15,7 @@ export interface LoadTestResult {
   /** The highest rate at which every target was met. */
   readonly maxPassingRate: number;
   /** The number of seeds that confirmed that rate. It is all of them unless time ran out. */
-  readonly seeds: number;
+  readonly confirmingSeedCount: number;
   /** The lowest rate at which a target was missed. It is absent if the design passed at every rate tried. */
   readonly minFailingRate?: number;
   /** The trial at the failing rate, or at the highest rate tried. */
@@ -23,9 +23,9 @@ export interface LoadTestResult {
   readonly summary: DesignTrialSummary;
   /** Why the limit cannot be trusted, as a clause. It is absent if nothing is in doubt. */
   readonly doubt?: string;
-  readonly runs: number;
+  readonly runCount: number;
   /** The total simulated time of all runs. */
-  readonly seconds: number;
+  readonly simulatedSeconds: number;
 }
 
 /** The search ends when the ratio of its bounds is at most this value. */
@@ -45,9 +45,13 @@ export function findMaxSustainableLoad(
 ): LoadTestResult {
   const baseRate = getTotalRequestRate(design);
   const trialsByFactor = new Map<number, MultiSeedDesignTrial>();
-  let runs = 0;
-  let seconds = 0;
-  const runAtFactor = (factor: number, seed = options.seed, shouldAbort = options.shouldAbort): Step => {
+  let runCount = 0;
+  let simulatedSeconds = 0;
+  const runAtFactor = (
+    factor: number,
+    seed = options.seed,
+    shouldAbort = options.shouldAbort,
+  ): LoadTestStep => {
     const surge: DesignFault = {
       atMs: 0,
       durationMs: Number.POSITIVE_INFINITY,
@@ -60,27 +64,27 @@ export function findMaxSustainableLoad(
     const trial = runMultiSeedDesignTrial(design, {
       seed,
       shouldAbort,
-      seeds: 1,
+      seedCount: 1,
       seconds: durationSeconds,
       faults,
     });
-    runs++;
+    runCount++;
     trialsByFactor.set(factor, trial);
-    seconds += durationSeconds;
+    simulatedSeconds += durationSeconds;
     return {
       trial,
       hasPassed: trial.targetResults.every((j) => j.isMetAsSimulated || j.target.kind === 'cost'),
     };
   };
   let { low, high, failingStep } = bracketLimit(runAtFactor);
-  let seeds = 1;
+  let confirmingSeedCount = 1;
   try {
-    for (let attempt = 1; low > 0 && seeds < TRIAL_SEED_COUNT; attempt++) {
+    for (let attempt = 1; low > 0 && confirmingSeedCount < TRIAL_SEED_COUNT; attempt++) {
       const step = runAtFactor(low, options.seed + (attempt % TRIAL_SEED_COUNT), shouldStopSearch);
-      if (step.hasPassed) seeds++;
+      if (step.hasPassed) confirmingSeedCount++;
       // If the outcome is random over a wide range, small steps would never leave that range.
       else
-        [high, failingStep, seeds, low] = [
+        [high, failingStep, confirmingSeedCount, low] = [
           low,
           step,
           0,
@@ -97,16 +101,16 @@ export function findMaxSustainableLoad(
   return {
     ...(doubt !== undefined && { doubt }),
     maxPassingRate: baseRate * low,
-    seeds,
+    confirmingSeedCount,
     ...(!failingStep.hasPassed && { minFailingRate: baseRate * high }),
     trial: failingStep.trial,
     summary: summarizeDesignTrial(failingStep.trial),
-    runs,
-    seconds,
+    runCount,
+    simulatedSeconds,
   };
 }
 
-interface Step {
+interface LoadTestStep {
   readonly trial: MultiSeedDesignTrial;
   readonly hasPassed: boolean;
 }
@@ -115,10 +119,10 @@ interface Step {
  * Brackets the limit as multiples of the design's traffic. The design passes at `low` (0 if it never passes),
  * and `failingStep` is the run at `high`.
  */
-function bracketLimit(runAtFactor: (factor: number) => Step): {
+function bracketLimit(runAtFactor: (factor: number) => LoadTestStep): {
   low: number;
   high: number;
-  failingStep: Step;
+  failingStep: LoadTestStep;
 } {
   let low = 0;
   let high = 1;

@@ -69,14 +69,14 @@ const summarizeLatency = ({ mean, p50, p90, p99, p999, max, quantile }: LatencyS
 
 export function buildDesignMeasurements(
   design: Design,
-  { seed, seconds, warmUp, abortReason, sampling, clients, components }: DesignRunMetrics,
+  { seed, seconds, warmUpSeconds, abortReason, sampling, clients, components }: DesignRunMetrics,
   analysis: BottleneckAnalysis | undefined,
 ): DesignMeasurements {
   return {
     run: {
       seed,
       measuredSeconds: seconds,
-      warmUpSeconds: warmUp,
+      warmUpSeconds,
       method: sampling === undefined ? 'full' : 'sampled',
       sampleWeight: sampling?.weight ?? 1,
       ...(abortReason !== undefined && { abortReason }),
@@ -99,7 +99,7 @@ export function buildDesignMeasurements(
         latency,
         utilization,
         waiting,
-        waited,
+        waitedCount,
         hitRate,
         messages,
       }) => ({
@@ -111,7 +111,7 @@ export function buildDesignMeasurements(
         latencyMs: summarizeLatency(latency, completed),
         utilization,
         queueLength: waiting,
-        waitedShare: divideOrNull(waited, requestCount),
+        waitedShare: divideOrNull(waitedCount, requestCount),
         ...(hitRate !== undefined && { hitRate }),
         ...(messages && { backlog: { messages: messages.remaining, maxAgeMs: messages.maxAgeMs } }),
       }),

@@ -31,7 +31,7 @@ function listShortageProbabilities(count: number, needed: number, downShare: num
 }
 
 /** The share of requests that fail because nothing can serve them, and that fail unless they are retried. */
-interface FailureShares {
+interface FailedRequestShares {
   readonly sustained: number;
   readonly transient: number;
 }
@@ -46,11 +46,11 @@ function estimateUnavailability(
   client: number,
   ratesByComponent: readonly (FailureRates | undefined)[],
 ): number {
-  const known = new Map<number, FailureShares>();
+  const known = new Map<number, FailedRequestShares>();
   const shortestRepairMs = Math.min(...ratesByComponent.flatMap((rates) => rates?.mttrMs ?? []));
   const findMetrics = (c: number) =>
     run.components.find(({ name }) => name === getElementOrThrow(plan.design.components, c).name);
-  const estimateOwn = (c: number): FailureShares => {
+  const estimateOwn = (c: number): FailedRequestShares => {
     const rates = ratesByComponent[c];
     if (rates === undefined) return { sustained: 0, transient: 0 };
     const { primary, quorum, instances = 1 } = getElementOrThrow(plan.stations, c);
@@ -73,7 +73,7 @@ function estimateUnavailability(
       transient: instances > 1 ? computeDownShare(rates, getElementOrThrow(plan.detectionDelaysMs, c)) : 0,
     };
   };
-  const estimate = (c: number): FailureShares => {
+  const estimate = (c: number): FailedRequestShares => {
     const earlier = known.get(c);
     if (earlier !== undefined) return earlier;
     known.set(c, { sustained: 0, transient: 0 });
@@ -81,10 +81,10 @@ function estimateUnavailability(
     const visits = findMetrics(c)?.requestCount ?? 0;
     const callees = (isRouter(plan, c) ? listCallIndexes(plan, c) : listRequiredCalls(plan, c)).map(
       (callIndex) => {
-        const { to, call, designIndex } = getElementOrThrow(plan.calls, callIndex);
+        const { calleeIndex, call, indexInDesign } = getElementOrThrow(plan.calls, callIndex);
         const share =
-          visits > 0 ? getElementOrThrow(run.calls, designIndex).firstAttempts / visits : call.share;
-        const { sustained, transient } = estimate(to);
+          visits > 0 ? getElementOrThrow(run.calls, indexInDesign).firstAttempts / visits : call.share;
+        const { sustained, transient } = estimate(calleeIndex);
         return { share, sustained, transient: transient ** (1 + call.retries.maxRetries) };
       },
     );

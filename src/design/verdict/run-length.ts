@@ -43,10 +43,10 @@ const listLoadTargets = ({ design }: CompiledDesign) =>
 function findFailoverDoubts(
   plan: CompiledDesign,
   faults: readonly DesignFault[],
-  { warmUp, seconds }: DesignRunMetrics,
+  { warmUpSeconds, seconds }: DesignRunMetrics,
 ): readonly DesignDoubt[] {
   const endSeconds = findFailoverEndSeconds(plan, faults);
-  if (endSeconds < warmUp + seconds) return [];
+  if (endSeconds < warmUpSeconds + seconds) return [];
   return [
     {
       reason: `the run ended before the failover, which completes at ${formatDesignDuration(endSeconds * 1000)}`,
@@ -57,7 +57,7 @@ function findFailoverDoubts(
 
 /** Returns a doubt for each component that needed more instances than autoscaling could start during the run. */
 function findScalingDoubts(plan: CompiledDesign, run: DesignRunMetrics): readonly DesignDoubt[] {
-  const hasAutoscalerRun = (run.warmUp + run.seconds) * 1e6 >= AUTOSCALING.intervalUs;
+  const hasAutoscalerRun = (run.warmUpSeconds + run.seconds) * 1e6 >= AUTOSCALING.intervalUs;
   return run.components
     .filter(({ name, utilization }) =>
       hasAutoscalerRun

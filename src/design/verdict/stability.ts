@@ -32,7 +32,8 @@ export function rejectUnstableResults(
     design.components.some(({ settings }) => settings.spike) ? getScheduleEndMs(design) : 0,
     ...faults.map(({ atMs, durationMs }) => atMs + durationMs).filter(Number.isFinite),
   );
-  if (run === undefined || transientEndMs > (run.warmUp + (run.seconds * 2) / 3) * 1000) return results;
+  if (run === undefined || transientEndMs > (run.warmUpSeconds + (run.seconds * 2) / 3) * 1000)
+    return results;
   const isGrowingIn = ({ components }: DesignRunMetrics, name: string) =>
     components.some((component) => component.name === name && isBacklogGrowing(component));
   const doubts = run.components

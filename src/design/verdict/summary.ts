@@ -177,8 +177,8 @@ const describeTailLatency = ({ clients }: DesignRunMetrics): string =>
  */
 export const getOnsetMs = (
   { atMs }: ComponentFailure,
-  { warmUp, seconds }: DesignRunMetrics,
-): number | undefined => (atMs / 1000 - warmUp > seconds * 0.03 ? atMs : undefined);
+  { warmUpSeconds, seconds }: DesignRunMetrics,
+): number | undefined => (atMs / 1000 - warmUpSeconds > seconds * 0.03 ? atMs : undefined);
 
 function describeCause(
   failure: ComponentFailure,

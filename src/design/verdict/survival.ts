@@ -38,7 +38,7 @@ const LOSS_TIME_MS = 10_000;
 const OBSERVATION = { requests: 4000, minSeconds: 10, maxSeconds: 120 };
 
 /** Something that can be lost, such as `zone a`. */
-interface Loss {
+interface InfrastructureLoss {
   readonly name: string;
   readonly fault: DesignFault;
 }
@@ -78,7 +78,7 @@ class LossExperiment {
   /** Simulates each loss once. If the design withstands them all, the worst is repeated under every seed. */
   evaluate(target: FailureTarget): DesignTargetResult {
     const { design, faults } = this.#baseline;
-    const { seed, seeds = TRIAL_SEED_COUNT } = this.#options;
+    const { seed, seedCount = TRIAL_SEED_COUNT } = this.#options;
     const outage = faults.find(({ effect }) => effect.kind === 'kill' || effect.kind === 'lose-zone');
     const usesInjectedFault = target.kind !== 'survives' && outage !== undefined;
     const scopes = target.kind === 'survives' ? [target.loss] : listRecoveryScopes(design);
@@ -92,9 +92,9 @@ class LossExperiment {
           },
         ]
       : scopes.flatMap((scope) => this.#listLosses(scope));
-    const check = (loss: Loss, runSeed: number) =>
+    const check = (loss: InfrastructureLoss, runSeed: number) =>
       checkLoss(target, loss.name, this.#simulate(loss, runSeed));
-    let worst: { readonly loss: Loss; readonly first: LossCheck } | undefined;
+    let worst: { readonly loss: InfrastructureLoss; readonly first: LossCheck } | undefined;
     for (const loss of losses) {
       const first = check(loss, seed);
       if (!first.isMet && first.doubt === undefined)
@@ -110,11 +110,11 @@ class LossExperiment {
     const { loss } = worst;
     return combineTargetChecks(
       target,
-      Array.from({ length: seeds }, (_, i) => check(loss, seed + i)),
+      Array.from({ length: seedCount }, (_, i) => check(loss, seed + i)),
     );
   }
 
-  #simulate({ name, fault }: Loss, seed: number): MultiSeedDesignTrial {
+  #simulate({ name, fault }: InfrastructureLoss, seed: number): MultiSeedDesignTrial {
     const { design, faults } = this.#baseline;
     const key = `${seed} ${name}`;
     const { requests, minSeconds, maxSeconds } = OBSERVATION;
@@ -123,7 +123,7 @@ class LossExperiment {
       runMultiSeedDesignTrial(design, {
         ...this.#options,
         seed,
-        seeds: 1,
+        seedCount: 1,
         seconds: Math.min(maxSeconds, Math.max(minSeconds, requests / getTotalRequestRate(design))),
         faults: faults.includes(fault) ? faults : [...faults, fault],
         awaitsRecoveryFrom: fault,
@@ -133,9 +133,9 @@ class LossExperiment {
   }
 
   /** Lists the losses that can matter. Managed services and components without traffic have no instance to lose. */
-  #listLosses(scope: LossScope): readonly Loss[] {
+  #listLosses(scope: LossScope): readonly InfrastructureLoss[] {
     const plan = this.#plan;
-    const createLoss = (name: string, effect: DesignFault['effect']): Loss => ({
+    const createLoss = (name: string, effect: DesignFault['effect']): InfrastructureLoss => ({
       name,
       fault: { atMs: LOSS_TIME_MS, durationMs: Number.POSITIVE_INFINITY, effect },
     });
@@ -171,7 +171,10 @@ function listRecoveryScopes(design: Design): readonly LossScope[] {
  * Drops each loss that takes down no more of any component than an earlier one does. The first zone has every
  * component's first instance, so a design that is spread evenly needs only one run.
  */
-function removeMilderLosses(plan: CompiledDesign, losses: readonly Loss[]): readonly Loss[] {
+function removeMilderLosses(
+  plan: CompiledDesign,
+  losses: readonly InfrastructureLoss[],
+): readonly InfrastructureLoss[] {
   const damages = losses.map(({ fault }) => findFailedInstances(plan, fault.effect));
   return losses.filter((_, i) => {
     const damage = [...getElementOrThrow(damages, i)];

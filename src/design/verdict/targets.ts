@@ -176,7 +176,7 @@ type TargetOf<Type extends DesignTarget['kind']> = Extract<DesignTarget, { kind:
 /** The requests that a target is about, as seen by a client or by a component. */
 interface RequestSample extends Pick<DesignClientMetrics, 'sent' | 'succeeded' | 'latency'> {
   /** The number of requests that started, including those that were still open when the run ended. */
-  readonly started: number;
+  readonly startedCount: number;
 }
 
 /** The run gives no evidence against such a target, so searches for fixes and load limits pass over it. */
@@ -286,7 +286,7 @@ function checkThroughput(
   samples: readonly RequestSample[],
   seconds: number,
 ): TargetCheck {
-  const offered = sum(samples.map((one) => one.started)) / seconds;
+  const offered = sum(samples.map((one) => one.startedCount)) / seconds;
   const throughput = sum(samples.map((one) => one.succeeded)) / seconds;
   const isKeepingUp = throughput >= MIN_COMPLETED_SHARE * offered;
   // Arrivals are random, so a client with exactly the required rate sends slightly less in half of all runs.
@@ -421,7 +421,7 @@ function predictFirstLossMs(
     (finalLagMs - getElementOrThrow(oldestVisibleAgeMs, half)) /
     (endMs - getElementOrThrow(sampleTimesMs, half));
   return lagGrowthRate > 0
-    ? endMs + (messages.retention - finalLagMs) / lagGrowthRate
+    ? endMs + (messages.retentionMs - finalLagMs) / lagGrowthRate
     : Number.POSITIVE_INFINITY;
 }
 
@@ -441,7 +441,7 @@ function selectRequests(run: DesignRunMetrics, name: string | undefined): readon
     const { requestCount, completed, refused, throttled, errors, latency } = component;
     return [
       {
-        started: requestCount,
+        startedCount: requestCount,
         sent: completed + refused + throttled + errors,
         succeeded: completed,
         latency,
@@ -450,11 +450,11 @@ function selectRequests(run: DesignRunMetrics, name: string | undefined): readon
   }
   if ((name === 'reads' || name === 'writes') && !run.clients.some((client) => client.name === name))
     return run.clients.flatMap(({ [name]: requests, sent, series }) =>
-      requests?.sent ? [{ ...requests, started: (sum(series.sent) * requests.sent) / sent }] : [],
+      requests?.sent ? [{ ...requests, startedCount: (sum(series.sent) * requests.sent) / sent }] : [],
     );
   return run.clients
     .filter((client) => name === undefined || client.name === name)
-    .map((client) => ({ ...client, started: sum(client.series.sent) }));
+    .map((client) => ({ ...client, startedCount: sum(client.series.sent) }));
 }
 
 const selectMessageStores = (run: DesignRunMetrics, name: string | undefined) =>

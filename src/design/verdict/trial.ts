@@ -41,11 +41,11 @@ export interface DesignTrialOptions {
   /** The number of seconds to simulate. The default comes from `chooseSimulationSeconds` and grows if the run ends while autoscaling is adding instances. */
   readonly seconds?: number;
   /** The warm-up in simulated seconds. The default is a tenth of `seconds`. */
-  readonly warmUp?: number;
+  readonly warmUpSeconds?: number;
   /** One of the faults. If it is set, measuring starts once the design has recovered from it. */
   readonly awaitsRecoveryFrom?: DesignFault;
   /** The number of seeds, at least one. The default is `TRIAL_SEED_COUNT`. */
-  readonly seeds?: number;
+  readonly seedCount?: number;
   /** The number of requests that each simulated one stands for. By default, it depends on the load. */
   readonly sampleWeight?: number;
   /**
@@ -76,7 +76,7 @@ const EVENTS_PER_SLICE = 20_000;
  * @throws DesignTrialTimeoutError if `options.shouldAbort` returns true.
  */
 export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOptions): MultiSeedDesignTrial {
-  const { seed, seeds = TRIAL_SEED_COUNT, shouldAbort, awaitsRecoveryFrom } = options;
+  const { seed, seedCount = TRIAL_SEED_COUNT, shouldAbort, awaitsRecoveryFrom } = options;
   const { faults: injected = [] } = options;
   // A caller may pass on the faults of an earlier trial, which already include those that the design states.
   const stated = (design.faults ?? []).filter((fault) => !injected.some((one) => isEqual(one, fault)));
@@ -86,14 +86,15 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
   const warmUpLimits = faults
     .filter(({ atMs, durationMs }) => atMs > 0 && Number.isFinite(durationMs))
     .map(({ atMs }) => atMs / 2000);
-  const warmUp = options.warmUp ?? Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
+  const warmUpSeconds =
+    options.warmUpSeconds ?? Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
   const simulationPlan = compileDesignForEngine(design);
   let { sampleWeight } = options;
   const simulate = (runSeed: number) => {
     const simulation = new DesignSimulation(simulationPlan, {
       seed: runSeed,
       seconds,
-      warmUp,
+      warmUpSeconds,
       faults,
       awaitsRecoveryFrom,
       sampleWeight,
@@ -125,7 +126,7 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
   }
   const runs: MultiSeedDesignTrial['runs'] = [
     firstRun,
-    ...Array.from({ length: seeds - 1 }, (_, i) => simulate(seed + i + 1)),
+    ...Array.from({ length: seedCount - 1 }, (_, i) => simulate(seed + i + 1)),
   ];
   const billedRun = normalizeRunForBilling(design, runs[0]);
   const cost = extrapolateMonthlyCost(
@@ -179,7 +180,7 @@ export const getTotalRequestRate = (design: Design): number => sumRequestRates(d
 
 /** Returns, for each sampling interval, the monthly cost in US dollars at that interval's usage. */
 export function estimateMonthlyCostSeries(design: Design, run: DesignRunMetrics): number[] {
-  const { components, sampleTimesMs, warmUp } = run;
+  const { components, sampleTimesMs, warmUpSeconds } = run;
   const transfers = listDataTransferRates(design, run);
   return sampleTimesMs.map((end, i) => {
     const usage = components.flatMap(({ name, series }) =>
@@ -189,7 +190,7 @@ export function estimateMonthlyCostSeries(design: Design, run: DesignRunMetrics)
       design,
       usage,
       transfers,
-      Math.max(1, end - (sampleTimesMs[i - 1] ?? warmUp * 1000)) / 1000,
+      Math.max(1, end - (sampleTimesMs[i - 1] ?? warmUpSeconds * 1000)) / 1000,
     ).dollars;
   });
 }

@@ -33,7 +33,7 @@ export function findWorstDesignFault(
     effect,
   });
   const simulate = (...faults: DesignFault[]) =>
-    runMultiSeedDesignTrial(design, { ...options, seeds: 1, faults }).runs[0];
+    runMultiSeedDesignTrial(design, { ...options, seedCount: 1, faults }).runs[0];
   const baseline = simulate();
   const [worst] = listCandidateFaults(design, baseline)
     .slice(0, MAX_CANDIDATE_FAULTS)

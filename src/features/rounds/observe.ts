@@ -125,7 +125,7 @@ function observeDesign(
   const { runs, targetResults } = runMultiSeedDesignTrial(design, {
     seed,
     faults,
-    seeds: 1,
+    seedCount: 1,
     seconds: RUN_SECONDS,
     shouldAbort,
   });
@@ -186,9 +186,13 @@ const createSingleSeriesGraph = (
   series: [toSeries(run, title.toLowerCase(), values)],
 });
 
-const toRatePerSecond = ({ sampleTimesMs, warmUp }: DesignRunMetrics, counts: readonly number[]): number[] =>
+const toRatePerSecond = (
+  { sampleTimesMs, warmUpSeconds }: DesignRunMetrics,
+  counts: readonly number[],
+): number[] =>
   counts.map(
-    (n, i) => (n * 1000) / (getElementOrThrow(sampleTimesMs, i) - (sampleTimesMs[i - 1] ?? warmUp * 1000)),
+    (n, i) =>
+      (n * 1000) / (getElementOrThrow(sampleTimesMs, i) - (sampleTimesMs[i - 1] ?? warmUpSeconds * 1000)),
   );
 
 function buildCustomerGraphs(run: DesignRunMetrics): IncidentMetricChart[] {

@@ -33,11 +33,11 @@ function buildRunView(
   run: SimulationRun,
   { until, headline, to, span, hidesAnswer }: RunImageSpec,
 ): SceneView {
-  const { from } = getTimelineWindowUs(run);
+  const { fromUs } = getTimelineWindowUs(run);
   const presentation = {
     ...run.scenario.presentation,
     ...(headline && { headline: () => headline }),
-    ...(to && { window: () => ({ from: from < to / 2 ? from : 0, to }) }),
+    ...(to && { window: () => ({ from: fromUs < to / 2 ? fromUs : 0, to }) }),
     ...(span && { span: () => span }),
   };
   const fullView = buildTimelineView({ ...run, scenario: { ...run.scenario, presentation } }, { until });
@@ -93,8 +93,8 @@ function buildDashboard(
     ...(meetsTarget !== undefined && {
       badge: meetsTarget ? { text: 'target met ✓', tone: 'good' } : { text: 'target missed ×', tone: 'bad' },
     }),
-    from: Math.min(...times),
-    to: Math.max(...times),
+    fromUs: Math.min(...times),
+    toUs: Math.max(...times),
     charts: graphs.map((graph) => ({
       ...graph,
       kind: 'samples',

@@ -55,7 +55,7 @@ const EMPTY_SCRIPT = new Script('');
 type SubmissionFactory = (...args: unknown[]) => void;
 
 /** A context with the glue and the submission loaded into it. */
-interface Realm {
+interface SubmissionRealm {
   readonly context: Context;
   readTokens(tokens: Tokens): unknown;
   createRuntime(
@@ -68,7 +68,7 @@ interface Realm {
   bindConsole(console: unknown): SubmissionFactory;
 }
 
-function createRealm(factory: Script): Realm {
+function createRealm(factory: Script): SubmissionRealm {
   // An ordinary global object is much faster than the default, which intercepts every lookup of a built-in.
   const context = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate' });
   return {

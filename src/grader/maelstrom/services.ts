@@ -14,9 +14,9 @@ import {
 
 export type MaelstromService = (caller: string, request: MaelstromBody) => MaelstromBody;
 
-interface Version {
+interface TimestampedValue {
   readonly value: unknown;
-  readonly stamp: number;
+  readonly timestamp: number;
 }
 
 export const MAELSTROM_SERVICE_NAMES = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'] as const;
@@ -39,7 +39,7 @@ export function createMaelstromServices(seed: number): ReadonlyMap<string, Maels
 
 /** Returns the reply for a key whose value is `current`, and the new value if the request writes one. */
 function applyRequest(
-  current: Version | undefined,
+  current: TimestampedValue | undefined,
   request: MaelstromBody,
 ): { reply: MaelstromBody; written?: unknown } {
   const keyNotFound = { reply: createMaelstromErrorBody(KEY_NOT_FOUND_CODE, 'key does not exist') };
@@ -73,7 +73,7 @@ function applyRequest(
  * the caller has seen. A change applies to the newest state. With a depth of 1, the store is linearizable.
  */
 function createSequentialStore(depth: number, random: () => number): MaelstromService {
-  const keys = new Map<string, Version[]>();
+  const keys = new Map<string, TimestampedValue[]>();
   const seenStamps = new Map<string, number>();
   let newest = 0;
   return (caller, request) => {
@@ -81,7 +81,7 @@ function createSequentialStore(depth: number, random: () => number): MaelstromSe
     const versions = keys.get(key) ?? [];
     const oldest = Math.max(seenStamps.get(caller) ?? 0, newest - depth + 1);
     const readStamp = oldest + Math.floor(random() * (newest - oldest + 1));
-    const staleVersion = versions.findLast(({ stamp }) => stamp <= readStamp);
+    const staleVersion = versions.findLast(({ timestamp }) => timestamp <= readStamp);
     const staleResult = applyRequest(staleVersion, request);
     if (
       staleResult.written === undefined ||
@@ -92,7 +92,7 @@ function createSequentialStore(depth: number, random: () => number): MaelstromSe
     }
     const { reply, written } = applyRequest(versions.at(-1), request);
     if (written !== undefined)
-      keys.set(key, [...versions, { value: written, stamp: ++newest }].slice(-depth));
+      keys.set(key, [...versions, { value: written, timestamp: ++newest }].slice(-depth));
     seenStamps.set(caller, newest);
     return reply;
   };
@@ -103,15 +103,17 @@ function createSequentialStore(depth: number, random: () => number): MaelstromSe
  * wins.
  */
 function createLastWriteWinsStore(random: () => number): MaelstromService {
-  const replicas = [new Map<string, Version>(), new Map<string, Version>()];
+  const replicas = [new Map<string, TimestampedValue>(), new Map<string, TimestampedValue>()];
   let clock = 0;
   return (_, request) => {
     const key = toCanonicalJson(request.key);
-    const [latest] = replicas.flatMap((replica) => replica.get(key) ?? []).sort((a, b) => b.stamp - a.stamp);
+    const [latest] = replicas
+      .flatMap((replica) => replica.get(key) ?? [])
+      .sort((a, b) => b.timestamp - a.timestamp);
     if (latest && random() < 0.25) for (const replica of replicas) replica.set(key, latest);
     const replica = requireDefined(pickRandom(replicas, random), 'a replica');
     const { reply, written } = applyRequest(replica.get(key), request);
-    if (written !== undefined) replica.set(key, { value: written, stamp: ++clock });
+    if (written !== undefined) replica.set(key, { value: written, timestamp: ++clock });
     return reply;
   };
 }

@@ -24,17 +24,17 @@ export const EARLY_DEADLINE_TOLERANCE_US = 2 * US_PER_MS;
 export const LATE_DEADLINE_TOLERANCE_US = 20 * US_PER_MS;
 
 export interface DownstreamCall {
-  readonly at: number;
-  result?: { readonly at: number; readonly status: DownstreamCallStatus };
+  readonly atUs: number;
+  result?: { readonly atUs: number; readonly status: DownstreamCallStatus };
 }
 
 export interface TrackedForwardedRequest {
   readonly id: number;
   /** The name of the dependency that the request is for. */
   readonly key: string;
-  readonly at: number;
+  readonly atUs: number;
   readonly calls: DownstreamCall[];
-  reply?: { readonly at: number; readonly value: OperationValue };
+  reply?: { readonly atUs: number; readonly value: OperationValue };
 }
 
 export const REQUEST_FORWARDING_RULES = {
@@ -70,21 +70,21 @@ export class ForwardedRequestTracker {
    * reply.
    */
   observe(event: TraceEvent): TrackedForwardedRequest | undefined {
-    const { at } = event;
+    const { at: atUs } = event;
     if (event.kind === 'return') return this.#recordReply(getOrThrow(this.all, event.op), event);
     if (event.kind === 'invoke') {
-      const request = { id: event.op, key: event.key, at: at + ROUND_TRIP_US, calls: [] };
+      const request = { id: event.op, key: event.key, atUs: atUs + ROUND_TRIP_US, calls: [] };
       this.all.set(event.op, request);
       this.open.add(request);
     }
     const eventData = matchDependencyEvent(event, 'called', 'result');
-    if (eventData?.eventType === 'called') return this.#recordCall(eventData.id, eventData.node, at);
+    if (eventData?.eventType === 'called') return this.#recordCall(eventData.id, eventData.node, atUs);
     const call = eventData && this.all.get(eventData.id)?.calls.at(-1);
-    if (call) call.result = { at: at + ROUND_TRIP_US, status: eventData.status };
+    if (call) call.result = { atUs: atUs + ROUND_TRIP_US, status: eventData.status };
     return undefined;
   }
 
-  #recordCall(id: number, node: string, at: number): TrackedForwardedRequest | undefined {
+  #recordCall(id: number, node: string, atUs: number): TrackedForwardedRequest | undefined {
     const request = this.all.get(id);
     if (request?.key !== node)
       this.#report(
@@ -104,7 +104,7 @@ export class ForwardedRequestTracker {
         id,
       );
     else {
-      request.calls.push({ at });
+      request.calls.push({ atUs });
       return request;
     }
     return undefined;
@@ -112,7 +112,7 @@ export class ForwardedRequestTracker {
 
   #recordReply(
     request: TrackedForwardedRequest,
-    { at, outcome, value }: TraceEventOfKind<'return'>,
+    { at: atUs, outcome, value }: TraceEventOfKind<'return'>,
   ): TrackedForwardedRequest | undefined {
     const { id, key } = request;
     const call = request.calls.at(-1);
@@ -125,13 +125,13 @@ export class ForwardedRequestTracker {
           : `${key} never responded, and the call had no timeout`;
       this.#report(
         'every request gets a response',
-        `A caller never got a response: request ${id} was still waiting after ${formatUsAsMs(at + ROUND_TRIP_US - request.at)}; ${reason}`,
+        `A caller never got a response: request ${id} was still waiting after ${formatUsAsMs(atUs + ROUND_TRIP_US - request.atUs)}; ${reason}`,
         id,
       );
       return undefined;
     }
-    request.reply = { at, value };
-    const problem = this.#findReplyProblem(call, at, value);
+    request.reply = { atUs, value };
+    const problem = this.#findReplyProblem(call, atUs, value);
     if (problem)
       this.#report(
         'responses are accurate',
@@ -143,26 +143,26 @@ export class ForwardedRequestTracker {
 
   #findReplyProblem(
     call: DownstreamCall | undefined,
-    at: number,
+    atUs: number,
     value: OperationValue,
   ): readonly [string, string] | undefined {
     if (!call)
       return value === 'rejected'
         ? undefined
         : ['A response has no matching result', 'even though the service was never called'];
-    const deadline = call.at + this.#timeoutUs;
-    const result = call.result && call.result.at <= at ? call.result : undefined;
-    const timingText = `after ${formatUsAsMs(at - call.at)}, but the timeout is ${formatUsAsMs(this.#timeoutUs)}`;
-    if (at > deadline + LATE_DEADLINE_TOLERANCE_US) return ['A call exceeded its timeout', timingText];
-    if (value === 'timeout' && (!result || result.at >= deadline - EARLY_DEADLINE_TOLERANCE_US))
-      return at < deadline - EARLY_DEADLINE_TOLERANCE_US
+    const deadline = call.atUs + this.#timeoutUs;
+    const result = call.result && call.result.atUs <= atUs ? call.result : undefined;
+    const timingText = `after ${formatUsAsMs(atUs - call.atUs)}, but the timeout is ${formatUsAsMs(this.#timeoutUs)}`;
+    if (atUs > deadline + LATE_DEADLINE_TOLERANCE_US) return ['A call exceeded its timeout', timingText];
+    if (value === 'timeout' && (!result || result.atUs >= deadline - EARLY_DEADLINE_TOLERANCE_US))
+      return atUs < deadline - EARLY_DEADLINE_TOLERANCE_US
         ? ['A call timed out too early', timingText]
         : undefined;
     if (!result) return ['A response has no matching result', 'before the service had responded'];
     if (value !== result.status)
       return ['A caller got the wrong response', `even though the result was "${result.status}"`];
-    return at > result.at + LATE_DEADLINE_TOLERANCE_US
-      ? ['A response was delayed', `a full ${formatUsAsMs(at - result.at)} after the result arrived`]
+    return atUs > result.atUs + LATE_DEADLINE_TOLERANCE_US
+      ? ['A response was delayed', `a full ${formatUsAsMs(atUs - result.atUs)} after the result arrived`]
       : undefined;
   }
 }

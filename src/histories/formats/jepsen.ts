@@ -19,7 +19,7 @@ export interface JepsenHistory {
 
 type Operation = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Field] };
 
-interface Call {
+interface JepsenInvocation {
   readonly operation: Operation;
   /** The invocation's value, which the completion's may replace in `operation`. */
   readonly argument: OperationValue;
@@ -38,7 +38,7 @@ const OUTCOMES = new Map<unknown, OperationOutcome>([
  * @throws InvalidInputError naming the line of an entry that is malformed or has no counterpart.
  */
 export function buildJepsenHistory(entries: Iterable<HistoryEntry>): JepsenHistory {
-  const calls: Call[] = [];
+  const calls: JepsenInvocation[] = [];
   const pending = new Map<string, Operation>();
   const nemesisEvents: NemesisEvent[] = [];
   // Until the end, times are positions in the file, counted from 1. This holds each position's `:time`.
@@ -58,7 +58,7 @@ export function buildJepsenHistory(entries: Iterable<HistoryEntry>): JepsenHisto
     // Elle's histories often omit the function, because every operation is a transaction.
     const f = fields.f ?? (Array.isArray(value) ? 'txn' : undefined);
     if (fields.process === 'nemesis') {
-      nemesisEvents.push({ name: typeof f === 'string' ? f : 'nemesis', at: position });
+      nemesisEvents.push({ name: typeof f === 'string' ? f : 'nemesis', time: position });
       continue;
     }
     if (typeof fields.process !== 'number' && typeof fields.process !== 'string')
@@ -115,7 +115,7 @@ export function buildJepsenHistory(entries: Iterable<HistoryEntry>): JepsenHisto
     op.invoke = toTime(op.invoke);
     op.return &&= toTime(op.return);
   }
-  const faults = buildFaults(nemesisEvents.map(({ name, at }) => ({ name, at: toTime(at) })));
+  const faults = buildFaults(nemesisEvents.map(({ name, time }) => ({ name, time: toTime(time) })));
   return {
     recording: { metadata: hasTimes ? { timeUnit: 'ns' } : {}, operations, faults, roles: [] },
     numberedBy: sharesLines ? 'entry' : 'line',
@@ -137,8 +137,8 @@ const isPair = (value: OperationValue | undefined): value is readonly [Operation
  * Tests that use `jepsen.independent` wrap every value as `[key value]`, which prints like any other vector. The
  * wrapping shows in calls that otherwise take no pair, such as a read that is invoked with `[key nil]`.
  */
-function splitIndependentKeys(calls: readonly Call[]): boolean {
-  const isWrapped = ({ operation: { f, key }, argument }: Call) => {
+function splitIndependentKeys(calls: readonly JepsenInvocation[]): boolean {
+  const isWrapped = ({ operation: { f, key }, argument }: JepsenInvocation) => {
     if (key !== '' || !isPair(argument)) return false;
     if (f === 'cas' || f === 'txn') return typeof argument[0] !== 'object' && Array.isArray(argument[1]);
     return READ_OPERATION_NAMES.has(f) || f === 'acquire' || f === 'release';
@@ -165,7 +165,7 @@ function splitIndependentKeys(calls: readonly Call[]): boolean {
 
 interface NemesisEvent {
   readonly name: string;
-  readonly at: number;
+  readonly time: number;
 }
 
 /** Each test names its own nemesis functions, so this goes by the usual names. Any other one is drawn as an instant. */
@@ -178,19 +178,19 @@ function buildFaults(events: readonly NemesisEvent[]): RecordedFault[] {
     active.delete(fault);
   };
   let invoked: string | undefined;
-  for (const { name, at } of events) {
+  for (const { name, time } of events) {
     // The nemesis logs each action twice: when it begins and when it completes.
     invoked = invoked === name ? undefined : name;
     if (invoked === undefined) continue;
     const [, verb = '', object] = /^([a-z]*)(?:-(.+))?/.exec(name) ?? [];
-    if (name === 'start' && active.has('kill')) end('kill', at);
-    else if (verb === 'resume' && active.has('pause')) end('pause', at);
+    if (name === 'start' && active.has('kill')) end('kill', time);
+    else if (verb === 'resume' && active.has('pause')) end('pause', time);
     else if (['stop', 'heal', 'recover', 'resume', 'restart'].includes(verb))
-      for (const fault of object && active.has(object) ? [object] : [...active.keys()]) end(fault, at);
+      for (const fault of object && active.has(object) ? [object] : [...active.keys()]) end(fault, time);
     else if (['start', 'kill', 'pause', 'isolate', 'partition'].includes(verb)) {
       const fault = verb === 'start' ? (object ?? 'nemesis') : name;
-      if (!active.has(fault)) active.set(fault, at);
-    } else faults.push({ fault: name, from: at, to: at });
+      if (!active.has(fault)) active.set(fault, time);
+    } else faults.push({ fault: name, from: time, to: time });
   }
   for (const fault of [...active.keys()]) end(fault, null);
   return faults.sort((a, b) => a.from - b.from);

@@ -129,13 +129,13 @@ function layoutParagraph(
   return top + lines.length * lineHeight;
 }
 
-interface CardRow {
+interface TransactionCardRow {
   readonly text: string;
   readonly isEvidence: boolean;
 }
 
 /** Lists a transaction's operations. A long one keeps its evidence and counts the rest. */
-function listRows({ id, ops, outcome }: Transaction, { evidence }: TransactionAnomaly): CardRow[] {
+function listRows({ id, ops, outcome }: Transaction, { evidence }: TransactionAnomaly): TransactionCardRow[] {
   const indexes = new Set(evidence.filter(({ transaction }) => transaction === id).map(({ index }) => index));
   const rows = ops.map((op, i) => ({
     text: op.f === 'read' && outcome !== 'ok' ? `read ${formatKey(op.key)}` : formatMicroOperation(op),
@@ -166,7 +166,7 @@ function layoutCard(
   builder: DiagramBuilder,
   card: PixelRect,
   transaction: Transaction,
-  rows: readonly CardRow[],
+  rows: readonly TransactionCardRow[],
 ): void {
   const { x, y, width } = card;
   builder.areas.push({

@@ -47,7 +47,7 @@ export interface AnimationRevealRegion extends PixelRect {
    */
   readonly revealX: number;
   /** Whether the region shows a plain growing bar, rather than nothing, until it is revealed. */
-  readonly grows?: boolean;
+  readonly showsGrowingBar?: boolean;
 }
 
 export interface BoxShape extends PixelRect {

@@ -113,7 +113,7 @@ class FrameAnimator {
   readonly plot: PixelArea;
   readonly #fullImage: Uint8Array;
   readonly #width: number;
-  readonly #cues: readonly (PixelArea & Pick<AnimationRevealRegion, 'revealX' | 'grows'>)[];
+  readonly #cues: readonly (PixelArea & Pick<AnimationRevealRegion, 'revealX' | 'showsGrowingBar'>)[];
   #x: number;
 
   constructor(fullImage: Uint8Array, width: number, layout: DiagramLayout) {
@@ -129,7 +129,7 @@ class FrameAnimator {
     this.#cues = layout.revealRegions.map((cue) => ({
       ...toPixelArea(cue),
       revealX: cue.revealX * scale,
-      grows: cue.grows,
+      showsGrowingBar: cue.showsGrowingBar,
     }));
     this.plot = toPixelArea(requireDefined(layout.plot, 'the plot area of an animated diagram'));
     this.frame = fullImage.slice();
@@ -148,7 +148,10 @@ class FrameAnimator {
       if (cue.left >= x || cue.revealX <= from) continue;
       const revealed = { ...cue, right: Math.min(cue.right, x) };
       if (cue.revealX > x)
-        this.#paint({ ...revealed, left: Math.max(cue.left, from) }, cue.grows ? IN_PROGRESS : BACKGROUND);
+        this.#paint(
+          { ...revealed, left: Math.max(cue.left, from) },
+          cue.showsGrowingBar ? IN_PROGRESS : BACKGROUND,
+        );
       else {
         this.#paint(revealed);
         left = Math.min(left, cue.left);

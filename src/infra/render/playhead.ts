@@ -24,10 +24,10 @@ export interface PlayheadFrame {
 /** Returns `count` playhead positions along an axis of `width` pixels, with pauses at key moments. */
 export function planPlayheadFrames(view: TimelineView, width: number, count: number): PlayheadFrame[] {
   const toColumn = (us: number) =>
-    Math.max(0, Math.round(((us - view.from) / (view.to - view.from)) * width));
+    Math.max(0, Math.round(((us - view.fromUs) / (view.toUs - view.fromUs)) * width));
   const weights = new Array<number>(width).fill(1);
-  for (const { style, sentAt, endedAt } of view.messages)
-    if (!isBackgroundStyle(style)) weights.fill(SLOWDOWN_FACTOR, toColumn(sentAt), toColumn(endedAt) + 1);
+  for (const { style, sentAtUs, endedAtUs } of view.messages)
+    if (!isBackgroundStyle(style)) weights.fill(SLOWDOWN_FACTOR, toColumn(sentAtUs), toColumn(endedAtUs) + 1);
   const total = sum(weights);
   const pauseColumns = [...new Set(findKeyMoments(view).map(toColumn))].slice(0, MAX_PAUSES);
   let x = 0;
@@ -49,13 +49,13 @@ export function planPlayheadFrames(view: TimelineView, width: number, count: num
  */
 function findKeyMoments(view: TimelineView): number[] {
   return [
-    ...view.violations.map((violation) => violation.at),
-    ...(view.span ? [view.span.from, view.span.to] : []),
-    ...view.faults.map((fault) => fault.from),
+    ...view.violations.map((violation) => violation.atUs),
+    ...(view.span ? [view.span.fromUs, view.span.toUs] : []),
+    ...view.faults.map((fault) => fault.fromUs),
     ...view.lanes.flatMap((lane) =>
       lane.bars
         .filter((bar) => bar.kind !== 'state' || bar.tone === 'strong' || bar.tone === 'bad')
-        .map((bar) => bar.from),
+        .map((bar) => bar.fromUs),
     ),
-  ].filter((at) => at > view.from);
+  ].filter((at) => at > view.fromUs);
 }

@@ -43,7 +43,7 @@ export const etcdExperiment: Experiment = {
   ],
 };
 
-interface Member {
+interface EtcdMember {
   readonly name: string;
   readonly clientPort: number;
   readonly peerPort: number;
@@ -127,8 +127,8 @@ async function partitionLeader(lab: Lab, readOptions: { serializable: boolean })
   return recorder;
 }
 
-async function startCluster(lab: Lab): Promise<Member[]> {
-  const members: Member[] = [];
+async function startCluster(lab: Lab): Promise<EtcdMember[]> {
+  const members: EtcdMember[] = [];
   for (const name of ['n1', 'n2', 'n3']) {
     const clientPort = await lab.allocatePort();
     const peerPort = await lab.allocatePort();
@@ -157,7 +157,12 @@ async function startCluster(lab: Lab): Promise<Member[]> {
 }
 
 /** Calls etcd's JSON gateway, which encodes keys and values in base64, and 64-bit integers as decimal strings. */
-async function callApi(member: Member, path: string, body: object, signal: AbortSignal): Promise<unknown> {
+async function callApi(
+  member: EtcdMember,
+  path: string,
+  body: object,
+  signal: AbortSignal,
+): Promise<unknown> {
   const call = request({
     host: LOOPBACK,
     port: member.clientPort,
@@ -173,13 +178,13 @@ async function callApi(member: Member, path: string, body: object, signal: Abort
   return result;
 }
 
-const write = (member: Member, value: number, signal: AbortSignal) =>
+const write = (member: EtcdMember, value: number, signal: AbortSignal) =>
   callApi(member, 'kv/put', { key: btoa(KEY), value: btoa(String(value)) }, signal);
 
 const rangeSchema = z.object({ kvs: z.tuple([z.object({ value: z.string() })]) });
 
 async function read(
-  member: Member,
+  member: EtcdMember,
   options: { serializable: boolean },
   signal: AbortSignal,
 ): Promise<number> {
@@ -192,7 +197,7 @@ async function read(
 const statusSchema = z.object({ header: z.object({ member_id: z.string() }), leader: z.string().optional() });
 
 /** Returns the member's id in hexadecimal, and its role as the member itself sees it. */
-async function readStatus(member: Member, signal: AbortSignal): Promise<{ id: string; role: string }> {
+async function readStatus(member: EtcdMember, signal: AbortSignal): Promise<{ id: string; role: string }> {
   const { header, leader } = statusSchema.parse(await callApi(member, 'maintenance/status', {}, signal));
   const role =
     leader === undefined ? 'without a leader' : leader === header.member_id ? 'leader' : 'follower';

@@ -41,7 +41,7 @@ export const postgresFailoverExperiment: Experiment = {
 };
 
 /** The values are the names in the `sync_state` column of `pg_stat_replication`. */
-type Replication = 'async' | 'sync';
+type ReplicationMode = 'async' | 'sync';
 
 /** The table is recorded as one list, to which each insert appends. */
 const KEY = 'orders';
@@ -50,7 +50,7 @@ const ORDERS_PER_PHASE = 3;
 const INSERT_TIMEOUT_MS = 700;
 const READ_TIMEOUT_MS = 5000;
 
-async function promoteStandby(lab: Lab, replication: Replication): Promise<Recorder> {
+async function promoteStandby(lab: Lab, replication: ReplicationMode): Promise<Recorder> {
   const { db1, db2, relay } = await startCluster(lab, replication);
   const recorder = lab.startRecording();
   recorder.recordRole('db1', 'primary');
@@ -100,7 +100,7 @@ async function promoteStandby(lab: Lab, replication: Replication): Promise<Recor
   return recorder;
 }
 
-async function startCluster(lab: Lab, replication: Replication) {
+async function startCluster(lab: Lab, replication: ReplicationMode) {
   const [db1Port, db2Port] = [await lab.allocatePort(), await lab.allocatePort()];
   const relay = await lab.startRelay(db1Port);
   lab.reportProgress(`Starting a primary and ${replication === 'sync' ? 'a ' : 'an a'}synchronous standby`);

@@ -27,7 +27,7 @@ export interface DynamoDbAdmissionRules {
   /** Unused capacity is saved only up to the burst limit. */
   readonly capsBurst: boolean;
   /** No partition serves more than its maximum throughput. */
-  readonly enforcesCeiling: boolean;
+  readonly enforcesPartitionLimit: boolean;
   /** Adaptive capacity gives a busy partition the capacity that others leave unused. */
   readonly sharesCapacity: boolean;
   readonly enforcesQuota: boolean;
@@ -35,7 +35,7 @@ export interface DynamoDbAdmissionRules {
 
 export const DYNAMODB_ADMISSION_RULES: DynamoDbAdmissionRules = {
   capsBurst: true,
-  enforcesCeiling: true,
+  enforcesPartitionLimit: true,
   sharesCapacity: true,
   enforcesQuota: true,
 };
@@ -105,7 +105,7 @@ export class DynamoDbAdmissionController {
     // biome-ignore lint/style/noNonNullAssertion: This runs per request, and the array covers every partition.
     if (this.#used[access][partition]! + units > ceiling) {
       this.saturated[partition] = 1;
-      if (this.#rules.enforcesCeiling) return 'partition';
+      if (this.#rules.enforcesPartitionLimit) return 'partition';
     }
     if (throughput.mode === 'on-demand')
       return this.#rules.enforcesQuota && this.#usedByTable[access] + units > throughput.tableQuota

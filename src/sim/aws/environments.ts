@@ -22,22 +22,22 @@ export interface LambdaEnvironmentPoolLimits {
 /** The rules of the execution environment pool. All of them hold in Lambda, and a mutant turns one off. */
 export interface LambdaEnvironmentPoolRules {
   /** Environments that are still in the INIT phase count against the limit. */
-  readonly countsInit: boolean;
+  readonly countsInitializingEnvironments: boolean;
   /** An environment leaves the idle list when it takes a request. */
   readonly isExclusive: boolean;
   readonly enforcesScalingRate: boolean;
   /** Other functions cannot use the reserved concurrency. */
-  readonly keepsReserve: boolean;
+  readonly protectsReservedConcurrency: boolean;
   /** Provisioned environments never expire. */
-  readonly keepsProvisioned: boolean;
+  readonly keepsProvisionedWarm: boolean;
 }
 
 export const DEFAULT_LAMBDA_POOL_RULES: LambdaEnvironmentPoolRules = {
-  countsInit: true,
+  countsInitializingEnvironments: true,
   isExclusive: true,
   enforcesScalingRate: true,
-  keepsReserve: true,
-  keepsProvisioned: true,
+  protectsReservedConcurrency: true,
+  keepsProvisionedWarm: true,
 };
 
 export type LambdaThrottleReason = 'concurrency limit' | 'scaling rate' | 'request rate';
@@ -138,7 +138,7 @@ export class LambdaEnvironmentPool {
     if (this.#rules.enforcesScalingRate && !this.#growth[fn]!.take(now))
       return this.#throttle('scaling rate');
     this.wasColdStart = true;
-    return this.#start(this.#create(fn), fn, this.#rules.countsInit);
+    return this.#start(this.#create(fn), fn, this.#rules.countsInitializingEnvironments);
   }
 
   /** Sets how long `env` stays alive after its request finishes. */
@@ -159,7 +159,7 @@ export class LambdaEnvironmentPool {
       this.#counted[fn]!--;
       this.#isCounted[env] = 0;
     }
-    if (env < this.#provisioned && this.#rules.keepsProvisioned) {
+    if (env < this.#provisioned && this.#rules.keepsProvisionedWarm) {
       this.#ready.push(env);
       return;
     }
@@ -190,7 +190,7 @@ export class LambdaEnvironmentPool {
   #getConcurrencyLimit(fn: number): number {
     if (this.#reserved >= 0) {
       if (fn === MAIN_LAMBDA_INDEX) return this.#reserved - this.#provisioned;
-      return this.#rules.keepsReserve ? this.#limit - this.#reserved : this.#limit;
+      return this.#rules.protectsReservedConcurrency ? this.#limit - this.#reserved : this.#limit;
     }
     return this.#limit - this.#provisioned - this.#counted[1 - fn]!;
   }

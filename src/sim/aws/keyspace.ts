@@ -24,10 +24,10 @@ const BUCKET_DEPTH_SECONDS = 0.25;
 const HOT_UTILIZATION = 0.92;
 const MAX_S3_PARTITIONS = 4096;
 
-interface Partition {
+interface S3KeyPartition {
   /** The lowest key. The partition ends at the next partition's lowest key. */
-  from: number;
-  to: number;
+  startKey: number;
+  endKey: number;
   writeTokens: number;
   readTokens: number;
   refilledAtUs: number;
@@ -44,7 +44,7 @@ interface Partition {
 }
 
 export class S3BucketKeySpace {
-  readonly partitions: Partition[];
+  readonly partitions: S3KeyPartition[];
   readonly #writeLimit: number;
   readonly #readLimit: number;
   readonly #rules: S3KeySpaceRules;
@@ -61,10 +61,10 @@ export class S3BucketKeySpace {
     this.partitions = [this.#createPartition(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY, 0)];
   }
 
-  #createPartition(from: number, to: number, now: number): Partition {
+  #createPartition(startKey: number, endKey: number, now: number): S3KeyPartition {
     return {
-      from,
-      to,
+      startKey,
+      endKey,
       // A new partition starts with no tokens.
       writeTokens: 0,
       readTokens: 0,
@@ -88,11 +88,11 @@ export class S3BucketKeySpace {
     let high = list.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if (list[middle]!.from <= key) low = middle;
+      if (list[middle]!.startKey <= key) low = middle;
       else high = middle - 1;
     }
     const found = list[low]!;
-    return key >= found.from && key < found.to ? low : -1;
+    return key >= found.startKey && key < found.endKey ? low : -1;
   }
   // biome-ignore-end lint/style/noNonNullAssertion: See the start of the range.
 
@@ -174,22 +174,22 @@ export class S3BucketKeySpace {
       ...partition.recentKeys.subarray(0, Math.min(KEY_SAMPLE_SIZE, partition.requestCount)),
     ].sort((a, b) => a - b);
     const middle = recent[recent.length >> 1];
-    if (middle === undefined || !(middle > partition.from && middle < partition.to)) return;
+    if (middle === undefined || !(middle > partition.startKey && middle < partition.endKey)) return;
     const gap = this.#rules.splitsWithoutGap
       ? 0
       : (getElementOrThrow(recent, -1) - getElementOrThrow(recent, 0)) / 50;
     this.partitions.splice(
       i,
       1,
-      this.#createPartition(partition.from, middle - gap, now),
-      this.#createPartition(middle, partition.to, now),
+      this.#createPartition(partition.startKey, middle - gap, now),
+      this.#createPartition(middle, partition.endKey, now),
     );
   }
 
   /** Describes a gap between two adjacent partitions, or returns undefined if there is none. */
   describeGap(): string | undefined {
     const i = this.partitions.findIndex(
-      (partition, k) => k > 0 && partition.from !== getElementOrThrow(this.partitions, k - 1).to,
+      (partition, k) => k > 0 && partition.startKey !== getElementOrThrow(this.partitions, k - 1).endKey,
     );
     return i < 0 ? undefined : `no partition owns the keys between partitions ${i} and ${i + 1}`;
   }

@@ -3,9 +3,9 @@
 export const MAX_DYNAMODB_PARTITIONS = 256;
 
 export interface DynamoDbPartitionSplit {
-  readonly from: number;
-  readonly to: number;
-  /** The item that now has partition `to` to itself, or -1 if the load was halved. */
+  readonly sourcePartition: number;
+  readonly newPartition: number;
+  /** The item that now has `newPartition` to itself, or -1 if the load was halved. */
   readonly isolatedItem: number;
 }
 
@@ -59,19 +59,19 @@ export class DynamoDbTablePartitions {
       if (hottest < 0 || this.demand[i]! > this.demand[hottest]!) hottest = i;
     }
     if (items.length < 2) return undefined;
-    const to = this.count++;
+    const newPartition = this.count++;
     if (load > 0 && this.demand[hottest]! * 2 >= load) {
-      this.owner[hottest] = to;
-      return { from: partition, to, isolatedItem: hottest };
+      this.owner[hottest] = newPartition;
+      return { sourcePartition: partition, newPartition, isolatedItem: hottest };
     }
     items.sort((a, b) => this.#hashPosition[a]! - this.#hashPosition[b]!);
     let below = 0;
     for (const [i, item] of items.entries()) {
       // With no load, the items are halved by count.
       const isInUpperHalf = load > 0 ? below * 2 >= load : i * 2 >= items.length;
-      if (isInUpperHalf || i === items.length - 1) this.owner[item] = to;
+      if (isInUpperHalf || i === items.length - 1) this.owner[item] = newPartition;
       below += this.demand[item]!;
     }
-    return { from: partition, to, isolatedItem: -1 };
+    return { sourcePartition: partition, newPartition, isolatedItem: -1 };
   }
 }

@@ -64,7 +64,7 @@ export function findViolationCausedByMutant(
 export interface FaultSearchResult {
   /** Undefined if no sequence within the fault limit exposes the flaw. */
   readonly solution?: { readonly faults: readonly FaultOption[]; readonly failsAtUs: number };
-  readonly runs: number;
+  readonly runCount: number;
 }
 
 /**
@@ -74,9 +74,9 @@ export interface FaultSearchResult {
  */
 export function findShortestFaultSequence(puzzle: FaultPuzzle, maxFaults: number): FaultSearchResult {
   let solution: FaultSearchResult['solution'];
-  let runs = 0;
+  let runCount = 0;
   const searchFrom = (runConfig: RunConfig, faults: readonly FaultOption[], remaining: number): void => {
-    runs++;
+    runCount++;
     const run = simulate(puzzle.scenario, runConfig, remaining === 0 ? { traceLimit: 0 } : {});
     const getBestFailureUs = () => solution?.failsAtUs ?? Number.POSITIVE_INFINITY;
     if (remaining === 0) {
@@ -91,5 +91,5 @@ export function findShortestFaultSequence(puzzle: FaultPuzzle, maxFaults: number
     }
   };
   for (let depth = 0; depth <= maxFaults && !solution; depth++) searchFrom(puzzle.runConfig, [], depth);
-  return { ...(solution && { solution }), runs };
+  return { ...(solution && { solution }), runCount };
 }

@@ -43,23 +43,23 @@ export class PropertyGhostStateTracker {
 
   applyMove(
     ghost: number,
-    { id, node, stateBefore: before, record }: NodeTransition,
+    { id, nodeIndex, stateBefore: before, record }: NodeTransition,
   ): number | PropertyViolation {
     if (before === record.state) return ghost;
     this.#transitionCache[ghost] ??= new Map();
     const cached = this.#transitionCache[ghost];
     let next = cached.get(id);
     if (next === undefined) {
-      next = this.applyChange(ghost, node, before, record.state);
+      next = this.applyChange(ghost, nodeIndex, before, record.state);
       cached.set(id, next);
     }
     return next;
   }
 
   // biome-ignore-start lint/style/noNonNullAssertion: This runs per transition, over parallel arrays with one entry per fold.
-  applyChange(ghost: number, node: number, before: unknown, after: unknown): number | PropertyViolation {
+  applyChange(ghost: number, nodeIndex: number, before: unknown, after: unknown): number | PropertyViolation {
     const foldStateIds = this.#combinedStates.values[ghost] as readonly number[];
-    const { id, role } = this.#actors[node]!;
+    const { id, role } = this.#actors[nodeIndex]!;
     const change = { role, node: id, before, after };
     let next: number[] | undefined;
     for (let f = 0; f < foldStateIds.length; f++) {

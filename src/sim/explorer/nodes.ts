@@ -28,23 +28,23 @@ interface TimerRecord {
   readonly isCancelable: boolean;
 }
 
-interface Envelope {
-  readonly from: number;
-  readonly to: number;
+interface MessageEnvelope {
+  readonly senderIndex: number;
+  readonly recipientIndex: number;
   readonly message: ProtocolMessage;
   readonly step: ModelCheckStep;
 }
 
-interface Reaction {
+interface NodeEventOutcome {
   readonly record: NodeRecord;
   /** The ids of the envelopes sent, in ascending order. */
   readonly sentEnvelopeIds: readonly number[];
 }
 
 /** An event at one node, together with the node's reaction. */
-export interface NodeTransition extends Reaction {
+export interface NodeTransition extends NodeEventOutcome {
   readonly id: number;
-  readonly node: number;
+  readonly nodeIndex: number;
   /** The node's state before the event. */
   readonly stateBefore: unknown;
   readonly step: ModelCheckStep;
@@ -57,7 +57,7 @@ export interface NodeTransition extends Reaction {
  */
 export class NodeTransitionCache {
   readonly records: NodeRecord[] = [];
-  readonly envelopes: Envelope[] = [];
+  readonly envelopes: MessageEnvelope[] = [];
   readonly transitions: NodeTransition[] = [];
   readonly #scenario: Scenario;
   readonly #actors: readonly Actor[];
@@ -78,7 +78,7 @@ export class NodeTransitionCache {
   }
 
   /** Boots a node for the first time, or restarts it from the crashed record `down`. */
-  boot(nodeIndex: number, timers = 0, down?: NodeRecord): Reaction {
+  boot(nodeIndex: number, timers = 0, down?: NodeRecord): NodeEventOutcome {
     const step = getElementOrThrow(this.#protocols, nodeIndex).start(
       this.#getContext(nodeIndex, timers, down?.id ?? 0),
       down?.disk,
@@ -90,8 +90,8 @@ export class NodeTransitionCache {
     const cached = record.transitions[timers]?.get(envelope);
     if (cached) return cached;
     const {
-      from: sender,
-      to: nodeIndex,
+      senderIndex: sender,
+      recipientIndex: nodeIndex,
       message,
       step: choice,
     } = getElementOrThrow(this.envelopes, envelope);
@@ -164,11 +164,11 @@ export class NodeTransitionCache {
     timers: number,
     key: number,
     choice: ModelCheckStep,
-    reaction: Reaction,
+    reaction: NodeEventOutcome,
   ): NodeTransition {
     const move = {
       id: this.transitions.length,
-      node,
+      nodeIndex: node,
       stateBefore: record.state,
       step: choice,
       record: reaction.record,
@@ -188,7 +188,7 @@ export class NodeTransitionCache {
     diskId: number,
     timers: readonly TimerRecord[],
     step: HandlerResult<unknown, ProtocolMessage>,
-  ): Reaction {
+  ): NodeEventOutcome {
     let remainingTimers = timers;
     let disk = diskId;
     const sent: number[] = [];
@@ -196,8 +196,8 @@ export class NodeTransitionCache {
       const effect = step[k] as ProtocolEffect<ProtocolMessage, string>;
       switch (effect.do) {
         case 'send': {
-          const { to, message } = effect;
-          sent.push(this.#internEnvelope(nodeIndex, getOrThrow(this.#index, to), message));
+          const { to: recipientIndex, message } = effect;
+          sent.push(this.#internEnvelope(nodeIndex, getOrThrow(this.#index, recipientIndex), message));
           break;
         }
         case 'set-timer':
@@ -260,17 +260,22 @@ export class NodeTransitionCache {
     return record;
   }
 
-  #internEnvelope(from: number, to: number, message: ProtocolMessage): number {
+  #internEnvelope(senderIndex: number, recipientIndex: number, message: ProtocolMessage): number {
     const json = JSON.stringify(message);
-    const text = `${from}>${to}:${json}`;
+    const text = `${senderIndex}>${recipientIndex}:${json}`;
     let id = this.#envelopeIds.get(text);
     if (id === undefined) {
       id = this.envelopes.length;
       const endpoints = {
-        from: getElementOrThrow(this.#actors, from).id,
-        to: getElementOrThrow(this.#actors, to).id,
+        from: getElementOrThrow(this.#actors, senderIndex).id,
+        to: getElementOrThrow(this.#actors, recipientIndex).id,
       };
-      this.envelopes.push({ from, to, message, step: { do: 'deliver', ...endpoints, message: json } });
+      this.envelopes.push({
+        senderIndex,
+        recipientIndex,
+        message,
+        step: { do: 'deliver', ...endpoints, message: json },
+      });
       this.#envelopeIds.set(text, id);
     }
     return id;

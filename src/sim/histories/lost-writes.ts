@@ -44,14 +44,14 @@ export function findLostWrites(ops: readonly HistoryOperation[], model: Sequenti
   });
 }
 
-interface Loss {
+interface LostWriteEvidence {
   readonly writes: readonly HistoryOperation[];
   readonly witness: HistoryOperation;
   readonly evidence: string;
 }
 
 /** One value of a register. */
-interface Version {
+interface RegisterVersion {
   /** The operation that wrote it, which is undefined for the initial value. */
   readonly write: HistoryOperation | undefined;
   /** The completed operations that saw it, in invocation order. */
@@ -59,17 +59,20 @@ interface Version {
   /** The time by which it was certainly written. */
   settledAt: number;
   /** The versions that clients had last seen or written when they moved forward to this one. */
-  readonly parents: Version[];
+  readonly parents: RegisterVersion[];
 }
 
 const getReturnTime = (op: HistoryOperation) => (op.outcome === 'ok' ? (op.return ?? Infinity) : Infinity);
-const getLastSeenTime = (version: Version) => version.observers.at(-1)?.invoke ?? -Infinity;
+const getLastSeenTime = (version: RegisterVersion) => version.observers.at(-1)?.invoke ?? -Infinity;
 
 /**
  * Examines the last time that a register went back to an old value. The writes that it skipped are lost if
  * nobody saw them again, and either a compare-and-set built on the old value or the clients agreed on it.
  */
-function findRollback(ops: readonly HistoryOperation[], model: SequentialSpec): Loss | undefined {
+function findRollback(
+  ops: readonly HistoryOperation[],
+  model: SequentialSpec,
+): LostWriteEvidence | undefined {
   const versions = buildVersions(ops, model);
   if (!versions) return undefined;
   const survivor = findMissedVersions(versions, versions).at(-1)?.olderVersion;
@@ -107,9 +110,9 @@ function findRollback(ops: readonly HistoryOperation[], model: SequentialSpec): 
  * write from everybody for a moment, so a single write counts only if the old value is the final one.
  */
 function haveClientsAgreed(
-  versions: readonly Version[],
-  survivor: Version,
-  missed: readonly Version[],
+  versions: readonly RegisterVersion[],
+  survivor: RegisterVersion,
+  missed: readonly RegisterVersion[],
   witnesses: readonly HistoryOperation[],
 ): boolean {
   const agreeing = new Set(witnesses.map((op) => op.process));
@@ -133,9 +136,16 @@ function haveClientsAgreed(
 }
 
 /** Returns the versions in the order that their writes began, or undefined if a value is written twice. */
-function buildVersions(ops: readonly HistoryOperation[], model: SequentialSpec): Version[] | undefined {
-  const { initial, expected, written } = encodeRegisterValues(ops, model);
-  const versions = new Map<number | undefined, Version>([
+function buildVersions(
+  ops: readonly HistoryOperation[],
+  model: SequentialSpec,
+): RegisterVersion[] | undefined {
+  const {
+    initialValue: initial,
+    expectedValues: expected,
+    writtenValues: written,
+  } = encodeRegisterValues(ops, model);
+  const versions = new Map<number | undefined, RegisterVersion>([
     [initial, { write: undefined, observers: [], settledAt: -Infinity, parents: [] }],
   ]);
   for (const [i, write] of ops.entries()) {
@@ -149,7 +159,7 @@ function buildVersions(ops: readonly HistoryOperation[], model: SequentialSpec):
     seen.observers.push(op);
     seen.settledAt = Math.min(seen.settledAt, getReturnTime(op));
   }
-  const lastKnown = new Map<string, Version>();
+  const lastKnown = new Map<string, RegisterVersion>();
   for (const [i, op] of ops.entries())
     for (const version of [versions.get(expected[i]), versions.get(written[i])]) {
       if (!version || op.outcome !== 'ok') continue;
@@ -162,9 +172,9 @@ function buildVersions(ops: readonly HistoryOperation[], model: SequentialSpec):
 }
 
 /** Finds the versions that were acknowledged after one of `olderVersions` was written and before it was seen. */
-function findMissedVersions(versions: readonly Version[], olderVersions: readonly Version[]) {
+function findMissedVersions(versions: readonly RegisterVersion[], olderVersions: readonly RegisterVersion[]) {
   const unsettled = olderVersions.toSorted((a, b) => (a.settledAt > b.settledAt ? -1 : 1));
-  let olderVersion: Version | undefined;
+  let olderVersion: RegisterVersion | undefined;
   return versions.flatMap((version) => {
     const { write } = version;
     if (!write) return [];
@@ -178,7 +188,7 @@ function findMissedVersions(versions: readonly Version[], olderVersions: readonl
   });
 }
 
-function collectAncestors(versions: readonly Version[]): Set<Version> {
+function collectAncestors(versions: readonly RegisterVersion[]): Set<RegisterVersion> {
   const ancestors = new Set(versions);
   for (const { parents } of ancestors) for (const parent of parents) ancestors.add(parent);
   return ancestors;
@@ -188,7 +198,7 @@ function collectAncestors(versions: readonly Version[]): Set<Version> {
  * Examines the last read of a list. A stale read would return a prefix, so an append is lost if the list lacks
  * it but contains one that began after it was acknowledged.
  */
-function findMissingAppends(ops: readonly HistoryOperation[]): Loss | undefined {
+function findMissingAppends(ops: readonly HistoryOperation[]): LostWriteEvidence | undefined {
   const witness = ops.findLast(({ f }) => f === 'get');
   const appends = ops.filter(({ f }) => f !== 'get');
   const getName = ({ value }: HistoryOperation) => toOperationValueMapKey(value);

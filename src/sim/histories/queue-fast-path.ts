@@ -23,15 +23,15 @@ export function checkUniqueElementQueue(
   if (model.name !== 'queue') return undefined;
   const elements = indexElements(history, model.initial as readonly OperationValue[]);
   if (!elements) return undefined;
-  if (elements.conflict) return { holds: false, ops: elements.conflict };
+  if (elements.conflictingOps) return { holds: false, ops: elements.conflictingOps };
   return findFifoViolation(elements) ?? checkEmptyAndUnknownDequeues(elements);
 }
 
 /**
  * Moments are endpoint ranks, shifted so that the initial elements are enqueued before any operation starts.
  */
-interface Elements {
-  conflict?: readonly number[];
+interface QueueElementHistory {
+  conflictingOps?: readonly number[];
   readonly rankCount: number;
   /** For each element, the operation that enqueued it, or -1. `dequeueOps` is the same for dequeues. */
   readonly enqueueOps: number[];
@@ -48,17 +48,17 @@ interface Elements {
    * The dequeues that found the queue empty. `unknownDequeueRanks` holds the invocation ranks of those with an unknown
    * outcome.
    */
-  readonly emptyDequeues: { readonly op: number; readonly from: number; readonly to: number }[];
+  readonly emptyDequeues: { readonly op: number; readonly invokeRank: number; readonly returnRank: number }[];
   readonly unknownDequeueRanks: number[];
 }
 
 function indexElements(
   { ops, invokeRanks, returnRanks }: RankedHistory,
   initial: readonly OperationValue[],
-): Elements | undefined {
+): QueueElementHistory | undefined {
   const ids = new Map<unknown, number>();
   const shift = initial.length;
-  const elements: Elements = {
+  const elements: QueueElementHistory = {
     rankCount: 2 * ops.length + shift,
     enqueueOps: [],
     dequeueOps: [],
@@ -94,18 +94,22 @@ function indexElements(
     if (op.f !== 'dequeue') continue;
     if (op.outcome !== 'ok') elements.unknownDequeueRanks.push(invokeRanks[i]! + shift);
     else if (op.value === null)
-      elements.emptyDequeues.push({ op: i, from: invokeRanks[i]! + shift, to: shiftRank(returnRanks[i]!) });
+      elements.emptyDequeues.push({
+        op: i,
+        invokeRank: invokeRanks[i]! + shift,
+        returnRank: shiftRank(returnRanks[i]!),
+      });
     else {
       const element = ids.get(toOperationValueMapKey(op.value));
-      if (element === undefined) elements.conflict ??= [i];
+      if (element === undefined) elements.conflictingOps ??= [i];
       else if (elements.dequeueOps[element]! >= 0)
-        elements.conflict ??= [elements.enqueueOps[element]!, elements.dequeueOps[element]!, i];
+        elements.conflictingOps ??= [elements.enqueueOps[element]!, elements.dequeueOps[element]!, i];
       else {
         elements.dequeueOps[element] = i;
         elements.dequeueInvokeRanks[element] = invokeRanks[i]! + shift;
         elements.dequeueReturnRanks[element] = shiftRank(returnRanks[i]!);
         if (shiftRank(returnRanks[i]!) < elements.enqueueInvokeRanks[element]!)
-          elements.conflict ??= [elements.enqueueOps[element]!, i];
+          elements.conflictingOps ??= [elements.enqueueOps[element]!, i];
       }
     }
   }
@@ -116,7 +120,7 @@ function indexElements(
  * Finds two elements that were dequeued out of order. Elements that an unknown dequeue may have taken are
  * checked separately.
  */
-function findFifoViolation(elements: Elements): LinearizabilityFastPathResult | undefined {
+function findFifoViolation(elements: QueueElementHistory): LinearizabilityFastPathResult | undefined {
   const {
     enqueueOps,
     dequeueOps,
@@ -158,7 +162,9 @@ function findFifoViolation(elements: Elements): LinearizabilityFastPathResult | 
  * Checks that the queue could have been empty during each empty dequeue, and that an unknown dequeue exists
  * for each element that had to be removed.
  */
-function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPathResult | undefined {
+function checkEmptyAndUnknownDequeues(
+  elements: QueueElementHistory,
+): LinearizabilityFastPathResult | undefined {
   const {
     enqueueOps,
     dequeueOps,
@@ -192,9 +198,9 @@ function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPa
   const nextEmpty = new Int32Array(rankCount + 2).fill(UNKNOWN_OUTCOME_END_RANK);
   for (let at = rankCount; at >= 0; at--)
     nextEmpty[at] = occupancy[at] === 0 && surplus[at]! <= 0 ? at : nextEmpty[at + 1]!;
-  for (const { op, from, to } of emptyDequeues)
-    if (nextEmpty[from]! >= to)
-      return { holds: false, ops: [op, ...findCoveringOperations(elements, from, to)] };
+  for (const { op, invokeRank, returnRank } of emptyDequeues)
+    if (nextEmpty[invokeRank]! >= returnRank)
+      return { holds: false, ops: [op, ...findCoveringOperations(elements, invokeRank, returnRank)] };
   if (!hasUnknownDequeues) return { holds: true };
   /** For each moment, the earliest deadline for removing the elements enqueued before it. */
   const deadlines = new Int32Array(rankCount + 2).fill(UNKNOWN_OUTCOME_END_RANK);
@@ -220,8 +226,8 @@ function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPa
   };
   if (missesDeadline()) return { holds: false, ops: [] };
   if (emptyDequeues.length === 0) return { holds: true };
-  for (const { from } of emptyDequeues) {
-    const at = nextEmpty[from]!;
+  for (const { invokeRank } of emptyDequeues) {
+    const at = nextEmpty[invokeRank]!;
     deadlines[at] = Math.min(deadlines[at]!, at);
   }
   return missesDeadline() ? undefined : { holds: true };
@@ -231,7 +237,13 @@ function checkEmptyAndUnknownDequeues(elements: Elements): LinearizabilityFastPa
  * Returns the operations on a set of elements that together keep the queue nonempty throughout the interval.
  */
 function findCoveringOperations(
-  { enqueueOps, dequeueOps, enqueueReturnRanks, dequeueInvokeRanks, unknownDequeueRanks }: Elements,
+  {
+    enqueueOps,
+    dequeueOps,
+    enqueueReturnRanks,
+    dequeueInvokeRanks,
+    unknownDequeueRanks,
+  }: QueueElementHistory,
   from: number,
   to: number,
 ): number[] {

@@ -61,25 +61,28 @@ export function shrinkRegisterHistory(
 
 /** Finds the last write of the reader's value that began before it, or else the first that overlaps it. */
 function findNearestSource(
-  { invokeRanks, returnRanks, expected, written }: RegisterHistory,
+  { invokeRanks, returnRanks, expectedValues, writtenValues }: RegisterHistory,
   reader: number,
   candidates: readonly number[],
 ): number | undefined {
-  const isSource = (i: number) => written[i] === expected[reader] && invokeRanks[i]! < returnRanks[reader]!;
+  const isSource = (i: number) =>
+    writtenValues[i] === expectedValues[reader] && invokeRanks[i]! < returnRanks[reader]!;
   return candidates.findLast((i) => i < reader && isSource(i)) ?? candidates.find(isSource);
 }
 
 /** Lists the operations that saw a value that no chain of the given writes could have produced in time. */
 function findUnexplained(history: RegisterHistory, indexes: readonly number[]): number[] {
-  const { invokeRanks, returnRanks, expected, written } = history;
-  const availableFrom = new Map([[history.initial, -1]]);
+  const { invokeRanks, returnRanks, expectedValues, writtenValues } = history;
+  const availableFrom = new Map([[history.initialValue, -1]]);
   const getAvailableFrom = (value: number) => availableFrom.get(value) ?? UNKNOWN_OUTCOME_END_RANK;
-  const isExplained = (i: number) => expected[i]! < 0 || getAvailableFrom(expected[i]!) < returnRanks[i]!;
+  const isExplained = (i: number) =>
+    expectedValues[i]! < 0 || getAvailableFrom(expectedValues[i]!) < returnRanks[i]!;
   for (let hasChanged = true; hasChanged; ) {
     hasChanged = false;
     for (const i of indexes) {
-      if (written[i]! < 0 || invokeRanks[i]! >= getAvailableFrom(written[i]!) || !isExplained(i)) continue;
-      availableFrom.set(written[i]!, invokeRanks[i]!);
+      if (writtenValues[i]! < 0 || invokeRanks[i]! >= getAvailableFrom(writtenValues[i]!) || !isExplained(i))
+        continue;
+      availableFrom.set(writtenValues[i]!, invokeRanks[i]!);
       hasChanged = true;
     }
   }

@@ -16,11 +16,11 @@ export const isRegisterOperation = ({ f }: HistoryOperation): boolean => REGISTE
 
 /** A register's values, numbered from 1. All numbers are less than `valueCount`. */
 export interface RegisterValues {
-  readonly initial: number;
+  readonly initialValue: number;
   /** For each operation, the value that it must find, or -1. */
-  readonly expected: Int32Array;
+  readonly expectedValues: Int32Array;
   /** For each operation, the value that it leaves, or -1. */
-  readonly written: Int32Array;
+  readonly writtenValues: Int32Array;
   readonly valueCount: number;
 }
 
@@ -39,14 +39,14 @@ export function encodeRegisterValues(
     }
     return valueId;
   };
-  const initial = intern(model.initial);
-  const expected = new Int32Array(ops.length);
-  const written = new Int32Array(ops.length);
+  const initialValue = intern(model.initial);
+  const expectedValues = new Int32Array(ops.length);
+  const writtenValues = new Int32Array(ops.length);
   ops.forEach((op, i) => {
-    expected[i] = intern(model.getObservedValue(op));
-    written[i] = intern(model.getWrittenValue(op));
+    expectedValues[i] = intern(model.getObservedValue(op));
+    writtenValues[i] = intern(model.getWrittenValue(op));
   });
-  return { initial, expected, written, valueCount: ids.size + 1 };
+  return { initialValue, expectedValues, writtenValues, valueCount: ids.size + 1 };
 }
 
 /**
@@ -66,10 +66,10 @@ export class RegisterSearchModel implements HistorySearchModel {
 
   constructor(ops: readonly HistoryOperation[], model: SequentialSpec) {
     this.readOnlyFlags = buildReadOperationMask(ops, model);
-    const { initial, expected, written, valueCount } = encodeRegisterValues(ops, model);
-    this.initialState = initial;
-    this.#expectedValue = expected;
-    this.#writtenValue = written;
+    const { initialValue, expectedValues, writtenValues, valueCount } = encodeRegisterValues(ops, model);
+    this.initialState = initialValue;
+    this.#expectedValue = expectedValues;
+    this.#writtenValue = writtenValues;
     this.#isUnknown = buildUnknownOutcomeMask(ops);
     this.#requiredReads = new Int32Array(valueCount);
     this.#possibleReads = new Int32Array(valueCount);

@@ -88,7 +88,7 @@ interface SweepBudget {
 }
 
 /** One state that the register and the operations in progress could be in. The bigints are bit sets. */
-interface Configuration {
+interface RegisterSweepState {
   readonly value: number;
   /** The slots of the operations that must still take effect. */
   pendingSlots: bigint;
@@ -100,13 +100,13 @@ interface Configuration {
 }
 
 /** Writes with unknown outcomes that do the same thing. They are interchangeable, so the oldest goes first. */
-interface UnknownWrites {
-  readonly expected: number;
-  readonly written: number;
+interface UnknownOutcomeWriteGroup {
+  readonly expectedValue: number;
+  readonly writtenValue: number;
   readonly bits: bigint[];
 }
 
-type Bias = 'optimistic' | 'pessimistic';
+type SweepBias = 'optimistic' | 'pessimistic';
 
 class RegisterSweep {
   /** Whether the last run tracked every configuration. */
@@ -122,14 +122,14 @@ class RegisterSweep {
   #maxConfigurations = Infinity;
   /** The writes in progress, in order of return. */
   #pendingWrites: number[] = [];
-  #unknownWrites = new Map<number, UnknownWrites>();
+  #unknownWrites = new Map<number, UnknownOutcomeWriteGroup>();
   /** For each value, the slots of the reads in progress that returned it. */
   #pendingReads = new Map<number, bigint>();
   /** The slots of the writes in progress that expect no particular value. */
   #pendingBlindWrites = 0n;
 
   constructor(history: RegisterHistory, required: readonly number[], budget: SweepBudget) {
-    const { ops, invokeRanks, returnRanks, expected, written } = history;
+    const { ops, invokeRanks, returnRanks, expectedValues, writtenValues } = history;
     this.#history = history;
     this.#budget = budget;
     this.#isRequired = new Uint8Array(ops.length);
@@ -144,12 +144,13 @@ class RegisterSweep {
     const included: number[] = [];
     for (let i = 0; i < ops.length && invokeRanks[i]! < to; i++) {
       if (this.#isRequired[i] === 0 && this.#isRead(i)) continue;
-      if (returnRanks[i]! < from) wasWrittenEarlier[written[i]!] = 1;
+      if (returnRanks[i]! < from) wasWrittenEarlier[writtenValues[i]!] = 1;
       else included.push(i);
     }
-    this.#startValues.add(history.initial);
+    this.#startValues.add(history.initialValue);
     for (const i of included) {
-      if (expected[i]! >= 0 && wasWrittenEarlier[expected[i]!] === 1) this.#startValues.add(expected[i]!);
+      if (expectedValues[i]! >= 0 && wasWrittenEarlier[expectedValues[i]!] === 1)
+        this.#startValues.add(expectedValues[i]!);
       this.#events.push(2 * i);
       if (returnRanks[i]! <= to) this.#events.push(2 * i + 1);
     }
@@ -158,8 +159,8 @@ class RegisterSweep {
   }
 
   /** Sweeps once, tracking at most `width` ways to spend the unknown outcomes per configuration. */
-  run(width: number, bias: Bias, maxSteps: number): SearchVerdict {
-    const { returnRanks, expected, written, valueCount } = this.#history;
+  run(width: number, bias: SweepBias, maxSteps: number): SearchVerdict {
+    const { returnRanks, expectedValues, writtenValues, valueCount } = this.#history;
     this.isExact = true;
     this.#maxSteps = maxSteps;
     this.#maxConfigurations = bias === 'pessimistic' ? CONFIGURATIONS_PER_WIDTH * width : Infinity;
@@ -169,7 +170,7 @@ class RegisterSweep {
     this.#pendingBlindWrites = 0n;
     let unknownBit = 1n;
     let frontier = [...this.#startValues].map(
-      (value): Configuration => ({
+      (value): RegisterSweepState => ({
         value,
         pendingSlots: 0n,
         appliedSlots: 0n,
@@ -180,10 +181,10 @@ class RegisterSweep {
     for (const event of this.#events) {
       const i = event >> 1;
       if (returnRanks[i] === UNKNOWN_OUTCOME_END_RANK) {
-        const effect = expected[i]! * valueCount + written[i]!;
+        const effect = expectedValues[i]! * valueCount + writtenValues[i]!;
         const group = this.#unknownWrites.get(effect) ?? {
-          expected: expected[i]!,
-          written: written[i]!,
+          expectedValue: expectedValues[i]!,
+          writtenValue: writtenValues[i]!,
           bits: [],
         };
         this.#unknownWrites.set(effect, group);
@@ -201,8 +202,8 @@ class RegisterSweep {
 
   /** A compare-and-set that leaves the value unchanged counts as a read. */
   #isRead(i: number): boolean {
-    const { expected, written } = this.#history;
-    return written[i]! < 0 || written[i] === expected[i];
+    const { expectedValues, writtenValues } = this.#history;
+    return writtenValues[i]! < 0 || writtenValues[i] === expectedValues[i];
   }
 
   #getBit(i: number): bigint {
@@ -213,7 +214,7 @@ class RegisterSweep {
 
   /** Marks an operation as in progress, or as no longer in progress. */
   #togglePending(i: number): void {
-    const expected = this.#history.expected[i]!;
+    const expected = this.#history.expectedValues[i]!;
     const bit = this.#getBit(i);
     if (this.#isRead(i)) {
       this.#pendingReads.set(expected, (this.#pendingReads.get(expected) ?? 0n) ^ bit);
@@ -232,24 +233,24 @@ class RegisterSweep {
     }
   }
 
-  #invoke(i: number, frontier: readonly Configuration[]): void {
+  #invoke(i: number, frontier: readonly RegisterSweepState[]): void {
     this.#togglePending(i);
     if (this.#isRequired[i] === 0) return;
     const bit = this.#getBit(i);
-    const satisfyingValue = this.#isRead(i) ? this.#history.expected[i] : -1;
+    const satisfyingValue = this.#isRead(i) ? this.#history.expectedValues[i] : -1;
     for (const configuration of frontier)
       if (configuration.value !== satisfyingValue) configuration.pendingSlots |= bit;
   }
 
   /** Returns the configurations in which operation `i` can return, or undefined if the budget ran out. */
-  #complete(i: number, frontier: readonly Configuration[]): Configuration[] | undefined {
-    const { expected, written } = this.#history;
+  #complete(i: number, frontier: readonly RegisterSweepState[]): RegisterSweepState[] | undefined {
+    const { expectedValues, writtenValues } = this.#history;
     const bit = this.#getBit(i);
     const isRead = this.#isRead(i);
-    const finished: Configuration[] = [];
-    const queue: Configuration[] = [];
-    const visited: Configuration[] = [];
-    const visit = (configuration: Configuration) => {
+    const finished: RegisterSweepState[] = [];
+    const queue: RegisterSweepState[] = [];
+    const visited: RegisterSweepState[] = [];
+    const visit = (configuration: RegisterSweepState) => {
       const { pendingSlots, appliedSlots } = configuration;
       if (isRead ? (pendingSlots & bit) === 0n : (appliedSlots & bit) !== 0n)
         this.#addUnlessDominated(finished, { ...configuration, appliedSlots: appliedSlots & ~bit });
@@ -268,25 +269,29 @@ class RegisterSweep {
         break;
       }
       // Writes that come before a blind write matter only if they help an operation that is still owed.
-      if (expected[i]! < 0 && (from.pendingSlots & ~this.#pendingBlindWrites) === 0n) {
-        visit(this.#write(from, -1, written[i]!, bit, 0n));
+      if (expectedValues[i]! < 0 && (from.pendingSlots & ~this.#pendingBlindWrites) === 0n) {
+        visit(this.#write(from, -1, writtenValues[i]!, bit, 0n));
         continue;
       }
       // Of two blind writes of one value, it is never worse to spend the one that returns first.
       const blindValues: number[] = [];
       for (const w of this.#pendingWrites) {
-        const isBlind = expected[w]! < 0;
-        if (isBlind ? blindValues.includes(written[w]!) : expected[w] !== from.value) continue;
+        const isBlind = expectedValues[w]! < 0;
+        if (isBlind ? blindValues.includes(writtenValues[w]!) : expectedValues[w] !== from.value) continue;
         const writeBit = this.#getBit(w);
         if ((from.appliedSlots & writeBit) !== 0n) continue;
-        if (isBlind) blindValues.push(written[w]!);
-        visit(this.#write(from, expected[w]!, written[w]!, writeBit, 0n));
+        if (isBlind) blindValues.push(writtenValues[w]!);
+        visit(this.#write(from, expectedValues[w]!, writtenValues[w]!, writeBit, 0n));
       }
       for (const group of this.#unknownWrites.values()) {
-        if (group.written === from.value || (group.expected >= 0 && group.expected !== from.value)) continue;
-        if (group.expected < 0 && blindValues.includes(group.written)) continue;
+        if (
+          group.writtenValue === from.value ||
+          (group.expectedValue >= 0 && group.expectedValue !== from.value)
+        )
+          continue;
+        if (group.expectedValue < 0 && blindValues.includes(group.writtenValue)) continue;
         const unknownBit = group.bits.find((candidate) => (from.appliedUnknownWrites & candidate) === 0n);
-        if (unknownBit) visit(this.#write(from, group.expected, group.written, 0n, unknownBit));
+        if (unknownBit) visit(this.#write(from, group.expectedValue, group.writtenValue, 0n, unknownBit));
       }
     }
     this.#togglePending(i);
@@ -298,12 +303,12 @@ class RegisterSweep {
    * progress are no longer owed, because they could have been overwritten just before anyone saw them.
    */
   #write(
-    from: Configuration,
+    from: RegisterSweepState,
     expected: number,
     value: number,
     bit: bigint,
     unknownBit: bigint,
-  ): Configuration {
+  ): RegisterSweepState {
     this.#budget.steps++;
     const settled =
       (expected < 0 ? this.#pendingBlindWrites | bit : bit) | (this.#pendingReads.get(value) ?? 0n);
@@ -317,7 +322,7 @@ class RegisterSweep {
   }
 
   /** Adds a configuration unless another one dominates it, and removes those that it dominates. */
-  #addUnlessDominated(configurations: Configuration[], added: Configuration): boolean {
+  #addUnlessDominated(configurations: RegisterSweepState[], added: RegisterSweepState): boolean {
     this.#budget.steps += configurations.length * STEPS_PER_COMPARISON;
     for (const other of configurations) if (dominates(other, added)) return false;
     let keptCount = 0;
@@ -331,9 +336,9 @@ class RegisterSweep {
    * Among configurations that differ only in the unknown outcomes that they spent, keeps the `width` most
    * frugal. With an optimistic bias, the last of those stands for the rest and spends only what they all did.
    */
-  #narrow(frontier: Configuration[], width: number, bias: Bias): Configuration[] {
+  #narrow(frontier: RegisterSweepState[], width: number, bias: SweepBias): RegisterSweepState[] {
     if (frontier.length <= width) return frontier;
-    const groups: Configuration[][] = [];
+    const groups: RegisterSweepState[][] = [];
     for (const next of frontier.sort((a, b) => a.appliedUnknownWriteCount - b.appliedUnknownWriteCount)) {
       const group = groups.find(
         ([first]) =>
@@ -357,7 +362,7 @@ class RegisterSweep {
    * Keeps the configurations that owe and have spent the least. The weights affect only speed. An unknown
    * outcome costs most because it would have stayed available forever.
    */
-  #keepMostPromising(frontier: Configuration[]): Configuration[] {
+  #keepMostPromising(frontier: RegisterSweepState[]): RegisterSweepState[] {
     if (frontier.length <= this.#maxConfigurations) return frontier;
     this.isExact = false;
     return frontier
@@ -385,7 +390,7 @@ class RegisterSweep {
 }
 
 /** Checks whether `a` can do everything that `b` can: it has the same value, owes no more, and spent no more. */
-const dominates = (a: Configuration, b: Configuration): boolean =>
+const dominates = (a: RegisterSweepState, b: RegisterSweepState): boolean =>
   a.value === b.value &&
   isSubset(a.pendingSlots, b.pendingSlots) &&
   isSubset(a.appliedSlots, b.appliedSlots) &&

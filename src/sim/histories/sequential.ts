@@ -37,7 +37,7 @@ export function checkSequentialConsistency(
  * A sequence of operations: either the completed ones of a process, or a single floating one with an unknown
  * outcome.
  */
-interface Chain {
+interface OperationChain {
   readonly ops: number[];
   position: number;
   readonly isRequired: boolean;
@@ -45,11 +45,11 @@ interface Chain {
    * For a floating operation, the chain of its process, of which `predecessorCount` operations must come
    * first.
    */
-  readonly processChain?: Chain;
+  readonly processChain?: OperationChain;
   readonly predecessorCount: number;
 }
 
-const peekNextOp = ({ ops, position, processChain, predecessorCount }: Chain) =>
+const peekNextOp = ({ ops, position, processChain, predecessorCount }: OperationChain) =>
   processChain && processChain.position < predecessorCount ? undefined : ops[position];
 
 function search(
@@ -58,10 +58,10 @@ function search(
   budget: { steps: number; readonly isOutOfTime?: TimeBudget | undefined },
 ): boolean | undefined {
   const machine = createMultiKeySearchModel(ops, model);
-  const processes = new Map<string, Chain>();
-  const floating: Chain[] = [];
+  const processes = new Map<string, OperationChain>();
+  const floating: OperationChain[] = [];
   let remaining = 0;
-  const chainOf = ops.map((op, i): Chain => {
+  const chainOf = ops.map((op, i): OperationChain => {
     const processChain = processes.get(op.process) ?? {
       ops: [],
       position: 0,

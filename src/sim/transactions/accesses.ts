@@ -4,42 +4,42 @@ import { describeMicroOperation, formatMicroOperation, formatTransactionName } f
 import type { MicroOperation, Transaction, TransactionCheckOptions, TransactionValue } from './types.ts';
 
 /** A micro-operation in its context. */
-export interface Access {
+export interface KeyAccess {
   readonly transaction: Transaction;
   /** The transaction's position in the history, which is also its vertex in the dependency graph. */
   readonly vertex: number;
   readonly op: MicroOperation;
   /** The position in the transaction's `ops`. */
-  readonly index: number;
+  readonly opIndex: number;
   /** The same transaction's latest earlier write to this key. */
-  readonly previousWrite: Access | undefined;
+  readonly previousWrite: KeyAccess | undefined;
   /** The same transaction's last write to this key, which installs its version. */
-  finalWrite: Access | undefined;
+  finalWrite: KeyAccess | undefined;
 }
 
 export interface KeyAccesses {
   readonly key: string;
   /** The reads of committed transactions, in history order. */
-  readonly reads: Access[];
+  readonly reads: KeyAccess[];
   /** The writes of all transactions, by version. */
-  readonly writes: Map<unknown, Access>;
+  readonly writes: Map<unknown, KeyAccess>;
   readonly initialValue: TransactionValue;
   readonly knownOrder: readonly TransactionValue[] | undefined;
   /** Whether a version was written twice, so that its reads cannot be traced to one writer. */
   isAmbiguous: boolean;
 }
 
-export const getVersion = ({ op }: Access): unknown => op.version ?? op.value;
+export const getVersion = ({ op }: KeyAccess): unknown => op.version ?? op.value;
 
-export const getTransactionName = ({ transaction }: Access): string => formatTransactionName(transaction);
+export const getTransactionName = ({ transaction }: KeyAccess): string => formatTransactionName(transaction);
 
 /** Returns a clause such as `T1 wrote x = 3`. */
-export const describeAccess = (access: Access): string =>
+export const describeAccess = (access: KeyAccess): string =>
   `${getTransactionName(access)} ${describeMicroOperation(access.op)}`;
 
 // biome-ignore-start lint/style/noNonNullAssertion: The arrays have an entry for every micro-operation.
 /**
- * Links each key's micro-operations in typed arrays. `Access` objects are built for one key at a time, so that
+ * Links each key's micro-operations in typed arrays. `KeyAccess` objects are built for one key at a time, so that
  * they are garbage collected young and the cost per transaction stays flat as the history grows.
  */
 export class AccessIndex {
@@ -62,11 +62,11 @@ export class AccessIndex {
     const lastEntryByFirst = new Int32Array(size);
     let entry = 0;
     history.forEach((transaction, vertex) => {
-      transaction.ops.forEach((op, index) => {
+      transaction.ops.forEach((op, opIndex) => {
         if (op.f === 'read' && transaction.outcome !== 'ok') return;
         validateMicroOperation(transaction, op, options);
         this.#vertices[++entry] = vertex;
-        this.#indexes[entry] = index;
+        this.#indexes[entry] = opIndex;
         const first = this.#firstEntries.get(op.key);
         if (first) this.#nextEntries[lastEntryByFirst[first]!] = entry;
         else this.#firstEntries.set(op.key, entry);
@@ -93,11 +93,11 @@ export class AccessIndex {
       const vertex = this.#vertices[entry]!;
       const transaction = this.#history[vertex]!;
       const firstRead = accesses.reads.length;
-      let previousWrite: Access | undefined;
+      let previousWrite: KeyAccess | undefined;
       for (; entry !== 0 && this.#vertices[entry] === vertex; entry = this.#nextEntries[entry]!) {
-        const index = this.#indexes[entry]!;
-        const op = transaction.ops[index]!;
-        const access: Access = { transaction, vertex, op, index, previousWrite, finalWrite: undefined };
+        const opIndex = this.#indexes[entry]!;
+        const op = transaction.ops[opIndex]!;
+        const access: KeyAccess = { transaction, vertex, op, opIndex, previousWrite, finalWrite: undefined };
         if (op.f === 'read') {
           accesses.reads.push(access);
           continue;

@@ -1,6 +1,6 @@
 import type { AnomalyName } from '../histories/operation.ts';
-import { type Access, describeAccess, getTransactionName } from './accesses.ts';
-import type { CycleStep } from './cycles.ts';
+import { describeAccess, getTransactionName, type KeyAccess } from './accesses.ts';
+import type { DependencyCycleEdge } from './cycles.ts';
 import { explainCycle } from './explain.ts';
 import { describeMicroOperation, formatKey } from './format.ts';
 import { DependencyGraph, getCommitDeadline, RW, WR } from './graph.ts';
@@ -22,29 +22,29 @@ export class IsolationAnalysis {
   /** The vertices of transactions whose outcome is unknown but whose writes were observed. */
   readonly #observed = new Set<number>();
   /** The committed appends that no read contains, each with the last read that saw all the others. */
-  readonly #unread = new Map<MicroOperation, Access | undefined>();
+  readonly #unread = new Map<MicroOperation, KeyAccess | undefined>();
 
   constructor(history: readonly Transaction[]) {
     this.graph = new DependencyGraph(history);
   }
 
   /** Records that a write was observed, so its transaction counts as committed unless it is known to have failed. */
-  markObserved(write: Access | undefined): void {
+  markObserved(write: KeyAccess | undefined): void {
     if (write?.transaction.outcome === 'unknown') this.#observed.add(write.vertex);
   }
 
-  markUnread(append: Access, lastFullRead: Access | undefined): void {
+  markUnread(append: KeyAccess, lastFullRead: KeyAccess | undefined): void {
     this.#unread.set(append.op, lastFullRead);
   }
 
-  isCommitted({ transaction, vertex }: Access): boolean {
+  isCommitted({ transaction, vertex }: KeyAccess): boolean {
     return transaction.outcome === 'ok' || this.#observed.has(vertex);
   }
 
   /** Records an anomaly that is not a cycle, if it is the first of its kind. */
   report(
     type: AnomalyType,
-    accesses: readonly Access[],
+    accesses: readonly KeyAccess[],
     detail: string,
     { cycle = [], name = EVERYDAY_NAMES[type] }: Partial<Pick<TransactionAnomaly, 'cycle' | 'name'>> = {},
   ): void {
@@ -56,13 +56,13 @@ export class IsolationAnalysis {
       detail,
       transactions: [...new Set(accesses.map(({ transaction }) => transaction))],
       cycle,
-      evidence: accesses.map(({ transaction, index }) => ({ transaction: transaction.id, index })),
+      evidence: accesses.map(({ transaction, opIndex }) => ({ transaction: transaction.id, index: opIndex })),
       rulesOut: PROHIBITING_LEVELS[type],
     });
   }
 
   /** Records a cycle, if it is the shortest of its kind so far. */
-  reportCycle(steps: readonly CycleStep[]): void {
+  reportCycle(steps: readonly DependencyCycleEdge[]): void {
     const anomaly = explainCycle(this.graph.history, steps, this.#unread);
     const { type, name, cycle, rulesOut } = anomaly;
     // Two anti-dependencies on one key are a lost update in which the order of the writes is unknown.
@@ -96,7 +96,7 @@ export class IsolationAnalysis {
   }
 
   /** Checks a read of the version that a write produced, and adds the read dependency. */
-  addReadFrom(write: Access, read: Access): void {
+  addReadFrom(write: KeyAccess, read: KeyAccess): void {
     if (write.vertex === read.vertex) {
       this.reportReadOfLaterWrite(write, read);
       return;
@@ -121,7 +121,7 @@ export class IsolationAnalysis {
     this.graph.addDependency(WR, write, read);
   }
 
-  reportAbortedRead(write: Access, read: Access): void {
+  reportAbortedRead(write: KeyAccess, read: KeyAccess): void {
     this.report(
       'G1a',
       [write, read],
@@ -129,7 +129,7 @@ export class IsolationAnalysis {
     );
   }
 
-  reportRolledBackAppend(append: Access, earlierRead: Access, lastRead: Access): void {
+  reportRolledBackAppend(append: KeyAccess, earlierRead: KeyAccess, lastRead: KeyAccess): void {
     this.report(
       'incompatible-order',
       [append, earlierRead, lastRead],
@@ -138,7 +138,7 @@ export class IsolationAnalysis {
     );
   }
 
-  reportReadOfLaterWrite(write: Access, read: Access): void {
+  reportReadOfLaterWrite(write: KeyAccess, read: KeyAccess): void {
     this.report(
       'garbage-read',
       [read, write],
@@ -146,7 +146,7 @@ export class IsolationAnalysis {
     );
   }
 
-  reportMissedOwnWrite(write: Access, read: Access): void {
+  reportMissedOwnWrite(write: KeyAccess, read: KeyAccess): void {
     this.report(
       'internal',
       [write, read],
@@ -154,7 +154,7 @@ export class IsolationAnalysis {
     );
   }
 
-  reportNonRepeatableRead(first: Access, second: Access): void {
+  reportNonRepeatableRead(first: KeyAccess, second: KeyAccess): void {
     this.report(
       'non-repeatable-read',
       [first, second],
@@ -163,7 +163,7 @@ export class IsolationAnalysis {
   }
 
   /** Checks that at most one of the transactions that read a version went on to update it. */
-  checkForLostUpdate(readsOfVersion: readonly Access[]): void {
+  checkForLostUpdate(readsOfVersion: readonly KeyAccess[]): void {
     if (readsOfVersion.length < 2 || this.#examples.has('lost-update')) return;
     const updaters = readsOfVersion.filter((read) => read.finalWrite && !read.previousWrite);
     const [a] = updaters;
@@ -182,10 +182,10 @@ export class IsolationAnalysis {
   }
 }
 
-export const createAntiDependency = (read: Access, write: Access): CycleStep => ({
+export const createAntiDependency = (read: KeyAccess, write: KeyAccess): DependencyCycleEdge => ({
   kind: RW,
-  from: read.vertex,
-  fromIndex: read.index,
-  to: write.vertex,
-  toIndex: write.index,
+  fromVertex: read.vertex,
+  fromOpIndex: read.opIndex,
+  toVertex: write.vertex,
+  toOpIndex: write.opIndex,
 });

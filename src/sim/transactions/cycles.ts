@@ -9,16 +9,16 @@
 import { type DependencyGraph, LINK, REALTIME, RW, WR, WW } from './graph.ts';
 
 /** A dependency between two transactions. The indexes identify its micro-operations, or are -1. */
-export interface CycleStep {
+export interface DependencyCycleEdge {
   readonly kind: number;
-  readonly from: number;
-  readonly fromIndex: number;
-  readonly to: number;
-  readonly toIndex: number;
+  readonly fromVertex: number;
+  readonly fromOpIndex: number;
+  readonly toVertex: number;
+  readonly toOpIndex: number;
 }
 
 interface EdgeFilter {
-  readonly kinds: number;
+  readonly kindMask: number;
   readonly separatesAntiDependencies: boolean;
 }
 
@@ -40,16 +40,16 @@ const SPARE_EDGE_VISITS = 200_000;
 const NONE = -1;
 
 /** Yields simple cycles, including at least one for each isolation level that some cycle violates. */
-export function* findCycles(graph: DependencyGraph): Generator<CycleStep[]> {
+export function* findCycles(graph: DependencyGraph): Generator<DependencyCycleEdge[]> {
   graph.indexEdges();
   const finder = new CycleFinder(graph);
   const logical = WW | WR | RW | LINK;
-  if (!finder.restrictToCycles({ kinds: logical | REALTIME, separatesAntiDependencies: false })) return;
-  const logicalComponents = finder.findComponents({ kinds: logical, separatesAntiDependencies: false });
+  if (!finder.restrictToCycles({ kindMask: logical | REALTIME, separatesAntiDependencies: false })) return;
+  const logicalComponents = finder.findComponents({ kindMask: logical, separatesAntiDependencies: false });
   for (const timeKind of [0, REALTIME])
     for (const { seed, paths, separatesAntiDependencies } of SEARCHES) {
-      const kinds = paths.at(-1)! | LINK | timeKind;
-      const components = finder.findComponents({ kinds, separatesAntiDependencies });
+      const kindMask = paths.at(-1)! | LINK | timeKind;
+      const components = finder.findComponents({ kindMask, separatesAntiDependencies });
       const seeds: number[] = [];
       for (let edge = 0; edge < graph.edgeCount; edge++) {
         if (graph.getKind(edge) !== seed) continue;
@@ -62,7 +62,7 @@ export function* findCycles(graph: DependencyGraph): Generator<CycleStep[]> {
       }
       for (const path of paths)
         yield* finder.closeCycles(seeds, components, {
-          kinds: path | LINK | timeKind,
+          kindMask: path | LINK | timeKind,
           separatesAntiDependencies,
         });
     }
@@ -144,7 +144,11 @@ class CycleFinder {
   }
 
   /** Yields the shortest cycle through each seed edge, until it reaches a limit. */
-  *closeCycles(seeds: readonly number[], components: Int32Array, filter: EdgeFilter): Generator<CycleStep[]> {
+  *closeCycles(
+    seeds: readonly number[],
+    components: Int32Array,
+    filter: EdgeFilter,
+  ): Generator<DependencyCycleEdge[]> {
     const maxEdgeVisits = this.#edgeVisits + this.#graph.edgeCount + SPARE_EDGE_VISITS;
     let found = 0;
     this.#marks.fill(NONE);
@@ -158,10 +162,10 @@ class CycleFinder {
   }
 
   /** Returns the state that an edge leads to, or `NONE` if the filter forbids it. */
-  #follow(state: number, edge: number, { kinds, separatesAntiDependencies }: EdgeFilter): number {
+  #follow(state: number, edge: number, { kindMask, separatesAntiDependencies }: EdgeFilter): number {
     const kind = this.#graph.getKind(edge);
     const target = this.#graph.getTarget(edge);
-    if (!(kind & kinds) || this.#excluded[target]) return NONE;
+    if (!(kind & kindMask) || this.#excluded[target]) return NONE;
     if (kind === LINK) return 2 * target + (state & 1);
     if (kind !== RW || !separatesAntiDependencies) return 2 * target;
     return state & 1 ? NONE : 2 * target + 1;
@@ -196,34 +200,37 @@ class CycleFinder {
     return edges.reverse();
   }
 
-  #joinHubEdges(edges: readonly number[]): CycleStep[] {
-    const steps: CycleStep[] = [];
+  #joinHubEdges(edges: readonly number[]): DependencyCycleEdge[] {
+    const steps: DependencyCycleEdge[] = [];
     for (const edge of edges) {
       const step = this.#createStep(edge);
-      steps.push(step.kind === LINK ? { ...steps.pop()!, to: step.to, toIndex: step.toIndex } : step);
+      steps.push(
+        step.kind === LINK ? { ...steps.pop()!, toVertex: step.toVertex, toOpIndex: step.toOpIndex } : step,
+      );
     }
     return steps;
   }
 
   /** Replaces an anti-dependency with a parallel ww or wr edge, so that a cycle gets its most serious type. */
-  #strengthen(step: CycleStep): CycleStep {
+  #strengthen(step: DependencyCycleEdge): DependencyCycleEdge {
     if (step.kind !== RW) return step;
     const graph = this.#graph;
-    for (let edge = graph.getFirstEdge(step.from); edge !== NONE; edge = graph.getNextEdge(edge)) {
+    for (let edge = graph.getFirstEdge(step.fromVertex); edge !== NONE; edge = graph.getNextEdge(edge)) {
       this.#edgeVisits++;
-      if (graph.getTarget(edge) === step.to && graph.getKind(edge) & (WW | WR)) return this.#createStep(edge);
+      if (graph.getTarget(edge) === step.toVertex && graph.getKind(edge) & (WW | WR))
+        return this.#createStep(edge);
     }
     return step;
   }
 
-  #createStep(edge: number): CycleStep {
+  #createStep(edge: number): DependencyCycleEdge {
     const graph = this.#graph;
     return {
       kind: graph.getKind(edge),
-      from: graph.getSource(edge),
-      fromIndex: graph.getSourceIndex(edge),
-      to: graph.getTarget(edge),
-      toIndex: graph.getTargetIndex(edge),
+      fromVertex: graph.getSource(edge),
+      fromOpIndex: graph.getSourceIndex(edge),
+      toVertex: graph.getTarget(edge),
+      toOpIndex: graph.getTargetIndex(edge),
     };
   }
 }
@@ -232,11 +239,11 @@ class CycleFinder {
  * Returns the first loop in a closed walk. A shortest walk revisits a transaction only to arrive there without
  * an anti-dependency, so cutting the loop out never makes two of them consecutive.
  */
-function extractSimpleCycle(walk: CycleStep[]): CycleStep[] {
+function extractSimpleCycle(walk: DependencyCycleEdge[]): DependencyCycleEdge[] {
   const departures = new Map<number, number>();
   for (const [i, step] of walk.entries()) {
-    departures.set(step.from, i);
-    const start = departures.get(step.to);
+    departures.set(step.fromVertex, i);
+    const start = departures.get(step.toVertex);
     if (start !== undefined) return walk.slice(start, i + 1);
   }
   return walk;

@@ -1,7 +1,7 @@
 /** Classifies a dependency cycle, names it, and explains it in plain English. */
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import { type Access, describeAccess } from './accesses.ts';
-import type { CycleStep } from './cycles.ts';
+import { describeAccess, type KeyAccess } from './accesses.ts';
+import type { DependencyCycleEdge } from './cycles.ts';
 import { describeMicroOperation, formatKey, formatTransactionName, formatValue } from './format.ts';
 import { getCommitDeadline, REALTIME, RW, WR, WW } from './graph.ts';
 import { type AnomalyType, PROHIBITING_LEVELS, READ_COMMITTED_AND_ABOVE } from './levels.ts';
@@ -9,15 +9,15 @@ import type { MicroOperation, Transaction, TransactionAnomaly, TransactionDepend
 
 type Pattern = Pick<TransactionAnomaly, 'name' | 'detail'>;
 /** The committed appends that no read contains, each with the last read that saw all the others. */
-type UnreadAppends = ReadonlyMap<MicroOperation, Access | undefined>;
+type UnreadAppends = ReadonlyMap<MicroOperation, KeyAccess | undefined>;
 
 export function explainCycle(
   history: readonly Transaction[],
-  found: readonly CycleStep[],
+  found: readonly DependencyCycleEdge[],
   unread: UnreadAppends = new Map(),
 ): TransactionAnomaly {
   const steps = rotateToAntiDependency(found);
-  const transactions = steps.map(({ from }) => getElementOrThrow(history, from));
+  const transactions = steps.map(({ fromVertex }) => getElementOrThrow(history, fromVertex));
   const cycle = steps.map((step) => explainDependency(history, step, unread));
   const type = classifyCycle(steps);
   // A transaction whose write was read has either committed or caused a dirty read. Read uncommitted allows
@@ -38,9 +38,9 @@ export function explainCycle(
     cycle,
     evidence: steps
       .filter(({ kind }) => kind !== REALTIME)
-      .flatMap(({ from, fromIndex, to, toIndex }) => [
-        { transaction: getElementOrThrow(history, from).id, index: fromIndex },
-        { transaction: getElementOrThrow(history, to).id, index: toIndex },
+      .flatMap(({ fromVertex, fromOpIndex, toVertex, toOpIndex }) => [
+        { transaction: getElementOrThrow(history, fromVertex).id, index: fromOpIndex },
+        { transaction: getElementOrThrow(history, toVertex).id, index: toOpIndex },
       ]),
     rulesOut: isUncertain ? READ_COMMITTED_AND_ABOVE : PROHIBITING_LEVELS[type],
   };
@@ -50,14 +50,16 @@ export function explainCycle(
  * Starts a cycle where a run of anti-dependencies begins, so that each pattern has one spelling. Among equal
  * choices, it starts with the transaction that is first in the history.
  */
-function rotateToAntiDependency(steps: readonly CycleStep[]): CycleStep[] {
+function rotateToAntiDependency(steps: readonly DependencyCycleEdge[]): DependencyCycleEdge[] {
   const runStarts = steps.filter(({ kind }, i) => kind === RW && steps.at(i - 1)?.kind !== RW);
-  const first = (runStarts.length > 0 ? runStarts : steps).reduce((a, b) => (b.from < a.from ? b : a));
+  const first = (runStarts.length > 0 ? runStarts : steps).reduce((a, b) =>
+    b.fromVertex < a.fromVertex ? b : a,
+  );
   const start = steps.indexOf(first);
   return [...steps.slice(start), ...steps.slice(0, start)];
 }
 
-function classifyCycle(steps: readonly CycleStep[]): AnomalyType {
+function classifyCycle(steps: readonly DependencyCycleEdge[]): AnomalyType {
   const count = (wanted: number) => steps.filter(({ kind }) => kind === wanted).length;
   const suffix = count(REALTIME) > 0 ? '-realtime' : '';
   if (count(RW) === 0) return count(WR) === 0 ? `G0${suffix}` : `G1c${suffix}`;
@@ -68,17 +70,17 @@ function classifyCycle(steps: readonly CycleStep[]): AnomalyType {
 
 function explainDependency(
   history: readonly Transaction[],
-  step: CycleStep,
+  step: DependencyCycleEdge,
   unread: UnreadAppends,
 ): TransactionDependency {
-  const from = getElementOrThrow(history, step.from);
-  const to = getElementOrThrow(history, step.to);
+  const from = getElementOrThrow(history, step.fromVertex);
+  const to = getElementOrThrow(history, step.toVertex);
   const [a, b] = [from, to].map(formatTransactionName);
   const ends = { from: from.id, to: to.id };
   if (step.kind === REALTIME)
     return { kind: 'realtime', ...ends, reason: `${a} committed before ${b} began.` };
-  const cause = getElementOrThrow(from.ops, step.fromIndex);
-  const effect = getElementOrThrow(to.ops, step.toIndex);
+  const cause = getElementOrThrow(from.ops, step.fromOpIndex);
+  const effect = getElementOrThrow(to.ops, step.toOpIndex);
   const [first, second] = [cause, effect].map(describeMicroOperation);
   const keyed = { ...ends, key: cause.key };
   if (step.kind === WW && unread.has(effect))
@@ -99,16 +101,16 @@ function explainDependency(
  */
 function recognizeLostAppend(
   history: readonly Transaction[],
-  steps: readonly CycleStep[],
+  steps: readonly DependencyCycleEdge[],
   unread: UnreadAppends,
 ): Pattern | undefined {
   if (steps.some(({ kind }) => kind === RW)) return undefined;
-  for (const { from, to, toIndex } of steps.filter(({ kind }) => kind === WW)) {
-    const appender = getElementOrThrow(history, to);
-    const append = getElementOrThrow(appender.ops, toIndex);
+  for (const { fromVertex, toVertex, toOpIndex } of steps.filter(({ kind }) => kind === WW)) {
+    const appender = getElementOrThrow(history, toVertex);
+    const append = getElementOrThrow(appender.ops, toOpIndex);
     const read = unread.get(append);
     if (!read || read.transaction.invoke <= getCommitDeadline(appender)) continue;
-    const [a, b] = [appender, getElementOrThrow(history, from)].map(formatTransactionName);
+    const [a, b] = [appender, getElementOrThrow(history, fromVertex)].map(formatTransactionName);
     return {
       name: 'lost write',
       detail: `${a} ${describeMicroOperation(append)} and committed, but no read contains it. Later, ${describeAccess(read)}, which includes an append by ${b}, although ${b} must come after ${a}.`,

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: Vertices and edges are indexes into arrays sized for them.
-import type { Access } from './accesses.ts';
+import type { KeyAccess } from './accesses.ts';
 import type { Transaction } from './types.ts';
 
 /** Edge kinds are bits, so that a set of kinds is a mask. */
@@ -56,18 +56,18 @@ export class DependencyGraph {
   }
 
   /** Adds a dependency, unless both accesses belong to one transaction. */
-  addDependency(kind: number, from: Access, to: Access): void {
-    if (from.vertex !== to.vertex) this.#addEdge(from.vertex, to.vertex, kind, from.index, to.index);
+  addDependency(kind: number, from: KeyAccess, to: KeyAccess): void {
+    if (from.vertex !== to.vertex) this.#addEdge(from.vertex, to.vertex, kind, from.opIndex, to.opIndex);
   }
 
   /** Adds an anti-dependency from each read of a version to each write that is known to follow that version. */
-  addAntiDependencies(reads: readonly Access[], writes: readonly Access[]): void {
+  addAntiDependencies(reads: readonly KeyAccess[], writes: readonly KeyAccess[]): void {
     if (reads.length <= 1 || writes.length <= 1) {
       for (const read of reads) for (const write of writes) this.addDependency(RW, read, write);
       return;
     }
     const hub = this.vertexCount++;
-    for (const write of writes) this.#addEdge(hub, write.vertex, LINK, -1, write.index);
+    for (const write of writes) this.#addEdge(hub, write.vertex, LINK, -1, write.opIndex);
     // A reader that is also one of the writers would reach itself through the hub. The first such reader gets
     // direct edges instead. Any other reaches the writers through the first.
     const writers = new Set(writes.map(({ vertex }) => vertex));
@@ -76,7 +76,7 @@ export class DependencyGraph {
     if (first) this.addAntiDependencies([first], writes);
     for (const read of reads)
       if (firstWrite && writers.has(read.vertex)) this.addDependency(RW, read, firstWrite);
-      else this.#addEdge(read.vertex, hub, RW, read.index, -1);
+      else this.#addEdge(read.vertex, hub, RW, read.opIndex, -1);
   }
 
   /**

@@ -2,7 +2,7 @@
  * Infers dependencies on a list. A read shows the order of every append before it, so the longest read gives
  * the version order, and every other read must be a prefix of it (Kingsbury and Alvaro 2020).
  */
-import { type Access, describeAccess, getTransactionName, type KeyAccesses } from './accesses.ts';
+import { describeAccess, getTransactionName, type KeyAccess, type KeyAccesses } from './accesses.ts';
 import type { IsolationAnalysis } from './analysis.ts';
 import { formatKey, formatValue } from './format.ts';
 import { getCommitDeadline, WW } from './graph.ts';
@@ -10,13 +10,13 @@ import type { TransactionValue } from './types.ts';
 
 type List = readonly TransactionValue[];
 
-export const getList = ({ op }: Access): List => (typeof op.value === 'object' && op.value) || [];
+export const getList = ({ op }: KeyAccess): List => (typeof op.value === 'object' && op.value) || [];
 
 export function analyzeList(analysis: IsolationAnalysis, accesses: KeyAccesses): void {
   const { reads, writes } = accesses;
   const order = inferAppendOrder(analysis, accesses);
-  const readsByLastElement = new Map<unknown, Access[]>();
-  let previous: { read: Access; last: unknown } | undefined;
+  const readsByLastElement = new Map<unknown, KeyAccess[]>();
+  let previous: { read: KeyAccess; last: unknown } | undefined;
   for (const read of reads) {
     const length = countElementsFromOthers(analysis, read);
     if (length === undefined) continue;
@@ -39,8 +39,8 @@ export function analyzeList(analysis: IsolationAnalysis, accesses: KeyAccesses):
   }
 
   const { graph } = analysis;
-  let latest: Access | undefined;
-  const addSuccessors = (successors: readonly Access[]) => {
+  let latest: KeyAccess | undefined;
+  const addSuccessors = (successors: readonly KeyAccess[]) => {
     if (latest) for (const write of successors) graph.addDependency(WW, latest, write);
     graph.addAntiDependencies(readsByLastElement.get(latest?.op.value) ?? [], successors);
   };
@@ -59,14 +59,15 @@ export function analyzeList(analysis: IsolationAnalysis, accesses: KeyAccesses):
   addSuccessors(unread);
 }
 
-const findLastRead = (reads: readonly Access[]): Access | undefined =>
+const findLastRead = (reads: readonly KeyAccess[]): KeyAccess | undefined =>
   reads.reduce((a, b) => (a && a.transaction.invoke > b.transaction.invoke ? a : b), reads[0]);
 
 /** Looks for a committed append that was read, and whose place another element has taken in the last read. */
 function checkForRollback(analysis: IsolationAnalysis, { reads, writes }: KeyAccesses): void {
   const last = findLastRead(reads);
   if (!last) return;
-  const hasFinished = ({ transaction }: Access) => getCommitDeadline(transaction) < last.transaction.invoke;
+  const hasFinished = ({ transaction }: KeyAccess) =>
+    getCommitDeadline(transaction) < last.transaction.invoke;
   const finalList = getList(last);
   const surviving = new Set(reads.filter((read) => read === last || !hasFinished(read)).flatMap(getList));
   for (const read of reads) {
@@ -113,7 +114,7 @@ const findMismatch = (prefix: List, list: List): number =>
   prefix.findIndex((element, i) => element !== list[i]);
 
 /** Checks where each element of a read came from, and returns whether the read can serve as a version order. */
-function checkElements(analysis: IsolationAnalysis, { writes }: KeyAccesses, read: Access): boolean {
+function checkElements(analysis: IsolationAnalysis, { writes }: KeyAccesses, read: KeyAccess): boolean {
   const seen = new Set<unknown>();
   let isUsable = true;
   for (const element of getList(read)) {
@@ -132,7 +133,7 @@ function checkElements(analysis: IsolationAnalysis, { writes }: KeyAccesses, rea
         `${describeAccess(read)}, but no transaction appended ${formatValue(element)}.`,
       );
     else if (write.transaction.outcome === 'fail') analysis.reportAbortedRead(write, read);
-    else if (write.vertex === read.vertex && write.index > read.index)
+    else if (write.vertex === read.vertex && write.opIndex > read.opIndex)
       analysis.reportReadOfLaterWrite(write, read);
     else if (write.previousWrite && !seen.has(write.previousWrite.op.value)) {
       isUsable = false;
@@ -152,7 +153,7 @@ function checkElements(analysis: IsolationAnalysis, { writes }: KeyAccesses, rea
  * Returns the length of a read without the reader's own appends, which must be at its end. If they aren't, it
  * reports that and returns undefined.
  */
-function countElementsFromOthers(analysis: IsolationAnalysis, read: Access): number | undefined {
+function countElementsFromOthers(analysis: IsolationAnalysis, read: KeyAccess): number | undefined {
   const list = getList(read);
   let length = list.length;
   for (let write = read.previousWrite; write; write = write.previousWrite)

@@ -4,23 +4,23 @@
  * follows the versions that it had read (Kingsbury and Alvaro 2020).
  */
 import { getElementOrThrow } from '../../lib/invariants.ts';
-import { type Access, describeAccess, getVersion, type KeyAccesses } from './accesses.ts';
+import { describeAccess, getVersion, type KeyAccess, type KeyAccesses } from './accesses.ts';
 import { createAntiDependency, type IsolationAnalysis } from './analysis.ts';
 import { countBelow, getCommitDeadline, REALTIME, WW } from './graph.ts';
 
 /** The reads of each installed version, by the write that installed it. The initial value has no write. */
-type ReadsByWrite = Map<Access | undefined, Access[]>;
+type ReadsByWrite = Map<KeyAccess | undefined, KeyAccess[]>;
 
 export function analyzeRegister(analysis: IsolationAnalysis, accesses: KeyAccesses): void {
   const { graph } = analysis;
   const { writes, knownOrder } = accesses;
   const readsByWrite = traceReads(analysis, accesses);
   for (const reads of readsByWrite.values()) analysis.checkForLostUpdate(reads);
-  const isInstalled = (write: Access | undefined): write is Access =>
+  const isInstalled = (write: KeyAccess | undefined): write is KeyAccess =>
     write !== undefined && write === write.finalWrite && analysis.isCommitted(write);
   if (knownOrder) {
     checkReadsAgainstOrder(analysis, readsByWrite, new Set(knownOrder));
-    let latest: Access | undefined;
+    let latest: KeyAccess | undefined;
     for (const write of knownOrder.map((version) => writes.get(version)).filter(isInstalled)) {
       if (latest) graph.addDependency(WW, latest, write);
       graph.addAntiDependencies(readsByWrite.get(latest) ?? [], [write]);
@@ -40,7 +40,7 @@ function traceReads(
   { reads, writes, initialValue, knownOrder }: KeyAccesses,
 ): ReadsByWrite {
   const readsByWrite: ReadsByWrite = new Map();
-  let previous: Access | undefined;
+  let previous: KeyAccess | undefined;
   for (const read of reads) {
     const version = getVersion(read);
     const write = writes.get(version);
@@ -84,15 +84,15 @@ function checkReadsAgainstOrder(
  */
 function checkForStaleRead(
   analysis: IsolationAnalysis,
-  installed: readonly Access[],
+  installed: readonly KeyAccess[],
   readsByWrite: ReadsByWrite,
 ): void {
-  const getDeadline = ({ transaction }: Access) => getCommitDeadline(transaction);
+  const getDeadline = ({ transaction }: KeyAccess) => getCommitDeadline(transaction);
   const writes = installed
     .filter((write) => Number.isFinite(getDeadline(write)))
     .sort((a, b) => getDeadline(a) - getDeadline(b));
   const deadlines = writes.map(getDeadline);
-  const latestStarters: Access[] = [];
+  const latestStarters: KeyAccess[] = [];
   for (const write of writes) {
     const latest = latestStarters.at(-1);
     latestStarters.push(latest && latest.transaction.invoke > write.transaction.invoke ? latest : write);
@@ -105,7 +105,7 @@ function checkForStaleRead(
       if (newer.transaction.invoke <= getDeadline(write)) continue;
       analysis.reportCycle([
         createAntiDependency(read, newer),
-        { kind: REALTIME, from: newer.vertex, fromIndex: -1, to: read.vertex, toIndex: -1 },
+        { kind: REALTIME, fromVertex: newer.vertex, fromOpIndex: -1, toVertex: read.vertex, toOpIndex: -1 },
       ]);
       return;
     }

@@ -17,7 +17,7 @@ function run(line: string, rate: number, seconds = 10, fault?: DesignFault['effe
   const faults = fault ? [{ atMs: 0, durationMs: Number.POSITIVE_INFINITY, effect: fault }] : [];
   const trial = runMultiSeedDesignTrial(parseAround(line, rate).design, {
     seed: 1,
-    seeds: 1,
+    seedCount: 1,
     seconds,
     faults,
   });

@@ -185,7 +185,7 @@ ${rest}`;
 
   it('marks the moment that the headline is about', () => {
     const view = runTicketSale('fans -> shop -> seats');
-    expect(view.headline).toContain(`ran out at ${Math.round(view.onset!.at / 1e6)} s`);
+    expect(view.headline).toContain(`ran out at ${Math.round(view.bottleneckOnset!.atUs / 1e6)} s`);
     const sheet = layoutDesignRun(view);
     expect(sheet.texts.map(({ text }) => text)).toContain('Bottleneck: seats');
     expect(findOverlappingLabels(sheet)).toEqual([]);
@@ -205,12 +205,15 @@ message age < 1 min`);
     const view = createFixtureView(runTicketShopWithOutage());
     expect(view.boxes.find((box) => box.name === 'Seats')).toMatchObject({
       role: 'bottleneck',
-      down: 'down for 15 s',
+      outageLabel: 'down for 15 s',
     });
     expect(layoutDesignRun(view).texts.map((word) => word.text)).toEqual(
       expect.arrayContaining(['Seats down', '× down for 15 s']),
     );
-    expect(createFixtureView(runOrdersWithZoneLoss()).frames).toContainEqual({ name: 'zone a', lost: true });
+    expect(createFixtureView(runOrdersWithZoneLoss()).frames).toContainEqual({
+      name: 'zone a',
+      isLost: true,
+    });
   });
 
   it('collapses only the healthy components of a large design and says so', () => {
@@ -218,7 +221,7 @@ message age < 1 min`);
     const view = createFixtureView({ design, metrics, annotations });
     expect(view.boxes.length).toBeLessThan(16);
     expect(view.footer[0]).toMatch(/^3\d of 40 components were healthy/);
-    for (const name of [annotations.bottleneck!, ...annotations.affected])
+    for (const name of [annotations.bottleneck!, ...annotations.affectedComponents])
       expect(view.boxes.map((box) => box.name)).toContain(name);
   });
 
@@ -248,7 +251,7 @@ describe('comparison diagram', () => {
     const words = sheet.texts.map((word) => word.text);
     for (const run of view.runs) expect(words.filter((word) => word === run.caption)).toHaveLength(2);
     for (const { series } of view.tracks)
-      expect(new Set(series.map((one) => one.run))).toEqual(new Set([0, 1]));
+      expect(new Set(series.map((one) => one.comparedRunIndex))).toEqual(new Set([0, 1]));
     expect(await renderDesignSvg(structuredClone(view))).toBe(await renderDesignSvg(view));
     expect(buildDesignComparisonAltText(view)).toEqual(
       expect.arrayContaining([
@@ -290,11 +293,13 @@ const diagrams: fc.Arbitrary<DiagramGraph> = fc
     // A third of the boxes are placed in one of two frames.
     const used = [...new Set(boxes.map((box) => box.frame))].filter((frame) => frame < 2);
     return {
-      boxes: boxes.map(({ frame, ...box }) => (frame < 2 ? { ...box, frame: used.indexOf(frame) } : box)),
+      boxes: boxes.map(({ frame, ...box }) =>
+        frame < 2 ? { ...box, frameIndex: used.indexOf(frame) } : box,
+      ),
       frames: used.map(() => ({})),
       arrows: arrows.map(({ from, to, width }) => ({
-        from: from % boxes.length,
-        to: to % boxes.length,
+        fromBoxIndex: from % boxes.length,
+        toBoxIndex: to % boxes.length,
         label: width > 0 ? 'asks' : '',
         width,
       })),
@@ -312,7 +317,7 @@ describe('placement of arbitrary diagrams', () => {
         boxes.forEach((box, i) => {
           expect(boxes.slice(i + 1).some((other) => doOverlap(box, other))).toBe(false);
           frames.forEach((frame, f) => {
-            expect(doOverlap(frame, box)).toBe(diagram.boxes[i]!.frame === f);
+            expect(doOverlap(frame, box)).toBe(diagram.boxes[i]!.frameIndex === f);
           });
         });
         for (const points of arrows)

@@ -5,7 +5,7 @@ import { proposeDesignChanges } from '../../../src/design/verdict/remedies/index
 import { describeFix, formatFixLine } from '../../../src/design/verdict/report-text.ts';
 import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
 
-const OPTIONS = { seed: 1, seeds: 1, seconds: 20 };
+const OPTIONS = { seed: 1, seedCount: 1, seconds: 20 };
 const runTrial = (text: string) => runTrialForAllTargets(parseRunnableDesign(text).design, OPTIONS);
 const findFixes = (text: string) =>
   findDesignFixes(runTrial(text), OPTIONS).fixes.map(describeFix).map(formatFixLine).join('\n');

@@ -19,7 +19,7 @@ function run(text: string, seconds = 10, killed?: string) {
             effect: { kind: 'kill', component: killed, instances: 1 },
           },
         ];
-  const { runs, targetResults } = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds, faults });
+  const { runs, targetResults } = runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, seconds, faults });
   const get = (name: string) => runs[0]!.components.find((c) => c.name === name)!;
   return {
     get,

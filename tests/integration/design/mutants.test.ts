@@ -41,7 +41,7 @@ describe('engine invariants', () => {
   it('catches a queue that drops messages when it is full', () => {
     class LossyKernel extends DesignEngineKernel {
       protected override enqueue(callIndex: number, visit: number, receives: number): void {
-        if (this.countWaitingMessages(this.plan.calls[callIndex]!.from) < 100)
+        if (this.countWaitingMessages(this.plan.calls[callIndex]!.callerIndex) < 100)
           super.enqueue(callIndex, visit, receives);
       }
     }

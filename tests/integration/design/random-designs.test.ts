@@ -95,7 +95,7 @@ it.each([1, 4])(
       const run = startDesignSimulation(randomDesign, {
         seed,
         seconds: 3,
-        warmUp: 0.5,
+        warmUpSeconds: 0.5,
         faults,
         sampleWeight,
       });

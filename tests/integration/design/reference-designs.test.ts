@@ -18,9 +18,16 @@ const chooseSeconds = (design: Design): number =>
 
 /** Every verdict is far from its threshold, so one seed is enough. */
 const evaluateTargets = (design: Design) =>
-  runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: chooseSeconds(design) }).targetResults.map(
-    ({ description, verdict, observed, reason }) => ({ description, verdict, observed, reason }),
-  );
+  runMultiSeedDesignTrial(design, {
+    seed: 1,
+    seedCount: 1,
+    seconds: chooseSeconds(design),
+  }).targetResults.map(({ description, verdict, observed, reason }) => ({
+    description,
+    verdict,
+    observed,
+    reason,
+  }));
 
 it.each(sampleSweep(references, 5))(
   'the designs of $id miss an SLO at first and then meet them all',

@@ -16,7 +16,7 @@ function parse(text: string) {
   return design;
 }
 const runTrial = (text: string, faults: DesignFault[] = [], seconds?: number) =>
-  runTrialForAllTargets(parse(text), { seed: 1, seeds: 1, faults, seconds });
+  runTrialForAllTargets(parse(text), { seed: 1, seedCount: 1, faults, seconds });
 /** Returns the verdict of the last target. */
 const judge = (...args: Parameters<typeof runTrial>) =>
   formatTargetResult(runTrial(...args).targetResults.at(-1)!);
@@ -147,7 +147,7 @@ describe('routing by health checks', () => {
     const measure = (faults: DesignFault[]) =>
       simulateDesign(parse(buildTwoRegions('DNS, latency-based routing, TTL 0 s, health checks 1 s')), {
         seed: 1,
-        warmUp: 30,
+        warmUpSeconds: 30,
         seconds: 20,
         faults,
       }).clients[0]!.latency.mean;
@@ -230,7 +230,7 @@ describe('run length', () => {
   it('loses a zone of a fleet of 100,000', () => {
     const design = parse('a: service, 100,000 instances; u -> a');
     const faults: DesignFault[] = [{ atMs: 1000, durationMs: 1e9, effect: { kind: 'lose-zone', zone: 'a' } }];
-    const { components } = simulateDesign(design, { seed: 1, warmUp: 65, seconds: 5, faults });
+    const { components } = simulateDesign(design, { seed: 1, warmUpSeconds: 65, seconds: 5, faults });
     expect(components[0]).toMatchObject({ errors: 0, billableUsage: { instances: 66_666 } });
   });
 });

@@ -7,7 +7,13 @@ import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const simulate = (text: string, faults: readonly DesignFault[] = [], sampleWeight?: number) =>
-  simulateDesign(parseRunnableDesign(text).design, { seed: 1, seconds: 6, warmUp: 2, faults, sampleWeight });
+  simulateDesign(parseRunnableDesign(text).design, {
+    seed: 1,
+    seconds: 6,
+    warmUpSeconds: 2,
+    faults,
+    sampleWeight,
+  });
 
 const getErrorRate = ({ clients: [client] }: ReturnType<typeof simulate>) =>
   1 - client!.succeeded / client!.sent;
@@ -19,7 +25,7 @@ it('matches M/M/1 for each of 12,500 instances at a million requests per second'
   expect(clients[0]!.sent / 6e6).toBeCloseTo(1, 1);
   expect(clients[0]!.latency.mean / 50).toBeCloseTo(1, 1);
   expect(components[1]!.utilization).toBeCloseTo(0.8, 1);
-  expect(components[1]!.waited / components[1]!.requestCount).toBeCloseTo(0.8, 1);
+  expect(components[1]!.waitedCount / components[1]!.requestCount).toBeCloseTo(0.8, 1);
 });
 
 it.each([
@@ -67,7 +73,7 @@ it('simulates every request when a sample is in doubt and that is affordable', (
   const { design } = parseRunnableDesign(
     'users: client, 12,500/s; api: service, 4 instances; users -> api; p99 < 1 s',
   );
-  const { runs, targetResults } = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: 3 });
+  const { runs, targetResults } = runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, seconds: 3 });
   expect(runs[0].sampling).toBeUndefined();
   expect(targetResults[0]!.verdict).toBe('met');
 });

@@ -45,7 +45,7 @@ function measureComponent(
       [createComponent('people', 'client', { requestRate: rate, timeout: 3_600_000 }), component],
       [createCall('people', component.name, callOverrides)],
     ),
-    { seed: 1, seconds, warmUp: 0, faults },
+    { seed: 1, seconds, warmUpSeconds: 0, faults },
   );
   return { client: metrics.clients[0]!, it: metrics.components[0]!, call: metrics.calls[0]! };
 }
@@ -212,7 +212,7 @@ describe('each component matches its standalone scenario', () => {
       {
         seed: 1,
         seconds: 216_000,
-        warmUp: 0,
+        warmUpSeconds: 0,
         faults: [
           {
             atMs: 14_400_000,

@@ -25,14 +25,14 @@ function captureVisibleResults(testDesign: Design, killedComponent: string): str
   };
   const { runs, targetResults, cost } = runMultiSeedDesignTrial(testDesign, {
     seed: 1,
-    seeds: 1,
+    seedCount: 1,
     seconds: 80,
     faults: [fault],
   });
   const { clients, calls, components } = runs[0]!;
   const componentResults = components.map(({ billableUsage: _, messages, ...one }) => [
     one,
-    { ...messages, retention: 0 },
+    { ...messages, retentionMs: 0 },
   ]);
   return JSON.stringify([clients, calls, componentResults, targetResults, cost.dollars]);
 }

@@ -25,7 +25,7 @@ function run(text: string, seconds = 10, faults: readonly DesignFault[] = []) {
 }
 
 const judge = (text: string, seconds?: number) =>
-  runMultiSeedDesignTrial(parse(text), { seed: 1, seeds: 1, seconds });
+  runMultiSeedDesignTrial(parse(text), { seed: 1, seedCount: 1, seconds });
 
 const parseWorkload = (phrases: string) =>
   client.station(

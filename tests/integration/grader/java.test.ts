@@ -60,17 +60,17 @@ it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and tim
     kind: 'interleave',
     trials,
   } as const;
-  const { seeds, submissionError } = await threads
+  const { seedResults, submissionError } = await threads
     .run(task, { fairnessKey: ['', ''], signal: new AbortController().signal })
     .finally(() => threads.close());
   expect(submissionError).toBeUndefined();
   const judge = new SubmissionJudge(grader, await createSandboxedProgram(injectBug(reference), 5));
   // Java adds the name of a record to the command that a failure quotes.
   const untypedSeeds: unknown = JSON.parse(
-    JSON.stringify(seeds).replaceAll('\\"type\\":\\"LogEntry\\",', ''),
+    JSON.stringify(seedResults).replaceAll('\\"type\\":\\"LogEntry\\",', ''),
   );
   expect(untypedSeeds).toEqual(trials.map(({ stage, seed }) => judge.runSeed(stage, seed)));
-  expect(new Set(seeds!.map(({ verdict }) => verdict))).toEqual(new Set(['pass', 'fail']));
+  expect(new Set(seedResults!.map(({ verdict }) => verdict))).toEqual(new Set(['pass', 'fail']));
   judge.close();
 });
 

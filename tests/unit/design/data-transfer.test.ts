@@ -7,7 +7,7 @@ const GB_PER_KB = 262.8;
 
 function runTrial(lines: string) {
   const { design } = parseRunnableDesign(`users: client, exactly 100/s${lines}`);
-  return runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: 10 });
+  return runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, seconds: 10 });
 }
 
 /** Returns the billed KB per client request, by the first word of each data transfer price. */

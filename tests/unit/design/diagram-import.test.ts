@@ -246,7 +246,7 @@ describe('importing a diagram', () => {
     expect(lines).toEqual(expect.arrayContaining(components));
     expect(diagnostics.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
     expect(formatDesign(parseDesign(notation).design!)).toBe(notation);
-    const [run] = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: 2 }).runs;
+    const [run] = runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, seconds: 2 }).runs;
     expect(run.components.filter(({ requestCount }) => requestCount === 0)).toEqual([]);
   });
 
@@ -254,7 +254,7 @@ describe('importing a diagram', () => {
     const { design } = parseRunnableDesign(createFlowchart('Users --> A[Cart API] & B[Search API]'));
     const [{ clients, components }] = runMultiSeedDesignTrial(design, {
       seed: 1,
-      seeds: 1,
+      seedCount: 1,
       seconds: 10,
     }).runs;
     for (const { requestCount } of components) expect(requestCount / clients[0]!.sent).toBeCloseTo(0.5, 1);
@@ -264,7 +264,7 @@ describe('importing a diagram', () => {
     const { design } = parseRunnableDesign(
       createFlowchart('Users --> DNS\nDNS -.->|failover when east is unhealthy| West\nDNS --> East'),
     );
-    const [{ components }] = runMultiSeedDesignTrial(design, { seed: 1, seeds: 1, seconds: 2 }).runs;
+    const [{ components }] = runMultiSeedDesignTrial(design, { seed: 1, seedCount: 1, seconds: 2 }).runs;
     expect(components.filter(({ requestCount }) => requestCount === 0).map(({ name }) => name)).toEqual([
       'West',
     ]);

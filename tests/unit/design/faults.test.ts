@@ -20,7 +20,7 @@ const runWithFault = (
   simulateDesign(createDesign(components, calls), {
     seed: 1,
     seconds: SECONDS,
-    warmUp: 20,
+    warmUpSeconds: 20,
     faults: [{ atMs: 50_000, durationMs, effect }],
   });
 

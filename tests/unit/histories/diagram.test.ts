@@ -31,9 +31,9 @@ const draw = (ops: number[], window?: 'all') =>
 
 describe('the timeline of a recording', () => {
   it('zooms in on the counterexample and the fault that preceded it', () => {
-    const { from, to, faults, lanes } = draw([1000, 1100]);
-    expect([from > 1_800_000, from < 1_900_000, to > 2_201_000, to < 2_300_000]).not.toContain(false);
-    expect(faults).toMatchObject([{ from: 1_900_000, to, partitionBoundaries: [1] }]);
+    const { fromUs, toUs, faults, lanes } = draw([1000, 1100]);
+    expect([fromUs > 1_800_000, fromUs < 1_900_000, toUs > 2_201_000, toUs < 2_300_000]).not.toContain(false);
+    expect(faults).toMatchObject([{ fromUs: 1_900_000, toUs, partitionBoundaries: [1] }]);
     expect(lanes[1]?.bars.map(({ legend }) => legend)).toEqual(['follower', 'leader']);
   });
 

@@ -69,8 +69,8 @@ export function layOutGraph({ nodeCount, edges }: DesignGraph, width: number): D
     return { nodePositions: centers.map(({ x, y }) => ({ x, y })), edgeLabels, routes: [] };
   }
   const arrows = edges.map(({ sourceIndex, targetIndex, label }) => ({
-    from: sourceIndex,
-    to: targetIndex,
+    fromBoxIndex: sourceIndex,
+    toBoxIndex: targetIndex,
     label,
     width: label === '' ? 0 : label.length * LABEL_CHARACTER_WIDTH + 12,
   }));

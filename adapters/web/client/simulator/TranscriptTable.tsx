@@ -12,7 +12,7 @@ interface TranscriptTableProps {
 
 /** Shows each node's actions in its own column. It scrolls with the playhead, and clicking an action moves the playhead there. */
 export function TranscriptTable({
-  transcript: { columns, entries },
+  transcript: { nodeIds, entries },
   palette,
   timeUs,
   onSeek,
@@ -42,7 +42,7 @@ export function TranscriptTable({
         <table>
           <thead>
             <tr>
-              {columns.map((node) => (
+              {nodeIds.map((node) => (
                 <th key={node} scope="col">
                   {node}
                 </th>
@@ -53,9 +53,9 @@ export function TranscriptTable({
             {entries.map((entry, i) => (
               <tr key={i} data-future={i > current} aria-current={entry.at === entries[current]?.at}>
                 {entry.node === undefined ? (
-                  <td colSpan={columns.length}>{renderEntry(entry)}</td>
+                  <td colSpan={nodeIds.length}>{renderEntry(entry)}</td>
                 ) : (
-                  columns.map((node) => <td key={node}>{node === entry.node && renderEntry(entry)}</td>)
+                  nodeIds.map((node) => <td key={node}>{node === entry.node && renderEntry(entry)}</td>)
                 )}
               </tr>
             ))}

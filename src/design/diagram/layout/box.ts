@@ -11,7 +11,7 @@ import { buildComponentIconPath, COMPONENT_ICON_SIZE } from './glyphs.ts';
 /** The padding and line height in pixels. */
 const BOX = { pad: 14, line: 28 };
 
-interface Style {
+interface BoxStyle {
   readonly stroke: ColorRole;
   readonly strokeWidth: number;
   readonly fill: ColorRole;
@@ -19,18 +19,18 @@ interface Style {
   readonly dash?: readonly number[];
 }
 
-const ROLE_STYLES: Readonly<Record<ComponentRole, Style>> = {
+const ROLE_STYLES: Readonly<Record<ComponentRole, BoxStyle>> = {
   bottleneck: { stroke: 'bad', strokeWidth: 5, fill: 'bad', fillOpacity: 0.25 },
   affected: { stroke: 'warning', strokeWidth: 3, fill: 'warning', fillOpacity: 0.1 },
 };
-const HEALTHY_STYLE: Style = { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 };
+const HEALTHY_STYLE: BoxStyle = { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 };
 /** The style of a component that lost instances but is not the bottleneck. */
-const DOWN_STYLE: Style = { ...HEALTHY_STYLE, stroke: 'fault', dash: [7, 5] };
+const DOWN_STYLE: BoxStyle = { ...HEALTHY_STYLE, stroke: 'fault', dash: [7, 5] };
 /** Icons keep the status readable without relying on color. */
 const STATUS_ICONS = { bottleneck: ['×', 'bad'], affected: ['!', 'warning'] } as const;
 
 const getTextLines = (box: ComponentBoxView, maxNameWidth: number) => {
-  const down = box.down === undefined ? [] : [`× ${box.down}`];
+  const down = box.outageLabel === undefined ? [] : [`× ${box.outageLabel}`];
   return [truncateToWidth(box.name, maxNameWidth, DESIGN_DIAGRAM_FONT_SIZE, 600), box.keyMetric, ...down];
 };
 
@@ -65,7 +65,7 @@ export function layoutComponentBox(
   maxNameWidth: number,
 ): void {
   const area = { x: roundPx(x), y: roundPx(y), width, height, radius: 10 };
-  const plainStyle = box.down === undefined ? HEALTHY_STYLE : DOWN_STYLE;
+  const plainStyle = box.outageLabel === undefined ? HEALTHY_STYLE : DOWN_STYLE;
   const style = box.role ? ROLE_STYLES[box.role] : plainStyle;
   draft.boxes.push({ ...area, fill: 'background' }, { ...area, ...style });
   draft.marks.push({

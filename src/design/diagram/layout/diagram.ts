@@ -54,7 +54,8 @@ export function layoutArchitecture(
   });
   view.arrows.forEach((arrow, i) => {
     const width =
-      ARROW_WIDTH_RANGE[0] + (ARROW_WIDTH_RANGE[1] - ARROW_WIDTH_RANGE[0]) * Math.sqrt(arrow.rate / maxRate);
+      ARROW_WIDTH_RANGE[0] +
+      (ARROW_WIDTH_RANGE[1] - ARROW_WIDTH_RANGE[0]) * Math.sqrt(arrow.callsPerSecond / maxRate);
     layoutCallArrow(draft, arrow, getElementOrThrow(arrows, i), width);
     const position = placement.labels[i];
     const label = getElementOrThrow(labels, i);
@@ -74,11 +75,11 @@ interface FittedLayout {
 }
 
 function fitToWidth(view: ArchitectureView, labels: readonly string[]): FittedLayout {
-  const arrows = view.arrows.map(({ from, to }, i) => {
+  const arrows = view.arrows.map(({ fromBoxIndex, toBoxIndex }, i) => {
     const label = getElementOrThrow(labels, i);
     return {
-      from,
-      to,
+      fromBoxIndex,
+      toBoxIndex,
       label,
       width: label === '' ? 0 : measureTextWidth(label, DESIGN_DIAGRAM_FONT_SIZE) + 12,
     };
@@ -92,7 +93,7 @@ function fitToWidth(view: ArchitectureView, labels: readonly string[]): FittedLa
     const boxes = framed ? view.boxes : view.boxes.map((box) => inlineFrameName(box, view));
     const sizes = boxes.map((box) => ({
       ...measureComponentBox(box, names),
-      ...(box.frame !== undefined && { frame: box.frame }),
+      ...(box.frameIndex !== undefined && { frameIndex: box.frameIndex }),
     }));
     const frames = framed ? view.frames : [];
     best = {
@@ -106,14 +107,14 @@ function fitToWidth(view: ArchitectureView, labels: readonly string[]): FittedLa
 }
 
 function inlineFrameName(
-  { frame, ...box }: ComponentBoxView,
+  { frameIndex, ...box }: ComponentBoxView,
   { frames }: ArchitectureView,
 ): ComponentBoxView {
-  if (frame === undefined) return box;
-  const { name, lost } = getElementOrThrow(frames, frame);
+  if (frameIndex === undefined) return box;
+  const { name, isLost } = getElementOrThrow(frames, frameIndex);
   return {
     ...box,
-    keyMetric: `${box.keyMetric} · ${lost ? '× ' : ''}${truncateToWidth(name, MAX_FRAME_NAME_WIDTH, DESIGN_DIAGRAM_FONT_SIZE)}`,
+    keyMetric: `${box.keyMetric} · ${isLost ? '× ' : ''}${truncateToWidth(name, MAX_FRAME_NAME_WIDTH, DESIGN_DIAGRAM_FONT_SIZE)}`,
   };
 }
 
@@ -121,23 +122,23 @@ function inlineFrameName(
 function layoutGroupFrame(
   draft: DiagramBuilder,
   { x, y, width, height }: DiagramRect,
-  { name, lost }: GroupFrameView,
+  { name, isLost }: GroupFrameView,
   arrows: readonly (readonly DiagramPoint[])[],
 ): void {
-  const paint: ColorRole = lost ? 'lost' : 'muted';
+  const paint: ColorRole = isLost ? 'lost' : 'muted';
   draft.areas.push({
     x: roundPx(x),
     y: roundPx(y),
     width: roundPx(width),
     height: roundPx(height),
-    fill: lost ? 'fault' : 'grid',
-    fillOpacity: lost ? 0.16 : 0.35,
-    stroke: lost ? 'fault' : 'quiet',
-    strokeWidth: lost ? 3 : 1.5,
+    fill: isLost ? 'fault' : 'grid',
+    fillOpacity: isLost ? 0.16 : 0.35,
+    stroke: isLost ? 'fault' : 'quiet',
+    strokeWidth: isLost ? 3 : 1.5,
     dash: [8, 6],
     radius: 12,
   });
-  const text = truncateToWidth(lost ? `× ${name}` : name, width - 40, DESIGN_DIAGRAM_FONT_SIZE, 600);
+  const text = truncateToWidth(isLost ? `× ${name}` : name, width - 40, DESIGN_DIAGRAM_FONT_SIZE, 600);
   const length = measureTextWidth(text, DESIGN_DIAGRAM_FONT_SIZE, 600) + 12;
   // The name goes on the top edge, at a spot that no arrow crosses.
   const crossings = arrows.flatMap((points) =>

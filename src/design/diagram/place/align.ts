@@ -6,27 +6,27 @@ export interface HorizontallyAnchoredBox {
   /** Half of the width in pixels. It is 0 for the side of a frame. */
   readonly halfWidth: number;
   /** The items that this one should line up with, each with an offset from its center. */
-  readonly anchors: readonly { readonly to: number; readonly offset: number }[];
+  readonly alignWith: readonly { readonly itemIndex: number; readonly offset: number }[];
   /** Marks the side of a frame, which stays as close to its contents as possible. */
-  readonly side?: 'left' | 'right';
+  readonly frameSide?: 'left' | 'right';
 }
 
 /**
- * The center of `b` must be at least `minDistance` pixels to the right of the center of `a`, which precedes
+ * The center of `rightIndex` must be at least `minDistance` pixels to the right of the center of `leftIndex`, which precedes
  * it in the order.
  */
 export interface SeparationConstraint {
-  readonly a: number;
-  readonly b: number;
+  readonly leftIndex: number;
+  readonly rightIndex: number;
   readonly minDistance: number;
 }
 
 export interface HorizontalAlignment {
   /** The center of each item in pixels. */
-  readonly xs: readonly number[];
-  /** The overflow in pixels. `tight` lists the constraints that together cause it. */
-  readonly excess: number;
-  readonly tight: readonly SeparationConstraint[];
+  readonly centerXs: readonly number[];
+  /** The overflow in pixels. `overflowingConstraints` lists the constraints that together cause it. */
+  readonly overflowPx: number;
+  readonly overflowingConstraints: readonly SeparationConstraint[];
 }
 
 const MAX_ROUNDS = 8;
@@ -44,33 +44,33 @@ export function alignHorizontally(
   const before: SeparationConstraint[][] = items.map(() => []);
   const after: SeparationConstraint[][] = items.map(() => []);
   for (const gap of gaps) {
-    before[gap.b]!.push(gap);
-    after[gap.a]!.push(gap);
+    before[gap.rightIndex]!.push(gap);
+    after[gap.leftIndex]!.push(gap);
   }
   const reversed = order.toReversed();
   const minX = items.map(({ halfWidth }) => halfWidth);
   for (const i of order)
-    for (const gap of before[i]!) minX[i] = Math.max(minX[i]!, minX[gap.a]! + gap.minDistance);
+    for (const gap of before[i]!) minX[i] = Math.max(minX[i]!, minX[gap.leftIndex]! + gap.minDistance);
   const needed = items.reduce((max, { halfWidth }, i) => Math.max(max, minX[i]! + halfWidth), availableWidth);
   const maxX = items.map(({ halfWidth }) => needed - halfWidth);
   for (const i of reversed)
-    for (const gap of after[i]!) maxX[i] = Math.min(maxX[i]!, maxX[gap.b]! - gap.minDistance);
+    for (const gap of after[i]!) maxX[i] = Math.min(maxX[i]!, maxX[gap.rightIndex]! - gap.minDistance);
 
   const positions = minX.map((low, i) => (low + maxX[i]!) / 2);
   const getLowerBound = (i: number) =>
-    before[i]!.reduce((max, gap) => Math.max(max, positions[gap.a]! + gap.minDistance), minX[i]!);
+    before[i]!.reduce((max, gap) => Math.max(max, positions[gap.leftIndex]! + gap.minDistance), minX[i]!);
   const getUpperBound = (i: number) =>
-    after[i]!.reduce((min, gap) => Math.min(min, positions[gap.b]! - gap.minDistance), maxX[i]!);
+    after[i]!.reduce((min, gap) => Math.min(min, positions[gap.rightIndex]! - gap.minDistance), maxX[i]!);
   const settle = (i: number) => {
-    const { anchors, side } = items[i]!;
-    if (side === undefined && anchors.length === 0) return;
+    const { alignWith, frameSide } = items[i]!;
+    if (frameSide === undefined && alignWith.length === 0) return;
     // The median makes one line straight, whereas the mean would bend all of them slightly.
     const preferredX =
-      side === 'left'
+      frameSide === 'left'
         ? getUpperBound(i)
-        : side === 'right'
+        : frameSide === 'right'
           ? getLowerBound(i)
-          : median(anchors.map(({ to, offset }) => positions[to]! + offset));
+          : median(alignWith.map(({ itemIndex, offset }) => positions[itemIndex]! + offset));
     const x = clamp(preferredX, getLowerBound(i), getUpperBound(i));
     largestMove = Math.max(largestMove, Math.abs(x - positions[i]!));
     positions[i] = x;
@@ -83,10 +83,13 @@ export function alignHorizontally(
   }
   const isPinned = (i: number) => needed > availableWidth && maxX[i]! - minX[i]! < 0.5;
   return {
-    xs: positions,
-    excess: needed - availableWidth,
-    tight: gaps.filter(
-      ({ a, b, minDistance: d }) => isPinned(a) && isPinned(b) && positions[b]! - positions[a]! - d < 0.5,
+    centerXs: positions,
+    overflowPx: needed - availableWidth,
+    overflowingConstraints: gaps.filter(
+      ({ leftIndex, rightIndex, minDistance: d }) =>
+        isPinned(leftIndex) &&
+        isPinned(rightIndex) &&
+        positions[rightIndex]! - positions[leftIndex]! - d < 0.5,
     ),
   };
 }

@@ -5,40 +5,44 @@ import type { DiagramGraph } from './diagram.ts';
 /** Boxes that call each other in sequence and are drawn in a single row. */
 export interface BoxChain {
   /** The box indexes in call order. */
-  readonly boxes: readonly number[];
+  readonly boxIndexes: readonly number[];
   /** The space, in pixels, between each box and the next for the arrow and its label. */
-  readonly gaps: readonly number[];
-  /** The extent along the row in pixels. `depth` is the extent across it. */
-  readonly length: number;
-  readonly depth: number;
+  readonly gapsPx: readonly number[];
+  /** The extent along the row in pixels. `thicknessPx` is the extent across it. */
+  readonly lengthPx: number;
+  readonly thicknessPx: number;
 }
 
 /** The length, in pixels, of an arrow within a row. */
 const GAP = 52;
 
-interface Step {
-  readonly to: number;
-  readonly gap: number;
+interface ChainLink {
+  readonly nextBoxIndex: number;
+  readonly gapPx: number;
 }
 
 /**
  * Finds the box that follows each box in its row. That is its only callee, or its only callee that has no
  * other caller and makes calls of its own. Other callees go in lower rows.
  */
-function findRowSuccessors({ boxes, arrows }: DiagramGraph): Map<number, Step> {
+function findRowSuccessors({ boxes, arrows }: DiagramGraph): Map<number, ChainLink> {
   const outDegree = boxes.map(() => 0);
   const inDegree = boxes.map(() => 0);
-  for (const { from, to } of arrows) {
-    outDegree[from]!++;
-    inDegree[to]!++;
+  for (const { fromBoxIndex, toBoxIndex } of arrows) {
+    outDegree[fromBoxIndex]!++;
+    inDegree[toBoxIndex]!++;
   }
-  const steps = new Map<number, Step>();
-  boxes.forEach(({ frame }, box) => {
-    const candidates = arrows.filter(({ from, to }) => from === box && to !== box && inDegree[to] === 1);
+  const steps = new Map<number, ChainLink>();
+  boxes.forEach(({ frameIndex }, box) => {
+    const candidates = arrows.filter(
+      ({ fromBoxIndex, toBoxIndex }) =>
+        fromBoxIndex === box && toBoxIndex !== box && inDegree[toBoxIndex] === 1,
+    );
     const [only] = candidates;
-    if (candidates.length !== 1 || only === undefined || boxes[only.to]!.frame !== frame) return;
-    if (outDegree[box] === 1 || outDegree[only.to]! > 0)
-      steps.set(box, { to: only.to, gap: only.width === 0 ? GAP : only.width + GAP });
+    if (candidates.length !== 1 || only === undefined || boxes[only.toBoxIndex]!.frameIndex !== frameIndex)
+      return;
+    if (outDegree[box] === 1 || outDegree[only.toBoxIndex]! > 0)
+      steps.set(box, { nextBoxIndex: only.toBoxIndex, gapPx: only.width === 0 ? GAP : only.width + GAP });
   });
   return steps;
 }
@@ -47,32 +51,32 @@ function findRowSuccessors({ boxes, arrows }: DiagramGraph): Map<number, Step> {
 export function buildBoxChains(diagram: DiagramGraph, maxLength: number): BoxChain[] {
   const { boxes } = diagram;
   const next = findRowSuccessors(diagram);
-  const successors = new Set([...next.values()].map(({ to }) => to));
+  const successors = new Set([...next.values()].map(({ nextBoxIndex }) => nextBoxIndex));
   const chains: BoxChain[] = [];
   const seen = new Set<number>();
   const walk = (start: number) => {
     let current: number | undefined = start;
-    let chain = { boxes: [] as number[], gaps: [] as number[], length: 0, depth: 0 };
+    let chain = { boxIndexes: [] as number[], gapsPx: [] as number[], lengthPx: 0, thicknessPx: 0 };
     let gap = 0;
     while (current !== undefined && !seen.has(current)) {
       seen.add(current);
       const { width, height } = boxes[current]!;
-      if (chain.boxes.length > 0 && chain.length + gap + width > maxLength) {
+      if (chain.boxIndexes.length > 0 && chain.lengthPx + gap + width > maxLength) {
         chains.push(chain);
-        chain = { boxes: [], gaps: [], length: 0, depth: 0 };
+        chain = { boxIndexes: [], gapsPx: [], lengthPx: 0, thicknessPx: 0 };
       }
-      if (chain.boxes.length > 0) {
-        chain.gaps.push(gap);
-        chain.length += gap;
+      if (chain.boxIndexes.length > 0) {
+        chain.gapsPx.push(gap);
+        chain.lengthPx += gap;
       }
-      chain.boxes.push(current);
-      chain.length += width;
-      chain.depth = Math.max(chain.depth, height);
+      chain.boxIndexes.push(current);
+      chain.lengthPx += width;
+      chain.thicknessPx = Math.max(chain.thicknessPx, height);
       const step = next.get(current);
-      current = step?.to;
-      gap = step?.gap ?? 0;
+      current = step?.nextBoxIndex;
+      gap = step?.gapPx ?? 0;
     }
-    if (chain.boxes.length > 0) chains.push(chain);
+    if (chain.boxIndexes.length > 0) chains.push(chain);
   };
   boxes.forEach((_, i) => {
     if (!successors.has(i)) walk(i);

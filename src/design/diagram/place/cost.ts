@@ -6,17 +6,17 @@ export interface BoxChainOrderingInput {
   readonly chains: readonly {
     readonly row: number;
     readonly halfWidth: number;
-    readonly frame?: number;
+    readonly frameIndex?: number;
   }[];
-  readonly frames: readonly { readonly parentFrame?: number }[];
+  readonly frames: readonly { readonly parentFrameIndex?: number }[];
   /** The arrows between chains. Each end has an offset from the center of its chain. */
-  readonly links: readonly Link[];
+  readonly links: readonly ArrowBetweenChains[];
   readonly availableWidth: number;
 }
 
-interface Link {
-  readonly from: number;
-  readonly to: number;
+interface ArrowBetweenChains {
+  readonly fromChainIndex: number;
+  readonly toChainIndex: number;
   readonly fromOffset: number;
   readonly toOffset: number;
 }
@@ -42,13 +42,13 @@ export function computeLayoutPenalty(
   lines.forEach((a, i) => {
     cost += Math.abs(a.x1 - a.x2);
     chains.forEach(({ row, halfWidth }, k) => {
-      if (row > a.top && row < a.bottom && Math.abs(getXAtRow(a, row) - xs[k]!) < halfWidth + CLEARANCE)
+      if (row > a.topRow && row < a.bottomRow && Math.abs(getXAtRow(a, row) - xs[k]!) < halfWidth + CLEARANCE)
         cost += PENALTIES.detour;
     });
     for (let k = 0; k < i; k++) {
       const b = lines[k]!;
-      const from = Math.max(a.top, b.top);
-      const to = Math.min(a.bottom, b.bottom);
+      const from = Math.max(a.topRow, b.topRow);
+      const to = Math.min(a.bottomRow, b.bottomRow);
       if (from < to && (getXAtRow(a, from) - getXAtRow(b, from)) * (getXAtRow(a, to) - getXAtRow(b, to)) < 0)
         cost += PENALTIES.crossing;
     }
@@ -56,22 +56,22 @@ export function computeLayoutPenalty(
   return cost;
 }
 
-interface Line {
-  readonly top: number;
-  readonly bottom: number;
+interface ArrowLine {
+  readonly topRow: number;
+  readonly bottomRow: number;
   readonly x1: number;
   readonly x2: number;
 }
 
 function toLine(
-  { from, to, fromOffset, toOffset }: Link,
+  { fromChainIndex, toChainIndex, fromOffset, toOffset }: ArrowBetweenChains,
   chains: BoxChainOrderingInput['chains'],
   xs: readonly number[],
-): Line {
-  const [a, b] = [chains[from]!.row, chains[to]!.row];
-  const [x1, x2] = [xs[from]! + fromOffset, xs[to]! + toOffset];
-  return a <= b ? { top: a, bottom: b, x1, x2 } : { top: b, bottom: a, x1: x2, x2: x1 };
+): ArrowLine {
+  const [a, b] = [chains[fromChainIndex]!.row, chains[toChainIndex]!.row];
+  const [x1, x2] = [xs[fromChainIndex]! + fromOffset, xs[toChainIndex]! + toOffset];
+  return a <= b ? { topRow: a, bottomRow: b, x1, x2 } : { topRow: b, bottomRow: a, x1: x2, x2: x1 };
 }
 
-const getXAtRow = ({ top, bottom, x1, x2 }: Line, row: number) =>
-  bottom === top ? x1 : x1 + ((x2 - x1) * (row - top)) / (bottom - top);
+const getXAtRow = ({ topRow, bottomRow, x1, x2 }: ArrowLine, row: number) =>
+  bottomRow === topRow ? x1 : x1 + ((x2 - x1) * (row - topRow)) / (bottomRow - topRow);

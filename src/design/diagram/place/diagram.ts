@@ -1,10 +1,14 @@
 /** The boxes, frames and arrows to be positioned. Sizes are in pixels. */
 export interface DiagramGraph {
-  readonly boxes: readonly { readonly width: number; readonly height: number; readonly frame?: number }[];
-  readonly frames: readonly { readonly parentFrame?: number }[];
+  readonly boxes: readonly {
+    readonly width: number;
+    readonly height: number;
+    readonly frameIndex?: number;
+  }[];
+  readonly frames: readonly { readonly parentFrameIndex?: number }[];
   readonly arrows: readonly {
-    readonly from: number;
-    readonly to: number;
+    readonly fromBoxIndex: number;
+    readonly toBoxIndex: number;
     readonly label: string;
     /** The width of the label in pixels, or 0 if there is none. */
     readonly width: number;
@@ -19,7 +23,7 @@ export interface DiagramRows {
   readonly heights: readonly number[];
   readonly boxes: readonly BoxPosition[];
   /** For each arrow, whether it connects a box to the next one in the same row. */
-  readonly steps: readonly boolean[];
+  readonly isArrowWithinChain: readonly boolean[];
 }
 
 /** The position of a box, where `x` is its center. */

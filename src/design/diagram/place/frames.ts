@@ -14,11 +14,11 @@ function computeNesting({
 }: DiagramGraph): { readonly depth: number; readonly inside: readonly number[] }[] {
   const depths = frames.map(() => 0);
   const inside: number[][] = frames.map(() => []);
-  boxes.forEach(({ frame }, box) => {
+  boxes.forEach(({ frameIndex }, box) => {
     for (
-      let current = frame, level = 1;
+      let current = frameIndex, level = 1;
       current !== undefined;
-      current = frames[current]!.parentFrame, level++
+      current = frames[current]!.parentFrameIndex, level++
     ) {
       depths[current] = Math.max(depths[current]!, level);
       inside[current]!.push(box);

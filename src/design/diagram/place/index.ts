@@ -61,16 +61,16 @@ export function placeDiagram(
     width,
     height,
   }));
-  const arrows = diagram.arrows.map(({ from, to }, i) =>
+  const arrows = diagram.arrows.map(({ fromBoxIndex, toBoxIndex }, i) =>
     computeArrowCorners(
-      boxes[from]!,
-      boxes[to]!,
+      boxes[fromBoxIndex]!,
+      boxes[toBoxIndex]!,
       routes[i],
-      (leg) => levels.lines[leg.gap]! + leg.bundle.lane! * SPACING.lane,
+      (leg) => levels.lines[leg.rowAbove]! + leg.bundle.laneIndex! * SPACING.lane,
     ),
   );
   const labels = labelPositions.map((labelPosition, i): DiagramPoint | undefined => {
-    if (labelPosition) return { x: labelPosition.x, y: levels.labels[labelPosition.gap]! };
+    if (labelPosition) return { x: labelPosition.x, y: levels.labels[labelPosition.rowAbove]! };
     const [a, b] = arrows[i]!;
     // Within a row, the label sits slightly before the arrowhead.
     return routes[i] === undefined ? { x: (a!.x + b!.x) / 2 - 4, y: a!.y } : undefined;
@@ -94,9 +94,9 @@ function computeVerticalPositions(
 ) {
   const framePadding = computeFramePadding({ arrows, boxes, frames }, rows);
   const fromBelow = new Set(
-    arrows.flatMap(({ to }, i) => {
+    arrows.flatMap(({ toBoxIndex }, i) => {
       const leg = routes[i]?.at(-1);
-      return leg && leg.gap === rows.boxes[to]!.row ? [leg.gap] : [];
+      return leg && leg.rowAbove === rows.boxes[toBoxIndex]!.row ? [leg.rowAbove] : [];
     }),
   );
   const [tops, lines, labels]: [number[], number[], number[]] = [[], [], []];
@@ -110,7 +110,7 @@ function computeVerticalPositions(
     lines.push(y + SPACING.above);
     y += SPACING.above + Math.max(0, lanes[row]! - 1) * SPACING.lane;
     labels.push(y + SPACING.label / 2 + 7);
-    if (labelPositions.some((labelPosition) => labelPosition?.gap === row)) y += SPACING.label;
+    if (labelPositions.some((labelPosition) => labelPosition?.rowAbove === row)) y += SPACING.label;
     if (!isLastRow) y += SPACING.below + framePadding.above[row + 1]!;
   });
   return { height: y, tops, lines, labels };
@@ -131,16 +131,16 @@ function computeArrowCorners(
   }
   const [first, last] = [route[0]!, route.at(-1)!];
   return [
-    { x: first.from, y: first.isUpward ? a.y : a.y + a.height },
+    { x: first.fromX, y: first.isUpward ? a.y : a.y + a.height },
     ...route.flatMap((leg) => {
-      if (leg.bundle.lane === undefined || leg.from === leg.to) return [];
+      if (leg.bundle.laneIndex === undefined || leg.fromX === leg.toX) return [];
       const y = getLaneY(leg);
       return [
-        { x: leg.from, y },
-        { x: leg.to, y },
+        { x: leg.fromX, y },
+        { x: leg.toX, y },
       ];
     }),
-    { x: last.to, y: last.isUpward || last.isUTurn ? b.y + b.height : b.y },
+    { x: last.toX, y: last.isUpward || last.isUTurn ? b.y + b.height : b.y },
   ];
 }
 

@@ -6,7 +6,7 @@ import type { ArrowRoute } from './routes.ts';
 
 /** The center of an arrow's label in the gap below a row. */
 export interface ArrowLabelPosition {
-  readonly gap: number;
+  readonly rowAbove: number;
   readonly x: number;
 }
 
@@ -25,25 +25,25 @@ export function placeArrowLabels(
 ): (ArrowLabelPosition | undefined)[] {
   const occupied = gaps.map((): [number, number][] => []);
   const placedLabels = new Set<string>();
-  const verticals = gaps.map((gap) => [...gap.values()].flatMap((bundle) => bundle.below));
-  return arrows.map(({ from, to, label, width }, i): ArrowLabelPosition | undefined => {
+  const verticals = gaps.map((rowAbove) => [...rowAbove.values()].flatMap((bundle) => bundle.bottomXs));
+  return arrows.map(({ fromBoxIndex, toBoxIndex, label, width }, i): ArrowLabelPosition | undefined => {
     const route = routes[i];
-    if (route === undefined || width === 0 || placedLabels.has(`${to} ${label}`)) return undefined;
-    const isDownward = boxes[to]!.row > boxes[from]!.row;
+    if (route === undefined || width === 0 || placedLabels.has(`${toBoxIndex} ${label}`)) return undefined;
+    const isDownward = boxes[toBoxIndex]!.row > boxes[fromBoxIndex]!.row;
     const segment = isDownward ? route.at(-1)! : route[0]!;
-    const arrowX = isDownward ? segment.to : segment.from;
-    const { gap } = segment;
+    const arrowX = isDownward ? segment.toX : segment.fromX;
+    const { rowAbove } = segment;
     const isFree = (x: number) => {
       const [left, right] = [x - width / 2 - CLEARANCE, x + width / 2 + CLEARANCE];
       return (
-        occupied[gap]!.every(([a, b]) => right < a || left > b) &&
-        verticals[gap]!.every((line) => line === arrowX || line < left || line > right)
+        occupied[rowAbove]!.every(([a, b]) => right < a || left > b) &&
+        verticals[rowAbove]!.every((line) => line === arrowX || line < left || line > right)
       );
     };
     const x = [arrowX, arrowX + width / 2 + 2 * CLEARANCE, arrowX - width / 2 - 2 * CLEARANCE].find(isFree);
     if (x === undefined) return undefined;
-    placedLabels.add(`${to} ${label}`);
-    occupied[gap]!.push([x - width / 2, x + width / 2]);
-    return { gap, x };
+    placedLabels.add(`${toBoxIndex} ${label}`);
+    occupied[rowAbove]!.push([x - width / 2, x + width / 2]);
+    return { rowAbove, x };
   });
 }

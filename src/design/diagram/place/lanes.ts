@@ -1,26 +1,27 @@
 // biome-ignore-all lint/style/noNonNullAssertion: Layout arithmetic indexes parallel arrays.
 
 /**
- * Arrows of one style between two rows. Vertical segments come from `above`, join one horizontal segment and
- * continue at `below`.
+ * Arrows of one style between two rows. Vertical segments come from `topXs`, join one horizontal segment and
+ * continue at `bottomXs`.
  */
 export interface ArrowBundle {
-  readonly above: number[];
-  readonly below: number[];
+  readonly topXs: number[];
+  readonly bottomXs: number[];
   /** The lane index from the top. It is absent if the bundle is a single vertical line. */
-  lane?: number;
+  laneIndex?: number;
 }
 
 /** The minimum distance, in pixels, between two horizontal segments in the same lane. */
 const CLEARANCE = 30;
 
-const getLeft = ({ above, below }: ArrowBundle) => Math.min(...above, ...below);
-const getRight = ({ above, below }: ArrowBundle) => Math.max(...above, ...below);
+const getLeft = ({ topXs, bottomXs }: ArrowBundle) => Math.min(...topXs, ...bottomXs);
+const getRight = ({ topXs, bottomXs }: ArrowBundle) => Math.max(...topXs, ...bottomXs);
 const isWithin = (x: number, bundle: ArrowBundle) => x > getLeft(bundle) - 1 && x < getRight(bundle) + 1;
 
 /** Counts the vertical segments that are crossed if `upper` is placed above `lower`. */
 const countCrossings = (upper: ArrowBundle, lower: ArrowBundle): number =>
-  upper.below.filter((x) => isWithin(x, lower)).length + lower.above.filter((x) => isWithin(x, upper)).length;
+  upper.bottomXs.filter((x) => isWithin(x, lower)).length +
+  lower.topXs.filter((x) => isWithin(x, upper)).length;
 
 /** Assigns lanes so that bundles never overlap and rarely cross. Returns the number of lanes. */
 export function assignArrowLanes(allBundles: readonly ArrowBundle[]): number {
@@ -45,8 +46,8 @@ export function assignArrowLanes(allBundles: readonly ArrowBundle[]): number {
         (other) =>
           getLeft(bundle) < getRight(other) + CLEARANCE && getLeft(other) < getRight(bundle) + CLEARANCE,
       );
-    bundle.lane = Math.max(-1, ...overlapping.map((other) => other.lane!)) + 1;
-    laneCount = Math.max(laneCount, bundle.lane + 1);
+    bundle.laneIndex = Math.max(-1, ...overlapping.map((other) => other.laneIndex!)) + 1;
+    laneCount = Math.max(laneCount, bundle.laneIndex + 1);
   });
   return laneCount;
 }

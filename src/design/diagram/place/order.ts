@@ -5,14 +5,13 @@ import { alignHorizontally, type HorizontallyAnchoredBox, type SeparationConstra
 import { type BoxChainOrderingInput, computeLayoutPenalty } from './cost.ts';
 
 /**
- * A chain, or a frame with its children from left to right. `left` and `right` are item indexes, and `first`
- * and `last` are rows.
+ * A chain, or a frame with its children from left to right.
  */
 interface LayoutNode {
-  readonly left: number;
-  readonly right: number;
-  readonly first: number;
-  readonly last: number;
+  readonly leftItemIndex: number;
+  readonly rightItemIndex: number;
+  readonly firstRow: number;
+  readonly lastRow: number;
   readonly children?: LayoutNode[];
 }
 
@@ -27,11 +26,11 @@ const MIN_IMPROVEMENT = 20;
 
 export interface BoxChainOrdering {
   /** The center of each chain in pixels. */
-  readonly xs: readonly number[];
+  readonly centerXs: readonly number[];
   /** The overflow in pixels. */
-  readonly excess: number;
+  readonly overflowPx: number;
   /** Pairs of adjacent chains in rows that overflow. */
-  readonly tight: readonly (readonly [number, number])[];
+  readonly overflowingPairs: readonly (readonly [number, number])[];
 }
 
 /**
@@ -46,7 +45,7 @@ export function orderBoxChains(problem: BoxChainOrderingInput): BoxChainOrdering
     const gaps: SeparationConstraint[] = [];
     addConstraints(nodes, items, order, gaps);
     const alignment = alignHorizontally(items, order, gaps, problem.availableWidth);
-    return { ...alignment, cost: computeLayoutPenalty(problem, alignment.xs) };
+    return { ...alignment, cost: computeLayoutPenalty(problem, alignment.centerXs) };
   };
   let best = measure();
   const improve = (list: LayoutNode[]): boolean => {
@@ -72,12 +71,18 @@ export function orderBoxChains(problem: BoxChainOrderingInput): BoxChainOrdering
   };
   for (let round = 0; round < MAX_ROUNDS && improve(nodes); round++);
   const { chains } = problem;
-  const tight = best.tight.filter(({ a, b }) => a < chains.length && b < chains.length);
-  return { xs: best.xs.slice(0, chains.length), excess: best.excess, tight: tight.map(({ a, b }) => [a, b]) };
+  const tight = best.overflowingConstraints.filter(
+    ({ leftIndex, rightIndex }) => leftIndex < chains.length && rightIndex < chains.length,
+  );
+  return {
+    centerXs: best.centerXs.slice(0, chains.length),
+    overflowPx: best.overflowPx,
+    overflowingPairs: tight.map(({ leftIndex, rightIndex }) => [leftIndex, rightIndex]),
+  };
 }
 
 /** Two nodes that share a row must be placed side by side. */
-const hasSharedRow = (a: LayoutNode, b: LayoutNode) => a.first <= b.last && b.first <= a.last;
+const hasSharedRow = (a: LayoutNode, b: LayoutNode) => a.firstRow <= b.lastRow && b.firstRow <= a.lastRow;
 
 function move<T>(list: T[], from: number, to: number): void {
   const [item] = list.splice(from, 1);
@@ -86,16 +91,16 @@ function move<T>(list: T[], from: number, to: number): void {
 
 /** Lists the chains, followed by the left and right side of each frame. */
 function buildAlignmentItems({ chains, frames, links }: BoxChainOrderingInput): HorizontallyAnchoredBox[] {
-  const anchors = chains.map((): { to: number; offset: number }[] => []);
-  for (const { from, to, fromOffset, toOffset } of links) {
-    anchors[from]!.push({ to, offset: toOffset - fromOffset });
-    anchors[to]!.push({ to: from, offset: fromOffset - toOffset });
+  const anchors = chains.map((): { itemIndex: number; offset: number }[] => []);
+  for (const { fromChainIndex, toChainIndex, fromOffset, toOffset } of links) {
+    anchors[fromChainIndex]!.push({ itemIndex: toChainIndex, offset: toOffset - fromOffset });
+    anchors[toChainIndex]!.push({ itemIndex: fromChainIndex, offset: fromOffset - toOffset });
   }
   return [
-    ...chains.map(({ halfWidth }, i) => ({ halfWidth, anchors: anchors[i]! })),
+    ...chains.map(({ halfWidth }, i) => ({ halfWidth, alignWith: anchors[i]! })),
     ...frames.flatMap((): HorizontallyAnchoredBox[] => [
-      { halfWidth: 0, anchors: [], side: 'left' },
-      { halfWidth: 0, anchors: [], side: 'right' },
+      { halfWidth: 0, alignWith: [], frameSide: 'left' },
+      { halfWidth: 0, alignWith: [], frameSide: 'right' },
     ]),
   ];
 }
@@ -103,19 +108,21 @@ function buildAlignmentItems({ chains, frames, links }: BoxChainOrderingInput): 
 function buildLayoutTree({ chains, frames }: BoxChainOrderingInput): LayoutNode[] {
   const getChildren = (outer: number | undefined): (LayoutNode & { readonly x: number })[] =>
     [
-      ...chains.flatMap(({ row, frame }, i) =>
-        frame === outer ? [{ left: i, right: i, first: row, last: row, x: i }] : [],
+      ...chains.flatMap(({ row, frameIndex }, i) =>
+        frameIndex === outer
+          ? [{ leftItemIndex: i, rightItemIndex: i, firstRow: row, lastRow: row, x: i }]
+          : [],
       ),
-      ...frames.flatMap(({ parentFrame }, f) => {
-        if (parentFrame !== outer) return [];
+      ...frames.flatMap(({ parentFrameIndex }, f) => {
+        if (parentFrameIndex !== outer) return [];
         const children = getChildren(f);
         const left = chains.length + 2 * f;
         return [
           {
-            left,
-            right: left + 1,
-            first: Math.min(...children.map((node) => node.first)),
-            last: Math.max(...children.map((node) => node.last)),
+            leftItemIndex: left,
+            rightItemIndex: left + 1,
+            firstRow: Math.min(...children.map((node) => node.firstRow)),
+            lastRow: Math.max(...children.map((node) => node.lastRow)),
             children,
             x: meanBy(children, (node) => node.x),
           },
@@ -135,16 +142,25 @@ function addConstraints(
   nodes.forEach((node, i) => {
     for (const before of nodes.slice(0, i))
       if (hasSharedRow(before, node)) {
-        const minDistance = items[before.right]!.halfWidth + GAP.boxes + items[node.left]!.halfWidth;
-        gaps.push({ a: before.right, b: node.left, minDistance });
+        const minDistance =
+          items[before.rightItemIndex]!.halfWidth + GAP.boxes + items[node.leftItemIndex]!.halfWidth;
+        gaps.push({ leftIndex: before.rightItemIndex, rightIndex: node.leftItemIndex, minDistance });
       }
-    order.push(node.left);
+    order.push(node.leftItemIndex);
     if (node.children === undefined) return;
     addConstraints(node.children, items, order, gaps);
-    for (const { left, right } of node.children) {
-      gaps.push({ a: node.left, b: left, minDistance: GAP.frame + items[left]!.halfWidth });
-      gaps.push({ a: right, b: node.right, minDistance: GAP.frame + items[right]!.halfWidth });
+    for (const { leftItemIndex, rightItemIndex } of node.children) {
+      gaps.push({
+        leftIndex: node.leftItemIndex,
+        rightIndex: leftItemIndex,
+        minDistance: GAP.frame + items[leftItemIndex]!.halfWidth,
+      });
+      gaps.push({
+        leftIndex: rightItemIndex,
+        rightIndex: node.rightItemIndex,
+        minDistance: GAP.frame + items[rightItemIndex]!.halfWidth,
+      });
     }
-    order.push(node.right);
+    order.push(node.rightItemIndex);
   });
 }

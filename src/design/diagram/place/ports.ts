@@ -15,19 +15,19 @@ const CLEARANCE = 13;
  * The x coordinates at which each arrow leaves and arrives. Arrows between neighbors in a row have no entry.
  */
 export interface ArrowPorts {
-  readonly leave: readonly number[];
-  readonly arrive: readonly number[];
+  readonly startXs: readonly number[];
+  readonly endXs: readonly number[];
 }
 
-interface Port {
-  readonly arrows: number[];
+interface ArrowPort {
+  readonly arrowIndexes: number[];
   readonly isOutgoing: boolean;
   /** The x coordinates of the boxes at the other ends of the arrows. */
   targetXs: number[];
   x: number;
 }
 
-type Side = 'above' | 'below';
+type BoxSide = 'above' | 'below';
 
 /**
  * Orders the ports on each box by where their arrows lead, so that they do not cross right away. Outgoing
@@ -35,24 +35,34 @@ type Side = 'above' | 'below';
  */
 export function assignArrowPorts(
   { arrows }: DiagramGraph,
-  { boxes, steps }: DiagramRows,
+  { boxes, isArrowWithinChain }: DiagramRows,
   getArrowStyle: (arrow: number) => string,
 ): ArrowPorts {
-  const sides = boxes.map(() => ({ above: new Map<string, Port>(), below: new Map<string, Port>() }));
-  const add = (box: number, side: Side, key: string, arrow: number, isOutgoing: boolean, targetX: number) => {
-    const port = sides[box]![side].get(key) ?? { arrows: [], isOutgoing, targetXs: [], x: 0 };
-    port.arrows.push(arrow);
+  const sides = boxes.map(() => ({
+    above: new Map<string, ArrowPort>(),
+    below: new Map<string, ArrowPort>(),
+  }));
+  const add = (
+    box: number,
+    side: BoxSide,
+    key: string,
+    arrow: number,
+    isOutgoing: boolean,
+    targetX: number,
+  ) => {
+    const port = sides[box]![side].get(key) ?? { arrowIndexes: [], isOutgoing, targetXs: [], x: 0 };
+    port.arrowIndexes.push(arrow);
     port.targetXs.push(targetX);
     sides[box]![side].set(key, port);
   };
-  arrows.forEach(({ from, to }, i) => {
-    if (steps[i]) return;
-    const [a, b] = [boxes[from]!, boxes[to]!];
-    add(from, b.row < a.row ? 'above' : 'below', `leaves ${getArrowStyle(i)}`, i, true, b.x);
-    add(to, b.row > a.row ? 'above' : 'below', `${i}`, i, false, a.x);
+  arrows.forEach(({ fromBoxIndex, toBoxIndex }, i) => {
+    if (isArrowWithinChain[i]) return;
+    const [a, b] = [boxes[fromBoxIndex]!, boxes[toBoxIndex]!];
+    add(fromBoxIndex, b.row < a.row ? 'above' : 'below', `leaves ${getArrowStyle(i)}`, i, true, b.x);
+    add(toBoxIndex, b.row > a.row ? 'above' : 'below', `${i}`, i, false, a.x);
   });
-  const leave: number[] = [];
-  const arrive: number[] = [];
+  const startXs: number[] = [];
+  const endXs: number[] = [];
   const bottomPorts = sides.map(({ below }, box) => spreadPorts(boxes[box]!, [...below.values()]));
   sides.forEach(({ above }, box) => {
     const { row } = boxes[box]!;
@@ -60,31 +70,35 @@ export function assignArrowPorts(
     const topPorts = spreadPorts(boxes[box]!, [...above.values()]);
     shiftToAvoidOverlap(boxes[box]!, topPorts, portsAbove);
     for (const port of [...topPorts, ...bottomPorts[box]!])
-      for (const arrow of port.arrows) (port.isOutgoing ? leave : arrive)[arrow] = port.x;
+      for (const arrow of port.arrowIndexes) (port.isOutgoing ? startXs : endXs)[arrow] = port.x;
   });
-  return { leave, arrive };
+  return { startXs, endXs };
 }
 
 /**
  * Shifts a box's ports sideways, because a line that ends just above one of them would look connected to it.
  */
-function shiftToAvoidOverlap(box: BoxPosition, ports: readonly Port[], portsAbove: readonly Port[]): void {
+function shiftToAvoidOverlap(
+  box: BoxPosition,
+  ports: readonly ArrowPort[],
+  portsAbove: readonly ArrowPort[],
+): void {
   const isClear = (shift: number) =>
     ports.every((port) => {
       if (Math.abs(port.x + shift - box.x) > box.width / 2 - CORNER_MARGIN / 2) return false;
       return portsAbove.every(
         (other) =>
           Math.abs(other.x - port.x - shift) >= CLEARANCE ||
-          other.arrows.some((arrow) => port.arrows.includes(arrow)),
+          other.arrowIndexes.some((arrow) => port.arrowIndexes.includes(arrow)),
       );
     });
   const shift = [0, 7, -7, 14, -14, 21, -21, 28, -28].find(isClear) ?? 0;
   for (const port of ports) port.x += shift;
 }
 
-function spreadPorts(box: BoxPosition, ports: Port[]): Port[] {
-  const getMeanTarget = ({ targetXs }: Port) => mean(targetXs);
-  ports.sort((a, b) => getMeanTarget(a) - getMeanTarget(b) || a.arrows[0]! - b.arrows[0]!);
+function spreadPorts(box: BoxPosition, ports: ArrowPort[]): ArrowPort[] {
+  const getMeanTarget = ({ targetXs }: ArrowPort) => mean(targetXs);
+  ports.sort((a, b) => getMeanTarget(a) - getMeanTarget(b) || a.arrowIndexes[0]! - b.arrowIndexes[0]!);
   const usableWidth = box.width - 2 * CORNER_MARGIN;
   const step = Math.min(PORT_SPACING, usableWidth / Math.max(1, ports.length - 1));
   // A single line that is nearly straight is made straight.

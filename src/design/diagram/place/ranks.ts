@@ -9,15 +9,15 @@ const GAPS = { ranksep: 40, nodesep: 30, edgesep: 16 };
 
 /** Uses dagre to assign each chain a row, counting from 0 at the top, with callers above their callees. */
 export function assignBoxChainRows(diagram: DiagramGraph, chains: readonly BoxChain[]): number[] {
-  const chainByBox = new Map(chains.flatMap((chain, i) => chain.boxes.map((box) => [box, i] as const)));
+  const chainByBox = new Map(chains.flatMap((chain, i) => chain.boxIndexes.map((box) => [box, i] as const)));
   const graph = new Graph();
   graph.setGraph({ rankdir: 'TB', ...GAPS });
-  chains.forEach(({ length, depth }, i) => {
-    graph.setNode(`${i}`, { width: length, height: depth });
+  chains.forEach(({ lengthPx, thicknessPx }, i) => {
+    graph.setNode(`${i}`, { width: lengthPx, height: thicknessPx });
   });
-  const links = diagram.arrows.map(({ from, to }) => ({
-    from: chainByBox.get(from)!,
-    to: chainByBox.get(to)!,
+  const links = diagram.arrows.map(({ fromBoxIndex, toBoxIndex }) => ({
+    from: chainByBox.get(fromBoxIndex)!,
+    to: chainByBox.get(toBoxIndex)!,
   }));
   const depths = computeDepths(chains.length, links);
   for (const { from, to } of links) {
@@ -41,9 +41,11 @@ export function assignBoxChainRows(diagram: DiagramGraph, chains: readonly BoxCh
 export function moveBoxChainDownOneRow(
   chain: number,
   ranks: number[],
-  links: readonly { from: number; to: number }[],
+  links: readonly { fromChainIndex: number; toChainIndex: number }[],
 ): void {
-  const neighbors = links.flatMap(({ from, to }) => (from === chain ? [to] : to === chain ? [from] : []));
+  const neighbors = links.flatMap(({ fromChainIndex: from, toChainIndex: to }) =>
+    from === chain ? [to] : to === chain ? [from] : [],
+  );
   const below = neighbors.filter((other) => ranks[other]! > ranks[chain]!);
   ranks[chain]!++;
   for (const other of below) if (ranks[other] === ranks[chain]) moveBoxChainDownOneRow(other, ranks, links);

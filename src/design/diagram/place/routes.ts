@@ -8,11 +8,11 @@ import { chooseArrowPassagesThroughRows } from './row-crossings.ts';
 /** The part of an arrow that lies in the gap below a row. */
 interface RouteSegment {
   /** The index of the row above this segment. */
-  readonly gap: number;
+  readonly rowAbove: number;
   readonly bundle: ArrowBundle;
   /** The x coordinates, in pixels, in the direction of the arrow. */
-  readonly from: number;
-  readonly to: number;
+  readonly fromX: number;
+  readonly toX: number;
   readonly isUpward: boolean;
   /** The arrow connects two boxes in the same row by going down, sideways and back up. */
   readonly isUTurn: boolean;
@@ -33,24 +33,24 @@ export function routeArrows(
 ): (ArrowRoute | undefined)[] {
   const ports = assignArrowPorts(diagram, rows, getArrowStyle);
   const crossings = chooseArrowPassagesThroughRows(diagram, rows, ports);
-  return diagram.arrows.map(({ from, to }, i): ArrowRoute | undefined => {
-    if (rows.steps[i]) return undefined;
-    const [first, last] = [rows.boxes[from]!.row, rows.boxes[to]!.row];
+  return diagram.arrows.map(({ fromBoxIndex, toBoxIndex }, i): ArrowRoute | undefined => {
+    if (rows.isArrowWithinChain[i]) return undefined;
+    const [first, last] = [rows.boxes[fromBoxIndex]!.row, rows.boxes[toBoxIndex]!.row];
     const [isUpward, isUTurn] = [last < first, last === first];
-    const xs = [ports.leave[i]!, ...crossings[i]!, ports.arrive[i]!];
+    const xs = [ports.startXs[i]!, ...crossings[i]!, ports.endXs[i]!];
     return xs.slice(1).map((x, step): RouteSegment => {
       const before = xs[step]!;
-      const gap = isUpward ? first - 1 - step : first + step;
+      const rowAbove = isUpward ? first - 1 - step : first + step;
       // Arrows with the same source and style share their first segment.
-      const key = step === 0 ? `${from} ${getArrowStyle(i)}` : `${i}`;
-      const bundle = gaps[gap]!.get(key) ?? { above: [], below: [] };
-      gaps[gap]!.set(key, bundle);
-      if (isUTurn) bundle.above.push(before, x);
+      const key = step === 0 ? `${fromBoxIndex} ${getArrowStyle(i)}` : `${i}`;
+      const bundle = gaps[rowAbove]!.get(key) ?? { topXs: [], bottomXs: [] };
+      gaps[rowAbove]!.set(key, bundle);
+      if (isUTurn) bundle.topXs.push(before, x);
       else {
-        bundle.above.push(isUpward ? x : before);
-        bundle.below.push(isUpward ? before : x);
+        bundle.topXs.push(isUpward ? x : before);
+        bundle.bottomXs.push(isUpward ? before : x);
       }
-      return { gap, bundle, from: before, to: x, isUpward, isUTurn };
+      return { rowAbove, bundle, fromX: before, toX: x, isUpward, isUTurn };
     });
   });
 }

@@ -12,8 +12,8 @@ const CLEARANCE = { box: 12, arrow: 14 };
  */
 export function chooseArrowPassagesThroughRows(
   { arrows }: DiagramGraph,
-  { boxes, steps, heights }: DiagramRows,
-  { leave, arrive }: ArrowPorts,
+  { boxes, isArrowWithinChain, heights }: DiagramRows,
+  { startXs, endXs }: ArrowPorts,
 ): number[][] {
   const occupied = heights.map((): { readonly x: number; readonly from: number }[] => []);
   const isFree = (x: number, row: number) =>
@@ -21,20 +21,24 @@ export function chooseArrowPassagesThroughRows(
     occupied[row]!.every((other) => Math.abs(other.x - x) >= CLEARANCE.arrow);
   const isCrossingRowArrow = (x: number, row: number) =>
     arrows.some(
-      ({ from, to }, i) => steps[i] && boxes[from]!.row === row && x > boxes[from]!.x && x < boxes[to]!.x,
+      ({ fromBoxIndex, toBoxIndex }, i) =>
+        isArrowWithinChain[i] &&
+        boxes[fromBoxIndex]!.row === row &&
+        x > boxes[fromBoxIndex]!.x &&
+        x < boxes[toBoxIndex]!.x,
     );
   // An arrow that ends where another continues would look like a single arrow.
   const isClearOfOtherArrows = (x: number, row: number, arrow: number) =>
     [row - 1, row + 1].every((next) =>
       occupied[next]?.every(
-        (other) => other.from === arrows[arrow]!.from || Math.abs(other.x - x) >= CLEARANCE.arrow,
+        (other) => other.from === arrows[arrow]!.fromBoxIndex || Math.abs(other.x - x) >= CLEARANCE.arrow,
       ),
     ) &&
-    arrows.every(({ from, to }, i) => {
-      if (i === arrow || from === arrows[arrow]!.from) return true;
+    arrows.every(({ fromBoxIndex, toBoxIndex }, i) => {
+      if (i === arrow || fromBoxIndex === arrows[arrow]!.fromBoxIndex) return true;
       const isNear = (box: number, end: number) =>
         Math.abs(boxes[box]!.row - row) <= 1 && Math.abs(end - x) < CLEARANCE.arrow;
-      return !isNear(from, leave[i]!) && !isNear(to, arrive[i]!);
+      return !isNear(fromBoxIndex, startXs[i]!) && !isNear(toBoxIndex, endXs[i]!);
     });
   const listOpenings = (row: number) => [
     ...boxes
@@ -45,15 +49,15 @@ export function chooseArrowPassagesThroughRows(
       ]),
     ...occupied[row]!.flatMap(({ x }) => [x - CLEARANCE.arrow, x + CLEARANCE.arrow]),
   ];
-  return arrows.map(({ from, to }, i) => {
-    const [first, last] = [boxes[from]!.row, boxes[to]!.row];
+  return arrows.map(({ fromBoxIndex, toBoxIndex }, i) => {
+    const [first, last] = [boxes[fromBoxIndex]!.row, boxes[toBoxIndex]!.row];
     const direction = last > first ? 1 : -1;
     const passed = Array.from(
       { length: Math.max(0, Math.abs(last - first) - 1) },
       (_, k) => first + direction * (k + 1),
     );
-    if (steps[i] || passed.length === 0) return [];
-    const [a, b] = [leave[i]!, arrive[i]!];
+    if (isArrowWithinChain[i] || passed.length === 0) return [];
+    const [a, b] = [startXs[i]!, endXs[i]!];
     const getDetour = (x: number) => Math.abs(x - a) + Math.abs(x - b);
     const findNearestOpening = (rows: readonly number[]) => {
       const candidates = [
@@ -70,7 +74,7 @@ export function chooseArrowPassagesThroughRows(
     const straight = findNearestOpening(passed);
     const xs = passed.map((row) => straight ?? findNearestOpening([row]) ?? b);
     passed.forEach((row, k) => {
-      occupied[row]!.push({ x: xs[k]!, from });
+      occupied[row]!.push({ x: xs[k]!, from: fromBoxIndex });
     });
     return xs;
   });

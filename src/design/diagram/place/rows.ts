@@ -16,40 +16,43 @@ export function arrangeBoxesInRows(diagram: DiagramGraph, availableWidth: number
       getBoxOffsets(chain, diagram).map(([box, offset]) => [box, { chain: i, offset }] as const),
     ),
   );
-  const links = diagram.arrows.flatMap(({ from, to }) => {
-    const [a, b] = [positionByBox.get(from)!, positionByBox.get(to)!];
+  const links = diagram.arrows.flatMap(({ fromBoxIndex, toBoxIndex }) => {
+    const [a, b] = [positionByBox.get(fromBoxIndex)!, positionByBox.get(toBoxIndex)!];
     return a.chain === b.chain
       ? []
-      : [{ from: a.chain, to: b.chain, fromOffset: a.offset, toOffset: b.offset }];
+      : [{ fromChainIndex: a.chain, toChainIndex: b.chain, fromOffset: a.offset, toOffset: b.offset }];
   });
   const ranks = assignBoxChainRows(diagram, chains);
   for (let attempt = 0; ; attempt++) {
-    const { xs, tight, excess } = orderBoxChains({
-      chains: chains.map(({ boxes, length }, i) => {
-        const { frame } = diagram.boxes[boxes[0]!]!;
-        return { row: ranks[i]!, halfWidth: length / 2, ...(frame !== undefined && { frame }) };
+    const { centerXs, overflowingPairs, overflowPx } = orderBoxChains({
+      chains: chains.map(({ boxIndexes, lengthPx }, i) => {
+        const { frameIndex } = diagram.boxes[boxIndexes[0]!]!;
+        return { row: ranks[i]!, halfWidth: lengthPx / 2, ...(frameIndex !== undefined && { frameIndex }) };
       }),
       frames: diagram.frames,
       links,
       availableWidth,
     });
-    if (tight.length > 0 && attempt < MAX_ROW_SPLITS) {
-      for (const chain of chooseChainsToMoveDown(tight, excess, ranks, chains, links))
+    if (overflowingPairs.length > 0 && attempt < MAX_ROW_SPLITS) {
+      for (const chain of chooseChainsToMoveDown(overflowingPairs, overflowPx, ranks, chains, links))
         moveBoxChainDownOneRow(chain, ranks, links);
       continue;
     }
     const heights = Array.from({ length: Math.max(...ranks) + 1 }, (_, row) =>
-      Math.max(...chains.map(({ depth }, i) => (ranks[i] === row ? depth : 0))),
+      Math.max(...chains.map(({ thicknessPx }, i) => (ranks[i] === row ? thicknessPx : 0))),
     );
     return {
       heights,
       boxes: diagram.boxes.map(({ width, height }, box) => {
         const { chain, offset } = positionByBox.get(box)!;
-        return { row: ranks[chain]!, x: xs[chain]! + offset, width, height };
+        return { row: ranks[chain]!, x: centerXs[chain]! + offset, width, height };
       }),
-      steps: diagram.arrows.map(({ from, to }) => {
-        const { boxes } = chains[positionByBox.get(from)!.chain]!;
-        return boxes.includes(to) && boxes.indexOf(to) === boxes.indexOf(from) + 1;
+      isArrowWithinChain: diagram.arrows.map(({ fromBoxIndex, toBoxIndex }) => {
+        const { boxIndexes } = chains[positionByBox.get(fromBoxIndex)!.chain]!;
+        return (
+          boxIndexes.includes(toBoxIndex) &&
+          boxIndexes.indexOf(toBoxIndex) === boxIndexes.indexOf(fromBoxIndex) + 1
+        );
       }),
     };
   }
@@ -64,11 +67,11 @@ function chooseChainsToMoveDown(
   excess: number,
   ranks: readonly number[],
   chains: readonly BoxChain[],
-  links: readonly { readonly from: number }[],
+  links: readonly { readonly fromChainIndex: number }[],
 ): number[] {
   const last = Math.max(...ranks);
   const getMovePenalty = (chain: number) =>
-    (links.some(({ from }) => from === chain) ? 2 : 0) + (ranks[chain] === last ? 1 : 0);
+    (links.some(({ fromChainIndex }) => fromChainIndex === chain) ? 2 : 0) + (ranks[chain] === last ? 1 : 0);
   const candidates = [...new Set(tight.flat())];
   const best = candidates.reduce((one, other) => (getMovePenalty(other) < getMovePenalty(one) ? other : one));
   const ties = candidates.filter(
@@ -79,21 +82,21 @@ function chooseChainsToMoveDown(
   for (let overflow = excess; overflow > 0 && moved.length < Math.max(1, ties.length >> 1); ) {
     const chain = ties[ties.length - 1 - moved.length]!;
     moved.push(chain);
-    overflow -= chains[chain]!.length;
+    overflow -= chains[chain]!.lengthPx;
   }
   return moved;
 }
 
 /** Returns each box of a chain with the offset, in pixels, of its center from the chain's center. */
 function getBoxOffsets(
-  { boxes, gaps, length }: BoxChain,
+  { boxIndexes, gapsPx, lengthPx }: BoxChain,
   diagram: DiagramGraph,
 ): (readonly [number, number])[] {
-  let left = -length / 2;
-  return boxes.map((box, i) => {
+  let left = -lengthPx / 2;
+  return boxIndexes.map((box, i) => {
     const { width } = diagram.boxes[box]!;
     const center = left + width / 2;
-    left += width + (gaps[i] ?? 0);
+    left += width + (gapsPx[i] ?? 0);
     return [box, center] as const;
   });
 }

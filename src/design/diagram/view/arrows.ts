@@ -12,8 +12,8 @@ import type { CallArrowView } from './types.ts';
 const FAILURE_RATE_THRESHOLD = 0.05;
 
 interface CallGroup {
-  readonly from: number;
-  readonly to: number;
+  readonly fromBoxIndex: number;
+  readonly toBoxIndex: number;
   readonly calls: DesignCall[];
   readonly measured: DesignCallMetrics[];
 }
@@ -26,15 +26,15 @@ export function buildArrowViews(
 ): CallArrowView[] {
   const groups = new Map<string, CallGroup>();
   calls.forEach((call, i) => {
-    const from = plan.slotByName.get(call.from);
-    const to = plan.slotByName.get(call.to);
-    if (from === undefined || to === undefined) return;
-    const isCollapsed = [from, to].some(
-      (slot) => getElementOrThrow(plan.slots, slot).collapsedName !== undefined,
+    const fromBoxIndex = plan.boxIndexByName.get(call.from);
+    const toBoxIndex = plan.boxIndexByName.get(call.to);
+    if (fromBoxIndex === undefined || toBoxIndex === undefined) return;
+    const isCollapsed = [fromBoxIndex, toBoxIndex].some(
+      (slot) => getElementOrThrow(plan.boxes, slot).collapsedName !== undefined,
     );
-    if (isCollapsed && from === to) return;
-    const key = JSON.stringify([from, to, isCollapsed || [call.label, call.async]]);
-    const group = groups.get(key) ?? { from, to, calls: [], measured: [] };
+    if (isCollapsed && fromBoxIndex === toBoxIndex) return;
+    const key = JSON.stringify([fromBoxIndex, toBoxIndex, isCollapsed || [call.label, call.async]]);
+    const group = groups.get(key) ?? { fromBoxIndex, toBoxIndex, calls: [], measured: [] };
     groups.set(key, group);
     group.calls.push(call);
     const callMetrics = measured.calls[i];
@@ -45,7 +45,7 @@ export function buildArrowViews(
     buildArrowView(
       group,
       measured.seconds,
-      getElementOrThrow(plan.slots, group.to).collapsedName === undefined &&
+      getElementOrThrow(plan.boxes, group.toBoxIndex).collapsedName === undefined &&
         hasNotableFailureRate(metricsByName.get(getElementOrThrow(group.calls, 0).to)),
     ),
   );
@@ -53,7 +53,7 @@ export function buildArrowViews(
 
 /** `isShownOnCallee` is true if the called box already reports its failures. */
 function buildArrowView(
-  { from, to, calls, measured }: CallGroup,
+  { fromBoxIndex, toBoxIndex, calls, measured }: CallGroup,
   seconds: number,
   isShownOnCallee: boolean,
 ): CallArrowView {
@@ -69,14 +69,14 @@ function buildArrowView(
   const failureLabel = worst === timedOut ? 'timed out' : worst === failed ? 'failed' : 'rejected';
   const labels = new Set(calls.map((call) => call.label).filter((label) => label !== ''));
   return {
-    from,
-    to,
+    fromBoxIndex,
+    toBoxIndex,
     label: shouldShowFailure
       ? `${formatFractionAsPercent(worst / attempts)} ${failureLabel}`
       : labels.size === 1
         ? sanitizeLabel(getElementOrThrow([...labels], 0), 40)
         : '',
-    rate: sent / seconds,
+    callsPerSecond: sent / seconds,
     async: calls.every((call) => call.async),
     isFailing,
   };

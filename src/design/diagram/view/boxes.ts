@@ -24,20 +24,20 @@ export const NOTABLE_CLIENT_ERROR_RATE = 0.001;
 const QUEUE_LENGTH_THRESHOLD = 100;
 
 export function buildBoxViews(
-  { slots }: DiagramCollapsePlan,
+  { boxes }: DiagramCollapsePlan,
   measured: DesignRunMetrics,
   annotations: DesignDiagramFindings,
 ): ComponentBoxView[] {
   const components = new Map(measured.components.map((component) => [component.name, component]));
   const clients = new Map(measured.clients.map((client) => [client.name, client]));
-  return slots.map((slot): ComponentBoxView => {
+  return boxes.map((slot): ComponentBoxView => {
     const [component] = slot.components;
-    const frame = slot.frame === undefined ? {} : { frame: slot.frame };
+    const frame = slot.frameIndex === undefined ? {} : { frameIndex: slot.frameIndex };
     if (slot.collapsedName !== undefined) return { ...buildCollapsedBox(slot.collapsedName, slot), ...frame };
     const client = clients.get(component.name);
     const componentMetrics = components.get(component.name);
     const maxInstances = componentMetrics ? Math.max(0, ...componentMetrics.series.instances) : 0;
-    const down =
+    const outageLabel =
       componentMetrics &&
       describeDowntime(
         componentMetrics,
@@ -55,7 +55,7 @@ export function buildBoxViews(
           ? formatKeyMetric(componentMetrics, measured.seconds, component.name === annotations.bottleneck)
           : '',
       role: getComponentRole(component.name, annotations),
-      ...(down !== undefined && { down }),
+      ...(outageLabel !== undefined && { outageLabel }),
       ...frame,
     };
   });
@@ -70,9 +70,9 @@ const buildCollapsedBox = (name: string, { components }: ComponentsInOneBox): Co
 
 const getComponentRole = (
   name: string,
-  { bottleneck, affected }: DesignDiagramFindings,
+  { bottleneck, affectedComponents }: DesignDiagramFindings,
 ): ComponentBoxView['role'] =>
-  name === bottleneck ? 'bottleneck' : affected.includes(name) ? 'affected' : undefined;
+  name === bottleneck ? 'bottleneck' : affectedComponents.includes(name) ? 'affected' : undefined;
 
 function describeDowntime(
   { series }: DesignComponentMetrics,

@@ -20,14 +20,14 @@ export interface ComponentsInOneBox {
   readonly components: NonEmptyArray<DesignComponent>;
   /** The name of a collapsed box. It is absent for an ordinary component. */
   readonly collapsedName?: string;
-  readonly frame?: number;
+  readonly frameIndex?: number;
 }
 
 /** The boxes and frames that the diagram will contain. */
 export interface DiagramCollapsePlan {
-  readonly slots: readonly ComponentsInOneBox[];
+  readonly boxes: readonly ComponentsInOneBox[];
   /** Maps a component's name to the index of its slot. */
-  readonly slotByName: ReadonlyMap<string, number>;
+  readonly boxIndexByName: ReadonlyMap<string, number>;
   readonly frames: readonly GroupFrameView[];
   readonly footnotes: readonly string[];
 }
@@ -86,7 +86,7 @@ export function findComponentsToKeepVisible(
   annotations: DesignDiagramFindings,
 ): Set<string> {
   const notable = new Set([
-    ...annotations.affected,
+    ...annotations.affectedComponents,
     ...(annotations.bottleneck === undefined ? [] : [annotations.bottleneck]),
   ]);
   for (const { effect } of annotations.faults) if ('component' in effect) notable.add(effect.component);
@@ -162,7 +162,7 @@ function assignFrames(
   const getOrCreateFrame = (
     name: string,
     key: string,
-    parentFrame: number | undefined,
+    parentFrameIndex: number | undefined,
     isLost: boolean,
   ): number => {
     const existing = frameIndexByKey.get(key);
@@ -171,8 +171,8 @@ function assignFrames(
     return (
       frames.push({
         name: sanitizeLabel(name, 60),
-        ...(parentFrame !== undefined && { parentFrame }),
-        lost: isLost,
+        ...(parentFrameIndex !== undefined && { parentFrameIndex }),
+        isLost,
       }) - 1
     );
   };
@@ -190,13 +190,13 @@ function assignFrames(
     // A fully collapsed group needs no frame around its single box.
     if (group !== undefined && slot.collapsedName !== group)
       frameIndex = getOrCreateFrame(group, JSON.stringify([zone, group]), frameIndex, false);
-    return frameIndex === undefined ? slot : { ...slot, frame: frameIndex };
+    return frameIndex === undefined ? slot : { ...slot, frameIndex };
   });
   const hidden = slots.filter((slot) => slot.collapsedName !== undefined);
   const inside = sumBy(hidden, (slot) => slot.components.length);
   return {
-    slots: placed,
-    slotByName: new Map(
+    boxes: placed,
+    boxIndexByName: new Map(
       slots.flatMap((slot, i) => slot.components.map((component) => [component.name, i] as const)),
     ),
     frames,

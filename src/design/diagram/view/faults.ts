@@ -7,17 +7,17 @@ import { formatFractionAsPercent } from '../../model/format.ts';
 /** Returns the injected faults, clipped to the time window. */
 export function buildDesignFaultViews(
   faults: readonly DesignFault[],
-  { from, to }: { readonly from: number; readonly to: number },
+  { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
 ): FaultIntervalView[] {
   return faults
     .map(({ atMs, durationMs, effect }) => ({
-      from: Math.max(from, atMs * 1000),
-      to: Math.min(to, (atMs + durationMs) * 1000),
+      fromUs: Math.max(fromUs, atMs * 1000),
+      toUs: Math.min(toUs, (atMs + durationMs) * 1000),
       labels: listFaultLabels(effect).map((label) => sanitizeLabel(label, 80)),
       partitionBoundaries: [],
     }))
-    .filter((band) => band.from <= to && band.to >= from)
-    .sort((a, b) => a.from - b.from || b.to - a.to);
+    .filter((band) => band.fromUs <= toUs && band.toUs >= fromUs)
+    .sort((a, b) => a.fromUs - b.fromUs || b.toUs - a.toUs);
 }
 
 /** Expands a single letter such as `a` to `zone a`. */

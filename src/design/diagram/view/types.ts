@@ -17,7 +17,7 @@ export interface DesignDiagramFindings {
   /** When the bottleneck appeared. It is absent if the bottleneck was there from the start. */
   readonly onsetMs?: number;
   /** The names of the components that the bottleneck affected. */
-  readonly affected: readonly string[];
+  readonly affectedComponents: readonly string[];
   readonly faults: readonly DesignFault[];
 }
 
@@ -28,15 +28,15 @@ export interface ArchitectureView {
   readonly arrows: readonly CallArrowView[];
 }
 
-/** Charts that share one time axis. `from` and `to` are in microseconds. */
+/** Charts that share one time axis. */
 export interface DesignChartsView {
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   /** The injected faults. */
   readonly faults: readonly FaultIntervalView[];
   readonly tracks: readonly MetricChartView[];
   /** Marks the time, in microseconds, at which the named component became the bottleneck. */
-  readonly onset?: { readonly at: number; readonly text: string };
+  readonly bottleneckOnset?: { readonly atUs: number; readonly text: string };
 }
 
 /** The contents of a run's diagram. It is plain data so that it can be passed between threads. */
@@ -64,26 +64,24 @@ export interface ComponentBoxView {
   /** It is absent for a healthy component. */
   readonly role?: ComponentRole;
   /** The worst loss of instances, such as `2 of 4 down` or `down for 15 s`. */
-  readonly down?: string;
+  readonly outageLabel?: string;
   /** The index of the enclosing frame. */
-  readonly frame?: number;
+  readonly frameIndex?: number;
 }
 
 /** An Availability Zone or a group. A group may be nested in a zone. */
 export interface GroupFrameView {
   readonly name: string;
   /** The index of the enclosing frame. */
-  readonly parentFrame?: number;
-  readonly lost: boolean;
+  readonly parentFrameIndex?: number;
+  readonly isLost: boolean;
 }
 
 export interface CallArrowView {
-  /** `from` and `to` are box indexes. */
-  readonly from: number;
-  readonly to: number;
+  readonly fromBoxIndex: number;
+  readonly toBoxIndex: number;
   readonly label: string;
-  /** The number of calls per second. */
-  readonly rate: number;
+  readonly callsPerSecond: number;
   readonly async: boolean;
   readonly isFailing: boolean;
 }

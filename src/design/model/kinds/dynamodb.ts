@@ -15,7 +15,7 @@ import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
-import type { UsualTraffic } from '../mechanisms/station.ts';
+import type { UsualRequestsPerSecond } from '../mechanisms/station.ts';
 import { OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../mechanisms/visits.ts';
 import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITES } from './key-settings.ts';
 import { defineServiceTimeSetting } from './shared.ts';
@@ -184,7 +184,7 @@ class TableGate implements AdmissionGate {
 
   constructor(
     { capacity, reads, writes, writeShare, itemSize, keys, quota }: TableSettings,
-    usual: UsualTraffic | undefined,
+    usual: UsualRequestsPerSecond | undefined,
     rng: () => number,
   ) {
     const { partitionReads, partitionWrites, tableQuota, burstSeconds, warmReads, warmWrites } =

@@ -142,7 +142,7 @@ interface MessageStorageSpec {
 export type LoadBalancingPolicy = 'round-robin' | 'least-outstanding' | 'two-choices' | 'random';
 
 /** The requests per second, by class, that reach a component on a normal day. */
-export interface UsualTraffic {
+export interface UsualRequestsPerSecond {
   readonly reads: number;
   readonly writes: number;
   readonly unclassified: number;

@@ -41,7 +41,7 @@ export function chooseSampleWeight(
     return effect.kind === 'traffic' ? factor * (1 + (effect.factor - 1) * activeShare) : factor;
   }, 1);
   const meanRate = plan.stations.reduce((sum, { workload }, c) => {
-    if (workload === undefined || plan.firstCall[c] === plan.firstCall[c + 1]) return sum;
+    if (workload === undefined || plan.callOffsets[c] === plan.callOffsets[c + 1]) return sum;
     return sum + surge * workload.arrivals.rate * (workload.schedule?.getMeanFactor(0, endMs) ?? 1);
   }, 0);
   const weightForRate = meanRate > MAX_FULL_RATE ? meanRate / SAMPLE_RATE : 1;
@@ -107,7 +107,7 @@ export function extrapolateMetrics(run: DesignRunMetrics, weight: number): Desig
       ...scale(
         component,
         'requestCount',
-        'waited',
+        'waitedCount',
         'completed',
         'refused',
         'throttled',

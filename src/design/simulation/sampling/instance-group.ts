@@ -10,10 +10,10 @@ import {
 
 /** The expected operations per request at one instance. */
 export interface InstanceShares {
-  readonly perRead: number;
-  readonly perWrite: number;
+  readonly operationsPerRead: number;
+  readonly operationsPerWrite: number;
   /** The share of all writes that go to the instance's most popular row, or 0 if it locks no rows. */
-  readonly hottestRow: number;
+  readonly hottestRowShare: number;
 }
 
 /** What a component knows about its load at one tick. Rates are for all requests and not only the sample. */
@@ -96,8 +96,9 @@ export class InstanceGroup {
   /** @param ownsWaitQueue It is false if a `SlotPool` holds the requests that wait for a slot. */
   update(nowUs: number, load: ComponentLoad, ownsWaitQueue: boolean): void {
     const { concurrency: slots = Number.POSITIVE_INFINITY, cpu, maxQueueDelayMs } = this.#station;
-    const perUs = load.readsPerUs * this.shares.perRead + load.writesPerUs * this.shares.perWrite;
-    const hotWriteShare = perUs > 0 ? (load.writesPerUs * this.shares.hottestRow) / perUs : 0;
+    const perUs =
+      load.readsPerUs * this.shares.operationsPerRead + load.writesPerUs * this.shares.operationsPerWrite;
+    const hotWriteShare = perUs > 0 ? (load.writesPerUs * this.shares.hottestRowShare) / perUs : 0;
     const slotCapacity = slots / load.timeInSlotUs;
     const cpuCapacity = cpu ? cpu.cores / load.cpuUs : Number.POSITIVE_INFINITY;
     const lockCapacity = 1 / (hotWriteShare * load.workUs);

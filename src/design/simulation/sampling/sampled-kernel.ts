@@ -56,15 +56,15 @@ export class SampledKernel extends DesignEngineKernel {
     this.#rng = createRandomStream(seed, 'sampling');
     this.#poolQueues = new InstanceWaitQueues(this.visits, componentCount, plan.priorities.length);
     this.#componentByInstance = new Int32Array(this.status.length);
-    for (const [component, first] of this.firstInstance.entries())
+    for (const [component, first] of this.instanceOffsets.entries())
       this.#componentByInstance.fill(component, first);
     this.#loadReadAtUs = new Float64Array(this.status.length);
     this.#deadRegisteredCounts = new Int32Array(componentCount);
     this.#stations = plan.stations.map((spec, c) => (spec.workload ? undefined : this.#createStation(c)));
-    this.#pacers = plan.calls.map(({ from }, callIndex) => {
+    this.#pacers = plan.calls.map(({ callerIndex }, callIndex) => {
       const shares =
-        this.subscriptionByCall[callIndex] === callIndex && this.gates[from]?.getPartitionShares?.();
-      const batchSize = plan.stations[from]!.messageStorage?.batch ?? 1;
+        this.subscriptionByCall[callIndex] === callIndex && this.gates[callerIndex]?.getPartitionShares?.();
+      const batchSize = plan.stations[callerIndex]!.messageStorage?.batch ?? 1;
       return shares ? new LanePacer(shares, plan.sampleWeight, batchSize) : undefined;
     });
     for (const [component, gate] of this.gates.entries())
@@ -77,13 +77,13 @@ export class SampledKernel extends DesignEngineKernel {
     const { plan } = this;
     const spec = plan.stations[component]!;
     const router = this.keyRouters[component];
-    const callers = plan.calls.filter(({ to }) => to === component);
+    const callers = plan.calls.filter(({ calleeIndex }) => calleeIndex === component);
     const isKeyed = router !== undefined || this.caches[component] !== undefined;
-    const isPulledFromQueue = callers.some(({ from }) => {
-      const { messageStorage } = plan.stations[from]!;
+    const isPulledFromQueue = callers.some(({ callerIndex }) => {
+      const { messageStorage } = plan.stations[callerIndex]!;
       return messageStorage !== undefined && messageStorage.shards === undefined;
     });
-    const instanceCount = this.firstInstance[component + 1]! - this.firstInstance[component]!;
+    const instanceCount = this.instanceOffsets[component + 1]! - this.instanceOffsets[component]!;
     const rowShares = spec.locksRows ? router?.keySpace.getKeyShares() : undefined;
     const station = new SampledStation(
       {
@@ -91,7 +91,9 @@ export class SampledKernel extends DesignEngineKernel {
         instanceCount,
         balancing: isKeyed ? 'random' : (callers[0]?.balancing ?? 'random'),
         hasSlotPool: spec.concurrency !== undefined && (!isKeyed || isPulledFromQueue),
-        onlyConsumesMessages: callers.every(({ from }) => plan.stations[from]!.messageStorage !== undefined),
+        onlyConsumesMessages: callers.every(
+          ({ callerIndex }) => plan.stations[callerIndex]!.messageStorage !== undefined,
+        ),
         listShares: () => this.#listShares(component, rowShares),
         rowShares,
       },
@@ -104,9 +106,9 @@ export class SampledKernel extends DesignEngineKernel {
   }
 
   #listShares(component: number, rowShares: Float64Array | undefined): (InstanceShares | undefined)[] {
-    const first = this.firstInstance[component]!;
+    const first = this.instanceOffsets[component]!;
     const listed = this.registeredInstances.subarray(first, first + this.registeredCount[component]!);
-    const shares = new Array<InstanceShares | undefined>(this.firstInstance[component + 1]! - first).fill(
+    const shares = new Array<InstanceShares | undefined>(this.instanceOffsets[component + 1]! - first).fill(
       undefined,
     );
     const router = this.keyRouters[component];
@@ -115,21 +117,30 @@ export class SampledKernel extends DesignEngineKernel {
       const instancesPerShard = shares.length / router.keySpace.partitionCount;
       return shares.map((_, i) => {
         // Rows are dealt out to the shards in order of popularity, so a shard's most popular row has its number.
-        const hottestRow = perWrite[i]! > 0 ? (rowShares?.[Math.floor(i / instancesPerShard)] ?? 0) : 0;
+        const hottestRowShare = perWrite[i]! > 0 ? (rowShares?.[Math.floor(i / instancesPerShard)] ?? 0) : 0;
         const isUp = this.status[first + i] === INSTANCE_UP;
-        return isUp ? { perRead: perRead[i]!, perWrite: perWrite[i]!, hottestRow } : undefined;
+        return isUp
+          ? { operationsPerRead: perRead[i]!, operationsPerWrite: perWrite[i]!, hottestRowShare }
+          : undefined;
       });
     }
     const live = listed.filter((i) => this.status[i] === INSTANCE_UP);
     this.#deadRegisteredCounts[component] = listed.length - live.length;
     const byKey = listed.length > 1 ? this.caches[component]?.getInstanceShares(listed.length) : undefined;
     // Only requests that reach a live instance are counted, so the shares of those instances add up to 1.
-    const even = { perRead: 1 / live.length, perWrite: 1 / live.length, hottestRow: 0 };
+    const even = {
+      operationsPerRead: 1 / live.length,
+      operationsPerWrite: 1 / live.length,
+      hottestRowShare: 0,
+    };
     const liveShare = byKey?.reduce((sum, share, n) => (this.status[listed[n]!] ? sum + share : sum), 0);
     for (const [n, i] of listed.entries()) {
       if (this.status[i] !== INSTANCE_UP) continue;
       const share = byKey && byKey[n]! / liveShare!;
-      shares[i - first] = share === undefined ? even : { perRead: share, perWrite: share, hottestRow: 0 };
+      shares[i - first] =
+        share === undefined
+          ? even
+          : { operationsPerRead: share, operationsPerWrite: share, hottestRowShare: 0 };
     }
     return shares;
   }
@@ -141,7 +152,7 @@ export class SampledKernel extends DesignEngineKernel {
       this.#refresh(component, station);
     }
     for (const [subscription, pacer] of this.#pacers.entries())
-      pacer?.endTick(this.#stations[this.plan.calls[subscription]!.to]?.timeInSlotUs ?? 0);
+      pacer?.endTick(this.#stations[this.plan.calls[subscription]!.calleeIndex]?.timeInSlotUs ?? 0);
     this.schedule(this.now + TICK_US, () => this.#tick());
   }
 
@@ -198,7 +209,7 @@ export class SampledKernel extends DesignEngineKernel {
     const component = this.#componentByInstance[i]!;
     const station = this.#stations[component];
     if (station === undefined) return;
-    const instance = i - this.firstInstance[component]!;
+    const instance = i - this.instanceOffsets[component]!;
     this.busySlotTimeUs[i]! += elapsedUs * station.countBusySlots(instance);
     this.waitingTimeUs[i]! += elapsedUs * station.countWaiting(instance);
   }
@@ -235,7 +246,7 @@ export class SampledKernel extends DesignEngineKernel {
     if (pool === undefined) this.#observeLoad(visit, station, i);
     else {
       if (pool.waiting > 0) this.#fillSlots(component, station);
-      const group = station.getGroup(i - this.firstInstance[component]!);
+      const group = station.getGroup(i - this.instanceOffsets[component]!);
       if (pool.waiting > 0 || pool.countFreeSlots(now) <= 0) this.#joinPoolQueue(visit, station, isPulled);
       else if (isPulled) this.#takePoolSlot(visit, station, i, 0);
       else if (group?.isRefusedByChance()) this.#refuse(visit);
@@ -248,7 +259,7 @@ export class SampledKernel extends DesignEngineKernel {
     const { now } = this;
     const component = this.visits.component[visit]!;
     const fanOut = this.keyRouters[component]?.fanOut;
-    const group = station.getGroup(i - this.firstInstance[component]!);
+    const group = station.getGroup(i - this.instanceOffsets[component]!);
     const waitUs = group?.drawSlotWaitUs(now) ?? 0;
     if (fanOut !== undefined)
       for (let n = 0; n < fanOut.nodeCount; n++) station.getGroup(fanOut.nodes[n]!)?.queue.tryAdd(now);
@@ -263,7 +274,7 @@ export class SampledKernel extends DesignEngineKernel {
   #takePoolSlot(visit: number, station: SampledStation, i: number, waitUs: number, hasQueued = false): void {
     const component = this.visits.component[visit]!;
     station.pool!.take(this.now, waitUs);
-    station.getGroup(i - this.firstInstance[component]!)?.queue.tryAdd(this.now);
+    station.getGroup(i - this.instanceOffsets[component]!)?.queue.tryAdd(this.now);
     if (waitUs > 0) this.waited[component]!++;
     this.begin(visit, component, i, hasQueued || waitUs > 0, waitUs);
   }
@@ -313,7 +324,7 @@ export class SampledKernel extends DesignEngineKernel {
   /** Returns an instance that is up for a request that waited, or for a message if `visit` is -1. */
   #findLiveInstance(component: number, visit: number): number {
     const router = this.keyRouters[component];
-    const first = this.firstInstance[component]!;
+    const first = this.instanceOffsets[component]!;
     if (router !== undefined && visit >= 0) {
       const resourceId = this.visits.resourceId[visit]!;
       const instance = router.route(resourceId >> 1, (resourceId & 1) === OPERATION_WRITE);
@@ -390,7 +401,7 @@ export class SampledKernel extends DesignEngineKernel {
     const caveats = plan.design.components.flatMap(({ name }, c): SamplingMetrics['caveats'] => {
       const station = this.#stations[c];
       const gate = this.gates[c];
-      const calls = [...plan.calls.keys()].filter((callIndex) => plan.calls[callIndex]!.from === c);
+      const calls = [...plan.calls.keys()].filter((callIndex) => plan.calls[callIndex]!.callerIndex === c);
       const hasSmallBulkhead = (callIndex: number) => {
         const { call } = plan.calls[callIndex]!;
         return call.bulkhead !== undefined && getBulkheadShare(plan, call) < MIN_RELIABLE_BULKHEAD;

@@ -168,7 +168,7 @@ export class SampledStation {
       if (shares === undefined) continue;
       // The instances of a balanced fleet share one object, which saves building 100,000 keys.
       if (shares !== allShares[instance - 1])
-        key = `${toStep(shares.perRead)} ${toStep(shares.perWrite)} ${toStep(shares.hottestRow)}`;
+        key = `${toStep(shares.operationsPerRead)} ${toStep(shares.operationsPerWrite)} ${toStep(shares.hottestRowShare)}`;
       if (!membersByLoad.get(key)?.push(instance)) membersByLoad.set(key, [instance]);
     }
     const previous = this.#groupByInstance;
@@ -177,9 +177,9 @@ export class SampledStation {
       const average = (field: keyof InstanceShares) =>
         members.reduce((sum, instance) => sum + allShares[instance]![field], 0) / members.length;
       const shares = {
-        perRead: average('perRead'),
-        perWrite: average('perWrite'),
-        hottestRow: average('hottestRow'),
+        operationsPerRead: average('operationsPerRead'),
+        operationsPerWrite: average('operationsPerWrite'),
+        hottestRowShare: average('hottestRowShare'),
       };
       const group = new InstanceGroup(this.#source.spec, members.length, shares, this.#weight, this.#rng);
       const predecessor = previous[members[0]!];
@@ -227,7 +227,7 @@ export class SampledStation {
     return {
       reserve: (row, nowUs, _holdUs, instance) => {
         const group = this.getGroup(instance);
-        const isHottest = group !== undefined && rowShares[row]! > 0.9 * group.shares.hottestRow;
+        const isHottest = group !== undefined && rowShares[row]! > 0.9 * group.shares.hottestRowShare;
         const backlog = isHottest ? group.drawLockBacklog(nowUs) : 0;
         if (backlog > 0) return backlog * this.#workUs;
         // A row that keeps up is an M/G/1 queue (the Pollaczek-Khinchine formula).

@@ -35,8 +35,9 @@ export function identifyClients(graph: ArchitectureGraph): void {
 /** Lists the nodes that send requests to a node, as opposed to responses and pushes. */
 function listRequesters(graph: ArchitectureGraph, node: GraphNode): GraphNode[] {
   const downstream = graph.findReachable([node]);
-  const firstCall = graph.edges.findIndex(({ from }) => from === node);
-  const isReturning = (edge: GraphEdge) => downstream.has(edge.from) && graph.edges.indexOf(edge) > firstCall;
+  const callOffsets = graph.edges.findIndex(({ from }) => from === node);
+  const isReturning = (edge: GraphEdge) =>
+    downstream.has(edge.from) && graph.edges.indexOf(edge) > callOffsets;
   const isDelivery = ({ from, label }: GraphEdge) =>
     !isClient(from) &&
     !isFrontDoor(from) &&

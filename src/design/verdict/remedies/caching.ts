@@ -15,7 +15,7 @@ import {
   withComponentSettings,
   withComponents,
 } from '../../text/model-changes.ts';
-import type { Diagnosis, Overload } from './diagnosis.ts';
+import type { FailedTrialDiagnosis, Overload } from './diagnosis.ts';
 import { getCallReadShare, getClassReadShare, getStoreReadShare, runsApplicationCode } from './operations.ts';
 import type { Remedy } from './remedy.ts';
 
@@ -29,7 +29,10 @@ const CACHE_UTILIZATION = 0.5;
 const roundShare = (share: number): number => Math.floor(share * 100 + 1e-9) / 100;
 
 /** Returns the calls to the overloaded component that mostly read and that do not follow a cache already. */
-function findUncachedReads({ design }: Diagnosis, { component, cause }: Overload): readonly DesignCall[] {
+function findUncachedReads(
+  { design }: FailedTrialDiagnosis,
+  { component, cause }: Overload,
+): readonly DesignCall[] {
   // Only writes take row locks.
   if (cause === 'row-lock') return [];
   return design.calls.filter(
@@ -60,7 +63,7 @@ function withReadsRemoved(design: Design, store: DesignComponent, removedShare: 
 
 /** Measures the given calls' rate and the share of the callee's load that their reads make up. */
 function measureReads(
-  { design, getCallDemand, getDemand }: Diagnosis,
+  { design, getCallDemand, getDemand }: FailedTrialDiagnosis,
   calls: readonly DesignCall[],
   callee: string,
 ) {

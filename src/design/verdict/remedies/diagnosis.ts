@@ -17,7 +17,7 @@ import type {
 import { findRootCauseBottleneck } from '../bottleneck.ts';
 import type { MultiSeedDesignTrial } from '../trial.ts';
 
-export interface Diagnosis {
+export interface FailedTrialDiagnosis {
   readonly trial: MultiSeedDesignTrial;
   readonly design: Design;
   readonly run: DesignRunMetrics;
@@ -50,7 +50,7 @@ const SATURATED_UTILIZATION = 0.95;
 /** If fewer of the intervals than this are saturated, they are chance peaks and do not show the capacity. */
 const MIN_SATURATED_SHARE = 0.2;
 
-export function diagnoseTrial(trial: MultiSeedDesignTrial): Diagnosis {
+export function diagnoseTrial(trial: MultiSeedDesignTrial): FailedTrialDiagnosis {
   const { design, runs } = trial;
   const [run] = runs;
   const analysis = findRootCauseBottleneck(design, run);
@@ -100,7 +100,7 @@ const findBusiestResource = ({
 function createDemandModel(
   design: Design,
   run: DesignRunMetrics,
-): Pick<Diagnosis, 'getDemand' | 'getCallDemand'> {
+): Pick<FailedTrialDiagnosis, 'getDemand' | 'getCallDemand'> {
   const demands = new Map(run.clients.map(({ name, sent }) => [name, sent / run.seconds]));
   const getCallDemand = (call: DesignCall): number => {
     const { firstAttempts } = getElementOrThrow(run.calls, design.calls.indexOf(call));
@@ -169,5 +169,8 @@ export const findSlowestConsumerGroup = ({
   messages?.consumerLag.toSorted((a, b) => b.backlog - a.backlog)[0];
 
 /** Returns the messages per second that the slowest consumers took. Their backlog has grown since the warm-up began. */
-const measureDrainRate = (metrics: DesignComponentMetrics, { seconds, warmUp }: DesignRunMetrics): number =>
-  metrics.completed / seconds - (findSlowestConsumerGroup(metrics)?.backlog ?? 0) / (seconds + warmUp);
+const measureDrainRate = (
+  metrics: DesignComponentMetrics,
+  { seconds, warmUpSeconds }: DesignRunMetrics,
+): number =>
+  metrics.completed / seconds - (findSlowestConsumerGroup(metrics)?.backlog ?? 0) / (seconds + warmUpSeconds);

@@ -4,7 +4,7 @@ import { sumBy } from 'es-toolkit/math';
 import { type DesignCall, getDesignComponent } from '../../model/design.ts';
 import { isDurableAsyncWrite } from '../../model/write-paths.ts';
 import { createCall, createComponent, withCallsReplaced, withComponents } from '../../text/model-changes.ts';
-import type { Diagnosis } from './diagnosis.ts';
+import type { FailedTrialDiagnosis } from './diagnosis.ts';
 import { canDeferCall, runsApplicationCode } from './operations.ts';
 import { type ChangeSeries, joinNames, type Remedy, roundUp } from './remedy.ts';
 
@@ -14,7 +14,7 @@ const WORKER_UTILIZATION = 0.7;
 const MIN_WORKERS = 2;
 
 /** Behind a queue, a component that cannot keep up with the mean load would only fall further and further behind. */
-const canDrain = ({ overload, getDemand }: Diagnosis, name: string): boolean =>
+const canDrain = ({ overload, getDemand }: FailedTrialDiagnosis, name: string): boolean =>
   overload?.component.name !== name || getDemand(name) <= MAX_MEAN_UTILIZATION * overload.capacity;
 
 /** Buffers writes that arrive in bursts. */
@@ -60,7 +60,7 @@ export const queueLostWrites: Remedy = (diagnosis) => {
 
 /** Gives each callee a queue. A callee that cannot consume messages itself also gets workers. */
 function proposeQueues(
-  diagnosis: Diagnosis,
+  diagnosis: FailedTrialDiagnosis,
   calls: readonly DesignCall[],
   description: string,
 ): ChangeSeries {
@@ -83,7 +83,11 @@ function proposeQueues(
 }
 
 /** Sizes the workers by Little's law, from the mean rate of messages and the time that each one takes. */
-function createWorkers({ design, getCallDemand }: Diagnosis, callee: string, calls: readonly DesignCall[]) {
+function createWorkers(
+  { design, getCallDemand }: FailedTrialDiagnosis,
+  callee: string,
+  calls: readonly DesignCall[],
+) {
   const { settings: defaults } = createComponent(design, 'workers', 'service');
   const busyMs = sumBy(
     [defaults.processingTime, getDesignComponent(design, callee).settings.processingTime],

@@ -9,13 +9,13 @@ import { isRegionLocation } from '../../model/format.ts';
 import { isCallImplicitlyAsync } from '../../text/build.ts';
 import { withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { computeStaleReadRate } from '../targets.ts';
-import type { Diagnosis } from './diagnosis.ts';
+import type { FailedTrialDiagnosis } from './diagnosis.ts';
 import { type ChangeSeries, joinNames, type Remedy } from './remedy.ts';
 
 const ZONE_COUNT = 3;
 
 /** Returns the components that an injected fault or a missed survival target can take down. */
-function listExposedComponents({ design, trial }: Diagnosis): readonly DesignComponent[] {
+function listExposedComponents({ design, trial }: FailedTrialDiagnosis): readonly DesignComponent[] {
   const areAllExposed =
     trial.targetResults.some(({ target, verdict }) => isFailureTarget(target) && verdict !== 'met') ||
     trial.faults.some(({ effect }) => effect.kind === 'lose-zone');

@@ -1,5 +1,5 @@
 import type { Design } from '../../model/design.ts';
-import type { Diagnosis } from './diagnosis.ts';
+import type { FailedTrialDiagnosis } from './diagnosis.ts';
 
 /** A candidate change to a design. It is suggested only after a simulation shows that it works. */
 export interface CandidateDesignChange {
@@ -16,7 +16,7 @@ export interface CandidateDesignChange {
 export type ChangeSeries = readonly CandidateDesignChange[];
 
 /** One way to fix a design. It returns nothing unless it addresses the diagnosed cause. */
-export type Remedy = (diagnosis: Diagnosis) => readonly ChangeSeries[];
+export type Remedy = (diagnosis: FailedTrialDiagnosis) => readonly ChangeSeries[];
 
 /**
  * A change is first sized for this utilization at the peak. The lower values are tried next, because waiting

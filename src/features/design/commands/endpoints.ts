@@ -113,7 +113,7 @@ function buildDiagramResult(
         box?.keyMetric ?? (utilization === undefined ? '' : `${Math.round(utilization * 100)}% utilization`),
       utilization,
       role: box?.role,
-      down: box?.down,
+      down: box?.outageLabel,
     };
   };
   return {
@@ -124,9 +124,9 @@ function buildDiagramResult(
     ],
     failingCalls: arrows
       .filter(({ isFailing }) => isFailing)
-      .map(({ from, to, label }) => ({
-        from: getElementOrThrow(boxes, from).name,
-        to: getElementOrThrow(boxes, to).name,
+      .map(({ fromBoxIndex, toBoxIndex, label }) => ({
+        from: getElementOrThrow(boxes, fromBoxIndex).name,
+        to: getElementOrThrow(boxes, toBoxIndex).name,
         label,
       })),
   };

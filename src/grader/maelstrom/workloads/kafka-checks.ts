@@ -13,7 +13,7 @@ import {
 } from '../workload.ts';
 
 /** A response's claim that a message is stored at an offset. */
-interface ObservedEntry {
+interface ObservedLogEntry {
   readonly call: WorkloadCall;
   readonly msg: number;
   readonly offset: number;
@@ -26,7 +26,7 @@ interface ObservedEntry {
 export interface KafkaLogHistory {
   readonly key: string;
   readonly sends: { call: WorkloadCall; msg: number; offset: number | undefined }[];
-  readonly polls: { call: WorkloadCall; from: number; entries: ObservedEntry[]; isFinal: boolean }[];
+  readonly polls: { call: WorkloadCall; fromOffset: number; entries: ObservedLogEntry[]; isFinal: boolean }[];
   readonly commits: { call: WorkloadCall; offset: number }[];
   readonly offsetListings: { call: WorkloadCall; offset: number | undefined; isFinal: boolean }[];
 }
@@ -68,7 +68,7 @@ export function createKafkaLogChecks(
 }
 
 const listAcknowledged = ({ sends }: KafkaLogHistory) =>
-  sends.filter((send): send is ObservedEntry => send.offset !== undefined);
+  sends.filter((send): send is ObservedLogEntry => send.offset !== undefined);
 const listPolled = (polls: KafkaLogHistory['polls']) => polls.flatMap(({ entries }) => entries);
 const listObserved = (log: KafkaLogHistory) => [...listAcknowledged(log), ...listPolled(log.polls)];
 
@@ -92,7 +92,7 @@ const findFabricatedMessage = ({ polls, sends }: KafkaLogHistory) =>
 
 function findOffsetConflict(log: KafkaLogHistory): WorkloadViolation | undefined {
   const entries = listObserved(log);
-  const describeEntry = ({ call, msg, offset }: ObservedEntry) =>
+  const describeEntry = ({ call, msg, offset }: ObservedLogEntry) =>
     `${call.process} saw ${msg} at offset ${offset}`;
   return findFirstWorkloadViolation(entries, (entry) => {
     const other = entries.find(({ msg, offset }) => (msg === entry.msg) !== (offset === entry.offset));
@@ -104,15 +104,15 @@ function findOffsetConflict(log: KafkaLogHistory): WorkloadViolation | undefined
 }
 
 function findDecreasingOffset(log: KafkaLogHistory): WorkloadViolation | undefined {
-  const lastSendByClient = new Map<string, ObservedEntry>();
+  const lastSendByClient = new Map<string, ObservedLogEntry>();
   return (
-    findFirstWorkloadViolation(log.polls, ({ call, from, entries }) => {
-      const i = entries.findIndex(({ offset }, i) => offset <= (entries[i - 1]?.offset ?? from - 1));
+    findFirstWorkloadViolation(log.polls, ({ call, fromOffset, entries }) => {
+      const i = entries.findIndex(({ offset }, i) => offset <= (entries[i - 1]?.offset ?? fromOffset - 1));
       const after = i > 0 ? ` after ${getElementOrThrow(entries, i - 1).offset}` : '';
       return (
         i >= 0 &&
         createWorkloadViolation(
-          `${call.process} polled from offset ${from} and got offset ${getElementOrThrow(entries, i).offset}${after}.`,
+          `${call.process} polled from offset ${fromOffset} and got offset ${getElementOrThrow(entries, i).offset}${after}.`,
           call,
         )
       );
@@ -136,14 +136,14 @@ function findDecreasingOffset(log: KafkaLogHistory): WorkloadViolation | undefin
 
 function findSkippedMessage(log: KafkaLogHistory): WorkloadViolation | undefined {
   const all = listObserved(log);
-  return findFirstWorkloadViolation(log.polls, ({ call, from, entries }) => {
+  return findFirstWorkloadViolation(log.polls, ({ call, fromOffset, entries }) => {
     const offsets = new Set(entries.map(({ offset }) => offset));
-    const to = entries.at(-1)?.offset ?? from;
-    const missed = all.find(({ offset }) => offset >= from && offset < to && !offsets.has(offset));
+    const to = entries.at(-1)?.offset ?? fromOffset;
+    const missed = all.find(({ offset }) => offset >= fromOffset && offset < to && !offsets.has(offset));
     return (
       missed &&
       createWorkloadViolation(
-        `${call.process} polled offsets ${from} through ${to}, but the response skipped message ${missed.msg} at offset ${missed.offset}.`,
+        `${call.process} polled offsets ${fromOffset} through ${to}, but the response skipped message ${missed.msg} at offset ${missed.offset}.`,
         missed.call,
         call,
       )

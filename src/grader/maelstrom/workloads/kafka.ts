@@ -106,11 +106,11 @@ class KafkaSession implements WorkloadSession {
     }
     const advanced: KafkaLogHistory[] = [];
     for (const log of logs) {
-      const from = requireDefined(offsets[log.key], 'the offset of the log');
+      const fromOffset = requireDefined(offsets[log.key], 'the offset of the log');
       const entries = (call.reply.msgs[log.key] ?? []).map(([offset, msg]) => ({ call, offset, msg }));
-      log.polls.push({ call, from, entries, isFinal: mode === 'sendWithRetries' });
+      log.polls.push({ call, fromOffset, entries, isFinal: mode === 'sendWithRetries' });
       const lastOffset = entries.at(-1)?.offset ?? -1;
-      if (lastOffset < from) continue;
+      if (lastOffset < fromOffset) continue;
       this.#positions.set(`${client.index} ${log.key}`, lastOffset + 1);
       advanced.push(log);
     }

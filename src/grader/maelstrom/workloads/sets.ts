@@ -20,38 +20,47 @@ import { computeStableLatencyMetrics } from './stable-latency.ts';
 type SetRead = WorkloadCall<readonly unknown[]>;
 
 /** The names that a workload uses in its messages. */
-interface SetProtocol {
-  readonly addType: string;
-  readonly addField: string;
-  readonly readField: string;
+interface SetWorkloadMessageNames {
+  readonly addMessageType: string;
+  readonly addRequestField: string;
+  readonly readReplyField: string;
 }
 
 export const broadcastWorkload: MaelstromWorkload = {
   title: 'deliver every value to every node',
   hasEfficiencyTargets: true,
   createSession: (settings) => ({
-    ...createSetSession({ addType: 'broadcast', addField: 'message', readField: 'messages' }),
+    ...createSetSession({
+      addMessageType: 'broadcast',
+      addRequestField: 'message',
+      readReplyField: 'messages',
+    }),
     setup: { type: 'topology', topology: buildTopology(settings) },
   }),
 };
 
 export const growOnlySetWorkload: MaelstromWorkload = {
   title: 'an eventually consistent, grow-only set',
-  createSession: () => createSetSession({ addType: 'add', addField: 'element', readField: 'value' }),
+  createSession: () =>
+    createSetSession({ addMessageType: 'add', addRequestField: 'element', readReplyField: 'value' }),
 };
 
-function createSetSession({ addType, addField, readField }: SetProtocol): WorkloadSession {
+function createSetSession({
+  addMessageType,
+  addRequestField,
+  readReplyField,
+}: SetWorkloadMessageNames): WorkloadSession {
   const adds = new Map<unknown, WorkloadCall>();
   const reads: SetRead[] = [];
   const finalReads: SetRead[] = [];
   let nextValue = 0;
   const readRequest: WorkloadRequest<Record<string, unknown[]>> = {
     body: { type: 'read' },
-    reply: z.object({ [readField]: createNullableListSchema(z.unknown()) }),
-    formatResult: (reply) => formatCountWithNoun(reply[readField]?.length ?? 0, 'value'),
+    reply: z.object({ [readReplyField]: createNullableListSchema(z.unknown()) }),
+    formatResult: (reply) => formatCountWithNoun(reply[readReplyField]?.length ?? 0, 'value'),
   };
   const recordRead = (call: WorkloadCall<Record<string, unknown[]>>): SetRead => {
-    const read = { ...call, reply: call.reply?.[readField] };
+    const read = { ...call, reply: call.reply?.[readReplyField] };
     reads.push(read);
     return read;
   };
@@ -60,7 +69,7 @@ function createSetSession({ addType, addField, readField }: SetProtocol): Worklo
       if (client.random() < 0.5) recordRead(await client.send(readRequest));
       else {
         const value = nextValue++;
-        const body = { type: addType, [addField]: value };
+        const body = { type: addMessageType, [addRequestField]: value };
         adds.set(value, await client.send({ body, reply: ackOnlyReplySchema, value }));
       }
     },

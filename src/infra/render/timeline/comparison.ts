@@ -44,11 +44,11 @@ import { getComparisonWindow, getMarkedWindow } from './window.ts';
 
 /** Two runs on a shared time axis, with the first on top. */
 export interface RunComparisonView extends DiagramSurroundingsView {
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   readonly runs: readonly [ComparedRunView, ComparedRunView];
   /** Where the traces diverge, if that is within the visible window. */
-  readonly difference?: { readonly at: number; readonly label: string };
+  readonly firstDifference?: { readonly atUs: number; readonly label: string };
 }
 
 interface ComparedRunView extends RunDiagramView {
@@ -56,7 +56,7 @@ interface ComparedRunView extends RunDiagramView {
   readonly caption: string;
   readonly headline: string;
   /** The time at which this run's charts end, since the other run may last longer. */
-  readonly end: number;
+  readonly endUs: number;
   /** For a mutant, a description of its bug. */
   readonly mutantDescription?: string;
 }
@@ -69,8 +69,8 @@ const MAX_CHARTS_PER_RUN = 2;
  * With more nodes, fewer client rows are shown, because two runs must be readable at the size of one diagram.
  */
 const getRowLimits = (lanes: number): TimelineRowLimits => ({
-  lanes: MAX_LANES,
-  processes: lanes <= 3 ? 4 : lanes <= 5 ? 3 : 2,
+  maxLanes: MAX_LANES,
+  maxClientRows: lanes <= 3 ? 4 : lanes <= 5 ? 3 : 2,
 });
 
 /**
@@ -82,11 +82,11 @@ export function buildComparisonView(
   markTexts: readonly string[] = [],
 ): RunComparisonView {
   const marks = resolveMarks(a, markTexts);
-  const { from, to } = marks.length > 0 ? getMarkedWindow(a, marks) : getComparisonWindow([a, b]);
+  const { fromUs, toUs } = marks.length > 0 ? getMarkedWindow(a, marks) : getComparisonWindow([a, b]);
   const lanes = Math.max(countLanes(a), countLanes(b));
   const parts = [a, b].map((run, i) =>
     buildRunDiagramParts(
-      createTimelineBuildContext(run, { from, to }, {}, getRowLimits(lanes), i === 0 ? marks : []),
+      createTimelineBuildContext(run, { fromUs, toUs }, {}, getRowLimits(lanes), i === 0 ? marks : []),
     ),
   );
   const [above, below] = [getElementOrThrow(parts, 0), getElementOrThrow(parts, 1)];
@@ -104,28 +104,28 @@ export function buildComparisonView(
         mutantDescription: capitalize(sanitizeLabel(mutant.description, 120)).replace(/\.$/, ''),
       }),
       ...view,
-      end: Math.min(to, run.durationUs),
+      endUs: Math.min(toUs, run.durationUs),
       charts: view.charts.slice(0, MAX_CHARTS_PER_RUN).map((track) => shareScale(track, otherView.charts)),
       // Logs take a lot of room, so they are shown only where they explain a failed check.
       ...(logs && run.verdicts.some(({ holds }) => !holds) && { logs }),
     };
   };
-  const at = findFirstTraceDifference(a.events, b.events);
+  const atUs = findFirstTraceDifference(a.events, b.events);
   // A marker at the very edge would be invisible, so the subtitle describes the difference instead.
-  const isAtStart = at !== undefined && at <= from + (to - from) / 200;
-  const isVisible = at !== undefined && !isAtStart && at <= to;
+  const isAtStart = atUs !== undefined && atUs <= fromUs + (toUs - fromUs) / 200;
+  const isVisible = atUs !== undefined && !isAtStart && atUs <= toUs;
   const differenceNote = isAtStart
-    ? [at === 0 ? 'the runs differ from the start' : `the runs diverge at ${formatTimelineDuration(at)}`]
-    : at !== undefined && !isVisible
-      ? [`the runs diverge at ${formatTimelineDuration(at)}`]
+    ? [atUs === 0 ? 'the runs differ from the start' : `the runs diverge at ${formatTimelineDuration(atUs)}`]
+    : atUs !== undefined && !isVisible
+      ? [`the runs diverge at ${formatTimelineDuration(atUs)}`]
       : [];
   return {
-    headline: sanitizeLabel(buildComparisonHeadline(a, b, at), 120),
+    headline: sanitizeLabel(buildComparisonHeadline(a, b, atUs), 120),
     subtitle: sanitizeLabel([...describeReproduction(a, b), ...differenceNote].join(' · ')),
-    from,
-    to,
+    fromUs,
+    toUs,
     runs: [buildSideView(0), buildSideView(1)],
-    ...(isVisible && { difference: { at, label: `runs diverge at ${formatTimelineDuration(at)}` } }),
+    ...(isVisible && { firstDifference: { atUs, label: `runs diverge at ${formatTimelineDuration(atUs)}` } }),
     legend: mergeLegends(above.legend, below.legend),
     footer: mergeFooters(a, b, above.notices, below.notices),
   };
@@ -178,10 +178,10 @@ export function mergeMetricCharts(
   below: readonly MetricChartView[],
   ends: readonly [number, number],
 ): MetricChartView[] {
-  const assignToRun = (track: MetricChartView, run: 0 | 1): MetricChartView => ({
+  const assignToRun = (track: MetricChartView, comparedRunIndex: 0 | 1): MetricChartView => ({
     ...track,
-    series: track.series.map((series) => ({ ...series, run, end: ends[run] })),
-    limits: track.limits.map((limit) => ({ ...limit, run })),
+    series: track.series.map((series) => ({ ...series, comparedRunIndex, endUs: ends[comparedRunIndex] })),
+    limits: track.limits.map((limit) => ({ ...limit, comparedRunIndex })),
   });
   const matchesTrack = (track: MetricChartView) => (other: MetricChartView) =>
     other.kind === track.kind && (track.kind === 'operations' || other.title === track.title);
@@ -220,13 +220,13 @@ const RUN_GAP_PX = 12;
 
 /** Draws each run in its own panel, with its own charts and time axis. */
 export function layoutComparison(view: RunComparisonView): DiagramLayout {
-  const { runs, difference } = view;
+  const { runs, firstDifference } = view;
   const builder = new DiagramBuilder(DIAGRAM_WIDTH_PX);
   const columns = createTimeScale(runs, view);
   const { left, right } = columns;
   const layoutPanels = (target: DiagramBuilder, laneHeight: number) =>
     runs.reduce(
-      (top, run) => layoutPanel(target, columns, run, difference, top, laneHeight),
+      (top, run) => layoutPanel(target, columns, run, firstDifference, top, laneHeight),
       TITLE_BOTTOM_PX,
     );
   // A draft without lanes shows how much height is left for them.
@@ -252,7 +252,7 @@ function layoutPanel(
   builder: DiagramBuilder,
   columns: TimeScale,
   run: ComparedRunView,
-  difference: RunComparisonView['difference'],
+  difference: RunComparisonView['firstDifference'],
   top: number,
   laneHeight: number,
 ): number {
@@ -268,16 +268,22 @@ function layoutPanel(
   const chartsTop = area.bottom + measureClientRowsHeight(run);
   const chartsEnd = chartsTop + run.charts.length * CHART_HEIGHT_PX;
   const axisTop = chartsEnd + measureAxisMarksHeight(run);
-  const axisLabel = difference && createHighlightedAxisLabel(difference.at, difference.label, columns);
+  const axisLabel = difference && createHighlightedAxisLabel(difference.atUs, difference.label, columns);
   layoutTimeAxis(builder, columns, run, [[lanesTop, axisTop]], axisTop, axisLabel);
   layoutMeasuredSpan(area, layoutTimelineAnnotations(area, annotationsTop));
   layoutNodeLanes(area);
   layoutMessageArrows(area);
   layoutClientRows(area);
-  layoutMetricCharts(builder, columns, { to: run.end }, run.charts, chartsTop, CHART_HEIGHT_PX);
+  layoutMetricCharts(builder, columns, { toUs: run.endUs }, run.charts, chartsTop, CHART_HEIGHT_PX);
   layoutMarks(area, chartsEnd);
   if (difference && axisLabel) {
-    layoutLabeledMoment(area, difference.at, axisLabel, axisTop, run.charts.length > 0 ? chartsTop : axisTop);
+    layoutLabeledMoment(
+      area,
+      difference.atUs,
+      axisLabel,
+      axisTop,
+      run.charts.length > 0 ? chartsTop : axisTop,
+    );
   }
   const logsTop = axisTop + AXIS_HEIGHT_PX;
   if (run.transcript) return layoutTranscript(builder, columns, run.transcript, logsTop);

@@ -118,10 +118,10 @@ function describeVerdictDifference(a: SimulationRun, b: SimulationRun): string |
   return `Only the ${subject} fails the “${first}” check${others.length > 0 ? ` and ${others.length} more` : ''}`;
 }
 
-/** A metric that differs between the runs. `distance` is 0 for equal values and 1 if one run has no value. */
+/** A metric that differs between the runs. `relativeDifference` is 0 for equal values and 1 if one run has no value. */
 interface MetricDifference {
   readonly text: string;
-  readonly distance: number;
+  readonly relativeDifference: number;
 }
 
 /** The first metrics that a scenario declares are its key metrics. */
@@ -135,10 +135,10 @@ const SIGNIFICANT_DISTANCE = 0.5;
  */
 function describeMetricDifference(a: SimulationRun, b: SimulationRun): string | undefined {
   const differences = [...compareSpans(a, b), ...compareMetrics(a, b)];
-  const significant = differences.filter((f) => f.distance >= SIGNIFICANT_DISTANCE);
+  const significant = differences.filter((f) => f.relativeDifference >= SIGNIFICANT_DISTANCE);
   return (
     significant.length > 0
-      ? significant.reduce((largest, f) => (f.distance > largest.distance ? f : largest))
+      ? significant.reduce((largest, f) => (f.relativeDifference > largest.relativeDifference ? f : largest))
       : differences[0]
   )?.text;
 }
@@ -157,7 +157,7 @@ function compareSpans(a: SimulationRun, b: SimulationRun): MetricDifference[] {
   const right = parseSpan(b);
   if (!left || !right || left.what !== right.what || left.amount === right.amount) return [];
   const text = `${left.amount} vs. ${right.amount} ${left.what}`;
-  return [{ text, distance: getRelativeDistance(left.length, right.length) }];
+  return [{ text, relativeDifference: getRelativeDistance(left.length, right.length) }];
 }
 
 function compareMetrics(a: SimulationRun, b: SimulationRun): MetricDifference[] {
@@ -172,7 +172,7 @@ function compareMetrics(a: SimulationRun, b: SimulationRun): MetricDifference[] 
       );
       if (pair[0] === pair[1]) return [];
       const distance = left === undefined || right === undefined ? 1 : getRelativeDistance(left, right);
-      return [{ text: `${label}: ${pair.join(' vs. ')}`, distance }];
+      return [{ text: `${label}: ${pair.join(' vs. ')}`, relativeDifference: distance }];
     });
 }
 

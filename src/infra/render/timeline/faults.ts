@@ -18,12 +18,12 @@ import {
  * instead.
  */
 export interface FaultIntervalView {
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   /** Candidate labels, longest first. */
   readonly labels: readonly string[];
   /** The affected lanes. If omitted, all lanes are affected. */
-  readonly lanes?: readonly number[];
+  readonly laneIndexes?: readonly number[];
   /** For a partition, the lanes that have a boundary directly above them. */
   readonly partitionBoundaries: readonly number[];
 }
@@ -34,25 +34,25 @@ interface ActiveFault {
 }
 
 export function buildFaultViews(frame: TimelineBuildContext): FaultIntervalView[] {
-  const { run, from, end, lanes } = frame;
+  const { run, fromUs, drawnUntilUs, laneIndexByNode } = frame;
   const active = new Map<string, ActiveFault>();
   const views: FaultIntervalView[] = [];
   const close = (key: string, at: number) => {
     const fault = active.get(key);
     active.delete(key);
-    if (fault === undefined || at <= from) return;
+    if (fault === undefined || at <= fromUs) return;
     views.push({
-      from: Math.max(from, fault.event.at),
-      to: at,
+      fromUs: Math.max(fromUs, fault.event.at),
+      toUs: at,
       labels: fault.labels.map((label) => sanitizeLabel(label, 80)),
-      ...getAffectedLanes(fault.event, lanes),
+      ...getAffectedLanes(fault.event, laneIndexByNode),
       partitionBoundaries:
-        fault.event.fault === 'partition' ? findPartitionBoundaries(fault.event.groups, lanes) : [],
+        fault.event.fault === 'partition' ? findPartitionBoundaries(fault.event.groups, laneIndexByNode) : [],
     });
   };
   let previous: TraceEventOfKind<'fault'> | undefined;
   for (const event of run.events) {
-    if (event.at > end) break;
+    if (event.at > drawnUntilUs) break;
     if (event.kind !== 'fault') continue;
     // A node that restarts instantly has no bar to show its crash, so it gets a flag.
     if (
@@ -67,11 +67,11 @@ export function buildFaultViews(frame: TimelineBuildContext): FaultIntervalView[
     previous = event;
     const isEndedByEvent = createEndMatcher(event);
     for (const key of [...active.keys()]) if (isEndedByEvent(key)) close(key, event.at);
-    const labels = getFaultLabels(event, lanes);
+    const labels = getFaultLabels(event, laneIndexByNode);
     if (labels.length > 0) active.set(getFaultKey(event), { event, labels });
   }
-  for (const key of [...active.keys()]) close(key, end);
-  return views.sort((a, b) => a.from - b.from || b.to - a.to);
+  for (const key of [...active.keys()]) close(key, drawnUntilUs);
+  return views.sort((a, b) => a.fromUs - b.fromUs || b.toUs - a.toUs);
 }
 
 /** A new fault replaces an active one with the same key. */
@@ -163,10 +163,10 @@ const formatDrift = (ppm: number): string =>
 function getAffectedLanes(
   event: TraceEventOfKind<'fault'>,
   lanes: ReadonlyMap<string, number>,
-): { lanes?: number[] } {
+): { laneIndexes?: number[] } {
   const affectsAllLanes = ['partition', 'cut', 'loss', 'duplicate', 'reorder'].includes(event.fault);
   if (affectsAllLanes || event.nodes.length === 0) return {};
-  return { lanes: event.nodes.flatMap((node) => lanes.get(node) ?? []) };
+  return { laneIndexes: event.nodes.flatMap((node) => lanes.get(node) ?? []) };
 }
 
 export function findPartitionBoundaries(
@@ -190,7 +190,7 @@ const formatPercent = (share: number) => `${Math.round(share * 1000) / 10}%`;
 export interface TimelineAnnotationsView {
   readonly faults: readonly FaultIntervalView[];
   readonly violations: readonly {
-    readonly at: number;
+    readonly atUs: number;
     readonly text: string;
     readonly isGuaranteed: boolean;
     /** Defaults to `Check failed`. */
@@ -210,7 +210,7 @@ const DEFAULT_FONT_SIZE_PX = 20;
 const MAX_SHADED_FRACTION = 0.85;
 
 /** A labeled interval or instant above the lanes. */
-interface Flag {
+interface TimelineFlag {
   readonly kind: 'fault' | 'violation';
   readonly x1: number;
   readonly x2: number;
@@ -231,7 +231,7 @@ export function measureAnnotationsHeight(
   return (countFlagRows(placeFlags(view, columns, size)) + (view.span ? 1 : 0)) * FLAG_ROW_HEIGHT_PX;
 }
 
-const countFlagRows = (flags: readonly Flag[]) =>
+const countFlagRows = (flags: readonly TimelineFlag[]) =>
   flags.reduce((rowCount, flag) => Math.max(rowCount, flag.row + 1), 0);
 
 /** Lays out the flags and shades the affected lanes. Returns the y coordinate reserved for the span. */
@@ -242,7 +242,7 @@ export function layoutTimelineAnnotations(
 ): number {
   const { view, builder, top, bottom } = area;
   const flags = placeFlags(view, area, size);
-  const maxShadedUs = (view.to - view.from) * MAX_SHADED_FRACTION;
+  const maxShadedUs = (view.toUs - view.fromUs) * MAX_SHADED_FRACTION;
   for (const flag of flags) {
     const y = start + flag.row * FLAG_ROW_HEIGHT_PX;
     const width = Math.max(flag.x2 - flag.x1, 3);
@@ -278,7 +278,7 @@ export function layoutTimelineAnnotations(
       continue;
     }
     if (fault === undefined) continue;
-    const affectsAllLanes = fault.lanes === undefined && fault.to - fault.from < maxShadedUs;
+    const affectsAllLanes = fault.laneIndexes === undefined && fault.toUs - fault.fromUs < maxShadedUs;
     // A temporary fault that affects all lanes is emphasized. One that affects some nodes or the whole run is
     // not.
     const emphasis = affectsAllLanes ? {} : { fillOpacity: 0.3 };
@@ -293,14 +293,14 @@ export function layoutTimelineAnnotations(
     });
     const paint = flag.isLabelInside && affectsAllLanes ? 'on bad' : 'fault text';
     builder.addText(flag.text, flag.textX, y + FLAG_HEIGHT_PX / 2, { paint, weight: 600, size });
-    if (fault.lanes !== undefined && fault.from === fault.to) {
+    if (fault.laneIndexes !== undefined && fault.fromUs === fault.toUs) {
       const half = area.laneHeight / 2;
-      const path = fault.lanes
+      const path = fault.laneIndexes
         .map((lane) => formatLinePath(flag.x1, area.y(lane) - half, flag.x1, area.y(lane) + half))
         .join('');
       builder.marks.push({ path, stroke: 'fault', strokeWidth: 6 });
-    } else if (fault.lanes !== undefined) {
-      for (const lane of fault.lanes)
+    } else if (fault.laneIndexes !== undefined) {
+      for (const lane of fault.laneIndexes)
         builder.areas.push({
           x: roundPx(flag.x1),
           y: roundPx(area.y(lane) - area.laneHeight / 2 + 3),
@@ -327,10 +327,10 @@ export function layoutTimelineAnnotations(
   return start + countFlagRows(flags) * FLAG_ROW_HEIGHT_PX + FLAG_HEIGHT_PX / 2;
 }
 
-function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: number): Flag[] {
+function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: number): TimelineFlag[] {
   const rowEnds: number[] = [];
-  const flags: Flag[] = [];
-  const addFlag = (flag: Omit<Flag, 'row'>, left: number, right: number) => {
+  const flags: TimelineFlag[] = [];
+  const addFlag = (flag: Omit<TimelineFlag, 'row'>, left: number, right: number) => {
     const freeRow = rowEnds.findIndex((end) => end + 10 <= left);
     const row = freeRow >= 0 ? freeRow : rowEnds.length;
     if (row >= MAX_FLAG_ROWS) return;
@@ -338,8 +338,8 @@ function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: num
     flags.push({ ...flag, row });
   };
   for (const fault of view.faults) {
-    const x1 = columns.x(fault.from);
-    const x2 = Math.max(columns.x(fault.to), x1 + 3);
+    const x1 = columns.x(fault.fromUs);
+    const x2 = Math.max(columns.x(fault.toUs), x1 + 3);
     const inside = findFittingLabel(fault.labels, x2 - x1 - 18, size, 600);
     const beside = inside ?? findFittingLabel(fault.labels, columns.right - x2 - 8, size, 600);
     const before = beside ?? findFittingLabel(fault.labels, x1 - columns.left - 8, size, 600);
@@ -359,7 +359,7 @@ function placeFlags(view: TimelineAnnotationsView, columns: TimeScale, size: num
     addFlag(flag, Math.min(x1, textX), Math.max(x2, textX + width));
   }
   for (const violation of view.violations) {
-    const x1 = columns.x(violation.at);
+    const x1 = columns.x(violation.atUs);
     const text = truncateToWidth(`${violation.prefix ?? 'Check failed'}: ${violation.text}`, 540, size, 600);
     const width = measureTextWidth(text, size, 600);
     const textX = x1 + 8 + width <= columns.right ? x1 + 8 : x1 - 8 - width;

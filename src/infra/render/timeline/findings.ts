@@ -12,7 +12,7 @@ import {
 import type { PropertyVerdict, SimulationRun } from '../../../sim/scenario.ts';
 import { formatOperationCall } from '../../../sim/summary.ts';
 import { sanitizeLabel } from '../text-metrics.ts';
-import type { Anomaly, VerdictBadgeView } from './frame.ts';
+import type { HighlightedAnomaly, VerdictBadgeView } from './frame.ts';
 
 /** Returns the failed checks that the diagram points to. A violated guarantee is never left out. */
 export function listHeadlineFailures(run: SimulationRun): PropertyVerdict[] {
@@ -42,7 +42,7 @@ export function buildVerdictBadge(run: SimulationRun): VerdictBadgeView | undefi
 }
 
 /** Prefers the operations that the headline refers to, unless a guarantee was violated. */
-export function findAnomaly(run: SimulationRun): Anomaly | undefined {
+export function findAnomaly(run: SimulationRun): HighlightedAnomaly | undefined {
   const { evidence, events } = run;
   const failed = listHeadlineFailures(run);
   if (
@@ -52,30 +52,30 @@ export function findAnomaly(run: SimulationRun): Anomaly | undefined {
     evidence.ops.length > 0 &&
     !evidence.isExpected
   ) {
-    const ops = new Set(evidence.ops);
+    const opIds = new Set(evidence.ops);
     const calls = events.flatMap((e) =>
-      e.kind === 'invoke' && ops.has(e.op) ? `${e.process} ${formatOperationCall(e)}` : [],
+      e.kind === 'invoke' && opIds.has(e.op) ? `${e.process} ${formatOperationCall(e)}` : [],
     );
-    const more = ops.size > 4 ? ` and ${ops.size - 4} more` : '';
-    return { explanation: `${evidence.text}: ${calls.slice(0, 4).join(', ')}${more}.`, ops: evidence.ops };
+    const more = opIds.size > 4 ? ` and ${opIds.size - 4} more` : '';
+    return { explanation: `${evidence.text}: ${calls.slice(0, 4).join(', ')}${more}.`, opIds: evidence.ops };
   }
   const candidates = failed.filter((verdict) => verdict.isGuaranteed === failed[0]?.isGuaranteed);
   const verdict =
     candidates.find(({ ops }) => ops?.length) ??
     candidates.find((v) => getViolationTime(run, v) !== undefined);
   if (verdict === undefined) return undefined;
-  const at = getViolationTime(run, verdict);
+  const atUs = getViolationTime(run, verdict);
   // A monitor that names no operation usually objects to the one that has just returned.
-  const ops = verdict.ops ?? events.flatMap((e) => (e.kind === 'return' && e.at === at ? e.op : []));
+  const opIds = verdict.ops ?? events.flatMap((e) => (e.kind === 'return' && e.at === atUs ? e.op : []));
   // A counterexample includes the writes that its reads contradict, but those writes did nothing wrong.
   const reads = events.flatMap((e) =>
-    e.kind === 'invoke' && READ_OPERATION_NAMES.has(e.f) && ops.includes(e.op) ? e.op : [],
+    e.kind === 'invoke' && READ_OPERATION_NAMES.has(e.f) && opIds.includes(e.op) ? e.op : [],
   );
   return {
     explanation: capitalizeSentence(verdict.detail),
-    ops,
-    ...(reads.length > 0 && { counterexampleOps: reads }),
-    ...(at !== undefined && { at }),
+    opIds,
+    ...(reads.length > 0 && { counterexampleOpIds: reads }),
+    ...(atUs !== undefined && { atUs }),
   };
 }
 

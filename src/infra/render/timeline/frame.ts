@@ -4,14 +4,14 @@ import type { DiagramBuilder } from '../diagram-layout.ts';
 import type { ColorTheme } from '../palette.ts';
 
 /** The anomaly that a diagram highlights and explains. */
-export interface Anomaly {
+export interface HighlightedAnomaly {
   readonly explanation: string;
   /** The numbers of the operations involved. */
-  readonly ops: readonly number[];
+  readonly opIds: readonly number[];
   /** The operations to draw as anomalous, if the others only provide context. */
-  readonly counterexampleOps?: readonly number[];
+  readonly counterexampleOpIds?: readonly number[];
   /** The time in microseconds, unless only the complete history reveals the anomaly. */
-  readonly at?: number;
+  readonly atUs?: number;
 }
 
 /** Types and constants that all components of a timeline share. */
@@ -42,14 +42,14 @@ export type TimelineViewOptions = Omit<TimelineOptions, 'against'>;
 
 export interface TimelineBuildContext {
   readonly run: SimulationRun;
-  /** The axis covers `from` to `to`, and events are drawn up to `end`. All three are in microseconds. */
-  readonly from: number;
-  readonly to: number;
-  readonly end: number;
+  /** The axis covers `fromUs` to `toUs`. */
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly drawnUntilUs: number;
   /** Maps each node to its lane index. */
-  readonly lanes: ReadonlyMap<string, number>;
+  readonly laneIndexByNode: ReadonlyMap<string, number>;
   /** It is omitted while the outcome is hidden. */
-  readonly anomaly?: Anomaly;
+  readonly anomaly?: HighlightedAnomaly;
   readonly marks: readonly ResolvedMark[];
   readonly options: TimelineViewOptions;
   readonly limits: TimelineRowLimits;
@@ -57,9 +57,9 @@ export interface TimelineBuildContext {
 
 /** Limits that keep a diagram short enough to read in chat. */
 export interface TimelineRowLimits {
-  readonly lanes: number;
+  readonly maxLanes: number;
   /** The maximum number of operation rows. */
-  readonly processes: number;
+  readonly maxClientRows: number;
 }
 
 /** `open` is an operation still in progress, and `anomaly` is one that completed but is part of a violation. */
@@ -80,8 +80,8 @@ export interface LegendView {
 
 /** A measured period, which may extend beyond the window. */
 export interface MeasuredSpanView {
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   readonly label: string;
 }
 
@@ -113,7 +113,7 @@ export const MAX_DIAGRAM_HEIGHT_PX = 2000;
  * The area in which one run is drawn. `View` is the view data that a component needs besides the time window.
  */
 export interface RunPlotArea<View = unknown> {
-  readonly view: View & Pick<TimelineBuildContext, 'from' | 'to'>;
+  readonly view: View & Pick<TimelineBuildContext, 'fromUs' | 'toUs'>;
   readonly builder: DiagramBuilder;
   /** Converts a time in microseconds to an x coordinate. */
   x(us: number): number;

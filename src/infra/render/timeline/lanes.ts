@@ -17,8 +17,8 @@ export interface NodeLaneView {
 
 export interface StateBarView {
   readonly kind: 'state' | 'crashed' | 'paused';
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   readonly tone: StateStyle;
   /** The legend entry. It is empty before the node's first state. */
   readonly legend: string;
@@ -26,54 +26,57 @@ export interface StateBarView {
   readonly labels: readonly string[];
 }
 
-interface CurrentBar {
+interface OpenStateBar {
   kind: StateBarView['kind'];
-  since: number;
+  sinceUs: number;
   state: string;
   detail: string;
-  stale: boolean;
+  isStale: boolean;
 }
 
 /** Builds one bar for each period in a state. A crash or pause interrupts the bar. */
 export function buildNodeLaneViews(frame: TimelineBuildContext): NodeLaneView[] {
-  const { run, from, end, lanes } = frame;
+  const { run, fromUs, drawnUntilUs, laneIndexByNode } = frame;
   const { states } = run.scenario.presentation;
-  const bars: StateBarView[][] = [...lanes].map(() => []);
-  const current: CurrentBar[] = [...lanes].map(() => ({
+  const bars: StateBarView[][] = [...laneIndexByNode].map(() => []);
+  const current: OpenStateBar[] = [...laneIndexByNode].map(() => ({
     kind: 'state',
-    since: 0,
+    sinceUs: 0,
     state: '',
     detail: '',
-    stale: false,
+    isStale: false,
   }));
 
   const close = (lane: number, at: number) => {
     const bar = getElementOrThrow(current, lane);
-    if (at > from && at > bar.since)
-      appendOrExtendBar(getElementOrThrow(bars, lane), toBarView(bar, Math.max(from, bar.since), at, states));
+    if (at > fromUs && at > bar.sinceUs)
+      appendOrExtendBar(
+        getElementOrThrow(bars, lane),
+        toBarView(bar, Math.max(fromUs, bar.sinceUs), at, states),
+      );
   };
-  const startBar = (lane: number, at: number, changes: Partial<CurrentBar>) => {
+  const startBar = (lane: number, at: number, changes: Partial<OpenStateBar>) => {
     close(lane, at);
-    Object.assign(getElementOrThrow(current, lane), { since: at }, changes);
+    Object.assign(getElementOrThrow(current, lane), { sinceUs: at }, changes);
   };
 
   for (const event of run.events) {
-    if (event.at > end) break;
+    if (event.at > drawnUntilUs) break;
     if (event.kind === 'state') {
-      const lane = lanes.get(event.node);
+      const lane = laneIndexByNode.get(event.node);
       if (lane === undefined) continue;
       const recovery =
         getElementOrThrow(current, lane).kind === 'crashed' ? ({ kind: 'state' } as const) : {};
-      startBar(lane, event.at, { state: event.state, detail: event.detail, stale: false, ...recovery });
+      startBar(lane, event.at, { state: event.state, detail: event.detail, isStale: false, ...recovery });
       if (states[event.state]?.staleLegend === undefined) continue;
       const epoch = parseFirstNumber(event.detail);
       current.forEach((other, i) => {
-        if (i === lane || other.state !== event.state || other.stale || epoch === undefined) return;
-        if ((parseFirstNumber(other.detail) ?? epoch) < epoch) startBar(i, event.at, { stale: true });
+        if (i === lane || other.state !== event.state || other.isStale || epoch === undefined) return;
+        if ((parseFirstNumber(other.detail) ?? epoch) < epoch) startBar(i, event.at, { isStale: true });
       });
     } else if (event.kind === 'fault') {
       for (const node of event.nodes) {
-        const lane = lanes.get(node);
+        const lane = laneIndexByNode.get(node);
         if (lane === undefined) continue;
         if (event.fault === 'crash') startBar(lane, event.at, { kind: 'crashed', state: '', detail: '' });
         else if (event.fault === 'restart')
@@ -84,9 +87,9 @@ export function buildNodeLaneViews(frame: TimelineBuildContext): NodeLaneView[] 
     }
   }
   current.forEach((_, lane) => {
-    close(lane, end);
+    close(lane, drawnUntilUs);
   });
-  return [...lanes.keys()].map((node, i) => ({
+  return [...laneIndexByNode.keys()].map((node, i) => ({
     node: sanitizeLabel(node, 40),
     bars: getElementOrThrow(bars, i),
   }));
@@ -94,18 +97,18 @@ export function buildNodeLaneViews(frame: TimelineBuildContext): NodeLaneView[] 
 
 type StateStyles = TimelineBuildContext['run']['scenario']['presentation']['states'];
 
-function toBarView(current: CurrentBar, from: number, to: number, states: StateStyles): StateBarView {
+function toBarView(current: OpenStateBar, fromUs: number, toUs: number, states: StateStyles): StateBarView {
   if (current.kind !== 'state')
-    return { kind: current.kind, from, to, tone: 'bad', legend: current.kind, labels: [current.kind] };
+    return { kind: current.kind, fromUs, toUs, tone: 'bad', legend: current.kind, labels: [current.kind] };
   const style = Object.hasOwn(states, current.state) ? states[current.state] : undefined;
-  if (current.stale) {
+  if (current.isStale) {
     const label = sanitizeLabel(style?.staleLegend ?? 'stale', 40);
-    return { kind: 'state', from, to, tone: 'faded', legend: label, labels: [label, 'stale'] };
+    return { kind: 'state', fromUs, toUs, tone: 'faded', legend: label, labels: [label, 'stale'] };
   }
   return {
     kind: 'state',
-    from,
-    to,
+    fromUs,
+    toUs,
     tone: style?.tone ?? 'quiet',
     legend: sanitizeLabel(style?.legend ?? current.state, 40),
     labels: getBarLabels(
@@ -137,12 +140,12 @@ function appendOrExtendBar(bars: StateBarView[], bar: StateBarView): void {
   const last = bars.at(-1);
   const isContinuation =
     last !== undefined &&
-    last.to === bar.from &&
+    last.toUs === bar.fromUs &&
     last.kind === bar.kind &&
     last.legend === bar.legend &&
     last.tone === bar.tone &&
     (bar.tone === 'quiet' || last.labels[0] === bar.labels[0]);
-  if (isContinuation) bars[bars.length - 1] = { ...last, to: bar.to };
+  if (isContinuation) bars[bars.length - 1] = { ...last, toUs: bar.toUs };
   else bars.push(bar);
 }
 
@@ -163,7 +166,7 @@ function findStateBarAtTime(lane: NodeLaneView, us: number): StateBarView | unde
   let high = bars.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (getElementOrThrow(bars, middle).to > us) high = middle;
+    if (getElementOrThrow(bars, middle).toUs > us) high = middle;
     else low = middle + 1;
   }
   return bars[low];
@@ -193,9 +196,9 @@ export function layoutNodeLanes(
     const path = fault.partitionBoundaries
       .map((lane) =>
         formatLinePath(
-          area.x(fault.from),
+          area.x(fault.fromUs),
           getBoundaryY(area, lane),
-          area.x(fault.to),
+          area.x(fault.toUs),
           getBoundaryY(area, lane),
         ),
       )
@@ -207,8 +210,8 @@ export function layoutNodeLanes(
 const getBoundaryY = (area: RunPlotArea, lane: number) => area.y(lane) - area.laneHeight / 2;
 
 function layoutBar({ builder, x, laneHeight }: RunPlotArea, bar: StateBarView, y: number): void {
-  const x1 = x(bar.from);
-  const x2 = Math.max(x(bar.to), x1 + 3);
+  const x1 = x(bar.fromUs);
+  const x2 = Math.max(x(bar.toUs), x1 + 3);
   const width = roundPx(x2 - x1);
   if (isThin(bar)) {
     builder.boxes.push({
@@ -254,7 +257,7 @@ function layoutBarLabel(
   next: StateBarView | undefined,
   y: number,
 ): void {
-  const [x1, x2] = [x(bar.from), x(bar.to)];
+  const [x1, x2] = [x(bar.fromUs), x(bar.toUs)];
   const availableWidth = x2 - x1 - 6;
   const fullSizeLabel = findFittingLabel(bar.labels, availableWidth, 20, 600);
   const text = fullSizeLabel ?? findFittingLabel(bar.labels, x2 - x1 - 2, 17, 600);
@@ -266,7 +269,7 @@ function layoutBarLabel(
         ? bar.labels.slice(0, 2).filter((label) => label !== text)
         : [];
   const outsideLabel =
-    next && isThin(next) && findFittingLabel(outsideCandidates, x(next.to) - x2 - 30, 18, 600);
+    next && isThin(next) && findFittingLabel(outsideCandidates, x(next.toUs) - x2 - 30, 18, 600);
   if (outsideLabel) {
     const width = builder.addText(outsideLabel, x2 + 8, y, { size: 18, weight: 600 });
     builder.boxes.push({

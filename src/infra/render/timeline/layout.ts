@@ -76,7 +76,7 @@ export function layoutTimeline(view: TimelineView, inProgressTitle?: DiagramTitl
   // A step or numbered marks already say where to look.
   const logsAt = view.step || view.marks || inProgressTitle ? undefined : view.logs?.at;
   const logsLabel =
-    logsAt !== undefined && logsAt >= view.from && logsAt <= view.to
+    logsAt !== undefined && logsAt >= view.fromUs && logsAt <= view.toUs
       ? createHighlightedAxisLabel(logsAt, `logs at ${formatTimelineDuration(logsAt)}`, columns)
       : undefined;
   if (logsAt !== undefined && logsLabel) layoutLabeledMoment(area, logsAt, logsLabel, axisTop);
@@ -96,7 +96,7 @@ export function layoutTimeline(view: TimelineView, inProgressTitle?: DiagramTitl
   if (view.charts.length > 0)
     layoutMetricCharts(builder, columns, view, view.charts, operationsEnd, trackHeight);
   layoutMarks(area, chartsEnd);
-  if (view.step !== undefined || view.until !== undefined) layoutPlayhead(area, axisTop);
+  if (view.step !== undefined || view.untilUs !== undefined) layoutPlayhead(area, axisTop);
   const logsTop = axisTop + AXIS_HEIGHT_PX;
   if (view.logs && !inProgressTitle)
     layoutReplicaLogs(builder, columns, view.logs, logsTop, { hasFailedCheck: view.badge?.tone === 'bad' });
@@ -118,7 +118,7 @@ const RIGHT_MARGIN_PX = 26;
 
 export function createTimeScale(
   runs: readonly RunDiagramView[],
-  { from, to }: { readonly from: number; readonly to: number },
+  { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
 ): TimeScale {
   const names = runs.flatMap((run) => [
     ...run.lanes.map((lane) => lane.node),
@@ -130,7 +130,7 @@ export function createTimeScale(
   );
   const left = Math.max(runs.some((run) => run.charts.length > 0) ? 88 : 74, Math.ceil(widest) + 42);
   const right = DIAGRAM_WIDTH_PX - RIGHT_MARGIN_PX;
-  return { left, right, x: (us) => left + ((us - from) / (to - from)) * (right - left) };
+  return { left, right, x: (us) => left + ((us - fromUs) / (toUs - fromUs)) * (right - left) };
 }
 
 /** Creates the plot area for a run's lanes, starting at `top`. */
@@ -194,14 +194,14 @@ export const AXIS_HEIGHT_PX = 44;
 export function layoutTimeAxis(
   builder: DiagramBuilder,
   columns: TimeScale,
-  { from, to, isUnitless }: Pick<TimelineView, 'from' | 'to' | 'isUnitless'>,
+  { fromUs, toUs, isUnitless }: Pick<TimelineView, 'fromUs' | 'toUs' | 'isUnitless'>,
   gridRanges: readonly (readonly [number, number])[],
   top: number,
   axisLabel: HighlightedAxisLabel | undefined,
   size = 20,
 ): void {
   const { x, left, right } = columns;
-  const ticks = isUnitless ? computeUnitlessTicks(from, to, 8) : computeTimeTicks(from, to, 8);
+  const ticks = isUnitless ? computeUnitlessTicks(fromUs, toUs, 8) : computeTimeTicks(fromUs, toUs, 8);
   let grid = '';
   for (const [y1, y2] of gridRanges)
     for (const us of ticks.at) grid += `M${x(us).toFixed(1)},${roundPx(y1)}V${roundPx(y2)}`;
@@ -225,15 +225,15 @@ export function layoutMeasuredSpan(
   y: number,
 ): void {
   if (!view.span) return;
-  const { from, to, label } = view.span;
-  const x1 = Math.max(left, x(from));
-  const x2 = Math.min(right, x(to));
+  const { fromUs, toUs, label } = view.span;
+  const x1 = Math.max(left, x(fromUs));
+  const x2 = Math.min(right, x(toUs));
   const text = truncateToWidth(label, right - left, 20, 600);
   const width = measureTextWidth(text, 20, 600);
   const style = { paint: 'span', weight: 600 } as const;
   // An end that lies outside the window has no cap.
-  const endCaps = [from, to]
-    .filter((us) => us >= view.from && us <= view.to)
+  const endCaps = [fromUs, toUs]
+    .filter((us) => us >= view.fromUs && us <= view.toUs)
     .map((us) => formatLinePath(x(us), y - 10, x(us), y + 10))
     .join('');
   const fitsWithin = width + 60 <= x2 - x1;

@@ -15,10 +15,10 @@ import { type ClientRowsView, type ClientRowView, getClientRowY } from './operat
 
 /** A mark with neither a lane nor a row is drawn on the time axis. */
 export interface NumberedMarkView {
-  readonly at: number;
-  readonly lane?: number;
+  readonly atUs: number;
+  readonly laneIndex?: number;
   /** The index of the client row. */
-  readonly row?: number;
+  readonly clientRowIndex?: number;
 }
 
 export interface NumberedMarksView {
@@ -26,21 +26,21 @@ export interface NumberedMarksView {
 }
 
 export function buildMarkViews(
-  { run, lanes, marks }: TimelineBuildContext,
+  { run, laneIndexByNode, marks }: TimelineBuildContext,
   rows: readonly ClientRowView[],
 ): NumberedMarkView[] {
-  return marks.map(({ at, index }) => {
-    const event = index === undefined ? undefined : run.events[index];
-    if (event === undefined) return { at };
+  return marks.map(({ atUs, eventIndex }) => {
+    const event = eventIndex === undefined ? undefined : run.events[eventIndex];
+    if (event === undefined) return { atUs };
     const node = findEventNode(run.events, event);
-    const lane = lanes.get(node ?? '');
+    const lane = laneIndexByNode.get(node ?? '');
     const row =
       event.kind === 'invoke' || event.kind === 'return'
-        ? rows.findIndex(({ operations }) => operations.some(({ op }) => op === event.op))
+        ? rows.findIndex(({ operations }) => operations.some(({ opId }) => opId === event.op))
         : rows.findIndex(({ process }) => process === node);
     return row >= 0 && (lane === undefined || 'op' in event)
-      ? { at, row }
-      : { at, ...(lane !== undefined && { lane }) };
+      ? { atUs, clientRowIndex: row }
+      : { atUs, ...(lane !== undefined && { laneIndex: lane }) };
   });
 }
 
@@ -77,7 +77,8 @@ export function findStartEvent(events: readonly TraceEvent[], event: TraceEvent)
 const RADIUS_PX = 19;
 const SPACING_PX = 2 * RADIUS_PX + 5;
 
-const isOnAxis = (mark: NumberedMarkView) => mark.lane === undefined && mark.row === undefined;
+const isOnAxis = (mark: NumberedMarkView) =>
+  mark.laneIndex === undefined && mark.clientRowIndex === undefined;
 
 /** Returns the height of the row above the time axis that holds the marks without a lane. */
 export const measureAxisMarksHeight = ({ marks = [] }: NumberedMarksView): number =>
@@ -96,12 +97,12 @@ export function layoutMarks(area: RunPlotArea<NumberedMarksView & ClientRowsView
   const { builder, view } = area;
   const marks = (view.marks ?? []).map((mark) => ({
     mark,
-    x: area.x(mark.at),
+    x: area.x(mark.atUs),
     y:
-      mark.lane !== undefined
-        ? area.y(mark.lane)
-        : mark.row !== undefined
-          ? getClientRowY(area, mark.row)
+      mark.laneIndex !== undefined
+        ? area.y(mark.laneIndex)
+        : mark.clientRowIndex !== undefined
+          ? getClientRowY(area, mark.clientRowIndex)
           : axisRowTop - 2,
   }));
   const labels = builder.texts.map(({ x, y, text, size, weight, align }): PixelRect => {

@@ -21,11 +21,11 @@ import {
 import { getLaneHalfHeight, type NodeLaneView } from './lanes.ts';
 
 export interface MessageArrowView {
-  readonly from: number;
-  readonly to: number;
-  readonly sentAt: number;
+  readonly fromLaneIndex: number;
+  readonly toLaneIndex: number;
+  readonly sentAtUs: number;
   /** The time at which the arrow ends, which may be beyond the window. */
-  readonly endedAt: number;
+  readonly endedAtUs: number;
   /** `open` means that the message is still in flight at the end of the drawn period. */
   readonly outcome: 'arrived' | 'lost' | 'open';
   /** How far the message traveled, from 0 at the sender to 1 at the receiver. */
@@ -52,7 +52,7 @@ interface SentMessage {
   readonly event: TraceEventOfKind<'send'>;
   readonly index: number;
   readonly style: MessageStyle;
-  endedAt?: number;
+  endedAtUs?: number;
   dropReason?: MessageDropReason;
   traveledShare: number;
 }
@@ -64,7 +64,7 @@ export function buildMessageArrowViews(frame: TimelineBuildContext): {
   /** The index in `messages` of the highlighted step's message. */
   highlightedIndex: number | undefined;
 } {
-  const { run, from, to, end, lanes, options } = frame;
+  const { run, fromUs, toUs, drawnUntilUs, laneIndexByNode, options } = frame;
   const { presentation } = run.scenario;
   const styleByType = new Map(
     Object.entries(presentation.messages).map(([type, { style: ink }]) => [type, ink]),
@@ -72,17 +72,19 @@ export function buildMessageArrowViews(frame: TimelineBuildContext): {
   const getStyle = (type: string): MessageStyle => styleByType.get(type) ?? 'quiet';
   const sent: SentMessage[] = [];
   const byId = new Map<number, SentMessage>();
-  const partitions = new PartitionTracker(lanes);
+  const partitions = new PartitionTracker(laneIndexByNode);
   let stepId: number | undefined;
   const markedIds = new Set<number>();
   run.events.forEach((event, index) => {
     if (event.kind === 'fault') partitions.applyFault(event);
     if (event.kind !== 'send' && event.kind !== 'deliver' && event.kind !== 'drop') return;
     if (index === options.step) stepId = event.id;
-    if (index === options.step || frame.marks.some((mark) => mark.index === index)) markedIds.add(event.id);
+    if (index === options.step || frame.marks.some((mark) => mark.eventIndex === index))
+      markedIds.add(event.id);
     if (event.kind === 'send') {
-      const isDrawable = lanes.has(event.from) && lanes.has(event.to) && event.from !== event.to;
-      if (!isDrawable || event.at > end) return;
+      const isDrawable =
+        laneIndexByNode.has(event.from) && laneIndexByNode.has(event.to) && event.from !== event.to;
+      if (!isDrawable || event.at > drawnUntilUs) return;
       const message: SentMessage = { event, index, style: getStyle(event.type), traveledShare: 1 };
       byId.set(event.id, message);
       sent.push(message);
@@ -90,37 +92,37 @@ export function buildMessageArrowViews(frame: TimelineBuildContext): {
     }
     const message = byId.get(event.id);
     if (message === undefined) return;
-    message.endedAt = event.at;
+    message.endedAtUs = event.at;
     if (event.kind === 'drop') {
       message.dropReason = event.why;
       message.traveledShare = getDropPosition(message, partitions);
     }
   });
   const medianLatencyUs = median(
-    sent.flatMap((m) => (m.endedAt !== undefined && !m.dropReason ? [m.endedAt - m.event.at] : [])),
+    sent.flatMap((m) => (m.endedAtUs !== undefined && !m.dropReason ? [m.endedAtUs - m.event.at] : [])),
   );
-  const inWindow = sent.filter((m) => (m.endedAt ?? to) >= from && m.event.at <= to);
+  const inWindow = sent.filter((m) => (m.endedAtUs ?? toUs) >= fromUs && m.event.at <= toUs);
   const chosen = sampleMessages(thinBackgroundMessages(inWindow, markedIds), markedIds).sort(
     (a, b) => DRAW_RANK[a.style] - DRAW_RANK[b.style] || a.index - b.index,
   );
   const messages = chosen.map((m): MessageArrowView => {
     const isLost = m.dropReason !== undefined;
-    const endedAt = m.endedAt ?? m.event.at + Math.max(1, medianLatencyUs);
+    const endedAtUs = m.endedAtUs ?? m.event.at + Math.max(1, medianLatencyUs);
     const legendLabel = presentation.messages[m.event.type]?.legend ?? m.event.type;
     const common = {
-      from: getOrThrow(lanes, m.event.from),
-      to: getOrThrow(lanes, m.event.to),
-      sentAt: m.event.at,
+      fromLaneIndex: getOrThrow(laneIndexByNode, m.event.from),
+      toLaneIndex: getOrThrow(laneIndexByNode, m.event.to),
+      sentAtUs: m.event.at,
       style: m.style,
       name: sanitizeLabel(legendLabel, 40),
       label: m.event.label === legendLabel ? '' : sanitizeLabel(m.event.label, 60),
     };
-    if (m.endedAt !== undefined && endedAt <= end)
-      return { ...common, endedAt, outcome: isLost ? 'lost' : 'arrived', traveledShare: m.traveledShare };
-    const progress = Math.min(1, (end - m.event.at) / (endedAt - m.event.at));
+    if (m.endedAtUs !== undefined && endedAtUs <= drawnUntilUs)
+      return { ...common, endedAtUs, outcome: isLost ? 'lost' : 'arrived', traveledShare: m.traveledShare };
+    const progress = Math.min(1, (drawnUntilUs - m.event.at) / (endedAtUs - m.event.at));
     return {
       ...common,
-      endedAt: Math.min(end, endedAt),
+      endedAtUs: Math.min(drawnUntilUs, endedAtUs),
       outcome: 'open',
       traveledShare: roundFraction(progress * m.traveledShare),
     };
@@ -290,31 +292,33 @@ export function getArrowSegment(
   message: MessageArrowView,
 ): ArrowSegment | undefined {
   const { view } = area;
-  const direction = Math.sign(message.to - message.from);
-  const from = getElementOrThrow(view.lanes, message.from);
-  const to = getElementOrThrow(view.lanes, message.to);
-  const start = area.y(message.from) + direction * (getLaneHalfHeight(from, message.sentAt) + 1);
+  const direction = Math.sign(message.toLaneIndex - message.fromLaneIndex);
+  const from = getElementOrThrow(view.lanes, message.fromLaneIndex);
+  const to = getElementOrThrow(view.lanes, message.toLaneIndex);
+  const start = area.y(message.fromLaneIndex) + direction * (getLaneHalfHeight(from, message.sentAtUs) + 1);
   const gap = message.outcome === 'lost' ? 7 : 1;
-  const targetY = area.y(message.to) - direction * (getLaneHalfHeight(to, message.endedAt) + gap);
+  const targetY = area.y(message.toLaneIndex) - direction * (getLaneHalfHeight(to, message.endedAtUs) + gap);
   // A partition boundary lies halfway between lane centers, so the distance to it is measured from the
   // centers.
-  const middle = area.y(message.from) + (area.y(message.to) - area.y(message.from)) * message.traveledShare;
+  const middle =
+    area.y(message.fromLaneIndex) +
+    (area.y(message.toLaneIndex) - area.y(message.fromLaneIndex)) * message.traveledShare;
   const reach =
     message.outcome === 'lost' && message.traveledShare < 1
       ? middle
       : start + (targetY - start) * message.traveledShare;
-  const length = Math.max(1, message.endedAt - message.sentAt);
-  const getYAt = (us: number) => start + (reach - start) * ((us - message.sentAt) / length);
-  const t1 = Math.max(view.from, message.sentAt);
-  const t2 = Math.min(view.to, message.endedAt);
+  const length = Math.max(1, message.endedAtUs - message.sentAtUs);
+  const getYAt = (us: number) => start + (reach - start) * ((us - message.sentAtUs) / length);
+  const t1 = Math.max(view.fromUs, message.sentAtUs);
+  const t2 = Math.min(view.toUs, message.endedAtUs);
   if (t2 < t1) return undefined;
   const x2 = area.x(t2);
   return {
     x1: area.x(t1),
     y1: getYAt(t1),
     x2,
-    y2: message.endedAt > message.sentAt ? getYAt(t2) : reach,
-    isEndVisible: t2 === message.endedAt,
+    y2: message.endedAtUs > message.sentAtUs ? getYAt(t2) : reach,
+    isEndVisible: t2 === message.endedAtUs,
   };
 }
 

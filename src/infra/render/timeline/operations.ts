@@ -22,14 +22,14 @@ export interface ClientRowView {
   readonly process: string;
   readonly operations: readonly ClientOperationView[];
   /** The client's own lane, if the operations are drawn there instead of in a row below the lanes. */
-  readonly lane?: number;
+  readonly laneIndex?: number;
 }
 
 export interface ClientOperationView {
   /** The operation's number in the trace. */
-  readonly op: number;
-  readonly from: number;
-  readonly to: number;
+  readonly opId: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   /** `open` means that the operation has neither returned nor timed out by the end of the drawn period. */
   readonly outcome: OperationOutcome | 'open';
   /** Candidate labels, longest first, without the outcome symbol. */
@@ -45,7 +45,7 @@ export const MAX_CLIENT_ROWS = 6;
 const MAX_DRAWN_OPERATIONS = 160;
 const BIN_COUNT = 50;
 
-interface Row {
+interface ProcessRow {
   readonly process: string;
   readonly operations: ClientOperationView[];
 }
@@ -59,43 +59,45 @@ export function buildClientRowViews(
   total: number;
   charts: MetricChartView[];
 } {
-  const { run, from, to, end, lanes, limits } = frame;
-  const involved = new Set(frame.anomaly?.ops);
-  const blamed = new Set(frame.anomaly?.counterexampleOps ?? frame.anomaly?.ops);
+  const { run, fromUs, toUs, drawnUntilUs, laneIndexByNode, limits } = frame;
+  const involved = new Set(frame.anomaly?.opIds);
+  const blamed = new Set(frame.anomaly?.counterexampleOpIds ?? frame.anomaly?.opIds);
   const invoked = new Map<number, TraceEventOfKind<'invoke'>>();
   const returned = new Map<number, TraceEventOfKind<'return'>>();
   for (const event of run.events) {
-    if (event.at > end) break;
+    if (event.at > drawnUntilUs) break;
     if (event.kind === 'invoke') invoked.set(event.op, event);
     else if (event.kind === 'return') returned.set(event.op, event);
   }
   // An operation that has only just started would be a sliver at the edge, so it is omitted.
-  const latestStart = end - (to - from) / 100;
+  const latestStart = drawnUntilUs - (toUs - fromUs) / 100;
   const visible = [...invoked.values()].filter((op) => {
     const response = returned.get(op.op);
-    return response === undefined ? op.at <= Math.min(to, latestStart) : op.at <= to && response.at >= from;
+    return response === undefined
+      ? op.at <= Math.min(toUs, latestStart)
+      : op.at <= toUs && response.at >= fromUs;
   });
   const isCrowded = visible.length > MAX_DRAWN_OPERATIONS;
-  const rows: Row[] = [];
+  const rows: ProcessRow[] = [];
   for (const op of isCrowded ? visible.filter((op) => involved.has(op.op)) : visible) {
     const response = returned.get(op.op);
     const view: ClientOperationView = {
-      op: op.op,
-      from: Math.max(from, op.at),
-      to: Math.min(response?.at ?? end, to),
+      opId: op.op,
+      fromUs: Math.max(fromUs, op.at),
+      toUs: Math.min(response?.at ?? drawnUntilUs, toUs),
       outcome: response?.outcome ?? 'open',
       labels: getOperationLabels(op, response, blamed.has(op.op)),
       isInCounterexample: blamed.has(op.op),
     };
     // A client can have several operations in flight, and overlapping ones need extra rows.
     const freeRow = rows.find(
-      (row) => row.process === op.process && getElementOrThrow(row.operations, -1).to <= view.from,
+      (row) => row.process === op.process && getElementOrThrow(row.operations, -1).toUs <= view.fromUs,
     );
     if (freeRow) freeRow.operations.push(view);
     else rows.push({ process: op.process, operations: [view] });
   }
   const order = [...new Set(run.actors.map((actor) => actor.id))];
-  const getRank = (row: Row) => {
+  const getRank = (row: ProcessRow) => {
     const index = order.indexOf(row.process);
     return index < 0 ? order.length : index;
   };
@@ -104,20 +106,20 @@ export function buildClientRowViews(
     .sort((a, b) => getRank(a.row) - getRank(b.row) || a.i - b.i)
     .map(({ row }) => row);
   // If rows must be omitted, those that a verdict refers to are kept.
-  const isInvolved = (row: Row) => row.operations.some(({ op }) => involved.has(op));
+  const isInvolved = (row: ProcessRow) => row.operations.some(({ opId }) => involved.has(opId));
   const chosen = new Set(
-    [...sorted].sort((a, b) => Number(isInvolved(b)) - Number(isInvolved(a))).slice(0, limits.processes),
+    [...sorted].sort((a, b) => Number(isInvolved(b)) - Number(isInvolved(a))).slice(0, limits.maxClientRows),
   );
   const shown = sorted.filter((row) => chosen.has(row));
   return {
     processes: shown.map(({ process, operations }, i): ClientRowView => {
       const name = sanitizeLabel(process, 40);
-      const lane = lanes.get(process);
+      const laneIndex = laneIndexByNode.get(process);
       if (shown[i - 1]?.process === process) return { process: '', operations };
-      if (lane === undefined) return { process: name, operations };
-      const isLaneEmpty = getElementOrThrow(laneViews, lane).bars.every(({ tone }) => tone === 'quiet');
+      if (laneIndex === undefined) return { process: name, operations };
+      const isLaneEmpty = getElementOrThrow(laneViews, laneIndex).bars.every(({ tone }) => tone === 'quiet');
       return isLaneEmpty && shown[i + 1]?.process !== process
-        ? { process: name, operations, lane }
+        ? { process: name, operations, laneIndex }
         : { process: `${name} ops`, operations };
     }),
     total: sorted.length,
@@ -152,8 +154,8 @@ function buildOperationCountTrack(
   visible: readonly TraceEventOfKind<'invoke'>[],
   returned: ReadonlyMap<number, TraceEventOfKind<'return'>>,
 ): MetricChartView {
-  const { from, to, end } = frame;
-  const width = (to - from) / BIN_COUNT;
+  const { fromUs, toUs, drawnUntilUs } = frame;
+  const width = (toUs - fromUs) / BIN_COUNT;
   const counts = {
     ok: new Array<number>(BIN_COUNT).fill(0),
     fail: new Array<number>(BIN_COUNT).fill(0),
@@ -163,12 +165,12 @@ function buildOperationCountTrack(
     const response = returned.get(op.op);
     if (!response) continue;
     const bins = counts[response.outcome];
-    const bin = Math.min(BIN_COUNT - 1, Math.max(0, Math.floor((response.at - from) / width)));
+    const bin = Math.min(BIN_COUNT - 1, Math.max(0, Math.floor((response.at - fromUs) / width)));
     bins[bin] = (bins[bin] ?? 0) + 1;
   }
-  const last = Math.min(BIN_COUNT, Math.ceil((end - from) / width));
+  const last = Math.min(BIN_COUNT, Math.ceil((drawnUntilUs - fromUs) / width));
   const toPoints = (bins: readonly number[]) =>
-    bins.slice(0, last).map((count, i) => [Math.round(from + i * width), count] as const);
+    bins.slice(0, last).map((count, i) => [Math.round(fromUs + i * width), count] as const);
   const series = [
     { legend: 'completed', tone: 'strong', chartType: 'step', points: toPoints(counts.ok) },
     { legend: 'failed', tone: 'bad', chartType: 'step', points: toPoints(counts.fail) },
@@ -217,7 +219,7 @@ export const getOperationStyle = ({ outcome, isInCounterexample }: ClientOperati
   isInCounterexample && outcome === 'ok' ? 'anomaly' : outcome;
 
 const countRowsBelowLanes = (rows: readonly ClientRowView[]) =>
-  rows.filter(({ lane }) => lane === undefined).length;
+  rows.filter(({ laneIndex }) => laneIndex === undefined).length;
 
 function measureRowsHeight({ processes }: ClientRowsView): number {
   const count = countRowsBelowLanes(processes);
@@ -230,8 +232,8 @@ export const measureClientRowsHeight = (view: ClientRowsView): number =>
 
 export function getClientRowY(area: RunPlotArea<ClientRowsView>, row: number): number {
   const { processes } = area.view;
-  const { lane } = getElementOrThrow(processes, row);
-  if (lane !== undefined) return area.y(lane);
+  const { laneIndex } = getElementOrThrow(processes, row);
+  if (laneIndex !== undefined) return area.y(laneIndex);
   return area.bottom + TOP_GAP_PX + (countRowsBelowLanes(processes.slice(0, row)) + 0.5) * ROW_HEIGHT_PX;
 }
 
@@ -240,7 +242,7 @@ export function layoutClientRows(area: RunPlotArea<ClientRowsView>, showAnomaly 
   const { view, builder, left } = area;
   view.processes.forEach((row, i) => {
     const y = getClientRowY(area, i);
-    if (row.lane === undefined)
+    if (row.laneIndex === undefined)
       builder.addText(truncateToWidth(row.process, left - 30, 22), left - 16, y, {
         paint: 'muted',
         size: 22,
@@ -249,7 +251,7 @@ export function layoutClientRows(area: RunPlotArea<ClientRowsView>, showAnomaly 
     let usedUntilX = left;
     row.operations.forEach((operation, j) => {
       const next = row.operations[j + 1];
-      const freeUntilX = next ? area.x(next.from) : area.right;
+      const freeUntilX = next ? area.x(next.fromUs) : area.right;
       usedUntilX = layoutOperation(
         area,
         showAnomaly ? operation : { ...operation, isInCounterexample: false },
@@ -314,13 +316,13 @@ function layoutOperation(
 ): number {
   const style = getOperationStyle(op);
   const { sign, textPaint, label: outcome } = OPERATION_STYLES[style];
-  const x1 = x(op.from);
+  const x1 = x(op.fromUs);
   const hasRoomForSign = sign !== '' && Math.min(freeUntilX - 4, right) - x1 >= SIGN_WIDTH_PX;
-  const width = roundPx(Math.max(hasRoomForSign ? SIGN_WIDTH_PX : 4, x(op.to) - x1));
+  const width = roundPx(Math.max(hasRoomForSign ? SIGN_WIDTH_PX : 4, x(op.toUs) - x1));
   const bar = { x: roundPx(x1), y: y - HALF_BAR_HEIGHT_PX, width, height: 2 * HALF_BAR_HEIGHT_PX };
   layoutOperationBar(builder, style, bar);
   if (op.isInCounterexample && style !== 'anomaly') layoutAlertOutline(builder, bar);
-  builder.revealRegions.push({ ...bar, revealX: x(op.to), grows: true });
+  builder.revealRegions.push({ ...bar, revealX: x(op.toUs), showsGrowingBar: true });
   const inside = { weight: 600, paint: textPaint, align: 'center' } as const;
   const [fullLabel = ''] = op.labels;
   const spelledOut = style === 'fail' || style === 'unknown' ? [`${fullLabel} ${outcome}`] : [];
@@ -347,7 +349,7 @@ function layoutOperation(
     const start = fitsAfter ? x1 + width + 6 : x1 - 6 - labelWidth;
     builder.addText(label, start, y, { paint: op.isInCounterexample ? 'text' : 'muted', size });
     if (fitsAfter) return start + labelWidth;
-    builder.revealRegions.push({ ...bar, x: start, width: labelWidth, revealX: x(op.to) });
+    builder.revealRegions.push({ ...bar, x: start, width: labelWidth, revealX: x(op.toUs) });
     return x1 + width;
   }
   layoutSign();

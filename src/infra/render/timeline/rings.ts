@@ -60,8 +60,10 @@ function layoutSectors(
   for (const [node, arcs] of groupIntoArcs(sectors)) {
     const stroke = getColor(node);
     builder.marks.push({ path: formatArcsPath(center, RING.radius, arcs), stroke, strokeWidth: RING.width });
-    for (const { from, to } of arcs.filter(({ from, to }) => to - from >= MIN_LABELED_ARC_SHARE)) {
-      const { x, y } = getPointOnCircle(center, RING.radius, (from + to) / 2);
+    for (const { startTurns, endTurns } of arcs.filter(
+      ({ startTurns, endTurns }) => endTurns - startTurns >= MIN_LABELED_ARC_SHARE,
+    )) {
+      const { x, y } = getPointOnCircle(center, RING.radius, (startTurns + endTurns) / 2);
       builder.addText(node, x, y, { paint: `on ${stroke}`, size: 24, weight: 700, align: 'center' });
     }
   }
@@ -99,20 +101,20 @@ function layoutLoadBars(
 }
 
 /** A part of a ring, measured in turns clockwise from the top. */
-interface Arc {
-  readonly from: number;
-  to: number;
+interface HashRingArc {
+  readonly startTurns: number;
+  endTurns: number;
 }
 
 /** Joins adjacent sectors with the same value into arcs. */
-function groupIntoArcs<T>(sectors: readonly T[]): Map<T, Arc[]> {
-  const arcsByValue = new Map<T, Arc[]>();
+function groupIntoArcs<T>(sectors: readonly T[]): Map<T, HashRingArc[]> {
+  const arcsByValue = new Map<T, HashRingArc[]>();
   sectors.forEach((value, i) => {
     const arcs = arcsByValue.get(value) ?? [];
     arcsByValue.set(value, arcs);
-    const to = (i + 1) / sectors.length;
-    if (sectors[i - 1] === value) getElementOrThrow(arcs, -1).to = to;
-    else arcs.push({ from: i / sectors.length, to });
+    const endTurns = (i + 1) / sectors.length;
+    if (sectors[i - 1] === value) getElementOrThrow(arcs, -1).endTurns = endTurns;
+    else arcs.push({ startTurns: i / sectors.length, endTurns });
   });
   return arcsByValue;
 }
@@ -123,7 +125,7 @@ const getPointOnCircle = ({ x, y }: Point, radius: number, turns: number): Point
 });
 
 /** Each arc is drawn in two halves, because a single SVG arc cannot be a full circle. */
-function formatArcsPath(center: Point, radius: number, arcs: readonly Arc[]): string {
+function formatArcsPath(center: Point, radius: number, arcs: readonly HashRingArc[]): string {
   const formatPoint = (turns: number) => {
     const { x, y } = getPointOnCircle(center, radius, turns);
     return `${x},${y}`;
@@ -131,8 +133,8 @@ function formatArcsPath(center: Point, radius: number, arcs: readonly Arc[]): st
   const curve = `A${radius},${radius},0,0,1,`;
   return arcs
     .map(
-      ({ from, to }) =>
-        `M${formatPoint(from)}${curve}${formatPoint((from + to) / 2)}${curve}${formatPoint(to)}`,
+      ({ startTurns, endTurns }) =>
+        `M${formatPoint(startTurns)}${curve}${formatPoint((startTurns + endTurns) / 2)}${curve}${formatPoint(endTurns)}`,
     )
     .join('');
 }

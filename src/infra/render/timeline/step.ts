@@ -12,11 +12,11 @@ import type { RunPlotArea, TimeScale } from './frame.ts';
 import { ARROW_STYLES, formatArrowheadPath, getArrowSegment, styleArrowheads } from './messages.ts';
 import type { HighlightedTraceEventView, TimelineView } from './view.ts';
 
-/** Draws the playhead with its highlighted event, and the blank area after `until`. */
+/** Draws the playhead with its highlighted event, and the blank area after `untilUs`. */
 export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number): void {
   const { view, builder, x, top, bottom, right } = area;
-  if (view.until !== undefined && view.until < view.to) {
-    const at = x(view.until);
+  if (view.untilUs !== undefined && view.untilUs < view.toUs) {
+    const at = x(view.untilUs);
     builder.overlayLines.push({
       path: formatLinePath(at, top, at, axisTop),
       stroke: 'muted',
@@ -33,7 +33,7 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
   }
   const { step } = view;
   if (step === undefined) return;
-  const at = x(step.at);
+  const at = x(step.atUs);
   // Events after the playhead are dimmed.
   if (right - at > 4 && !view.keepsLaterEventsVisible)
     builder.overlayAreas.push({
@@ -50,18 +50,18 @@ export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number)
     strokeWidth: 2,
   });
   layoutHighlightedAxisLabel(builder, createPlayheadLabel(area, step), axisTop);
-  if (step.lane !== undefined) {
-    const y = area.y(step.lane);
+  if (step.laneIndex !== undefined) {
+    const y = area.y(step.laneIndex);
     builder.overlayLines.push({ path: formatCirclePath(at, y, 11), stroke: 'step', strokeWidth: 3 });
   }
-  if (step.message !== undefined) highlightMessage(area, step.message);
+  if (step.messageIndex !== undefined) highlightMessage(area, step.messageIndex);
 }
 
 /** Creates the label that shows the playhead's time. */
 export const createPlayheadLabel = (
   columns: TimeScale,
-  { at }: HighlightedTraceEventView,
-): HighlightedAxisLabel => createHighlightedAxisLabel(at, formatTimelineDuration(at), columns);
+  { atUs }: HighlightedTraceEventView,
+): HighlightedAxisLabel => createHighlightedAxisLabel(atUs, formatTimelineDuration(atUs), columns);
 
 function highlightMessage(area: RunPlotArea<TimelineView>, index: number): void {
   const { builder, view, left, right } = area;

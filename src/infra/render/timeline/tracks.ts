@@ -26,7 +26,7 @@ export interface ThresholdLineView {
   readonly legend: string;
   readonly value: number;
   /** In a comparison, the run that this threshold belongs to. If omitted, it applies to both. */
-  readonly run?: 0 | 1;
+  readonly comparedRunIndex?: 0 | 1;
 }
 
 export interface TimeSeriesView {
@@ -35,9 +35,9 @@ export interface TimeSeriesView {
   readonly chartType: 'line' | 'area' | 'step';
   /** Pairs of time in microseconds and value, in chronological order. */
   readonly points: readonly (readonly [number, number])[];
-  /** In a comparison, the run that this series belongs to. `end` is that run's end time. */
-  readonly run?: 0 | 1;
-  readonly end?: number;
+  /** In a comparison, the run that this series belongs to. `endUs` is that run's end time. */
+  readonly comparedRunIndex?: 0 | 1;
+  readonly endUs?: number;
 }
 
 /** Long series are reduced to this many buckets. Each keeps its minimum and maximum, so no peak is lost. */
@@ -47,16 +47,16 @@ export function buildMetricChartViews(
   frame: TimelineBuildContext,
   tracks: readonly MetricChartDefinition[],
 ): MetricChartView[] {
-  const { run, from, to, end } = frame;
+  const { run, fromUs, toUs, drawnUntilUs } = frame;
   const names = new Set(tracks.flatMap((track) => track.series.map((series) => series.name)));
   const points = new Map<string, [number, number][]>([...names].map((name) => [name, []]));
   for (const event of run.events) {
-    if (event.at > end) break;
+    if (event.at > drawnUntilUs) break;
     if (event.kind !== 'sample' || !Number.isFinite(event.value)) continue;
     const list = points.get(event.series);
     if (list === undefined) continue;
     // The last value before the window becomes the initial value.
-    if (event.at < from) list[0] = [from, event.value];
+    if (event.at < fromUs) list[0] = [fromUs, event.value];
     else list.push([event.at, event.value]);
   }
   return tracks
@@ -73,8 +73,8 @@ export function buildMetricChartViews(
             chartType: series.chartType ?? 'line',
             points: downsample(
               series.states ? countNodesInStates(frame, series.states) : (points.get(series.name) ?? []),
-              from,
-              to,
+              fromUs,
+              toUs,
             ),
           }))
           .filter((series) => series.points.length > 0),
@@ -89,21 +89,21 @@ export function buildMetricChartViews(
 
 /** Returns the number of nodes in the given states at each change, or an empty list if it is always zero. */
 function countNodesInStates(
-  { run, from, end }: TimelineBuildContext,
+  { run, fromUs, drawnUntilUs }: TimelineBuildContext,
   states: readonly string[],
 ): [number, number][] {
   const matchingNodes = new Set<string>();
-  const points: [number, number][] = [[from, 0]];
+  const points: [number, number][] = [[fromUs, 0]];
   const update = (node: string, at: number, isMatching: boolean) => {
     if (matchingNodes.has(node) === isMatching) return;
     if (isMatching) matchingNodes.add(node);
     else matchingNodes.delete(node);
-    if (at <= from) points[0] = [from, matchingNodes.size];
+    if (at <= fromUs) points[0] = [fromUs, matchingNodes.size];
     else if (getElementOrThrow(points, -1)[0] === at) points[points.length - 1] = [at, matchingNodes.size];
     else points.push([at, matchingNodes.size]);
   };
   for (const event of run.events) {
-    if (event.at > end) break;
+    if (event.at > drawnUntilUs) break;
     if (event.kind === 'state') update(event.node, event.at, states.includes(event.state));
     else if (event.kind === 'fault' && event.fault === 'crash')
       for (const node of event.nodes) update(node, event.at, false);
@@ -168,30 +168,35 @@ const DEFAULT_FONT_SIZES: TrackFontSizes = { title: 20, legend: 19, axis: 19 };
 
 interface TrackContext {
   readonly builder: DiagramBuilder;
-  readonly columns: TimeScale;
+  readonly timeScale: TimeScale;
   /** The x coordinate at which the series end. */
-  readonly end: number;
+  readonly endX: number;
   readonly fontSizes: TrackFontSizes;
 }
 
 export function layoutMetricCharts(
   builder: DiagramBuilder,
-  columns: TimeScale,
-  { to, until }: { readonly to: number; readonly until?: number },
+  timeScale: TimeScale,
+  { toUs, untilUs }: { readonly toUs: number; readonly untilUs?: number },
   tracks: readonly MetricChartView[],
   top: number,
   height: number,
   fontSizes = DEFAULT_FONT_SIZES,
 ): void {
-  const context: TrackContext = { builder, columns, end: columns.x(Math.min(until ?? to, to)), fontSizes };
+  const context: TrackContext = {
+    builder,
+    timeScale,
+    endX: timeScale.x(Math.min(untilUs ?? toUs, toUs)),
+    fontSizes,
+  };
   tracks.forEach((track, i) => {
     layoutTrack(context, track, top + i * height, height);
   });
 }
 
 function layoutTrack(context: TrackContext, track: MetricChartView, top: number, height: number): void {
-  const { builder, columns, end, fontSizes } = context;
-  const { left, right, x } = columns;
+  const { builder, timeScale, endX, fontSizes } = context;
+  const { left, right, x } = timeScale;
   const y1 = top + TITLE_HEIGHT_PX;
   const y0 = top + height - BOTTOM_PADDING_PX;
   const values = [...getChartValues(track), track.sharedPeak ?? 0];
@@ -236,19 +241,19 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
   const labeled = new Set<string>();
   track.series.forEach((series, i) => {
     const dash =
-      series.run === undefined
+      series.comparedRunIndex === undefined
         ? SERIES_DASH_PATTERNS[i % SERIES_DASH_PATTERNS.length]
-        : SERIES_DASH_PATTERNS[series.run];
-    const path = buildSeriesPath(series, x, y, Math.min(end, x(series.end ?? Number.POSITIVE_INFINITY)));
+        : SERIES_DASH_PATTERNS[series.comparedRunIndex];
+    const path = buildSeriesPath(series, x, y, Math.min(endX, x(series.endUs ?? Number.POSITIVE_INFINITY)));
     // Only the first run's area is filled, because two would hide each other.
-    if (series.chartType === 'area' && series.run !== 1)
+    if (series.chartType === 'area' && series.comparedRunIndex !== 1)
       builder.links.push({
         path: closeAreaPath(path, series, x, y(Math.max(min, 0))),
         fill: series.tone,
         fillOpacity: 0.3,
       });
     builder.links.push({ path, stroke: series.tone, strokeWidth: 2.6, ...(dash && { dash }) });
-    if (series.run === undefined) trackLegend.add(series.legend, series.tone, dash);
+    if (series.comparedRunIndex === undefined) trackLegend.add(series.legend, series.tone, dash);
     else if (!labeled.has(series.legend)) trackLegend.add(series.legend, series.tone);
     labeled.add(series.legend);
   });
@@ -257,9 +262,9 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
       path: formatLinePath(left, y(limit.value), right, y(limit.value)),
       stroke: 'lost',
       strokeWidth: 2,
-      dash: limit.run === 1 ? [2, 3] : LIMIT_DASH,
+      dash: limit.comparedRunIndex === 1 ? [2, 3] : LIMIT_DASH,
     });
-    trackLegend.add(formatLimitLabel(limit), 'lost', limit.run === 1 ? [2, 3] : LIMIT_DASH);
+    trackLegend.add(formatLimitLabel(limit), 'lost', limit.comparedRunIndex === 1 ? [2, 3] : LIMIT_DASH);
   }
   for (const limit of track.limits.filter((l) => !visibleLimits.includes(l)))
     trackLegend.addNote(`${formatLimitLabel(limit)} ↑`);

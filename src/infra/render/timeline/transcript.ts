@@ -27,10 +27,10 @@ export function buildTranscriptView({
     options.step === undefined || options.keepsLaterEventsVisible ? undefined : run.events[options.step];
   const until = options.until ?? step?.at ?? run.durationUs;
   const past = transcript.entries.filter(({ at }) => at <= until);
-  const markedEntries = marks.map(({ at, index }) => {
-    const event = index === undefined ? undefined : run.events[index];
+  const markedEntries = marks.map(({ atUs, eventIndex }) => {
+    const event = eventIndex === undefined ? undefined : run.events[eventIndex];
     const node = event && findEventNode(run.events, event);
-    const earlier = past.filter((entry) => entry.at <= at && entry.node !== undefined);
+    const earlier = past.filter((entry) => entry.at <= atUs && entry.node !== undefined);
     // An event of a node without a column, such as the server, belongs to the first entry of that moment.
     return (
       earlier.findLast((entry) => entry.node === node) ??
@@ -49,7 +49,7 @@ export function buildTranscriptView({
   );
   if (omitted[0])
     entries.splice(-1, 0, { at: omitted[0].at, text: `${omitted.length} more steps are not shown` });
-  return { columns: transcript.columns.map((node) => sanitizeLabel(node, 40)), entries };
+  return { nodeIds: transcript.nodeIds.map((node) => sanitizeLabel(node, 40)), entries };
 }
 
 const FONT_SIZE_PX = 23;
@@ -64,12 +64,12 @@ export const measureTranscriptHeight = (view: TranscriptView | undefined, scale:
 export function layoutTranscript(
   builder: DiagramBuilder,
   { left, right, x: getTimeX }: TimeScale,
-  { columns, entries }: TranscriptView,
+  { nodeIds, entries }: TranscriptView,
   top: number,
 ): number {
-  const columnWidth = (right - left) / columns.length;
+  const columnWidth = (right - left) / nodeIds.length;
   const getColumnX = (column: number) => left + column * columnWidth;
-  columns.forEach((node, i) => {
+  nodeIds.forEach((node, i) => {
     builder.addText(node, getColumnX(i) + PADDING_PX.column, top + HEADER_HEIGHT_PX / 2, {
       size: 24,
       weight: 700,
@@ -78,7 +78,7 @@ export function layoutTranscript(
   let y = top + HEADER_HEIGHT_PX;
   let grid = formatLinePath(left, y, right, y);
   for (const entry of entries) {
-    const column = columns.indexOf(entry.node ?? '');
+    const column = nodeIds.indexOf(entry.node ?? '');
     const x = getColumnX(Math.max(column, 0)) + PADDING_PX.column;
     const width = (column < 0 ? right - left : columnWidth) - 2 * PADDING_PX.column;
     const firstLineY = y + (PADDING_PX.row + LINE_HEIGHT_PX) / 2;
@@ -93,7 +93,7 @@ export function layoutTranscript(
       revealX: Math.min(getTimeX(entry.at), right),
     });
     if (column >= 0)
-      for (let i = 1; i < columns.length; i++)
+      for (let i = 1; i < nodeIds.length; i++)
         grid += formatLinePath(getColumnX(i), y, getColumnX(i), y + height);
     y += height;
     grid += formatLinePath(left, y, right, y);

@@ -44,7 +44,7 @@ import {
  */
 export interface TimelineView extends RunDiagramView, DiagramSurroundingsView {
   /** The diagram is blank after this time. */
-  readonly until?: number;
+  readonly untilUs?: number;
   /** The highlighted step. */
   readonly step?: HighlightedTraceEventView;
   readonly keepsLaterEventsVisible?: boolean;
@@ -53,11 +53,11 @@ export interface TimelineView extends RunDiagramView, DiagramSurroundingsView {
 }
 
 export interface HighlightedTraceEventView {
-  readonly at: number;
+  readonly atUs: number;
   /** The lane of the event, unless it is a message. */
-  readonly lane?: number;
+  readonly laneIndex?: number;
   /** The index of the event's message in `messages`. */
-  readonly message?: number;
+  readonly messageIndex?: number;
 }
 
 /** A diagram with more lanes would be too tall to read in chat. */
@@ -73,12 +73,12 @@ export function buildTimelineView(run: SimulationRun, options: TimelineViewOptio
     window,
     options,
     {
-      lanes: MAX_TIMELINE_LANES,
-      processes: MAX_CLIENT_ROWS,
+      maxLanes: MAX_TIMELINE_LANES,
+      maxClientRows: MAX_CLIENT_ROWS,
     },
     marks,
   );
-  const { runView, legend, notices, highlightedMessage } = buildRunDiagramParts(frame);
+  const { runView, legend, notices, highlightedMessageIndex } = buildRunDiagramParts(frame);
   const isOutcomeHidden = options.until !== undefined;
   return {
     headline: sanitizeLabel(
@@ -87,12 +87,12 @@ export function buildTimelineView(run: SimulationRun, options: TimelineViewOptio
     ),
     subtitle: sanitizeLabel(
       options.caption ??
-        (isOutcomeHidden ? formatSpoilerFreeSubtitle(run, frame.end) : describeReproduction(run)),
+        (isOutcomeHidden ? formatSpoilerFreeSubtitle(run, frame.drawnUntilUs) : describeReproduction(run)),
     ),
     ...runView,
-    ...(isOutcomeHidden && { until: frame.end }),
+    ...(isOutcomeHidden && { untilUs: frame.drawnUntilUs }),
     ...(options.keepsLaterEventsVisible && { keepsLaterEventsVisible: true }),
-    ...(stepEvent && { step: buildStepView(stepEvent, frame, highlightedMessage) }),
+    ...(stepEvent && { step: buildStepView(stepEvent, frame, highlightedMessageIndex) }),
     legend,
     footer: buildDiagramFooterLines(run, notices, isOutcomeHidden),
   };
@@ -127,11 +127,11 @@ function buildStepView(
   frame: TimelineBuildContext,
   marked: number | undefined,
 ): HighlightedTraceEventView {
-  const lane = 'node' in event ? frame.lanes.get(event.node) : undefined;
+  const laneIndex = 'node' in event ? frame.laneIndexByNode.get(event.node) : undefined;
   return {
-    at: event.at,
-    ...(lane !== undefined && { lane }),
-    ...(marked !== undefined && { message: marked }),
+    atUs: event.at,
+    ...(laneIndex !== undefined && { laneIndex }),
+    ...(marked !== undefined && { messageIndex: marked }),
   };
 }
 
@@ -144,8 +144,8 @@ function formatSpoilerFreeSubtitle(run: SimulationRun, end: number): string {
 /** What a diagram shows of one run within the visible window. */
 export interface RunDiagramView extends TimelineAnnotationsView, ClientRowsView, NumberedMarksView {
   readonly badge?: VerdictBadgeView;
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
   readonly lanes: readonly NodeLaneView[];
   readonly messages: readonly MessageArrowView[];
   readonly charts: readonly MetricChartView[];
@@ -163,24 +163,24 @@ export interface RunDiagramParts {
   /** Footer notes about what was omitted. */
   readonly notices: readonly string[];
   /** The index in `messages` of the highlighted step's message. */
-  readonly highlightedMessage?: number;
+  readonly highlightedMessageIndex?: number;
 }
 
 export function createTimelineBuildContext(
   run: SimulationRun,
-  { from, to }: TimeWindow,
+  { fromUs, toUs }: TimeWindow,
   options: TimelineViewOptions,
   limits: TimelineRowLimits,
   marks: readonly ResolvedMark[],
 ): TimelineBuildContext {
-  const visibleNodes = getLaneNodes(run).slice(0, limits.lanes);
+  const visibleNodes = getLaneNodes(run).slice(0, limits.maxLanes);
   return {
     run,
-    from,
-    to,
+    fromUs,
+    toUs,
     // Next to a longer run, this run must not appear to continue past its end.
-    end: Math.min(options.until ?? to, to, Math.max(run.durationUs, from + 1)),
-    lanes: new Map(visibleNodes.map((actor, i) => [actor.id, i])),
+    drawnUntilUs: Math.min(options.until ?? toUs, toUs, Math.max(run.durationUs, fromUs + 1)),
+    laneIndexByNode: new Map(visibleNodes.map((actor, i) => [actor.id, i])),
     anomaly: options.until === undefined ? findAnomaly(run) : undefined,
     marks,
     options,
@@ -192,32 +192,32 @@ const getLaneNodes = (run: SimulationRun) =>
   run.scenario.presentation.lanes.flatMap((role) => run.actors.filter((actor) => actor.role === role));
 
 export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramParts {
-  const { run, from, to, anomaly } = frame;
+  const { run, fromUs, toUs, anomaly } = frame;
   const { charts = [] } = run.scenario.presentation;
   const isOutcomeHidden = frame.options.until !== undefined;
   const lanes = buildNodeLaneViews(frame);
   const { messages, ...traffic } = buildMessageArrowViews(frame);
   const { processes, ...clients } = buildClientRowViews(frame, lanes);
   const operations = processes.flatMap((row) => row.operations);
-  const span = isOutcomeHidden ? undefined : buildSpanView(run, from, to);
+  const span = isOutcomeHidden ? undefined : buildSpanView(run, fromUs, toUs);
   const transcript = buildTranscriptView(frame);
   const badge = isOutcomeHidden ? undefined : buildVerdictBadge(run);
   const isAnomalyVisible =
     operations.some((op) => op.isInCounterexample) ||
-    (anomaly?.at !== undefined && anomaly.at >= from && anomaly.at <= to);
+    (anomaly?.atUs !== undefined && anomaly.atUs >= fromUs && anomaly.atUs <= toUs);
   const formatOmission = (shown: number, total: number, noun: string) =>
     shown > 0 && shown < total ? [`Showing ${shown} of ${total} ${noun}`] : [];
   return {
     runView: {
       ...(badge && { badge }),
-      from,
-      to,
+      fromUs,
+      toUs,
       lanes: lanes.map((lane, i) =>
-        processes.some((row) => row.lane === i) ? { ...lane, showsOperations: true } : lane,
+        processes.some((row) => row.laneIndex === i) ? { ...lane, showsOperations: true } : lane,
       ),
       messages,
       faults: buildFaultViews(frame),
-      violations: isOutcomeHidden ? [] : buildViolationViews(run, from, to),
+      violations: isOutcomeHidden ? [] : buildViolationViews(run, fromUs, toUs),
       ...(span && { span }),
       processes,
       ...(frame.marks.length > 0 && { marks: buildMarkViews(frame, processes) }),
@@ -238,7 +238,7 @@ export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramPar
       ...formatOmission(lanes.length, getLaneNodes(run).length, 'nodes'),
       ...formatOmission(processes.length, clients.total, 'clients'),
     ],
-    ...(traffic.highlightedIndex !== undefined && { highlightedMessage: traffic.highlightedIndex }),
+    ...(traffic.highlightedIndex !== undefined && { highlightedMessageIndex: traffic.highlightedIndex }),
   };
 }
 
@@ -249,7 +249,7 @@ function buildSpanView(run: SimulationRun, from: number, to: number): RunDiagram
   const visibleShare = (Math.min(to, span.to) - Math.max(from, span.from)) / (span.to - span.from);
   return visibleShare < 0.5
     ? undefined
-    : { from: span.from, to: span.to, label: sanitizeLabel(span.label, 80) };
+    : { fromUs: span.from, toUs: span.to, label: sanitizeLabel(span.label, 80) };
 }
 
 /** Marks each moment at which a check first failed. Checks that fail at the same moment share a mark. */
@@ -258,9 +258,9 @@ function buildViolationViews(run: SimulationRun, from: number, to: number): RunD
     .flatMap((verdict) => {
       const at = getViolationTime(run, verdict);
       if (at === undefined || at < from || at > to) return [];
-      return { at, text: sanitizeLabel(verdict.property, 48), isGuaranteed: verdict.isGuaranteed };
+      return { atUs: at, text: sanitizeLabel(verdict.property, 48), isGuaranteed: verdict.isGuaranteed };
     })
-    .filter(({ at }, i, all) => all.findIndex((other) => other.at === at) === i)
+    .filter(({ atUs }, i, all) => all.findIndex((other) => other.atUs === atUs) === i)
     .slice(0, 3);
 }
 
@@ -281,13 +281,13 @@ export function buildDiagramFooterLines(
 const MIN_LABELED_BAR_SHARE = 0.15;
 
 function buildStateLegend(
-  { run, from, to }: TimelineBuildContext,
+  { run, fromUs, toUs }: TimelineBuildContext,
   lanes: readonly NodeLaneView[],
 ): LegendView['states'] {
   const entries = new Map<string, LegendView['states'][number]>();
   for (const { kind, legend: label, tone, ...bar } of lanes.flatMap((lane) => lane.bars)) {
     if (kind !== 'state' || label === '' || entries.get(`${tone} ${label}`)?.isLabeled) continue;
-    const isLabeled = bar.to - bar.from >= (to - from) * MIN_LABELED_BAR_SHARE;
+    const isLabeled = bar.toUs - bar.fromUs >= (toUs - fromUs) * MIN_LABELED_BAR_SHARE;
     entries.set(`${tone} ${label}`, { label, tone, isLabeled });
   }
   const order = Object.entries(run.scenario.presentation.states).flatMap(([name, state]) => [

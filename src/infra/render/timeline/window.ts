@@ -8,15 +8,15 @@ import { findStartEvent } from './marks.ts';
 
 /** A period of simulated time, in microseconds. */
 export interface TimeWindow {
-  readonly from: number;
-  readonly to: number;
+  readonly fromUs: number;
+  readonly toUs: number;
 }
 
 /** Returns the time window that the scenario chooses to show. It is never empty. */
 export function getTimelineWindowUs(run: SimulationRun): TimeWindow {
   const preferred = run.scenario.presentation.window?.(run) ?? { from: 0, to: run.durationUs };
-  const from = Math.max(0, preferred.from);
-  return { from, to: Math.max(preferred.to, from + 1) };
+  const fromUs = Math.max(0, preferred.from);
+  return { fromUs, toUs: Math.max(preferred.to, fromUs + 1) };
 }
 
 /** With more messages than this, individual events are too small to read without zooming in. */
@@ -40,7 +40,10 @@ export function getHeadlineWindow(run: SimulationRun): TimeWindow {
 export function getComparisonWindow(runs: readonly SimulationRun[]): TimeWindow {
   const failing = runs.filter((run) => hasFailedGuarantee(run) && shouldZoom(run));
   const windows = (failing.length > 0 ? failing : runs).map(getHeadlineWindow);
-  return { from: Math.min(...windows.map(({ from }) => from)), to: Math.max(...windows.map(({ to }) => to)) };
+  return {
+    fromUs: Math.min(...windows.map(({ fromUs }) => fromUs)),
+    toUs: Math.max(...windows.map(({ toUs }) => toUs)),
+  };
 }
 
 const hasFailedGuarantee = (run: SimulationRun) => listFailedChecks(run.verdicts)[0]?.isGuaranteed === true;
@@ -48,9 +51,9 @@ const hasFailedGuarantee = (run: SimulationRun) => listFailedChecks(run.verdicts
 function findKeyTimes(run: SimulationRun): number[] {
   const { events, evidence, durationUs } = run;
   const anomaly = findAnomaly(run);
-  const ops = new Set(anomaly?.ops);
+  const ops = new Set(anomaly?.opIds);
   const anomalyTimes = [
-    ...(anomaly?.at === undefined ? [] : [anomaly.at]),
+    ...(anomaly?.atUs === undefined ? [] : [anomaly.atUs]),
     ...events
       .filter((e) => (e.kind === 'invoke' || e.kind === 'return') && ops.has(e.op))
       .map(({ at }) => at),
@@ -85,22 +88,22 @@ export function getStepWindow(run: SimulationRun, at: number): TimeWindow {
   return surroundTimes(run, [(Math.floor(at / stride) + 0.5) * stride], 2 * stride);
 }
 
-export const includeTime = ({ from, to }: TimeWindow, at: number): TimeWindow => ({
-  from: Math.min(from, at),
-  to: Math.max(to, at),
+export const includeTime = ({ fromUs, toUs }: TimeWindow, at: number): TimeWindow => ({
+  fromUs: Math.min(fromUs, at),
+  toUs: Math.max(toUs, at),
 });
 
 /** Returns a window around the marks. A chart needs more context than a sequence of messages does. */
 export function getMarkedWindow(run: SimulationRun, marks: readonly ResolvedMark[]): TimeWindow {
-  const times = marks.flatMap(({ at, index }) => {
-    const event = index === undefined ? undefined : run.events[index];
-    return [at, (event && findStartEvent(run.events, event)?.at) ?? at];
+  const times = marks.flatMap(({ atUs, eventIndex }) => {
+    const event = eventIndex === undefined ? undefined : run.events[eventIndex];
+    return [atUs, (event && findStartEvent(run.events, event)?.at) ?? atUs];
   });
   const usual = getTimelineWindowUs(run);
   // A transcript lists the whole run, so its timeline shows the whole run too.
   if (run.scenario.presentation.transcript) return times.reduce(includeTime, usual);
   const minShare = hasCharts(run) ? 0.6 : new Set(times).size === 1 ? 0.25 : 0.05;
-  return surroundTimes(run, times, (usual.to - usual.from) * minShare);
+  return surroundTimes(run, times, (usual.toUs - usual.fromUs) * minShare);
 }
 
 /** Returns a window that contains the times with a margin on both sides and stays within the run. */
@@ -112,5 +115,5 @@ function surroundTimes(
   const [first, last] = [Math.min(...times), Math.max(...times)];
   const length = Math.max((last - first) * 1.4, minLength, 1);
   const from = Math.max(0, Math.min((first + last - length) / 2, durationUs - length));
-  return { from: Math.floor(from), to: Math.ceil(Math.min(from + length, Math.max(durationUs, 1))) };
+  return { fromUs: Math.floor(from), toUs: Math.ceil(Math.min(from + length, Math.max(durationUs, 1))) };
 }

@@ -20,7 +20,7 @@ it.each(sampleSweep([...getIncidents().values()], 3))(
     if (design)
       for (const { verdict } of runMultiSeedDesignTrial(parseAndCheckDesign(design).design, {
         seed: 1,
-        seeds: 1,
+        seedCount: 1,
         seconds: 30,
       }).targetResults)
         expect(verdict).toBe('met');

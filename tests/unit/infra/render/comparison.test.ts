@@ -188,7 +188,9 @@ describe('the comparison diagram', () => {
     const run = (lengthMs: number) =>
       new TraceBuilder().state(1, 'n1', 'leader').run({ nodes: ['n1'], lengthMs });
     const view = buildComparisonView(run(10), run(25));
-    expect([view.to, ...view.runs.map((r) => r.lanes[0]!.bars.at(-1)!.to)]).toEqual([25_000, 10_000, 25_000]);
+    expect([view.toUs, ...view.runs.map((r) => r.lanes[0]!.bars.at(-1)!.toUs)]).toEqual([
+      25_000, 10_000, 25_000,
+    ]);
   });
 
   it('is no taller than it is wide with five servers', () => {

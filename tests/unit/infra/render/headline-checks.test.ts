@@ -36,8 +36,8 @@ describe('what a diagram points to', () => {
     const anomaly = findAnomaly(run);
     const listCalls = (ops: readonly number[] = []) =>
       getEventsOfKind(run, 'invoke').flatMap(({ op, f }) => (ops.includes(op) ? f : []));
-    expect(listCalls(anomaly?.ops)).toEqual(['put', 'get']);
-    expect(listCalls(anomaly?.counterexampleOps)).toEqual(['get']);
+    expect(listCalls(anomaly?.opIds)).toEqual(['put', 'get']);
+    expect(listCalls(anomaly?.counterexampleOpIds)).toEqual(['get']);
   });
 
   it('does not treat an add that survives a remove as an anomaly', () => {

@@ -10,12 +10,12 @@ const run = createPartitionRun();
 
 describe('numbered marks', () => {
   it('accepts times with a unit', () => {
-    expect(resolveMarks(run, ['430 ms', '0.5 s'])).toEqual([{ at: 430_000 }, { at: 500_000 }]);
+    expect(resolveMarks(run, ['430 ms', '0.5 s'])).toEqual([{ atUs: 430_000 }, { atUs: 500_000 }]);
   });
 
   it('matches text in any case, starting at the previous mark', () => {
     const [first, second] = resolveMarks(run, ['NOW LEADER', 'now leader']);
-    expect(second!.at).toBeGreaterThan(first!.at);
+    expect(second!.atUs).toBeGreaterThan(first!.atUs);
     expect(resolveMarks(run, ['430 ms', 'now leader'])[1]).toEqual(second);
   });
 
@@ -31,11 +31,11 @@ describe('numbered marks', () => {
   it('zooms in on the marks and puts each on the lane of its node', () => {
     const view = buildTimelineView(run, { marks: ['430 ms', 'now leader'] });
     const [onAxis, onLane] = view.marks!;
-    expect(onAxis).toEqual({ at: 430_000 });
-    expect(view.lanes[onLane!.lane!]!.bars.some((bar) => bar.from === onLane!.at)).toBe(true);
-    expect(view.from).toBeLessThan(430_000);
-    expect(view.to).toBeGreaterThan(onLane!.at);
-    expect(view.to - view.from).toBeLessThan(run.durationUs / 2);
+    expect(onAxis).toEqual({ atUs: 430_000 });
+    expect(view.lanes[onLane!.laneIndex!]!.bars.some((bar) => bar.fromUs === onLane!.atUs)).toBe(true);
+    expect(view.fromUs).toBeLessThan(430_000);
+    expect(view.toUs).toBeGreaterThan(onLane!.atUs);
+    expect(view.toUs - view.fromUs).toBeLessThan(run.durationUs / 2);
   });
 
   it.each(['0 ms', '430 ms'])('keeps six numbers at %s apart', (mark) => {

@@ -34,10 +34,10 @@ describe('the timeline view', () => {
     expect(json).not.toMatch(/majority|new leader|checks? passed|stale|leader · term 2|151 messages/);
     expect(view.badge).toBeUndefined();
     const times = [
-      ...view.lanes.flatMap((lane) => lane.bars.map((bar) => bar.to)),
-      ...view.messages.map((message) => message.endedAt),
-      ...view.faults.map((fault) => fault.to),
-      ...view.processes.flatMap((process) => process.operations.map((op) => op.to)),
+      ...view.lanes.flatMap((lane) => lane.bars.map((bar) => bar.toUs)),
+      ...view.messages.map((message) => message.endedAtUs),
+      ...view.faults.map((fault) => fault.toUs),
+      ...view.processes.flatMap((process) => process.operations.map((op) => op.toUs)),
     ];
     expect(Math.max(...times)).toBeLessThanOrEqual(600_000);
   });
@@ -97,13 +97,13 @@ describe('the timeline view', () => {
   it('thins routine messages but keeps each broadcast whole', () => {
     const trace = new TraceBuilder();
     for (let at = 0; at < 100; at++)
-      for (const to of ['n2', 'n3'])
-        trace.message(at, 'n1', to, 'Heartbeat', 0.4).message(at + 0.5, to, 'n1', 'Reply', 0.4);
+      for (const toUs of ['n2', 'n3'])
+        trace.message(at, 'n1', toUs, 'Heartbeat', 0.4).message(at + 0.5, toUs, 'n1', 'Reply', 0.4);
     const view = buildTimelineView(
       trace.run({ nodes: ['n1', 'n2', 'n3'], lengthMs: 101, look: raftPresentation }),
     );
     const getSendTimes = (lane: number) =>
-      view.messages.filter(({ to }) => to === lane).map(({ sentAt }) => sentAt);
+      view.messages.filter(({ toLaneIndex: toUs }) => toUs === lane).map(({ sentAtUs }) => sentAtUs);
     expect(view.messages.length).toBeLessThanOrEqual(MAX_BACKGROUND_MESSAGES);
     expect(getSendTimes(1).length).toBeGreaterThan(10);
     expect(getSendTimes(2)).toEqual(getSendTimes(1));
@@ -111,13 +111,13 @@ describe('the timeline view', () => {
 
   it('zooms in on the key event and on a step, but not while the outcome is hidden', () => {
     const run = createPartitionRun();
-    const { from, to, span } = buildTimelineView(run);
-    expect(to - from).toBeLessThan(run.durationUs / 2);
-    expect([from < span!.from, to > span!.to]).toEqual([true, true]);
+    const { fromUs, toUs, span } = buildTimelineView(run);
+    expect(toUs - fromUs).toBeLessThan(run.durationUs / 2);
+    expect([fromUs < span!.fromUs, toUs > span!.toUs]).toEqual([true, true]);
     const stepped = buildTimelineView(run, { step: 20 });
-    expect(stepped.to - stepped.from).toBe(run.durationUs / 5);
-    expect([stepped.from < stepped.step!.at, stepped.to > stepped.step!.at]).toEqual([true, true]);
-    expect(buildTimelineView(run, { until: 600_000 })).toMatchObject({ from: 0, to: run.durationUs });
+    expect(stepped.toUs - stepped.fromUs).toBe(run.durationUs / 5);
+    expect([stepped.fromUs < stepped.step!.atUs, stepped.toUs > stepped.step!.atUs]).toEqual([true, true]);
+    expect(buildTimelineView(run, { until: 600_000 })).toMatchObject({ fromUs: 0, toUs: run.durationUs });
   });
 
   it.each([
@@ -142,7 +142,7 @@ describe('the timeline view', () => {
   it('handles an empty run and shows no badge without verdicts', () => {
     const view = buildTimelineView(new TraceBuilder().run({ nodes: ['n1'], lengthMs: 0 }));
     expect(view.badge).toBeUndefined();
-    expect(view.to).toBeGreaterThan(view.from);
+    expect(view.toUs).toBeGreaterThan(view.fromUs);
   });
 
   it('keeps the important messages when there are too many, and reports how many are drawn', () => {
@@ -151,7 +151,7 @@ describe('the timeline view', () => {
     const view = buildTimelineView(trace.run({ nodes: ['n1', 'n2'], lengthMs: 320, look: raftPresentation }));
     expect(view.messages).toHaveLength(MAX_DRAWN_MESSAGES);
     expect(view.messages.filter((m) => m.style === 'grant')).toHaveLength(300);
-    const sampled = view.messages.filter((m) => m.style === 'data').map((m) => m.sentAt);
+    const sampled = view.messages.filter((m) => m.style === 'data').map((m) => m.sentAtUs);
     expect(Math.max(...sampled) - Math.min(...sampled)).toBeGreaterThan(290_000);
     expect(view.footer.join()).toContain(`Showing ${MAX_DRAWN_MESSAGES} of 3000 messages`);
   });
@@ -194,9 +194,12 @@ describe('the timeline view', () => {
       lengthMs: 1000,
       look: { window: () => ({ from: 100_000, to: 200_000 }) },
     });
-    expect(buildTimelineView(run)).toMatchObject({ from: 100_000, to: 200_000 });
-    expect(buildTimelineView(run, { step: 0 })).toMatchObject({ from: 5000, step: { at: 5000, lane: 0 } });
-    expect(buildTimelineView(run, { step: 1 })).toMatchObject({ to: 900_000 });
+    expect(buildTimelineView(run)).toMatchObject({ fromUs: 100_000, toUs: 200_000 });
+    expect(buildTimelineView(run, { step: 0 })).toMatchObject({
+      fromUs: 5000,
+      step: { atUs: 5000, laneIndex: 0 },
+    });
+    expect(buildTimelineView(run, { step: 1 })).toMatchObject({ toUs: 900_000 });
   });
 
   it.each([
@@ -205,8 +208,8 @@ describe('the timeline view', () => {
     [250_000, 900_000, ['300 ms', '400 ms', '500 ms', '600 ms', '700 ms', '800 ms', '900 ms']],
     [0, 40_000_000, ['0 s', '10 s', '20 s', '30 s', '40 s']],
     [0, 3_600_000_000, ['0 min', '10 min', '20 min', '30 min', '40 min', '50 min', '60 min']],
-  ])('puts round ticks on the axis from %i to %i µs', (from, to, labels) => {
-    const { at, label } = computeTimeTicks(from, to, 6.5);
+  ])('puts round ticks on the axis from %i to %i µs', (fromUs, toUs, labels) => {
+    const { at, label } = computeTimeTicks(fromUs, toUs, 6.5);
     expect(at.map(label)).toEqual(labels);
   });
 });
