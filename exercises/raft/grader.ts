@@ -93,7 +93,7 @@ export default defineGrader({
     },
   }),
   churn,
-  diagnoser: raftDiagnoser,
+  faultyStageDiagnoser: raftDiagnoser,
   optionalCheck: {
     property: 'state machine safety',
     action: 'apply',

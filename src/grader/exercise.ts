@@ -31,7 +31,7 @@ export interface ExerciseGraderDefinition {
   /** The random faults that runs of some presets get, by preset name. Each seed has a different schedule. */
   readonly churn?: Readonly<Record<string, ChurnModel>>;
   /** Names the stage at fault for a failure, in an exercise where it can differ from the stage that failed. */
-  readonly diagnoser?: FailureDiagnoser;
+  readonly faultyStageDiagnoser?: FailureDiagnoser;
   /**
    * A property that has nothing to check unless the submission takes an action that the API leaves optional.
    * `reason` tells the learner how to enable it.

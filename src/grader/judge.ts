@@ -202,7 +202,7 @@ export class SubmissionJudge {
     stage: string,
   ): FailureDiagnosis | undefined {
     const violation = verdicts.find((verdict) => verdict.property === property && !verdict.holds);
-    return violation && this.grader.diagnoser?.diagnose(violation, events, stage);
+    return violation && this.grader.faultyStageDiagnoser?.diagnose(violation, events, stage);
   }
 
   /**
@@ -248,7 +248,7 @@ export class SubmissionJudge {
       activity?: RecentActivity;
     },
   ): Generator<undefined, SimulationRun> {
-    const { role, serviceRoles = [], stateDetailLabel, scenario, diagnoser } = this.grader;
+    const { role, serviceRoles = [], stateDetailLabel, scenario, faultyStageDiagnoser } = this.grader;
     validateAndResolveRunConfig(scenario, runConfig);
     this.onRunStart();
     let actionCount = 0;
@@ -281,10 +281,10 @@ export class SubmissionJudge {
     const fullScenario: Scenario = {
       ...addSubmissionToScenario(this.grader, protocol),
       describeNode: inspection?.describeNode,
-      ...(diagnoser &&
+      ...(faultyStageDiagnoser &&
         !isRecorded && {
           createMetricsCollector: () => ({
-            eventKinds: diagnoser.eventKinds,
+            eventKinds: faultyStageDiagnoser.eventKinds,
             event: (event) => void keptEvents.push(event),
             end: () => ({}),
           }),
