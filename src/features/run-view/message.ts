@@ -42,7 +42,8 @@ import { runTimelineImageJob, simulationSummaryJob, timelineAnimationJob } from 
 import type { RunViewContext, RunViewServices } from './services.ts';
 
 interface RunViewOptions {
-  readonly stepIndex?: number;
+  /** The index of the event to show. */
+  readonly step?: number;
 }
 
 /** Simulates a run and shows either all of it or one step. */

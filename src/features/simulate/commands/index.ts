@@ -441,6 +441,6 @@ async function reopenRun(
   return simulateAndShowRun(
     await loadRunConfig(runId, context),
     context,
-    isEventIndex ? { stepIndex: step } : {},
+    isEventIndex ? { step } : {},
   );
 }
