@@ -65,6 +65,8 @@ export type DerivedSetting = readonly [phrase: string, reason: string];
  * `QUORUM` (which sets two levels).
  */
 export interface PhraseRewrite {
+  /** The wordings that `pattern` accepts, as the reference lists them. The meaning shown is that of the first. */
+  readonly examples: readonly [string, ...string[]];
   readonly pattern: RegExp;
   /** Returns the equivalent phrases for the match and its groups. If there are none, `assumption` says why. */
   toPhrases(match: readonly string[]): readonly string[];
@@ -96,7 +98,7 @@ export interface ComponentSetting<V> {
    * no `#`. The singular, as in `1 instance`, is also accepted.
    */
   readonly phrase: string;
-  /** Synonyms for the phrase, such as `# servers`. */
+  /** Synonyms for the phrase, such as `# DAU`. The reference lists each of them. */
   readonly alternativePhrases?: readonly string[];
   /**
    * Parses a phrase that is too irregular for a pattern, in which case `phrase` is only an example. It returns
@@ -105,8 +107,6 @@ export interface ComponentSetting<V> {
    * @throws SettingValueParseError if the phrase is about this setting but invalid.
    */
   parsePhrase?(text: string): { readonly text: string } | undefined;
-  /** Other words for a value, in lowercase and with spaces for hyphens, such as `active passive` for `failover`. */
-  readonly valueAliases?: Readonly<Record<string, string>>;
   /**
    * Values that this setting implies for settings that were not written. For example, write units imply a
    * provisioned table.

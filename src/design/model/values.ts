@@ -136,6 +136,9 @@ function parseDistribution(param: ParamDefinition<unknown>, text: string): Parse
 }
 
 function parseArrivals(param: ParamDefinition<unknown>, text: string): ParsedSettingValue {
+  // A rate may name what it counts, so `1M users per day` or `500 read requests/s` would pass for the total rate.
+  if (/\b(?:each|reads?|writes?)\b|\busers?(?: per |\/)day/i.test(text))
+    throw new SettingValueParseError('the value must be the total rate of requests');
   if (/^(?:constant|poisson|burst|trace):/i.test(text))
     return { value: parseWithParam(param, text.toLowerCase().replace(/\s+/g, '')) };
   if (/(?:\/ ?|\b(?:per|each) )(?:user|client|device|connection|person)/i.test(text))

@@ -34,9 +34,9 @@ import {
   inferComponentKindFromName,
   normalizeToLowercaseWords,
 } from './kind-names.ts';
-import { looksLikeSetting } from './labels.ts';
-import { formatCorrectedLine, isValidSettingPhrase, stripPunctuation } from './phrases.ts';
-import { mentionsFault, parseStatedFault } from './stated-faults.ts';
+import { looksLikeSetting, suggestCallSetting } from './labels.ts';
+import { formatCorrectedLine, isValidSettingPhrase, listPlainerPhrases } from './phrases.ts';
+import { EXAMPLE_STATED_FAULTS, mentionsFault, parseStatedFault } from './stated-faults.ts';
 import {
   type DesignCallArrow,
   type DesignStatement,
@@ -319,11 +319,11 @@ function parseArrowPhrases({ phrases, async }: DesignCallArrow): ParsedArrowPhra
       values[parsed.setting] = parsed.value;
       phraseBySetting.set(parsed.setting, phrase);
     } else if (
-      (looksLikeSetting(phrase) || isValidSettingPhrase(DESIGN_CALL_SETTINGS, stripPunctuation(phrase))) &&
+      (looksLikeSetting(phrase) || listPlainerPhrases(phrase).some((one) => isValidSettingPhrase(DESIGN_CALL_SETTINGS, one))) &&
       !DEFAULT_CALL_BEHAVIOR.test(phrase) &&
       !RATE_LIMIT_CHECK.test(phrase)
     )
-      invalidPhrases.push({ phrase, ...parsed });
+      invalidPhrases.push({ phrase, suggestion: suggestCallSetting(phrase), ...parsed });
   }
   const settingPhrases = new Set([...phraseBySetting.values(), DESIGN_CALL_SETTINGS.isOptional.phrase]);
   return {
@@ -407,6 +407,12 @@ function assembleDesign(
     }
     if (looksLikeTarget(raw))
       targetStatements.push({ kind: 'targets', line, raw, targets: [{ kind: 'unrecognized', text: raw }] });
+    else if (mentionsFault(raw))
+      draft.ignore(
+        statement,
+        `${formatTruncatedInlineCode(raw)} was not recognized and is ignored. A fault names a component or zone of the design, as in ${EXAMPLE_STATED_FAULTS.map(formatTruncatedInlineCode).join(', ')}.`,
+        suggestComponentLine(statement, drafts, calledNames) ?? `# ${raw}`,
+      );
     else
       draft.ignore(
         statement,
@@ -416,7 +422,6 @@ function assembleDesign(
   }
   for (const { name } of drafts) moveBatchSize(draft, name, calls);
   const components = drafts.map(({ name, phrases, line, isDefined }): DesignComponent => {
-    assumeSerialConsumers(draft, name, calls);
     const { component, diagnostics, doubts } = parseDesignComponent(
       name,
       phrases,
@@ -507,30 +512,6 @@ function moveBatchSize(draft: DesignDraft, name: string, calls: readonly DesignC
     .map((phrase) => phrase.replace(/(?: per |\/)batch$/i, ''));
   phrases.splice(0, phrases.length, ...kept);
   const message = `${formatTruncatedInlineCode(batch)} was applied to \`${source.name}\`, so the processing time of \`${name}\` is per batch.`;
-  draft.diagnostics.push({ line, kind: 'assumed', message });
-}
-
-/** People who write `50 workers, 200 ms` behind a queue count on 50 messages at a time, not on 50 times 32. */
-function assumeSerialConsumers(draft: DesignDraft, name: string, calls: readonly DesignCall[]): void {
-  const { phrases, line } = getOrThrow(draft.components, name.toLowerCase());
-  if (!phrases.some((phrase) => /^[\d,]+ (?:worker|consumer)s?$/i.test(phrase))) return;
-  const isQueue = (caller: string) => {
-    const { kind } = resolveComponentType(
-      caller,
-      getOrThrow(draft.components, caller.toLowerCase()).phrases,
-      true,
-    );
-    return componentKinds[kind].stores === 'messages';
-  };
-  const { kind, defaultedSettings } = parseDesignComponent(name, phrases, line, true).component;
-  if (
-    kind !== 'service' ||
-    !defaultedSettings.includes('concurrency') ||
-    !calls.some(({ from, to }) => to === name && isQueue(from))
-  )
-    return;
-  phrases.push('concurrency 1');
-  const message = `Each instance of \`${name}\` is assumed to process one message at a time. If it does more, add \`concurrency 10\` or the like.`;
   draft.diagnostics.push({ line, kind: 'assumed', message });
 }
 

@@ -17,71 +17,19 @@ const share = (description: string, fallback: number) =>
   numberParam({ description, unit: 'share', default: fallback, min: 0, max: 1 });
 const flag = (description: string) => booleanParam({ description, default: false });
 
-/** A bare `reads` or `writes` is left out because it usually describes the call, as in `api -> db: writes`. */
-const listOperationPhrases = (noun: string) => [
-  `${noun}s only`,
-  `only ${noun}s`,
-  `only on ${noun}s`,
-  `on ${noun}s only`,
-  `for ${noun}s`,
-  `if ${noun}`,
-  `on ${noun} requests`,
-  `${noun} requests`,
-  `${noun} path`,
-  `${noun} traffic`,
-];
-
 export const DESIGN_CALL_SETTINGS = {
   onMiss: {
     param: flag('the call is made only after a cache miss'),
     phrase: 'on a miss',
-    alternativePhrases: [
-      'miss',
-      'cache miss',
-      'if missing',
-      'on cache miss',
-      'if not cached',
-      'misses only',
-      'miss only',
-      'cache misses only',
-      'only on miss',
-      'only on cache miss',
-      'on miss only',
-      'on cache miss only',
-      'if cache miss',
-      'if miss',
-      'read on miss',
-      'fetch on miss',
-      'fallback on miss',
-    ],
+    alternativePhrases: ['miss', 'on miss', 'cache miss', 'on cache miss'],
   },
   share: {
     param: share('the percentage of requests that make this call', 1),
     phrase: '#',
-    alternativePhrases: [
-      '# of requests',
-      'share #',
-      '# of the time',
-      '# of traffic',
-      '# of calls',
-      '# of messages',
-      '# of events',
-    ],
   },
   times: {
     param: intParam({ description: 'the number of calls per request', default: 1, min: 1, max: 1000 }),
     phrase: '# times',
-    alternativePhrases: [
-      '# calls',
-      '# x',
-      'x #',
-      '# queries',
-      '# lookups',
-      '# sequential calls',
-      '# sequential queries',
-      '# calls in sequence',
-      '# times sequentially',
-    ],
   },
   fanOut: {
     param: intParam({
@@ -91,37 +39,10 @@ export const DESIGN_CALL_SETTINGS = {
       max: 1000,
     }),
     phrase: 'fan-out #',
-    alternativePhrases: [
-      'fans out #',
-      '# way fan-out',
-      'fan-out # shards',
-      'scatter-gather #',
-      'scatter-gather # shards',
-      '# times in parallel',
-      '# calls in parallel',
-      '# shards in parallel',
-      '# in parallel',
-      '# parallel calls',
-      '# parallel requests',
-      '# times together',
-      '# times at once',
-    ],
   },
   toAllInstances: {
     param: flag('the call is sent to every instance at once, unless a number of calls is given'),
     phrase: 'to all instances',
-    alternativePhrases: [
-      'scatter-gather',
-      'scatter/gather',
-      'scatter and gather',
-      ...['instances', 'shards', 'nodes', 'replicas', 'partitions', 'servers'].flatMap((noun) => [
-        `all ${noun}`,
-        `every ${noun}`,
-        `all ${noun} in parallel`,
-        `query all ${noun}`,
-        `fan-out all ${noun}`,
-      ]),
-    ],
   },
   requiredResponses: {
     param: intParam({
@@ -131,88 +52,41 @@ export const DESIGN_CALL_SETTINGS = {
       max: 100_000,
     }),
     phrase: 'waits for the first #',
-    alternativePhrases: [
-      'first #',
-      'fastest #',
-      'first # responses',
-      'waits for #',
-      'waits for # responses',
-      'waits for the fastest #',
-      'quorum #',
-    ],
+    alternativePhrases: ['first #'],
   },
   runsBeforeRouting: {
     param: flag('a gateway or load balancer makes this call on every request, before it chooses a route'),
     phrase: 'first',
-    alternativePhrases: [
-      'on every request',
-      'on each request',
-      'on all requests',
-      'every request',
-      'each request',
-      'before routing',
-      'called first',
-      'as a filter',
-      'middleware',
-    ],
   },
   isOptional: {
     param: flag('the caller has a fallback, so a failure of this call does not fail the request'),
     phrase: 'optional',
-    alternativePhrases: [
-      'with fallback',
-      'has fallback',
-      'best effort',
-      'non-critical',
-      'fails open',
-      'graceful degradation',
-      'degrades gracefully',
-      'ignore failures',
-      'ignore errors',
-    ],
+    alternativePhrases: ['best effort'],
   },
   onReads: {
     param: flag('only read requests make this call'),
     phrase: 'on reads',
-    alternativePhrases: listOperationPhrases('read'),
+    alternativePhrases: ['read requests'],
   },
   onWrites: {
     param: flag('only write requests make this call'),
     phrase: 'on writes',
-    alternativePhrases: listOperationPhrases('write'),
+    alternativePhrases: ['write requests'],
   },
   async: {
     param: flag('the caller does not wait for the response'),
     phrase: 'asynchronous',
-    alternativePhrases: ['async', 'asynchronously', 'fire and forget', 'in the background'],
+    alternativePhrases: ['async'],
   },
   isParallel: {
     param: flag(
       'the call is made in parallel with the previous call or, with `50 times`, all 50 are sent at once',
     ),
     phrase: 'in parallel',
-    alternativePhrases: [
-      'together',
-      'parallel',
-      'at the same time',
-      'concurrently',
-      'at once',
-      'all at once',
-    ],
   },
   timeout: {
     param: time('how long the caller waits for a response', 1000),
     phrase: 'timeout #',
-    alternativePhrases: [
-      '# timeout',
-      '# timeout each',
-      'timeout # each',
-      '# timeout per attempt',
-      'timeout # per attempt',
-      'times out #',
-      'deadline #',
-      'waits #',
-    ],
   },
   retries: {
     param: intParam({
@@ -222,15 +96,6 @@ export const DESIGN_CALL_SETTINGS = {
       max: 100,
     }),
     phrase: '# retries',
-    alternativePhrases: [
-      '# retry',
-      'retries #',
-      'retry # times',
-      'retried # times',
-      'retry # x',
-      'retry x #',
-      'retry up to # times',
-    ],
   },
   backoff: {
     param: numberParam({
@@ -241,43 +106,22 @@ export const DESIGN_CALL_SETTINGS = {
       max: HOUR,
     }),
     phrase: 'backoff #',
-    alternativePhrases: [
-      'back-off #',
-      '# back-off',
-      'back-off # with jitter',
-      'exponential back-off # with jitter',
-      'exponential back-off #',
-    ],
   },
   budget: {
     param: share('the maximum number of retries, as a percentage of calls', 0.1),
     phrase: 'retry budget #',
-    alternativePhrases: ['# retry budget', 'budget #'],
   },
   failureThreshold: {
     param: share('the error rate at which the circuit breaker opens', 0.5),
     phrase: 'circuit breaker at #',
-    alternativePhrases: [
-      'breaker at #',
-      'circuit breaker opens at #',
-      'circuit breaker opens at # errors',
-      'circuit breaker at # errors',
-      'breaker trips at # failures',
-      'breaker at # error rate',
-      'breaker threshold #',
-      'breaker #',
-      'circuit breaker #',
-    ],
   },
   breaker: {
     param: flag('a circuit breaker with default settings'),
     phrase: 'circuit breaker',
-    alternativePhrases: ['breaker'],
   },
   openDurationMs: {
     param: time('how long the circuit breaker stays open before it allows a trial call', 5000),
     phrase: 'breaker open for #',
-    alternativePhrases: ['breaker rests #', 'rests #', 'open for #'],
   },
   bulkhead: {
     param: intParam({
@@ -287,17 +131,15 @@ export const DESIGN_CALL_SETTINGS = {
       max: 100_000,
     }),
     phrase: 'bulkhead of #',
-    alternativePhrases: ['bulkhead #', 'at most # in flight', '# in flight'],
   },
   hedgeDelayMs: {
     param: time('the delay before a hedged request is sent (the first response wins)', 50),
     phrase: 'hedged after #',
-    alternativePhrases: ['hedge #', 'hedging #', 'hedged #'],
   },
   idempotent: {
     param: flag('the receiver deduplicates repeated requests'),
     phrase: 'idempotent',
-    alternativePhrases: ['safe to repeat', 'idempotency key'],
+    alternativePhrases: ['idempotency key'],
   },
 } as const satisfies ComponentSettingDefinitions;
 

@@ -5,7 +5,6 @@ import { requireDefined } from '../../lib/invariants.ts';
 import type { DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
 import { formatZoneOrRegion } from '../model/format.ts';
 import type { ComponentKind, ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
-import { UNSCOPED_CAPACITY } from '../model/kinds/capacity-settings.ts';
 import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { formatDesignSettingValue } from '../model/values.ts';
@@ -17,6 +16,7 @@ import {
   formatCorrectedLine,
   formatSettingPhrase,
   getDefaultSettingValue,
+  isValidSettingPhrase,
   listExampleSettingPhrases,
   parseSettingPhrase,
   type SettingPhraseParseFailure,
@@ -26,8 +26,7 @@ import { fitProcessingTimeToPercentiles, rewriteSettingPhrase } from './rewrites
 
 const ZONE = /^(?:(?:all )?in\s+)?(?:(?:availability\s+)?zone|az)(?:\s+|-|: |=)(\S.*)$/i;
 const AWS_REGION = /^(?:in |region ?[:=] ?)?((?:us|eu|ap|sa|ca|me|af)-[a-z]+(?:-\d)?)$/i;
-const ZONE_COUNT =
-  /^(?:(?:spread |deployed |split |replicated )?(?:across|over|in) )?([1-6]) ?(?:availability zones?|zones?|AZs?)$/i;
+const ZONE_COUNT = /^across ([1-6]) zones?$/i;
 /** These kinds place the copies of their data in three zones. */
 const THREE_ZONE_KINDS: readonly ComponentKindId[] = ['cassandra', 'search', 'kafka'];
 /** Prices and storage sizes affect only the bill. */
@@ -187,8 +186,7 @@ function parseLocation(phrase: string): string | undefined {
 }
 
 function parseZoneCount(kind: ComponentKindId, phrase: string): number | undefined {
-  const isMultiZone = kind !== 'database' && kind !== 'kafka' && /^multi[ -]?(?:az|zone)$/i.test(phrase);
-  const count = isMultiZone ? 3 : Number(ZONE_COUNT.exec(phrase)?.[1]);
+  const count = Number(ZONE_COUNT.exec(phrase)?.[1]);
   // A database's standby is always in a second zone.
   const isSupported = THREE_ZONE_KINDS.includes(kind) ? count === 3 : count > (kind === 'database' ? 1 : 0);
   return isSupported ? count : undefined;
@@ -196,23 +194,31 @@ function parseZoneCount(kind: ComponentKindId, phrase: string): number | undefin
 
 const IN_TOTAL = / in total$/i;
 
-/** Restates a capacity per instance if it is given in total, or if there is only one instance that it can be about. */
+/** Returns the requests per second that text such as `50k rps` states, if the kind has a capacity per instance. */
+function parseCapacity(kind: ComponentKindId, text: string): number | undefined {
+  const hasCapacity =
+    isValidSettingPhrase(componentKinds[kind].settings, '1/s per instance') ||
+    rewriteSettingPhrase(componentKinds[kind], '1/s per instance') !== undefined;
+  if (!hasCapacity || !/^\d.*(?:\/ ?s|ps|second)$/i.test(text)) return undefined;
+  const rate = parseSettingPhrase(componentKinds.client.settings, text);
+  return 'setting' in rate && typeof rate.value === 'object' && 'rate' in rate.value
+    ? rate.value.rate
+    : undefined;
+}
+
+/** Restates a capacity that is given in total as one per instance. Any other phrase is returned as it is. */
 function scopeCapacity(kind: ComponentKindId, phrase: string, phrases: readonly string[]): string {
+  const total = IN_TOTAL.test(phrase) ? parseCapacity(kind, phrase.replace(IN_TOTAL, '')) : undefined;
+  if (total === undefined) return phrase;
+  // It is unclear how much of a database's total its replicas contribute.
+  if (kind === 'database' && phrases.some((other) => /replica/i.test(other))) return phrase;
   const settings: ComponentSettingDefinitions = componentKinds[kind].settings;
-  const [, amount] = UNSCOPED_CAPACITY.exec(phrase.replace(IN_TOTAL, '')) ?? [];
-  if (amount === undefined) return phrase;
-  const rate = parseSettingPhrase(componentKinds.client.settings, `${amount}/s`);
-  if (!('setting' in rate) || typeof rate.value !== 'object' || !('rate' in rate.value)) return phrase;
-  if (rewriteSettingPhrase(componentKinds[kind], `${amount}/s each`) === undefined) return phrase;
   const countSetting = ['instances', 'shards', 'brokers'].find((name) => name in settings) ?? '';
   const [count = Number(settings[countSetting]?.param.default)] = phrases.flatMap((other) => {
     const parsed = parseSettingPhrase(settings, other);
     return 'setting' in parsed && parsed.setting === countSetting ? [Number(parsed.value)] : [];
   });
-  const isTotal = IN_TOTAL.test(phrase);
-  // It is unclear how much of a database's total its replicas contribute.
-  if (isTotal && kind === 'database' && phrases.some((other) => /replica|reader/i.test(other))) return phrase;
-  return isTotal || count === 1 ? `${Number((rate.value.rate / count).toPrecision(6))}/s each` : phrase;
+  return `${Number((total / count).toPrecision(6))}/s per instance`;
 }
 
 /** Checks whether a phrase only names or describes the component. */
@@ -232,13 +238,12 @@ function explainInvalidPhrase(
 ): InvalidPhrase {
   const quoted = formatTruncatedInlineCode(phrase);
   const { settings } = componentKinds[kind];
-  const [, rate] = UNSCOPED_CAPACITY.exec(phrase) ?? [];
-  const perInstance = rewriteSettingPhrase(componentKinds[kind], `${rate}/s each`)?.phrases[0];
-  if (perInstance !== undefined)
+  const rate = parseCapacity(kind, phrase);
+  if (rate !== undefined)
     return {
       phrase,
-      message: `${quoted} does not say whether it is for each instance or \`in total\`.`,
-      correction: perInstance,
+      message: `${quoted} does not say whether it is \`per instance\` or \`in total\`.`,
+      correction: `${rate}/s per instance`,
     };
   if (reason !== '') return { phrase, message: `${quoted}: ${reason}.`, correction: suggestion };
   const message = `${quoted} is not a valid ${formatComponentKind(kind)} setting.`;

@@ -37,8 +37,6 @@ interface PhraseForm {
   readonly pattern: RegExp;
 }
 
-/** Optional words, as in `timeout of 200 ms`. Allowing at most two keeps the matching time low. */
-const FILLER = '(?:(?:of|an?|the|is|are|at|after|for|to|in|with|about)\\s+){0,2}';
 const formCache = new WeakMap<ComponentSettingDefinitions, readonly PhraseForm[]>();
 
 function getPhraseForms(settings: ComponentSettingDefinitions): readonly PhraseForm[] {
@@ -57,15 +55,19 @@ function getPhraseForms(settings: ComponentSettingDefinitions): readonly PhraseF
   return forms;
 }
 
+const toStem = (word: string): string => word.replace(/(?:ies|(?<=x)es|s)$/, '');
+
 function compilePhraseForm(
   setting: string,
   definition: ComponentSetting<unknown>,
   phrase: string,
 ): PhraseForm {
   const parts = phrase.split(/[\s-]+/).map((word) => {
-    if (word === '#') return '(?<value>.+?)';
-    const stem = word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-    return /s$/.test(stem) ? `${stem}?` : `${stem}s?`;
+    // A hyphen in front of a value is a minus sign, as in `acks -1`.
+    if (word === '#') return '(?<!-)(?<value>.+?)';
+    // A word matches in the singular and in the plural.
+    if (word.endsWith('ies')) return `${toStem(word)}(?:y|ies)`;
+    return word.endsWith('xes') ? `${toStem(word)}(?:es)?` : `${toStem(word)}s?`;
   });
   return {
     setting,
@@ -75,8 +77,8 @@ function compilePhraseForm(
     stems: phrase
       .toLowerCase()
       .split(/[\s#-]+/)
-      .map((word) => word.replace(/s$/, '')),
-    pattern: new RegExp(`^${FILLER}${parts.join(`[\\s-]*${FILLER}`)}$`, 'i'),
+      .map(toStem),
+    pattern: new RegExp(`^${parts.join('[\\s-]*')}$`, 'i'),
   };
 }
 
@@ -88,15 +90,18 @@ export function parseSettingPhrase(
   const match = matchCachedPhrase(settings, text);
   if (match !== undefined && 'setting' in match) return match;
   const candidates = [
-    stripPunctuation(text),
+    ...listPlainerPhrases(text),
     ...(match === undefined ? listSpellingCorrections(settings, text.trim()) : listValueCorrections(match)),
   ];
   const suggestion = candidates.find((candidate) => isValidSettingPhrase(settings, candidate));
   return { reason: match?.reason ?? '', ...(suggestion !== undefined && { suggestion }) };
 }
 
-/** Turns `(optional)`, `optional.` or `concurrency: 8` into the phrase to suggest. */
-export const stripPunctuation = (text: string): string => text.replace(/[()]|:(?= )|\.$/g, '');
+/** Turns `(optional)`, `concurrency: 8` or `with a timeout of 2 s` into the phrases that may have been meant. */
+export function listPlainerPhrases(text: string): readonly string[] {
+  const unpunctuated = text.replace(/[()]|:(?= )|\.$/g, '');
+  return [unpunctuated, unpunctuated.replace(/\b(?:of|an?|the|is|are|at|after|for|to|in|with) /gi, '')];
+}
 
 export function isValidSettingPhrase(settings: ComponentSettingDefinitions, text: string): boolean {
   const match = matchCachedPhrase(settings, text);
@@ -138,7 +143,9 @@ function matchPhraseOrAssignment(settings: ComponentSettingDefinitions, written:
   const [, key, value] = /^([a-z][a-z_ -]*?) ?= ?(\S.*)$/i.exec(text) ?? [];
   if (key === undefined) return matchPhrase(settings, text);
   const name = key.replaceAll('_', ' ');
-  const matches = [`${name} ${value}`, `${value} ${name}`].map((phrase) => matchPhrase(settings, phrase));
+  const matches = [`${name} ${value}`, `${value} ${name}`, `${name} of ${value}`].map((phrase) =>
+    matchPhrase(settings, phrase),
+  );
   return matches.find((match) => match !== undefined && 'setting' in match) ?? matches.find(Boolean);
 }
 
@@ -147,7 +154,7 @@ function matchPhrase(settings: ComponentSettingDefinitions, text: string): Phras
   const lowercase = text.toLowerCase();
   const hasNumber = containsDigitOrNumberWord(text);
   for (const form of getPhraseForms(settings)) {
-    const { param, valueAliases = {}, parsePhrase } = form.definition;
+    const { param, parsePhrase } = form.definition;
     if (parsePhrase !== undefined) {
       try {
         const value = parsePhrase(text);
@@ -164,10 +171,8 @@ function matchPhrase(settings: ComponentSettingDefinitions, text: string): Phras
     const match = form.pattern.exec(text);
     if (!match) continue;
     const valueText = match.groups?.value ?? '';
-    const alias = valueText.toLowerCase().replace(/[-/]/g, ' ');
-    const canonicalText = (Object.hasOwn(valueAliases, alias) && valueAliases[alias]) || valueText;
     try {
-      return { setting: form.setting, ...parseDesignSettingValue(param, canonicalText) };
+      return { setting: form.setting, ...parseDesignSettingValue(param, valueText) };
     } catch (error) {
       if (!(error instanceof SettingValueParseError)) throw error;
       if (form.keywords !== '') firstFailure ??= { reason: error.message, form, valueText };
@@ -238,7 +243,7 @@ export const suggestPhrasesForBareValue = (
         candidates.find((candidate) => {
           const match = candidate === amount ? undefined : matchPhrase(settings, candidate);
           if (match === undefined || !('setting' in match) || match.setting !== name) return false;
-          // `8 errors` is accepted, but `8% errors` says what it means.
+          // `8 error rate` is accepted, but `8% error rate` says what it means.
           return match.assumption === undefined || candidate !== phrase.replace('#', amount);
         }) ?? []
       );

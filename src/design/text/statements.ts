@@ -3,13 +3,7 @@ import type { DesignTarget } from '../model/design.ts';
 import { parseCallSettingPhrase } from './call.ts';
 import { findComponentKindByAlias } from './kind-names.ts';
 import { containsAmount, looksLikeSetting } from './labels.ts';
-import {
-  canScopeTarget,
-  isTargetLabel,
-  looksLikeTarget,
-  parseDesignTarget,
-  parseLabeledTarget,
-} from './targets.ts';
+import { isTargetLabel, looksLikeTarget, parseDesignTarget, parseLabeledTarget } from './targets.ts';
 
 interface SourceText {
   /** The line number, starting at 1. */
@@ -93,14 +87,6 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
   // Some lines can be recognized as components only once the names on the arrows are known.
   return statements.map((statement): DesignStatement => {
     const { kind, line, raw } = statement;
-    const scoped = kind === 'component' ? parseScopedTargets(statement) : undefined;
-    if (
-      scoped !== undefined &&
-      statements.some(
-        (other) => other !== statement && other.kind === 'component' && other.name === scoped.name,
-      )
-    )
-      return { line, raw, kind: 'targets', targets: scoped.targets };
     if (kind === 'targets' && statement.targets.some((target) => target.kind === 'unrecognized')) {
       const [, name = '', rest = ''] = LABELED_LINE.exec(normalize(raw)) ?? [];
       return connectedNames.has(name.toLowerCase())
@@ -121,19 +107,6 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
 /** Checks whether a line starts with a component's name that no colon follows. */
 export const startsWithName = (text: string, name: string): boolean =>
   text.toLowerCase().startsWith(name.toLowerCase()) && /^[\s,=]/.test(text.slice(name.length));
-
-/** Parses a line such as `buyers: 99% success`. A latency needs a comparison, or it could be a processing time. */
-function parseScopedTargets({ name, phrases }: Extract<DesignStatement, { kind: 'component' }>) {
-  const targets = phrases.flatMap((phrase) => {
-    const result = parseDesignTarget(phrase);
-    const target = result !== undefined && 'target' in result ? result.target : undefined;
-    const isComparison = /[<>≤≥]|\b(?:under|below|within|less than|at least|at most)\b/i.test(phrase);
-    return target !== undefined && canScopeTarget(target) && (isComparison || target.kind === 'availability')
-      ? [{ ...target, scope: name }]
-      : [];
-  });
-  return targets.length > 0 && targets.length === phrases.length ? { name, targets } : undefined;
-}
 
 function classifyLines(text: string): readonly DesignStatement[] {
   let isFirst = true;

@@ -33,22 +33,20 @@ export const EXAMPLE_DESIGN_TARGETS = [
   'RPO < 5 s',
 ] as const;
 
-const VERB = '(?:is|stays|must be|should be|must stay|should stay|of)';
-const BELOW = String.raw`(?:\s*(?:<=?|≤|:)\s*|\s+${VERB}?\s*(?:<=?\s*|(?:below|under|within|at most|less th[ae]n|no more than|up to|in)\s+))`;
-const ABOVE = String.raw`(?:\s*(?:>=?|≥|:|=)\s*|\s+${VERB}?\s*(?:(?:above|over|at least|more than)\s+)?)`;
-const OF = String.raw`(?:\s+(?:of|for|in)\s+(?!at least|over|more than)(?<scope>[^,:<>]+?))?`;
-const PERCENTILE = String.raw`(?<p>t?p\d+(?:\.\d+)?|median|mean|average|avg|\d+(?:\.\d+)?(?:th|st|nd|rd) percentile)`;
-const LATENCY = '(?:(?:end[- ]to[- ]end |request )?latency|response time)';
-const DURATION = String.raw`(?<ms>[\d.][\d.,]*\s*[a-zµ]*)`;
-/** Words before the percentile name the client, as in `checkout p99 < 1 s`. */
-const LEADING_SCOPE = String.raw`(?:(?<leadingScope>[^,:<>\s]+(?: [^,:<>\s]+)??)\s+)??`;
+const BELOW = ' ?<=? ?';
+const DURATION = String.raw`(?<ms>[\d.][\d.,]* ?[a-zµ]*)`;
+const PERCENT = String.raw`(?<percent>[\d.,]+ ?%?)`;
+const PERCENTILE = String.raw`p(?<percentile>\d+(?:\.\d+)?)`;
+const FOR_SCOPE = '(?: for (?<scope>[^,:<>]+?))?';
+const IN_SCOPE = '(?: in (?<scope>[^,:<>]+?))?';
 const NINES = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-const AVAILABILITY = '(?:availability|available|avail\\.?|uptime|answered|success(?: rate| ratio)?)';
 
 type Captures = Readonly<Record<string, string | undefined>>;
 
 /** One way to write a target. */
 interface TargetForm {
+  /** The wordings that `pattern` accepts, as the reference lists them. */
+  readonly examples: readonly string[];
   readonly pattern: RegExp;
   /** @throws SettingValueParseError if a captured value is invalid. */
   create(captures: Captures): DesignTarget;
@@ -56,22 +54,21 @@ interface TargetForm {
 
 const parseAmount = (param: typeof time, text: string | undefined) =>
   parseDesignSettingValue(param, text ?? '').value as number;
-const toScope = (scope: string | undefined) =>
-  scope === undefined || /^(?:overall|all requests)$/i.test(scope)
-    ? {}
-    : { scope: scope.trim().replace(/['’]s?$/, '') };
+const toScope = (scope: string | undefined) => (scope === undefined ? {} : { scope });
 const compile = (source: string) => new RegExp(`^${source}$`, 'i');
 const complement = (fraction: number) => Number((1 - fraction).toPrecision(12));
 
-function createLatencyTarget({ p = '', scope, leadingScope, ms }: Captures): DesignTarget {
-  const rest = { ms: parseAmount(time, ms), ...toScope(scope ?? leadingScope) };
-  if (/^(?:mean|average|avg)$/i.test(p)) return { kind: 'mean-latency', ...rest };
+function createLatencyTarget({ percentile = '', scope, ms }: Captures): DesignTarget {
   // By convention, p999 is the 99.9th percentile.
-  const digits = p.replace(/^t?p(?!100$)(\d\d)(\d+)$/i, '$1.$2').replace(/^\D+/, '');
-  const percent = /^median$/i.test(p) ? 50 : Number.parseFloat(digits);
+  const percent = Number(percentile.replace(/^(?!100$)(\d\d)(\d+)$/, '$1.$2'));
   if (!(percent > 0 && percent <= 100))
     throw new SettingValueParseError('a percentile must be above 0 and at most 100');
-  return { kind: 'latency', share: Number((percent / 100).toPrecision(12)), ...rest };
+  return {
+    kind: 'latency',
+    share: Number((percent / 100).toPrecision(12)),
+    ms: parseAmount(time, ms),
+    ...toScope(scope),
+  };
 }
 
 const createAvailabilityTarget = ({ percent, scope }: Captures): DesignTarget => ({
@@ -79,113 +76,87 @@ const createAvailabilityTarget = ({ percent, scope }: Captures): DesignTarget =>
   share: parseAmount(share, percent),
   ...toScope(scope),
 });
-const createThroughputTarget = ({ perSecond, scope }: Captures): DesignTarget => ({
-  kind: 'throughput',
-  perSecond: parseAmount(rate, perSecond),
+const createMessageAgeTarget = ({ scope, ms }: Captures): DesignTarget => ({
+  kind: 'message-age',
+  ms: parseAmount(time, ms),
   ...toScope(scope),
 });
 
 const FORMS: readonly TargetForm[] = [
-  ...FAILURE_TARGET_FORMS,
   {
-    pattern: compile(
-      `(?:all )?(?:message|job|event|task|notification)s (?:are |must be )?(?:delivered|processed)${BELOW}${DURATION}`,
-    ),
-    create: ({ ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms) }),
-  },
-  {
-    pattern: compile(
-      String.raw`${LEADING_SCOPE}(?:${LATENCY}\s+(?:at\s+)?)?${PERCENTILE}(?:\s+${LATENCY})?${OF}(?:${BELOW}|\s*=\s*|\s+(?:${VERB}\s+)?)(?<ms>[\d.][\d.,]*(?:\s*[a-zµ]+)?)`,
-    ),
+    examples: ['p99 < 300 ms', 'p99 below 300 ms', 'p99 latency < 300 ms', 'p99 for shoppers < 300 ms'],
+    pattern: compile(`${PERCENTILE}(?: latency)?${FOR_SCOPE}(?:${BELOW}| below )${DURATION}`),
     create: createLatencyTarget,
   },
   {
-    pattern: compile(String.raw`(?:${LATENCY}\s+)?${PERCENTILE}(?:\s+${LATENCY})?${BELOW}${DURATION}${OF}`),
+    examples: ['Latency: under 200ms p99'],
+    pattern: compile(`latency under ${DURATION} ${PERCENTILE}`),
     create: createLatencyTarget,
   },
   {
-    pattern: compile(
-      String.raw`(?:${LEADING_SCOPE}${LATENCY}(?:${BELOW}|\s+)|(?:<=?|≤|under|below)\s*)?${DURATION}(?:\s+${LATENCY})?\s+(?:(?:at|for|on|@)\s*(?:the\s+)?)?\(?${PERCENTILE}\)?(?:\s+${LATENCY})?${OF}`,
-    ),
-    create: createLatencyTarget,
+    examples: ['mean latency < 100 ms', 'mean latency for shoppers < 100 ms'],
+    pattern: compile(`mean latency${FOR_SCOPE}${BELOW}${DURATION}`),
+    create: ({ scope, ms }) => ({ kind: 'mean-latency', ms: parseAmount(time, ms), ...toScope(scope) }),
   },
   {
-    pattern: compile(
-      String.raw`(?<percent>[\d.,]+\s*%)(?:\s+(?:of\s+)?(?:all\s+)?requests|\s+of\s+(?<scope>[^,]+?))?(?:\s+(?:are\s+)?(?:answered|served|complete|finish))?(?:\s+in)?${BELOW}${DURATION}`,
-    ),
-    create: ({ percent, scope, ms }) => ({
-      kind: 'latency',
-      share: parseAmount(share, percent),
-      ms: parseAmount(time, ms),
-      ...toScope(scope),
-    }),
-  },
-  {
-    pattern: compile(
-      String.raw`(?:(?:>=?|≥|at least)\s*)?(?<percent>[\d.,]+\s*%?)(?:\s+of\s+(?:all\s+)?requests|\s+of\s+(?<scope>[^,]+?))?\s+(?:${AVAILABILITY}|(?:must |should )?succeeds?|successful(?: requests)?)`,
-    ),
+    examples: ['availability 99.9%', 'availability 99.9% for shoppers'],
+    pattern: compile(`availability ${PERCENT}${FOR_SCOPE}`),
     create: createAvailabilityTarget,
   },
   {
-    pattern: compile(String.raw`(?<percent>[\d.,]+\s*%)\s+${AVAILABILITY}${OF}`),
+    examples: ['availability for shoppers 99.9%'],
+    pattern: compile(`availability${FOR_SCOPE} ${PERCENT}`),
     create: createAvailabilityTarget,
   },
   {
-    pattern: compile(String.raw`${AVAILABILITY}${OF}${ABOVE}(?<percent>[\d.,]+\s*%?)`),
+    examples: ['99.9% availability'],
+    pattern: compile(`${PERCENT} availability`),
     create: createAvailabilityTarget,
   },
   {
-    pattern: compile(String.raw`${AVAILABILITY}${ABOVE}(?<percent>[\d.,]+\s*%)${OF}`),
-    create: createAvailabilityTarget,
-  },
-  {
-    pattern: compile(
-      String.raw`(?:${AVAILABILITY}${ABOVE})?(?<count>[1-9]|${NINES.join('|')})[ -](?:nines|9['’]?s)(?:\s+(?:of\s+)?${AVAILABILITY})?(?:\s+for\s+(?<scope>[^,]+))?`,
-    ),
-    create: ({ count = '', scope }) => ({
+    examples: ['four nines'],
+    pattern: compile(`(?<count>${NINES.join('|')}) nines`),
+    create: ({ count = '' }) => ({
       kind: 'availability',
-      share: complement(10 ** -(Number(count) || NINES.indexOf(count.toLowerCase()) + 1)),
+      share: complement(10 ** -(NINES.indexOf(count.toLowerCase()) + 1)),
+    }),
+  },
+  {
+    examples: ['error rate < 0.1%', 'error rate for shoppers < 0.1%'],
+    pattern: compile(String.raw`error rate${FOR_SCOPE}${BELOW}(?<percent>[\d.,]+ ?%)`),
+    create: ({ percent, scope }) => ({
+      kind: 'availability',
+      share: complement(parseAmount(share, percent)),
       ...toScope(scope),
     }),
   },
-  ...[
-    String.raw`(?:(?:error|failure) rate|errors|failures|5xx(?: rate)?)${OF}${BELOW}(?<percent>[\d.,]+\s*%)`,
-    String.raw`(?:<=?|≤|at most|below|under|less than)\s*(?<percent>[\d.,]+\s*%)\s+(?:errors|error rate|failures|(?:of )?requests fail)${OF}`,
-  ].map(
-    (source): TargetForm => ({
-      pattern: compile(source),
-      create: ({ percent, scope }) => ({
-        kind: 'availability',
-        share: complement(parseAmount(share, percent)),
-        ...toScope(scope),
-      }),
-    }),
-  ),
-  { pattern: compile(String.raw`throughput${OF}${ABOVE}(?<perSecond>\d.*)`), create: createThroughputTarget },
   {
-    pattern: compile(
-      String.raw`(?:handle|sustain|support)s?\s+(?:at least\s+)?(?<perSecond>\d.*(?:/s|/sec|[rqt]ps|second))`,
-    ),
-    create: createThroughputTarget,
+    examples: ['throughput >= 5,000/s', 'throughput for shoppers >= 5,000/s'],
+    pattern: compile(String.raw`throughput${FOR_SCOPE} ?>=? ?(?<perSecond>\d.*)`),
+    create: ({ perSecond, scope }) => ({
+      kind: 'throughput',
+      perSecond: parseAmount(rate, perSecond),
+      ...toScope(scope),
+    }),
   },
   {
-    pattern:
-      /^(?:nothing|(?:no|zero) (?:message|record|data|order|event|write)s?)(?:\s+(?:is|are))?\s+(?:lost|loss)(?:\s+in\s+(?<scope>[^,]+))?$/i,
+    examples: ['no data loss', 'no data loss in emails'],
+    pattern: compile(`no data loss${IN_SCOPE}`),
     create: ({ scope }) => ({ kind: 'no-data-loss', ...toScope(scope) }),
   },
   {
-    pattern: /^(?:no lost|never lose(?: an?| any)?) (?:message|record|data|order|event|write)s?$/i,
-    create: () => ({ kind: 'no-data-loss' }),
+    examples: ['message age < 1 min', 'message age in emails < 1 min'],
+    pattern: compile(`message age${IN_SCOPE}${BELOW}${DURATION}`),
+    create: createMessageAgeTarget,
   },
   {
-    pattern:
-      /^nothing(?:\s+in\s+(?<scope>[^,]+?))?\s+(?:is\s+)?(?:older than|waits longer than|waits more than)\s+(?<ms>[\d.][^,]*)$/i,
-    create: ({ scope, ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms), ...toScope(scope) }),
+    examples: ['consumer lag < 10 s', 'consumer lag of mailer < 10 s'],
+    pattern: compile(`consumer lag(?: of (?<scope>[^,:<>]+?))?${BELOW}${DURATION}`),
+    create: createMessageAgeTarget,
   },
   {
-    pattern: compile(
-      String.raw`(?:(?:data )?freshness|end[- ]to[- ]end (?:lag|delay))${OF}${BELOW}(?<ms>[\d.][^,%]*)`,
-    ),
+    examples: ['freshness < 2 min', 'freshness in emails < 2 min'],
+    pattern: compile(`freshness${IN_SCOPE}${BELOW}${DURATION}`),
     create: ({ scope, ms }) => ({
       kind: 'message-age',
       ms: parseAmount(time, ms),
@@ -194,49 +165,24 @@ const FORMS: readonly TargetForm[] = [
     }),
   },
   {
-    pattern: compile(
-      String.raw`(?:max(?:imum)? )?(?:(?:age of (?:the )?)?oldest (?:message|job|event|item)(?: age)?|(?:message |backlog |queue )?age|(?:consumer |queue |processing )?lag|(?:queue(?:ing)? |delivery |processing )?delay|queue wait(?: time)?|time in (?:the )?queue)${OF}${BELOW}(?<ms>[\d.][^,]*)`,
-    ),
-    create: ({ scope, ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms), ...toScope(scope) }),
-  },
-  {
-    pattern: compile(
-      `(?:message|job|event|task)s? (?:waits?|(?:are |is )?picked up)${BELOW}${DURATION}(?: in (?:the queue|(?<scope>[^,]+)))?`,
-    ),
-    create: ({ scope, ms }) => ({ kind: 'message-age', ms: parseAmount(time, ms), ...toScope(scope) }),
-  },
-  {
-    pattern:
-      /^(?:(?<none>no)|(?:at most|below|under|less than|up to|<=?)\s*(?<percent>[\d.,]+\s*%))(?:\s+of)?\s+(?:(?:stale|outdated|old)\s+reads?|reads?(?:\s+are)?\s+(?:stale|outdated|old))(?:\s+in\s+(?<scope>[^,]+))?$/i,
-    create: ({ none, percent, scope }) => ({
-      kind: 'stale-reads',
-      share: none === undefined ? parseAmount(share, percent) : 0,
-      ...toScope(scope),
-    }),
-  },
-  {
-    pattern: compile(String.raw`stale reads${OF}${BELOW}(?<percent>[\d.,]+\s*%)`),
-    create: ({ percent, scope }) => ({
+    examples: ['at most 1% stale reads', 'no stale reads', 'no stale reads in orders'],
+    pattern: compile(String.raw`(?:no|at most (?<percent>[\d.,]+ ?%)) stale reads${IN_SCOPE}`),
+    create: ({ percent = '0%', scope }) => ({
       kind: 'stale-reads',
       share: parseAmount(share, percent),
       ...toScope(scope),
     }),
   },
   {
-    pattern:
-      /^(?:(?:total |monthly |infra )?(?:budget|costs?|bill|spend)\s*(?::|of)?\s*)?(?:(?:at most|below|under|less than|up to|<=?|≤)\s*)?(?=.*(?:\$|dollars?|usd))\$?\s*(?<dollars>[\d.,]+\s*[kKM]?)\s*(?:\$|us dollars?|dollars?|usd)?\s*(?:\/\s*|per\s+|an?\s+|each\s+)mo(?:nth)?$/i,
+    examples: ['at most $2,000 per month'],
+    pattern: compile(String.raw`at most \$(?<dollars>[\d.,]+ ?[km]?) per month`),
     create: ({ dollars }) => ({ kind: 'cost', dollars: parseAmount(money, dollars) }),
   },
-  {
-    pattern:
-      /^(?:survive|tolerate|withstand)s?\s+(?:(?:losing|(?:the\s+)?(?:loss|failure) of)\s+)?(?:(?:an?|one|1|any|any one|a single)\s+)?(?<loss>instance|server|node|(?:availability\s+)?zone|az)(?:\s+(?:failure|outage|loss)s?)?$/i,
-    create: ({ loss = '' }) => ({ kind: 'survives', loss: /zone|az/i.test(loss) ? 'zone' : 'instance' }),
-  },
-  {
-    pattern: /^no (?:single points? of failure|spofs?)$/i,
-    create: () => ({ kind: 'survives', loss: 'instance' }),
-  },
+  ...FAILURE_TARGET_FORMS,
 ];
+
+/** Lists every way to write a target, with the wordings of one form in one array. */
+export const listTargetWordings = (): readonly (readonly string[])[] => FORMS.map(({ examples }) => examples);
 
 /** Even a target that includes a name is much shorter than this. */
 const MAX_TARGET_LENGTH = 200;
@@ -245,52 +191,8 @@ export type DesignTargetParseResult = { readonly target: DesignTarget } | { read
 
 /** Returns the target, the reason why its value is invalid, or undefined if the text has no known form. */
 export function parseDesignTarget(written: string): DesignTargetParseResult | undefined {
-  const text = written
-    .trim()
-    .replace(/^(?:(?:it|we|(?:the )?system|must|should|has to|needs?(?: to)?|want|have|be|target)\s+)+/i, '')
-    .replace(/:\s*(?=[<>≤≥])/, ' ')
-    .replace(/\s+(?:sl[oa]|target)\b(?=\s*(?:$|[<>:\d]))|\.$/gi, '');
+  const text = written.trim().replace(/\s+/g, ' ');
   if (text.length > MAX_TARGET_LENGTH) return undefined;
-  const result = matchTargetForms(
-    text
-      .replace(/^(t?p\d[\d.]*|median) (\w+) (?=latency)/i, '$2 $1 ')
-      .replace(/^max(?:imum)? ((?:consumer |queue )?(?:lag|delay|age)) (?=\d)/i, '$1 < ')
-      .replace(
-        /^(?:(?:each|every|all) )?(message|job|event|task)s? (?:is |are )?(?:done|finish(?:ed|es)?|completed?|processed|delivered)\b/i,
-        '$1s processed',
-      )
-      .replace(/^end[- ]to[- ]end delivery\b/i, 'freshness')
-      .replace(/^no (?:acknowledged|acked|committed) /i, 'no ')
-      .replace(/ (?:going down|failing|dying)$/i, ' failure')
-      .replace(/\bany single\b/i, 'any')
-      .replace(/^monthly (.*\$ ?[\d.,]+ ?[km]?)$/i, '$1 per month'),
-  );
-  if (result !== undefined) return result;
-  // The scope may come first or last in any form, as in `buyers availability 99.9%` or `lag < 5 s for mailers`.
-  const leading = /^(?<scope>[\p{L}][\w-]*?)(?:['’]s?)? (?<rest>.+)$/u.exec(text)?.groups;
-  const trailing = /^(?<rest>.+?) (?:(?:for|on) (?<scope>[\w-]+)|\((?<aside>[\w-]+)\))$/i.exec(text)?.groups;
-  for (const { rest = '', aside, scope = aside } of [leading ?? {}, trailing ?? {}]) {
-    const inner = matchTargetForms(rest);
-    // Replication lag is a setting, and the delay of a retry is not the age of a message.
-    if (inner === undefined || !('target' in inner) || /^(?:replica(?:tion)?|retry)$/i.test(scope ?? ''))
-      continue;
-    if (/^(?:overall|total|global|all|everyone)$/i.test(scope ?? '')) return inner;
-    if (canScopeTarget(inner.target)) return { target: { ...inner.target, ...toScope(scope) } };
-  }
-  return undefined;
-}
-
-/** Checks whether a target can be limited to one component and is not yet. */
-export const canScopeTarget = (
-  target: DesignTarget,
-): target is Extract<
-  DesignTarget,
-  { kind: 'latency' | 'mean-latency' | 'availability' | 'throughput' | 'message-age' }
-> =>
-  ['latency', 'mean-latency', 'availability', 'throughput', 'message-age'].includes(target.kind) &&
-  !('scope' in target);
-
-function matchTargetForms(text: string): DesignTargetParseResult | undefined {
   let failure: DesignTargetParseResult | undefined;
   for (const { pattern, create } of FORMS) {
     const match = pattern.exec(text);
@@ -307,22 +209,24 @@ function matchTargetForms(text: string): DesignTargetParseResult | undefined {
 
 /** The words that mark a line as an SLO, each with the example to suggest if the line is invalid. */
 const TARGET_TOPICS: readonly (readonly [RegExp, string])[] = [
+  [/\b(?:mean|average|avg) (?:latency|response time)\b/i, 'mean latency < 100 ms'],
   [/\b(?:t?p\d{2,}|percentile|median|latency|response times?|responds? (?:with)?in)\b/i, 'p99 < 300 ms'],
-  [
-    /\b(?:availability(?! zones?)|available|uptime|downtime|nines|error rate|success rate)\b/i,
-    'availability 99.9%',
-  ],
-  [/\bthroughput\b/i, 'throughput >= 5,000/s'],
-  [/\b(?:durability|durable|data loss)\b/i, 'no data loss'],
-  [/\b(?:message age|consumer lag|(?:delivered|processed) (?:with)?in)\b/i, 'message age < 1 min'],
-  [/\b(?:stale|staleness|freshness)\b/i, 'at most 1% stale reads'],
-  [/\b(?:budget|costs?)\b/i, 'at most $2,000 per month'],
+  [/\b(?:error|failure) rate\b|^(?:errors|failures|5xx)\b/i, 'error rate < 0.1%'],
+  [/\b(?:availability(?! zones?)|available|uptime|downtime|nines|success|answered)\b/i, 'availability 99.9%'],
+  [/\bthroughput\b|^(?:handle|sustain|support)s? \d/i, 'throughput >= 5,000/s'],
+  [/\b(?:durability|durable|data loss|nothing lost)\b/i, 'no data loss'],
+  [/\b(?:message age|consumer lag|older than|(?:delivered|processed) (?:with)?in)\b/i, 'message age < 1 min'],
+  [/\bfreshness\b/i, 'freshness < 2 min'],
+  [/\b(?:stale|staleness)\b/i, 'at most 1% stale reads'],
+  [/\b(?:budget|costs?)\b|\$[\d.,]+k? ?(?:a |per |\/)mo/i, 'at most $2,000 per month'],
+  [/\b(?:survive|tolerate)s?\b.*\bregion/i, 'survives losing a Region'],
+  [/\b(?:survive|tolerate)s?\b.*\b(?:instance|node|server)/i, 'survives losing an instance'],
   [/\b(?:survives?|tolerates?|fault[- ]toleran\w+)\b/i, 'survives losing a zone'],
   [/\brpo\b/i, 'RPO < 5 s'],
   [/\brto\b/i, 'RTO < 2 min'],
 ];
 
-/** A label that introduces SLOs without saying what they measure, as in `SLO: p95 200ms`. */
+/** A label that introduces SLOs without saying what they measure, as in `SLO: p95 < 200 ms`. */
 const GENERIC_LABEL = /^(?:sl[oa]|target|goal|objective|nfr|(?:non[- ]?functional )?requirement)s?$/i;
 const METRIC_LABEL =
   /^(?:\S+ )?(?:t?p\d[\d.]*|latency|response time|availability|uptime|error rate|throughput|durability|freshness|budget|cost|fault tolerance|rpo|rto|sl[oa])(?: (?:sl[oa]|target|goal))?$/i;
@@ -337,29 +241,16 @@ export const looksLikeTarget = (text: string): boolean =>
   TARGET_TOPICS.some(([topic]) => topic.test(text)) ||
   findMisspelledTarget(text) !== undefined;
 
-/** Parses one phrase of a line such as `Latency: p50 20 ms, p99 200 ms`, where the label may be part of the SLO. */
+/** Parses one phrase of a line such as `Latency: p50 < 20 ms, p99 < 200 ms`, where the label may be part of the SLO. */
 export function parseLabeledTarget(label: string, phrase: string): DesignTargetParseResult | undefined {
   if (GENERIC_LABEL.test(label)) return parseDesignTarget(phrase);
   const metric = label.replace(/ (?:sl[oa]|target|goal)$/i, '');
   const withLabel = parseDesignTarget(`${metric} ${phrase}`);
-  if (withLabel !== undefined && 'target' in withLabel && !isScopedTo(withLabel.target, metric))
-    return withLabel;
+  if (withLabel !== undefined && 'target' in withLabel) return withLabel;
   // A label such as `Read latency` narrows the SLO, so dropping it would change the meaning.
   const canDropLabel = !/\s/.test(metric) || /^(?:response time|error rate|fault tolerance)$/i.test(metric);
   return (canDropLabel ? parseDesignTarget(phrase) : undefined) ?? withLabel;
 }
-
-const isScopedTo = (target: DesignTarget, label: string): boolean =>
-  'scope' in target && target.scope === label && METRIC_LABEL.test(label) && !/\s/.test(label);
-
-/** The help does not show these spellings, but typos in them still get a suggestion. */
-const ALTERNATIVE_SPELLINGS = [
-  'p99 below 300 ms',
-  '99.9% availability',
-  '99.9% answered',
-  'nothing lost',
-  'nothing older than 1 min',
-];
 
 const NUMBER = /[\d.,]*\d/g;
 
@@ -367,7 +258,7 @@ const NUMBER = /[\d.,]*\d/g;
 function findMisspelledTarget(text: string): string | undefined {
   const maskNumbers = (one: string) => one.toLowerCase().replace(NUMBER, '#');
   const typed = maskNumbers(text.slice(0, 60));
-  const example = [...EXAMPLE_DESIGN_TARGETS, ...ALTERNATIVE_SPELLINGS].find(
+  const example = EXAMPLE_DESIGN_TARGETS.find(
     (one) => computeEditDistance(typed, maskNumbers(one)) <= Math.min(3, typed.length / 6),
   );
   const numbers = text.match(NUMBER) ?? [];
@@ -377,13 +268,15 @@ function findMisspelledTarget(text: string): string | undefined {
 /** Returns a valid SLO that is as close as possible to text that was not understood. */
 export function suggestDesignTargetCorrection(text: string): string {
   const example = TARGET_TOPICS.find(([topic]) => topic.test(text))?.[1] ?? EXAMPLE_DESIGN_TARGETS[0];
-  const percentile = /\bp\d[\d.]*/i.exec(text)?.[0] ?? 'p99';
+  const percentile = /\bp\d[\d.]*/i.exec(text)?.[0] ?? (/\bmedian\b/i.test(text) ? 'p50' : 'p99');
   const [, amount, unit = 'ms'] = /(?<![\w.])(\d[\d.,]*)\s*(ms|s|sec|seconds?|min)?\b/i.exec(text) ?? [];
   const candidates = [
     findMisspelledTarget(text),
     example.startsWith('p99')
       ? `${percentile} < ${amount} ${unit}`
-      : example.replace(/[\d.,]*\d/, amount ?? '$&'),
+      : example.replace(/([\d.,]*\d)( (?:ms|s|min)$)?/, (_, own, ownUnit = '') =>
+          amount === undefined ? `${own}${ownUnit}` : `${amount}${ownUnit && ` ${unit}`}`,
+        ),
   ];
   for (const candidate of candidates) {
     const parsed = parseDesignTarget(candidate ?? '');

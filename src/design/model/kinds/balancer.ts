@@ -2,7 +2,7 @@ import { LOAD_BALANCER_LIMITS } from '../../../sim/aws/load-balancer.ts';
 import { choiceParam, numberParam } from '../../../sim/params.ts';
 import { toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
-import { defineRateLimitSetting, LIMIT_REWRITES, toRateLimitSpec } from './capacity-settings.ts';
+import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineServiceTimeSetting } from './shared.ts';
 
 export default defineComponentKind({
@@ -19,17 +19,6 @@ export default defineComponentKind({
         choices: ['round-robin', 'least-outstanding', 'two-choices', 'random'],
       }),
       phrase: '#',
-      alternativePhrases: ['by #'],
-      valueAliases: {
-        'least connections': 'least-outstanding',
-        'least conn': 'least-outstanding',
-        'least requests': 'least-outstanding',
-        'least outstanding requests': 'least-outstanding',
-        'least loaded': 'least-outstanding',
-        'power of two choices': 'two-choices',
-        p2c: 'two-choices',
-        rr: 'round-robin',
-      },
     },
     detectionDelay: {
       param: numberParam({
@@ -40,13 +29,6 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'health checks #',
-      alternativePhrases: [
-        'notices after #',
-        'health check #',
-        'health checks every #',
-        '# health checks',
-        'detects failures in #',
-      ],
     },
     mode: {
       param: choiceParam({
@@ -55,25 +37,10 @@ export default defineComponentKind({
         choices: ['active-active', 'active-passive'],
       }),
       phrase: '#',
-      alternativePhrases: ['# routing', '# mode'],
-      valueAliases: {
-        failover: 'active-passive',
-        'active standby': 'active-passive',
-        'active passive': 'active-passive',
-        weighted: 'active-active',
-      },
     },
     processingTime: defineServiceTimeSetting('fixed:0'),
     limit: defineRateLimitSetting(0),
   },
-  rewrites: [
-    {
-      pattern: /^(?:[2-9]|[1-9]\d+) instances$|^(?:HA|redundant)(?: pair)?$/i,
-      toPhrases: () => [],
-      assumption: 'is modeled as a managed load balancer, which never fails',
-    },
-    ...LIMIT_REWRITES,
-  ],
   // Capacity units depend on the size of the responses, so `data-transfer.ts` bills them.
   getBilledUsage: () => [['balancer.hours', toMonthlyInstanceHours(1)]],
   station: (settings) => ({

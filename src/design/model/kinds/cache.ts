@@ -2,10 +2,9 @@ import { intParam, keyDistributionParam, numberParam } from '../../../sim/params
 import { toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache, LruCacheModel } from '../mechanisms/cache-models.ts';
-import { createCapacityRewrites } from './capacity-settings.ts';
 import { FAILURE_SETTINGS } from './failure-settings.ts';
 import { HOT_KEY_REWRITES } from './key-settings.ts';
-import { defineNodesSetting, defineServiceTimeSetting, MISS_RATE_REWRITES } from './shared.ts';
+import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
 
 /** Redis refuses connections beyond `maxclients`, which is 10,000 by default. */
 const MAX_CLIENTS = 10_000;
@@ -23,8 +22,9 @@ export default defineComponentKind({
   aliases: ['redis', 'memcached', 'valkey', 'elasticache', 'dax', 'varnish'],
   settings: {
     instances: {
-      ...defineNodesSetting(1, ['# nodes', '# shards']),
+      ...defineNodesSetting(1),
       phrase: '# instances',
+      alternativePhrases: ['# nodes', '# shards'],
     },
     hitRate: {
       param: numberParam({
@@ -35,7 +35,6 @@ export default defineComponentKind({
         max: 1,
       }),
       phrase: '# hit rate',
-      alternativePhrases: ['hits #', 'hit rate #', 'hit ratio #', '# hits', '# hit ratio'],
     },
     entries: {
       param: intParam({
@@ -60,7 +59,6 @@ export default defineComponentKind({
         max: 10_000_000,
       }),
       phrase: '# keys',
-      alternativePhrases: ['# different keys'],
     },
     ttl: {
       param: numberParam({
@@ -71,7 +69,6 @@ export default defineComponentKind({
         max: 31_536_000_000,
       }),
       phrase: 'TTL #',
-      alternativePhrases: ['expires after #', 'expiry #'],
     },
     processingTime: defineServiceTimeSetting('exp:0.1'),
     throughput: {
@@ -83,7 +80,7 @@ export default defineComponentKind({
         max: 10_000_000,
       }),
       phrase: '# per node',
-      alternativePhrases: ['# per instance', '# per shard', 'throughput #', 'handles #'],
+      alternativePhrases: ['# per instance'],
     },
     replicas: {
       param: intParam({
@@ -95,7 +92,6 @@ export default defineComponentKind({
         max: 5,
       }),
       phrase: '# replicas',
-      alternativePhrases: ['# replicas each', '# replicas per node', '# replicas per shard', '# standbys'],
     },
     failover: {
       param: numberParam({
@@ -106,20 +102,17 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'failover in #',
-      alternativePhrases: ['failover #', 'fails over in #'],
     },
     ...FAILURE_SETTINGS,
   },
   rewrites: [
     ...HOT_KEY_REWRITES,
-    ...createCapacityRewrites('node'),
     {
-      pattern: /^(\d[\d.,]* ?[km]?) ?(?:ops|operations|commands)(?:\/s(?:ec)?| per second)$/i,
+      examples: ['20,000 ops/s'],
+      pattern: /^(\d[\d.,]* ?[km]?) ?ops\/s$/i,
       toPhrases: ([, rate]) => [`${rate}/s per node`],
       assumption: 'is taken to be per node',
     },
-    ...MISS_RATE_REWRITES,
-    { pattern: /^no replicas?$/i, toPhrases: () => ['0 replicas'] },
   ],
   findIneffectiveSettings: (settings) => ({
     ...(settings.entries > 0 && {

@@ -1,7 +1,7 @@
 /** The settings and rules for sizing a component by the rate that it handles instead of by its threads or cores. */
 
 import { numberParam } from '../../../sim/params.ts';
-import type { ComponentSetting, PhraseRewrite } from '../kind.ts';
+import type { ComponentSetting } from '../kind.ts';
 import { RateLimitGate } from '../mechanisms/gates.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 
@@ -15,28 +15,8 @@ export const defineCapacitySetting = (noun: string): ComponentSetting<number> =>
     max: 1e9,
   }),
   phrase: `# per ${noun}`,
+  ...(noun !== 'instance' && { alternativePhrases: ['# per instance'] }),
 });
-
-const RATE = String.raw`(\d[\d.,]* ?[km]?) ?(?:(?:reads|writes|inserts|ops|docs) ?)?(?:/ ?s(?:ec(?:ond)?)?|per sec(?:ond)?|[rqtw]ps|iops)`;
-const VERB = `(?:(?:can )?(?:handles?|serves?|sustains?|supports?|process(?:es)?|does|do|takes?)|(?:max )?(?:capacity|throughput)(?: of)?|good for|rated(?: at| for)?|max(?:es out at)?|tops out at|limit(?:ed to)?|rate[ -]limit(?:ed)?(?: to| at| of)?|quota)`;
-const CAPACITY = `(?:${VERB} )?(?:up to )?${RATE}(?: (?:capacity|throughput|limit|max))?`;
-const UNIT = '(?:instance|node|shard|broker|replica|worker|consumer|server|pod)';
-
-/** Matches a rate that does not say whether it is for each instance or for all of them. */
-export const UNSCOPED_CAPACITY = new RegExp(`^${CAPACITY}$`, 'i');
-
-/** Rewrites `each handles 5k rps` and the like as `5k/s per node`. */
-export const createCapacityRewrites = (noun: string): readonly PhraseRewrite[] =>
-  [`${CAPACITY} (?:each|per ${UNIT})`, `(?:each(?: ${UNIT})?|per[ -]${UNIT}) ${CAPACITY}`].map((source) => ({
-    pattern: new RegExp(`^${source}$`, 'i'),
-    toPhrases: ([, amount = '']) => [`${amount.trim()}/s per ${noun}`],
-  }));
-
-/** Rewrites `capacity 100k rps` and the like for a kind that has one limit on all of its requests. */
-export const LIMIT_REWRITES: readonly PhraseRewrite[] = [
-  { pattern: UNSCOPED_CAPACITY, toPhrases: ([, amount = '']) => [`limit ${amount.trim()}/s`] },
-  { pattern: /^(?:no (?:rate )?limit|unlimited(?: capacity)?)$/i, toPhrases: () => ['limit 0/s'] },
-];
 
 /** @param defaultValue The limit per second, or 0 for none. */
 export const defineRateLimitSetting = (defaultValue: number): ComponentSetting<number> => ({
@@ -48,7 +28,6 @@ export const defineRateLimitSetting = (defaultValue: number): ComponentSetting<n
     max: 1e9,
   }),
   phrase: 'limit #',
-  alternativePhrases: ['limited to #', 'at most #', 'throttles at #', 'rate limit #', 'quota #'],
 });
 
 /** Returns the part of a station that enforces a rate limit, which is nothing for a limit of 0. */

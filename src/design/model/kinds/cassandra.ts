@@ -5,21 +5,16 @@ import { type ComponentSetting, defineComponentKind, type PhraseRewrite } from '
 import { QuorumRouter } from '../mechanisms/cluster-routers.ts';
 import { KEY_COUNT, PartitionedKeySpace } from '../mechanisms/key-space.ts';
 import { ReplicationLagModel } from '../mechanisms/replication-lag.ts';
-import { createCapacityRewrites, defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
-import {
-  CPU_REWRITES,
-  defineCoresSetting,
-  defineCpuTimeSetting,
-  findIneffectiveCpuTime,
-} from './cpu-settings.ts';
+import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
+import { defineCoresSetting, defineCpuTimeSetting, findIneffectiveCpuTime } from './cpu-settings.ts';
 import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
   defineKeysSetting,
   defineReadShareSetting,
   getSkewedKeys,
   HOT_KEY_REWRITES,
-  PARTITION_KEY_REWRITES,
-  READ_SHARE_REWRITES,
+  PARTITION_KEY_REWRITE,
+  WRITE_SHARE_REWRITE,
 } from './key-settings.ts';
 import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
 
@@ -41,30 +36,11 @@ const defineConsistencySetting = (operation: 'read' | 'write'): ComponentSetting
   phrase: `${operation} consistency #`,
 });
 
-const LEVEL = '(?:local[ _-]?|each[ _-]?)?(one|two|three|quorum|majority|all|[123])';
-const CONSISTENCY = '(?:consistency(?: level)?|CL)';
-const toLevel = (word = '') =>
-  CONSISTENCY_LEVELS[Number(word) - 1] ?? (/majority/i.test(word) ? 'QUORUM' : word);
-
-const CONSISTENCY_REWRITES: readonly PhraseRewrite[] = [
-  {
-    pattern: new RegExp(
-      `^(?:${CONSISTENCY}[ =:]+|(?:reads? and writes?) (?:at )?|(?=\\D))${LEVEL}(?: ${CONSISTENCY})?(?:(?: for| on)?(?: both)? (?:reads? ?(?:and|&|/|\\+) ?writes?|both|everything|everywhere))?$`,
-      'i',
-    ),
-    toPhrases: ([, level]) => [`read consistency ${toLevel(level)}`, `write consistency ${toLevel(level)}`],
-  },
-  ...['read', 'write'].map(
-    (operation): PhraseRewrite => ({
-      pattern: new RegExp(
-        `^(?:(?:${operation}s?|${operation[0]})(?: ${CONSISTENCY})?(?: at| with)?[ =:]+${LEVEL}|${LEVEL} (?:for )?${operation}s?)$`,
-        'i',
-      ),
-      toPhrases: ([, after, before]) => [`${operation} consistency ${toLevel(after ?? before)}`],
-    }),
-  ),
-  { pattern: /^(?:RF|N|replication[ _]factor) ?[=:] ?(\d+)$/i, toPhrases: ([, n]) => [`RF ${n}`] },
-];
+const CONSISTENCY_REWRITE: PhraseRewrite = {
+  examples: ['QUORUM'],
+  pattern: new RegExp(`^(?:${CONSISTENCY_LEVELS.join('|')})$`, 'i'),
+  toPhrases: ([level]) => [`read consistency ${level}`, `write consistency ${level}`],
+};
 
 interface ReplicationSettings {
   readonly instances: number;
@@ -139,14 +115,7 @@ export default defineComponentKind({
         max: 9,
       }),
       phrase: 'replication factor #',
-      alternativePhrases: [
-        'RF #',
-        '# replicas',
-        '# copies',
-        'replication #',
-        '# way replication',
-        '# x replication',
-      ],
+      alternativePhrases: ['RF #', '# replicas'],
     },
     readConsistency: defineConsistencySetting('read'),
     writeConsistency: defineConsistencySetting('write'),
@@ -165,18 +134,16 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'replication lag #',
-      alternativePhrases: ['# lag', 'lag #', '# replication lag'],
     },
     ...FAILURE_SETTINGS,
   },
   rewrites: [
-    ...CONSISTENCY_REWRITES,
-    ...READ_SHARE_REWRITES,
+    CONSISTENCY_REWRITE,
+    WRITE_SHARE_REWRITE,
     ...HOT_KEY_REWRITES,
-    ...PARTITION_KEY_REWRITES,
-    ...CPU_REWRITES,
-    ...createCapacityRewrites('node'),
+    PARTITION_KEY_REWRITE,
     {
+      examples: ['Keyspaces', 'Riak', 'HBase', 'Bigtable', 'Astra DB', 'ScyllaDB'],
       pattern:
         /^(?:(?:amazon )?keyspaces|riak|hbase|(?:cloud |google )?bigtable|astra ?db|scylla ?(?:db)?)$/i,
       toPhrases: () => [],

@@ -3,8 +3,8 @@ import { parseKeyDistribution } from '../../../sim/keys.ts';
 import { numberParam } from '../../../sim/params.ts';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache } from '../mechanisms/cache-models.ts';
-import { defineRateLimitSetting, LIMIT_REWRITES, toRateLimitSpec } from './capacity-settings.ts';
-import { defineResponseSizeSetting, defineServiceTimeSetting, MISS_RATE_REWRITES } from './shared.ts';
+import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
+import { defineResponseSizeSetting, defineServiceTimeSetting } from './shared.ts';
 
 /** We assume that file popularity follows Zipf's law (Breslau et al., INFOCOM 1999). */
 const FILE_POPULARITY = { keys: parseKeyDistribution('zipf:1'), keyCount: 10_000, ttl: 0 };
@@ -30,22 +30,15 @@ export default defineComponentKind({
         max: 1,
       }),
       phrase: '# hit rate',
-      alternativePhrases: ['hits #', 'hit rate #', 'hit ratio #', '# hits', '# hit ratio'],
     },
     objectSize: {
       ...RESPONSE_SIZE,
       phrase: 'objects of #',
-      alternativePhrases: [
-        'answers of #',
-        '# objects',
-        RESPONSE_SIZE.phrase,
-        ...(RESPONSE_SIZE.alternativePhrases ?? []),
-      ],
+      alternativePhrases: [RESPONSE_SIZE.phrase],
     },
     processingTime: defineServiceTimeSetting('exp:10'),
     limit: defineRateLimitSetting(CLOUDFRONT_LIMITS.rate.value),
   },
-  rewrites: [...LIMIT_REWRITES, ...MISS_RATE_REWRITES],
   sizeSetting: 'objectSize',
   getBilledUsage: (_, month) => [['cloudfront.requests', month.requests]],
   station: (settings) => ({

@@ -30,14 +30,7 @@ const TRAFFIC_SETTINGS = {
       max: 1e11,
     }),
     phrase: '# daily active users',
-    alternativePhrases: [
-      '# DAU',
-      'DAU #',
-      '# daily users',
-      '# active users',
-      '# users per day',
-      '# users/day',
-    ],
+    alternativePhrases: ['# DAU'],
   },
   requestsPerUserPerDay: {
     param: numberParam({
@@ -47,39 +40,16 @@ const TRAFFIC_SETTINGS = {
       max: 1e7,
     }),
     phrase: '# requests per user per day',
-    alternativePhrases: [
-      'requests',
-      'reqs',
-      'req',
-      'msgs',
-      'posts',
-      'uploads',
-      'orders',
-      'messages',
-      'actions',
-      'queries',
-      'searches',
-      'views',
-      'events',
-    ].flatMap((noun) => [
-      `# ${noun} per user per day`,
-      `# ${noun} per day per user`,
-      `# ${noun} per user a day`,
-      `# ${noun} per user daily`,
-      `# ${noun}/user/day`,
-      `# ${noun} per user`,
-      `# ${noun} per day each`,
-      `# ${noun} each per day`,
-      `# ${noun} each`,
-    ]),
   },
   reads: definePhraseSetting(
     '90% reads',
     'the share of reads, also written as `read-only` or `100:1 read/write ratio` (if you omit it, requests have no class)',
     (text) => parseClassShare(text, 'read'),
   ),
-  writes: definePhraseSetting('10% writes', 'the share of writes, which are never cache hits', (text) =>
-    parseClassShare(text, 'write'),
+  writes: definePhraseSetting(
+    '10% writes',
+    'the share of writes, which are never cache hits, also written as `write-only`',
+    (text) => parseClassShare(text, 'write'),
   ),
   readRate: definePhraseSetting('900 reads/s', 'the rate of reads, in place of a total rate', (text) =>
     parseClassRate(text, 'read'),
@@ -99,7 +69,7 @@ const TRAFFIC_SETTINGS = {
   ),
   spike: definePhraseSetting(
     'spike to 10x at 20 s for 1 min',
-    'a temporary multiple or rate, such as `10,000/s` (both times are optional and default to the values shown)',
+    'a temporary multiple or rate, such as `10,000/s`, also written as `10x spike for 30 s` (both times are optional and default to the values shown)',
     parseSpike,
   ),
   ramp: definePhraseSetting(
@@ -109,7 +79,7 @@ const TRAFFIC_SETTINGS = {
   ),
   peak: definePhraseSetting(
     'peak 3x',
-    'the daily peak, at which the whole run takes place (the cost uses the average rate)',
+    'the daily peak as a multiple or rate, at which the whole run takes place (the cost uses the average rate)',
     parsePeak,
   ),
   connections: defineOpenConnectionsSetting(
@@ -141,17 +111,6 @@ const client = defineComponentKind({
       // A rate that is too high to simulate still parses. The static checks report it.
       param: arrivalsParam({ description: 'the request rate', default: 'poisson:100', max: 1e12 }),
       phrase: '#',
-      alternativePhrases: [
-        'sends #',
-        'rate #',
-        '# requests',
-        '# baseline',
-        '# normally',
-        '# base',
-        '# normal',
-        'normally #',
-        '# load',
-      ],
     },
     timeout: {
       param: numberParam({
@@ -162,7 +121,6 @@ const client = defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'timeout #',
-      alternativePhrases: ['gives up after #', 'patience #', 'waits #'],
     },
     choosesOneCall: {
       param: booleanParam({
@@ -171,7 +129,6 @@ const client = defineComponentKind({
         default: false,
       }),
       phrase: 'one call per request',
-      alternativePhrases: ['one call each', 'picks one call', 'chooses one call'],
     },
     responseSize: defineResponseSizeSetting(
       0,
@@ -179,13 +136,6 @@ const client = defineComponentKind({
     ),
     ...TRAFFIC_SETTINGS,
   },
-  rewrites: [
-    {
-      pattern: /^(\d[\d.]* ?[KM]B) (?:each|per (?:request|segment|chunk|page|image))$/i,
-      toPhrases: ([, size]) => [`responses of ${size}`],
-      assumption: 'is taken to be the size of each response',
-    },
-  ],
   sizeSetting: 'responseSize',
   findIneffectiveSettings: ({
     dailyActiveUsers,

@@ -1,7 +1,7 @@
 import { intParam, numberParam } from '../../../sim/params.ts';
 import type { DistributionSampler } from '../../../sim/protocol.ts';
 import { formatDesignDuration } from '../format.ts';
-import type { ComponentSetting, DerivedSetting, PhraseRewrite } from '../kind.ts';
+import type { ComponentSetting, DerivedSetting } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { toCapacityCpuSpec } from './capacity-settings.ts';
 
@@ -24,13 +24,6 @@ export const defineCoresSetting = (defaultValue: number): ComponentSetting<numbe
     max: 256,
   }),
   phrase: '# vCPUs',
-  alternativePhrases: [
-    ...['vCPUs', 'cores', 'CPUs', 'CPU cores', 'vCores', 'processors'].flatMap((unit) =>
-      ['', ' each', ' per instance', ' per node', ' per pod', ' per server'].map((per) => `# ${unit}${per}`),
-    ),
-    'vCPUs #',
-    'cores #',
-  ],
 });
 
 /** @param per What the time is spent on, such as `request`. */
@@ -43,29 +36,7 @@ export const defineCpuTimeSetting = (defaultValue: number, per: string): Compone
     max: 3_600_000,
   }),
   phrase: '# of CPU',
-  alternativePhrases: [
-    ...['CPU', 'CPU time', 'CPU work', 'compute'].flatMap((name) => [
-      `${name} #`,
-      ...['', ' each', ' per request', ' per query', ' per message', ' per shard'].map(
-        (suffix) => `# ${name}${suffix}`,
-      ),
-    ]),
-    '# on CPU',
-    '# CPU bound',
-  ],
 });
-
-export const CPU_REWRITES: readonly PhraseRewrite[] = [
-  {
-    pattern:
-      /^(\d[\d.]*) ?ms (?:of )?CPU (?:\+|plus) (\d[\d.]*) ?ms (?:of )?(?:I\/?O(?: wait)?|wait(?:ing)?)$/i,
-    toPhrases: ([, cpu, wait]) => [`${Number(cpu) + Number(wait)} ms`, `${cpu} ms of CPU`],
-  },
-  {
-    pattern: /^exactly (\d[\d.,]* ?\w+) (?:of )?CPU(?: time)?$/i,
-    toPhrases: ([, time]) => [`exactly ${time}`, `${time} of CPU`],
-  },
-];
 
 /** Returns the CPU model for a kind in which it is optional, or `undefined` if the design leaves it out. */
 export const toOptionalCpuSpec = ({

@@ -1,13 +1,12 @@
 import { RDS_LIMITS } from '../../../sim/aws/rds.ts';
 import { choiceParam, intParam, numberParam } from '../../../sim/params.ts';
 import { toMonthlyInstanceHours } from '../cost.ts';
-import { defineComponentKind, type PhraseRewrite } from '../kind.ts';
+import { defineComponentKind } from '../kind.ts';
 import { ShardRouter } from '../mechanisms/key-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
 import { ReplicationLagModel } from '../mechanisms/replication-lag.ts';
-import { createCapacityRewrites, defineCapacitySetting } from './capacity-settings.ts';
+import { defineCapacitySetting } from './capacity-settings.ts';
 import {
-  CPU_REWRITES,
   defineCoresSetting,
   defineCpuTimeSetting,
   deriveWorkFromCpuTime,
@@ -21,25 +20,11 @@ import {
   defineReadShareSetting,
   getSkewedKeys,
   HOT_KEY_REWRITES,
-  HOT_SHARD_REWRITES,
   HOT_SHARD_SETTING,
-  PARTITION_KEY_REWRITES,
-  READ_SHARE_REWRITES,
+  PARTITION_KEY_REWRITE,
+  WRITE_SHARE_REWRITE,
 } from './key-settings.ts';
 import { defineQueueLimitSetting, defineServiceTimeSetting } from './shared.ts';
-
-const TIME = String.raw`(\d[\d.]* ?m?s)`;
-
-/** These accept `reads 6 ms` and `10 ms per write`. */
-const OPERATION_TIME_REWRITES = ['read', 'write'].map(
-  (operation): PhraseRewrite => ({
-    pattern: new RegExp(
-      `^(?:${operation}s?(?: takes?| latency| time| in)? ${TIME}|${TIME} (?:per |for |an? )?${operation}s?)$`,
-      'i',
-    ),
-    toPhrases: ([, after, before]) => [`${operation === 'write' ? 'writes take ' : ''}${after ?? before}`],
-  }),
-);
 
 export default defineComponentKind({
   id: 'database',
@@ -79,15 +64,6 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: '# connections',
-      alternativePhrases: [
-        '# at once',
-        'pool #',
-        'pool size #',
-        'connection pool #',
-        'connection pool size #',
-        'pool of # connections',
-        'connection limit #',
-      ],
     },
     queue: defineQueueLimitSetting(1000),
     processingTime: defineServiceTimeSetting('exp:5'),
@@ -113,15 +89,6 @@ export default defineComponentKind({
         max: 10_000,
       }),
       phrase: '# shards',
-      alternativePhrases: [
-        'shards #',
-        '# partitions',
-        'sharded # ways',
-        'sharded into #',
-        'sharded into # shards',
-        'sharded across # nodes',
-        '# way sharded',
-      ],
     },
     hotShard: HOT_SHARD_SETTING,
     replicas: {
@@ -133,18 +100,6 @@ export default defineComponentKind({
         max: RDS_LIMITS.maxReplicas.value,
       }),
       phrase: '# replicas',
-      alternativePhrases: [
-        '# read replicas',
-        '# replicas each',
-        '# replicas per shard',
-        '# read replicas each',
-        '# read replicas per shard',
-        '# followers',
-        '# readers',
-        '# slaves',
-        '# async replicas',
-        '# secondaries',
-      ],
     },
     reads: defineReadShareSetting(0.8),
     readFrom: {
@@ -154,7 +109,6 @@ export default defineComponentKind({
         choices: ['replicas', 'primary'],
       }),
       phrase: 'reads from #',
-      alternativePhrases: ['reads go to #'],
     },
     lag: {
       param: numberParam({
@@ -165,15 +119,6 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'replication lag #',
-      alternativePhrases: [
-        '# lag',
-        'replica lag #',
-        'lags #',
-        'lags by #',
-        '# behind',
-        'lag #',
-        '# replication lag',
-      ],
     },
     rows: defineKeysSetting('rows'),
     failover: {
@@ -185,18 +130,6 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'failover in #',
-      alternativePhrases: [
-        'failover #',
-        'fails over in #',
-        'failover takes #',
-        'failover time #',
-        'automatic failover #',
-        'promoted in #',
-        'promotion #',
-        'promotion takes #',
-        '# to promote',
-        'takes # to promote',
-      ],
     },
     standby: {
       param: choiceParam({
@@ -206,51 +139,15 @@ export default defineComponentKind({
         choices: ['standby', 'async-standby', 'no-standby'],
       }),
       phrase: '#',
-      valueAliases: {
-        'multi az': 'standby',
-        'sync standby': 'standby',
-        'synchronous standby': 'standby',
-        'sync replication': 'standby',
-        'synchronous replication': 'standby',
-        'asynchronous standby': 'async-standby',
-        'async replication': 'async-standby',
-        'asynchronous replication': 'async-standby',
-        'async replica': 'async-standby',
-        'asynchronous replica': 'async-standby',
-        'promote a replica': 'async-standby',
-        'promotes a replica': 'async-standby',
-        'replica promotion': 'async-standby',
-        'single az': 'no-standby',
-        'no failover': 'no-standby',
-        'failover standby': 'standby',
-        'hot standby': 'standby',
-        'warm standby': 'standby',
-        'standby replica': 'standby',
-        '1 standby': 'standby',
-        'sync replica': 'standby',
-        'automatic failover': 'standby',
-        'auto failover': 'standby',
-      },
     },
     ...FAILURE_SETTINGS,
   },
   rewrites: [
-    ...READ_SHARE_REWRITES,
+    WRITE_SHARE_REWRITE,
     ...HOT_KEY_REWRITES,
-    ...HOT_SHARD_REWRITES,
-    ...PARTITION_KEY_REWRITES,
-    ...CPU_REWRITES,
-    ...createCapacityRewrites('instance'),
-    ...OPERATION_TIME_REWRITES,
-    { pattern: /^(?:1 instances?|standalone)$/i, toPhrases: () => ['no standby'] },
+    PARTITION_KEY_REWRITE,
     {
-      pattern:
-        /^(?:each (?:shard )?(?:with|has) )(?:an?|1) ((?:[a-z]+ )?standby)$|^(?:(?:an?|1) )?((?:[a-z]+ )?standby) (?:each|(?:per|for each) shard)$/i,
-      toPhrases: ([, after, before = '']) => [after ?? before],
-    },
-    { pattern: /^no (?:read )?replicas?$/i, toPhrases: () => ['0 replicas'] },
-    { pattern: /^(?:an? )?read replica$/i, toPhrases: () => ['1 replica'] },
-    {
+      examples: ['MongoDB', 'DocumentDB', 'Spanner', 'CockroachDB', 'TiDB', 'YugabyteDB'],
       pattern:
         /^(?:mongo ?(?:db)?|document ?db|(?:cloud |google )?spanner|cockroach ?(?:db)?|tidb|yugabyte ?(?:db)?)$/i,
       toPhrases: () => [],

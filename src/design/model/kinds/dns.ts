@@ -51,30 +51,6 @@ export default defineComponentKind({
         choices: ['weighted', 'failover', 'latency'],
       }),
       phrase: '# routing',
-      alternativePhrases: [
-        '#',
-        '# based routing',
-        '# based',
-        'routing #',
-        '# record',
-        'routes by #',
-        'by #',
-        '# policy',
-      ],
-      valueAliases: {
-        'active active': 'weighted',
-        'round robin': 'weighted',
-        weight: 'weighted',
-        simple: 'weighted',
-        'active passive': 'failover',
-        'active standby': 'failover',
-        'primary secondary': 'failover',
-        geo: 'latency',
-        geolocation: 'latency',
-        geoproximity: 'latency',
-        nearest: 'latency',
-        'nearest region': 'latency',
-      },
     },
     ttl: {
       // Route 53 recommends 60 seconds or less for records with health checks (Developer Guide, "Values
@@ -87,7 +63,6 @@ export default defineComponentKind({
         max: 172_800_000,
       }),
       phrase: 'TTL #',
-      alternativePhrases: ['# TTL', 'time to live #', 'cached for #'],
     },
     lookup: {
       // The limit keeps a TTL without its name, such as `60 s`, from passing for a latency.
@@ -99,7 +74,6 @@ export default defineComponentKind({
         max: 999,
       }),
       phrase: 'lookup #',
-      alternativePhrases: ['#', 'latency #', 'adds #', 'resolves in #'],
     },
     detectionDelay: {
       param: numberParam({
@@ -110,16 +84,17 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'health checks #',
-      alternativePhrases: [
-        'health checks every #',
-        '# health checks',
-        'detects failures in #',
-        'failover in #',
-        'fails over in #',
-      ],
     },
   },
-  rewrites: [{ pattern: /^geo ?dns$/i, toPhrases: () => ['latency routing'] }],
+  rewrites: [
+    { examples: ['active active'], pattern: /^active[ -]active$/i, toPhrases: () => ['weighted routing'] },
+    {
+      examples: ['active passive', 'failover'],
+      pattern: /^(?:active[ -]passive|failover)$/i,
+      toPhrases: () => ['failover routing'],
+    },
+    { examples: ['GeoDNS'], pattern: /^geo ?dns$/i, toPhrases: () => ['latency routing'] },
+  ],
   getBilledUsage: ({ routing, ttl }, month) => [
     ['route53.zones', 1],
     ['route53.checks', HEALTH_CHECK_COUNT],

@@ -17,7 +17,7 @@ import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-s
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import type { UsualRequestsPerSecond } from '../mechanisms/station.ts';
 import { OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../mechanisms/visits.ts';
-import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITES } from './key-settings.ts';
+import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { defineServiceTimeSetting } from './shared.ts';
 
 export default defineComponentKind({
@@ -46,7 +46,6 @@ export default defineComponentKind({
         max: 1e9,
       }),
       phrase: '# read units',
-      alternativePhrases: ['# rcu'],
       implies: { capacity: 'provisioned' },
     },
     writes: {
@@ -58,7 +57,6 @@ export default defineComponentKind({
         max: 1e9,
       }),
       phrase: '# write units',
-      alternativePhrases: ['# wcu'],
       implies: { capacity: 'provisioned' },
     },
     writeShare: {
@@ -70,7 +68,6 @@ export default defineComponentKind({
         max: 1,
       }),
       phrase: '# writes',
-      alternativePhrases: ['writes #'],
     },
     itemSize: {
       param: numberParam({
@@ -81,7 +78,6 @@ export default defineComponentKind({
         max: DYNAMODB_CAPACITY_LIMITS.itemMax.value,
       }),
       phrase: 'items of #',
-      alternativePhrases: ['item #', '# items'],
     },
     keys: {
       param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
@@ -95,7 +91,6 @@ export default defineComponentKind({
         default: false,
       }),
       phrase: 'new table',
-      alternativePhrases: ['brand new table', 'cold table', 'just created', 'not pre-warmed'],
     },
     quota: {
       param: numberParam({
@@ -107,17 +102,9 @@ export default defineComponentKind({
         max: 1e9,
       }),
       phrase: 'quota of # units',
-      alternativePhrases: ['quota #', 'table quota #'],
     },
   },
-  rewrites: [
-    ...HOT_KEY_REWRITES,
-    ...PARTITION_KEY_REWRITES,
-    {
-      pattern: /^(\d[\d.]*) ?% reads$/i,
-      toPhrases: ([, percent]) => [`${Number((100 - Number(percent)).toPrecision(12))}% writes`],
-    },
-  ],
+  rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   describeAssumptions: (name, { capacity, isNew, quota }) =>
     capacity === 'on-demand' && !isNew
       ? [

@@ -1,6 +1,6 @@
 import { intParam } from '../../../sim/params.ts';
 import { defineComponentKind } from '../kind.ts';
-import { defineRateLimitSetting, LIMIT_REWRITES, toRateLimitSpec } from './capacity-settings.ts';
+import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineErrorRateSetting, defineServiceTimeSetting } from './shared.ts';
 
 export default defineComponentKind({
@@ -38,17 +38,8 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: 'concurrency #',
-      alternativePhrases: ['# at once', '# concurrent', '# connections'],
     },
   },
-  rewrites: [
-    ...LIMIT_REWRITES,
-    {
-      pattern: /^(\d[\d.]*) ?% (?:availab(?:le|ility)|uptime|success(?: rate)?|SLA)$/i,
-      toPhrases: ([, percent]) => [`${Number((100 - Number(percent)).toPrecision(9))}% error rate`],
-      assumption: 'is modeled as calls that fail independently, and not as outages',
-    },
-  ],
   deriveSettings: ({ concurrency }) =>
     concurrency ? [['limit 0/s', 'it is limited by its concurrency']] : [],
   station: (settings) => ({

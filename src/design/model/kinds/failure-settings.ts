@@ -14,18 +14,6 @@ export const FAILURE_SETTINGS = {
       max: 1000 * YEAR_MS,
     }),
     phrase: 'MTBF #',
-    alternativePhrases: [
-      '# MTBF',
-      'MTTF #',
-      'fails every #',
-      'dies every #',
-      'goes down every #',
-      'fails once every #',
-      'crashes every #',
-      'one failure every #',
-      'mean time between failures #',
-      'mean time to failure #',
-    ],
   },
   mttr: {
     // The default is our assumption for replacing a virtual machine.
@@ -37,23 +25,5 @@ export const FAILURE_SETTINGS = {
       max: YEAR_MS,
     }),
     phrase: 'MTTR #',
-    alternativePhrases: [
-      '# MTTR',
-      'repaired in #',
-      ...['repair', 'recover', 'restore', 'fix', 'replace', 'restart'].flatMap((verb) => [
-        `takes # to ${verb}`,
-        `# to ${verb}`,
-      ]),
-      'recovery takes #',
-      'repair #',
-      'repair takes #',
-      'repair time #',
-      'recovers in #',
-      'restarts in #',
-      'down for #',
-      'mean time to repair #',
-      'mean time to recovery #',
-      'mean time to recover #',
-    ],
   },
 } as const satisfies ComponentSettingDefinitions;

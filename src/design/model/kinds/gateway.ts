@@ -1,8 +1,7 @@
 import { API_GATEWAY_LIMITS } from '../../../sim/aws/api-gateway.ts';
 import { defineComponentKind } from '../kind.ts';
-import { defineRateLimitSetting, LIMIT_REWRITES, toRateLimitSpec } from './capacity-settings.ts';
+import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import {
-  CPU_REWRITES,
   defineCoresSetting,
   defineCpuTimeSetting,
   deriveWorkFromCpuTime,
@@ -41,7 +40,6 @@ export default defineComponentKind({
       'the response size, for the cost of data transfer (0 passes on the size that the service returns)',
     ),
   },
-  rewrites: [...LIMIT_REWRITES, ...CPU_REWRITES],
   // The default two instances then have room for one second of the stated limit.
   deriveSettings: ({ limit = 0, instances, cpuTime }) => [
     ...deriveWorkFromCpuTime({ cpuTime }),

@@ -2,8 +2,8 @@ import { choiceParam, intParam, keyDistributionParam, numberParam } from '../../
 import { HOURS_PER_MONTH, toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { KafkaCluster } from '../mechanisms/kafka-cluster.ts';
-import { createCapacityRewrites, defineCapacitySetting } from './capacity-settings.ts';
-import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITES } from './key-settings.ts';
+import { defineCapacitySetting } from './capacity-settings.ts';
+import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
 
 const HOUR_MS = 3_600_000;
@@ -57,7 +57,7 @@ export default defineComponentKind({
         max: 1000,
       }),
       phrase: '# brokers',
-      alternativePhrases: ['brokers #', '# nodes', '# instances', '# servers'],
+      alternativePhrases: ['# instances'],
     },
     size: {
       param: choiceParam({
@@ -66,7 +66,6 @@ export default defineComponentKind({
         default: 'large',
       }),
       phrase: 'broker size #',
-      alternativePhrases: ['size #', 'm7g.#', 'express.m7g.#'],
     },
     capacity: defineCapacitySetting('broker'),
     partitions: {
@@ -79,7 +78,6 @@ export default defineComponentKind({
         max: 10_000,
       }),
       phrase: '# partitions',
-      alternativePhrases: ['partitions #', 'partitions=#', 'partition count #', '# shards'],
     },
     replication: {
       // Amazon MSK sets `default.replication.factor` to 3 for a cluster in three zones.
@@ -90,15 +88,7 @@ export default defineComponentKind({
         max: 9,
       }),
       phrase: 'replication factor #',
-      alternativePhrases: [
-        'RF #',
-        'RF=#',
-        'RF = #',
-        'replication #',
-        '# replicas',
-        '# copies',
-        '#x replication',
-      ],
+      alternativePhrases: ['# replicas'],
     },
     acks: {
       // Producers have defaulted to `acks=all` since Kafka 3.0.
@@ -108,28 +98,14 @@ export default defineComponentKind({
         default: 'all',
       }),
       phrase: 'acks #',
-      alternativePhrases: ['acks=#', 'acks = #', '# acks'],
     },
     recordSize: {
       param: numberParam({ description: 'the record size', unit: 'KB', default: 1, min: 0.001, max: 10_240 }),
       phrase: 'records of #',
-      alternativePhrases: [
-        'record #',
-        'record size #',
-        'messages of #',
-        'message size #',
-        'events of #',
-        '# records',
-        '# messages',
-        '# events',
-        '# per record',
-        '# per message',
-      ],
     },
     keys: {
       param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
       phrase: 'keys #',
-      alternativePhrases: ['# keys', 'key skew #', 'skew #'],
     },
     batch: {
       param: intParam({
@@ -140,13 +116,6 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: 'batch size #',
-      alternativePhrases: [
-        'batch #',
-        'batches of #',
-        'consumer batch #',
-        'max.poll.records=#',
-        '# per batch',
-      ],
     },
     election: {
       // The default is `broker.session.timeout.ms`, after which the controller fences a silent broker.
@@ -158,33 +127,13 @@ export default defineComponentKind({
         max: 600_000,
       }),
       phrase: 'leader election #',
-      alternativePhrases: ['# leader election', 'failover #'],
     },
     // The default is `log.retention.hours`.
     retention: defineMessageRetentionSetting(7 * DAY_MS, 60_000, 3650 * DAY_MS),
     // We assume this time for a round trip to the leader.
     processingTime: defineServiceTimeSetting('exp:2'),
   },
-  rewrites: [
-    ...createCapacityRewrites('broker'),
-    ...HOT_KEY_REWRITES,
-    { pattern: /^acks ?[=:]? ?(?:-1|quorum)$/i, toPhrases: () => ['acks all'] },
-    { pattern: /^acks ?[=:]? ?(?:leader|one)$/i, toPhrases: () => ['acks 1'] },
-    { pattern: /^(?:no replication|unreplicated)$/i, toPhrases: () => ['replication factor 1'] },
-    { pattern: /^replication[. ]factor ?[=:] ?(\d+)$/i, toPhrases: ([, n]) => [`replication factor ${n}`] },
-    { pattern: /^(.+) retention$/i, toPhrases: ([, duration]) => [`retention ${duration}`] },
-    {
-      pattern:
-        /^(?:hot (?:key|partition) (?:with |gets |at )?([\d.]+) ?%|([\d.]+) ?% (?:on |to )?(?:one |a )?hot (?:key|partition))$/i,
-      toPhrases: ([, after, before]) => [`keys hot:${Number(after ?? before) / 100}`],
-    },
-    {
-      pattern: /^(?:(?:partitioned|keyed) by|partition key) \S.*$/i,
-      toPhrases: () => [],
-      assumption: 'spreads records evenly unless you add a skew, such as `hot key 20%`',
-    },
-    ...PARTITION_KEY_REWRITES,
-  ],
+  rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',
   findIneffectiveSettings: ({ instances, replication }) => ({
     ...(replication > instances && {

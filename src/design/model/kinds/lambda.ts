@@ -31,7 +31,6 @@ export default defineComponentKind({
         max: 60_000,
       }),
       phrase: 'cold start #',
-      alternativePhrases: ['# cold start', 'cold #'],
     },
     concurrency: {
       param: intParam({
@@ -42,16 +41,6 @@ export default defineComponentKind({
         max: 1_000_000,
       }),
       phrase: 'concurrency #',
-      alternativePhrases: [
-        '# at once',
-        '# concurrent',
-        'reserved #',
-        'reserved concurrency #',
-        'concurrency limit #',
-        'account limit #',
-        'account limit # concurrent',
-        'limit # concurrent',
-      ],
     },
     memory: {
       param: intParam({
@@ -62,17 +51,10 @@ export default defineComponentKind({
         max: 10_240,
       }),
       phrase: '# memory',
-      alternativePhrases: ['memory #', '#'],
     },
     errors: defineErrorRateSetting(),
     responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
   },
-  rewrites: [
-    {
-      pattern: /^(?:no cold[ -]starts?|(?:always |kept |pre-?)?warm(?:ed)?|provisioned(?: concurrency)?)$/i,
-      toPhrases: () => ['cold start 0 ms'],
-    },
-  ],
   sizeSetting: 'responseSize',
   capacitySettings: ['concurrency'],
   getBilledUsage: (_, month) => [

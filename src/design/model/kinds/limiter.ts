@@ -14,7 +14,6 @@ import {
   defineServiceTimeSetting,
 } from './shared.ts';
 
-const KEY_NOUNS = ['key', 'user', 'client', 'IP', 'IP address', 'API key', 'tenant', 'customer', 'account'];
 /** A limit such as 100 per minute would otherwise allow no burst at all. The figure is our assumption. */
 const MIN_DEFAULT_KEY_BURST = 10;
 
@@ -53,21 +52,6 @@ export default defineComponentKind({
         max: 1e9,
       }),
       phrase: 'limit #',
-      alternativePhrases: [
-        '#',
-        '# limit',
-        '# global',
-        '# global limit',
-        'limited to #',
-        'rate #',
-        'rate limit #',
-        'global limit #',
-        'allows #',
-        'at most #',
-        'max #',
-        'refill #',
-        'throttles at #',
-      ],
     },
     keyLimit: {
       param: numberParam({
@@ -78,12 +62,6 @@ export default defineComponentKind({
         max: 1e9,
       }),
       phrase: '# per key',
-      alternativePhrases: KEY_NOUNS.flatMap((noun) => [
-        `# per ${noun}`,
-        `# /${noun}`,
-        `limit # per ${noun}`,
-        `per ${noun} limit #`,
-      ]),
     },
     burst: {
       param: intParam({
@@ -94,7 +72,6 @@ export default defineComponentKind({
         max: 1e9,
       }),
       phrase: 'burst #',
-      alternativePhrases: ['# burst', 'burst size #', 'bucket size #', 'bucket #', 'capacity #', '# tokens'],
     },
     keyCount: {
       param: intParam({
@@ -105,7 +82,6 @@ export default defineComponentKind({
         max: 10_000_000,
       }),
       phrase: '# keys',
-      alternativePhrases: KEY_NOUNS.map((noun) => `# ${noun}`),
     },
     keys: {
       param: keyDistributionParam({

@@ -43,17 +43,7 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: 'parallelism #',
-      alternativePhrases: [
-        'parallelism=#',
-        '# tasks',
-        '# KPUs',
-        '# instances',
-        '# workers',
-        '# nodes',
-        '# slots',
-        '# task slots',
-        '# subtasks',
-      ],
+      alternativePhrases: ['# instances'],
     },
     processingTime: {
       // We assume 5,000 records per second per core, which is typical of a job that keeps state.
@@ -68,14 +58,6 @@ export default defineComponentKind({
         max: 24 * HOUR_MS,
       }),
       phrase: 'window #',
-      alternativePhrases: [
-        '# window',
-        'tumbling window #',
-        '# tumbling window',
-        'window size #',
-        'aggregates every #',
-        'aggregates over #',
-      ],
     },
     keyCount: {
       param: intParam({
@@ -86,7 +68,6 @@ export default defineComponentKind({
         max: 1e12,
       }),
       phrase: '# keys',
-      alternativePhrases: ['# distinct keys', '# unique keys', '# groups', 'cardinality #'],
     },
     checkpoint: {
       // This is the default of Managed Service for Apache Flink (`CheckpointInterval`).
@@ -98,7 +79,6 @@ export default defineComponentKind({
         max: 24 * HOUR_MS,
       }),
       phrase: 'checkpoint every #',
-      alternativePhrases: ['checkpoint interval #', 'checkpoint #', '# checkpoints', 'checkpointing every #'],
     },
     restart: {
       // The default is our assumption.
@@ -110,20 +90,15 @@ export default defineComponentKind({
         max: HOUR_MS,
       }),
       phrase: 'restarts in #',
-      alternativePhrases: ['restart time #', '# restart', 'recovers in #', 'recovery #'],
     },
   },
   rewrites: [
     {
-      pattern: /^(\d[\d.,]*) ?(k?)\/s (?:each|per (?:task|slot|subtask|instance))$/i,
+      examples: ['2,000/s per instance'],
+      pattern: /^(\d[\d.,]*) ?(k?)\/s per instance$/i,
       toPhrases: ([, amount = '', thousands]) => [
         `${Number(((thousands ? 1 : 1000) / Number(amount.replaceAll(',', ''))).toPrecision(6))} ms`,
       ],
-    },
-    {
-      pattern: /^(?:(?:keyed|grouped) by|group by|key by) \S.*$/i,
-      toPhrases: () => [],
-      assumption: 'does not say how many keys there are, which a phrase such as `50,000 keys` does',
     },
   ],
   findIneffectiveSettings: ({ window }) =>

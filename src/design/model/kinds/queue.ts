@@ -2,7 +2,7 @@ import { SQS_DEFAULTS, SQS_QUOTAS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../
 import { intParam, numberParam } from '../../../sim/params.ts';
 import { countBillableSqsRequests } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
-import { createCapacityRewrites, defineCapacitySetting, toRateLimitSpec } from './capacity-settings.ts';
+import { defineCapacitySetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
 
 export default defineComponentKind({
@@ -22,7 +22,6 @@ export default defineComponentKind({
         max: SQS_VISIBILITY_AND_RECEIVE_LIMITS.visibility.value,
       }),
       phrase: 'visibility timeout #',
-      alternativePhrases: ['visibility #', 'hidden for #'],
     },
     maxReceives: {
       param: intParam({
@@ -33,12 +32,6 @@ export default defineComponentKind({
         max: SQS_VISIBILITY_AND_RECEIVE_LIMITS.maxReceives.value,
       }),
       phrase: 'DLQ after #',
-      alternativePhrases: [
-        'dead letters after #',
-        'DLQ after # receives',
-        'max receives #',
-        'max receive count #',
-      ],
     },
     batch: {
       param: intParam({
@@ -50,7 +43,6 @@ export default defineComponentKind({
         max: SQS_QUOTAS.batch.value,
       }),
       phrase: 'batch size #',
-      alternativePhrases: ['batch #', 'batches of #'],
     },
     retention: defineMessageRetentionSetting(
       SQS_QUOTAS.retention.value,
@@ -67,17 +59,10 @@ export default defineComponentKind({
         max: 10_000,
       }),
       phrase: '# brokers',
-      alternativePhrases: ['# shards', '# instances'],
+      alternativePhrases: ['# instances'],
     },
     capacity: defineCapacitySetting('broker'),
   },
-  rewrites: [
-    ...createCapacityRewrites('broker'),
-    {
-      pattern: /^(?:max )?(\d+) retries$/i,
-      toPhrases: ([, retries]) => [`DLQ after ${Number(retries) + 1}`],
-    },
-  ],
   getBilledUsage: (_, month) => [
     ['sqs.standard', countBillableSqsRequests(month.requests, month.receives ?? 0)],
   ],

@@ -27,7 +27,6 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: '# prefixes',
-      alternativePhrases: ['# prefix'],
     },
     writeShare: {
       param: numberParam({
@@ -38,7 +37,6 @@ export default defineComponentKind({
         max: 1,
       }),
       phrase: '# writes',
-      alternativePhrases: ['writes #'],
     },
     objectSize: {
       param: numberParam({
@@ -49,7 +47,6 @@ export default defineComponentKind({
         max: 5e10,
       }),
       phrase: 'objects of #',
-      alternativePhrases: ['object #', '# objects', 'object size #', 'files of #', '# files'],
     },
     processingTime: defineServiceTimeSetting('lognormal:3.2:0.4'),
   },

@@ -4,9 +4,9 @@ import { toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { ScatterGatherRouter } from '../mechanisms/cluster-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
-import { createCapacityRewrites, defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
-import { CPU_REWRITES, defineCoresSetting, defineCpuTimeSetting } from './cpu-settings.ts';
-import { defineReadShareSetting, READ_SHARE_REWRITES } from './key-settings.ts';
+import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
+import { defineCoresSetting, defineCpuTimeSetting } from './cpu-settings.ts';
+import { defineReadShareSetting, WRITE_SHARE_REWRITE } from './key-settings.ts';
 import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
 
 /** A node rejects a search when this many are queued (Elasticsearch reference, "Thread pool settings"). */
@@ -55,7 +55,6 @@ export default defineComponentKind({
         max: 500,
       }),
       phrase: '# shards',
-      alternativePhrases: ['# primary shards', '# primaries', 'shards #', '# partitions'],
     },
     replicas: {
       param: intParam({
@@ -66,7 +65,6 @@ export default defineComponentKind({
         max: 50,
       }),
       phrase: '# replicas',
-      alternativePhrases: ['# replicas each', '# replicas per shard', '# replica shards', 'replicas #'],
     },
     reads: defineReadShareSetting(0.9),
     processingTime: defineServiceTimeSetting('exp:10'),
@@ -74,23 +72,7 @@ export default defineComponentKind({
     cpuTime: defineCpuTimeSetting(2, 'shard'),
     capacity: defineCapacitySetting('node'),
   },
-  rewrites: [
-    ...READ_SHARE_REWRITES,
-    ...CPU_REWRITES,
-    {
-      pattern: /^(\d+) (?:search )?threads(?: each| per (?:instance|replica|shard))?$/i,
-      toPhrases: ([, threads]) => [`${threads} vCPUs`],
-      assumption: 'is modeled as one vCPU per thread on each node',
-    },
-    ...createCapacityRewrites('node'),
-    {
-      pattern: /^(?:(\d+) copies(?: each| (?:of each|per)(?: shard)?)?|(?:RF|replication factor) (\d+))$/i,
-      toPhrases: ([, copies, factor]) => [`${Number(copies ?? factor) - 1} replicas`],
-      assumption: 'is taken to include the primary copy of each shard',
-    },
-    { pattern: /^no replicas?$/i, toPhrases: () => ['0 replicas'] },
-    { pattern: /^(\d[\d.]* ?m?s) per shard$/i, toPhrases: ([, time = '']) => [time] },
-  ],
+  rewrites: [WRITE_SHARE_REWRITE],
   deriveSettings: ({ shards = 0, replicas = 1, cores, processingTime, capacity }) => [
     ...(shards > MAX_SHARDS_ON_DEFAULT_NODES
       ? [

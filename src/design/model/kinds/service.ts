@@ -2,9 +2,8 @@ import { formatCountWithNoun } from '../../../lib/format.ts';
 import { intParam, numberParam } from '../../../sim/params.ts';
 import { toMonthlyInstanceHours } from '../cost.ts';
 import { defineComponentKind } from '../kind.ts';
-import { createCapacityRewrites, defineCapacitySetting } from './capacity-settings.ts';
+import { defineCapacitySetting } from './capacity-settings.ts';
 import {
-  CPU_REWRITES,
   defineCoresSetting,
   defineCpuTimeSetting,
   deriveWorkFromCpuTime,
@@ -62,7 +61,7 @@ export default defineComponentKind({
     'auth',
   ],
   settings: {
-    instances: defineInstancesSetting(2, ['# workers', '# consumers', '# pods', '# tasks']),
+    instances: defineInstancesSetting(2),
     concurrency: defineConcurrencySetting(32),
     queue: defineQueueLimitSetting(100),
     processingTime: defineServiceTimeSetting('exp:10'),
@@ -80,16 +79,6 @@ export default defineComponentKind({
         max: 100_000,
       }),
       phrase: 'scales to #',
-      alternativePhrases: [
-        'up to #',
-        'autoscales to #',
-        'scale to #',
-        'scales to # instances',
-        'autoscales to # instances',
-        'scales up to #',
-        'scales out to #',
-        'autoscaling to #',
-      ],
     },
     targetUtilization: {
       param: numberParam({
@@ -101,19 +90,6 @@ export default defineComponentKind({
         max: 0.9,
       }),
       phrase: 'target utilization #',
-      alternativePhrases: [
-        '# target utilization',
-        'target # utilization',
-        'target #',
-        'target CPU #',
-        'target # CPU',
-        'CPU target #',
-        '# CPU target',
-        'target CPU utilization #',
-        'scales at # CPU',
-        'scales at #',
-        'autoscales at # CPU',
-      ],
     },
     startupTime: {
       param: numberParam({
@@ -124,46 +100,16 @@ export default defineComponentKind({
         max: 3_600_000,
       }),
       phrase: 'ready after #',
-      alternativePhrases: [
-        'scales in #',
-        'starts in #',
-        'boots in #',
-        'scale-up takes #',
-        'scale-out takes #',
-        'scaling takes #',
-        '# to scale up',
-        'scale-up delay #',
-        'boot time #',
-        'startup time #',
-        'startup #',
-        'warm-up #',
-        '# to boot',
-        '# to start',
-        'takes # to boot',
-        'takes # to start',
-        'new instances take #',
-      ],
     },
     responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
     ...FAILURE_SETTINGS,
   },
   sizeSetting: 'responseSize',
   rewrites: [
-    ...CPU_REWRITES,
-    ...createCapacityRewrites('instance'),
-    { pattern: /^(?:single[ -]threaded|sequential|serial)$/i, toPhrases: () => ['concurrency 1'] },
     {
-      pattern: /^auto-?scal(?:es?|ing) (\d+) ?(?:-|–|to|\.\.) ?(\d+)(?: instances| pods)?$/i,
-      toPhrases: ([, from, to]) => [`${from} instances`, `scales to ${to}`],
-    },
-    {
-      pattern:
-        /^(?:auto-?)?scal(?:es?|ing) (?:up |out )?(?:from (\d[\d,]*) )?to (\d[\d,]*)(?: instances| pods| servers| tasks)?(?: (?:at|above|over|on|targeting)(?: CPU)? (\d[\d.]* ?%)(?: CPU)?(?: utilization)?)?$/i,
-      toPhrases: ([, from, to, target]) => [
-        ...(from === undefined ? [] : [`${from} instances`]),
-        `scales to ${to}`,
-        ...(target === undefined ? [] : [`target utilization ${target}`]),
-      ],
+      examples: ['scales to 40 at 70% CPU'],
+      pattern: /^scales to (\d[\d,]*) at (\d[\d.]* ?%) CPU$/i,
+      toPhrases: ([, maximum, target]) => [`scales to ${maximum}`, `target utilization ${target}`],
     },
   ],
   deriveSettings: (written) => {

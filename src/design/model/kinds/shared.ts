@@ -1,14 +1,13 @@
 import { distributionParam, intParam, numberParam } from '../../../sim/params.ts';
 import type { DistributionSampler } from '../../../sim/protocol.ts';
 import { DEFAULT_RESPONSE_KB } from '../cost.ts';
-import type { ComponentSetting, ComponentSettingValues, PhraseRewrite } from '../kind.ts';
+import type { ComponentSetting, ComponentSettingValues } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { definePhraseSetting } from './traffic-phrases.ts';
 
 /** The settings in this file are shared by several kinds, each of which passes its own default. */
 export const defineInstancesSetting = (
   defaultValue: number,
-  extraPhrases: readonly string[] = [],
 ): ComponentSetting<number> => ({
   param: intParam({
     description: 'the number of instances',
@@ -18,25 +17,15 @@ export const defineInstancesSetting = (
     max: 100_000,
   }),
   phrase: '# instances',
-  alternativePhrases: ['# servers', '# nodes', '# replicas', ...extraPhrases],
 });
 
 /** Defines the size of a cluster in which a replica is a copy of data and not another word for a node. */
 export const defineNodesSetting = (
   defaultValue: number,
-  extraPhrases: readonly string[] = [],
 ): ComponentSetting<number> => ({
   param: { ...defineInstancesSetting(defaultValue).param, description: 'the number of nodes' },
   phrase: '# nodes',
-  alternativePhrases: [
-    '# instances',
-    '# servers',
-    '# data nodes',
-    '# node cluster',
-    'cluster of # nodes',
-    'nodes #',
-    ...extraPhrases,
-  ],
+  alternativePhrases: ['# instances'],
 });
 
 export const defineConcurrencySetting = (defaultValue: number): ComponentSetting<number> => ({
@@ -48,19 +37,6 @@ export const defineConcurrencySetting = (defaultValue: number): ComponentSetting
     max: 100_000,
   }),
   phrase: 'concurrency #',
-  alternativePhrases: [
-    '# threads',
-    '# concurrent',
-    '# at once',
-    '# slots',
-    '# workers each',
-    '# workers per instance',
-    '# processes per instance',
-    '# thread pool',
-    'thread pool #',
-    'thread pool size #',
-    'pool of # threads',
-  ],
 });
 
 export const defineQueueLimitSetting = (defaultValue: number): ComponentSetting<number> => ({
@@ -72,17 +48,6 @@ export const defineQueueLimitSetting = (defaultValue: number): ComponentSetting<
     max: 100_000,
   }),
   phrase: 'queue of #',
-  alternativePhrases: [
-    'queue #',
-    '# waiting',
-    'backlog #',
-    'queue size #',
-    'queue depth #',
-    'queue limit #',
-    'queue length #',
-    'bounded queue #',
-    'request queue #',
-  ],
 });
 
 /** Defines how long messages are retained, in milliseconds, whether or not they were processed. */
@@ -99,7 +64,6 @@ export const defineMessageRetentionSetting = (
     max: maxMs,
   }),
   phrase: 'retention #',
-  alternativePhrases: ['kept for #', 'retained for #', 'retention period #', 'keeps for #'],
 });
 
 /** Defines the service time. A plain number is a mean, and a constant time is written as `fixed:8`. */
@@ -110,15 +74,6 @@ export const defineServiceTimeSetting = (defaultValue: string): ComponentSetting
     max: 3_600_000,
   }),
   phrase: '#',
-  alternativePhrases: [
-    '# of work',
-    ...['work', 'takes', 'adds', 'latency', 'overhead', 'duration', 'runtime', 'round trip', 'RTT'].map(
-      (word) => `${word} #`,
-    ),
-    ...['service', 'processing', 'response', 'query', 'execution', 'handler'].map((noun) => `${noun} time #`),
-    ...['processing', 'queries', 'lookups', 'transactions', 'requests'].map((noun) => `# ${noun}`),
-    ...['responds', 'acks', 'answers'].map((verb) => `${verb} in #`),
-  ],
 });
 
 export const defineErrorRateSetting = (defaultValue = 0): ComponentSetting<number> => ({
@@ -130,19 +85,6 @@ export const defineErrorRateSetting = (defaultValue = 0): ComponentSetting<numbe
     max: 1,
   }),
   phrase: '# error rate',
-  alternativePhrases: [
-    '# errors',
-    'error rate #',
-    'errors #',
-    'fails #',
-    '# failures',
-    '# failure rate',
-    '# of requests fail',
-    '# of calls fail',
-    'fails # of the time',
-    'fails # of calls',
-    'fails # of requests',
-  ],
 });
 
 /** Defines the size of a response in KB. It affects only the cost of data transfer. */
@@ -152,20 +94,6 @@ export const defineResponseSizeSetting = (
 ): ComponentSetting<number> => ({
   param: numberParam({ description, unit: 'KB', default: defaultValue, min: 0, max: 5e10 }),
   phrase: 'responses of #',
-  alternativePhrases: [
-    '# responses',
-    '# per response',
-    'response size #',
-    '# response size',
-    'payloads of #',
-    'payload size #',
-    'payload #',
-    'response #',
-    '# payloads',
-    'returns #',
-    'downloads of #',
-    '# downloads',
-  ],
 });
 
 /** The response size of a component that runs application code. */
@@ -177,21 +105,6 @@ export const APPLICATION_RESPONSE_SIZE_SETTING = defineResponseSizeSetting(
 export const defineOpenConnectionsSetting = (description: string): ComponentSetting<number> => ({
   param: intParam({ description, unit: 'connections', default: 0, min: 0, max: 1e10 }),
   phrase: '# connections',
-  alternativePhrases: [
-    '# WebSocket connections',
-    ...['concurrent', 'open', 'live', 'persistent', 'long-lived', 'active'].flatMap((adjective) =>
-      ['connections', 'WebSocket connections', 'WS connections', 'WebSockets', 'sockets'].map(
-        (noun) => `# ${adjective} ${noun}`,
-      ),
-    ),
-    '# WebSockets',
-    '# sockets',
-    '# concurrent users',
-    '# online users',
-    '# connected users',
-    '# connected',
-    'connections #',
-  ],
 });
 
 /** This is the limit on queueing delay for `sheds load`. The figure is our assumption. */
@@ -208,20 +121,6 @@ export const LOAD_SHEDDING_SETTINGS = {
       max: 3_600_000,
     }),
     phrase: 'sheds after #',
-    alternativePhrases: [
-      'sheds load after #',
-      'load shedding after #',
-      'sheds after # waiting',
-      'sheds after # in queue',
-      'sheds above #',
-      'sheds load above #',
-      'sheds above # queueing delay',
-      'max queueing delay #',
-      'max queue delay #',
-      'max queue time #',
-      'max wait #',
-      'queue timeout #',
-    ],
   },
   shedAbove: {
     param: intParam({
@@ -233,21 +132,11 @@ export const LOAD_SHEDDING_SETTINGS = {
       max: 100_000,
     }),
     phrase: 'sheds above # waiting',
-    alternativePhrases: ['sheds', 'sheds load', 'load shedding'].flatMap((verb) =>
-      ['above #', 'over #', '#', 'when queue > #', 'when queue exceeds #'].flatMap((amount) =>
-        ['', ' waiting', ' queued', ' requests'].map((noun) => `${verb} ${amount}${noun}`),
-      ),
-    ),
   },
   sheds: definePhraseSetting(
     'sheds load',
     `the same as \`sheds after ${DEFAULT_SHEDDING_DELAY_MS} ms\`, unless another limit for shedding is stated`,
-    (text) =>
-      /^(?:(?:with )?load[ -]shed(?:ding)?|sheds?(?: excess)? load|(?:sheds?|drops?) low(?:est)?[ -]priority(?: \w+){0,2}?|priority (?:load )?shedding)(?: (?:when|if|under|on) (?:overload(?:ed)?|load|busy|saturated|pressure))?$/i.test(
-        text,
-      )
-        ? { text }
-        : undefined,
+    (text) => (/^sheds load$/i.test(text) ? { text } : undefined),
   ),
 } as const;
 
@@ -266,10 +155,3 @@ export function getWaitQueueLimits({
     maxQueueDelayMs: shedAfter || (sheds !== 0 && shedAbove === 0 ? DEFAULT_SHEDDING_DELAY_MS : undefined),
   };
 }
-
-export const MISS_RATE_REWRITES: readonly PhraseRewrite[] = [
-  {
-    pattern: /^(\d[\d.]*) ?% miss(?:es| rate| ratio)?$/i,
-    toPhrases: ([, percent]) => [`${Number((100 - Number(percent)).toPrecision(12))}% hit rate`],
-  },
-];

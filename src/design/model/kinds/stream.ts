@@ -9,7 +9,7 @@ import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
-import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITES } from './key-settings.ts';
+import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
 
 /** A stream retains records for 24 hours by default and for up to 8,760 hours (`retentionPeriodHours`). */
@@ -44,7 +44,6 @@ export default defineComponentKind({
         max: 10_240,
       }),
       phrase: 'records of #',
-      alternativePhrases: ['record #', 'record size #', '# events', '# messages', '# per record'],
     },
     keys: {
       param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
@@ -57,7 +56,7 @@ export default defineComponentKind({
     ),
     processingTime: defineServiceTimeSetting('exp:12'),
   },
-  rewrites: [...HOT_KEY_REWRITES, ...PARTITION_KEY_REWRITES],
+  rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',
   capacitySettings: ['shards'],
   getBilledUsage: (settings, month) => [

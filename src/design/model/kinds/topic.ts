@@ -26,6 +26,5 @@ export default defineComponentKind({
   settings: queue.settings,
   // SNS does not charge for deliveries to SQS or Lambda.
   getBilledUsage: (_, month) => [['sns.publishes', month.requests]],
-  rewrites: queue.rewrites,
   station: queue.station,
 });

@@ -4,7 +4,6 @@ import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate } from '../mechanisms/gates.ts';
 import { OUTCOME_REFUSED } from '../mechanisms/outcomes.ts';
 import {
-  CPU_REWRITES,
   defineCoresSetting,
   defineCpuTimeSetting,
   deriveWorkFromCpuTime,
@@ -19,8 +18,6 @@ import {
   defineQueueLimitSetting,
   defineServiceTimeSetting,
 } from './shared.ts';
-
-const INSTANCE_NOUNS = ['instance', 'server', 'node', 'host', 'machine', 'pod'];
 
 /**
  * The defaults are our assumptions for the instance that is billed, which has 2 vCPUs and 8 GiB: 100,000
@@ -66,17 +63,6 @@ export default defineComponentKind({
         max: 100_000_000,
       }),
       phrase: '# connections per instance',
-      alternativePhrases: [
-        ...INSTANCE_NOUNS.flatMap((noun) => [
-          `# connections per ${noun}`,
-          `max # connections per ${noun}`,
-          `# connections/${noun}`,
-          `# per ${noun}`,
-        ]),
-        '# connections each',
-        'max # connections',
-        'max connections #',
-      ],
     },
     handshakes: {
       param: numberParam({
@@ -87,7 +73,6 @@ export default defineComponentKind({
         max: 1e7,
       }),
       phrase: 'handshakes #',
-      alternativePhrases: ['# handshakes', 'handshake rate #', 'reconnects #', 'accepts #'],
     },
     concurrency: defineConcurrencySetting(10_000),
     queue: defineQueueLimitSetting(1000),
@@ -96,7 +81,6 @@ export default defineComponentKind({
     cpuTime: defineCpuTimeSetting(0, 'message'),
     errors: defineErrorRateSetting(),
   },
-  rewrites: CPU_REWRITES,
   deriveSettings: deriveWorkFromCpuTime,
   describeAssumptions: describeCpuAssumptions,
   findIneffectiveSettings: ({ connections }) => {

@@ -19,7 +19,6 @@ export default defineComponentKind({
         max: STANDARD_WORKFLOW_LIMITS.history.value,
       }),
       phrase: '# steps',
-      alternativePhrases: ['# transitions'],
     },
     processingTime: defineServiceTimeSetting('exp:25'),
   },
