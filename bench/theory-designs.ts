@@ -38,9 +38,9 @@ const findComponent = (result: DesignRunMetrics, name: string) =>
 const getAvailability = ({ clients }: DesignRunMetrics) =>
   getElementOrThrow(clients, 0).succeeded / getElementOrThrow(clients, 0).sent;
 const describeService = (name: string, concurrency: number, work: string, queue = 100_000) =>
-  `${name}: service, 1 instance, ${concurrency} at once, queue of ${queue}, ${work}`;
+  `${name}: service, 1 instance, concurrency ${concurrency}, queue of ${queue}, ${work}`;
 const describeUnboundedService = (name: string, work: string) => describeService(name, 10_000, work);
-const RETRY_SETTINGS = '2 retries, back-off 1 ms';
+const RETRY_SETTINGS = '2 retries, backoff 1 ms';
 
 export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
   {
@@ -179,7 +179,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
   {
     name: 'three layers of three attempts, half of the calls fail',
     rate: 20,
-    design: `${describeUnboundedService('a', 'fixed:1')}; ${describeUnboundedService('b', 'fixed:1')}; ${describeUnboundedService('c', 'fixed:1')}, 50 % errors
+    design: `${describeUnboundedService('a', 'fixed:1')}; ${describeUnboundedService('b', 'fixed:1')}; ${describeUnboundedService('c', 'fixed:1')}, 50% error rate
       people -> a: ${RETRY_SETTINGS}; a -> b: ${RETRY_SETTINGS}; b -> c: ${RETRY_SETTINGS}`,
     seconds: 1000,
     getComparisons: (result) => [
@@ -195,7 +195,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
     name: 'join of two parallel calls',
     rate: 20,
     design: `${describeUnboundedService('api', 'fixed:0')}; ${describeUnboundedService('a', 'exp:30')}; ${describeUnboundedService('b', 'exp:60')}
-      people -> api -> a; api -> b: together`,
+      people -> api -> a; api -> b: in parallel`,
     seconds: 2000,
     getComparisons: (result) => [
       [
@@ -227,7 +227,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
   {
     name: 'M/M/1 with three non-preemptive priorities',
     rate: 25,
-    design: `urgent: client, 20/s, high priority; batch: client, 25/s, low priority, gives up after 60 min
+    design: `urgent: client, 20/s, high priority; batch: client, 25/s, low priority, timeout 60 min
       ${describeService('a', 1, 'exp:10')}; people & urgent & batch -> a`,
     seconds: 5000,
     getComparisons: (result) => {
@@ -246,7 +246,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
   {
     name: 'stampede on one key with a 1 s TTL and a 200 ms fetch',
     rate: 500,
-    design: `a: cache, 1 entries, 1 different keys, expires after 1 s, fixed:0.01; ${describeUnboundedService('b', 'fixed:200')}
+    design: `a: cache, 1 entry, 1 key, TTL 1 s, fixed:0.01; ${describeUnboundedService('b', 'fixed:200')}
       people -> a -> b`,
     seconds: 140,
     // Every request misses until the first fetch returns. The last of those misses refreshes the entry one
@@ -302,7 +302,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
     (keys): DesignTheoryCase => ({
       name: `LRU cache of 500 for 5,000 keys, ${keys}`,
       rate: 1000,
-      design: `a: cache, 500 entries, 5,000 different keys, keys ${keys}, fixed:0.01; people -> a`,
+      design: `a: cache, 500 entries, 5,000 keys, keys ${keys}, fixed:0.01; people -> a`,
       seconds: 300,
       getComparisons: (result) => [
         [
@@ -323,7 +323,7 @@ export function compareDesignWithTheory({
   seconds,
   getComparisons,
 }: DesignTheoryCase): BenchmarkResult[] {
-  const parsed = parseRunnableDesign(`people: client, ${rate}/s, gives up after 60 min\n${design}`);
+  const parsed = parseRunnableDesign(`people: client, ${rate}/s, timeout 60 min\n${design}`);
   const parseError = parsed.diagnostics.find(({ kind }) => kind === 'unrecognized');
   if (parseError) throw new Error(parseError.message);
   return getComparisons(simulateDesign(parsed.design, { seed: 1, seconds })).map(

@@ -86,6 +86,9 @@ export function parseDesignSettingValue(param: ParamDefinition<unknown>, text: s
     case 'arrivals':
       return parseArrivals(param, written);
     default:
+      // Ignoring the word in `exactly 5 ms of CPU` would leave the processing time random.
+      if (EXACTLY.test(written))
+        throw new SettingValueParseError('only a processing time or a request rate can be exact');
       return parseQuantity(param, written);
   }
 }

@@ -319,7 +319,8 @@ function parseArrowPhrases({ phrases, async }: DesignCallArrow): ParsedArrowPhra
       values[parsed.setting] = parsed.value;
       phraseBySetting.set(parsed.setting, phrase);
     } else if (
-      (looksLikeSetting(phrase) || listPlainerPhrases(phrase).some((one) => isValidSettingPhrase(DESIGN_CALL_SETTINGS, one))) &&
+      (looksLikeSetting(phrase) ||
+        listPlainerPhrases(phrase).some((one) => isValidSettingPhrase(DESIGN_CALL_SETTINGS, one))) &&
       !DEFAULT_CALL_BEHAVIOR.test(phrase) &&
       !RATE_LIMIT_CHECK.test(phrase)
     )

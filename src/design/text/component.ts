@@ -76,11 +76,9 @@ export function parseDesignComponent(
     'processingTime' in definitions ? fitProcessingTimeToPercentiles(name, remainingPhrases) : undefined;
   if (fitted !== undefined) assumptions.push(fitted.assumption);
   const expandedPhrases = (fitted?.phrases ?? remainingPhrases).flatMap((phrase) => {
-    const rewritten = rewriteSettingPhrase(
-      componentKinds[kind],
-      scopeCapacity(kind, phrase, remainingPhrases),
-    );
-    if (rewritten === undefined) return [phrase];
+    const scoped = scopeCapacity(kind, phrase, remainingPhrases);
+    const rewritten = rewriteSettingPhrase(componentKinds[kind], scoped);
+    if (rewritten === undefined) return [scoped];
     if (rewritten.assumption !== undefined) assumptions.push(rewritten.assumption);
     if (rewritten.phrases.length === 0) {
       notes.push(phrase);

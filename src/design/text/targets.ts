@@ -109,8 +109,8 @@ const FORMS: readonly TargetForm[] = [
     create: createAvailabilityTarget,
   },
   {
-    examples: ['99.9% availability'],
-    pattern: compile(`${PERCENT} availability`),
+    examples: ['99.9% availability', '99.9% availability for shoppers'],
+    pattern: compile(`${PERCENT} availability${FOR_SCOPE}`),
     create: createAvailabilityTarget,
   },
   {

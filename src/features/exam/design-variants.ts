@@ -95,19 +95,19 @@ export function createStarterDesign(learnerId: number): string {
   const variant = getVariant(learnerId);
   return `Checkout
 buyers: client, ${variant.requestsPerSecond}/s
-shop: service, 1 instance, ${variant.shopConcurrency} at once, ${variant.shopMs} ms
+shop: service, 1 instance, concurrency ${variant.shopConcurrency}, ${variant.shopMs} ms
 catalogue: database, ${formatCountWithNoun(variant.connections, 'connection')}, 100% reads, ${variant.catalogMs} ms
 payments: external, ${variant.paymentsMs} ms
-receipts: service, 1 instance, ${variant.receiptsConcurrency} at once, ${variant.receiptsMs} ms
+receipts: service, 1 instance, concurrency ${variant.receiptsConcurrency}, ${variant.receiptsMs} ms
 buyers -> shop
 shop -> catalogue
 shop -> payments
 shop -> receipts
-p99 below 800 ms
-99.5% answered
-nothing lost
-nothing older than 1 min
-at most $${computeBudgetDollars(variant, computeReferenceSizing(learnerId))} a month`;
+p99 < 800 ms
+availability 99.5%
+no data loss
+message age < 1 min
+at most $${computeBudgetDollars(variant, computeReferenceSizing(learnerId))} per month`;
 }
 
 /** Returns a solution to the learner's task. It is used to verify the task and is never shown. */
@@ -121,7 +121,7 @@ export const createReferenceDesign = (
     .replace('100% reads', `${replicaCount} replicas, 100% reads`)
     .replace(
       'buyers -> shop',
-      `hot: cache, ${100 * MAX_CACHE_HIT_RATE} % hits\nmails: queue, visibility 5 s\nbuyers -> shop: 4 retries, idempotent`,
+      `hot: cache, ${100 * MAX_CACHE_HIT_RATE}% hit rate\nmails: queue, visibility timeout 5 s\nbuyers -> shop: 4 retries, idempotent`,
     )
     .replace('shop -> catalogue', 'shop -> hot\nshop -> catalogue: on a miss')
     .replace('shop -> payments', 'shop -> payments: 2 retries, idempotent')

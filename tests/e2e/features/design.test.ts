@@ -68,7 +68,7 @@ it.each(sampleSweep(['the web app', 'Discord', 'Slack'], 1))(
     expect((await ana.getOpenForm())?.title).toBe('Design editor');
     const file = createUpload(
       'corner shop.design',
-      'Corner shop\npeople: client, 10/s\npeople -> shop\n99 % answered',
+      'Corner shop\npeople: client, 10/s\npeople -> shop\navailability 99%',
     );
     await ana.submit({}, { file });
     const isRunResult = (m: VisibleMessage) => /Corner shop: SLO met/.test(m.text) && m.images.length > 0;
@@ -87,13 +87,13 @@ it.each(sampleSweep(['Slack', 'Discord'], 1))(
     await ana.command('/design library');
     await ana.press(await waitForButton('Write your own'), 'Write your own');
     await ana.getOpenForm();
-    const design = 'Written twice\npeople: client, 10/s\npeople -> shop\n99 % answered';
+    const design = 'Written twice\npeople: client, 10/s\npeople -> shop\navailability 99%';
     await ana.submit({ design }, { file: createUpload('shop.txt', Uint8Array.of(0x89, 0x50, 0)) });
     const errorMessage = await waitForButton('Back to form');
     expect(errorMessage.text).toMatch(
       /shop.txt.*is not a UTF-8 text file.*\.design, \.txt, \.md or \.mmd, up to 80 kB/,
     );
-    expect(errorMessage.text).toContain('99 % answered');
+    expect(errorMessage.text).toContain('availability 99%');
     await ana.press(errorMessage, 'Back to form');
     await ana.getOpenForm();
     await ana.submit({});

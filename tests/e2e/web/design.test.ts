@@ -19,7 +19,7 @@ const pollText = (page: Page) => expect.poll(() => readText(page), { timeout: 20
 
 const OVERLOADED = `Shop
 users: client, 300 rps
-shop: service, 1 server, concurrency 2, 10 ms # measured in May
+shop: service, 1 instance, concurrency 2, 10 ms # measured in May
 users -> shop
 availability 99%`;
 

@@ -22,7 +22,7 @@ it('runs a sloppily typed design and reports the mistake on each line', async ()
 Web server: 4 instances 20ms
 db: postgres, 40 conections
 Users > web server > db
-p99 less then 300ms`);
+p99 < 300ms`);
   expect(reply).toMatch(/Design for Users: 1 of 1 SLO undetermined/);
   expect(reply).toMatch(
     /Line 3: `40 conections` is not a valid database setting. Try `db: postgres, 40 connections`\./,

@@ -67,7 +67,7 @@ describe('queues and topics', () => {
     ['sns', 'topic'],
     ['bus, DLQ after 3', 'topic'],
     ['queue, visibility timeout 1 min, sns', 'topic'],
-    ['stream, 3 shards, kafka', 'kafka'],
+    ['stream, 3 partitions, kafka', 'kafka'],
     ['Redpanda', 'kafka'],
     ['event hubs', 'stream'],
     ['Kafka Streams', 'processor'],
@@ -79,7 +79,7 @@ describe('Kafka', () => {
   it('accepts the usual ways to write its settings', () =>
     expect(
       parseComponent(
-        'kafka, 6 brokers, RF=2, acks=1, 2 KB messages, 3 days retention, hot key 20%, partitioned by user id',
+        'kafka, 6 brokers, RF=2, acks=1, records of 2 KB, retention 3 days, hot key 20%, sharded by user id',
       ).settings,
     ).toMatchObject({
       instances: 6,
@@ -189,7 +189,7 @@ describe('a stream processor', () => {
 
   it('writes one result per key that a window saw, and adds the window to freshness but not to lag', () => {
     const { getRate, verdicts } = run(
-      `${buildPipeline('1 min window, 60,000 keys')}; consumer lag < 1 s; freshness < 1 min; freshness < 61 s`,
+      `${buildPipeline('window 1 min, 60,000 keys')}; consumer lag < 1 s; freshness < 1 min; freshness < 61 s`,
     );
     expectNear(getRate('sink'), 1000 * (1 - Math.exp(-1)));
     expect(verdicts).toEqual(['met', 'missed', 'met']);

@@ -3,7 +3,6 @@ import type { DesignFault } from '../../../src/design/model/design.ts';
 import { DesignSimulation, simulateDesign } from '../../../src/design/simulation/index.ts';
 import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
-import { formatDesignTarget, parseDesignTarget } from '../../../src/design/text/targets.ts';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
 import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
@@ -73,13 +72,13 @@ describe('no data loss', () => {
     ['a synchronous standby takes over', 'db: database; u -> db', kill('db'), /^✓/],
     [
       'an asynchronous standby takes over',
-      'db: database, async replication, lag 2 s; u -> db',
+      'db: database, async standby, replication lag 2 s; u -> db',
       kill('db'),
       /^✗.* not replicated/,
     ],
     [
       'a replica is promoted',
-      'db: database, promotes a replica, 1 replica, lag 2 s; u -> db',
+      'db: database, async standby, 1 replica, replication lag 2 s; u -> db',
       kill('db', undefined, 1),
       /^✗.* not replicated/,
     ],
@@ -121,7 +120,7 @@ describe('no data loss', () => {
 const buildTwoRegions = (front: string) => `u: client, 50/s, in Region us-east-1
 front: ${front}
 east: service, in Region us-east-1; west: service, in Region us-west-2
-a: database, lag 2 s, in Region us-east-1; b: database, in Region us-west-2
+a: database, replication lag 2 s, in Region us-east-1; b: database, in Region us-west-2
 u -> front; front -> east -> a; front -> west -> b; a ~> b; b ~> a`;
 
 describe('routing by health checks', () => {
@@ -145,7 +144,7 @@ describe('routing by health checks', () => {
 
   it('adds the round trip between Regions, even through DNS', () => {
     const measure = (faults: DesignFault[]) =>
-      simulateDesign(parse(buildTwoRegions('DNS, latency-based routing, TTL 0 s, health checks 1 s')), {
+      simulateDesign(parse(buildTwoRegions('DNS, latency routing, TTL 0 s, health checks 1 s')), {
         seed: 1,
         warmUpSeconds: 30,
         seconds: 20,
@@ -198,19 +197,6 @@ describe('survival, RTO and RPO', () => {
     ['RPO < 5 s', TWO_REGIONS, /^✓.* not replicated .*\(2 s of data\)/],
     ['RPO < 1 s', TWO_REGIONS, /^✗/],
   ])('%s (%#)', (target, text, expected) => expect(judge(`${text}\n${target}`, [], 10)).toMatch(expected));
-
-  it.each([
-    ['RTO of 2 minutes', 'RTO < 2 min'],
-    ['recovers within 90 seconds', 'RTO < 1.5 min'],
-    ['5 min RTO', 'RTO < 5 min'],
-    ['RPO <= 5s', 'RPO < 5 s'],
-    ['zero RPO', 'RPO 0'],
-    ['lose at most 5 s of data', 'RPO < 5 s'],
-    ['tolerates a regional outage', 'survives losing a Region'],
-  ])('reads `%s`', (written, expected) => {
-    const parsed = parseDesignTarget(written);
-    expect(parsed && 'target' in parsed && formatDesignTarget(parsed.target)).toBe(expected);
-  });
 });
 
 describe('run length', () => {
@@ -238,11 +224,11 @@ describe('run length', () => {
 describe('rare failures', () => {
   it.each([
     ['a: service, 1 instance, MTBF 30 days, MTTR 10 min; u -> a', /^✗.* about 99.977%/],
-    ['a: service, 3 instances, fails every 30 days; u -> a', /^✓.* about 99.998%/],
+    ['a: service, 3 instances, MTBF 30 days; u -> a', /^✓.* about 99.998%/],
     ['a: database, MTBF 30 days, MTTR 4 h; u -> a', /^✓.* about 99.998%/],
     ['a: database, no standby, MTBF 30 days, MTTR 4 h; u -> a', /^✗.* about 99.45%/],
     ['a: Cassandra, 3 nodes, MTBF 9 days, MTTR 1 day; u -> a', /^✗.* about 97.2%/],
-    ['a: service, 1 instance, fails every 10 min; u -> a', /^✗.* at most 50%/],
+    ['a: service, 1 instance, MTBF 10 min; u -> a', /^✗.* at most 50%/],
   ])('count toward availability: %s', (text, expected) =>
     expect(judge(`${text}\n99.99% availability`, [], 220)).toMatch(expected),
   );

@@ -32,7 +32,7 @@ it.each([
   ['a Redis node with a hot key', 'cache, 50 instances, hot key 20%', 1 - 100_000 / 1e6 - 0.8 * 0.98],
   ['a hot Kinesis shard', 'kinesis, 2,000 shards, keys hot:0.1', 0.1],
   ['one database', 'database, 1,000 connections, 5 ms', 0.8],
-  ['a hot row', 'database, 200 shards, 100% writes, hot key 10%', 0.104],
+  ['one hot row', 'database, 200 shards, 100% writes, hot key 10%', 0.104],
 ])('fails the share of a million requests per second that %s cannot serve', (_, store, errorRate) => {
   const run = simulate(`users: client, 1,000,000/s; store: ${store}; users -> store`);
   expect(Math.abs(getErrorRate(run) - errorRate)).toBeLessThan(0.02);

@@ -181,7 +181,7 @@ describe('every setting has a visible effect', () => {
   it.each(Object.entries(WRITTEN_CLIENT_SETTINGS))('on a client’s %s', (_name, variants) => {
     const [first, second] = variants.map((phrases) =>
       captureVisibleResults(
-        parseDesign(`it: client, ${phrases}; others: client, 20/s; ws: websocket; slow: service, 1 at once, 40 ms
+        parseDesign(`it: client, ${phrases}; others: client, 20/s; ws: websocket; slow: service, concurrency 1, 40 ms
 it & others -> ws -> slow`).design!,
         'slow',
       ),
@@ -225,7 +225,7 @@ it & others -> ws -> slow`).design!,
       parseDesign(`people: client, 100/s, 50% reads
 shop: service, 2 instances
 fast: service
-slow: service, 3 instances, 1 at once, 25 ms, 5 % errors
+slow: service, 3 instances, concurrency 1, 25 ms, 5% error rate
 known: cache
 people -> shop
 shop -> known
@@ -235,8 +235,8 @@ shop -> slow: ${phrases}`).design!;
       backoff: '3 retries, ',
       requiredResponses: 'fan-out 3, ',
       budget: '3 retries, ',
-      openDurationMs: 'breaker at 5 %, ',
-      failureThreshold: 'breaker, ',
+      openDurationMs: 'circuit breaker at 5%, ',
+      failureThreshold: 'circuit breaker, ',
       breaker: 'timeout 10 ms, ',
       idempotent: 'timeout 20 ms, 1 retry, ',
     };
@@ -269,7 +269,7 @@ shop -> slow: ${phrases}`).design!;
 describe('settings that have no effect in combination', () => {
   const CASES: Readonly<Record<string, readonly [line: string, expectedMessage: RegExp]>> = {
     'a hit ratio combined with a cache size': [
-      'cache, 80 % hits, 500 entries',
+      'cache, 80% hit rate, 500 entries',
       /`80% hit rate` has no effect .* 500 entries/,
     ],
     'a scaling limit below the instance count': [
@@ -278,7 +278,7 @@ describe('settings that have no effect in combination', () => {
     ],
     'a startup time without autoscaling': ['service, ready after 1 min', /add `scales to 20`/],
     'replication lag without replicas': [
-      'database, lag 2 s',
+      'database, replication lag 2 s',
       /`replication lag 2 s` has no effect .* \(add `1 replica`/,
     ],
     'a failover without a standby': ['database, no standby, failover in 5 s', /no standby to fail over to/],

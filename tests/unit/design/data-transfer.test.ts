@@ -23,7 +23,7 @@ function measureBilledKB(lines: string): Record<string, number> {
 const VIDEOS = 'videos: S3, objects of 5 MB, 0% writes';
 
 it('bills downloads from a bucket at the tiered internet prices', () => {
-  const { cost, targetResults } = runTrial(`; ${VIDEOS}; users -> videos; at most $1,000 a month`);
+  const { cost, targetResults } = runTrial(`; ${VIDEOS}; users -> videos; at most $1,000 per month`);
   // 1,314,000 GB cost 10,240 × $0.09 + 40,960 × $0.085 + 102,400 × $0.07 + 1,160,400 × $0.05, plus $105 for GETs.
   expect(cost.dollars / 69_696).toBeCloseTo(1, 1);
   expect(targetResults[0]?.verdict).toBe('missed');
@@ -33,10 +33,10 @@ it.each([
   ['a response of the default size', '; users -> api', { Data: 4 }],
   [
     'a response once, however many proxies it passes',
-    '; api: service, 50 KB responses; users -> gateway -> lb -> api',
+    '; api: service, responses of 50 KB; users -> gateway -> lb -> api',
     { Data: 50 },
   ],
-  ['the size that the client states', ', payload 2 MB; users -> api', { Data: 2000 }],
+  ['the size that the client states', ', responses of 2 MB; users -> api', { Data: 2000 }],
   ['objects that a service passes on', `; ${VIDEOS}; users -> api -> videos`, { Data: 5000 }],
   ['only the CDN, at the size of its origin', `; ${VIDEOS}; users -> cdn -> videos`, { CloudFront: 5000 }],
   ['nothing for uploads', '; videos: S3, objects of 5 MB, 100% writes; users -> videos', {}],

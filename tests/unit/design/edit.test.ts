@@ -15,15 +15,15 @@ const TEXT = `Shop
 # Black Friday figures
 users: client, 2k rps
 
-  shop: service, 4 servers, 10ms # measured
-shop db: Postgres; redis: hit ratio 80%
+  shop: service, 4 instances, 10ms # measured
+shop db: Postgres; redis: 80% hit rate
 users --> shop --> redis
-shop --> shop db: cache miss, 200ms timeout // too tight?
+shop --> shop db: cache miss, timeout 200ms // too tight?
 p99 for users < 200 ms
 four nines`;
 
 it.each<[DesignEdit, string, string]>([
-  [{ type: 'set-component', name: 'shop', setting: 'instances', value: '8' }, '4 servers', '8 instances'],
+  [{ type: 'set-component', name: 'shop', setting: 'instances', value: '8' }, '4 instances', '8 instances'],
   [{ type: 'set-component', name: 'shop', setting: 'processingTime', value: '' }, ', 10ms', ''],
   [{ type: 'set-component', name: 'users', setting: 'requestRate', value: '500' }, '2k rps', '500/s'],
   [
@@ -31,14 +31,14 @@ it.each<[DesignEdit, string, string]>([
     'Postgres',
     'Postgres, 2 replicas',
   ],
-  [{ type: 'add-component', kind: 'queue' }, '80%', '80%\nqueue: queue'],
-  [{ type: 'set-call', index: 2, setting: 'timeout', value: '1 s' }, '200ms timeout', 'timeout 1 s'],
+  [{ type: 'add-component', kind: 'queue' }, 'hit rate', 'hit rate\nqueue: queue'],
+  [{ type: 'set-call', index: 2, setting: 'timeout', value: '1 s' }, 'timeout 200ms', 'timeout 1 s'],
   [
     { type: 'set-call', index: 0, setting: 'retries', value: '2' },
     'users --> shop --> redis',
     'users -> shop: 2 retries\nshop -> redis',
   ],
-  [{ type: 'remove-call', index: 2 }, 'shop --> shop db: cache miss, 200ms timeout ', ''],
+  [{ type: 'remove-call', index: 2 }, 'shop --> shop db: cache miss, timeout 200ms ', ''],
   [{ type: 'add-call', from: 'users', to: 'redis' }, 'tight?', 'tight?\nusers -> redis'],
   [{ type: 'set-target', index: 1, value: 'availability 99%' }, 'four nines', 'availability 99%'],
   [{ type: 'set-target', index: 2, value: 'no data loss' }, 'four nines', 'four nines\nno data loss'],
@@ -64,7 +64,7 @@ it('keeps a type that was inferred from a name, and a component that only a dele
 });
 
 it('puts a call to a cache before the call to the data store, which then happens only on a miss', () => {
-  const text = 'u: client\napi: 2 servers\nu -> api -> mysql\nredis: cache';
+  const text = 'u: client\napi: 2 instances\nu -> api -> mysql\nredis: cache';
   expect(applyDesignEdit(text, { type: 'add-call', from: 'api', to: 'redis' })).toEqual({
     text: text.replace('-> mysql', '-> redis\napi -> mysql: on a miss'),
   });
@@ -105,7 +105,7 @@ it('adds a component of every type, starting from an empty text', () => {
 
 it('applies a suggested fix in the author’s wording', () => {
   const fixed = formatDesign(parse(TEXT)).replace('4 instances', '9 instances');
-  expect(applyDesignFix(TEXT, fixed)).toEqual({ text: TEXT.replace('4 servers', '9 instances') });
+  expect(applyDesignFix(TEXT, fixed)).toEqual({ text: TEXT.replace('4 instances', '9 instances') });
 });
 
 it('refuses a short text that multiplies into too many calls', () => {

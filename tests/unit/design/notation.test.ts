@@ -1,7 +1,11 @@
 /** Tests the boundary of the notation: what it accepts, and the errors for everything else. */
 import { describe, expect, it } from 'vitest';
+import { componentKinds } from '../../../src/design/model/kinds/index.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
+import { rewriteSettingPhrase } from '../../../src/design/text/rewrites.ts';
+import { EXAMPLE_STATED_FAULTS } from '../../../src/design/text/stated-faults.ts';
+import { listTargetWordings, parseDesignTarget } from '../../../src/design/text/targets.ts';
 
 const BASE = 'Shop\nusers: client\napi: service\nusers -> api -> it';
 const listErrors = (text: string) =>
@@ -10,21 +14,11 @@ const listErrors = (text: string) =>
 describe('the notation', () => {
   it.each([
     ['Latency: under 200ms p99', 'p99 < 200 ms'],
-    ['SLO: p95 200ms', 'p95 < 200 ms'],
+    ['SLO: p95 < 200ms', 'p95 < 200 ms'],
     ['p99 latency < 200ms', 'p99 < 200 ms'],
-    ['99.9th percentile < 1s', 'p99.9 < 1 s'],
-    ['99% of requests under 100 ms', 'p99 < 100 ms'],
-    ['api p99 < 50 ms', 'p99 for api < 50 ms'],
-    ['average latency < 100ms', 'mean latency < 100 ms'],
     ['Availability: 99.99%', 'availability 99.99%'],
     ['four nines', 'availability 99.99%'],
-    ['uptime > 99.9%', 'availability 99.9%'],
     ['error rate < 0.1%', 'availability 99.9%'],
-    ['Throughput: 5k rps', 'throughput >= 5,000/s'],
-    ['must tolerate an AZ failure', 'survives losing a zone'],
-    ['messages delivered within 30 seconds', 'message age < 30 s'],
-    ['cost < $10,000/mo', 'at most $10,000 per month'],
-    ['users: 99% success', 'availability 99% for users'],
     ['it: service, instances=4, concurrency = 64', 'it: service, 4 instances, concurrency 64'],
     [
       'it: service, 4 instances, 2k rps in total',
@@ -45,15 +39,36 @@ describe('the notation', () => {
 
   it.each([
     [
-      'one api node dies at t=30s',
+      'one api node dies at 30s',
       30_000,
       Number.POSITIVE_INFINITY,
       { kind: 'kill', component: 'api', instances: 1 },
     ],
     ['zone c fails at 60 s for 5 minutes', 60_000, 300_000, { kind: 'lose-zone', zone: 'c' }],
-    ['api is 10x slower from 10 s to 40 s', 10_000, 30_000, { kind: 'slow', component: 'api', factor: 10 }],
+    ['api gets 10x slower at 10 s for 30 s', 10_000, 30_000, { kind: 'slow', component: 'api', factor: 10 }],
   ])('reads the fault `%s`', (line, atMs, durationMs, effect) => {
     expect(parseDesign(`${BASE}\n${line}`).design!.faults).toEqual([{ atMs, durationMs, effect }]);
+  });
+});
+
+describe('the reference lists only what the parser accepts', () => {
+  it('for shorthands', () => {
+    for (const kind of Object.values(componentKinds))
+      for (const example of kind.rewrites?.flatMap(({ examples }) => examples) ?? [])
+        expect(rewriteSettingPhrase(kind, example), `${kind.id}: ${example}`).toBeDefined();
+  });
+
+  it('for SLOs', () => {
+    for (const wording of listTargetWordings().flat())
+      expect(parseDesignTarget(wording.replace(':', '')), wording).toHaveProperty('target');
+  });
+
+  it('for faults', () => {
+    const shop =
+      'users: client; shop: service, in Region eu-west-1; seats: cache; orders: database, in zone c';
+    const text = `Shop\n${shop}\nusers -> shop -> seats -> orders\n${EXAMPLE_STATED_FAULTS.join('\n')}`;
+    expect(listErrors(text)).toEqual([]);
+    expect(parseDesign(text).design!.faults).toHaveLength(EXAMPLE_STATED_FAULTS.length);
   });
 });
 
@@ -78,6 +93,12 @@ describe('text that is not in the notation', () => {
     'traffic: 10k rps',
     'cache hit rate 80%',
     'api fails sometimes',
+    'api goes down at t=30s',
+    'it: service, 8 threads',
+    'it: service, exactly 5 ms of CPU',
+    'it: kafka, acks=-1',
+    'fans: client, 1M users per day',
+    'fans: client, 500 read requests/s',
   ])('reports `%s` with a corrected line that has no error', (line) => {
     const errors = listErrors(`${BASE}\n${line}`);
     expect(errors).toMatchObject([{ line: 5, suggestion: expect.any(String) }]);
@@ -87,6 +108,10 @@ describe('text that is not in the notation', () => {
   it.each([
     ['it: service, concurrency: 8', 'it: service, concurrency 8'],
     ['api -> it: optional.', 'api -> it: optional'],
+    ['api -> it: fire and forget', 'api -> it: asynchronous'],
+    ['api -> it: together', 'api -> it: in parallel'],
+    ['api -> it: with a circuit breaker', 'api -> it: circuit breaker'],
+    ['99 % answered', 'availability 99%'],
   ])('suggests that `%s` should be `%s`', (line, suggestion) => {
     expect(listErrors(`${BASE}\n${line}`)).toMatchObject([{ suggestion }]);
   });

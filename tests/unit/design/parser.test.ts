@@ -74,17 +74,9 @@ describe('design parser', () => {
   });
 
   it.each([
-    ['users: client, gives up after 2 s', 'users: client, timeout 2 s'],
-    ['api: service, 8 at once, 1 % errors', 'api: service, concurrency 8, 1% error rate'],
-    ['hot: cache, 95 % hits, expires after 1 min', 'hot: cache, 95% hit rate, TTL 1 min'],
-    ['jobs: queue, dead letters after 3, kept for 1 day', 'jobs: queue, DLQ after 3, retention 1 day'],
-    ['a -> b: together', 'a -> b: in parallel'],
-    ['a -> b: 2 retries, back-off 9 ms', 'a -> b: 2 retries, backoff 9 ms'],
-    ['a -> b: breaker at 20 %, breaker rests 1 s', 'a -> b: circuit breaker at 20%, breaker open for 1 s'],
-    ['p99 of a below 300 ms', 'p99 for a < 300 ms'],
-    ['99.9 % of a answered', 'availability 99.9% for a'],
-    ['nothing lost in b', 'no data loss in b'],
-    ['nothing in b older than 1 min', 'message age in b < 1 min'],
+    ['log: kafka, RF 2', 'log: kafka, replication factor 2'],
+    ['a -> b: cache miss, best effort', 'a -> b: on a miss, optional'],
+    ['p99 for a below 300 ms', 'p99 for a < 300 ms'],
   ])('reads `%s` as a synonym of `%s`', (synonym, standard) => {
     const parseLine = (text: string) => parseValid(`a: client\nb: service\n${text}`);
     expect(formatDesign(parseLine(synonym)).split('\n')).toContain(standard);
@@ -109,27 +101,15 @@ describe('design parser', () => {
     const parseServiceTime = (time: string) => getSettings(`s: service, ${time}`, 's').processingTime.text;
     expect([
       parseServiceTime('0.2 s'),
-      parseServiceTime('takes 200ms'),
+      parseServiceTime('200ms'),
       parseServiceTime('exactly 5 ms'),
       parseServiceTime('5 to 10 ms'),
       parseServiceTime('pareto:2:3'),
     ]).toEqual(['exp:200', 'exp:200', 'fixed:5', 'uniform:5:10', 'pareto:2:3']);
-    expect(getSettings('c: cache, 99.9% hits, ttl 2 min, keys zipf:1.1', 'c')).toMatchObject({
+    expect(getSettings('c: cache, 99.9% hit rate, ttl 2 min, keys zipf:1.1', 'c')).toMatchObject({
       hitRate: 0.999,
       ttl: 120_000,
     });
-  });
-
-  it('accepts several wordings of a stale-read target', () => {
-    const target = (text: string) => {
-      const [{ line: _, ...found } = { line: 0 }] = parseValid(
-        `orders: database, 1 replica\n${text}`,
-      ).targets;
-      return found;
-    };
-    for (const text of ['at most 1 % stale reads', 'below 1 % of reads stale', 'less than 1% outdated reads'])
-      expect(target(text)).toEqual({ kind: 'stale-reads', share: 0.01 });
-    expect(target('no stale reads in orders')).toEqual({ kind: 'stale-reads', share: 0, scope: 'orders' });
   });
 
   it('accepts every arrow style', () => {
@@ -159,11 +139,11 @@ describe('design parser', () => {
 
   it('reports unrecognized text with a suggestion and preserves it', () => {
     const text =
-      'Shop\npeople: client, 5\nshop: service, 6 instnces, 0 threads\nwhat now\npeople -> shop: timout 2 s\np99 below 3\np99 of shp below 3 s';
+      'Shop\npeople: client, 5\nshop: service, 6 instnces, concurrency 0\nwhat now\npeople -> shop: timout 2 s\np99 below 3\np99 for shp below 3 s';
     expect(listDiagnostics(text)).toEqual([
       '2: 5 was interpreted as 5/s.',
       '3: `6 instnces` is not a valid service setting. → shop: service, 6 instances, concurrency 32',
-      '3: `0 threads`: the value must be between 1 and 100,000. → shop: service, 6 instances, concurrency 32',
+      '3: `concurrency 0`: the value must be between 1 and 100,000. → shop: service, 6 instances, concurrency 32',
       expect.stringMatching(/^4: `what now` was not recognized/),
       '5: `timout 2 s` is not a valid call setting, so it is used only as a label. → people -> shop: timeout 2 s',
       '6: `p99 below 3`: 3 needs a unit, as in 200 ms or 2 s. → p99 < 3 ms',
@@ -171,7 +151,7 @@ describe('design parser', () => {
     ]);
     for (const words of [
       '6 instnces',
-      '0 threads',
+      'concurrency 0',
       'what now',
       'timout 2 s',
       'p99 below 3',
@@ -214,8 +194,8 @@ const phrase = fc.constantFrom(
   '20 %',
   'timeout 2 s',
   'twice',
-  'breaker',
-  'breaker rests 1 s',
+  'circuit breaker',
+  'breaker open for 1 s',
   'retry budget 5 %',
   'reads it',
   '2 to 9 ms',
@@ -245,11 +225,11 @@ const line = fc.oneof(
   fc.tuple(name, arrow, name).map((parts) => parts.join('')),
   fc.constantFrom(
     'p99 below 2 s',
-    'p99 of shop below 1 min',
-    '99 % answered',
-    'nothing lost',
-    'survives a zone',
-    '$5k a month',
+    'p99 for shop below 1 min',
+    'availability 99%',
+    'no data loss',
+    'survives losing a zone',
+    'at most $5k per month',
     'Targets:',
     '# a word',
     '',

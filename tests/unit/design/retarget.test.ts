@@ -44,7 +44,7 @@ describe('the load', () => {
     ['900 reads/s', '20,000/s, 100% reads'],
     ['100/s, write-only, timeout 2 s', '20,000/s, timeout 2 s, 0% reads'],
     ['1,000/s, peak 3x', '20,000/s'],
-    ['5,000/s at peak', '20,000/s'],
+    ['peak 5,000/s', '20,000/s'],
     ['1,000/s, spike to 5x', '20,000/s'],
     ['100/s, spike to 20,000/s at 20 s for 1 s', '20,000/s'],
     ['100/s, ramps to 20,000/s', '20,000/s'],

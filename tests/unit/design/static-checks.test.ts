@@ -30,7 +30,7 @@ const CASES: Readonly<Record<string, readonly [text: string, problem: RegExp]>> 
     /^6 `a` calls `db` even after a hit in `c`/,
   ],
   'no durable storage': [
-    'u: client\na: service\nu -> a\nnothing lost',
+    'u: client\na: service\nu -> a\nno data loss',
     /^4 The design requires no data loss, but it has no durable storage/,
   ],
   'a timeout that outlasts its caller’s': [

@@ -47,7 +47,7 @@ describe('undetermined targets', () => {
   });
 
   it('still reports a clear miss from a small run', () => {
-    expect(listVerdicts(`${SHOP}\nshop: 5% errors\navailability 99.999%\nthroughput >= 100/s`)).toEqual([
+    expect(listVerdicts(`${SHOP}\nshop: 5% error rate\navailability 99.999%\nthroughput >= 100/s`)).toEqual([
       'missed',
       'missed',
     ]);
@@ -91,7 +91,7 @@ describe('findings', () => {
   });
 
   it.each([
-    ['shop: 2% errors\navailability 99.9%', /^Availability SLO \(99.9%\) was missed: .* errors in shop$/],
+    ['shop: 2% error rate\navailability 99.9%', /^Availability SLO \(99.9%\) was missed: .* errors in shop$/],
     ['at most $1 per month', /^Budget .* was missed: the estimated cost is/],
     ['p90 < 2 ms', /^Latency is too high, although no component is saturated/],
   ])('explains a miss without a bottleneck: %s', (lines, headline) => {
@@ -119,8 +119,8 @@ describe('limits and defaults', () => {
   it.each([
     ['on demand', 'met'],
     ['on demand, new table', 'missed'],
-    ['on demand, top key gets 50% of writes', 'missed'],
-    ['500,000 WCU', 'met'],
+    ['on demand, hot key 50%', 'missed'],
+    ['500,000 write units', 'met'],
   ])('judges a DynamoDB table (%s) at 400,000 writes per second as %s', (settings, verdict) => {
     const { targets } = runTitled(
       `u: client, 400k/s\nt: DynamoDB, ${settings}\nu -> t: put\navailability 99%`,
@@ -174,7 +174,7 @@ describe('quotas and optional calls', () => {
   });
 
   it('does not fail a request because an optional call failed', () => {
-    const text = 'u: client\napi: service\ntips: service, 50% errors\nu -> api\napi -> tips';
+    const text = 'u: client\napi: service\ntips: service, 50% error rate\nu -> api\napi -> tips';
     expect(evaluate(text)?.verdict).toBe('missed');
     expect(evaluate(`${text}: optional`)?.verdict).toBe('met');
   });

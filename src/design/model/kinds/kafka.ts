@@ -88,7 +88,7 @@ export default defineComponentKind({
         max: 9,
       }),
       phrase: 'replication factor #',
-      alternativePhrases: ['# replicas'],
+      alternativePhrases: ['RF #', '# replicas'],
     },
     acks: {
       // Producers have defaulted to `acks=all` since Kafka 3.0.

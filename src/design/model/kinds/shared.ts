@@ -6,9 +6,7 @@ import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { definePhraseSetting } from './traffic-phrases.ts';
 
 /** The settings in this file are shared by several kinds, each of which passes its own default. */
-export const defineInstancesSetting = (
-  defaultValue: number,
-): ComponentSetting<number> => ({
+export const defineInstancesSetting = (defaultValue: number): ComponentSetting<number> => ({
   param: intParam({
     description: 'the number of instances',
     unit: 'instances',
@@ -20,9 +18,7 @@ export const defineInstancesSetting = (
 });
 
 /** Defines the size of a cluster in which a replica is a copy of data and not another word for a node. */
-export const defineNodesSetting = (
-  defaultValue: number,
-): ComponentSetting<number> => ({
+export const defineNodesSetting = (defaultValue: number): ComponentSetting<number> => ({
   param: { ...defineInstancesSetting(defaultValue).param, description: 'the number of nodes' },
   phrase: '# nodes',
   alternativePhrases: ['# instances'],

@@ -56,7 +56,8 @@ export function parseClassShare(text: string, noun: 'read' | 'write'): StatedAmo
 
 /** Parses `10k reads/s` or `100M writes per day` as requests per second. */
 export function parseClassRate(text: string, noun: 'read' | 'write'): StatedAmount | undefined {
-  const [, amount, period] = new RegExp(`^(\\d[\\d.,]* ?[a-z]*) ${noun}s?((?:/| per )[a-z]+)$`, 'i').exec(text) ?? [];
+  const [, amount, period] =
+    new RegExp(`^(\\d[\\d.,]* ?[a-z]*) ${noun}s?((?:/| per )[a-z]+)$`, 'i').exec(text) ?? [];
   return amount === undefined ? undefined : { text, amount: parseNumber(RATE, `${amount}${period}`) };
 }
 

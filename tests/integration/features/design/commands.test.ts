@@ -21,7 +21,7 @@ afterEach(async () => {
 });
 
 const OVERLOADED_DESIGN =
-  'people: client, 300/s\nshop: service, 1 instance, 2 at once, 10 ms\npeople -> shop\n99 % answered';
+  'people: client, 300/s\nshop: service, 1 instance, concurrency 2, 10 ms\npeople -> shop\navailability 99%';
 const press = (label: RegExp, fields?: Record<string, string>) => {
   const action = ana.buttons.find((b) => label.test(b.label))?.action;
   if (action === undefined) throw new Error(`no button ${label} in: ${ana.replyText}`);
@@ -72,7 +72,7 @@ it('injects a fault mid-run, runs a load test and exports the design text', asyn
 });
 
 it('reports errors with their line numbers and preserves the typed text', async () => {
-  const designText = 'people: client, 300 per fortnight\nshop: servce\npeople -> shp\n99 % answered';
+  const designText = 'people: client, 300 per fortnight\nshop: servce\npeople -> shp\navailability 99%';
   const reply = await ana.runCommand(`/design check ${designText}`);
   expect(reply).toMatch(/Line 2:.*service/s);
   const id = /design:change:(\w+)/.exec(ana.buttons.map((b) => b.action).join(' '))![1]!;
@@ -102,7 +102,7 @@ it("saves a design under a shareable id and includes it in the author's data", a
   expect((await site.store.learners.exportData(learner!.id)).designs).toHaveLength(2);
 });
 
-const HEALTHY_DESIGN = 'people: client, 20/s\nshop: service, 3 instances\npeople -> shop\n99 % answered';
+const HEALTHY_DESIGN = 'people: client, 20/s\nshop: service, 3 instances\npeople -> shop\navailability 99%';
 
 it('injects a fault at the requested time and tests fixes under the same fault', async () => {
   await ana.runCommand(`/design run ${HEALTHY_DESIGN}`);

@@ -16,7 +16,7 @@ afterEach(async () => {
 });
 
 const createDesignText = (title: string) =>
-  `${title}\npeople: client, 10/s\nshop: service, 2 instances, 5 ms\npeople -> shop\n99 % answered`;
+  `${title}\npeople: client, 10/s\nshop: service, 2 instances, 5 ms\npeople -> shop\navailability 99%`;
 const createUpload = (name: string, text: string) => {
   const bytes = new TextEncoder().encode(text);
   return { file: [{ name, size: bytes.length, read: async () => bytes }] };

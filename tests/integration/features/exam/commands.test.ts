@@ -148,7 +148,7 @@ it('fails a design that works only without faults and passes a resilient one a d
   const { id } = await ana.learner();
   const fragileDesign = createReferenceDesign(id)
     .replaceAll(/: \d retries, idempotent/g, '')
-    .replace('mails: queue, visibility 5 s\n', '')
+    .replace('mails: queue, visibility timeout 5 s\n', '')
     .replace('mails -> ', '');
   expect(await ana.fill('Edit design', { design: fragileDesign })).toContain(
     'Without faults, your design meets its SLOs',
@@ -168,8 +168,8 @@ it.each([
   [/\d+\/s/, '1/s', 'You can change only'],
   [/external, \d+ ms/, 'external, 1 ms', 'You can change only'],
   [/\d connections?/, '400 connections', 'You can change only'],
-  ['80 % hits', '100 % hits', 'up to `80% hits`'],
-  ['80 % hits', '80 % hits, 9 entries, 2 different keys', 'can set only'],
+  ['80% hit rate', '100% hit rate', 'up to `80% hit rate`'],
+  ['80% hit rate', '80% hit rate, 9 entries, 2 keys', 'can set only'],
   [/shop -> payments.*/, '', 'exactly these arrows'],
   [/shop -> payments/, 'shop ~> payments', 'called synchronously'],
   ['2 retries', '1 %', 'every order'],

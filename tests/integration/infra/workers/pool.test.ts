@@ -77,7 +77,7 @@ describe('rendering in a worker', () => {
 
   it('runs a design, reports its findings and renders it', async () => {
     const text =
-      'people: client, 200/s\nshop: service, 1 instance, 1 at once, 10 ms\npeople -> shop\n99 % answered';
+      'people: client, 200/s\nshop: service, 1 instance, concurrency 1, 10 ms\npeople -> shop\navailability 99%';
     const request: DesignLabRequest = {
       kind: 'run',
       runConfig: { text, seed: 1, faults: [], seconds: 20 },
