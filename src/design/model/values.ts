@@ -69,7 +69,7 @@ export function parseDesignSettingValue(param: ParamDefinition<unknown>, text: s
     throw new SettingValueParseError('the value must not be a price');
   switch (param.type) {
     case 'choice': {
-      const normalize = (word: string) => word.toLowerCase().replace(/[\s_-]+/g, '');
+      const normalize = (word: string) => word.toLowerCase().replace(/(?<=\w)[\s_-]+/g, '');
       const found = param.choices?.find((choice) => normalize(choice) === normalize(written));
       if (found === undefined)
         throw new SettingValueParseError(

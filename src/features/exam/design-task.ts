@@ -139,7 +139,7 @@ function* findComponentErrors({ components }: Design, starterDesign: Design): Ge
     cache &&
     (!hasSameFixedSettings(cache, defaultCache) || Number(cache.settings.hitRate) > MAX_CACHE_HIT_RATE)
   )
-    yield `For the cache, you can set only the number of instances and a hit ratio of up to \`${100 * MAX_CACHE_HIT_RATE}% hits\`.`;
+    yield `For the cache, you can set only the number of instances and a hit ratio of up to \`${100 * MAX_CACHE_HIT_RATE}% hit rate\`.`;
 }
 
 function findConnectionErrors({ components, calls }: Design): string[] {

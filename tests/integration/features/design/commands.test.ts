@@ -147,7 +147,7 @@ it('compares two settings, itemizes the cost and lists the defaults it assumed',
   expect(await press(/Cost breakdown/)).toMatch(
     /shop \(.*\): 2,190 .* × \$[\d.]+ = \$\d+.*This estimate.*https:/s,
   );
-  expect(await ana.runCommand('/design compare shop: 1 at once, 400 ms')).toMatch(
+  expect(await ana.runCommand('/design compare shop: concurrency 1, 400 ms')).toMatch(
     /Before\*\*\n✓.*After\*\*\n✗/s,
   );
   expect(await ana.runCommand('/design compare ticket-sale seats: 30 conections')).toContain(
