@@ -11,8 +11,10 @@ import { createTestApp, type TestApp, TestUser } from '../../../support/test-app
 
 let site: TestApp;
 let ana: TestUser;
+let nowMs: number;
 beforeEach(async () => {
-  site = await createTestApp('file::memory:', [design, privacy], () => 1_800_000_000_000);
+  nowMs = 1_800_000_000_000;
+  site = await createTestApp('file::memory:', [design, privacy], () => nowMs);
   ana = new TestUser(() => site, 'Ana');
 });
 afterEach(async () => {
@@ -45,6 +47,7 @@ it('reports the bottleneck and its cause, and suggests fixes verified by simulat
 it('defaults to the design that was run last, not to a fix that was only suggested', async () => {
   const reply = await ana.runCommand(`/design run ${OVERLOADED_DESIGN}`);
   expect(await ana.runCommand('/design run')).toBe(reply);
+  nowMs += 1000;
   await press(/^1\. shop/);
   expect(await ana.runCommand('/design run')).toContain('SLO met');
 });
