@@ -21,7 +21,7 @@ const JSON_SHAPES: Readonly<Record<string, (length: number) => string>> = {
 const ROUTES: readonly (readonly [path: string, maxBytes: number, template: string])[] = [
   ['/api/join', limits.MAX_EVENT_BODY_BYTES, '{"name":VALUE}'],
   ['/api/channels', limits.MAX_EVENT_BODY_BYTES, '{"name":VALUE}'],
-  ['/api/complete', limits.MAX_EVENT_BODY_BYTES, '{"given":VALUE}'],
+  ['/api/complete', limits.MAX_EVENT_BODY_BYTES, '{"enteredOptions":VALUE}'],
   ['/api/event', limits.MAX_WEB_ATTACHMENT_BYTES, '{"kind":"choose","values":VALUE}'],
   ['/api/event', limits.MAX_WEB_ATTACHMENT_BYTES, '{"kind":"submit","fields":VALUE}'],
   ['/api/call/mock/problems', limits.MAX_ENDPOINT_BODY_BYTES, '{"id":"request-1","input":VALUE}'],

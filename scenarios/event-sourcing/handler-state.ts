@@ -62,7 +62,7 @@ export interface ActiveAccountCommand extends QueuedAccountCommand {
 /** Each mutant changes one of these rules. */
 export interface CommandHandlerRules {
   readonly upcast: EventUpcaster;
-  /** `reload` reads the stream and decides again. `insist` appends the old decision at the new version. */
+  /** `reload` reads the stream and decides again. `append-anyway` appends the old decision at the new version. */
   readonly onConflict: 'reload' | 'append-anyway';
   readonly deduplicatesCommands: boolean;
   readonly respondsWhen: 'appended' | 'decided';

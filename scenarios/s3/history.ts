@@ -138,7 +138,7 @@ export function findWriteMissedByRead(
     .at(-1);
 }
 
-/** A read returned an outdated value (`old`), a false 404 (`missing`), or a deleted object (`ghost`). */
+/** A read returned an outdated value (`old`), a false 404 (`missing`), or a deleted object (`deleted`). */
 export type S3ReadAnomaly = 'old' | 'missing' | 'deleted';
 export const classifyReadAnomaly = (read: S3KeyOperation, write: S3KeyOperation): S3ReadAnomaly =>
   write.historyOperation.value === null

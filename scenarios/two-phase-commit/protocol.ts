@@ -73,7 +73,7 @@ const TRANSFER_AMOUNT = 10;
 export const getParticipantBalanceChange = (index: number, participants: number): number =>
   index === 0 ? -TRANSFER_AMOUNT * (participants - 1) : TRANSFER_AMOUNT;
 
-/** Forces the log to disk. Once it is durable, the `logged` timer fires with `completion` as its data. */
+/** Forces the log to disk. Once it is durable, the `logWritten` timer fires with `completion` as its data. */
 export const forceLogWrite = (
   image: unknown,
   completion: unknown,

@@ -2,8 +2,8 @@
  * The composition root, and the only module that chooses adapters. It starts the store, the bot, the adapters
  * and the scheduler in that order, and stops them in reverse.
  *
- * `web.ts`, `slack.ts`, `discord.ts` and `mcp.ts` each start one adapter. `monitoring.ts` sets up logging,
- * health checks and metrics, and `shutdown.ts` handles signals.
+ * `platforms.ts` starts the adapters, `monitoring.ts` sets up logging, health checks and metrics, and
+ * `shutdown.ts` handles signals.
  */
 
 import { flushCompileCache } from 'node:module';

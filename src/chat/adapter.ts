@@ -123,7 +123,7 @@ export interface WorkspaceLifecycle {
    * Catches up on removals and additions that were missed while disconnected. `isMember` returns undefined if
    * it cannot tell.
    *
-   * @param joinedSpaces The ids of the workspaces that this connection knows the bot to be in.
+   * @param joinedWorkspaceIds The ids of the workspaces that this connection knows the bot to be in.
    */
   reconcile(...args: [...WorkspaceMembership, joinedWorkspaceIds: readonly string[]]): Promise<void>;
 }

@@ -4,7 +4,7 @@ import { getElementOrThrow } from '../lib/invariants.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Thrown when the caller's abort callback in `RunOptions` stops a run. */
+/** Thrown when the caller's `shouldAbort` callback stops a run. */
 export class RunAbortedError extends InvalidInputError {
   /** The virtual time reached, in µs. `endUs` is the run's full length. */
   readonly at: number;

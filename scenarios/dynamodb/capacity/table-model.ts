@@ -55,7 +55,8 @@ export class DynamoDbTableModel {
   readonly itemCount: number;
   now: number;
   /**
-   * These counters hold capacity units for the current time slice. Pairs are indexed by `READ` and `WRITE`.
+   * These counters hold capacity units for the current time slice. Pairs are indexed by `DYNAMODB_READ`
+   * and `DYNAMODB_WRITE`.
    */
   readonly requestedUnits: [number, number] = [0, 0];
   readonly servedUnits: [number, number] = [0, 0];

@@ -37,7 +37,7 @@ export const isImportedDiagram = ({ components }: Design): boolean =>
 
 /**
  * Tries ever larger changes: single phrases, whole statements, and finally the whole text. Each result is parsed
- * again, and the smallest change that comes closest to `goal` wins.
+ * again, and the smallest change that comes closest to `desired` wins.
  *
  * @throws InvalidInputError if no text can describe the goal, for example because it has too many components.
  */

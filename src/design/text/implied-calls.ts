@@ -134,7 +134,8 @@ const ROUTE_LABEL = /(?:^|\s)\/\w|^(?:log ?in|sign ?(?:in|up)|register)\b/i;
  * routes: those to an auth service, to a rate limiter, or to a cache or database drawn beside services. A call
  * with a percentage or a request class stays a route, and so do all calls if no other route would remain.
  *
- * @returns The calls in the same order, with `isFilter` set where it was inferred, and a remark for each.
+ * @returns The calls in the same order, with `runsBeforeRouting` set where it was inferred, and a diagnostic
+ *   for each.
  */
 export function inferFilterCalls(
   components: readonly Pick<DesignComponent, 'name' | 'kind'>[],

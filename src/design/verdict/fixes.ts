@@ -40,8 +40,8 @@ const MAX_SEARCH_DEPTH = 3;
 
 /**
  * Searches for changes that make a design meet its targets by simulating each candidate. If no single change
- * works, it keeps the one that comes closest and addresses the next bottleneck. With `partial`, running out of
- * time returns the fixes found so far instead of throwing.
+ * works, it keeps the one that comes closest and addresses the next bottleneck. With `allowsPartialResult`,
+ * running out of time returns the fixes found so far instead of throwing.
  */
 export function findDesignFixes(
   trial: MultiSeedDesignTrial,

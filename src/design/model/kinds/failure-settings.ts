@@ -3,7 +3,7 @@ import type { ComponentSettingDefinitions } from '../kind.ts';
 
 const YEAR_MS = 31_536_000_000;
 
-/** The settings for random failure and repair, which `engine/random-failures.ts` reads from any kind that has them. */
+/** The settings for random failure and repair, which `simulation/random-failures.ts` reads from any kind that has them. */
 export const FAILURE_SETTINGS = {
   mtbf: {
     param: numberParam({

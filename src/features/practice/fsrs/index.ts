@@ -5,8 +5,7 @@
  * question again so soon. A correct answer comes back in days, and a wrong one in ten minutes.
  *
  * `training.ts` fits parameters to a learner's log, and `learner-models.ts` caches each learner's model.
- * `plan.ts` plans reviews until an interview, `forecast.ts` presents that plan, and `accuracy.ts` evaluates
- * the predictions.
+ * `replay.ts` merges the histories of linked accounts, and `accuracy.ts` evaluates the predictions.
  */
 
 import { type CardInput, createEmptyCard, type FSRSParameters, fsrs } from 'ts-fsrs';
