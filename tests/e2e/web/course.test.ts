@@ -73,8 +73,8 @@ describe('the course in the web app', () => {
       const section = {
         id: 'one',
         title: markup,
-        above: `${markup} (a+)+$`,
-        below: `| Name |\n|---|\n| ${markup} |`,
+        beforeDiagram: `${markup} (a+)+$`,
+        afterDiagram: `| Name |\n|---|\n| ${markup} |`,
         selfCheck: { question: markup, answer: markup },
       };
       const terms = [{ term: markup, names: ['(a+)+$'], definition: markup }];
