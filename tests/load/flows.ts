@@ -346,6 +346,6 @@ export const exporting: UserFlow = async (episode) => {
 };
 
 export function findUserExport({ platform }: Episode, person: string): ExportedTables | undefined {
-  const file = platform.listJsonFiles().findLast((content) => content.includes(`"person":"${person}"`));
+  const file = platform.listJsonFiles().findLast((content) => content.includes(`"userId":"${person}"`));
   return file && JSON.parse(file).tables;
 }

@@ -97,7 +97,7 @@ function findRunProblems({ runCommands, diagram }: LessonPage, context: Simulati
 
 /** Finds scenarios and lessons whose topic doesn't exist. Learners would see its id as a heading of its own. */
 export function findUnknownTopics(
-  curriculum: Curriculum,
+  curriculum: Pick<Curriculum, 'lessons'>,
   scenarios: ScenarioRegistry,
   bank: QuestionBank,
 ): string[] {
