@@ -438,9 +438,5 @@ async function reopenRun(
   context: SimulateCommandContext,
 ): Promise<Reply> {
   const isEventIndex = typeof step === 'number' && Number.isSafeInteger(step) && step >= 0;
-  return simulateAndShowRun(
-    await loadRunConfig(runId, context),
-    context,
-    isEventIndex ? { step } : {},
-  );
+  return simulateAndShowRun(await loadRunConfig(runId, context), context, isEventIndex ? { step } : {});
 }

@@ -80,8 +80,7 @@ describe('a run fits in one message on every platform', async () => {
     // Also check a step in the middle of the run and a comparison of the run with itself.
     if (stepIndexes.length > 0)
       expectSingleMessage(
-        (await simulateAndShowRun(config, context, { step: stepIndexes[stepIndexes.length >> 1]! }))
-          .blocks,
+        (await simulateAndShowRun(config, context, { step: stepIndexes[stepIndexes.length >> 1]! })).blocks,
       );
     expectSingleMessage((await showRunComparison({ runConfig: config, against: config }, context)).blocks);
   });
