@@ -74,7 +74,7 @@ describe('Discord mentions and direct messages', () => {
     await ana.mention('hello');
     const [seen] = await ana.waitForMessages((s) => s.length > 0);
     expect(seen).toMatchObject({ private: true });
-    expect(seen!.text).toMatch(/I'm missing the Send Messages permission in #general\..*answer to say/s);
+    expect(seen!.text).toMatch(/I'm missing the Send Messages permission in #general\..*answer to message/s);
   });
 });
 
