@@ -51,7 +51,7 @@ it('a grade does not depend on thread order or on where a time slice ends', asyn
                 const verdict = runs.find(([s, n]) => s === stage && n === seed)?.[2] ?? 'pass';
                 return { seed, verdict, detail: stage } as SeedGradingResult;
               });
-              return scheduler.schedule(Promise.resolve({ elapsedMs: 1, seeds }));
+              return scheduler.schedule(Promise.resolve({ elapsedMs: 1, seedResults: seeds }));
             },
             explainFailure: (failed) =>
               scheduler.schedule(Promise.resolve({ ...failed, isDeterministic: true })),
