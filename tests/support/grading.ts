@@ -2,13 +2,17 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createHeadlessBot } from '../../bench/grading-bot.ts';
 import {
+  CHAT_GRADING_LIMITS,
+  createGradingService,
   type GradingLimits,
   type GradingProgress,
   loadExercise,
   type SubmissionGrade,
 } from '../../src/grader/index.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
-import type { TestApp } from './test-app.ts';
+import { allCommands, allScenarios } from './group.ts';
+import { createTestApp, type TestApp } from './test-app.ts';
+import { PIXEL_PICTURE, stubAllJobs } from './workers.ts';
 
 export type GradingTestApp = TestApp & Awaited<ReturnType<typeof createHeadlessBot>>;
 
@@ -17,6 +21,18 @@ export type GradingTestApp = TestApp & Awaited<ReturnType<typeof createHeadlessB
  */
 export const createGradingTestApp = (limits: Partial<GradingLimits>) =>
   createHeadlessBot(limits) as Promise<GradingTestApp>;
+
+/** Creates a bot with a real grader, sample questions and stubbed images, so that no rendering thread has to start. */
+export async function createGradingAppWithStubImages(
+  limits: Partial<GradingLimits>,
+): Promise<GradingTestApp> {
+  const site = await createTestApp('file::memory:', allCommands, Date.now);
+  const grading = createGradingService({ ...CHAT_GRADING_LIMITS, ...limits }, async () => PIXEL_PICTURE);
+  stubAllJobs(site.workers, allScenarios);
+  Object.assign(site.services, { grading, scenarios: allScenarios });
+  const close = () => Promise.all([grading.close(), site.workers.close(), site.store.close()]);
+  return { ...site, grading, close };
+}
 
 const gradeCache = new Map<string, { grade: SubmissionGrade; progressEvents: GradingProgress[] }>();
 

@@ -42,8 +42,9 @@ const DO_NOT_INSERT_DOTTED_CIRCLE = 0x10;
 
 function createShaper(file: string) {
   const font = new hb.Font(new hb.Face(new hb.Blob(readFileSync(file)), 0));
+  const buffer = new hb.Buffer();
   return (text: string) => {
-    const buffer = new hb.Buffer();
+    buffer.reset();
     buffer.addText(text);
     buffer.setFlags(DO_NOT_INSERT_DOTTED_CIRCLE);
     buffer.guessSegmentProperties();

@@ -1,5 +1,7 @@
+import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import { buildDesignViewResult, simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
+import type { DesignLabRequest } from '../../src/design/verdict/evaluate.ts';
 import { designJob, designViewJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
@@ -82,6 +84,27 @@ export class FakeWorkers implements WorkerPool {
   }
 }
 
+/** Like the real pool, this simulates an identical request only once. The same request always has the same result. */
+const simulateDesignOnce = memoize(
+  (request: DesignLabRequest) => {
+    const { reports, alt } = simulateAndBuildDesignView(request);
+    return { reports, alt };
+  },
+  { getCacheKey: (request) => JSON.stringify(request) },
+);
+
+const runDesignJob = (request: DesignLabRequest) => ({
+  picture: PIXEL_PICTURE,
+  ...structuredClone(simulateDesignOnce(request)),
+});
+
+/** Turns off the search for fixes, which takes seconds on a large design, for a test that doesn't read them. */
+export function skipDesignFixSearch(workers: FakeWorkers): void {
+  workers.stub(designJob, (request) =>
+    runDesignJob(request.kind === 'run' ? { ...request, shouldFindFixes: false } : request),
+  );
+}
+
 /** Stubs every job so that simulations really run but each image is a single pixel. */
 export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
@@ -105,10 +128,7 @@ export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): 
     .stub(scorecardRenderJob, () => picture)
     .stub(examImageJob, () => picture)
     .stub(timelineViewRenderJob, () => picture)
-    .stub(designJob, (request) => {
-      const { reports, alt } = simulateAndBuildDesignView(request);
-      return { picture, reports, alt };
-    })
+    .stub(designJob, runDesignJob)
     .stub(designViewJob, (request) => buildDesignViewResult(request))
     .stub(questionGenerationJob, ({ scenarioId, generatorId, seed }) =>
       generateRunQuestion(scenarios.get(scenarioId), generatorId, seed),

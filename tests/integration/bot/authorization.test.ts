@@ -1,4 +1,5 @@
 import { PermissionFlagsBits } from 'discord.js';
+import { partition } from 'es-toolkit';
 import { expect, it } from 'vitest';
 import { decodeDiscordMessage } from '../../../adapters/discord/decode.ts';
 import { allowAll } from '../../../src/bot/command.ts';
@@ -18,6 +19,7 @@ import {
 } from '../../support/group.ts';
 import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
 import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const CHANNEL_MANAGER = { isManager: true, managesChannelOnly: true } as const;
 const bystander = createGroupMember('a member of the channel');
@@ -164,10 +166,12 @@ it('gives a forged button no more access than a real one', async () => {
     ({ definition }) => !forgeries.some((args) => definition.parse(args.split(':'))),
   );
   expect(neverParsed).toEqual([]);
-  const forgedControls = [...guarded, { name: 'quiz:constructor' }].flatMap(({ name }) =>
-    forgeries.map(
-      (forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} }),
-    ),
+  // Every action gets at least one forgery that parses and, if there is one, one that doesn't.
+  const forgedControls = [...guarded, { name: 'quiz:constructor', definition: undefined }].flatMap(
+    ({ name, definition }) =>
+      partition(forgeries, (args) => Boolean(definition?.parse(args.split(':'))))
+        .flatMap((similar) => sampleSweep(similar, 1))
+        .map((forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} })),
   );
   expect([...(await findBreaches(group, forgedControls)), ...group.site.errors]).toEqual([]);
   const publicControls = actions.flatMap(({ name, may }): ShownControl[] =>

@@ -3,12 +3,12 @@ import { encodeDiscordForm } from '../../../adapters/discord/form.ts';
 import { encodeSlackModal } from '../../../adapters/slack/form.ts';
 import { assertFieldsAreComplete, fitFormToPlatform } from '../../../src/bot/form-limits.ts';
 import type { ChatEvent, Form, Platform } from '../../../src/chat/index.ts';
-import { createCachingGradingApp, type GradingTestApp } from '../../support/grading.ts';
+import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grading.ts';
 import { TestUser } from '../../support/test-app.ts';
 
 let site: GradingTestApp;
 beforeAll(async () => {
-  site = await createCachingGradingApp();
+  site = await createGradingAppWithStubImages({ seeds: 7, threads: 1 });
 });
 afterAll(async () => {
   await site.close();

@@ -1,4 +1,6 @@
+import { once } from 'es-toolkit';
 import fc from 'fast-check';
+import sharp from 'sharp';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { buildDesignAltText, buildDesignComparisonAltText } from '../../../src/design/diagram/alt-text.ts';
 import { buildDesignComparisonView } from '../../../src/design/diagram/comparison.ts';
@@ -28,11 +30,18 @@ import {
   runTicketShopWithOutage,
 } from '../../support/designs.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 beforeAll(() => {
   configureFonts();
 });
+
+// Several tests read the same runs, and none changes them.
+const getTicketShopView = once(() => createFixtureView(runTicketShop()));
+const getOutageView = once(() => createFixtureView(runTicketShopWithOutage()));
+const getOrdersRun = once(() => runOrdersDesign());
+const getZoneLossRun = once(runOrdersWithZoneLoss);
+const getLargeShopRun = once(runLargeShopDesign);
 
 const people = createComponent('People', 'client', { requestRate: 'poisson:50' });
 const createServices = (names: readonly string[]) => names.map((name) => createComponent(name, 'service'));
@@ -113,18 +122,19 @@ const edgeCases: Readonly<Record<string, () => DesignRunView>> = {
     ),
 };
 const views: [string, () => DesignRunView][] = [
-  ['six components', () => createFixtureView(runTicketShop())],
-  ['twelve components in two zones', () => createFixtureView(runOrdersDesign())],
-  ['forty components in six groups', () => createFixtureView(runLargeShopDesign())],
-  ['a database failure', () => createFixtureView(runTicketShopWithOutage())],
-  ['a zone outage', () => createFixtureView(runOrdersWithZoneLoss())],
+  ['six components', getTicketShopView],
+  ['twelve components in two zones', () => createFixtureView(getOrdersRun())],
+  ['forty components in six groups', () => createFixtureView(getLargeShopRun())],
+  ['a database failure', getOutageView],
+  ['a zone outage', () => createFixtureView(getZoneLossRun())],
   ...Object.entries(edgeCases),
 ];
+const drawnViews = sampleSweep(views, 3);
 
 describe('design diagram', () => {
   it.each(views)(
     '%s: renders deterministically, is readable at 550 px and clips nothing',
-    async (_, buildView) => {
+    async (name, buildView) => {
       const view = buildView();
       const sheet = layoutDesignRun(view);
       expect(findClippedLabels(sheet)).toEqual([]);
@@ -137,7 +147,10 @@ describe('design diagram', () => {
         expect(await renderDesignSvg(structuredClone(view), theme)).toBe(svg);
         expect(svg).not.toMatch(/\sopacity="(?!1")|NaN|undefined|Infinity/);
       }
-      const { width, height } = await convertSvgToPng(await renderDesignSvg(view));
+      // Reading the size from the SVG avoids drawing its pixels, which is slow.
+      const svg = await renderDesignSvg(view);
+      const isDrawn = drawnViews.some(([drawn]) => drawn === name);
+      const { width, height } = await (isDrawn ? convertSvgToPng(svg) : sharp(Buffer.from(svg)).metadata());
       expect(width).toBe(1200);
       expect(height).toBeLessThanOrEqual(2000);
     },
@@ -154,7 +167,7 @@ describe('design diagram', () => {
   );
 
   it('marks the bottleneck and the affected components with icons', () => {
-    const view = createFixtureView(runTicketShop());
+    const view = getTicketShopView();
     expect(view.boxes.filter((box) => box.role === 'bottleneck').map((box) => box.name)).toEqual(['Seats']);
     expect(view.boxes.filter((box) => box.role === 'affected').map((box) => box.name)).toContain(
       'Booking API',
@@ -165,7 +178,7 @@ describe('design diagram', () => {
   });
 
   it('reports the same peak queue length in the box as in the chart', () => {
-    const { boxes, tracks } = createFixtureView(runTicketShop());
+    const { boxes, tracks } = getTicketShopView();
     const { points } = tracks.find(({ title }) => title === 'Queue length')!.series[0]!;
     const peak = Math.round(Math.max(...points.map(([, value]) => value)));
     expect(boxes.find(({ role }) => role === 'bottleneck')!.keyMetric).toBe(`up to ${peak} queued`);
@@ -202,7 +215,7 @@ message age < 1 min`);
   });
 
   it('shows killed components with their downtime, and lost zones', () => {
-    const view = createFixtureView(runTicketShopWithOutage());
+    const view = getOutageView();
     expect(view.boxes.find((box) => box.name === 'Seats')).toMatchObject({
       role: 'bottleneck',
       outageLabel: 'down for 15 s',
@@ -210,14 +223,14 @@ message age < 1 min`);
     expect(layoutDesignRun(view).texts.map((word) => word.text)).toEqual(
       expect.arrayContaining(['Seats down', '× down for 15 s']),
     );
-    expect(createFixtureView(runOrdersWithZoneLoss()).frames).toContainEqual({
+    expect(createFixtureView(getZoneLossRun()).frames).toContainEqual({
       name: 'zone a',
       isLost: true,
     });
   });
 
   it('collapses only the healthy components of a large design and says so', () => {
-    const { design, metrics, annotations } = runLargeShopDesign();
+    const { design, metrics, annotations } = getLargeShopRun();
     const view = createFixtureView({ design, metrics, annotations });
     expect(view.boxes.length).toBeLessThan(16);
     expect(view.footer[0]).toMatch(/^3\d of 40 components were healthy/);
@@ -226,7 +239,7 @@ message age < 1 min`);
   });
 
   it('describes every box and chart in the alt text', () => {
-    const view = createFixtureView(runTicketShop());
+    const view = getTicketShopView();
     const words = buildDesignAltText(view).join('\n');
     for (const box of view.boxes) expect(words).toContain(`${box.name} (`);
     for (const box of view.boxes) expect(words).toContain(box.keyMetric);
@@ -235,7 +248,7 @@ message age < 1 min`);
   });
 
   it('summarizes the alt text when the full version is too long', () => {
-    const words = buildDesignAltText(createFixtureView(runOrdersDesign())).join('\n');
+    const words = buildDesignAltText(createFixtureView(getOrdersRun())).join('\n');
     expect(words.length).toBeLessThanOrEqual(1000);
     expect(words).toMatch(/the bottleneck is Order events \(backlog of [\d,]+\)/);
     expect(words).toContain('Order events → Packing workers → Warehouse, Mail, Stock');
@@ -265,7 +278,7 @@ describe('comparison diagram', () => {
 
 describe('comparison diagram of large designs', () => {
   it('draws identical architectures only once', () => {
-    const [healthy, lost] = [runOrdersDesign(), runOrdersWithZoneLoss()];
+    const [healthy, lost] = [getOrdersRun(), getZoneLossRun()];
     const view = buildDesignComparisonView(
       { caption: 'well', ...healthy },
       { caption: 'zone a lost', ...lost },
@@ -333,7 +346,7 @@ describe('placement of arbitrary diagrams', () => {
             expect(boxes.some((box) => doOverlap(line, box))).toBe(false);
           });
       }),
-      { numRuns: 150 },
+      { numRuns: chooseSweepSize({ quick: 50, full: 150 }) },
     );
   });
 });

@@ -23,7 +23,7 @@ it.each(sampleSweep(references, 5))('$id yields questions with exactly one corre
 });
 
 it('varies the design by seed and is deterministic for the same seed', () => {
-  const reference = get('ticket-sales');
+  const reference = get('video-upload');
   const questions = Array.from({ length: chooseSweepSize({ quick: 6, full: 12 }) }, (_, seed) =>
     generateReferenceDesignQuestion(reference, seed),
   );
@@ -35,7 +35,7 @@ it('varies the design by seed and is deterministic for the same seed', () => {
 });
 
 it('generates consumer-count questions whose answers agree with Little’s law', () => {
-  const reference = get('web-crawler');
+  const reference = get('video-upload');
   const questions = [3, 6, 9, 12, 15, 18]
     .slice(0, chooseSweepSize({ quick: 3, full: 6 }))
     .flatMap((seed) => generateReferenceDesignQuestion(reference, seed) ?? [])

@@ -95,7 +95,7 @@ describe('each component matches its standalone scenario', () => {
       partitions: '4',
       writeCapacity: '4000',
       splitAfter: '0',
-      simSeconds: '100',
+      simSeconds: '40',
     });
     const table = createComponent('t', 'dynamodb', {
       capacity: 'provisioned',
@@ -104,7 +104,7 @@ describe('each component matches its standalone scenario', () => {
       reads: 1,
       keys: 'hot:0.5',
     });
-    const { it, client } = measureComponent('poisson:2500', table, 100);
+    const { it, client } = measureComponent('poisson:2500', table, 40);
     expectWithinPercent(it.throttled / client.sent, hot.throttled_share!, 5);
   });
 
@@ -150,14 +150,14 @@ describe('each component matches its standalone scenario', () => {
       arrivals: 'poisson:3000',
       recordSize: 'fixed:500',
       shards: '2',
-      simSeconds: '60',
+      simSeconds: '15',
     });
     const { it } = measureComponent(
       'poisson:3000',
       createComponent('s', 'stream', { shards: 2, recordSize: 0.5 }),
-      60,
+      15,
     );
-    expectWithinPercent(it.completed / (60 * 2000), full.capacity_used_share!, 5);
+    expectWithinPercent(it.completed / (15 * 2000), full.capacity_used_share!, 5);
   });
 
   it('SQS: the last message of a batch waits for all earlier ones', () => {

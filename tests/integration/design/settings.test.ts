@@ -252,16 +252,17 @@ shop -> slow: ${phrases}`).design!;
       bulkhead: 1,
       budget: 0.01,
     };
-    const ineffective = Object.entries<ComponentSetting<unknown>>(DESIGN_CALL_SETTINGS).filter(
-      ([name, setting]) => {
-        const phrase = formatSettingPhrase(setting, testValues[name] ?? Number(setting.param.default));
-        const other = prerequisites[name] ?? 'asks, ';
-        return (
-          captureVisibleResults(parseWithCallSettings(`${other}${phrase}`), 'fast') ===
-          captureVisibleResults(parseWithCallSettings(other), 'fast')
-        );
-      },
-    );
+    const ineffective = sampleSweep(
+      Object.entries<ComponentSetting<unknown>>(DESIGN_CALL_SETTINGS),
+      5,
+    ).filter(([name, setting]) => {
+      const phrase = formatSettingPhrase(setting, testValues[name] ?? Number(setting.param.default));
+      const other = prerequisites[name] ?? 'asks, ';
+      return (
+        captureVisibleResults(parseWithCallSettings(`${other}${phrase}`), 'fast') ===
+        captureVisibleResults(parseWithCallSettings(other), 'fast')
+      );
+    });
     expect(ineffective.map(([name]) => name)).toEqual([]);
   });
 });

@@ -11,14 +11,14 @@ import { runAndCaptureOutput } from '../../../src/grader/lines/launch.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import { GradingThreadPool } from '../../../src/grader/threads.ts';
-import { createGradingTestApp } from '../../support/grading.ts';
+import { createGradingAppWithStubImages } from '../../support/grading.ts';
 import { TestUser } from '../../support/test-app.ts';
 
 /**
  * Each file costs a second of compilation, so only `npm run bench -- grade-java` covers all references and
  * starters.
  */
-const site = await createGradingTestApp({ seeds: 3, threads: 1 });
+const site = await createGradingAppWithStubImages({ seeds: 3, threads: 1 });
 const warnings: string[] = [];
 const localGrading = createGradingService({ seeds: 1, threads: 1 }, undefined, {
   onWarning: (message) => warnings.push(message),

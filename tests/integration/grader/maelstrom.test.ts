@@ -23,6 +23,7 @@ import {
   maelstromNodes,
   snapshotIsolationNode,
 } from '../../support/maelstrom-nodes.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 type WorkloadName = keyof typeof MAELSTROM_WORKLOADS;
 
@@ -72,7 +73,7 @@ describe('the checkers', () => {
   it.each(Object.keys(MAELSTROM_WORKLOADS) as WorkloadName[])(
     'accept a correct %s node under every fault',
     async (name) => {
-      for (const seed of [1, 2])
+      for (const seed of sampleSweep([1, 2], 1))
         expect(await gradeWorkload(name, '', { seed, nemesis: MAELSTROM_FAULT_KINDS })).toMatchObject({
           verdict: 'pass',
           detail: expect.stringContaining('All checks passed'),

@@ -7,14 +7,14 @@ import type { SeedGradingResult } from '../../../src/grader/judge.ts';
 import { planRuns } from '../../../src/grader/run-plan.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
-import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';
+import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grading.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const { id, reference } = await loadExercise('leader-election');
 const correctRequest = { exercise: id, source: reference };
 let site: GradingTestApp;
 beforeAll(async () => {
-  site = await createGradingTestApp({ seeds: 2 });
+  site = await createGradingAppWithStubImages({ seeds: 2, threads: 1 });
 });
 afterAll(async () => {
   await site.close();

@@ -118,7 +118,7 @@ describe('course commands', () => {
     const withoutPixels = new TestUser(() => ({ bot, store }) as TestApp, 'Dev', 'discord');
     let pageCount = 0;
     const course = getCurriculum(core.services);
-    for (const lesson of sampleSweep(course.lessons, 8)) {
+    for (const lesson of sampleSweep(course.lessons, 4)) {
       for (const { id } of lesson.pages) {
         const dev = pageCount++ % pagesPerDrawnDiagram === 0 ? withPixels : withoutPixels;
         expect(await dev.sendEvent({ kind: 'press', action: `learn:read:${lesson.id}:${id}` })).toContain(

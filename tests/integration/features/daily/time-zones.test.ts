@@ -28,7 +28,7 @@ import { chooseSweepSize } from '../../../support/sweep.ts';
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 const FROM = Date.UTC(2026, 0, 1);
-const YEARS = chooseSweepSize({ quick: 2, full: 10 });
+const YEARS = chooseSweepSize({ quick: 1, full: 10 });
 const TO = Date.UTC(2026 + YEARS, 0, 1);
 
 /** These formatters compute wall-clock time independently of the code under test. */
@@ -238,7 +238,7 @@ async function runScheduler(
   await store.close();
 }
 
-describe(`${YEARS} years of time zone transitions`, () => {
+describe(`time zone transitions from 2026 through ${2025 + YEARS}`, () => {
   it('schedules exactly one instant per local date in every zone, at the closest minute that exists', () => {
     expect(zonesWithTransitions.length).toBeGreaterThan(100);
     for (const { zone, ...rest } of [

@@ -3,6 +3,7 @@ import privacy from '../../../../src/features/account/commands/privacy/index.ts'
 import type { DesignExperiment, DesignRunResult } from '../../../../src/features/design/api.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { skipDesignFixSearch } from '../../../support/workers.ts';
 
 /**
  * These tests drive `/design` as a user would. The engine is real, and images are stubbed with a single
@@ -23,7 +24,7 @@ afterEach(async () => {
 });
 
 const OVERLOADED_DESIGN =
-  'people: client, 300/s\nshop: service, 1 instance, concurrency 2, 10 ms\npeople -> shop\navailability 99%';
+  'people: client, 30/s\nshop: service, 1 instance, concurrency 2, 100 ms\npeople -> shop\navailability 99%';
 const press = (label: RegExp, fields?: Record<string, string>) => {
   const action = ana.buttons.find((b) => label.test(b.label))?.action;
   if (action === undefined) throw new Error(`no button ${label} in: ${ana.replyText}`);
@@ -35,7 +36,7 @@ const press = (label: RegExp, fields?: Record<string, string>) => {
 it('reports the bottleneck and its cause, and suggests fixes verified by simulation', async () => {
   const reply = await ana.runCommand(`/design run ${OVERLOADED_DESIGN}`);
   expect(reply).toMatch(
-    /Bottleneck: the shop service\. It reached its concurrency limit \(2\), limiting throughput to \d+\/s of \d+\/s\. Error rate: \d+%/,
+    /Bottleneck: the shop service\. It reached its concurrency limit \(2\), limiting throughput to [\d.]+\/s of [\d.]+\/s\. Error rate: \d+%/,
   );
   expect(reply).toMatch(/✗ Availability SLO \(99%\): \d+% of requests succeeded/);
   expect(reply).toMatch(/meets all SLOs:\n1\. shop: 1 → \d instances/);
@@ -66,7 +67,7 @@ it('injects a fault mid-run, runs a load test and exports the design text', asyn
   expect(ana.reply?.private).toBe(true);
   await ana.runCommand(`/design run ${scaledDesign}`);
   expect(await press(/Load test/)).toMatch(
-    /Maximum throughput is \d+\/s\. The design misses an SLO at \d+\/s/,
+    /Maximum throughput is [\d.]+\/s\. The design misses an SLO at [\d.]+\/s/,
   );
   await ana.runCommand(`/design run ${scaledDesign}`);
   const text = await press(/View as text/);
@@ -75,6 +76,7 @@ it('injects a fault mid-run, runs a load test and exports the design text', asyn
 });
 
 it('reports errors with their line numbers and preserves the typed text', async () => {
+  skipDesignFixSearch(site.workers);
   const designText = 'people: client, 300 per fortnight\nshop: servce\npeople -> shp\navailability 99%';
   const reply = await ana.runCommand(`/design check ${designText}`);
   expect(reply).toMatch(/Line 2:.*service/s);
@@ -90,7 +92,7 @@ it('reports errors with their line numbers and preserves the typed text', async 
     /At 7 s, seats goes down for 7 s/,
   );
   expect(await ana.runCommand('/design run tickt-sale')).toContain('Did you mean `ticket-sales`?');
-  expect(await ana.runCommand(`/design run ${OVERLOADED_DESIGN.replace('300/s', '1000000000/s')}`)).toMatch(
+  expect(await ana.runCommand(`/design run ${OVERLOADED_DESIGN.replace('30/s', '1000000000/s')}`)).toMatch(
     /exceeds the simulator’s limit/,
   );
 });
@@ -118,8 +120,9 @@ it('injects a fault at the requested time and tests fixes under the same fault',
   const design = HEALTHY_DESIGN.replace('-> shop', '-> shop: 5 retries');
   expect(await ana.fill('Edit design', { design })).toMatch(/SLO met.*zone a goes down/s);
   expect(await ana.runCommand('/design break lose-zone mars')).toContain('zone a, zone b, zone c');
-  expect(await ana.runCommand('/design break lose-zone amazon-locker working')).toMatch(
-    /^Lockers with queued notifications/,
+  skipDesignFixSearch(site.workers);
+  expect(await ana.runCommand('/design break lose-zone video-upload working')).toMatch(
+    /^Video upload with a transcoding queue/,
   );
 });
 
@@ -139,7 +142,7 @@ it("spreads a component in a Region over that Region's zones", async () => {
 });
 
 it('does not report an autoscaling service as having lost instances', async () => {
-  const autoscaled = OVERLOADED_DESIGN.replace('10 ms', '10 ms, scales to 8, ready after 30 s');
+  const autoscaled = OVERLOADED_DESIGN.replace('100 ms', '100 ms, scales to 8, ready after 30 s');
   expect(await ana.runCommand(`/design run ${autoscaled}`)).not.toMatch(/lost most|\d down/);
 });
 
@@ -159,8 +162,9 @@ it('compares two settings, itemizes the cost and lists the defaults it assumed',
 });
 
 it('explains why a reference design fails and why its alternative works', async () => {
-  expect(await ana.runCommand('/design run notifications')).toContain('Bottleneck:');
-  expect(await ana.press('Run working design')).toContain('`/mock problems notifications`');
+  skipDesignFixSearch(site.workers);
+  expect(await ana.runCommand('/design run web-crawler')).toContain('Bottleneck:');
+  expect(await ana.press('Run working design')).toContain('`/mock problems web-crawler`');
 });
 
 it('offers every problem in the library and opens one by its alias', async () => {

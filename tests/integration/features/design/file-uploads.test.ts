@@ -16,7 +16,7 @@ afterEach(async () => {
 });
 
 const createDesignText = (title: string) =>
-  `${title}\npeople: client, 10/s\nshop: service, 2 instances, 5 ms\npeople -> shop\navailability 99%`;
+  `${title}\npeople: client, 10/s\nshop: service, 2 instances, concurrency 2, 50 ms\npeople -> shop\navailability 99%`;
 const createUpload = (name: string, text: string) => {
   const bytes = new TextEncoder().encode(text);
   return { file: [{ name, size: bytes.length, read: async () => bytes }] };
@@ -88,6 +88,7 @@ it('preserves the typed text when the uploaded file is rejected', async () => {
 it('compares an uploaded file with the latest design or with a named one', async () => {
   await ana.runCommand(`/design run ${createDesignText('Yesterday')}`);
   const runReply = ana.reply;
+  const libraryTitle = site.services.designs.get('video-upload')!.first.design.title;
   const compare = (line: string) =>
     ana.sendEvent({
       kind: 'command',
@@ -96,9 +97,7 @@ it('compares an uploaded file with the latest design or with a named one', async
       files: createUpload('shop.txt', createDesignText('Today')),
     });
   expect(await compare('compare')).toContain('Yesterday vs. Today');
-  expect(await compare('compare amazon-locker')).toContain(
-    'Lockers that notify customers synchronously vs. Today',
-  );
+  expect(await compare('compare video-upload')).toContain(`${libraryTitle} vs. Today`);
   expect(await compare('compare ticket-sale hotel-booking')).toContain('You can compare only two designs');
   ana.reply = runReply;
   const { action } = ana.form('Compare designs');
@@ -107,6 +106,6 @@ it('compares an uploaded file with the latest design or with a named one', async
   expect(await submit('', createUpload('shop.txt', createDesignText('Tomorrow')))).toContain(
     'Yesterday vs. Tomorrow',
   );
-  expect(await submit('amazon-locker')).toContain('Yesterday vs. Lockers');
+  expect(await submit('video-upload')).toContain(`Yesterday vs. ${libraryTitle}`);
   expect(await submit('')).toContain('Enter a design to compare with');
 });

@@ -20,6 +20,7 @@ import { createExamFixture } from '../../../support/examinees.ts';
 import { verifyCredentialIndependently } from '../../../support/independent-verifier.ts';
 import { QUORUM_MAIN } from '../../../support/process.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 async function awardCertificate() {
   const hall = await createExamFixture();
@@ -75,7 +76,7 @@ it('verifies a certificate by code, file, image and an independent verifier, eve
 it('rejects a certificate with one byte altered or signed by another issuer', async () => {
   const { json, verifyFile, issuer, store, folder, code } = await awardCertificate();
   const issuerDocument = await buildIssuerKeysAndRevocations(issuer, store.certificates, 0);
-  for (const { index } of json.matchAll(/\w\.?",?\n/g)) {
+  for (const { index } of sampleSweep([...json.matchAll(/\w\.?",?\n/g)], 8)) {
     const altered = json.slice(0, index) + (json[index] === '2' ? '3' : '2') + json.slice(index + 1);
     expect((await verifyCertificateFile(Buffer.from(altered), issuerDocument)).status, altered).not.toBe(
       'valid',

@@ -35,7 +35,9 @@ afterEach(async () => {
 });
 
 /** This problem has a low peak rate, which keeps the simulations short. */
-const PROBLEM_ID = 'web-crawler';
+const PROBLEM_ID = 'video-upload';
+/** This problem's peak rate is enough to overload a small design. */
+const BUSIER_PROBLEM_ID = 'web-crawler';
 
 /** The database has no standby, so its failure stops every request. */
 const createShopDesign = (concurrency = 100) => `people: client, 40/s
@@ -52,7 +54,7 @@ const listOutcomes = async (kind: string) =>
   (await loadOwnInterview(ana)).state.checks.flatMap((check) => (check.kind === kind ? check.outcome : []));
 
 it('runs the design that was entered at the problem’s load, and counts its latest version', async () => {
-  await startAtDesign();
+  await startAtDesign(BUSIER_PROBLEM_ID);
   await ana.fill('Answer', { words: 'A load balancer, some servers, Redis and a Postgres database.' });
   expect(ana.form('Enter design').fields[0]?.value).toMatch(/balancer -> api.*api -> store: on a miss/s);
   expect(await ana.fill('Enter design', { text: 'web: service' })).toMatch(
@@ -60,7 +62,7 @@ it('runs the design that was entered at the problem’s load, and counts its lat
   );
 
   // This design would be ample for the 40 requests per second that it states.
-  const peakRate = getProblem(PROBLEM_ID).peakRate.toLocaleString('en-US');
+  const peakRate = getProblem(BUSIER_PROBLEM_ID).peakRate.toLocaleString('en-US');
   const undersized = await ana.fill('Back to form', { text: createShopDesign(1) });
   expect(undersized).toContain(`this problem’s peak of ${peakRate} requests per second`);
   expect([countImages(), await listOutcomes('design')]).toEqual([1, ['wrong']]);
@@ -108,8 +110,8 @@ it.each([
   ['web: service, 5,000 instances\norders: database', 'times what this load needs'],
   ['web: service, 4 instances\norders: cache', 'No request reaches durable storage'],
 ])('fails a design that takes a shortcut: %s', async (components, reason) => {
-  await startAtDesign('payments');
-  const text = `people: client, 1,200/s, write-only\n${components}\npeople -> web -> orders`;
+  await startAtDesign();
+  const text = `people: client, 20/s, write-only\n${components}\npeople -> web -> orders`;
   expect(await ana.fill('Enter design', { text })).toContain(reason);
   expect(await listOutcomes('design')).toEqual(['wrong']);
 });
@@ -158,7 +160,7 @@ it.each([
 
 it('drafts a runnable design for every problem, whichever components were mentioned', () => {
   for (const { id } of getProblemCatalog().problems)
-    for (const codes of id === PROBLEM_ID ? ['', ...'cbmdsqkop'] : ['', 'cbmdsqkop'])
+    for (const codes of id === BUSIER_PROBLEM_ID ? ['', ...'cbmdsqkop'] : ['', 'cbmdsqkop'])
       parseRunnableDesign(draftDesignFromComponents(codes, site.services.designs.get(id)!.working.design));
 });
 

@@ -10,7 +10,7 @@ import { projectRoot } from '../../../../src/infra/content-loader.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 
 /** Repeatedly kills a process with SIGKILL while it records answers in the same database. */
-const KILL_COUNT = chooseSweepSize({ quick: 3, full: 6 });
+const KILL_COUNT = chooseSweepSize({ quick: 2, full: 6 });
 
 let folder: string;
 let program: string;

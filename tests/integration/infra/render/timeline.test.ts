@@ -1,3 +1,4 @@
+import { once } from 'es-toolkit';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { assertBundledFontsRender } from '../../../../src/infra/render/check-fonts.ts';
 import { configureFonts } from '../../../../src/infra/render/fonts.ts';
@@ -202,10 +203,12 @@ describe('a timeline image', () => {
 });
 
 describe('a timeline animation', () => {
+  const renderSharedGif = once(() => renderTimelineGif(createPartitionRun()));
+
   it('is a GIF that pauses at events and ends on the complete picture', async () => {
     const { default: sharp } = await import('sharp');
     const run = createPartitionRun();
-    const gif = await renderTimelineGif(run);
+    const gif = await renderSharedGif();
     const info = await sharp(gif.bytes, { pages: -1 }).metadata();
     expect(info.pages).toBe(GIF_FRAME_COUNT);
     expect(info.delay!.filter((ms) => ms >= 500).length).toBeGreaterThan(2);
@@ -231,7 +234,7 @@ describe('a timeline animation', () => {
   it('shows nothing beyond an advancing playhead and reveals the headline last', async () => {
     const { default: sharp } = await import('sharp');
     const run = createPartitionRun();
-    const { bytes, width, height } = await renderTimelineGif(run);
+    const { bytes, width, height } = await renderSharedGif();
     const { plot } = layoutTimeline(buildTimelineView(run));
     const [top, bottom] = [plot!.y, plot!.y + plot!.height].map((y) => Math.floor(y * 0.75)) as [
       number,

@@ -28,22 +28,23 @@ import { createRunConfig } from '../../../../src/sim/run-config.ts';
 import type { RunConfig } from '../../../../src/sim/scenario.ts';
 import { summarizeRun } from '../../../../src/sim/summary.ts';
 
-/** The worker thread runs compiled code from dist/, which `npm test` builds first. */
+/** No job runs out of time in this pool. Its threads run compiled code from dist/, which `npm test` builds first. */
+let generousPool: WorkerPool;
+beforeAll(async () => {
+  generousPool = await startWorkers({ maxCachedOutputs: 4, slowJobBudgetMs: 600_000 });
+});
+afterAll(() => generousPool?.close());
+
 describe('rendering in a worker', () => {
-  let workers: WorkerPool;
   let runConfig: RunConfig;
   beforeAll(async () => {
-    workers = await startWorkers({ maxCachedOutputs: 4 });
     runConfig = createRunConfig((await loadScenarios()).get('saga'), 'orchestrated-compensate');
-  });
-  afterAll(async () => {
-    await workers?.close();
   });
 
   it('produces the same picture and summary as the main thread, byte for byte', async () => {
     const run = (await loadScenarios()).run(runConfig);
     for (const options of [{}, { theme: 'light' as const }, { step: 12 }, { until: 60_000 }]) {
-      const { picture, summary } = await workers.run(runTimelineImageJob, { runConfig, ...options });
+      const { picture, summary } = await generousPool.run(runTimelineImageJob, { runConfig, ...options });
       const inProcess = await renderTimeline(run, { ...options, format: 'png' });
       expect(Buffer.from(picture.bytes).equals(Buffer.from(inProcess))).toBe(true);
       expect(summary).toEqual(summarizeRun(run, options));
@@ -52,7 +53,7 @@ describe('rendering in a worker', () => {
 
   it('uses the theme of the current request unless the caller chooses one', async () => {
     const draw = async (theme: 'light' | 'dark' | undefined) =>
-      Buffer.from((await workers.run(runTimelineImageJob, { runConfig, theme })).picture.bytes);
+      Buffer.from((await generousPool.run(runTimelineImageJob, { runConfig, theme })).picture.bytes);
     const [light, dark] = [await draw('light'), await draw('dark')];
     await runWithCurrentChatEvent({ theme: 'light' } as ChatEvent, async () => {
       expect((await draw(undefined)).equals(light)).toBe(true);
@@ -63,7 +64,7 @@ describe('rendering in a worker', () => {
   it('renders two runs one above the other and reports an error in the second', async () => {
     const against = { ...runConfig, preset: 'orchestrated-commit' };
     const sims = await loadScenarios();
-    const { picture, summary } = await workers.run(runTimelineImageJob, { runConfig, against });
+    const { picture, summary } = await generousPool.run(runTimelineImageJob, { runConfig, against });
     const inProcess = await renderTimeline(sims.run(runConfig), {
       format: 'png',
       against: sims.run(against),
@@ -71,34 +72,34 @@ describe('rendering in a worker', () => {
     expect(Buffer.from(picture.bytes).equals(Buffer.from(inProcess))).toBe(true);
     expect(summary).toEqual(summarizeRun(sims.run(runConfig)));
     await expect(
-      workers.run(runTimelineImageJob, { runConfig, against: { ...runConfig, preset: 'nonsense' } }),
+      generousPool.run(runTimelineImageJob, { runConfig, against: { ...runConfig, preset: 'nonsense' } }),
     ).rejects.toThrow(/saga has no preset `nonsense`/);
   });
 
   it('runs a design, reports its findings and renders it', async () => {
     const text =
-      'people: client, 200/s\nshop: service, 1 instance, concurrency 1, 10 ms\npeople -> shop\navailability 99%';
+      'people: client, 20/s\nshop: service, 1 instance, concurrency 1, 100 ms\npeople -> shop\navailability 99%';
     const request: DesignLabRequest = {
       kind: 'run',
       runConfig: { text, seed: 1, faults: [], seconds: 20 },
       shouldFindFixes: true,
     };
-    const { picture, reports, alt } = await workers.run(designJob, { ...request, theme: 'light' });
+    const { picture, reports, alt } = await generousPool.run(designJob, { ...request, theme: 'light' });
     const inProcess = simulateAndBuildDesignView(request);
     expect(reports).toEqual(inProcess.reports);
     expect(alt).toContain('Bottleneck: the shop service');
     const png = await convertSvgToPng(await renderDesignSvg(inProcess.view, 'light'));
     expect(Buffer.from(picture.bytes).equals(Buffer.from(png.bytes))).toBe(true);
     const runConfig = { ...request.runConfig, text: 'what is this' };
-    await expect(workers.run(designJob, { ...request, runConfig })).rejects.toThrow(/Line 1/);
+    await expect(generousPool.run(designJob, { ...request, runConfig })).rejects.toThrow(/Line 1/);
   });
 
   it('compares a protocol with its mutant', async () => {
     const saga = (await loadScenarios()).get('saga');
-    expect(await workers.run(chooseRunsToCompareJob, { runConfig, against: 'no-tombstone' })).toEqual(
+    expect(await generousPool.run(chooseRunsToCompareJob, { runConfig, against: 'no-tombstone' })).toEqual(
       chooseRunsToCompare(saga, runConfig, 'no-tombstone'),
     );
-    await expect(workers.run(chooseRunsToCompareJob, { runConfig, against: 'no-tomb' })).rejects.toThrow(
+    await expect(generousPool.run(chooseRunsToCompareJob, { runConfig, against: 'no-tomb' })).rejects.toThrow(
       /Did you mean no-tombstone\?/,
     );
   });
@@ -106,15 +107,15 @@ describe('rendering in a worker', () => {
   it('renders an identical request once, whether it is cached or still in progress', async () => {
     const other = { ...runConfig, seed: 77 };
     const [a, b] = await Promise.all([
-      workers.run(runTimelineImageJob, { runConfig: other }),
-      workers.run(runTimelineImageJob, { runConfig: other }),
+      generousPool.run(runTimelineImageJob, { runConfig: other }),
+      generousPool.run(runTimelineImageJob, { runConfig: other }),
     ]);
     expect(a.picture.bytes).toBe(b.picture.bytes);
-    expect((await workers.run(runTimelineImageJob, { runConfig: other })).picture.bytes).toBe(
+    expect((await generousPool.run(runTimelineImageJob, { runConfig: other })).picture.bytes).toBe(
       a.picture.bytes,
     );
     expect(
-      (await workers.run(runTimelineImageJob, { runConfig: { ...other, seed: 78 } })).picture.bytes,
+      (await generousPool.run(runTimelineImageJob, { runConfig: { ...other, seed: 78 } })).picture.bytes,
     ).not.toBe(a.picture.bytes);
   });
 
@@ -124,23 +125,28 @@ describe('rendering in a worker', () => {
     [{ settings: { nodes: 'many' } }, /has no parameter `nodes`/],
     [{ seed: -1 }, /seed must be a whole number/],
   ])("passes on the simulator's own error for %j", async (overrides, expectedMessage) => {
-    const failing = workers.run(runTimelineImageJob, { runConfig: { ...runConfig, ...overrides } });
+    const failing = generousPool.run(runTimelineImageJob, { runConfig: { ...runConfig, ...overrides } });
     await expect(failing).rejects.toThrow(expectedMessage);
     await expect(failing).rejects.toBeInstanceOf(InvalidInputError);
     await expect(
-      workers.run(simulationSummaryJob, { runConfig: { ...runConfig, ...overrides } }),
+      generousPool.run(simulationSummaryJob, { runConfig: { ...runConfig, ...overrides } }),
     ).rejects.toBeInstanceOf(InvalidInputError);
   });
 
   it('still produces summaries, rankings and animations after an error', async () => {
-    expect((await workers.run(simulationSummaryJob, { runConfig })).verdicts.length).toBeGreaterThan(0);
+    expect((await generousPool.run(simulationSummaryJob, { runConfig })).verdicts.length).toBeGreaterThan(0);
     const view = { title: 'This week', subtitle: 'everybody', rows: [{ rank: 1, name: 'Ana', points: 3 }] };
-    expect((await workers.run(chartRenderJob, { name: 'ranking', view })).width).toBe(1200);
+    expect((await generousPool.run(chartRenderJob, { name: 'ranking', view })).width).toBe(1200);
     expect(
-      (await workers.run(chartRenderJob, { name: 'ranking', view: { ...view, rows: [] }, theme: 'light' }))
-        .mime,
+      (
+        await generousPool.run(chartRenderJob, {
+          name: 'ranking',
+          view: { ...view, rows: [] },
+          theme: 'light',
+        })
+      ).mime,
     ).toBe('image/png');
-    const { picture } = await workers.run(timelineAnimationJob, { runConfig });
+    const { picture } = await generousPool.run(timelineAnimationJob, { runConfig });
     expect(Buffer.from(picture.bytes.subarray(0, 6)).toString()).toBe('GIF89a');
   });
 
@@ -166,7 +172,7 @@ describe('fairness between users', () => {
   let createHourLongRun: (seed: number) => RunConfig;
   let shortRun: RunConfig;
   beforeAll(async () => {
-    workers = await startWorkers({ slowJobBudgetMs: 1500 });
+    workers = await startWorkers({ slowJobBudgetMs: 700 });
     const raft = (await loadScenarios()).get('raft');
     const settings = { duration: '3600000', nodes: '15', clients: '9', think: 'fixed:1' };
     createHourLongRun = (seed) => createRunConfig(raft, undefined, { seed, settings });
@@ -176,9 +182,7 @@ describe('fairness between users', () => {
     await workers?.close();
   });
 
-  it("keeps rendering for others during one user's long run", async ({ onTestFinished }) => {
-    const generousPool = await startWorkers({ slowJobBudgetMs: 600_000 });
-    onTestFinished(generousPool.close);
+  it("keeps rendering for others during one user's long run", async () => {
     const stop = new AbortController();
     const onLongRun = vi.fn();
     const eve = runAsRequester(
@@ -202,10 +206,10 @@ describe('fairness between users', () => {
     const timeoutError = await runAsRequester(eve, () =>
       workers.run(runTimelineImageJob, { runConfig: createHourLongRun(1) }),
     ).catch((error) => error);
-    expect(notices).toEqual([{ budgetMs: 1500, jobsAhead: 0 }]);
+    expect(notices).toEqual([{ budgetMs: 700, jobsAhead: 0 }]);
     expect(timeoutError).toBeInstanceOf(JobTimeoutError);
     expect(timeoutError.message).toMatch(
-      /1\.5 s compute limit for chat after simulating [\d,]+ m?s of 3,600 s\. Try `duration=\d+`/,
+      /0\.7 s compute limit for chat after simulating [\d,]+ m?s of 3,600 s\. Try `duration=\d+`/,
     );
     expect(timeoutError.message).toContain(timeoutError.suggestedSetting);
   });
