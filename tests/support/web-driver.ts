@@ -28,7 +28,12 @@ export async function openUserPage(
   name: string,
   options?: BrowserContextOptions,
 ): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 860 }, ...options });
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 860 },
+    // Without a GPU, animating the progress indicator keeps a core busy for as long as the user waits for a reply.
+    reducedMotion: 'reduce',
+    ...options,
+  });
   const page = await context.newPage();
   // Only the root accepts an access token in its query.
   if (new URL(url).search) await page.goto(url);
@@ -65,12 +70,8 @@ export function createWebTestChat(
     person(name) {
       let person = people.get(name);
       if (!person) {
-        // Without a GPU, animating the progress indicator keeps a core busy for as long as the user waits for a reply.
         // The dark theme gets the same diagrams as the other platforms.
-        const page = openUserPage(fixture.browser, adapter.url, name, {
-          reducedMotion: 'reduce',
-          colorScheme: 'dark',
-        });
+        const page = openUserPage(fixture.browser, adapter.url, name, { colorScheme: 'dark' });
         pages.push(page);
         person = createBrowserUser(page);
         people.set(name, person);

@@ -7,7 +7,7 @@ import type { AxeResults } from 'axe-core';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { launchBrowser } from './browser.ts';
 import { BotProcess, findFreePort, WITHOUT_JAVA } from './process.ts';
-import { sampleSweep } from './sweep.ts';
+import { chooseSweepSize, sampleSweep } from './sweep.ts';
 
 export const VIEWPORTS = {
   desktop: { width: 1280, height: 800 },
@@ -25,17 +25,29 @@ export async function startWorkspace(env: Readonly<Record<string, string>> = {})
     DATABASE_URL: `file:${folder}/quorum.db`,
     ...env,
   });
-  const [browser] = await Promise.all([launchBrowser(), server.start()]);
+  const [client] = await Promise.all([startWorkspaceBrowser(server.url), server.start()]);
+  return {
+    ...client,
+    server,
+    async close(): Promise<void> {
+      await Promise.all([client.browser.close(), server.kill()]);
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+/** Starts a browser for the web app at `url`. The caller must close it. */
+export async function startWorkspaceBrowser(url: string) {
+  const browser = await launchBrowser();
   /** Uncaught exceptions, content security policy violations and requests to other hosts. Tests expect none. */
   const pageErrors: string[] = [];
   return {
-    server,
     browser,
     pageErrors,
     /** Signs in as a new user and opens `address`, such as `/learn/raft`. The page accepts relative URLs. */
     async openPage(name: string, address: string, options?: BrowserContextOptions): Promise<Page> {
       const context = await browser.newContext({
-        baseURL: server.url,
+        baseURL: url,
         viewport: VIEWPORTS.desktop,
         reducedMotion: 'reduce',
         ...options,
@@ -46,16 +58,12 @@ export async function startWorkspace(env: Readonly<Record<string, string>> = {})
         if (/Content Security Policy|Trusted/.test(message.text())) pageErrors.push(message.text());
       });
       context.on('request', (request) => {
-        if (new URL(request.url()).origin !== server.url) pageErrors.push(`requested ${request.url()}`);
+        if (new URL(request.url()).origin !== url) pageErrors.push(`requested ${request.url()}`);
       });
       await context.request.post('/api/join', { data: { name } });
       const page = await context.newPage();
       await page.goto(address);
       return page;
-    },
-    async close(): Promise<void> {
-      await Promise.all([browser.close(), server.kill()]);
-      rmSync(folder, { recursive: true, force: true });
     },
   };
 }
@@ -84,10 +92,25 @@ const AUDITED_SCREENS = [
  * Returns its accessibility violations and horizontal overflow. If `SCREENSHOTS` names a folder, it also saves
  * `<name>-desktop.png` and `<name>-phone.png` there.
  */
-export async function auditView(page: Page, name: string): Promise<string[]> {
+export const auditView = (page: Page, name: string): Promise<string[]> =>
+  auditScreens(page, name, sampleSweep(AUDITED_SCREENS, 1));
+
+/** Like `auditView`, for a further state of a view that is already audited. Only `npm run test:full` checks it. */
+export const auditViewState = (page: Page, name: string): Promise<string[]> =>
+  auditScreens(
+    page,
+    name,
+    AUDITED_SCREENS.slice(0, chooseSweepSize({ quick: 0, full: AUDITED_SCREENS.length })),
+  );
+
+async function auditScreens(
+  page: Page,
+  name: string,
+  screens: readonly (typeof AUDITED_SCREENS)[number][],
+): Promise<string[]> {
   const problems: string[] = [];
   const original = page.viewportSize();
-  for (const [device, colorScheme] of sampleSweep(AUDITED_SCREENS, 1)) {
+  for (const [device, colorScheme] of screens) {
     await page.setViewportSize(VIEWPORTS[device]);
     await page.emulateMedia({ colorScheme });
     // Views measure themselves in one frame and redraw in the next.

@@ -45,19 +45,17 @@ const SIMULATE_COMMAND = 'simulate raft preset=leader-crash seed=7';
 const countRunMessages = (seen: readonly VisibleMessage[]) =>
   seen.filter((m) => m.buttons.includes('Step ▶')).length;
 
-const KILL_MOMENTS = [
+const STOPS: [name: string, signal: NodeJS.Signals, delayMs: number, isLate?: true][] = [
   ['kill -9 while it is shown', 'SIGKILL', 500],
   ['kill -9 at once', 'SIGKILL', 0],
   ['kill -9 while it is drawn', 'SIGKILL', 100],
-  ['kill -9 while Slack looks at it', 'SIGKILL', 1600],
-] as const;
-
-it.each([
-  ...sampleSweep(KILL_MOMENTS, 1),
   ['being asked to stop', 'SIGTERM', 20],
+  ['kill -9 while Slack looks at it', 'SIGKILL', 1600],
   // A Discord interaction token expires after 15 minutes, so the answer arrives as a separate message.
-  ['kill -9 and a long pause', 'SIGKILL', 0, 'late'],
-] as const)('answers exactly once after %s', async (name, signal, delayMs, isLate?: string) => {
+  ['kill -9 and a long pause', 'SIGKILL', 0, true],
+];
+
+it.each(sampleSweep(STOPS, 2))('answers exactly once after %s', async (name, signal, delayMs, isLate) => {
   const [ana, ben, cem] = [
     await joinWebAppOverHttp(quorum.url, name),
     discord.person(name),

@@ -11,7 +11,7 @@ import { BotProcess, QUORUM_MAIN } from '../../support/process.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,
@@ -93,24 +93,65 @@ describe('one process on three platforms', () => {
     });
   });
 
-  it('steps and reseeds a run from an old message after kill -9 and a restart', async () => {
-    await quorum.kill();
-    await quorum.start();
-    await runOnEveryPlatform(async (user, platform) => {
-      const old = findLastWithButton(
-        await user.waitForMessages((s) => findLastWithButton(s, 'Step ▶') !== undefined),
-        'Step ▶',
-      )!;
-      const before = listImages([old])[0]!;
-      await user.press(old, 'Step ▶');
-      const stepped = await user.waitForMessages((s) =>
-        s.some((m) => m.id === old.id && m.buttons.includes('Break something here')),
-      );
-      const after = listImages(stepped.filter((m) => m.id === old.id))[0]!;
-      expect(Buffer.from(after.bytes).equals(Buffer.from(before.bytes)), platform).toBe(false);
-      const current = stepped.find((m) => m.id === old.id)!;
-      await user.press(current, 'New seed');
-      await user.waitForMessages((s) => listImages(s).length === 2);
+  describe('after kill -9 in the middle of a quiz', () => {
+    const isQuestion = (m: VisibleMessage) => m.buttons.includes('A');
+    const isScored = (m: VisibleMessage) => /Correct\.|Partially correct\.|Incorrect\./.test(m.text);
+    const waitForMessages = async (predicate: (m: VisibleMessage) => boolean, minCount = 0) =>
+      (await users.discord!.waitForMessages((s) => s.filter(predicate).length >= minCount)).filter(predicate);
+
+    beforeAll(async () => {
+      const user = users.discord!;
+      const kills = chooseSweepSize({ quick: 1, full: 3 });
+      // At this topic and level, generated questions are always multiple choice, regardless of what the bank
+      // contains.
+      for (let n = 1; n <= 3 * kills; n++) {
+        await user.command('/quiz topic=consistency level=3 from=runs count=1');
+        await waitForMessages(isQuestion, n);
+      }
+      const unanswered = await waitForMessages(isQuestion);
+      while (unanswered.length > 0) {
+        // Only the first of the three answers is awaited, so the kill interrupts the others at an arbitrary
+        // point.
+        const batch = unanswered.splice(0, 3);
+        for (const question of batch) await user.press(question, 'A');
+        await waitForMessages((m) => isScored(m) && batch.some(({ id }) => id === m.id), 1);
+        await quorum.kill();
+        await quorum.start();
+      }
+    });
+
+    it('has stored every acknowledged answer exactly once', async () => {
+      const seen = (await waitForMessages(isScored)).length;
+      const db = new Database(database, { readonly: true });
+      const rows = db.prepare('select count(*) as n, count(distinct event) as events from reviews').get() as {
+        n: number;
+        events: number;
+      };
+      db.close();
+      expect(seen).toBeGreaterThan(0);
+      expect(rows.n).toBeGreaterThanOrEqual(seen);
+      expect(rows.events).toBe(rows.n);
+    });
+
+    it('steps and reseeds a run from an old message', async () => {
+      await runOnEveryPlatform(async (user, platform) => {
+        const old = findLastWithButton(
+          await user.waitForMessages((s) => findLastWithButton(s, 'Step ▶') !== undefined),
+          'Step ▶',
+        )!;
+        const before = listImages([old])[0]!;
+        await user.press(old, 'Step ▶');
+        const stepped = await user.waitForMessages((s) =>
+          s.some((m) => m.id === old.id && m.buttons.includes('Break something here')),
+        );
+        const after = listImages(stepped.filter((m) => m.id === old.id))[0]!;
+        expect(Buffer.from(after.bytes).equals(Buffer.from(before.bytes)), platform).toBe(false);
+        const current = stepped.find((m) => m.id === old.id)!;
+        await user.press(current, 'New seed');
+        await user.waitForMessages(
+          (s) => listImages(s.filter((m) => m.buttons.includes('New seed'))).length === 2,
+        );
+      });
     });
   });
 
@@ -131,42 +172,7 @@ describe('one process on three platforms', () => {
     });
   });
 
-  it('stores every acknowledged answer exactly once despite kill -9', async () => {
-    const user = users.discord!;
-    const isQuestion = (m: VisibleMessage) => m.buttons.includes('A');
-    const isScored = (m: VisibleMessage) => /Correct\.|Partially correct\.|Incorrect\./.test(m.text);
-    const waitForMessages = async (predicate: (m: VisibleMessage) => boolean, minCount = 0) =>
-      (await user.waitForMessages((s) => s.filter(predicate).length >= minCount)).filter(predicate);
-    const kills = chooseSweepSize({ quick: 1, full: 3 });
-    // At this topic and level, generated questions are always multiple choice, regardless of what the bank
-    // contains.
-    for (let n = 1; n <= 3 * kills; n++) {
-      await user.command('/quiz topic=consistency level=3 from=runs count=1');
-      await waitForMessages(isQuestion, n);
-    }
-    const unanswered = await waitForMessages(isQuestion);
-    while (unanswered.length > 0) {
-      // Only the first of the three answers is awaited, so the kill interrupts the others at an arbitrary
-      // point.
-      const batch = unanswered.splice(0, 3);
-      for (const question of batch) await user.press(question, 'A');
-      await waitForMessages((m) => isScored(m) && batch.some(({ id }) => id === m.id), 1);
-      await quorum.kill();
-      await quorum.start();
-    }
-    const seen = (await waitForMessages(isScored)).length;
-    const db = new Database(database, { readonly: true });
-    const rows = db.prepare('select count(*) as n, count(distinct event) as events from reviews').get() as {
-      n: number;
-      events: number;
-    };
-    db.close();
-    expect(seen).toBeGreaterThan(0);
-    expect(rows.n).toBeGreaterThanOrEqual(seen);
-    expect(rows.events).toBe(rows.n);
-  });
-
-  it.each([
+  const INVALID_SETTINGS: [Record<string, string>, RegExp][] = [
     [{ PORT: 'abc' }, /^PORT must be a port/],
     [{ DATABASE_URL: 'mysql://x' }, /^DATABASE_URL must be/],
     [{ HOST: '0.0.0.0' }, /^WEB_TOKEN is missing/],
@@ -175,7 +181,9 @@ describe('one process on three platforms', () => {
     [{ SLACK_BOT_TOKEN: 'xoxb-secret' }, /^SLACK_BOT_TOKEN requires/],
     [{ DISCORD_SHARDS: '5-3/2' }, /^DISCORD_SHARDS must/],
     [{ LOG_LEVEL: 'loud' }, /^LOG_LEVEL must be one of/],
-  ])('refuses to start with a one-line error for %j', (env, line) => {
+  ];
+
+  it.each(sampleSweep(INVALID_SETTINGS, 2))('refuses to start with a one-line error for %j', (env, line) => {
     const { status, stderr } = spawnSync(process.execPath, [QUORUM_MAIN, 'start'], {
       env: { PATH: process.env.PATH, ...env },
       encoding: 'utf8',

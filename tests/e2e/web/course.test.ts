@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -41,7 +41,7 @@ describe('the course in the web app', () => {
     expect(await answer.isVisible()).toBe(true);
     await section.getByRole('button', { name: 'Run it live' }).click();
     await section.getByRole('slider').first().waitFor();
-    expect.soft(await auditView(page, 'lesson-live')).toEqual([]);
+    expect.soft(await auditViewState(page, 'lesson-live')).toEqual([]);
 
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page.getByRole('heading', { name: 'Continue Raft' }).waitFor();
@@ -58,7 +58,7 @@ describe('the course in the web app', () => {
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Start the quiz' }).click();
     await page.locator('.practice .question-card').scrollIntoViewIfNeeded();
-    expect.soft(await auditView(page, 'lesson-practice')).toEqual([]);
+    expect.soft(await auditViewState(page, 'lesson-practice')).toEqual([]);
     await page.goto('/learn/load-balancing#round-robin');
     await page.locator('#round-robin').getByRole('button', { name: 'Open in the design lab' }).click();
     await page.waitForURL('**/designs/*');

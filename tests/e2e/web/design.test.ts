@@ -1,6 +1,12 @@
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import {
+  auditView,
+  auditViewState,
+  startWorkspace,
+  VIEWPORTS,
+  type Workspace,
+} from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -52,7 +58,7 @@ it('lets a newcomer make a failing design meet its SLOs, and keeps everything ac
   await page.getByRole('link', { name: 'Shop', exact: true }).first().waitFor();
   await page.getByRole('link', { name: /^Working design: .*ticket/i }).click();
   await findNode(page, 'waiting room').waitFor();
-  expect(await auditView(page, 'design-reference')).toEqual([]);
+  expect(await auditViewState(page, 'design-reference')).toEqual([]);
   await page.context().close();
 });
 
@@ -73,7 +79,7 @@ it('keeps the diagram and the text in sync', async () => {
   await page.getByLabel('Instances', { exact: true }).fill('7');
   await page.keyboard.press('Enter');
   await pollText(page).toContain('api: service, 7 instances, 10 ms');
-  expect(await auditView(page, 'design-settings')).toEqual([]);
+  expect(await auditViewState(page, 'design-settings')).toEqual([]);
 
   await findNode(page, 'orders').click();
   await page.keyboard.press('Delete');
@@ -96,7 +102,7 @@ it('keeps the diagram and the text in sync', async () => {
   await page.keyboard.insertText('\nfiles: blorp\nemails -> files');
   await page.getByText('this is the last valid diagram').waitFor();
   await page.locator('.cm-lintRange-error').waitFor();
-  expect(await auditView(page, 'design-error')).toEqual([]);
+  expect(await auditViewState(page, 'design-error')).toEqual([]);
   await click(page, 'Apply correction');
   await page.getByRole('group', { name: /^files,/ }).waitFor();
   await findEditor(page).press('Control+End');

@@ -1,17 +1,42 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createUnpublishedSolution } from '../../support/grading.ts';
-import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { WEB_CLIENT_FOLDER } from '../../support/browser.ts';
+import {
+  createGradingTestApp,
+  createUnpublishedSolution,
+  type GradingTestApp,
+} from '../../support/grading.ts';
+import { startTestWebApp } from '../../support/web-server.ts';
+import { auditView, auditViewState, startWorkspaceBrowser, VIEWPORTS } from '../../support/workspace.ts';
 
-let workspace: Workspace;
+const FEW_SEEDS = 12;
+
+let app: GradingTestApp;
+let server: Awaited<ReturnType<typeof startTestWebApp>>;
+let workspace: Awaited<ReturnType<typeof startWorkspaceBrowser>>;
 let page: Page;
 beforeAll(async () => {
-  workspace = await startWorkspace();
+  // The server runs in this process, so that the tests can choose the number of seeds.
+  app = await createGradingTestApp({ seeds: FEW_SEEDS, threads: 1 });
+  // This saves the two JVMs that test the Java sandbox.
+  app.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
+  server = await startTestWebApp({
+    bot: app.bot,
+    store: app.store.webChat,
+    clientDirectory: WEB_CLIENT_FOLDER,
+  });
+  workspace = await startWorkspaceBrowser(new URL(server.url).origin);
   page = await workspace.openPage('Ana', '/exercises');
   // Grading runs at a low priority, so on a busy machine it takes minutes.
   page.context().setDefaultTimeout(300_000);
 });
-afterAll(() => workspace.close());
+afterAll(async () => {
+  await workspace.browser.close();
+  await server.close();
+  await app.close();
+});
+
+const setSeedCount = (seeds: number) => Object.assign(app.grading.limits, { seeds });
 
 const getEditor = (tab = page) => tab.getByRole('textbox', { name: 'Solution code' });
 const getOutput = () => page.getByRole('list', { name: 'Output of the failing run' });
@@ -80,7 +105,7 @@ it('sizes the editor on a phone, where its panes are hidden at first', async () 
   await phone.getByRole('tab', { name: 'Code' }).click();
   const divider = phone.getByRole('separator', { name: 'Editor height' });
   await expect.poll(async () => Number(await divider.getAttribute('aria-valuenow'))).toBeCloseTo(80);
-  expect(await auditView(phone, 'exercise-editor')).toEqual([]);
+  expect(await auditViewState(phone, 'exercise-editor')).toEqual([]);
   await phone.context().close();
 });
 
@@ -90,7 +115,7 @@ it('marks an error on its line, and refuses oversized code without cutting it', 
   expect(await page.locator('.cm-lintRange-error').first().textContent()).toContain('missing');
   await openTab('Output');
   await getOutput().getByText('about to fail').waitFor();
-  expect(await auditView(page, 'exercise-error')).toEqual([]);
+  expect(await auditViewState(page, 'exercise-error')).toEqual([]);
 
   await page.evaluate(`
     localStorage.setItem(Object.keys(localStorage).find((key) => key.endsWith('/typescript')), '// filler\\n'.repeat(50001));
@@ -105,6 +130,8 @@ it('marks an error on its line, and refuses oversized code without cutting it', 
 it('explains each interruption of grading, and shares a pass with a second tab', async () => {
   const secondTab = await page.context().newPage();
   await secondTab.goto('/exercises/vector-clock');
+  // Grading must still be running when it is interrupted.
+  setSeedCount(5000);
   await submitCode(await createUnpublishedSolution('vector-clock'));
   await page.getByRole('progressbar').first().waitFor();
   await page.reload();
@@ -116,6 +143,7 @@ it('explains each interruption of grading, and shares a pass with a second tab',
   await press('Cancel');
   await page.getByText('You canceled grading').waitFor();
 
+  setSeedCount(FEW_SEEDS);
   await page.route('**/exercise/submit', (route) => route.abort(), { times: 1 });
   await press('Submit');
   await page.getByText('The connection was lost').waitFor();

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { getRequirement } from '../../support/interviews.ts';
-import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -84,7 +84,7 @@ it('shows the diagram live in a pair interview, and the guide only to the interv
   await appendToDesign(candidate, 'frontier: queue\napi -> frontier');
   await getDiagramNode(interviewer, 'frontier').waitFor();
   expect(await candidate.getByText(requirement.answer).count()).toBe(0);
-  expect(await auditView(interviewer, 'pair-room')).toEqual([]);
+  expect(await auditViewState(interviewer, 'pair-room')).toEqual([]);
 
   // An edit made offline meets a newer one from another tab, and the candidate chooses which to keep.
   await candidate.route('**/mock/save-draft', (route) => route.abort());
@@ -106,5 +106,5 @@ it('links from a behavioral round in chat to its room', async () => {
   await page.getByRole('link', { name: 'Open room' }).click();
   await page.getByRole('list', { name: 'Sections' }).waitFor();
   await waitForText(page, 'Story 1 of 3');
-  expect(await auditView(page, 'behavioral-room')).toEqual([]);
+  expect(await auditViewState(page, 'behavioral-room')).toEqual([]);
 }, 120_000);

@@ -1,6 +1,13 @@
+import { createHash } from 'node:crypto';
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import type { RunRequest } from '../../../adapters/web/client/simulator/worker-messages.ts';
+import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
+import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { sampleSweep } from '../../support/sweep.ts';
+import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 let page: Page;
@@ -86,7 +93,7 @@ it('reruns with new parameters and posts the run to a channel', async () => {
   await nodes.fill('7');
   await nodes.press('Enter');
   await getButton(/^n7: /).waitFor();
-  expect(await auditView(page, 'simulator-parameters')).toEqual([]);
+  expect(await auditViewState(page, 'simulator-parameters')).toEqual([]);
 
   await getButton('Share').click();
   expect(await page.getByLabel('Link to this moment').inputValue()).toBe(page.url());
@@ -105,7 +112,7 @@ it('leads from the catalog to a recording of real PostgreSQL, next to its simula
   await dialog.getByText(/^PostgreSQL [\d.]+, recorded on/).waitFor();
   expect(await dialog.innerText()).toMatch(/lost.*quorum lab postgres-failover/s);
   expect(await dialog.locator('img').count()).toBe(2);
-  expect(await auditView(page, 'simulator-recording')).toEqual([]);
+  expect(await auditViewState(page, 'simulator-recording')).toEqual([]);
 });
 
 it('jumps to a violation, and shows no green badge above it', async () => {
@@ -129,4 +136,68 @@ it('stays responsive during an oversized run, and says what happened to it', asy
   await page.goto('/simulate/raft?nodes=15&clients=9&duration=3600000');
   await getButton(/^Change theme/).click();
   await page.getByText(/This run (needs more than|is too (long|large))/).waitFor();
+});
+
+describe('the built Web Worker', () => {
+  let workerPage: Page;
+  beforeAll(async () => {
+    workerPage = await workspace.openPage('Bea', '/simulate');
+    const file = readdirSync(path.join(projectRoot, 'dist/page/assets')).find((name) =>
+      name.startsWith('simulator-worker-'),
+    );
+    await workerPage.evaluate(`{
+      const policy = trustedTypes.createPolicy('test', { createScriptURL: (url) => url });
+      window.worker = new Worker(policy.createScriptURL('assets/${file}'), { type: 'module' });
+    }`);
+  });
+  afterAll(() => workerPage.context().close());
+
+  /** Resolves to the hash of each run's trace and verdicts, or to its error message. */
+  const runInBrowser = (requests: readonly RunRequest[]): Promise<string[]> =>
+    workerPage.evaluate(`(async () => {
+      const results = [];
+      for (const request of ${JSON.stringify(requests)}) {
+        worker.postMessage(request);
+        const { data: { run, error } } = await new Promise((resolve) => (worker.onmessage = resolve));
+        const bytes = new TextEncoder().encode(JSON.stringify([run?.playback.events, run?.playback.verdicts]));
+        results.push(error ?? btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', bytes)))));
+      }
+      return results;
+    })()`);
+
+  it('computes the same trace and verdicts as the server for every preset', async () => {
+    const scenarios = await loadScenarios();
+    const requests = scenarios.ids.flatMap((scenario) =>
+      sampleSweep(Object.keys(scenarios.get(scenario).presets), 1).map((preset) => ({ scenario, preset })),
+    );
+    const browserHashes = await runInBrowser(requests);
+    const mismatches = requests.filter(({ scenario, preset }, i) => {
+      const { events, verdicts } = scenarios.run(createRunConfig(scenarios.get(scenario), preset));
+      return (
+        browserHashes[i] !==
+        createHash('sha256')
+          .update(JSON.stringify([events, verdicts]))
+          .digest('base64')
+      );
+    });
+    expect(mismatches).toEqual([]);
+  });
+
+  it('keeps running a loaded scenario offline, and rejects bad settings as chat does', async () => {
+    const [onlineHash] = await runInBrowser([{ scenario: 'raft' }]);
+    await workerPage.context().setOffline(true);
+    expect(
+      await runInBrowser([
+        { scenario: 'raft' },
+        { scenario: 'raft', preset: 'leader-crush' },
+        { scenario: 'raft', settings: { nodes: '9000' } },
+        { scenario: 'raft', settings: { inject: 'crash:n99:1' } },
+      ]),
+    ).toEqual([
+      onlineHash,
+      expect.stringContaining('Did you mean leader-crash?'),
+      expect.stringContaining('nodes must be a whole number'),
+      expect.stringContaining('Unknown node `n99`'),
+    ]);
+  });
 });
