@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getBreakItTask, getLearnerBreakItVariant } from '../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { createUpload, type VisibleMessage } from '../../contracts/adapter.ts';
@@ -17,10 +17,11 @@ import { sampleSweep } from '../../support/sweep.ts';
  * platforms' limits.
  */
 let site: GradingTestApp;
-beforeAll(async () => {
+// The platforms reuse their user ids, and each test needs a learner who is new.
+beforeEach(async () => {
   site = await createCachingGradingApp();
 });
-afterAll(async () => {
+afterEach(async () => {
   await site.close();
   expect(site.errors).toEqual([]);
 });
