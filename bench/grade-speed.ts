@@ -1,4 +1,5 @@
 /** Measures how long a learner waits for a Raft verdict, on the command line and in chat. */
+
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +9,7 @@ import { runAsRequester } from '../src/chat/request-context.ts';
 import { createGradingService, loadExercise } from '../src/grader/index.ts';
 import { createNativeProgram } from '../src/grader/javascript/native.ts';
 import { SubmissionJudge } from '../src/grader/judge.ts';
+import type { SubmissionRunOptions } from '../src/grader/program.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
@@ -82,12 +84,17 @@ async function countBaselineEvents(baseline: string, source: string): Promise<nu
   const importFromBaseline = (path: string) => import(pathToFileURL(join(baseline, 'src/grade', path)).href);
   const { grader } = await (await importFromBaseline('library.ts')).exercise('raft');
   const program = createNativeProgram(source);
+  // The baseline has other names for the program's methods and for some of their fields.
   const judge = new (await importFromBaseline('judge.ts')).Judge(grader, {
-    begin: program.beginRun.bind(program),
-    tell: program.handleEvent.bind(program),
+    begin: (run: SubmissionRunOptions & { others: string[]; recorded: boolean }) =>
+      program.beginRun({ ...run, otherNodes: run.others, isRecorded: run.recorded }),
+    tell: (...args: Parameters<typeof program.handleEvent>) =>
+      program
+        .handleEvent(...args)
+        .map((action) => (action.do === 'persist' ? { ...action, values: action.valueCount } : action)),
     end: program.endRun.bind(program),
   });
-  return sumOverRuns(grader.stages, (stage, seed) => judge.run(judge.runConfig(stage, seed)).steps);
+  return sumOverRuns(grader.stages, (stage, seed) => judge.run(judge.recipe(stage, seed)).steps);
 }
 
 /** For each buggy Raft, measures the time in the sandbox from cold worker threads to the first reported failure. */
