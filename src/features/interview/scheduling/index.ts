@@ -15,7 +15,6 @@ export {
   formatAvailability,
   toHoursOfWeek,
   toWeeklyAvailability,
-  type WeeklyAvailability,
 } from './availability.ts';
 export { createCalendarFile } from './calendar.ts';
 export { formatLocalDateTime, formatMeetingDay, formatTimeInAttendeeZones } from './format-time.ts';
