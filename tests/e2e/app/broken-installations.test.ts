@@ -99,8 +99,9 @@ it('refuses PgBouncer in transaction mode, and accepts it in session mode', asyn
     'unix_socket_dir =',
     'auth_type = any',
   ];
-  writeFileSync(config, lines.join('\n'), { mode: 0o644 });
-  // PgBouncer refuses to run as root.
+  writeFileSync(config, lines.join('\n'));
+  // PgBouncer refuses to run as root, so another user must be able to read its file, whatever the umask is.
+  chmodSync(config, 0o644);
   chmodSync(root, 0o755);
   const pooler = spawn(pgbouncer!, [config], {
     stdio: 'ignore',
