@@ -100,6 +100,9 @@ export function parseScheduleSettings(
       ? existing?.closeAfterMinutes
       : unwrapOrThrow<{ minutes?: number }>(parseAnswerWindow(input.close)).minutes;
   const generatedPercent = input.runs ?? existing?.generatedPercent ?? 25;
+  // A forged form can send any text in place of a menu's value.
+  if (!(generatedPercent >= 0 && generatedPercent <= 100))
+    throw new UserError('The share of generated questions must be from 0 to 100%.');
   const pausedUntil =
     input.until === undefined || input.until === existing?.pausedUntil
       ? existing?.pausedUntil
