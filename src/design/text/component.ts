@@ -1,6 +1,6 @@
 /** Parses and formats a component's line, such as `orders: database, 40 connections, 5 ms, in zone a`. */
 
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { formatCountWithNoun, joinWithOr } from '../../lib/format.ts';
 import { requireDefined } from '../../lib/invariants.ts';
 import type { DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
 import { formatZoneOrRegion } from '../model/format.ts';
@@ -250,9 +250,7 @@ function explainInvalidPhrase(
     ? suggestPhrasesForBareValue(settings, phrase, values).slice(0, 3)
     : [];
   if (meanings.length > 0) {
-    const choices = new Intl.ListFormat('en-US', { type: 'disjunction' }).format(
-      meanings.map(formatTruncatedInlineCode),
-    );
+    const choices = joinWithOr(meanings.map(formatTruncatedInlineCode));
     return {
       phrase,
       message: `${quoted} needs a unit or a setting name, such as ${choices}.`,

@@ -1,4 +1,5 @@
 /** Reports the acknowledged writes that a run lost. */
+import { joinWithAnd } from '../../lib/format.ts';
 import { formatRoundedCount } from '../model/format.ts';
 import type { DesignRunMetrics, WriteLoss } from '../simulation/metrics.ts';
 
@@ -51,7 +52,7 @@ export function describeDataLosses(losses: readonly DataLoss[]): string {
     ({ count, location }, i) =>
       `${formatRoundedCount(count)}${i > 0 ? '' : ` acknowledged write${count === 1 ? '' : 's'}`} ${location}`,
   );
-  return `lost ${new Intl.ListFormat('en-US').format(parts)}`;
+  return `lost ${joinWithAnd(parts)}`;
 }
 
 /** Explains why a run without losses does not show that the design is durable, if that is the case. */

@@ -1,15 +1,14 @@
 /** Explains and measures how the consumers of queues, topics and logs behave. */
 
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { formatCountWithNoun, joinWithAnd } from '../../lib/format.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listSubscriptions } from '../model/subscriptions.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import type { DesignStaticCheckIssue } from '../text/diagnostic.ts';
 
-const formatNames = (names: readonly string[]): string =>
-  new Intl.ListFormat('en-US').format(names.map((name) => `\`${name}\``));
+const formatNames = (names: readonly string[]): string => joinWithAnd(names.map((name) => `\`${name}\``));
 
 /** Returns warnings about messaging that behaves differently from what its author may expect. */
 export const checkMessaging = (design: Design): readonly DesignStaticCheckIssue[] =>
