@@ -54,7 +54,7 @@ const params = {
 
 const clientProtocol = createRetryingClient<ParamValues<typeof params>>({
   servers: (ctx) => ctx.nodesWithRole('server'),
-  firstServer: (ctx) => (ctx.params.pairs && !isAuditing(ctx) ? 'n1' : undefined),
+  serverForOperation: (ctx) => (ctx.params.pairs && !isAuditing(ctx) ? 'n1' : undefined),
   thinkTime: (p) => p.think,
   retryMs: () => 400,
   timeoutMs: () => 2000,

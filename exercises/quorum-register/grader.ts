@@ -30,7 +30,7 @@ import { KeyValuePutHistory } from '../../src/grader/write-history.ts';
 import { formatUsAsMs } from '../../src/lib/format.ts';
 import { requireDefined } from '../../src/lib/invariants.ts';
 import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
-import { intParam, type ParamValues } from '../../src/sim/params.ts';
+import { booleanParam, intParam, type ParamValues } from '../../src/sim/params.ts';
 import { type CorrectnessProperty, defineScenario, type PlannedFault } from '../../src/sim/scenario.ts';
 import { uniqueVersionsProperty, versionReport } from './unique-versions.ts';
 
@@ -44,12 +44,9 @@ const params = {
     max: 4,
     unit: 'clients',
   }),
-  rounds: intParam({
-    description: 'number of operations after which a client only reads',
-    default: 199,
-    min: 1,
-    max: 199,
-    unit: 'operations',
+  writesOnce: booleanParam({
+    description: 'whether each writer starts with a put, and then only reads',
+    default: false,
   }),
   think: intParam({
     description: 'maximum time between a client’s operations',
@@ -66,15 +63,14 @@ const NODE_BY_CLIENT: Readonly<Record<string, string>> = { c1: 'n3', c2: 'n3', c
 const getNodeOfClient = (client: string) => requireDefined(NODE_BY_CLIENT[client], `the node of ${client}`);
 
 const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) {
-  const { writers, think, rounds } = ctx.params;
+  const { writers, think, writesOnce } = ctx.params;
   const clientNumber = Number(ctx.nodeId.slice(1));
   // Values must not increase, or a solution could use them as versions. Since 37 and 199 are coprime, no
   // value repeats within a run.
   for (let n = ctx.randomInt(0, 198), remaining = 199; remaining > 0; n++, remaining--) {
     yield* sleep(ctx.randomInt(1, think));
-    const mayWrite = 199 - remaining < rounds && !isAuditing(ctx);
-    const isPut =
-      mayWrite && clientNumber <= writers && (writers === 1 || rounds === 1 || ctx.random() < 0.4);
+    const mayWrite = (!writesOnce || remaining === 199) && !isAuditing(ctx);
+    const isPut = mayWrite && clientNumber <= writers && (writers === 1 || writesOnce || ctx.random() < 0.4);
     const value = isPut ? ((n * 37) % 199) * 4 + clientNumber : null;
     yield* callAndWait(ctx, getNodeOfClient(ctx.nodeId), { f: isPut ? 'put' : 'get', key: 'x', value }, 600);
   }
@@ -242,7 +238,7 @@ export default defineGrader({
       burst: {
         title: 'Concurrent puts just before a power cut',
         description: 'The put that wins a tie must be as durable as any other.',
-        settings: { writers: 4, rounds: 1, think: 10, duration: 150 },
+        settings: { writers: 4, writesOnce: true, think: 10, duration: 150 },
       },
       churn: { title: 'Random network faults', description: CHURN_DESCRIPTION },
       'writer-churn': {

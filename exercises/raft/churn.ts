@@ -48,7 +48,7 @@ const NETWORK_FAULTS = [
 
 /**
  * Isolates a leader just after it has answered a client, with one other node at most. If it committed too early,
- * the next leader lacks the entry.
+ * the next leader lacks the entry. Unlike `createTriggeredPartitionChurn`, it aims at replies in every run.
  */
 const PARTITION_AFTER_REPLY: ChurnFault = {
   durationMs: [500, 500],

@@ -14,7 +14,7 @@ const KEYS = ['x', 'y', 'z'];
  */
 const clientProtocol = createRetryingClient<CapParams>({
   servers: listReplicas,
-  preferredServer: (ctx) => getHomeReplica(ctx.nodeId, ctx.params.nodes, ctx.params.clients),
+  initialServer: (ctx) => getHomeReplica(ctx.nodeId, ctx.params.nodes, ctx.params.clients),
   thinkTime: (params) => params.think,
   retryMs: (params) => params.clientTimeout,
   timeoutMs: (params) => params.clientTimeout,

@@ -17,7 +17,7 @@ const READ = { f: 'read', key: '', value: null };
 /** Each client talks only to its nearby replica. */
 const clientProtocol = createRetryingClient<CrdtParams>({
   servers: (ctx) => ctx.nodesWithRole('replica'),
-  preferredServer: (ctx) => getCrdtReplicaForClient(ctx.nodeId, ctx.params),
+  initialServer: (ctx) => getCrdtReplicaForClient(ctx.nodeId, ctx.params),
   thinkTime: (params) => params.think,
   retryMs: () => 200,
   timeoutMs: () => 200,

@@ -37,7 +37,7 @@ export const createPaxosRoleProtocols = (rules: PaxosRules = DEFAULT_PAXOS_RULES
 
 const paxosClientProtocol = createRetryingClient<PaxosParams>({
   servers: (ctx) => ctx.nodesWithRole('leader'),
-  preferredServer: (ctx) => getFirstNodeIdWithRole(ctx, 'leader'),
+  initialServer: (ctx) => getFirstNodeIdWithRole(ctx, 'leader'),
   thinkTime: (params) => params.think,
   retryMs: (params) => params.retry,
   timeoutMs: (params) => params.clientTimeout,

@@ -53,7 +53,7 @@ const createRead = (ctx: NodeContext<TwoPhaseCommitParams>) => ({
 /** Reads the row at one participant. The read blocks while a transaction holds the lock. */
 const rowReaderClient = createRetryingClient<TwoPhaseCommitParams>({
   servers: (ctx) => ctx.nodesWithRole('participant'),
-  preferredServer: getHomeParticipant,
+  initialServer: getHomeParticipant,
   thinkTime: (params) => params.readEvery,
   retryMs: (params) => params.clientTimeout,
   timeoutMs: (params) => params.clientTimeout,

@@ -88,10 +88,10 @@ export interface ClientOperationCall {
 export interface RetryingClientOptions<P> {
   /** Lists the servers that the client may contact, in order. */
   servers(ctx: NodeContext<P>): readonly string[];
-  /** Returns the server to contact first. By default, clients are spread over the servers by their index. */
-  preferredServer?(ctx: NodeContext<P>): string;
-  /** Chooses the server that an operation tries first. By default, it is the one that the client tried last. */
-  firstServer?(ctx: NodeContext<P>): string | undefined;
+  /** Returns the server that the client uses when it boots. By default, clients are spread over the servers. */
+  initialServer?(ctx: NodeContext<P>): string;
+  /** Returns the server for each operation's first attempt. By default, the client stays with the last one. */
+  serverForOperation?(ctx: NodeContext<P>): string | undefined;
   /**
    * Returns the delay in ms before each operation, from the end of the previous one or the start of the run.
    */
@@ -202,7 +202,7 @@ export function createRetryingClient<P>(
     },
     start(ctx) {
       const servers = options.servers(ctx);
-      const home = options.preferredServer?.(ctx);
+      const home = options.initialServer?.(ctx);
       const server =
         home === undefined ? getClientIndex(ctx) % servers.length : Math.max(0, servers.indexOf(home));
       return [
@@ -244,7 +244,7 @@ export function createRetryingClient<P>(
         const operation = createOperation?.(ctx, state.startedCount, op);
         if (!operation) return [state];
         const pending = { op, operation, attempt: 0, isAwaitingReply: false, mayHaveHappened: false };
-        const first = options.firstServer?.(ctx);
+        const first = options.serverForOperation?.(ctx);
         const [nextState, ...effects] = sendAttempt(
           { ...state, startedCount: state.startedCount + 1 },
           pending,

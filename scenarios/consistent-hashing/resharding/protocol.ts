@@ -234,7 +234,7 @@ const SERVERS = [OLD_OWNER, NEW_OWNER];
 
 const retryingClient = createRetryingClient<ReshardingParams>({
   servers: () => SERVERS,
-  preferredServer: () => OLD_OWNER,
+  initialServer: () => OLD_OWNER,
   failover: 'same',
   thinkTime: ({ think }) => think,
   retryMs: () => RESEND_MS,
