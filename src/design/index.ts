@@ -14,7 +14,7 @@
  *   examples/    The sandbox's examples (`library.ts`), the judged problems (`judged-problems.ts`), and the questions
  *                that a run generates or proves.
  *
- * The browser imports `browser.ts`. Elsewhere, import each module directly, so that a worker thread loads only what
- * it needs.
+ * The web app imports `browser.ts` and `text/import/browser.ts`. Elsewhere, import each module directly, so that a
+ * worker thread loads only what it needs.
  */
 export {};

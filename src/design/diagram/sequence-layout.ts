@@ -1,4 +1,6 @@
 /** Lays out a counterexample as a sequence diagram, with time running down and one row for each step. */
+
+import { clamp } from 'es-toolkit/math';
 import {
   DiagramBuilder,
   type DiagramLayout,
@@ -112,7 +114,7 @@ function layoutRow(
 function fitLabel(label: string, centerX: number, paddingPx = 6) {
   const text = truncateToWidth(sanitizeLabel(label, 120), RIGHT - LEFT - 2 * paddingPx, FONT_SIZE);
   const width = roundPx(measureTextWidth(text, FONT_SIZE) + 2 * paddingPx);
-  return { text, width, x: Math.min(Math.max(centerX, LEFT + width / 2), RIGHT - width / 2) };
+  return { text, width, x: clamp(centerX, LEFT + width / 2, RIGHT - width / 2) };
 }
 
 function layoutNote(

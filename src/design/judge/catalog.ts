@@ -2,6 +2,8 @@
  * The physics that every problem shares: what each component can do, how large it can be and what it costs.
  * Learners choose sizes, never speeds. `docs/reference/judge-catalog.md` is generated from this file.
  */
+
+import { mapValues } from 'es-toolkit';
 import type { AwsPublishedValue } from '../../sim/aws/constant.ts';
 import { DYNAMODB_CAPACITY_LIMITS } from '../../sim/aws/dynamodb.ts';
 import { KINESIS_LIMITS } from '../../sim/aws/kinesis.ts';
@@ -156,11 +158,9 @@ export type Catalog = Readonly<Record<keyof typeof CATALOG_FIGURES, number>>;
 
 /** Returns the figures. With a `speed` of 2, every assumed capacity doubles and every assumed time is halved. */
 export function getCatalog(speed = 1): Catalog {
-  const entries = Object.entries<CatalogFigure>(CATALOG_FIGURES).map(([name, { value, url, measures }]) => [
-    name,
+  return mapValues(CATALOG_FIGURES, ({ value, url, measures }: CatalogFigure) =>
     url ? value : measures === 'capacity' ? value * speed : value / speed,
-  ]);
-  return Object.fromEntries(entries);
+  );
 }
 
 /** The vCPUs of the machines whose size the learner doesn't choose. */

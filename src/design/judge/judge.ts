@@ -30,9 +30,9 @@ import type { Specification } from './problem/specification.ts';
 import { describeViolation } from './races/counterexample.ts';
 import { compileProgram } from './races/program.ts';
 import { searchForViolation } from './races/search.ts';
-import { EndlessWorkError } from './races/sequential.ts';
-import { createSearchBudget, SearchLimitError } from './races/state.ts';
-import { JUDGE_VERSION, type TestFailure, type TestName, type Verdict } from './verdict.ts';
+import { isUndecidable } from './races/sequential.ts';
+import { createSearchBudget } from './races/state.ts';
+import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
   /** Called often. Once it returns true, the verdict is `not-judged`. */
@@ -81,7 +81,7 @@ function runWithinLimits(test: TestName, run: () => Partial<CapacityResult>): Te
   try {
     return { test, ...run() };
   } catch (error) {
-    if (!(error instanceof SearchLimitError || error instanceof EndlessWorkError)) throw error;
+    if (!isUndecidable(error)) throw error;
     const failure: TestFailure = { isUndecided: true, headline: error.message, counterexample: [] };
     return { test, failure };
   }
@@ -97,20 +97,8 @@ function runWithinLimits(test: TestName, run: () => Partial<CapacityResult>): Te
  */
 export function judgeDesign(specification: Specification, text: string, options: JudgeOptions = {}): Verdict {
   const { design, errors } = readFlowDesign(createBrief(specification), text);
-  let verdict: Verdict = {
-    verdict: 'not-judged',
-    judgeVersion: JUDGE_VERSION,
-    test: null,
-    passedTests: [],
-    headline: `The text has ${formatCountWithNoun(errors.length, 'mistake')}, so no test has run.`,
-    requirement: null,
-    counterexample: [],
-    errors,
-    monthlyCost: null,
-    headroom: null,
-    components: [],
-    notJudged: specification.notJudged,
-  };
+  const mistakes = `The text has ${formatCountWithNoun(errors.length, 'mistake')}, so no test has run.`;
+  let verdict: Verdict = { ...createUnjudgedVerdict(mistakes, specification.notJudged), errors };
   if (errors.length > 0) return verdict;
 
   for (const { test, failure, ...figures } of runTests(specification, design, options)) {

@@ -7,6 +7,7 @@ import {
   flattenStatements,
   isTableStatement,
   listAssignments,
+  receivesFrom,
   type Table,
 } from './notation/syntax.ts';
 import type { Specification } from './problem/specification.ts';
@@ -80,9 +81,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     }
   }
   for (const [sender, queue] of sends)
-    for (const receiver of design.flows.filter(
-      ({ trigger }) => trigger.kind === 'message' && trigger.queue === queue,
-    ))
+    for (const receiver of design.flows.filter((flow) => receivesFrom(flow, queue)))
       for (const name of allNames) link(getNameNode(receiver, name), [getNameNode(sender, name)]);
 
   function listReachableOrigins(start: readonly string[]): string[] {

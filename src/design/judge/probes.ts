@@ -36,7 +36,7 @@ import {
 import { describeViolation } from './races/counterexample.ts';
 import { compileProgram, type Program } from './races/program.ts';
 import { type Disturbance, searchScenario } from './races/search.ts';
-import { EndlessWorkError } from './races/sequential.ts';
+import { isUndecidable } from './races/sequential.ts';
 import { createSearchBudget, type SearchBudget, SearchLimitError } from './races/state.ts';
 import { formatStep } from './report.ts';
 import type { ComponentUsage, TestFailure } from './verdict.ts';
@@ -130,9 +130,6 @@ function compileIfRunnable(specification: Specification, text: string): Program 
     return undefined;
   return compileProgram(specification, design);
 }
-
-const isUndecidable = (error: unknown) =>
-  error instanceof SearchLimitError || error instanceof EndlessWorkError;
 
 const formatFailure = ({ headline, counterexample }: TestFailure): string =>
   [headline, ...counterexample.map(formatStep)].join('\n');

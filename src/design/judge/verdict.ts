@@ -44,14 +44,13 @@ export interface Verdict {
   readonly notJudged: readonly string[];
 }
 
-/** Returns the verdict for a design whose worker had to be stopped. */
-export const createTimeoutVerdict = (notJudged: Verdict['notJudged']): Verdict => ({
+/** Returns the verdict for a design on which no test has finished. */
+export const createUnjudgedVerdict = (headline: string, notJudged: Verdict['notJudged']): Verdict => ({
   verdict: 'not-judged',
   judgeVersion: JUDGE_VERSION,
   test: null,
   passedTests: [],
-  headline:
-    'The judge ran out of time or memory, so it can’t say whether this design is right. Simplify the design, or use `quorum design judge`, which has no time limit.',
+  headline,
   requirement: null,
   counterexample: [],
   errors: [],
@@ -60,6 +59,13 @@ export const createTimeoutVerdict = (notJudged: Verdict['notJudged']): Verdict =
   components: [],
   notJudged,
 });
+
+/** Returns the verdict for a design whose worker had to be stopped. */
+export const createTimeoutVerdict = (notJudged: Verdict['notJudged']): Verdict =>
+  createUnjudgedVerdict(
+    'The judge ran out of time or memory, so it can’t say whether this design is right. Simplify the design, or use `quorum design judge`, which has no time limit.',
+    notJudged,
+  );
 
 export interface CounterexampleStep {
   /** A complete sentence. Inline code is in backticks. */

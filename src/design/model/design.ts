@@ -61,6 +61,10 @@ export interface DesignComponent {
   readonly line?: number;
 }
 
+/** Returns 0 for a component that has no processing time. */
+export const getMeanProcessingMs = ({ settings: { processingTime } }: DesignComponent): number =>
+  typeof processingTime === 'object' && 'mean' in processingTime ? processingTime.mean : 0;
+
 /**
  * Returns the component that a call or a metric refers to.
  *

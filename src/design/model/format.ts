@@ -12,7 +12,7 @@ export function formatDesignDuration(ms: number): string {
 
 export const formatDesignSeconds = (seconds: number): string => formatDesignDuration(seconds * 1000);
 
-/** Formats a fraction as `42 %`, with more digits near 0 and 1, as in `99.95 %` or `0.4 %`. */
+/** Formats a fraction as `42%`, with more digits near 0 and 1, as in `99.95%` or `0.4%`. */
 export function formatFractionAsPercent(fraction: number): string {
   const distanceToEdge = Math.min(fraction, 1 - fraction);
   const digits =

@@ -1,6 +1,12 @@
 /** Moves what a component's line says about its calls onto those calls, and the other way around. */
 
-import type { DesignCall, DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
+import {
+  type DesignCall,
+  type DesignComponent,
+  type DesignDoubt,
+  type DesignSettingValue,
+  getMeanProcessingMs,
+} from '../model/design.ts';
 import { formatDesignDuration } from '../model/format.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { createDesignCall, parseCallSettingPhrase } from './call.ts';
@@ -102,9 +108,7 @@ export function inferVisibilityTimeouts(
     if (!defaultedSettings.includes('visibilityTimeout')) return component;
     const jobTimesMs = written
       .filter((consumer) => calls.some(({ from, to }) => from === name && to === consumer.name))
-      .map(({ settings: { processingTime } }) =>
-        typeof processingTime === 'object' && 'mean' in processingTime ? processingTime.mean : 0,
-      );
+      .map(getMeanProcessingMs);
     const visibilityTimeout = Math.min(
       componentKinds.queue.settings.visibilityTimeout.param.max ?? 0,
       Math.ceil((VISIBILITY_PER_JOB_TIME * Math.max(0, ...jobTimesMs)) / 1000) * 1000,

@@ -4,6 +4,7 @@ import { getElementOrThrow } from '../../lib/invariants.ts';
 import { type Design, type DesignCall, getDesignComponent } from '../model/design.ts';
 import { formatDesignDuration, formatFractionAsPercent, formatRoundedCount } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
+import { getStorageType } from '../model/write-paths.ts';
 import type { DesignCallMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 
 interface MeasuredCall {
@@ -92,8 +93,7 @@ function describeRepeatedEffects(
 const countDeadLetters = ({ components }: DesignRunMetrics, queue: string): number =>
   components.find(({ name }) => name === queue)?.messages?.deadLettered ?? 0;
 
-const storesMessages = (design: Design, name: string): boolean =>
-  componentKinds[getDesignComponent(design, name).kind].stores === 'messages';
+const storesMessages = (design: Design, name: string): boolean => getStorageType(design, name) === 'messages';
 
 /** A caller waits for a queue to accept a message, although the call counts as asynchronous. */
 const isAwaited = (design: Design, { async, to }: DesignCall): boolean =>

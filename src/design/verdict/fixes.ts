@@ -93,7 +93,7 @@ function search(
         let step = simulate(1);
         if (isFixed(step, original)) step = simulate(options.seedCount ?? TRIAL_SEED_COUNT);
         if (isFixed(step, original)) {
-          result.fixes.push(describeFix(step, text, original));
+          result.fixes.push(createFix(step, text, original));
           break;
         }
         // The score cannot see progress toward surviving a loss, so the first remedy for that is always kept.
@@ -114,7 +114,7 @@ function search(
 const missesSurvivalTarget = ({ targetResults }: MultiSeedDesignTrial): boolean =>
   targetResults.some(({ target, isMetAsSimulated }) => isFailureTarget(target) && !isMetAsSimulated);
 
-const describeFix = (
+const createFix = (
   { changes, trial }: FixSearchStep,
   text: string,
   original: MultiSeedDesignTrial,

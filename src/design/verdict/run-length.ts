@@ -7,9 +7,10 @@ import {
   type DesignFault,
   type DesignTarget,
   getDesignComponent,
+  getMeanProcessingMs,
   isFailureTarget,
 } from '../model/design.ts';
-import { formatDesignDuration } from '../model/format.ts';
+import { formatDesignDuration, formatDesignSeconds } from '../model/format.ts';
 import { getClientSettings } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { AUTOSCALING } from '../simulation/autoscaler.ts';
@@ -66,8 +67,7 @@ function listTimers(design: Design): readonly DesignTimer[] {
     if (known !== undefined) return known;
     // A component that is reached again through a cycle adds nothing.
     knownMs.set(name, 0);
-    const { processingTime } = getDesignComponent(design, name).settings;
-    const ownMs = typeof processingTime === 'object' && 'mean' in processingTime ? processingTime.mean : 0;
+    const ownMs = getMeanProcessingMs(getDesignComponent(design, name));
     const waitMs = sumBy(
       calls.filter((call) => call.from === name && !call.async),
       ({ to, share, times, isParallel, timeout = Number.POSITIVE_INFINITY }) =>
@@ -197,7 +197,7 @@ function findFailoverDoubts(
   if (endSeconds < warmUpSeconds + seconds) return [];
   return [
     {
-      reason: `the run ended before the failover, which completes at ${formatDesignDuration(endSeconds * 1000)}`,
+      reason: `the run ended before the failover, which completes at ${formatDesignSeconds(endSeconds)}`,
       targets: listLoadTargets(plan),
     },
   ];

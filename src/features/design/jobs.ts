@@ -23,7 +23,7 @@ export interface DesignJobResult extends ImageWithAltText {
   readonly reports: NonEmptyArray<DesignReport>;
 }
 
-/** Simulates, evaluates and renders one or two designs. It rejects with a InvalidInputError if a design cannot run. */
+/** Simulates, evaluates and renders one or two designs. It rejects with an InvalidInputError if a design cannot run. */
 export const designJob: WorkerJobDescriptor<
   DesignLabRequest & { readonly theme?: ColorTheme },
   DesignJobResult

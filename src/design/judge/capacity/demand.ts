@@ -1,5 +1,5 @@
 /** Multiplies the sampled visits by the problem's rates and row counts, which gives the work of every statement. */
-import { sumBy, uniqBy } from 'es-toolkit';
+import { sum, sumBy, uniqBy } from 'es-toolkit';
 import { requireDefined } from '../../../lib/invariants.ts';
 import { type Catalog, getSize } from '../catalog.ts';
 import type { Lineage } from '../lineage.ts';
@@ -528,7 +528,7 @@ function findMaxRows(
         // A peak doesn't last for more than an hour or so.
         return (perSecond * seconds) / (seconds > 3600 ? specification.peakToAverage : 1);
       });
-      const total = sumBy(counts, (count) => count);
+      const total = sum(counts);
       return initialRows || counts.length === 0 || !Number.isFinite(total) ? [] : [[name, total] as const];
     }),
   );

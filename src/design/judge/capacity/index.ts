@@ -2,7 +2,7 @@
 import { maxBy, orderBy, sumBy } from 'es-toolkit';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { capitalize } from '../../../lib/text.ts';
-import { formatDesignDuration, formatDollars } from '../../model/format.ts';
+import { formatDesignSeconds, formatDollars } from '../../model/format.ts';
 import { type Catalog, describeComponent, VCPUS } from '../catalog.ts';
 import { findStore, getComponent, getTable } from '../notation/names.ts';
 import { flattenStatements, type Statement } from '../notation/syntax.ts';
@@ -57,7 +57,7 @@ function findMissedDeadline({ design }: Program, demand: Demand, catalog: Catalo
     const { name, perSecond, deadlineSeconds } = flow.traffic;
     if (!deadlineSeconds) continue;
     const reject = (seconds: number, text: string): TestFailure => ({
-      headline: `For one of the ${name}, \`${flow.flow.text}\` takes at least ${formatDesignDuration(seconds * 1000)}.`,
+      headline: `For one of the ${name}, \`${flow.flow.text}\` takes at least ${formatDesignSeconds(seconds)}.`,
       requirement: describeDeadline(name, deadlineSeconds),
       counterexample: [{ text, line: flow.flow.line }],
     });

@@ -32,7 +32,7 @@ export interface Part {
 }
 
 export interface Resource {
-  /** The component or third party that it belongs to. A lease or an ordering key belongs to none. */
+  /** The component or third party that it belongs to. A lease, an ordering key or a problem's own limit has none. */
   readonly owner?: string;
   /** A noun phrase, such as "the hottest row of `stock`". */
   readonly name: string;
@@ -108,12 +108,11 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
   const groups = groupBy(listAccesses(demand, store), ({ access }) =>
     access.isOnReplica && replicas > 0 ? 'replicas' : 'primary',
   );
+  const shard = shards > 1 ? `busiest ${store.type === 'cassandra' ? 'replica set' : 'shard'}` : undefined;
+  const replicaPool = shard ? `replica pool of the ${shard}` : 'replica pool';
   return Object.entries(groups).map(([group, uses]) => ({
     owner: store.name,
-    name: `the ${group === 'replicas' ? 'replica pool of the ' : ''}${shards > 1 ? `busiest ${store.type === 'cassandra' ? 'replica set' : 'shard'}` : 'CPU'} of \`${store.name}\``.replace(
-      'replica pool of the CPU',
-      'replica pool',
-    ),
+    name: `the ${group === 'replicas' ? replicaPool : (shard ?? 'CPU')} of \`${store.name}\``,
     unit: 'cores',
     capacity: cores * (group === 'replicas' ? replicas : 1),
     servers: cores * (group === 'replicas' ? replicas : 1),
@@ -398,13 +397,7 @@ function listEgressResources({ flows }: Demand): Resource[] {
       const arithmetic = `${formatRequestRate(perSecond)} reach \`${flow.flow.service}\`, at ${formatAmount(access.bytes)} bytes each`;
       return toPart({ flow, step }, (8 * perSecond * access.bytes) / GB, arithmetic, { share });
     });
-    return {
-      owner: '',
-      name: `the Region's bandwidth for ${name}`,
-      unit: 'Gbps',
-      capacity: maxEgressGbps,
-      parts,
-    };
+    return { name: `the Region's bandwidth for ${name}`, unit: 'Gbps', capacity: maxEgressGbps, parts };
   });
 }
 
@@ -416,7 +409,7 @@ function listDatabaseReadResources(design: FlowDesign, demand: Demand): Resource
     .flatMap((store) => listAccesses(demand, store))
     .filter(({ access }) => !access.isWrite)
     .map((use) => toPart(use, use.access.perSecond * use.access.keys, describeExecutions(use.access)));
-  return [{ owner: '', name: 'the database', unit: 'reads per second', capacity, parts }];
+  return [{ name: 'the database', unit: 'reads per second', capacity, parts }];
 }
 
 export function listResources(design: FlowDesign, demand: Demand, catalog: Catalog): Resource[] {

@@ -2,7 +2,7 @@
  * Estimates how many rows a table has and a statement touches, from the problem's figures for the fields that its
  * columns hold. Where those figures don't decide, the estimate is low, so that a design is never rejected on a guess.
  */
-import { sumBy } from 'es-toolkit';
+import { mapValues, sumBy } from 'es-toolkit';
 import { GENERATED, type Lineage } from '../lineage.ts';
 import { type AccessPath, findStatementPath } from '../notation/access.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable, listColumns } from '../notation/names.ts';
@@ -101,7 +101,7 @@ export class RowEstimator {
     const { fields } = this.#specification;
     const copies = column === COPY_NUMBER_COLUMN ? table.initialRows?.copies : undefined;
     if (copies) {
-      const names = Object.fromEntries(Object.entries(fields).map(([name, { value }]) => [name, value ?? 1]));
+      const names = mapValues(fields, ({ value }) => value ?? 1);
       return Number(evaluate(copies, { now: 0, names: { ...names, ...traffic?.fields } })) || 1;
     }
     // A generated id stands for whatever the row is about.

@@ -1,8 +1,9 @@
 /** Proposes new lines in the learner's own tables and names. Each is only a start, which a form then edits. */
 import { uniq } from 'es-toolkit';
 import { listCandidates } from '../notation/complete.ts';
-import { findStore, findTable, listColumns } from '../notation/names.ts';
+import { findEnclosingFlow, findStore, findTable, listColumns } from '../notation/names.ts';
 import {
+  CACHE_TYPES,
   COMPONENT_TYPES,
   type ComponentType,
   type FlowDesign,
@@ -82,7 +83,7 @@ export function updateDefaultName({ design }: FormContext, line: string, edited:
 }
 
 export const draftCaches = ({ design }: FormContext): Draft[] =>
-  listStores(design, ['redis', 'cdn', 'local']).flatMap((target) =>
+  listStores(design, CACHE_TYPES).flatMap((target) =>
     design.tables.map(({ name }) => ({
       line: `cache ${chooseName(design, `cached_${name}`)} of ${name} in ${target}, ttl 1 min`,
       target,
@@ -154,7 +155,7 @@ function draftTableSteps(context: FormContext, name: string): Draft[] {
 
 /** An operation that has read a value usually replies with it. */
 function draftValueReply(context: FormContext): Draft[] {
-  const trigger = context.design.flows.findLast((flow) => flow.line < context.line)?.trigger;
+  const trigger = findEnclosingFlow(context.design, context.line)?.trigger;
   if (trigger?.kind !== 'operation') return [];
   const fields = context.brief.operations[trigger.operation]?.fields ?? [];
   const value = listKnownNames(context).findLast((name) => !fields.includes(name) && name !== 'token');
@@ -200,7 +201,7 @@ export interface PatternDraft {
 export function draftPatterns(context: FormContext): PatternDraft[] {
   const { brief, design, line } = context;
   const names = listKnownNames(context);
-  const { trigger, lease } = design.flows.findLast((flow) => flow.line < line) ?? {};
+  const { trigger, lease } = findEnclosingFlow(design, line) ?? {};
   const refusal =
     trigger?.kind === 'operation' ? brief.operations[trigger.operation]?.refusals?.[0] : undefined;
   const exit = refusal ? `else return ${refusal}` : 'else return';

@@ -1,5 +1,5 @@
 /** Adds, changes, moves and removes the lines of a design. The rest of the text, with its comments, stays as written. */
-import { type Line, splitIntoLines } from '../notation/tokens.ts';
+import { joinTokens, type Line, splitIntoLines } from '../notation/tokens.ts';
 import { formatPhrases, splitIntoPhrases } from './phrases.ts';
 
 /** A declaration, a trigger or a statement with its exit, however many lines it is written on. */
@@ -18,12 +18,6 @@ export interface Entry {
 const INDENT = 2;
 const COMMENT = /(?:#|--|\/\/).*/;
 
-const joinTokens = ({ tokens }: Line) =>
-  tokens
-    .map(({ source }) => source)
-    .join('')
-    .trim();
-
 function findLastLine({ block, tokens, number }: Line): number {
   const last = block.at(-1);
   return last ? findLastLine(last) : (tokens.at(-1)?.line ?? number);
@@ -40,10 +34,10 @@ function findKind({ tokens: [first, second] }: Line, isTopLevel: boolean): Entry
 function toEntry(line: Line, isTopLevel: boolean): Entry {
   const kind = findKind(line, isTopLevel);
   const hasChildren = kind === 'flow' || kind === 'transaction';
-  const exit = hasChildren ? '' : line.block.map(joinTokens).join('; ');
+  const exit = hasChildren ? '' : line.block.map(({ tokens }) => joinTokens(tokens)).join('; ');
   return {
     kind,
-    text: `${joinTokens(line)} ${exit}`.trim(),
+    text: `${joinTokens(line.tokens)} ${exit}`.trim(),
     line: line.number,
     lastLine: findLastLine(line),
     indent: line.indent,

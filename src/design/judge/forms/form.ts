@@ -1,8 +1,8 @@
 /** Presents one line of a design as a form whose slots are menus. Every choice leads to a line that parses. */
 import { isEqual, memoize, minBy, range, uniq, uniqBy } from 'es-toolkit';
 import { listCandidates } from '../notation/complete.ts';
-import { listColumns } from '../notation/names.ts';
-import { COMPARISON_OPERATORS, type FlowDesign, STORE_TYPES } from '../notation/syntax.ts';
+import { findEnclosingFlow, listColumns } from '../notation/names.ts';
+import { CACHE_TYPES, COMPARISON_OPERATORS, type FlowDesign, STORE_TYPES } from '../notation/syntax.ts';
 import type { Slot } from '../notation/tokens.ts';
 import type { Brief } from '../problem/brief.ts';
 import {
@@ -251,12 +251,12 @@ export class LineForm {
     if (slot === 'a component') {
       const kind = head[0]?.text;
       const types: readonly string[] =
-        kind === 'table' ? STORE_TYPES : kind === 'cache' ? ['redis', 'cdn', 'local'] : ['service'];
+        kind === 'table' ? STORE_TYPES : kind === 'cache' ? CACHE_TYPES : ['service'];
       const declared = design.components.filter(({ type }) => types.includes(type)).map(({ name }) => name);
       return uniq([...declared, ...types.filter((type) => type !== 'service')]);
     }
     if (slot === "a 'string'") return uniq([...this.#strings, ...suggested]);
-    if (slot === 'a table' && isStatement(head) && design.flows.findLast((flow) => flow.line < line)?.lease)
+    if (slot === 'a table' && isStatement(head) && findEnclosingFlow(design, line)?.lease)
       return [...known, 'leases'];
     if (slot !== 'a column') return uniq([...known, ...suggested]);
     const verb = head.findLast(({ text }) =>
@@ -323,7 +323,7 @@ export class LineForm {
   /** A new exit from a request names its reply, so that there is a menu to change it with. */
   #addReply(phrases: Phrase[]): Phrase[] {
     const { brief, design, line } = this.#context;
-    const trigger = design.flows.findLast((flow) => flow.line < line)?.trigger;
+    const trigger = findEnclosingFlow(design, line)?.trigger;
     if (phrases.at(-1)?.text !== 'return' || trigger?.kind !== 'operation') return phrases;
     return [
       ...phrases,

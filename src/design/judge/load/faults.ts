@@ -3,7 +3,7 @@
  * either can or cannot carry the peak, however long one waits, so the outcome is computed and has no noise.
  */
 import { maxBy } from 'es-toolkit';
-import { formatDesignDuration } from '../../model/format.ts';
+import { formatDesignSeconds } from '../../model/format.ts';
 import { type Demand, estimateDemand } from '../capacity/demand.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources } from '../capacity/resources.ts';
@@ -158,7 +158,7 @@ function emptyCaches(
   const overload = findOverload({
     caches: design.caches.map((cache) => ({ ...cache, ttlSeconds: Math.min(cache.ttlSeconds, seconds) })),
   });
-  const duration = formatDesignDuration(seconds * 1000);
+  const duration = formatDesignSeconds(seconds);
   return (
     overload && {
       headline: `After the caches start empty, their misses overload the design for more than ${duration}.`,

@@ -5,10 +5,10 @@
  *   bottlenecks.ts  Where a route queues.
  *   simulate.ts     Runs a route and its bottleneck in the load simulator.
  */
-import { orderBy } from 'es-toolkit';
+import { median, orderBy } from 'es-toolkit';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { capitalize } from '../../../lib/text.ts';
-import { formatDesignDuration, formatFractionAsPercent } from '../../model/format.ts';
+import { formatDesignDuration, formatDesignSeconds, formatFractionAsPercent } from '../../model/format.ts';
 import { estimateDemand } from '../capacity/demand.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources } from '../capacity/resources.ts';
@@ -63,7 +63,7 @@ function* listTrials(
     // The demand doesn't simply multiply, because caches and batches absorb more at a higher rate.
     const traffic = { ...visit.traffic, perSecond: perSecond * spike.factor };
     const { routes, resources } = estimate(visits.map((one) => (one === visit ? { ...one, traffic } : one)));
-    const text = `${capitalize(name)} arrive at ${spike.factor} times their peak rate for ${formatDesignDuration(spike.seconds * 1000)}.`;
+    const text = `${capitalize(name)} arrive at ${spike.factor} times their peak rate for ${formatDesignSeconds(spike.seconds)}.`;
     for (const route of routes) {
       const bottleneck = findOverload(route, traffic, resources, peak.resources);
       if (bottleneck) yield { route, bottleneck, spike: text };
@@ -108,15 +108,8 @@ function describeMiss(trial: Trial, p99sMs: readonly number[]): TestFailure {
   const subject = `${spike ? 'In a spike' : 'At the peak'}, \`${last.flow.text}\` ${isReply ? 'replies' : 'finishes'} after`;
   const counterexample = bottleneck ? explainWait(trial, bottleneck) : explainDelays(route, lowest);
   if (lowest > targetMs * REJECTION_MARGIN) {
-    const median = getElementOrThrow(
-      p99sMs.toSorted((a, b) => a - b),
-      Math.floor(p99sMs.length / 2),
-    );
-    return {
-      headline: `${subject} ${formatDesignDuration(median)} at p99, for ${last.traffic.name}.`,
-      requirement,
-      counterexample,
-    };
+    const headline = `${subject} ${formatDesignDuration(median(p99sMs))} at p99, for ${last.traffic.name}.`;
+    return { headline, requirement, counterexample };
   }
   const headline = `${subject} up to ${formatDesignDuration(highest)} at p99, which is too close to the limit of ${formatDesignDuration(targetMs)} to decide.`;
   return { isUndecided: true, headline, requirement, counterexample };

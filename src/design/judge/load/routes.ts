@@ -1,7 +1,7 @@
 /** Follows each request, and each piece of its background work, through the statements that it waits for. */
 import type { DistributionSampler } from '../../../sim/protocol.ts';
 import { parseDistribution } from '../../../sim/random.ts';
-import { formatDesignDuration } from '../../model/format.ts';
+import { formatDesignDuration, formatDesignSeconds } from '../../model/format.ts';
 import { canTrigger, type Demand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
 import { describeStatement } from '../capacity/resources.ts';
 import { getAccessCost } from '../capacity/stores.ts';
@@ -87,7 +87,7 @@ function listStartDelays({ flow }: FlowDemand, catalog: Catalog): Delay[] {
   const waitUpTo = (seconds: number, what: string) => ({
     ...common,
     time: parseTime(`uniform:0:${seconds * 1000}`),
-    predicate: `waits up to ${formatDesignDuration(seconds * 1000)} for ${what}`,
+    predicate: `waits up to ${formatDesignSeconds(seconds)} for ${what}`,
   });
   const startMs = catalog.roundTripMs + catalog.serviceRunCpuMs;
   return [

@@ -66,11 +66,6 @@ export interface AccessPath {
   readonly partition?: ColumnBound;
 }
 
-/** Chooses a whole key if the condition gives one, and otherwise the key or index with the longest usable prefix. */
-function findAccessPath(table: Table, where: Condition | undefined): AccessPath {
-  return choosePath(table, listBounds(where));
-}
-
 /** An insert goes straight to its key. */
 export const findStatementPath = (table: Table, statement: TableStatement): AccessPath =>
   statement.verb === 'insert'
@@ -78,8 +73,9 @@ export const findStatementPath = (table: Table, statement: TableStatement): Acce
         table,
         statement.values.map(({ column, value }) => ({ column, isRange: false, values: [value] })),
       )
-    : findAccessPath(table, statement.where);
+    : choosePath(table, listBounds(statement.where));
 
+/** Chooses a whole key if the bounds give one, and otherwise the key or index with the longest usable prefix. */
 function choosePath(table: Table, allBounds: readonly ColumnBound[]): AccessPath {
   // A partial index serves an exclusion, so that counts as a range. On a column of the key, it leaves nearly every row.
   const bounds = allBounds.filter(({ column, isExclusion }) => !(isExclusion && table.key.includes(column)));

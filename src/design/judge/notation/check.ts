@@ -11,6 +11,7 @@ import {
   listColumns,
 } from './names.ts';
 import {
+  CACHE_TYPES,
   type ComponentType,
   type Condition,
   type Expression,
@@ -26,6 +27,7 @@ import {
   listTerms,
   type NotationError,
   RETRY_STATUS,
+  receivesFrom,
   STORE_TYPES,
   type Statement,
   type StatementOf,
@@ -132,7 +134,7 @@ class ReferenceChecker {
   }
 
   *#checkCache({ name, source, store }: FlowDesign['caches'][number]): Messages {
-    yield* this.#checkComponent(store, ['redis', 'cdn', 'local']);
+    yield* this.#checkComponent(store, CACHE_TYPES);
     if (source === LEASES_TABLE) yield 'The leases cannot be cached.';
     else if (findCache(this.#design, source) && !findTable(this.#design, name))
       yield 'A chain of caches must end at a table.';
@@ -224,7 +226,7 @@ class ReferenceChecker {
     } else if (statement.verb === 'send') {
       const { queue } = statement;
       yield* this.#checkComponent(queue, ['queue', 'stream']);
-      if (!this.#design.flows.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue))
+      if (!this.#design.flows.some((one) => receivesFrom(one, queue)))
         yield `Nothing receives from \`${queue}\`. Add a flow \`on message in ${queue}:\`.`;
       const key = this.#design.components.find(({ name }) => name === queue)?.key ?? [];
       yield* this.#checkNames(known, key, `, which is the key of \`${queue}\``);

@@ -1,6 +1,6 @@
 /** Suggests what can be typed at a position in a design. The grammar itself says what it expects there. */
 import type { Brief } from '../problem/brief.ts';
-import { findKnownNames, listColumns, listNewNames } from './names.ts';
+import { findEnclosingFlow, findKnownNames, listColumns, listNewNames } from './names.ts';
 import { parseFlowDesign } from './parse.ts';
 import { readFlowDesign } from './read.ts';
 import { type FlowDesign, flattenStatements, RETRY_STATUS, STORE_TYPES } from './syntax.ts';
@@ -68,7 +68,7 @@ export function listCandidates(
   line: number,
   lineText: string,
 ): Partial<Record<Slot, [Completion['kind'], readonly string[]]>> {
-  const flow = /^\s/.test(lineText) ? design.flows.findLast((one) => one.line < line) : undefined;
+  const flow = /^\s/.test(lineText) ? findEnclosingFlow(design, line) : undefined;
   const earlier = flattenStatements(flow?.statements ?? []).filter((one) => one.line < line);
   const tables = [...design.tables, ...design.caches].map(({ name }) => name);
   const tablesOnLine = tables.filter((name) =>

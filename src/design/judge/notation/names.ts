@@ -22,6 +22,10 @@ const LEASES: Table = { name: LEASES_TABLE, store: '', key: ['name'], uniqueKeys
 export const listStatements = (design: FlowDesign): Statement[] =>
   design.flows.flatMap((flow) => flattenStatements(flow.statements));
 
+/** Returns the flow that a statement on this line would belong to. */
+export const findEnclosingFlow = (design: FlowDesign, line: number): Flow | undefined =>
+  design.flows.findLast((flow) => flow.line < line);
+
 export const findCache = (design: FlowDesign, name: string) =>
   design.caches.find((cache) => cache.name === name);
 

@@ -17,6 +17,7 @@ export interface FlowDesign {
 }
 
 export const STORE_TYPES = ['postgres', 'dynamodb', 'redis', 'cassandra', 's3', 'opensearch'] as const;
+export const CACHE_TYPES = ['redis', 'cdn', 'local'] as const;
 export const COMPONENT_TYPES = [...STORE_TYPES, 'cdn', 'local', 'queue', 'stream', 'service'] as const;
 export type ComponentType = (typeof COMPONENT_TYPES)[number];
 
@@ -190,6 +191,9 @@ export const flattenStatements = (statements: readonly Statement[]): Statement[]
     statement,
     ...flattenStatements(statement.verb === 'transaction' ? statement.statements : (statement.exit ?? [])),
   ]);
+
+export const receivesFrom = ({ trigger }: Flow, queue: string): boolean =>
+  trigger.kind === 'message' && trigger.queue === queue;
 
 export const isTableStatement = (statement: Statement): statement is TableStatement => 'table' in statement;
 

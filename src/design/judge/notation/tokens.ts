@@ -41,6 +41,13 @@ function tokenize(text: string, line: number): Token[] {
   return tokens.at(-1)?.source.trim() === ';' ? tokens.slice(0, -1) : tokens;
 }
 
+/** Returns the tokens as they were written, without line breaks or comments. */
+export const joinTokens = (tokens: readonly Token[]): string =>
+  tokens
+    .map(({ source }) => source)
+    .join('')
+    .trim();
+
 const opensBlock = (line: Line) => /^(:|else)$/i.test(line.tokens.at(-1)?.source.trim() ?? '');
 
 /** Nests the lines by their indentation. A line continues the one before if it is indented more or starts with `else`. */
@@ -128,11 +135,7 @@ export class TokenReader {
 
   /** Returns the text from an earlier position to the current one. */
   getTextFrom(start: number): string {
-    const tokens = this.line.tokens.slice(start, this.position);
-    return tokens
-      .map(({ source }) => source)
-      .join('')
-      .trim();
+    return joinTokens(this.line.tokens.slice(start, this.position));
   }
 
   isAt(word: string, offset = 0): boolean {

@@ -1,5 +1,5 @@
 /** The part of a specification that a learner may see. It is plain data, so it can be sent to a browser. */
-import { uniqBy } from 'es-toolkit';
+import { mapValues, omit, uniqBy } from 'es-toolkit';
 import { formatCountWithNoun, formatPercent, joinWithAnd, joinWithOr } from '../../../lib/format.ts';
 import { capitalize } from '../../../lib/text.ts';
 import {
@@ -45,12 +45,7 @@ export function createBrief(specification: Specification): Brief {
   return {
     simplifications,
     operations,
-    calls: Object.fromEntries(
-      Object.entries(calls).map(([name, { answer: _answer, isRequired: _isRequired, ...call }]) => [
-        name,
-        call,
-      ]),
-    ),
+    calls: mapValues(calls, (call) => omit(call, ['answer', 'isRequired'])),
     data,
     fieldDescriptions: Object.fromEntries(
       Object.entries(fields).flatMap(([name, { description }]) => (description ? [[name, description]] : [])),

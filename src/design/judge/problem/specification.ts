@@ -88,7 +88,7 @@ export interface CallSpecification {
   readonly description: string;
   /** The names that the caller must know, which the call passes. The first identifies its subject. */
   readonly fields: readonly string[];
-  /** Whether a repeated call takes effect again: never, unless it has a new idempotency key or none, or every time. */
+  /** When a repeated call is recognized and has no effect. With `by key`, it must have the same idempotency key. */
   readonly deduplicates: 'always' | 'by key' | 'never';
   /** No design can be right without this call, so the Paths test looks for it. */
   readonly isRequired?: boolean;

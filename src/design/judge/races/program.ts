@@ -20,6 +20,7 @@ import {
   listReferences,
   listTerms,
   RETRY_STATUS,
+  receivesFrom,
   type Statement,
   type StatementOf,
 } from '../notation/syntax.ts';
@@ -160,12 +161,8 @@ function listUsedNames(
   if (statement.verb === 'call') names.push(...(specification.calls?.[statement.name]?.fields ?? []));
   if (statement.verb === 'send') {
     names.push(...(getComponent(design, statement.queue).key ?? []));
-    for (const {
-      flow: { trigger },
-      instructions,
-    } of flows)
-      if (trigger.kind === 'message' && trigger.queue === statement.queue)
-        names.push(...(instructions[0]?.liveNames ?? []));
+    for (const { flow: receiver, instructions } of flows)
+      if (receivesFrom(receiver, statement.queue)) names.push(...(instructions[0]?.liveNames ?? []));
   }
   return names;
 }

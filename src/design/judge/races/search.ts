@@ -7,7 +7,7 @@
  * - Partial order: a step that commutes with all others, such as a reply, is taken at once.
  * - Subsumption: a state is skipped if it was already searched with more faults or pauses to spare.
  */
-import { isEqual } from 'es-toolkit';
+import { isEqual, sumBy } from 'es-toolkit';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { listStatements } from '../notation/names.ts';
 import type { Observations } from '../problem/history.ts';
@@ -310,7 +310,7 @@ export function searchForViolation(
   let violation: Violation | undefined;
   for (const disturbances of DISTURBANCE_ORDER)
     for (const search of searches) violation ??= search.search(disturbances);
-  return { violation, stateCount: searches.reduce((total, { stateCount }) => total + stateCount, 0) };
+  return { violation, stateCount: sumBy(searches, ({ stateCount }) => stateCount) };
 }
 
 export type Disturbance = 'none' | 'fault' | 'pause';

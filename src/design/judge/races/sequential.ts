@@ -2,7 +2,7 @@
 import { DAY_MS } from '../../../lib/durations.ts';
 import { START_TIME } from '../problem/specification.ts';
 import type { Machine, Move } from './machine.ts';
-import type { State } from './state.ts';
+import { SearchLimitError, type State } from './state.ts';
 
 const DEFAULT_HORIZON_SECONDS = (3 * DAY_MS) / 1000;
 
@@ -18,6 +18,10 @@ export class EndlessWorkError extends Error {
     this.moves = moves;
   }
 }
+
+/** Whether an error means that the judge can't follow a design to its end, as opposed to a bug in the judge. */
+export const isUndecidable = (error: unknown): error is Error =>
+  error instanceof SearchLimitError || error instanceof EndlessWorkError;
 
 export const getLastState = (start: State, moves: readonly Move[]): State => moves.at(-1)?.state ?? start;
 

@@ -8,6 +8,7 @@ import {
   isTableStatement,
   LEASES_TABLE,
   RETRY_STATUS,
+  receivesFrom,
   type Statement,
   type StatementOf,
   type TableStatement,
@@ -373,7 +374,7 @@ export class Step {
   }
 
   #commit(writes: RowChanges): void {
-    const { design, flows, laggingReads } = this.#program;
+    const { design, laggingReads } = this.#program;
     const { rows, lagging, beforeLastRedisWrite } = this.world;
     const changes = omitUnchanged(rows, writes);
     const listOldRows = (isIncluded: (table: string) => boolean): RowChanges =>
@@ -397,12 +398,7 @@ export class Step {
     };
     for (const address of Object.keys(changes)) this.#ageCaches(getTableName(address));
     for (const [address, row] of Object.entries(changes))
-      for (const [
-        index,
-        {
-          flow: { trigger },
-        },
-      ] of flows.entries())
+      for (const [index, { trigger }] of design.flows.entries())
         if (
           row &&
           trigger.kind === 'change' &&
@@ -434,14 +430,8 @@ export class Step {
     const key = getComponent(design, statement.queue)
       .key?.map((name) => names[name])
       .join('|');
-    for (const [
-      index,
-      {
-        flow: { trigger },
-      },
-    ] of flows.entries())
-      if (trigger.kind === 'message' && trigger.queue === statement.queue)
-        this.#deliver(index, names, key, statement.delaySeconds);
+    for (const [index, { flow }] of flows.entries())
+      if (receivesFrom(flow, statement.queue)) this.#deliver(index, names, key, statement.delaySeconds);
     this.events.push({ kind: 'statement', run: this.#before, statement, isFound: true });
   }
 

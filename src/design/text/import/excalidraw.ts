@@ -1,6 +1,7 @@
 /** Reads an Excalidraw file or clipboard (https://docs.excalidraw.com/docs/codebase/json-schema). */
 // The full package probes for `eval`, which the web app's content security policy reports as a violation.
 import * as z from 'zod/mini';
+import { tryParseJson } from '../../../lib/text.ts';
 import {
   type Canvas,
   type CanvasConnector,
@@ -45,15 +46,12 @@ type Element = z.infer<typeof elementSchema>;
 const fileSchema = z.object({ elements: z.array(z.unknown()) });
 
 function parseElements(text: string): Element[] {
-  let elements: unknown[];
-  try {
-    ({ elements } = fileSchema.parse(JSON.parse(text)));
-  } catch {
+  const elements = fileSchema.safeParse(tryParseJson(text)).data?.elements;
+  if (!elements)
     throw new UnreadableDiagramError(
       1,
       'This Excalidraw drawing is incomplete or damaged. Save it again as an `.excalidraw` file, or copy its shapes and paste them.',
     );
-  }
   checkElementCount(elements.length);
   return elements
     .flatMap((one) => elementSchema.safeParse(one).data ?? [])

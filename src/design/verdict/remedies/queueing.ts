@@ -1,7 +1,7 @@
 /** Remedies that take work off the request path. */
 
 import { sumBy } from 'es-toolkit/math';
-import { type DesignCall, getDesignComponent } from '../../model/design.ts';
+import { type DesignCall, getDesignComponent, getMeanProcessingMs } from '../../model/design.ts';
 import { isDurableAsyncWrite } from '../../model/write-paths.ts';
 import { createCall, createComponent, withCallsReplaced, withComponents } from '../../text/model-changes.ts';
 import type { FailedTrialDiagnosis } from './diagnosis.ts';
@@ -88,13 +88,10 @@ function createWorkers(
   callee: string,
   calls: readonly DesignCall[],
 ) {
-  const { settings: defaults } = createComponent(design, 'workers', 'service');
-  const busyMs = sumBy(
-    [defaults.processingTime, getDesignComponent(design, callee).settings.processingTime],
-    (work) => (typeof work === 'object' && 'mean' in work ? Number(work.mean) : 0),
-  );
+  const defaults = createComponent(design, 'workers', 'service');
+  const busyMs = getMeanProcessingMs(defaults) + getMeanProcessingMs(getDesignComponent(design, callee));
   const rate = sumBy(calls, getCallDemand);
-  const needed = (rate * busyMs) / 1000 / Number(defaults.concurrency) / WORKER_UTILIZATION;
+  const needed = (rate * busyMs) / 1000 / Number(defaults.settings.concurrency) / WORKER_UTILIZATION;
   const instances = Math.max(MIN_WORKERS, roundUp(needed));
   return createComponent(design, `${callee} workers`, 'service', { instances });
 }

@@ -40,7 +40,7 @@ import {
 } from '../judge/submissions.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../judge/verdicts.ts';
 import type { DesignContext } from '../services.ts';
-import { createTextFileBlock } from './rejected-designs.ts';
+import { buildOversizedDesignBlocks } from './rejected-designs.ts';
 
 /** Slack's limit for the label of a select's option. */
 const MAX_OPTION_LENGTH = 75;
@@ -75,7 +75,7 @@ const createHintButtons = (target: JudgedTarget, index = 0): Button[] =>
     : [];
 
 /** Returns the text that the form opens with if it doesn't show the draft. */
-export const getDraftText = (
+export const getInitialFormText = (
   { specification }: JudgedTarget,
   submission: DesignSubmission | undefined,
 ): string => submission?.text ?? createStarter(createBrief(specification));
@@ -88,7 +88,7 @@ export function createWriteButton(
   source?: 'draft',
 ): Button {
   const action = judgeActions.write.id({ ...toActionArgs(target), submissionId: submission?.id, source });
-  cacheFormText(action, getDraftText(target, submission), context);
+  cacheFormText(action, getInitialFormText(target, submission), context);
   return { action, label: submission ? EDIT_LABEL : 'Write design', style: 'primary' };
 }
 
@@ -250,12 +250,7 @@ export async function buildSubmissionReply(
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(showsText && fitsInForm ? [code(submission.text)] : []),
-    ...(fitsInForm
-      ? []
-      : [
-          text('Your design is too long for a form, so here it is as a file that you can edit and upload.'),
-          createTextFileBlock('design.txt', 'Design text', submission.text),
-        ]),
+    ...(fitsInForm ? [] : buildOversizedDesignBlocks(submission.text)),
     footnote(
       `${formatTitle(target)} · ${PROBLEM_STATUS_LABELS[status]}${submission.isDisputed ? ' · You disputed this verdict.' : ''}`,
     ),

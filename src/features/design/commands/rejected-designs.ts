@@ -112,12 +112,7 @@ async function buildRejectionReply(
     canBeSaved && splitDesignAcrossFields(runConfig.text, context.channelRef.platform) !== undefined;
   return privateReply(
     text(COLLAPSED_LINES_PATTERN.test(runConfig.text) ? `${message}\n${COLLAPSED_LINES_HINT}` : message),
-    ...(fitsInForm
-      ? []
-      : [
-          text('Your design is too long for a form, so here it is as a file that you can edit and upload.'),
-          createTextFileBlock('design.txt', 'Design text', runConfig.text),
-        ]),
+    ...(fitsInForm ? [] : buildOversizedDesignBlocks(runConfig.text)),
     buttons(
       ...(designId === undefined
         ? []
@@ -150,6 +145,11 @@ export function createCorrectionButtons(
   const label = count === 1 ? 'Apply correction' : `Apply ${count} corrections`;
   return [{ action: designActions.correct.id({ designId, next }), label, style: 'primary' }];
 }
+
+export const buildOversizedDesignBlocks = (designText: string): MessageBlock[] => [
+  text('Your design is too long for a form, so here it is as a file that you can edit and upload.'),
+  createTextFileBlock('design.txt', 'Design text', designText),
+];
 
 export const createTextFileBlock = (name: string, title: string, source: string): MessageBlock => ({
   kind: 'file',

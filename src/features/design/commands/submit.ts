@@ -50,7 +50,7 @@ import {
   buildSubmissionReply,
   createDraftButton,
   createWriteButton,
-  getDraftText,
+  getInitialFormText,
 } from './judge-replies.ts';
 import { ACCEPTED_DESIGN_FILES, designFileOption, requireSavedDesign } from './resolve-design.ts';
 
@@ -143,6 +143,9 @@ const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeActions.brief
   isFollowUp: part === 'follow-up',
 });
 
+const resolveTarget = (args: ActionArgs<typeof judgeActions.brief>, context: DesignContext) =>
+  requireUnlockedTarget(toTarget(args), context);
+
 type WriteArgs = ActionArgs<typeof judgeActions.write>;
 
 const buildDesignForm = (args: WriteArgs, draft: string): Form => ({
@@ -162,7 +165,7 @@ async function handleDesignForm(
 ): Promise<Reply> {
   const { args } = interaction;
   const { store, learner, chatEvent } = context;
-  const target = await requireUnlockedTarget(toTarget(args), context);
+  const target = await resolveTarget(args, context);
   const previous =
     args.submissionId === undefined
       ? undefined
@@ -186,7 +189,7 @@ async function handleDesignForm(
     upload !== undefined &&
     !isEmpty &&
     hashDraftText(typedText) !== args.draftHash &&
-    normalizeLines(typedText) !== normalizeLines(getDraftText(target, previous))
+    normalizeLines(typedText) !== normalizeLines(getInitialFormText(target, previous))
   )
     throw new UserError(
       'You edited the design and also uploaded one. Clear the box, or submit without the file.',
@@ -225,14 +228,13 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     policy: allowAll,
     ackMode: 'private',
     async run({ args, selectedValues: [problemId = args.problemId] }, context) {
-      return buildBriefReply(await requireUnlockedTarget(toTarget({ ...args, problemId }), context), context);
+      return buildBriefReply(await resolveTarget({ ...args, problemId }, context), context);
     },
   },
   recall: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) =>
-      buildRecallReply(await requireUnlockedTarget(toTarget(args), context), context),
+    run: async ({ args }, context) => buildRecallReply(await resolveTarget(args, context), context),
   },
   write: {
     policy: allowAll,
@@ -260,24 +262,18 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
   hint: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) =>
-      buildHintReply(await requireUnlockedTarget(toTarget(args), context), args.index, context),
+    run: async ({ args }, context) => buildHintReply(await resolveTarget(args, context), args.index, context),
   },
   answer: {
     policy: allowAll,
     ackMode: 'private',
     run: async ({ args }, context) =>
-      buildAnswerReply(
-        await requireUnlockedTarget(toTarget(args), context),
-        args.step === 'confirmed',
-        context,
-      ),
+      buildAnswerReply(await resolveTarget(args, context), args.step === 'confirmed', context),
   },
   history: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) =>
-      buildHistoryReply(await requireUnlockedTarget(toTarget(args), context), context),
+    run: async ({ args }, context) => buildHistoryReply(await resolveTarget(args, context), context),
   },
   submission: {
     policy: allowAll,

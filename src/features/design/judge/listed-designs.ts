@@ -7,7 +7,7 @@ import { summarizeVerdict } from '../../../design/judge/report.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeContext } from '../services.ts';
 import { assertNotInterviewedOn } from './submissions.ts';
-import { judgeInWorker, renderCounterexample } from './verdicts.ts';
+import { buildCounterexampleBlocks, judgeInWorker } from './verdicts.ts';
 
 /** @throws UserError if the problem has no such design. */
 export function requireListedDesign(problem: string, path: string): { title: string; text: string } {
@@ -40,14 +40,11 @@ export async function presentListedDesign(
   const action = judgeActions.write.id({ problemId, listedPath: path });
   cacheFormText(action, designText, context);
   const { title, reason } = summarizeVerdict(verdict);
-  const diagram = await renderCounterexample(verdict, context);
   return {
     blocks: [
       code(designText.trimEnd()),
       text(`The judge’s verdict: **${title}.** ${reason}`),
-      ...(diagram
-        ? [{ kind: 'image' as const, name: 'counterexample.png', ...diagram.picture, alt: diagram.alt }]
-        : []),
+      ...(await buildCounterexampleBlocks(verdict, context)),
     ],
     button: { action, label: 'Edit a copy' },
   };

@@ -40,6 +40,16 @@ export async function renderCounterexample(
   return view && { picture: await workers.run(sequenceRenderJob, view), alt: view.alt };
 }
 
+export async function buildCounterexampleBlocks(
+  verdict: Verdict,
+  services: WorkerServices,
+): Promise<MessageBlock[]> {
+  const diagram = await renderCounterexample(verdict, services);
+  if (!diagram) return [];
+  const { bytes, mime } = diagram.picture;
+  return [{ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt }];
+}
+
 export const buildBriefBlocks = (brief: Brief): MessageBlock[] =>
   listBriefSections(brief).map(({ title, items }) =>
     text([`**${title}**`, ...items.map((item) => `- ${item}`)].join('\n')),
@@ -51,11 +61,10 @@ export async function buildVerdictBlocks(
   services: WorkerServices,
 ): Promise<MessageBlock[]> {
   const { title, paragraphs, note } = describeVerdict(verdict);
-  const diagram = await renderCounterexample(verdict, services);
-  const blocks = [heading(title), ...paragraphs.map(text)];
-  if (diagram) {
-    const { bytes, mime } = diagram.picture;
-    blocks.push({ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt });
-  }
+  const blocks = [
+    heading(title),
+    ...paragraphs.map(text),
+    ...(await buildCounterexampleBlocks(verdict, services)),
+  ];
   return note === undefined ? blocks : [...blocks, footnote(note)];
 }
