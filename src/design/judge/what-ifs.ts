@@ -3,6 +3,7 @@
  * safeguard, which the design may or may not need. `probes.ts` finds out which.
  */
 import { type Flow, type FlowDesign, flattenStatements, type Statement } from './notation/syntax.ts';
+import { COMMENT } from './notation/tokens.ts';
 
 export interface WhatIf {
   /** Completes the sentence "Suppose that …". Code is in backticks. */
@@ -24,7 +25,7 @@ const OPTIONAL_CLAUSES = [
 ];
 
 export function listWhatIfs(design: FlowDesign, text: string): WhatIf[] {
-  const lines = text.split('\n').map((line) => line.replace(/(?:^|\s)#.*/, '').trimEnd());
+  const lines = text.split('\n').map((line) => line.replace(COMMENT, '').trimEnd());
   const getLine = (number: number) => lines[number - 1] ?? '';
   const createWhatIf = (description: string, line: number, changes: Record<number, string>): WhatIf => ({
     description,

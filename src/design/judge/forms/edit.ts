@@ -1,5 +1,5 @@
 /** Adds, changes, moves and removes the lines of a design. The rest of the text, with its comments, stays as written. */
-import { joinTokens, type Line, splitIntoLines } from '../notation/tokens.ts';
+import { COMMENT, joinTokens, type Line, splitIntoLines } from '../notation/tokens.ts';
 import { formatPhrases, splitIntoPhrases } from './phrases.ts';
 
 /** A declaration, a trigger or a statement with its exit, however many lines it is written on. */
@@ -16,7 +16,6 @@ export interface Entry {
 }
 
 const INDENT = 2;
-const COMMENT = /(?:#|--|\/\/).*/;
 
 function findLastLine({ block, tokens, number }: Line): number {
   const last = block.at(-1);

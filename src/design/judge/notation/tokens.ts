@@ -21,6 +21,9 @@ export interface Line {
   readonly block: Line[];
 }
 
+/** Matches the comment at the end of a line. A valid string can't contain any of these markers. */
+export const COMMENT = /(?:#|--|\/\/).*/;
+
 // Phones and chat apps replace straight quotes with curly ones, so both are accepted.
 const TOKEN =
   /(?<comment>#|--|\/\/).*|(?<![\w)'’]):(?<name>[a-z_]\w*)|(?<word>[a-z_]\w*(?:-[a-z]\w*)*)|(?<number>\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?)|['"‘“](?<string>[^'"’”]*)['"’”]|(?<symbol>[<>!]=|<>|->|\S)/giu;

@@ -75,3 +75,10 @@ it('takes statements out of a transaction without moving any line', () => {
   );
   expect(whatIf?.text).toBe(OUTBOX.replace('  insert into', '\n  insert into'));
 });
+
+it.each(['#', '--', '//'])('proposes no change to a comment that starts with %s', (marker) => {
+  const listDescriptions = (text: string) =>
+    listWhatIfs(readFlowDesign(brief, text).design, text).map(({ description }) => description);
+  const commented = OUTBOX.replace('call unlock', `call unlock ${marker} unlock and notify`);
+  expect(listDescriptions(commented)).toEqual(listDescriptions(OUTBOX));
+});
