@@ -30,7 +30,7 @@ import { extractCodeBlock } from '../../../lib/text.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
-import { presentListedDesign } from '../judge/listed-designs.ts';
+import { presentListedDesign, requireListedDesign } from '../judge/listed-designs.ts';
 import {
   disputeSubmission,
   requireSubmission,
@@ -185,11 +185,15 @@ async function handleDesignForm(
   const isEmpty = typedText.trim() === '';
   if (upload === undefined && isEmpty)
     throw new UserError('The form was empty. Enter a design or upload a file.');
+  const initialText =
+    args.listedPath === undefined
+      ? getInitialFormText(target, previous)
+      : requireListedDesign(target.problem, args.listedPath).text;
   if (
     upload !== undefined &&
     !isEmpty &&
     hashDraftText(typedText) !== args.draftHash &&
-    normalizeLines(typedText) !== normalizeLines(getInitialFormText(target, previous))
+    normalizeLines(typedText) !== normalizeLines(initialText)
   )
     throw new UserError(
       'You edited the design and also uploaded one. Clear the box, or submit without the file.',

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { listTutorialIds } from '../../../../src/design/examples/judged-problems.ts';
 import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
+import { judgeActions } from '../../../../src/features/design/actions.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
@@ -165,6 +166,17 @@ it('shares submissions and statuses between the web app’s endpoints and chat',
     },
   });
   expect(await call('hint', { ...PAYMENTS, index: 99 })).toMatchObject({ failure: 'invalid' });
+});
+
+it('takes an upload in a form that still shows the listed design that it opened with', async () => {
+  const action = judgeActions.write.id({ problemId: 'payments', listedPath: 'rejected/3-save-then-send' });
+  await ana.sendEvent({ kind: 'press', action });
+  const bytes = new TextEncoder().encode(RIGHT_DESIGN);
+  const files = { file: [{ name: 'mine.design', size: bytes.length, read: async () => bytes }] };
+  const upload = (design: string) => ana.sendEvent({ kind: 'submit', action, fields: { design }, files });
+  const shown = String(getDraft('Edit a copy'));
+  expect(await upload(`${shown}\n# Edited`)).toContain('You edited the design and also uploaded one');
+  expect(await upload(shown)).toMatch(/^Accepted/);
 });
 
 it('exports and erases submissions', async () => {
